@@ -4,9 +4,9 @@ using ScenarioGrid.Engine.Simulation;
 return args switch
 {
     ["instances", var file, .. var rest] =>
-        InstanceCosts.Run(file, ReferenceRun.Option(rest, "--block", ScenarioPlan.DefaultBlockPaths)),
+        InstanceCosts.Run(file, ReferenceRun.GetIntOption(rest, "--block", ScenarioPlan.DefaultBlockPaths)),
     ["first", var file, .. var rest] =>
-        FirstCells.Run(file, ReferenceRun.Option(rest, "--cells", 10), rest.Contains("--warm")),
+        FirstCells.Run(file, ReferenceRun.GetIntOption(rest, "--cells", 10), rest.Contains("--warm")),
     ["reference", .. var rest] => ReferenceRun.Run(rest),
     ["cells", .. var rest] => EmptyCells.Run(rest),
     ["advice", .. var rest] => AdviceRun.Run(rest),

@@ -39,7 +39,7 @@ public static class ReferenceCampaign
     /// <exception cref="InvalidOperationException">The text is not valid.</exception>
     public static Campaign Read(string text)
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         return CampaignFile.Read(text, Catalog, problems) ?? throw new InvalidOperationException(problems.ToString());
     }
 }

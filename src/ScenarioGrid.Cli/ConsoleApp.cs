@@ -22,11 +22,11 @@ public static class ConsoleApp
         + "124 timed out; 130 interrupted.";
 
     /// <summary>Runs one command line.</summary>
-    public static async Task<int> Run(string[] args)
+    public static async Task<int> RunAsync(string[] args)
     {
         if (SiloCommand.IsMeant(args))
         {
-            return await SiloCommand.Run(args);
+            return await SiloCommand.RunAsync(args);
         }
 
         var root = new RootCommand("Stress campaigns over coupled DeFi systems: which security settings are efficient, "
@@ -77,14 +77,14 @@ public static class ConsoleApp
     /// <summary>The exit code of a fault, and its one line.</summary>
     private static (int Exit, string? Line) Told(Exception fault, bool isStopped) => fault switch
     {
-        CommandException e => (e.ExitCode, e.Message),
-        ClusterConnectionException e => (Exit.FromFailure(e.Failure), e.Message),
-        RunFolderException e => (Exit.NotFound, e.Message),
-        ScenarioFault e => (Exit.Failed, e.Message),
-        GridException e => (Exit.Of(e.Code), $"{e.Code}: {e.Message}"),
-        OperationCanceledException when isStopped => (Exit.Interrupted, null),
-        IOException or UnauthorizedAccessException => (Exit.CannotWrite, $"cannot read or write: {fault.Message}"),
-        _ => (Exit.Internal, $"internal error: {fault.GetType().Name}: {fault.Message.ReplaceLineEndings(" ")}; "
+        CommandException e => (e.Code, e.Message),
+        ClusterConnectionException e => (ExitCode.FromFailure(e.Failure), e.Message),
+        RunFolderException e => (ExitCode.NotFound, e.Message),
+        ScenarioFaultException e => (ExitCode.Failed, e.Message),
+        GridException e => (ExitCode.Of(e.Code), $"{e.Code}: {e.Message}"),
+        OperationCanceledException when isStopped => (ExitCode.Interrupted, null),
+        IOException or UnauthorizedAccessException => (ExitCode.CannotWrite, $"cannot read or write: {fault.Message}"),
+        _ => (ExitCode.Internal, $"internal error: {fault.GetType().Name}: {fault.Message.ReplaceLineEndings(" ")}; "
             + "please report it"),
     };
 
@@ -118,6 +118,6 @@ public static class ConsoleApp
         }
 
         Console.Error.WriteLine($"try: scenariogrid {Words(parsed)}--help");
-        return Exit.Usage;
+        return ExitCode.Usage;
     }
 }

@@ -1,6 +1,6 @@
 using ScenarioGrid.Cli;
 using ScenarioGrid.Cli.Output;
 
-var exitCode = await ConsoleApp.Run(args);
+var exitCode = await ConsoleApp.RunAsync(args);
 Interruption.ExitIfWorkWasAbandoned(exitCode);
 return exitCode;

@@ -10,7 +10,7 @@ namespace ScenarioGrid.Client;
 /// <param name="service">The grid's API.</param>
 /// <param name="caller">The user on whose behalf the client calls.</param>
 /// <param name="address">The cluster's address for messages; null for a grid in this process.</param>
-public sealed class CampaignClient(ICampaignFront service, Caller caller, string? address = null)
+public sealed class CampaignClient(ICampaignService service, Caller caller, string? address = null)
 {
     /// <summary>Error code: the campaign is completed, but some of its stored results cannot be read.</summary>
     public const string ResultsDamaged = "RESULTS_DAMAGED";
@@ -24,22 +24,22 @@ public sealed class CampaignClient(ICampaignFront service, Caller caller, string
     /// <param name="submission">The campaign.</param>
     /// <param name="tables">The tables to upload first, or null if the grid has all that the campaign needs.</param>
     /// <exception cref="GridException">INVALID, CONFLICT, BUSY, FORBIDDEN.</exception>
-    public Task<SubmitAnswer> Submit(CampaignSubmission submission, TableSet? tables = null) =>
+    public Task<SubmitResponse> SubmitAsync(CampaignSubmission submission, TableSet? tables = null) =>
         TableTransfer.SubmitAsync(service, submission, tables ?? TableSet.Empty, caller);
 
     /// <summary>Returns the status of a campaign.</summary>
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN, STORE_LOST, STORE_DOWN.</exception>
-    public Task<CampaignStatus> Status(string campaign) => service.Status(campaign, caller);
+    public Task<CampaignStatus> GetStatusAsync(string campaign) => service.GetStatusAsync(campaign, caller);
 
     /// <summary>Cancels a campaign. Its finished cells stay readable.</summary>
-    public Task Cancel(string campaign, string reason) => service.Cancel(campaign, reason, caller);
+    public Task CancelAsync(string campaign, string reason) => service.CancelAsync(campaign, reason, caller);
 
     /// <summary>Returns the status of a campaign, or null if the grid does not have it.</summary>
     public async Task<CampaignStatus?> FindAsync(string campaign)
     {
         try
         {
-            return await Status(campaign);
+            return await GetStatusAsync(campaign);
         }
         catch (GridException e) when (IsUnknown(e))
         {
@@ -55,12 +55,12 @@ public sealed class CampaignClient(ICampaignFront service, Caller caller, string
     {
         try
         {
-            await service.Remove(campaign, caller);
+            await service.RemoveAsync(campaign, caller);
         }
         catch (GridException e) when (e.Code == "NOT_ENDED")
         {
-            await Cancel(campaign, reason);
-            await service.Remove(campaign, caller);
+            await CancelAsync(campaign, reason);
+            await service.RemoveAsync(campaign, caller);
         }
         catch (GridException e) when (IsUnknown(e))
         {
@@ -79,10 +79,10 @@ public sealed class CampaignClient(ICampaignFront service, Caller caller, string
         string campaign, IResultSink results, Func<CampaignStatus, Task>? progress, CancellationToken stop)
     {
         var reader = new ResultReader(service, campaign, caller, results.IsSettled);
-        var backoff = new PollPace();
+        var backoff = new PollingBackoff();
         while (true)
         {
-            var status = await Status(campaign);
+            var status = await GetStatusAsync(campaign);
             var countBefore = results.Count;
             await CollectAsync(campaign, reader, status, results, stop);
             if (progress is not null)
@@ -95,7 +95,7 @@ public sealed class CampaignClient(ICampaignFront service, Caller caller, string
                 return status;
             }
 
-            await backoff.Wait(results.Count > countBefore, stop);
+            await backoff.WaitAsync(results.Count > countBefore, stop);
         }
     }
 
@@ -112,11 +112,11 @@ public sealed class CampaignClient(ICampaignFront service, Caller caller, string
 
     /// <summary>Submits a model check and returns once it is admitted.</summary>
     /// <exception cref="GridException">INVALID, BUSY, FORBIDDEN.</exception>
-    public Task<CheckJob> SubmitCheckAsync(CheckQuestion request) => service.SubmitCheck(request, caller);
+    public Task<CheckJob> SubmitCheckAsync(CheckRequest request) => service.SubmitCheckAsync(request, caller);
 
     /// <summary>Cancels a model check.</summary>
     /// <exception cref="GridException">UNKNOWN_CHECK, FORBIDDEN.</exception>
-    public Task<CheckJob> CancelCheckAsync(string check, string reason) => service.CancelCheck(check, reason, caller);
+    public Task<CheckJob> CancelCheckAsync(string check, string reason) => service.CancelCheckAsync(check, reason, caller);
 
     /// <summary>Polls a model check until it has completed.</summary>
     /// <param name="check">The check's id.</param>
@@ -127,11 +127,11 @@ public sealed class CampaignClient(ICampaignFront service, Caller caller, string
     /// BUSY.</exception>
     public async Task<CheckJob> FollowCheckAsync(string check, Action<CheckStatus> progress, CancellationToken stop)
     {
-        var backoff = new PollPace();
+        var backoff = new PollingBackoff();
         var statesBefore = 0L;
         while (true)
         {
-            var job = await service.PollCheck(check, caller);
+            var job = await service.PollCheckAsync(check, caller);
             switch (job.State)
             {
                 case CheckState.Completed:
@@ -144,7 +144,7 @@ public sealed class CampaignClient(ICampaignFront service, Caller caller, string
 
             var status = job.Status!;
             progress(status);
-            await backoff.Wait(status.Distinct > statesBefore, stop);
+            await backoff.WaitAsync(status.Distinct > statesBefore, stop);
             statesBefore = status.Distinct;
         }
     }
@@ -154,7 +154,7 @@ public sealed class CampaignClient(ICampaignFront service, Caller caller, string
     private static async Task ReadAsync(
         ResultReader reader, CampaignStatus status, IResultSink results, CancellationToken stop)
     {
-        await foreach (var page in reader.Read(status.Cells, status.HasEnded, stop))
+        await foreach (var page in reader.ReadAsync(status.Cells, status.HasEnded, stop))
         {
             results.Add(page);
         }
@@ -203,7 +203,7 @@ public sealed class CampaignClient(ICampaignFront service, Caller caller, string
 /// <param name="caller">The user on whose behalf the results are read.</param>
 /// <param name="canSkip">Returns true for a shard that need not be read. Pass null to read all shards.</param>
 public sealed class ResultReader(
-    ICampaignFront service, string campaign, Caller caller, Func<int, bool>? canSkip = null)
+    ICampaignService service, string campaign, Caller caller, Func<int, bool>? canSkip = null)
 {
     private readonly SortedDictionary<int, long> _readPositions = [];
     private int _nextShard;
@@ -212,19 +212,19 @@ public sealed class ResultReader(
     /// <param name="cells">Number of cells in the campaign.</param>
     /// <param name="hasEnded">True if the campaign has ended. All remaining shards are then read.</param>
     /// <param name="stop">Cancels the read.</param>
-    public async IAsyncEnumerable<IReadOnlyList<CellResult>> Read(
+    public async IAsyncEnumerable<IReadOnlyList<CellResult>> ReadAsync(
         long cells, bool hasEnded, [System.Runtime.CompilerServices.EnumeratorCancellation] CancellationToken stop)
     {
         foreach (var shard in _readPositions.Keys.ToList())
         {
-            await foreach (var page in ReadShard(shard, stop))
+            await foreach (var page in ReadShardAsync(shard, stop))
             {
                 yield return page;
             }
         }
 
         // Shards are started in order, so reading stops for now at the first new shard that has no results.
-        for (var isEmpty = false; _nextShard < Shard.Of(cells) && (hasEnded || !isEmpty);)
+        for (var isEmpty = false; _nextShard < Shard.CountShards(cells) && (hasEnded || !isEmpty);)
         {
             var shard = _nextShard++;
             if (canSkip?.Invoke(shard) == true)
@@ -233,7 +233,7 @@ public sealed class ResultReader(
             }
 
             _readPositions[shard] = 0;
-            await foreach (var page in ReadShard(shard, stop))
+            await foreach (var page in ReadShardAsync(shard, stop))
             {
                 yield return page;
             }
@@ -242,15 +242,15 @@ public sealed class ResultReader(
         }
     }
 
-    private async IAsyncEnumerable<IReadOnlyList<CellResult>> ReadShard(
+    private async IAsyncEnumerable<IReadOnlyList<CellResult>> ReadShardAsync(
         int shard, [System.Runtime.CompilerServices.EnumeratorCancellation] CancellationToken stop)
     {
         while (true)
         {
             stop.ThrowIfCancellationRequested();
-            var page = await service.Results(campaign, shard, _readPositions[shard], caller);
+            var page = await service.GetResultsAsync(campaign, shard, _readPositions[shard], caller);
             _readPositions[shard] = page.Next;
-            var results = page.Batches.SelectMany(PackedResults.ReadSound).ToList();
+            var results = page.Batches.SelectMany(PackedResults.ReadOrEmpty).ToList();
             if (results.Count > 0)
             {
                 yield return results;

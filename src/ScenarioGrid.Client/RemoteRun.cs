@@ -12,14 +12,14 @@ using ScenarioGrid.Storage;
 namespace ScenarioGrid.Client;
 
 /// <summary>A connection to a cluster on behalf of one user.</summary>
-/// <param name="Front">The cluster's API.</param>
+/// <param name="Service">The cluster's API.</param>
 /// <param name="Caller">The user on whose behalf requests are made.</param>
 /// <param name="Address">The cluster's address, without credentials.</param>
 /// <param name="Catalog">The kinds that its campaigns may use.</param>
-public sealed record RemoteCluster(ICampaignFront Front, Caller Caller, string Address, ComponentCatalog Catalog)
+public sealed record RemoteCluster(ICampaignService Service, Caller Caller, string Address, ComponentCatalog Catalog)
 {
     /// <summary>The client for this cluster and caller.</summary>
-    public CampaignClient Client => new(Front, Caller, Address);
+    public CampaignClient Client => new(Service, Caller, Address);
 }
 
 /// <summary>Writes the report of a run whose results are complete and verified.</summary>
@@ -51,20 +51,20 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
     /// <exception cref="RunFolderException">
     /// The folder belongs to a different campaign, or the id is not a valid folder name.
     /// </exception>
-    public static async Task<RunFolder> Open(RemoteCluster cluster, string id, string root)
+    public static async Task<RunFolder> OpenAsync(RemoteCluster cluster, string id, string root)
     {
-        if (!id.Split('@', 2).All(PlainName.Is))
+        if (!id.Split('@', 2).All(SafeName.IsValid))
         {
-            throw new RunFolderException($"'{id}' is not a valid name; {PlainName.Rule}");
+            throw new RunFolderException($"'{id}' is not a valid name; {SafeName.Rule}");
         }
 
-        var submission = await cluster.Front.Submission(id, cluster.Caller);
+        var submission = await cluster.Service.GetSubmissionAsync(id, cluster.Caller);
         var text = Encoding.UTF8.GetBytes(submission.Text);
-        var status = await cluster.Client.Status(id);
+        var status = await cluster.Client.GetStatusAsync(id);
         var path = Path.Combine(root, id);
         if (Directory.Exists(path))
         {
-            var existing = await RunFolder.Open(path, cluster.Catalog, isMended: true);
+            var existing = await RunFolder.OpenAsync(path, cluster.Catalog, isMended: true);
             if (existing.Manifest.InputHash != RunFolder.HashOf(text))
             {
                 throw new RunFolderException($"{path} is a run of another campaign file than {id} at "
@@ -93,11 +93,11 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
     /// <param name="writeReport">Writes the report if the campaign is complete.</param>
     /// <param name="fetching">Receives the number of results that will be downloaded.</param>
     /// <param name="stop">Cancels the download.</param>
-    public static async Task<RunFolder> Fetch(
+    public static async Task<RunFolder> FetchAsync(
         RemoteCluster cluster, CampaignStatus status, string root, ReportWriter writeReport, Action<long> fetching,
         CancellationToken stop)
     {
-        var folder = await Open(cluster, status.Campaign, root);
+        var folder = await OpenAsync(cluster, status.Campaign, root);
         try
         {
             var isUpToDate = status.ResultHash is not null && status.ResultHash == folder.Manifest.ResultHash
@@ -141,7 +141,7 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
             return earlier;
         }
 
-        var submission = await cluster.Front.Submission(status.Campaign, cluster.Caller);
+        var submission = await cluster.Service.GetSubmissionAsync(status.Campaign, cluster.Caller);
         var campaign = earlier?.Campaign ?? await ReadCampaignAsync(cluster, status, submission.Text);
         var origin = new RunOrigin(cluster.Address, status.Engine);
         var folder = RunFolder.CreateInMemory(
@@ -166,7 +166,7 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
     /// <param name="writeReport">Writes the report if the campaign completes.</param>
     /// <param name="progress">Receives the status after each poll.</param>
     /// <param name="stop">Stops collecting. The campaign keeps running.</param>
-    public async Task<CampaignStatus> Follow(
+    public async Task<CampaignStatus> FollowAsync(
         ReportWriter writeReport, Func<CampaignStatus, Task> progress, CancellationToken stop)
     {
         var status = await CollectAsync(sink => client.FollowAsync(folder.Id, sink, progress, stop));
@@ -174,7 +174,7 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
         return status;
     }
 
-    /// <summary>Collects results until the campaign ends, like <see cref="Follow"/>, but writes no report.</summary>
+    /// <summary>Collects results until the campaign ends, like <see cref="FollowAsync"/>, but writes no report.</summary>
     /// <param name="progress">Receives the status after each poll.</param>
     /// <param name="stop">Stops collecting. The campaign keeps running.</param>
     public async Task<CampaignStatus> FollowWithoutReportAsync(
@@ -188,9 +188,9 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
     private static async Task<Campaign> ReadCampaignAsync(RemoteCluster cluster, CampaignStatus status, string text)
     {
         var hashes = TableReferences.Find(text);
-        var tables = await TableTransfer.DownloadAsync(cluster.Front, hashes, status.Campaign, cluster.Caller);
+        var tables = await TableTransfer.DownloadAsync(cluster.Service, hashes, status.Campaign, cluster.Caller);
         var bytes = Encoding.UTF8.GetBytes(text);
-        var diagnostics = new Problems();
+        var diagnostics = new DiagnosticBag();
         return CampaignFile.Read(status.Campaign, bytes, cluster.Catalog, diagnostics, tables)
             ?? throw new RunFolderException($"{status.Campaign} was accepted by version {status.Engine}, and this is "
                 + $"{ClusterVersion.Compute(cluster.Catalog)}, which cannot read it: {diagnostics.Sorted()[0]}");

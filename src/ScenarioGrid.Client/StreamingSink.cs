@@ -27,7 +27,7 @@ public sealed class StreamingSink : IResultSink, IDisposable
     public long Count => _hashedCells + _buffered.Count;
 
     /// <inheritdoc/>
-    public bool IsSettled(int shard) => Shard.First(shard + 1) <= _hashedCells;
+    public bool IsSettled(int shard) => Shard.FirstCell(shard + 1) <= _hashedCells;
 
     /// <inheritdoc/>
     public void Add(IReadOnlyList<CellResult> results) => _receiver(Record(results));

@@ -14,8 +14,8 @@ public static class TableTransfer
     /// <param name="tables">The tables that the campaign refers to.</param>
     /// <param name="caller">The owner.</param>
     /// <exception cref="GridException">INVALID, CONFLICT, BUSY, FORBIDDEN, TABLE_MISSING, TABLE_DAMAGED.</exception>
-    public static async Task<SubmitAnswer> SubmitAsync(
-        ICampaignFront service, CampaignSubmission submission, TableSet tables, Caller caller)
+    public static async Task<SubmitResponse> SubmitAsync(
+        ICampaignService service, CampaignSubmission submission, TableSet tables, Caller caller)
     {
         for (var attempt = 1; ; attempt++)
         {
@@ -26,7 +26,7 @@ public static class TableTransfer
                     await UploadAsync(service, table, caller);
                 }
 
-                return await service.Submit(submission, caller);
+                return await service.SubmitAsync(submission, caller);
             }
             catch (GridException e)
                 when (e.Code == ErrorCodes.TableMissing && tables.All.Count > 0 && attempt < MaxAttempts)
@@ -43,8 +43,8 @@ public static class TableTransfer
     /// <param name="caller">The user who reads.</param>
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN, TABLE_MISSING, TABLE_DAMAGED, INVALID.</exception>
     public static Task<TableSet> DownloadAsync(
-        ICampaignFront service, IReadOnlyList<string> hashes, string? campaign, Caller caller) =>
-        AssembleAsync(hashes, (hash, offset) => service.ReadTable(hash, offset, campaign, caller));
+        ICampaignService service, IReadOnlyList<string> hashes, string? campaign, Caller caller) =>
+        AssembleAsync(hashes, (hash, offset) => service.ReadTableAsync(hash, offset, campaign, caller));
 
     /// <summary>Joins chunks into tables. Sizes are checked before memory is allocated, and hashes afterwards.
     /// </summary>
@@ -76,14 +76,14 @@ public static class TableTransfer
         $"the cluster's copy of table {hash} does not match its hash; remove the campaigns that use it and submit "
         + "them again");
 
-    private static async Task UploadAsync(ICampaignFront service, Table table, Caller caller)
+    private static async Task UploadAsync(ICampaignService service, Table table, Caller caller)
     {
         var length = table.Bytes.Length;
-        var stored = await service.WriteTable(new TableChunk(table.Hash, length, 0, []), caller);
+        var stored = await service.WriteTableAsync(new TableChunk(table.Hash, length, 0, []), caller);
         while (stored < length)
         {
             var bytes = table.Bytes.Slice(stored, Math.Min(TableChunk.MaxBytes, length - stored)).ToArray();
-            var next = await service.WriteTable(new TableChunk(table.Hash, length, stored, bytes), caller);
+            var next = await service.WriteTableAsync(new TableChunk(table.Hash, length, stored, bytes), caller);
             stored = next > stored
                 ? next
                 : throw new GridException(ErrorCodes.TableMissing, $"table {table.Hash} was deleted during its upload");

@@ -14,8 +14,8 @@ public static class CheckConstants
     /// <param name="file">Name of the file, for messages.</param>
     /// <param name="bytes">Content of the file.</param>
     /// <param name="problems">Receives the errors.</param>
-    public static IReadOnlyList<(string Constant, BigInteger[] Values)> Sweep(
-        string file, byte[] bytes, Problems problems)
+    public static IReadOnlyList<(string Constant, BigInteger[] Values)> ReadSweep(
+        string file, byte[] bytes, DiagnosticBag problems)
     {
         ArgumentNullException.ThrowIfNull(problems);
         var keys = new KeyReader(problems);
@@ -49,7 +49,7 @@ public static class CheckConstants
     }
 
     /// <summary>Parses an override such as <c>n=7</c>. Returns null for any other text.</summary>
-    public static (string Name, BigInteger Value)? Of(string text) =>
+    public static (string Name, BigInteger Value)? ParseOverride(string text) =>
         text?.Split('=', 2) is [var name, var number] && ParseInteger(number) is { } value ? (name, value) : null;
 
     /// <summary>Returns whether a value has at most <see cref="ModelLimits.MaxValueBits"/> bits.</summary>
@@ -75,7 +75,7 @@ public static class CheckConstants
         if (value is null)
         {
             keys.Problems.Add(scalar, "NUMBER_FORMAT",
-                $"{Problem.Quote(scalar.Text)} is not a decimal integer of at most {ModelLimits.MaxValueBits} bits");
+                $"{Diagnostic.Quote(scalar.Text)} is not a decimal integer of at most {ModelLimits.MaxValueBits} bits");
         }
 
         return value ?? 0;

@@ -25,14 +25,14 @@ public sealed class CheckFile
     private SymmetryVerifier _symmetry = new([]);
     private int _parameterCombinations;
 
-    private CheckFile(SpecMap root, Problems problems)
+    private CheckFile(SpecMap root, DiagnosticBag problems)
     {
         _root = root;
         _keys = new KeyReader(problems);
         _declarations = new DeclarationReader(_keys, _binder);
     }
 
-    private Problems Problems => _keys.Problems;
+    private DiagnosticBag Problems => _keys.Problems;
 
     /// <summary>Returns the compiled model, or null after reporting at least one error.</summary>
     /// <param name="file">Name of the file, for messages.</param>
@@ -40,13 +40,13 @@ public sealed class CheckFile
     /// <param name="constants">Values that override constants of the file.</param>
     /// <param name="problems">Receives the errors.</param>
     public static CheckModel? Read(
-        string file, byte[] bytes, IReadOnlyDictionary<string, BigInteger> constants, Problems problems)
+        string file, byte[] bytes, IReadOnlyDictionary<string, BigInteger> constants, DiagnosticBag problems)
     {
         ArgumentNullException.ThrowIfNull(constants);
         ArgumentNullException.ThrowIfNull(problems);
         return SpecReader.Read(file, bytes, problems) is { } node
             && new KeyReader(problems).As<SpecMap>(node, "a model file", "a map") is { } root
-            && !problems.Any
+            && !problems.HasErrors
                 ? new CheckFile(root, problems).ReadModel(constants)
                 : null;
     }
@@ -57,7 +57,7 @@ public sealed class CheckFile
         _keys.Integer(_root, "version", 1, 1, 1);
         _declarations.Read(_root, overrides);
         CheckNames(_root, overrides.Keys, _declarations.Constants.Keys, "constant");
-        if (Problems.Any || CreateLayout() is not { } layout)
+        if (Problems.HasErrors || CreateLayout() is not { } layout)
         {
             return null;
         }
@@ -83,7 +83,7 @@ public sealed class CheckFile
             Problems.Add(_root, "RANGE", $"a model has at most {ModelLimits.MaxRules} properties; split the file");
         }
 
-        if (Problems.Any)
+        if (Problems.HasErrors)
         {
             return null;
         }
@@ -92,18 +92,18 @@ public sealed class CheckFile
         return new CheckModel
         {
             Name = name,
-            About = about,
+            Description = about,
             Constants = _declarations.Constants,
             Layout = layout,
             DeclaredActions = [.. _actionNames.Select(n => new DeclaredAction(n, neverEnabled.Contains(n)))],
             Actions = [.. _instances.Select(instance => instance.Name)],
             DeclarationOfAction = [.. _instances.Select(instance => instance.Action)],
-            Next = compiler.CompileActions(_instances),
+            AddSuccessors = compiler.CompileActions(_instances),
             Rules = [.. _rules.Select(rule => rule.Compile(compiler))],
-            Follows = [.. _leadsTo.Select(rule => rule.Compile(compiler))],
-            Fair = [.. fair.Select(group => group.Select(n => _actionNames.IndexOf(n)).ToHashSet())],
-            Symmetry = [.. symmetry.Select(group => group.Select(layout.FieldOf).ToArray())],
-            IsDeadlockAFault = deadlock is not null,
+            LeadsToProperties = [.. _leadsTo.Select(rule => rule.Compile(compiler))],
+            FairGroups = [.. fair.Select(group => group.Select(n => _actionNames.IndexOf(n)).ToHashSet())],
+            Symmetry = [.. symmetry.Select(group => group.Select(layout.GetField).ToArray())],
+            ChecksDeadlock = deadlock is not null,
             Replay = replay,
         };
     }
@@ -125,7 +125,7 @@ public sealed class CheckFile
     {
         string[] arrays = [.. _declarations.Variables.Where(v => v.Count > 0).Select(v => v.Name)];
         var groups = ReadGroups("symmetry", arrays, "array");
-        if (Problems.Any || !_root.TryGet("symmetry", out var node))
+        if (Problems.HasErrors || !_root.TryGet("symmetry", out var node))
         {
             return [];
         }
@@ -333,12 +333,12 @@ public sealed class CheckFile
     private void CheckNames(SpecNode at, IEnumerable<string> names, IReadOnlyCollection<string> known, string kind)
     {
         // After an exceeded limit, declarations are skipped and their names would be reported as unknown.
-        if (_binder.IsExhausted || Problems.Count > Problems.ShownMax)
+        if (_binder.IsExhausted || Problems.Count > DiagnosticBag.MaxShown)
         {
             return;
         }
 
-        foreach (var name in names.Except(known).Take(Problems.ShownMax))
+        foreach (var name in names.Except(known).Take(DiagnosticBag.MaxShown))
         {
             Problems.Add(at, "UNKNOWN_NAME", $"there is no {kind} '{name}'{Suggestion.Text(name, known)}");
         }

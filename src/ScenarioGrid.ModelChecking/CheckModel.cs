@@ -63,9 +63,9 @@ public sealed record DeclaredAction(string Name, bool IsDeclaredNeverEnabled);
 /// </summary>
 /// <param name="Name">Its name in the model.</param>
 /// <param name="Text">The formula.</param>
-/// <param name="From">Evaluates the premise.</param>
-/// <param name="To">Evaluates the consequence.</param>
-public sealed record LeadsTo(string Name, string Text, Func<ulong, ulong, bool> From, Func<ulong, ulong, bool> To);
+/// <param name="Premise">Evaluates the premise.</param>
+/// <param name="Consequence">Evaluates the consequence.</param>
+public sealed record LeadsTo(string Name, string Text, Func<ulong, ulong, bool> Premise, Func<ulong, ulong, bool> Consequence);
 
 /// <summary>A compiled finite-state model, with its state layout, transition relation and properties.</summary>
 public sealed class CheckModel
@@ -74,7 +74,7 @@ public sealed class CheckModel
     public required string Name { get; init; }
 
     /// <summary>Description of the model.</summary>
-    public string About { get; init; } = "";
+    public string Description { get; init; } = "";
 
     /// <summary>The constants and their values.</summary>
     public required IReadOnlyDictionary<string, BigInteger> Constants { get; init; }
@@ -92,19 +92,19 @@ public sealed class CheckModel
     public required IReadOnlyList<int> DeclarationOfAction { get; init; }
 
     /// <summary>Adds the successors of a state. Throws if an evaluation is undefined.</summary>
-    public required Action<ulong, ulong, Successors> Next { get; init; }
+    public required Action<ulong, ulong, Successors> AddSuccessors { get; init; }
 
     /// <summary>The invariants, followed by the goals.</summary>
     public required IReadOnlyList<StateRule> Rules { get; init; }
 
     /// <summary>The leads-to properties.</summary>
-    public IReadOnlyList<LeadsTo> Follows { get; init; } = [];
+    public IReadOnlyList<LeadsTo> LeadsToProperties { get; init; } = [];
 
     /// <summary>Weakly fair groups of actions, as positions in <see cref="DeclaredActions"/>.</summary>
-    public IReadOnlyList<IReadOnlySet<int>> Fair { get; init; } = [];
+    public IReadOnlyList<IReadOnlySet<int>> FairGroups { get; init; } = [];
 
     /// <summary>True if a state without successors fails the check.</summary>
-    public bool IsDeadlockAFault { get; init; }
+    public bool ChecksDeadlock { get; init; }
 
     /// <summary>The <c>replay</c> section, which maps actions to shocks and attacks in a campaign, or null.</summary>
     public SpecMap? Replay { get; init; }
@@ -119,7 +119,7 @@ public sealed class CheckModel
     internal SearchEvents Events => field ??= new SearchEvents(Rules, DeclaredActions.Count);
 
     /// <summary>Returns the representative of all states that differ only by a symmetry.</summary>
-    public (ulong Low, ulong High) Canonical(ulong low, ulong high)
+    public (ulong Low, ulong High) Canonicalise(ulong low, ulong high)
     {
         if (!HasSymmetry)
         {
@@ -142,7 +142,7 @@ public sealed class CheckModel
         successors.Clear();
         try
         {
-            Next(low, high, successors);
+            AddSuccessors(low, high, successors);
             return null;
         }
         catch (EvaluationException e)
@@ -160,7 +160,7 @@ public sealed class CheckModel
         {
             foreach (var array in arrays)
             {
-                keys[i] = (keys[i] << array.Bits) | ((words[array.Word] >> array.ShiftOf(i + 1)) & array.Mask);
+                keys[i] = (keys[i] << array.Bits) | ((words[array.Word] >> array.GetShift(i + 1)) & array.Mask);
             }
         }
 
@@ -171,7 +171,7 @@ public sealed class CheckModel
             {
                 var array = arrays[column];
                 var bits = (ulong)keys[i] & array.Mask;
-                words[array.Word] = CheckedOperations.Store(words[array.Word], array.ShiftOf(i + 1), array.Mask, bits);
+                words[array.Word] = CheckedOperations.Store(words[array.Word], array.GetShift(i + 1), array.Mask, bits);
                 keys[i] >>= array.Bits;
             }
         }

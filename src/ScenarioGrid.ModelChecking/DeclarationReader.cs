@@ -111,7 +111,7 @@ internal sealed class DeclarationReader(KeyReader keys, FormulaBinder binder)
 
         if (text is "true" or "false")
         {
-            return shape with { High = 1, Start = text == "true" ? 1 : 0, IsSwitch = true };
+            return shape with { High = 1, Initial = text == "true" ? 1 : 0, IsBoolean = true };
         }
 
         if (text.Contains("..", StringComparison.Ordinal))
@@ -125,7 +125,7 @@ internal sealed class DeclarationReader(KeyReader keys, FormulaBinder binder)
             DeclareNamedValue(entry, name, position);
         }
 
-        return shape with { High = names.Length - 1, Words = names };
+        return shape with { High = names.Length - 1, ValueNames = names };
     }
 
     /// <summary>Reads the name and the length of a variable.</summary>
@@ -168,7 +168,7 @@ internal sealed class DeclarationReader(KeyReader keys, FormulaBinder binder)
                 0, "RANGE");
         }
 
-        return shape with { Low = (long)low, High = (long)high, Start = (long)initial };
+        return shape with { Low = (long)low, High = (long)high, Initial = (long)initial };
     }
 
     /// <summary>Declares a named value. Several variables can share it if they list it at the same position.</summary>
@@ -189,7 +189,7 @@ internal sealed class DeclarationReader(KeyReader keys, FormulaBinder binder)
 
     private bool Declare(SpecEntry entry, string name, string kind)
     {
-        if (!keys.IsName(entry.Value.File, entry.Line, entry.Column, name))
+        if (!keys.ValidateName(entry.Value.File, entry.Line, entry.Column, name))
         {
             return false;
         }

@@ -12,31 +12,31 @@ public readonly record struct ExplorationProgress(long Distinct, long Generated,
 /// <param name="Distinct">The number of distinct states found.</param>
 /// <param name="Generated">The number of states generated, including duplicates and the initial state.</param>
 /// <param name="Bytes">The memory in use.</param>
-/// <param name="Firsts">The first state for each search event (see <see cref="StatePart.Firsts"/>).</param>
-public sealed record LevelEnd(long Frontier, long Distinct, long Generated, long Bytes, Found?[] Firsts)
+/// <param name="Firsts">The first state for each search event (see <see cref="StatePartition.Firsts"/>).</param>
+public sealed record LevelSummary(long Frontier, long Distinct, long Generated, long Bytes, FoundState?[] Firsts)
 {
     /// <summary>Combines the reports of all partitions.</summary>
-    public static LevelEnd Of(IEnumerable<LevelEnd> parts) => parts.Aggregate((a, b) => new LevelEnd(
+    public static LevelSummary Combine(IEnumerable<LevelSummary> parts) => parts.Aggregate((a, b) => new LevelSummary(
         a.Frontier + b.Frontier, a.Distinct + b.Distinct, a.Generated + b.Generated, a.Bytes + b.Bytes,
-        [.. a.Firsts.Zip(b.Firsts, Found.First)]));
+        [.. a.Firsts.Zip(b.Firsts, FoundState.Earliest)]));
 }
 
 /// <summary>All partitions of a state space, either in this process or on a cluster.</summary>
-public interface IStateParts
+public interface IStatePartitions
 {
     /// <summary>Ends the current level in every partition.</summary>
-    Task<LevelEnd> NextLevel();
+    Task<LevelSummary> NextLevelAsync();
 
     /// <summary>
     /// Expands a batch of states in each partition and sends the successors to the partitions that own them.
     /// </summary>
     /// <returns>True if the current level has more states to expand.</returns>
-    Task<bool> Expand();
+    Task<bool> ExpandAsync();
 
     /// <summary>
     /// Finds the smallest predecessor of a state in the given level, with the action that connects them.
     /// </summary>
-    Task<Found> Before(int level, ulong low, ulong high);
+    Task<FoundState> FindPredecessorAsync(int level, ulong low, ulong high);
 }
 
 /// <summary>A breadth-first search of all reachable states of a model.</summary>
@@ -55,8 +55,8 @@ public static class Exploration
         CheckModel model, int threads, long maxStates, long memory, Action<ExplorationProgress> progress,
         CancellationToken stop)
     {
-        using var parts = new ThreadParts(model, threads, memory);
-        var outcome = Run(model, parts, maxStates, progress, stop).GetAwaiter().GetResult();
+        using var parts = new LocalPartitions(model, threads, memory);
+        var outcome = RunAsync(model, parts, maxStates, progress, stop).GetAwaiter().GetResult();
         return LivenessChecker.Decide(model, outcome, stop: stop);
     }
 
@@ -66,16 +66,16 @@ public static class Exploration
     /// <param name="maxStates">The number of states after which the search stops.</param>
     /// <param name="progress">Called after every level.</param>
     /// <param name="stop">Cancels the search.</param>
-    public static async Task<CheckOutcome> Run(
-        CheckModel model, IStateParts parts, long maxStates, Action<ExplorationProgress> progress,
+    public static async Task<CheckOutcome> RunAsync(
+        CheckModel model, IStatePartitions parts, long maxStates, Action<ExplorationProgress> progress,
         CancellationToken stop)
     {
         ArgumentNullException.ThrowIfNull(model);
         ArgumentNullException.ThrowIfNull(parts);
         ArgumentNullException.ThrowIfNull(progress);
         var (depth, isComplete) = (0, true);
-        LevelEnd level;
-        for (; (level = await parts.NextLevel()).Frontier > 0; depth++)
+        LevelSummary level;
+        for (; (level = await parts.NextLevelAsync()).Frontier > 0; depth++)
         {
             progress(new ExplorationProgress(level.Distinct, level.Generated, depth + 1, level.Frontier));
             if (level.Distinct > maxStates || level.Firsts[model.Events.Error] is not null)
@@ -84,7 +84,7 @@ public static class Exploration
                 break;
             }
 
-            while (await parts.Expand())
+            while (await parts.ExpandAsync())
             {
                 stop.ThrowIfCancellationRequested();
             }
@@ -99,16 +99,16 @@ public static class Exploration
 }
 
 /// <summary>Partitions that run on threads of this process. All methods complete synchronously.</summary>
-internal sealed class ThreadParts(CheckModel model, int threads, long memory) : IStateParts, IDisposable
+internal sealed class LocalPartitions(CheckModel model, int threads, long memory) : IStatePartitions, IDisposable
 {
     private const int ChunkStates = 1 << 17;
 
-    private readonly StatePart[] _parts =
-        [.. Enumerable.Range(0, threads).Select(p => new StatePart(model, p, threads, memory / threads))];
+    private readonly StatePartition[] _parts =
+        [.. Enumerable.Range(0, threads).Select(p => new StatePartition(model, p, threads, memory / threads))];
 
-    public Task<LevelEnd> NextLevel() => Task.FromResult(LevelEnd.Of(_parts.Select(p => p.NextLevel())));
+    public Task<LevelSummary> NextLevelAsync() => Task.FromResult(LevelSummary.Combine(_parts.Select(p => p.NextLevel())));
 
-    public Task<bool> Expand()
+    public Task<bool> ExpandAsync()
     {
         if (_parts is [var one])
         {
@@ -117,12 +117,12 @@ internal sealed class ThreadParts(CheckModel model, int threads, long memory) : 
 
         var more = new bool[_parts.Length];
         Parallel.For(0, _parts.Length, p => more[p] = _parts[p].Expand(ChunkStates));
-        Parallel.For(0, _parts.Length, p => Array.ForEach(_parts, from => _parts[p].Take(from.OutboxOf(p))));
+        Parallel.For(0, _parts.Length, p => Array.ForEach(_parts, from => _parts[p].Receive(from.GetOutbox(p))));
         return Task.FromResult(more.Contains(true));
     }
 
-    public Task<Found> Before(int level, ulong low, ulong high) => Task.FromResult(_parts.Select(
-        p => p.Before(level, low, high, 0, long.MaxValue)).Aggregate(Found.First)!.Value);
+    public Task<FoundState> FindPredecessorAsync(int level, ulong low, ulong high) => Task.FromResult(_parts.Select(
+        p => p.FindPredecessor(level, low, high, 0, long.MaxValue)).Aggregate(FoundState.Earliest)!.Value);
 
     public void Dispose() => Array.ForEach(_parts, p => p.Dispose());
 }

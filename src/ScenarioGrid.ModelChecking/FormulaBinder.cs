@@ -314,7 +314,7 @@ internal sealed class FormulaBinder
         {
             var foreign = left.Variable is null ? left.Names[0] : right.Names[0];
             throw new FormulaException(
-                $"'{foreign}' is not a value of {variable.Name}; use {string.Join(" | ", variable.Words!)}", offset);
+                $"'{foreign}' is not a value of {variable.Name}; use {string.Join(" | ", variable.ValueNames!)}", offset);
         }
 
         CheckPositions(left, right, offset);

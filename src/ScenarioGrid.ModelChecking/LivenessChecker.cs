@@ -45,14 +45,14 @@ public static class LivenessChecker
         }
 
         var graph = new StateGraph(model, maxBytes, stop);
-        if (!graph.IsWhole)
+        if (!graph.IsComplete)
         {
             return outcome;
         }
 
         var results = outcome.Rules.ToList();
         var first = results.FindIndex(result => result.Kind == RuleKind.LeadsTo);
-        foreach (var (index, rule) in model.Follows.Index())
+        foreach (var (index, rule) in model.LeadsToProperties.Index())
         {
             stop.ThrowIfCancellationRequested();
             var result = DecideRule(model, graph, rule);
@@ -80,9 +80,9 @@ public static class LivenessChecker
             var (low, high) = graph.States[state];
             try
             {
-                var isPremiseTrue = rule.From(low, high);
+                var isPremiseTrue = rule.Premise(low, high);
                 isPremiseEverTrue |= isPremiseTrue;
-                isWaiting[state] = !rule.To(low, high);
+                isWaiting[state] = !rule.Consequence(low, high);
                 if (isPremiseTrue && isWaiting[state])
                 {
                     starts.Add(state);
@@ -90,7 +90,7 @@ public static class LivenessChecker
             }
             catch (EvaluationException e)
             {
-                return e.ToOutcome(rule.Name, ToTrace(model, graph, graph.Way([0], state, null)));
+                return e.ToOutcome(rule.Name, ToTrace(model, graph, graph.FindShortestPath([0], state, null)));
             }
         }
 
@@ -101,14 +101,14 @@ public static class LivenessChecker
             return holds with { Holds = null, NotTested = $"the premise '{premise}' is never true" };
         }
 
-        var reached = graph.Reached(starts, isWaiting);
-        if (graph.Components(reached).FirstOrDefault(states => IsFair(model, graph, states)) is not { } component)
+        var reached = graph.FindReachable(starts, isWaiting);
+        if (graph.FindComponents(reached).FirstOrDefault(states => IsFair(model, graph, states)) is not { } component)
         {
             return holds;
         }
 
-        var suffix = graph.Way(starts, component.Min(), reached);
-        var prefix = graph.Way([0], suffix[0].State, null);
+        var suffix = graph.FindShortestPath(starts, component.Min(), reached);
+        var prefix = graph.FindShortestPath([0], suffix[0].State, null);
         return holds with { Holds = false, Trace = ToTrace(model, graph, prefix.Concat(suffix.Skip(1))) };
     }
 
@@ -116,7 +116,7 @@ public static class LivenessChecker
     private static bool IsFair(CheckModel model, StateGraph graph, List<int> component)
     {
         var inside = component.ToHashSet();
-        return model.Fair.All(group => component.Exists(state => IsDisabledOrStaysInside(state, group)));
+        return model.FairGroups.All(group => component.Exists(state => IsDisabledOrStaysInside(state, group)));
 
         bool IsDisabledOrStaysInside(int state, IReadOnlySet<int> group) => graph.Steps(state)
             .Where(step => step.To != state && group.Contains(model.DeclarationOfAction[step.Action]))
@@ -157,14 +157,14 @@ internal sealed class StateGraph
         }
 
         // Symmetry reduction is not used, because it would confuse array elements along an execution.
-        var start = model.Layout.Start;
+        var start = model.Layout.InitialState;
         NumberOf(((ulong)start, (ulong)(start >> 64)));
         var next = new Successors();
-        for (var s = 0; s < States.Count && IsWhole; s++)
+        for (var s = 0; s < States.Count && IsComplete; s++)
         {
             stop.ThrowIfCancellationRequested();
             next.Clear();
-            model.Next(States[s].Low, States[s].High, next);
+            model.AddSuccessors(States[s].Low, States[s].High, next);
             for (var i = 0; i < next.Count; i++)
             {
                 var (low, high, action) = next[i];
@@ -180,7 +180,7 @@ internal sealed class StateGraph
     public int Count => States.Count;
 
     /// <summary>False if the memory limit was exceeded, in which case some states are missing.</summary>
-    public bool IsWhole => LivenessChecker.EstimateBytes(States.Count, _steps.Count) <= _maxBytes;
+    public bool IsComplete => LivenessChecker.EstimateBytes(States.Count, _steps.Count) <= _maxBytes;
 
     public IEnumerable<(int Action, int To)> Steps(int state)
     {
@@ -191,7 +191,7 @@ internal sealed class StateGraph
     }
 
     /// <summary>Marks the states that are reachable from the given states through allowed states only.</summary>
-    public bool[] Reached(IEnumerable<int> from, bool[] allowed)
+    public bool[] FindReachable(IEnumerable<int> from, bool[] allowed)
     {
         var reached = new bool[Count];
         var open = new Stack<int>(from);
@@ -211,7 +211,7 @@ internal sealed class StateGraph
     }
 
     /// <summary>Returns a shortest path from any of the given states to the target state.</summary>
-    public List<(int Action, int State)> Way(IReadOnlyList<int> from, int to, bool[]? allowed)
+    public List<(int Action, int State)> FindShortestPath(IReadOnlyList<int> from, int to, bool[]? allowed)
     {
         var predecessors = new Dictionary<int, (int Action, int From)>();
         var open = new Queue<int>(from);
@@ -244,7 +244,7 @@ internal sealed class StateGraph
     /// <summary>
     /// Enumerates the strongly connected components of the allowed states (an iterative version of Tarjan 1972).
     /// </summary>
-    public IEnumerable<List<int>> Components(bool[] allowed)
+    public IEnumerable<List<int>> FindComponents(bool[] allowed)
     {
         var (index, low, onStack) = (new int[Count], new int[Count], new bool[Count]);
         var (stack, calls, counter) = (new Stack<int>(), new Stack<(int State, int Edge)>(), 0);

@@ -7,7 +7,7 @@ namespace ScenarioGrid.ModelChecking;
 /// <param name="parts">The partitions that hold the visited states.</param>
 /// <param name="firsts">The first state for each event, indexed by <see cref="CheckModel.Events"/>.</param>
 /// <param name="isExhaustive">True if every reachable state was visited.</param>
-internal sealed class OutcomeBuilder(CheckModel model, IStateParts parts, Found?[] firsts, bool isExhaustive)
+internal sealed class OutcomeBuilder(CheckModel model, IStatePartitions parts, FoundState?[] firsts, bool isExhaustive)
 {
     private readonly Successors _successors = new();
 
@@ -20,14 +20,14 @@ internal sealed class OutcomeBuilder(CheckModel model, IStateParts parts, Found?
             results.Add(await DecideRuleAsync(rule));
         }
 
-        if (model.IsDeadlockAFault)
+        if (model.ChecksDeadlock)
         {
             results.Add(await DecideAbsenceAsync(
                 model.Events.Deadlock, RuleKind.Deadlock, "deadlock", "some action can always be taken"));
         }
 
         results.AddRange(
-            model.Follows.Select(rule => new RuleOutcome(RuleKind.LeadsTo, rule.Name, rule.Text, null, [])));
+            model.LeadsToProperties.Select(rule => new RuleOutcome(RuleKind.LeadsTo, rule.Name, rule.Text, null, [])));
         foreach (var (index, action) in model.DeclaredActions.Index())
         {
             var enabled = model.Events.Enabled(index);
@@ -88,22 +88,22 @@ internal sealed class OutcomeBuilder(CheckModel model, IStateParts parts, Found?
     }
 
     /// <summary>Returns a shortest execution that ends in a state, or in a permutation of it.</summary>
-    private async Task<List<TraceStep>> TraceAsync(Found last)
+    private async Task<List<TraceStep>> TraceAsync(FoundState last)
     {
         var representatives = new Stack<(ulong Low, ulong High)>();
-        for (var found = last; found.Level > 0; found = await parts.Before(found.Level - 1, found.Low, found.High))
+        for (var found = last; found.Level > 0; found = await parts.FindPredecessorAsync(found.Level - 1, found.Low, found.High))
         {
             representatives.Push((found.Low, found.High));
         }
 
         // With symmetry, consecutive representatives need not be connected by an action. Replay the path instead.
-        List<TraceStep> trace = [new TraceStep(null, model.Layout.Start)];
+        List<TraceStep> trace = [new TraceStep(null, model.Layout.InitialState)];
         foreach (var representative in representatives)
         {
             var state = trace[^1].State;
             model.FindSuccessors((ulong)state, (ulong)(state >> 64), _successors);
             var (low, high, action) = Enumerable.Range(0, _successors.Count).Select(i => _successors[i])
-                .First(successor => model.Canonical(successor.Low, successor.High) == representative);
+                .First(successor => model.Canonicalise(successor.Low, successor.High) == representative);
             trace.Add(new TraceStep(model.Actions[action], new UInt128(high, low)));
         }
 

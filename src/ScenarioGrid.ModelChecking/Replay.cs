@@ -29,15 +29,15 @@ public static class Replay
     /// <param name="trace">The counterexample.</param>
     /// <param name="catalog">The kinds that the campaign may use.</param>
     /// <param name="problems">Receives the errors in the replay section.</param>
-    public static Campaign? Of(
-        CheckModel model, IReadOnlyList<TraceStep> trace, ComponentCatalog catalog, Problems problems)
+    public static Campaign? CreateCampaign(
+        CheckModel model, IReadOnlyList<TraceStep> trace, ComponentCatalog catalog, DiagnosticBag problems)
     {
         ArgumentNullException.ThrowIfNull(model);
         ArgumentNullException.ThrowIfNull(trace);
         var (keys, values) = (new KeyReader(problems), new ValueReader(problems));
         if (model.Replay is not { } replay || keys.Map(replay, "actions") is not { } actions
             || keys.Map(replay, "campaign") is not { } campaign || keys.Required(replay, "step") is not { } node
-            || values.Duration(node, "step", 1, 30 * 86_400) is not { } seconds)
+            || values.ReadDuration(node, "step", 1, 30 * 86_400) is not { } seconds)
         {
             return null;
         }
@@ -47,9 +47,9 @@ public static class Replay
         {
             if (actions.TryGet(step.Action!.Split('(')[0], out var found) && found is SpecMap entry
                 && !(entry.TryGet("attack", out _)
-                    && stress.Any(s => s.EndsWith(Flow(entry)[1..], StringComparison.Ordinal))))
+                    && stress.Any(s => s.EndsWith(ToFlowYaml(entry)[1..], StringComparison.Ordinal))))
             {
-                stress.Add(FormattableString.Invariant($"{{at: {i * seconds} s, {Flow(entry)[1..]}"));
+                stress.Add(FormattableString.Invariant($"{{at: {i * seconds} s, {ToFlowYaml(entry)[1..]}"));
             }
         }
 
@@ -58,10 +58,10 @@ public static class Replay
     }
 
     /// <summary>Formats a node as single-line YAML (flow style).</summary>
-    private static string Flow(SpecNode node) => node switch
+    private static string ToFlowYaml(SpecNode node) => node switch
     {
-        SpecMap map => $"{{{string.Join(", ", map.Entries.Select(e => $"{e.Key}: {Flow(e.Value)}"))}}}",
-        SpecList list => $"[{string.Join(", ", list.Items.Select(Flow))}]",
+        SpecMap map => $"{{{string.Join(", ", map.Entries.Select(e => $"{e.Key}: {ToFlowYaml(e.Value)}"))}}}",
+        SpecList list => $"[{string.Join(", ", list.Items.Select(ToFlowYaml))}]",
         SpecScalar scalar => new StringBuilder("\"").Append(scalar.Text.Replace("\"", "\\\"", StringComparison.Ordinal))
             .Append('"').ToString(),
         _ => "",

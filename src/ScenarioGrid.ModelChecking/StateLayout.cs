@@ -8,23 +8,23 @@ namespace ScenarioGrid.ModelChecking;
 /// <param name="Count">Elements of an array; 0 for a single value.</param>
 /// <param name="Low">Lowest value.</param>
 /// <param name="High">Highest value.</param>
-/// <param name="Start">The initial value, which applies to every element of an array.</param>
-/// <param name="Words">The names of the values, or null for integers and Booleans.</param>
+/// <param name="Initial">The initial value, which applies to every element of an array.</param>
+/// <param name="ValueNames">The names of the values, or null for integers and Booleans.</param>
 public sealed record ModelVariable(
-    string Name, int Count, long Low, long High, long Start, IReadOnlyList<string>? Words = null)
+    string Name, int Count, long Low, long High, long Initial, IReadOnlyList<string>? ValueNames = null)
 {
     /// <summary>True for a Boolean variable.</summary>
-    public bool IsSwitch { get; init; }
+    public bool IsBoolean { get; init; }
 
     /// <summary>Formats a value as it is written in a model file.</summary>
-    public string Text(long value)
+    public string Format(long value)
     {
-        if (IsSwitch)
+        if (IsBoolean)
         {
             return value != 0 ? "true" : "false";
         }
 
-        return Words is not null ? Words[(int)value] : value.ToString(CultureInfo.InvariantCulture);
+        return ValueNames is not null ? ValueNames[(int)value] : value.ToString(CultureInfo.InvariantCulture);
     }
 }
 
@@ -39,7 +39,7 @@ internal sealed record StateField(ModelVariable Variable, int Word, int Shift, i
     public ulong Mask { get; } = (ulong)((UInt128.One << Bits) - 1);
 
     /// <summary>Returns the position in the word of the element with an index from 1.</summary>
-    public int ShiftOf(int index) => Variable.Count == 0 ? Shift : Shift + (Bits * (index - 1));
+    public int GetShift(int index) => Variable.Count == 0 ? Shift : Shift + (Bits * (index - 1));
 }
 
 /// <summary>The packing of a model's variables into a state of at most 128 bits, stored as two words.</summary>
@@ -83,17 +83,17 @@ public sealed class StateLayout
     public bool IsWide { get; }
 
     /// <summary>The initial state.</summary>
-    public UInt128 Start => Variables.Aggregate(UInt128.Zero, (state, v) =>
-        Enumerable.Range(1, Math.Max(1, v.Count)).Aggregate(state, (s, i) => With(s, v.Name, i, v.Start)));
+    public UInt128 InitialState => Variables.Aggregate(UInt128.Zero, (state, v) =>
+        Enumerable.Range(1, Math.Max(1, v.Count)).Aggregate(state, (s, i) => With(s, v.Name, i, v.Initial)));
 
     /// <summary>Returns the value of a variable or array element in a state.</summary>
     /// <param name="state">The state.</param>
     /// <param name="name">Name of the variable.</param>
     /// <param name="index">The 1-based array index. It is ignored for a scalar.</param>
-    public long Value(UInt128 state, string name, int index = 1)
+    public long GetValue(UInt128 state, string name, int index = 1)
     {
         var field = _fields[name];
-        var bits = (ulong)(state >> ((WordBits * field.Word) + field.ShiftOf(index))) & field.Mask;
+        var bits = (ulong)(state >> ((WordBits * field.Word) + field.GetShift(index))) & field.Mask;
         return (long)bits + field.Variable.Low;
     }
 
@@ -101,11 +101,11 @@ public sealed class StateLayout
     public UInt128 With(UInt128 state, string name, int index, long value)
     {
         var field = _fields[name];
-        var shift = (WordBits * field.Word) + field.ShiftOf(index);
+        var shift = (WordBits * field.Word) + field.GetShift(index);
         var bits = (ulong)(value - field.Variable.Low);
         return (state & ~((UInt128)field.Mask << shift)) | ((UInt128)bits << shift);
     }
 
     /// <summary>Returns the bits that a variable occupies.</summary>
-    internal StateField FieldOf(string name) => _fields[name];
+    internal StateField GetField(string name) => _fields[name];
 }

@@ -26,7 +26,7 @@ public sealed class StateSet(bool isWide)
 
     /// <summary>Returns the hash key of a state.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static ulong KeyOf(ulong low, ulong high)
+    public static ulong ComputeKey(ulong low, ulong high)
     {
         // For high = 0 every step is invertible, so different states have different keys (Steele et al., SplitMix).
         var key = low + high * 0x9E3779B97F4A7C15;

@@ -110,11 +110,11 @@ internal sealed class Term
 
     /// <summary>Creates a term that reads a scalar, or an element that is known to exist.</summary>
     public static Term Read(ModelVariable variable, int index = 1) =>
-        new(TermKind.Variable, variable.IsSwitch, (variable.Low, variable.High))
+        new(TermKind.Variable, variable.IsBoolean, (variable.Low, variable.High))
         {
             Variable = variable,
             Index = index,
-            Names = variable.Words,
+            Names = variable.ValueNames,
         };
 
     /// <summary>Creates a term that reads an array element.</summary>
@@ -126,10 +126,10 @@ internal sealed class Term
             return Read(array, (int)index.Min);
         }
 
-        var element = new Term(TermKind.Element, array.IsSwitch, (array.Low, array.High), index)
+        var element = new Term(TermKind.Element, array.IsBoolean, (array.Low, array.High), index)
         {
             Variable = array,
-            Names = array.Words,
+            Names = array.ValueNames,
             MayFail = index.MayFail || !isAlwaysValid,
         };
 

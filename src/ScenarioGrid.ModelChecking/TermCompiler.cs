@@ -76,7 +76,7 @@ internal sealed class TermCompiler(StateLayout layout)
     private BinaryExpression EmitAssignment(Term target, Term value, bool mayConflict)
     {
         var variable = target.Variable!;
-        var field = layout.FieldOf(variable.Name);
+        var field = layout.GetField(variable.Name);
         var number = value.IsBoolean
             ? Expression.Condition(Emit(value), Expression.Constant(1L), Expression.Constant(0L))
             : EmitInRange(value, variable.Low, variable.High, variable.Name, isIndex: false);
@@ -157,10 +157,10 @@ internal sealed class TermCompiler(StateLayout layout)
     private BinaryExpression EmitRead(Term term)
     {
         var variable = term.Variable!;
-        var field = layout.FieldOf(variable.Name);
+        var field = layout.GetField(variable.Name);
         var shifted = Expression.RightShift(_state[field.Word], EmitShift(term));
         var bits = Expression.And(shifted, Expression.Constant(field.Mask));
-        return variable.IsSwitch
+        return variable.IsBoolean
             ? Expression.NotEqual(bits, Expression.Constant(0UL))
             : Expression.Add(Expression.Convert(bits, typeof(long)), Expression.Constant(variable.Low));
     }
@@ -169,15 +169,15 @@ internal sealed class TermCompiler(StateLayout layout)
     private Expression EmitShift(Term term)
     {
         var variable = term.Variable!;
-        var field = layout.FieldOf(variable.Name);
+        var field = layout.GetField(variable.Name);
         if (term.Kind == TermKind.Variable)
         {
-            return Expression.Constant(field.ShiftOf(term.Index));
+            return Expression.Constant(field.GetShift(term.Index));
         }
 
         var index = EmitInRange(term.Operands[0], 1, variable.Count, variable.Name, isIndex: true);
         var distance = Expression.Multiply(Expression.Convert(index, typeof(int)), Expression.Constant(field.Bits));
-        return Expression.Add(Expression.Constant(field.ShiftOf(0)), distance);
+        return Expression.Add(Expression.Constant(field.GetShift(0)), distance);
     }
 
     /// <summary>Emits an integer as a long, with a check unless it is known to lie between two bounds.</summary>

@@ -16,11 +16,11 @@ public static class Pipeline
     /// <param name="cells">Runs cells: the grid in this process, or a cluster.</param>
     /// <param name="progress">Receives how far the campaign is.</param>
     /// <param name="stop">Stops; what has arrived is kept.</param>
-    public static Task Run(
+    public static Task RunAsync(
         RunFolder folder, ICellSource cells, Action<RunProgress> progress, CancellationToken stop)
     {
         var plan = PlanOf(folder);                                                   // Campaigns, Cells
-        return cells.Run(plan, folder.Results, folder.Add, progress, stop);          // Scenarios, Instances, Measures
+        return cells.RunAsync(plan, folder.Results, folder.Add, progress, stop);          // Scenarios, Instances, Measures
     }
 
     /// <summary>Writes the report of a run whose results are there.</summary>
@@ -35,18 +35,18 @@ public static class Pipeline
     }
 
     /// <summary>What the results of a run come to.</summary>
-    /// <param name="folder">The run; not a large one, see <see cref="RunTally"/>.</param>
+    /// <param name="folder">The run; not a large one, see <see cref="LargeRunSummary"/>.</param>
     /// <param name="withSeries">True to run a few cells again: for their paths over time, and for what loops add unless
     /// the run has kept it.</param>
     public static RunOutcome Outcome(RunFolder folder, bool withSeries)
     {
         var plan = PlanOf(folder);
         var results = folder.Results;
-        var frontier = Frontier.Of(folder.Campaign, plan.Cells, results);
-        var looped = RunSeries.Looped(folder.Campaign, frontier);
-        var kept = LoopTable.Read(folder, looped);
+        var frontier = Frontier.Compute(folder.Campaign, plan.Cells, results);
+        var looped = DiagnosticReruns.Looped(folder.Campaign, frontier);
+        var kept = FeedbackTable.Read(folder, looped);
         var (series, loops, ledgers, service) = withSeries
-            ? RunSeries.Of(plan, frontier, kept is null ? looped : []) : ([], [], [], null);
+            ? DiagnosticReruns.Of(plan, frontier, kept is null ? looped : []) : ([], [], [], null);
         var provenance = new Provenance(
             folder.Id, folder.Manifest.Engine, folder.Manifest.InputHash,
             CellResult.Hash(results), folder.Manifest.Machine);

@@ -1,4 +1,4 @@
 using ScenarioGrid.Models;
 using ScenarioGrid.Silo.Hosting;
 
-return await SiloProgram.Run(args, BuiltInComponents.Catalog);
+return await SiloProgram.RunAsync(args, BuiltInComponents.Catalog);

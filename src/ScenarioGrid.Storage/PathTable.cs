@@ -9,7 +9,7 @@ namespace ScenarioGrid.Storage;
 /// written, in <c>worlds</c> what is judged of the others.</summary>
 /// <param name="folder">The run that is computed.</param>
 /// <param name="earlier">A run of the same campaign with fewer paths, or null.</param>
-public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPathValues
+public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPathValueCache
 {
     /// <summary>Names of the two folders.</summary>
     public const string Expected = "paths", Others = "worlds";
@@ -22,7 +22,7 @@ public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPa
         folder.Grid.Count * folder.Campaign.Paths * folder.Campaign.Measures.Count * sizeof(double) <= BytesMost;
 
     /// <inheritdoc/>
-    public IReadOnlyList<WorldPaths> Read(long cell) => earlier is null ? []
+    public IReadOnlyList<StressCasePaths> Read(long cell) => earlier is null ? []
         : [.. new[] { Expected, Others }.SelectMany(table => Read(PathOf(earlier, table, cell)))];
 
     /// <summary>The measure of the first objective on every path of a cell, by which the worst one is found; null where
@@ -30,13 +30,13 @@ public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPa
     public static double[]? Ranking(RunFolder folder, long cell)
     {
         ArgumentNullException.ThrowIfNull(folder);
-        return !folder.IsInMemory && folder.Campaign is { Rare: null, Objectives: [var first, ..] }
+        return !folder.IsInMemory && folder.Campaign is { RareEvent: null, Objectives: [var first, ..] }
             && new PathTable(folder).Read(PathOf(folder, Expected, cell)) is [var world, ..]
             ? world.Values[first.Measure] : null;
     }
 
     /// <inheritdoc/>
-    public void Write(long cell, IReadOnlyList<WorldPaths> worlds)
+    public void Write(long cell, IReadOnlyList<StressCasePaths> worlds)
     {
         ArgumentNullException.ThrowIfNull(worlds);
         try
@@ -56,17 +56,17 @@ public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPa
     private static string PathOf(RunFolder run, string table, long cell) =>
         Path.Combine(run.FullPath, table, FormattableString.Invariant($"part-{cell}.parquet"));
 
-    private void Write(string path, long cell, WorldPaths[] worlds)
+    private void Write(string path, long cell, StressCasePaths[] worlds)
     {
         int[] measures = [.. Enumerable.Range(0, folder.Campaign.Measures.Count)
             .Where(m => worlds[0].Values[m] is not null)];
         DataField[] fields =
         [
             new DataField<long>("cell"), new DataField<int>("path"), new DataField<string>("settings"),
-            .. measures.Select(m => new DataField<double>(CellTable.Column(folder.Campaign.Measures[m].Name, null))),
+            .. measures.Select(m => new DataField<double>(ResultTable.Column(folder.Campaign.Measures[m].Name, null))),
         ];
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
-        AtomicFile.Write(path, to => SealedParquet.Write(to, fields, async group =>
+        AtomicFile.Write(path, to => ChecksummedParquet.WriteAsync(to, fields, async group =>
         {
             await group.WriteAsync<long>(fields[0], worlds.SelectMany(w => Enumerable.Repeat(cell, w.Count)).ToArray());
             await group.WriteAsync<int>(fields[1], worlds.SelectMany(w => Enumerable.Range(0, w.Count)).ToArray());
@@ -76,22 +76,22 @@ public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPa
             {
                 await group.WriteAsync<double>(field, worlds.SelectMany(w => w.Values[measure]!).ToArray());
             }
-        }, SealedParquet.Compressed).GetAwaiter().GetResult());
+        }, ChecksummedParquet.Compressed).GetAwaiter().GetResult());
     }
 
     /// <summary>"twap.window=1800 pool.liquidity=4E+07": read by people in queries, and back by us.</summary>
-    private string Text(double[] settings) => string.Join(' ', folder.Grid.Axes.Concat(folder.Campaign.Worlds.Axes)
+    private string Text(double[] settings) => string.Join(' ', folder.Grid.Axes.Concat(folder.Campaign.StressCases.Axes)
         .Zip(settings, (axis, value) => FormattableString.Invariant($"{axis.Name}={value:R}")));
 
     private static double[] Settings(string text) => [.. text.Split(' ', StringSplitOptions.RemoveEmptyEntries)
         .Select(s => double.Parse(s.AsSpan(s.LastIndexOf('=') + 1), CultureInfo.InvariantCulture))];
 
     /// <summary>The worlds of a file; none where it is missing or damaged, for then they are run again.</summary>
-    private IReadOnlyList<WorldPaths> Read(string path)
+    private IReadOnlyList<StressCasePaths> Read(string path)
     {
         try
         {
-            return ReadFile(path).GetAwaiter().GetResult();
+            return ReadFileAsync(path).GetAwaiter().GetResult();
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException)
         {
@@ -99,9 +99,9 @@ public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPa
         }
     }
 
-    private async Task<IReadOnlyList<WorldPaths>> ReadFile(string path)
+    private async Task<IReadOnlyList<StressCasePaths>> ReadFileAsync(string path)
     {
-        using var file = new MemoryStream(SealedParquet.Read(path));
+        using var file = new MemoryStream(ChecksummedParquet.Read(path));
         await using var reader = await ParquetReader.CreateAsync(file);
         using var group = reader.OpenRowGroupReader(0);
         var fields = reader.Schema.GetDataFields();
@@ -117,9 +117,9 @@ public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPa
         }
 
         double[]?[] values = [.. folder.Campaign.Measures.Select(
-            m => columns.GetValueOrDefault(CellTable.Column(m.Name, null)))];
+            m => columns.GetValueOrDefault(ResultTable.Column(m.Name, null)))];
         int[] starts = [.. Enumerable.Range(0, rows).Where(row => paths[row] == 0), rows];
         return [.. starts.Zip(starts.Skip(1), (first, end) =>
-            new WorldPaths(Settings(settings[first]!), [.. values.Select(v => v?[first..end])]))];
+            new StressCasePaths(Settings(settings[first]!), [.. values.Select(v => v?[first..end])]))];
     }
 }

@@ -88,9 +88,9 @@ internal sealed class ResultIndex(long cells)
             return 0;
         }
 
-        long estimates = result.Estimates.Length + result.Worlds.Sum(world => world.Length);
-        long residuals = result.Noise.Sum(noise => noise.Length);
-        var objects = 4 + result.Worlds.Count + result.Noise.Count;
+        long estimates = result.Estimates.Length + result.StressCases.Sum(world => world.Length);
+        long residuals = result.Residuals.Sum(noise => noise.Length);
+        var objects = 4 + result.StressCases.Count + result.Residuals.Count;
         return estimates * Unsafe.SizeOf<Estimate>() + residuals * sizeof(float) + objects * ObjectBytes;
     }
 }

@@ -45,11 +45,11 @@ public sealed partial class RunFolder
         }
     }
 
-    private async Task<IReadOnlyList<CellResult>> ReadPart(int shard)
+    private async Task<IReadOnlyList<CellResult>> ReadPartAsync(int shard)
     {
         try
         {
-            var results = await _table.Read(ShardFiles.GetPartPath(shard));
+            var results = await _table.ReadAsync(ShardFiles.GetPartPath(shard));
             return results.Select(r => r.Cell).SequenceEqual(
                 Enumerable.Range(0, CellsOf(shard)).Select(i => First(shard) + i))
                 ? results
@@ -65,7 +65,7 @@ public sealed partial class RunFolder
     {
         try
         {
-            SealedParquet.Read(file);
+            ChecksummedParquet.Read(file);
         }
         catch (InvalidDataException e)
         {

@@ -127,13 +127,13 @@ public sealed partial class RunFolder
             return open.Results;
         }
 
-        return IsLarge ? ReadShard(shard).GetAwaiter().GetResult() : _index.GetRange(First(shard), CellsOf(shard));
+        return IsLarge ? ReadShardAsync(shard).GetAwaiter().GetResult() : _index.GetRange(First(shard), CellsOf(shard));
     }
 
     /// <summary>Finds out what is there. Parts of a large run are not read, as long as nobody wants to mend it: they
     /// are whole, or not there.</summary>
     /// <param name="isMended">True to take damaged results for missing ones.</param>
-    private async Task Load(bool isMended)
+    private async Task LoadAsync(bool isMended)
     {
         // Journals first: a run that goes on may turn one into a part while we read, never a part into a journal.
         var journals = new Dictionary<int, IReadOnlyList<CellResult>>();
@@ -151,7 +151,7 @@ public sealed partial class RunFolder
                     CheckFile(ShardFiles.GetPartPath(shard));
                 }
 
-                (!IsLarge ? await ReadPart(shard)
+                (!IsLarge ? await ReadPartAsync(shard)
                     : Enumerable.Range(0, CellsOf(shard)).Select(i => new CellResult(First(shard) + i, [], null)))
                     .ToList().ForEach(_index.Add);
             }
@@ -173,11 +173,11 @@ public sealed partial class RunFolder
         }
     }
 
-    private async Task<Dictionary<long, CellResult>> ReadShard(int shard)
+    private async Task<Dictionary<long, CellResult>> ReadShardAsync(int shard)
     {
         var results = new Dictionary<long, CellResult>();
         var journal = Journal.Read(ShardFiles.GetJournalPath(shard)).Results;
-        IReadOnlyList<CellResult> part = File.Exists(ShardFiles.GetPartPath(shard)) ? await ReadPart(shard) : [];
+        IReadOnlyList<CellResult> part = File.Exists(ShardFiles.GetPartPath(shard)) ? await ReadPartAsync(shard) : [];
         foreach (var result in part.Concat(journal))
         {
             results[result.Cell] = result;

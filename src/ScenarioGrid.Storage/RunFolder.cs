@@ -13,7 +13,7 @@ namespace ScenarioGrid.Storage;
 public sealed partial class RunFolder : IDisposable
 {
     private readonly CellGrid _grid;
-    private readonly CellTable _table;
+    private readonly ResultTable _table;
     private RunManifest _manifest;
     private FileStream? _hold;
     private string? _path;
@@ -24,7 +24,7 @@ public sealed partial class RunFolder : IDisposable
         Campaign = campaign;
         _manifest = manifest;
         _grid = new CellGrid(campaign.Sweep, campaign.Seed);
-        _table = new CellTable(campaign, _grid);
+        _table = new ResultTable(campaign, _grid);
         _index = new ResultIndex(_grid.Count);
     }
 
@@ -82,12 +82,12 @@ public sealed partial class RunFolder : IDisposable
     /// <param name="isMended">True for who goes on with the run: damaged results count as missing then.</param>
     /// <exception cref="RunFolderException">It is no run folder, damaged, of a newer schema, or its campaign is no
     /// longer valid.</exception>
-    public static async Task<RunFolder> Open(string path, ComponentCatalog catalog, bool isMended = false)
+    public static async Task<RunFolder> OpenAsync(string path, ComponentCatalog catalog, bool isMended = false)
     {
         var manifest = RunManifest.Read(Path.Combine(path, "manifest.json"));
         var campaign = RunInputs.Read(path, manifest.InputHash, catalog);
         var folder = new RunFolder(path, campaign, manifest);
-        await folder.Load(isMended);
+        await folder.LoadAsync(isMended);
         return folder;
     }
 
@@ -183,7 +183,7 @@ public sealed partial class RunFolder : IDisposable
     {
         for (var number = 1; ; number++)
         {
-            var name = id ?? PlainName.Numbered(Campaign.Name, number);
+            var name = id ?? SafeName.AppendNumber(Campaign.Name, number);
             var path = Path.Combine(root, name);
             if (id is null && Directory.Exists(path))
             {

@@ -47,7 +47,7 @@ internal static class RunInputs
             throw new RunFolderException($"{file} was changed after the run began; put it back, or start a new run");
         }
 
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         return CampaignFile.Read(file, bytes, catalog, problems, ReadTables(path, bytes))
             ?? throw new RunFolderException(problems.Sorted()[0].ToString());
     }
@@ -56,7 +56,7 @@ internal static class RunInputs
     {
         try
         {
-            return BoundedFile.ReadAllBytes(file, SpecText.BytesMax);
+            return BoundedFile.ReadAllBytes(file, SpecText.MaxBytes);
         }
         catch (IOException e)
         {

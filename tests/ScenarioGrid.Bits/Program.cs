@@ -7,7 +7,7 @@ using ScenarioGrid.Kernel.Numerics;
 // Prints a SHA-256 hash of the outputs of LaneMath and Philox, and then whether SIMD instructions were used.
 // LaneMathBitsTests runs this program with different instruction sets disabled, and checks that the hash is the same.
 using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-var draws = new Tick(0, 1, 1, 0, 4_000, PhiloxKey.Of(2024, "bits"), PhiloxKey.Of(2024, "shared"));
+var draws = new Tick(0, 1, 1, 0, 4_000, PhiloxKey.Create(2024, "bits"), PhiloxKey.Create(2024, "shared"));
 for (var i = 0; i < draws.Vectors; i++)
 {
     var (first, second) = (draws.Words(0, i), draws.Words(1, i));

@@ -10,7 +10,7 @@ internal static class ConsoleRun
 
     private static readonly SemaphoreSlim s_one = new(1, 1);
 
-    public static Task<Ended> Of(params string[] args) => Of(() => ConsoleApp.Run(args));
+    public static Task<Ended> Of(params string[] args) => Of(() => ConsoleApp.RunAsync(args));
 
     /// <summary>The same for a part of the console.</summary>
     public static async Task<Ended> Of(Func<Task<int>> run)

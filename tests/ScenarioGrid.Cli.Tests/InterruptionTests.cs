@@ -27,7 +27,7 @@ public sealed class InterruptionTests : IDisposable
 
         child.Signal(signal);
 
-        (await child.End()).Expect(Exit.Interrupted);
+        (await child.End()).Expect(ExitCode.Interrupted);
     }
 
     [Fact]
@@ -38,7 +38,7 @@ public sealed class InterruptionTests : IDisposable
             new() { ["TMPDIR"] = temporary.FullName },
             "query", "blocked", "select 1", "--timeout", "0.1s", "--runs", _folder.Path);
 
-        (await child.End()).Expect(Exit.TimedOut);
+        (await child.End()).Expect(ExitCode.TimedOut);
 
         Assert.Empty(temporary.GetDirectories("scenariogrid-*"));
     }

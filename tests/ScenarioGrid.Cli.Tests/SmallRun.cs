@@ -20,7 +20,7 @@ public sealed class SmallRun : IAsyncLifetime
     internal Ended Ended { get; private set; } = null!;
 
     public async Task InitializeAsync() =>
-        Ended = (await ConsoleRun.Of("run", File, "--runs", Root, "--id", "done")).Expect(Exit.Ok);
+        Ended = (await ConsoleRun.Of("run", File, "--runs", Root, "--id", "done")).Expect(ExitCode.Ok);
 
     public Task DisposeAsync()
     {

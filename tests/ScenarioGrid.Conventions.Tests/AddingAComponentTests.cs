@@ -32,11 +32,11 @@ public partial class AddingAComponentTests
     [Fact]
     public void The_campaign_of_the_guide_runs()
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         var campaign = CampaignFile.Read(Yaml(), BuiltInComponents.Catalog, problems, Page);
         Assert.True(campaign is not null, string.Join('\n', problems.Sorted()));
         var plan = new ScenarioPlan(campaign! with { Paths = 64 });
-        var runner = new CellRunner(plan, ScenarioFactory.Instances(plan), Cells(plan));
+        var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), Cells(plan));
         while (!runner.IsDone)
         {
             runner.Advance(long.MaxValue / 2);
@@ -44,7 +44,7 @@ public partial class AddingAComponentTests
 
         var results = runner.TakeResults();
         Assert.All(results, r => Assert.Null(r.Error));
-        var frontier = Frontier.Of(plan.Campaign, plan.Cells, results);
+        var frontier = Frontier.Compute(plan.Campaign, plan.Cells, results);
         Assert.Equal(plan.Cells.Count, frontier.Cells.Count);
         Assert.InRange(frontier.IsOnFrontier.Count(kept => kept), 2, frontier.Cells.Count - 1);
     }

@@ -14,7 +14,7 @@ public class ExampleTests
     {
         var broken = Repository.Files("examples", ".yaml").SelectMany(file =>
         {
-            var problems = new Problems();
+            var problems = new DiagnosticBag();
             var bytes = File.ReadAllBytes(Path.Combine(Repository.Root, file));
             CampaignFile.Read(file, bytes, BuiltInComponents.Catalog, problems);
             return problems.Sorted().Select(p => p.ToString());

@@ -63,7 +63,7 @@ public partial class ReferenceCaseTests
             return false;
         }
 
-        if (!row.IsThroughOracle)
+        if (!row.UsesTestOracle)
         {
             // A member must be used as well as declared.
             return code.Any(file => file.Types.Contains(names[0]))

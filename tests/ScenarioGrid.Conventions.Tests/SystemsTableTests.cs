@@ -31,7 +31,7 @@ public partial class SystemsTableTests
         var kinds = Rows().SelectMany(r => Quoted().Matches(r[2])).Select(m => m.Groups[1].Value)
             .Where(k => !catalog.Components.ContainsKey(k) && !catalog.Shocks.ContainsKey(k)
                 && !keys.Contains(k) && !k.StartsWith("models/", StringComparison.Ordinal) && k != "check");
-        var measures = catalog.Components.Values.SelectMany(k => k.Ports.Where(p => p.Over != Over.None)
+        var measures = catalog.Components.Values.SelectMany(k => k.Ports.Where(p => p.Aggregation != Aggregation.None)
             .Select(p => p.Name)).ToHashSet(StringComparer.Ordinal);
         var unknown = Rows().SelectMany(r => Quoted().Matches(r[3])).Select(m => m.Groups[1].Value)
             .Where(m => !measures.Contains(m) && !keys.Contains(m));

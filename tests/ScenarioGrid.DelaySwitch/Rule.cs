@@ -24,7 +24,7 @@ internal sealed record Rule(
             .Select(ReadLine)];
 
     /// <summary>Returns the last rule that matches a pair of ports.</summary>
-    public static Rule Of(Rule[] rules, string from, string to) =>
+    public static Rule FindMatch(Rule[] rules, string from, string to) =>
         rules.LastOrDefault(r => (r.From == "*" || r.From == from) && (r.To == "*" || r.To == to)) ?? None;
 
     private static Rule ReadLine(string line)

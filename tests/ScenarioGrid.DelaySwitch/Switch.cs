@@ -33,7 +33,7 @@ internal sealed class Switch : IDisposable
         {
             for (var k = 0; k < _ruleByLink.Length; k++)
             {
-                _ruleByLink[k] = Rule.Of(rules, _ports[k / _ports.Length].Name, _ports[k % _ports.Length].Name);
+                _ruleByLink[k] = Rule.FindMatch(rules, _ports[k / _ports.Length].Name, _ports[k % _ports.Length].Name);
             }
         }
     }
@@ -61,7 +61,7 @@ internal sealed class Switch : IDisposable
 
     private void Receive(int from)
     {
-        var buffer = new byte[Tap.FrameBytesMax];
+        var buffer = new byte[Tap.MaxFrameBytes];
         while (true)
         {
             var length = _ports[from].Read(buffer);

@@ -9,7 +9,7 @@ namespace ScenarioGrid.DelaySwitch;
 internal sealed partial class Tap : IDisposable
 {
     /// <summary>Maximum frame size: 1,500 bytes of payload plus an Ethernet header with a VLAN tag.</summary>
-    public const int FrameBytesMax = 1518;
+    public const int MaxFrameBytes = 1518;
 
     private const nuint SetInterface = 0x400454ca; // TUNSETIFF of linux/if_tun.h
     private const short IsTap = 0x0002; // IFF_TAP

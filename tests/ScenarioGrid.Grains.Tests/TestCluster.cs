@@ -23,7 +23,7 @@ public sealed class TestCluster : IAsyncDisposable
     public IGrainFactory Grains => Cluster.Client;
 
     /// <summary>The campaign service of the silo that the client is connected to.</summary>
-    public ICampaignFront Front => Grains.GetGrain<IFrontGrain>(0);
+    public ICampaignService Service => Grains.GetGrain<ICampaignServiceGrain>(0);
 
     /// <summary>The job store that all silos share.</summary>
     public MemoryStore Store { get; private init; } = null!;
@@ -35,7 +35,7 @@ public sealed class TestCluster : IAsyncDisposable
     /// <param name="wrapStore">Wraps the store for each silo. Pass null to use the store directly.</param>
     public static async Task<TestCluster> Start(
         int silos, TimeSpan? sliceTimeout = null, AdmissionLimits? limits = null,
-        Func<ILedgerStore, ILedgerStore>? wrapStore = null)
+        Func<IJobStore, IJobStore>? wrapStore = null)
     {
         var builder = new InProcessTestClusterBuilder((short)silos);
         var store = new MemoryStore(TimeProvider.System);
@@ -53,10 +53,10 @@ public sealed class TestCluster : IAsyncDisposable
     /// <summary>Runs a campaign to its end and collects its results.</summary>
     public async Task<(CampaignStatus Status, List<CellResult> Results)> Run(CampaignSubmission submission)
     {
-        var client = new CampaignClient(Front, Caller.Local);
+        var client = new CampaignClient(Service, Caller.Local);
         var results = new List<CellResult>();
         using var stop = new CancellationTokenSource(TimeSpan.FromSeconds(120));
-        var campaign = (await client.Submit(submission)).Campaign;
+        var campaign = (await client.SubmitAsync(submission)).Campaign;
         using var sink = new StreamingSink([], results.AddRange);
         var status = await client.FollowAsync(campaign, sink, null, stop.Token);
         return (status, results);

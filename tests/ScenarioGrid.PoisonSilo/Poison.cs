@@ -39,9 +39,9 @@ public sealed class Poison(Poison.Parameters p) : Component
         public Quantity<Number> Endless { get; init; } = new(0);
     }
 
-    public Lane<Number> Value { get; } = Lane.Output<Number>(0, Over.Final);
+    public Lane<Number> Value { get; } = Lane.Output<Number>(0, Aggregation.Final);
 
-    [Holds("usd")]
+    [Balance("usd")]
     public Lane<Usd> Held { get; } = Lane.State<Usd>(1);
 
     public override void Step(in Tick tick)

@@ -7,4 +7,4 @@ using ScenarioGrid.Silo.Hosting;
 // it prints the stored results of a campaign instead of starting a silo.
 return args is ["rows", var url, var tokenFile, var campaign]
   ? await Rows.Print(url, tokenFile, campaign)
-  : await SiloProgram.Run(args, new ComponentCatalog(BuiltInComponents.Assembly, typeof(Poison).Assembly));
+  : await SiloProgram.RunAsync(args, new ComponentCatalog(BuiltInComponents.Assembly, typeof(Poison).Assembly));

@@ -23,7 +23,7 @@ internal static class Rows
         using var http = new HttpClient { BaseAddress = new Uri(url), Timeout = TimeSpan.FromSeconds(10) };
         http.DefaultRequestHeaders.Authorization = new("Bearer", await File.ReadAllTextAsync(tokenFile));
         var status = JsonSerializer.Deserialize<JsonElement>(await Get(http, $"/api/v1/campaigns/{campaign}"));
-        var shards = Shard.Of(status.GetProperty("cells").GetInt64());
+        var shards = Shard.CountShards(status.GetProperty("cells").GetInt64());
         var rows = 0;
         for (var shard = 0; shard < shards; shard++)
         {
@@ -52,7 +52,7 @@ internal static class Rows
     }
 
     private static string ComputeHash(CellResult result) =>
-        Convert.ToHexStringLower(SHA256.HashData(result.CanonicalBytes()))[..16];
+        Convert.ToHexStringLower(SHA256.HashData(result.ToCanonicalBytes()))[..16];
 
     private static Task<byte[]> Get(HttpClient http, string path) =>
         http.GetByteArrayAsync(new Uri(path, UriKind.Relative));

@@ -40,8 +40,8 @@ public class CasesTests
     public void Sweeping_an_uncertainty_or_scheduling_a_stress_after_the_horizon_is_an_error(
         string name, string message)
     {
-        var problems = new Problems();
-        Assert.Null(CampaignFile.Read(Written.Case(name), BuiltInComponents.Catalog, problems));
+        var problems = new DiagnosticBag();
+        Assert.Null(CampaignFile.Read(TestCampaigns.ReadCase(name), BuiltInComponents.Catalog, problems));
         Assert.Contains(message, problems.ToString(), StringComparison.Ordinal);
     }
 
@@ -54,5 +54,5 @@ public class CasesTests
     }
 
     private static RunOutcome Run(string name, int paths) =>
-        Band.Outcome(Written.Campaign(Written.Case(name)) with { Paths = paths });
+        CampaignRuns.RunAllCells(TestCampaigns.Parse(TestCampaigns.ReadCase(name)) with { Paths = paths });
 }

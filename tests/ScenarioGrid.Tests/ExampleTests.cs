@@ -79,8 +79,8 @@ public class ExampleTests
     public void Few_paths_of_an_example_run_to_the_pinned_bits(string example)
     {
         var read = Read(example);
-        var paths = read.Rare is null ? Paths : RareSpec.Group * RareSpec.GroupsLeast;
-        var campaign = read with { Paths = paths, Worlds = Worlds.None };
+        var paths = read.RareEvent is null ? Paths : RareEventSpec.GroupSize * RareEventSpec.MinGroups;
+        var campaign = read with { Paths = paths, StressCases = StressCaseSet.None };
         var last = new ScenarioPlan(campaign).Cells.Count - 1;
         var results = Run(campaign, [0, last / 2, last]);
         Assert.All(results, r => Assert.Null(r.Error));
@@ -96,7 +96,7 @@ public class ExampleTests
     [Fact]
     public void Dearer_gas_makes_liquidations_later_at_the_same_settings()
     {
-        var campaign = Read("coupled-crisis") with { Paths = Paths, Worlds = Worlds.None };
+        var campaign = Read("coupled-crisis") with { Paths = Paths, StressCases = StressCaseSet.None };
         double Late(double severity)
         {
             var shocks = campaign.Shocks.Select(s => s.Name != "rush" ? s
@@ -114,7 +114,7 @@ public class ExampleTests
     private static IReadOnlyList<CellResult> Run(Campaign campaign, long[] cells)
     {
         var plan = new ScenarioPlan(campaign);
-        var runner = new CellRunner(plan, ScenarioFactory.Instances(plan), cells);
+        var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), cells);
         while (!runner.IsDone)
         {
             runner.Advance(long.MaxValue / 2);
@@ -125,7 +125,7 @@ public class ExampleTests
 
     private static Campaign Read(string example)
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         var file = Path.Combine(Folder, example + ".yaml");
         var campaign = CampaignFile.Read(file, File.ReadAllBytes(file), BuiltInComponents.Catalog, problems);
         Assert.True(campaign is not null, string.Join('\n', problems.Sorted()));

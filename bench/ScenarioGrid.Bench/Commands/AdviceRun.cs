@@ -17,10 +17,10 @@ public static class AdviceRun
     /// <param name="args">Campaign files, and options.</param>
     public static int Run(string[] args)
     {
-        var paths = ReferenceRun.Option(args, "--paths", 1024);
-        var heldOutPaths = ReferenceRun.Option(args, "--world-paths", 256);
-        var caseCount = ReferenceRun.Option(args, "--worlds", 10);
-        var seed = (ulong)ReferenceRun.Option(args, "--seed", 1);
+        var paths = ReferenceRun.GetIntOption(args, "--paths", 1024);
+        var heldOutPaths = ReferenceRun.GetIntOption(args, "--world-paths", 256);
+        var caseCount = ReferenceRun.GetIntOption(args, "--worlds", 10);
+        var seed = (ulong)ReferenceRun.GetIntOption(args, "--seed", 1);
         Console.WriteLine(FormattableString.Invariant($"""
             Recommendations use up to {paths} paths. They are scored on up to {heldOutPaths} other paths in {caseCount}
             stress cases drawn with seed {seed}. Each risk factor is followed by its severity, where 0 is the base
@@ -29,27 +29,27 @@ public static class AdviceRun
         var (recommended, naive) = (new List<double>(), new List<double>());
         foreach (var file in args.Where(a => a.EndsWith(".yaml", StringComparison.Ordinal)))
         {
-            var problems = new Problems();
+            var problems = new DiagnosticBag();
             var campaign = CampaignFile.Read(file, File.ReadAllBytes(file), BuiltInComponents.Catalog, problems)
                 ?? throw new InvalidOperationException(problems.ToString());
             Console.WriteLine($"\n{campaign.Name}");
-            if (campaign.Thresholds.Count == 0 || campaign.Objectives.Count == 0
+            if (campaign.Limits.Count == 0 || campaign.Objectives.Count == 0
                 || campaign.Sweep.Design != Design.Grid)
             {
                 Console.WriteLine("  skipped: the campaign needs limits, objectives and a full grid");
                 continue;
             }
 
-            var trial = Trial.Of(
+            var trial = RecommendationTrial.Evaluate(
                 campaign with { Paths = Math.Min(paths, campaign.Paths) }, heldOutPaths, caseCount, seed);
-            if (trial.Worlds.Count == 0)
+            if (trial.Cases.Count == 0)
             {
                 Console.WriteLine("  skipped: no configuration passes in any stress case");
                 continue;
             }
 
             recommended.Add(Print(trial, "recommended", trial.Recommendation));
-            naive.Add(Print(trial, "chosen from the base case alone", trial.Expected));
+            naive.Add(Print(trial, "chosen from the base case alone", trial.BaseCaseRecommendation));
             Print(trial);
         }
 
@@ -59,13 +59,13 @@ public static class AdviceRun
         return 0;
     }
 
-    private static double Print(Trial trial, string label, Recommendation advice)
+    private static double Print(RecommendationTrial trial, string label, Recommendation advice)
     {
         var cell = (int)advice.Cell.Index;
-        var ratio = trial.Means[cell] / trial.Means.Max();
+        var ratio = trial.MeanScores[cell] / trial.MeanScores.Max();
         Console.WriteLine($"  {label}: {Describe(trial, cell)}, {Percent(ratio)} of the best"
             + (advice.Passes ? "" : "; no configuration passed in the original run"));
-        foreach (var stressCase in trial.Worlds.Where((_, w) => trial.Worths[w][cell] == 0))
+        foreach (var stressCase in trial.Cases.Where((_, w) => trial.Scores[w][cell] == 0))
         {
             Console.WriteLine($"    scores zero in: {stressCase.Name}");
         }
@@ -73,20 +73,20 @@ public static class AdviceRun
         return ratio;
     }
 
-    private static void Print(Trial trial)
+    private static void Print(RecommendationTrial trial)
     {
-        var best = Array.IndexOf(trial.Means, trial.Means.Max());
-        Console.WriteLine($"  best in hindsight: {Describe(trial, best)}, of {trial.Means.Length} configurations"
-            + $" in {trial.Worlds.Count} stress cases"
-            + (trial.Hopeless > 0 ? $"; {trial.Hopeless} more cases were skipped because nothing passes" : ""));
+        var best = Array.IndexOf(trial.MeanScores, trial.MeanScores.Max());
+        Console.WriteLine($"  best in hindsight: {Describe(trial, best)}, of {trial.MeanScores.Length} configurations"
+            + $" in {trial.Cases.Count} stress cases"
+            + (trial.InfeasibleCaseCount > 0 ? $"; {trial.InfeasibleCaseCount} more cases were skipped because nothing passes" : ""));
     }
 
-    private static string Describe(Trial trial, int cell)
+    private static string Describe(RecommendationTrial trial, int cell)
     {
         var axes = trial.Campaign.Sweep.Axes;
         var settings = new CellGrid(trial.Campaign.Sweep, trial.Campaign.Seed).Settings(cell);
         return $"cell {cell} ({string.Join(", ", axes.Select((a, i) => $"{a.Name} {a.Label(settings[i])}"))}),"
-            + $" score {trial.Means[cell].ToString("0.00", CultureInfo.InvariantCulture)}";
+            + $" score {trial.MeanScores[cell].ToString("0.00", CultureInfo.InvariantCulture)}";
     }
 
     private static void Summarise(string label, List<double> ratios) => Console.WriteLine(ratios.Count == 0

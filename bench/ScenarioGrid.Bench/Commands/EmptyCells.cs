@@ -19,7 +19,7 @@ public sealed class EmptyComponent(EmptyComponent.Parameters p) : Component
         public Quantity<Number> Level { get; init; } = new(1);
     }
 
-    public Lane<Number> Value { get; } = Lane.Output<Number>(0, Over.Final);
+    public Lane<Number> Value { get; } = Lane.Output<Number>(0, Aggregation.Final);
 
     public override void Step(in Tick tick) => Value.Span.Fill(p.Level);
 }
@@ -29,8 +29,8 @@ public static class EmptyCells
 {
     public static int Run(string[] args) => Task.Run(async () =>
     {
-        var count = ReferenceRun.Option(args, "--count", 200_000);
-        var workers = ReferenceRun.Option(args, "--workers", Environment.ProcessorCount);
+        var count = ReferenceRun.GetIntOption(args, "--count", 200_000);
+        var workers = ReferenceRun.GetIntOption(args, "--workers", Environment.ProcessorCount);
         var text = $$"""
             version: 1
             campaign: empty
@@ -46,10 +46,10 @@ public static class EmptyCells
             objectives:
               any: minimise nothing.value.mean
             """;
-        await using var grid = await EmbeddedGrid.Start(ReferenceCampaign.Catalog, workers);
-        var client = new CampaignClient(grid.Front, Caller.Local);
+        await using var grid = await EmbeddedGrid.StartAsync(ReferenceCampaign.Catalog, workers);
+        var client = new CampaignClient(grid.Service, Caller.Local);
         var (clock, cpu) = (Stopwatch.StartNew(), Process.GetCurrentProcess().TotalProcessorTime);
-        var campaign = (await client.Submit(new CampaignSubmission(text, 8))).Campaign;
+        var campaign = (await client.SubmitAsync(new CampaignSubmission(text, 8))).Campaign;
         var done = 0;
         using var sink = new StreamingSink([], results => done += results.Count);
         await client.FollowAsync(campaign, sink, null, CancellationToken.None);

@@ -15,16 +15,16 @@ public static class FirstCells
 {
     public static int Run(string file, int cells, bool isWarm)
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         var campaign = CampaignFile.Read(file, File.ReadAllBytes(file), BuiltInComponents.Catalog, problems)
             ?? throw new InvalidOperationException(problems.ToString());
         var plan = new ScenarioPlan(campaign);
-        var runner = new CellRunner(plan, ScenarioFactory.Instances(plan), new long[cells]);
+        var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), new long[cells]);
         if (isWarm)
         {
             var begin = CpuSeconds();
             var warmUp = new WarmUp(BuiltInComponents.Catalog, TimeProvider.System);
-            warmUp.Run(RunInline, () => false).GetAwaiter().GetResult();
+            warmUp.RunAsync(RunInline, () => false).GetAwaiter().GetResult();
             Console.Write(FormattableString.Invariant($"warm after {CpuSeconds() - begin:0.0} s of CPU; "));
         }
 
@@ -34,7 +34,7 @@ public static class FirstCells
             var begin = CpuSeconds();
             while (runner.TakeResults().Count == 0)
             {
-                runner.Advance(CellRunner.WindowOf(plan));
+                runner.Advance(CellRunner.GetTimeSliceSize(plan));
             }
 
             seconds[i] = CpuSeconds() - begin;

@@ -15,25 +15,25 @@ public static class InstanceCosts
 {
     public static int Run(string file, int blockPaths)
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         var campaign = CampaignFile.Read(file, File.ReadAllBytes(file), BuiltInComponents.Catalog, problems)
             ?? throw new InvalidOperationException(problems.ToString());
         var plan = new ScenarioPlan(campaign with { Paths = 8192 }, blockPaths);
-        var instances = ScenarioFactory.Instances(plan);
+        var instances = ScenarioFactory.CreateInstances(plan);
         // The extra element in the last dimension holds the time of the whole tick.
         var times = new float[plan.Blocks, campaign.Ticks, instances.Length + 1];
         ScenarioBlock? block = null;
         for (var index = 0; index < plan.Blocks; index++)
         {
-            block = ScenarioFactory.Block(plan, plan.Cells.Settings(plan.Cells.Count / 2), instances, index, block);
+            block = ScenarioFactory.StartBlock(plan, plan.Cells.Settings(plan.Cells.Count / 2), instances, index, block);
             for (var tick = 0; tick < campaign.Ticks; tick++)
             {
                 var begin = Stopwatch.GetTimestamp();
-                block.OpenTick(tick);
+                block.BeginTick(tick);
                 for (var i = 0; i < instances.Length; i++)
                 {
                     var start = Stopwatch.GetTimestamp();
-                    block.StepOne(i, tick);
+                    block.StepInstance(i, tick);
                     times[index, tick, i] = (float)Stopwatch.GetElapsedTime(start).TotalNanoseconds;
                 }
 

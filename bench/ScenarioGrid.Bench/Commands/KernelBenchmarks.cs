@@ -23,7 +23,7 @@ public class KernelBenchmarks
     [GlobalSetup]
     public void Setup()
     {
-        _tick = new Tick(1, 2, 1, 0, Paths, PhiloxKey.Of(1, "bench"), PhiloxKey.Of(1, ""));
+        _tick = new Tick(1, 2, 1, 0, Paths, PhiloxKey.Create(1, "bench"), PhiloxKey.Create(1, ""));
         for (var i = 0; i < _tick.Vectors; i++)
         {
             _tick.Uniform(0, i).Store(_x, i);

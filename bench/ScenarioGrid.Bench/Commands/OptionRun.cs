@@ -28,7 +28,7 @@ public static class OptionRun
             var sum = Vec.Zero;
             for (var i = 0; i < Options / Vec.Width; i++)
             {
-                var g = OptionGreeks.Of(At(0, i), At(1, i), At(4, i), At(5, i), At(2, i), At(3, i), At(6, i));
+                var g = OptionGreeks.Compute(At(0, i), At(1, i), At(4, i), At(5, i), At(2, i), At(3, i), At(6, i));
                 sum += g.Value + g.Delta + g.Gamma + g.Vega + g.Theta + 1e-300 * (g.Vanna + g.Volga + g.Charm);
             }
 
@@ -40,7 +40,7 @@ public static class OptionRun
             for (var i = 0; i < Options / Vec.Width; i++)
             {
                 var forward = At(0, i) * LaneMath.Exp((At(2, i) - At(3, i)) * At(4, i));
-                sum += ImpliedVolatility.Deviation(At(7, i), forward, At(1, i), At(6, i));
+                sum += ImpliedVolatility.ComputeStdDev(At(7, i), forward, At(1, i), At(6, i));
             }
 
             return sum;
@@ -106,17 +106,17 @@ public static class OptionRun
               instances: {eth: {kind: gbm-market, spot: 100 USD, volatility: 80 %/yr}}
             objectives: {efficiency: maximise eth.price.mean}
             """;
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         var campaign = CampaignFile.Read("steps.yaml", System.Text.Encoding.UTF8.GetBytes(text),
             BuiltInComponents.Catalog, problems) ?? throw new InvalidOperationException(problems.ToString());
         var plan = new ScenarioPlan(campaign, ScenarioPlan.DefaultBlockPaths);
         var (price, statistics) = (campaign.IndexOfMeasure("eth.price"), campaign.Statistics.ToList());
         Measure("path-steps", 252.0 * campaign.Paths, () =>
         {
-            var runner = new CellRunner(plan, ScenarioFactory.Instances(plan), [0]);
+            var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), [0]);
             while (!runner.IsDone)
             {
-                runner.Advance(CellRunner.WindowOf(plan));
+                runner.Advance(CellRunner.GetTimeSliceSize(plan));
             }
 
             return runner.TakeResults()[0].At(price, statistics.IndexOf("mean"), statistics.Count).Value;

@@ -17,9 +17,9 @@ public static class ReferenceRun
 {
     public static int Run(string[] args)
     {
-        var paths = Option(args, "--paths", 163_840);
-        var block = Option(args, "--block", ScenarioPlan.DefaultBlockPaths);
-        var workers = Option(args, "--workers", 1);
+        var paths = GetIntOption(args, "--paths", 163_840);
+        var block = GetIntOption(args, "--block", ScenarioPlan.DefaultBlockPaths);
+        var workers = GetIntOption(args, "--workers", 1);
         var text = ReferenceCampaign.Text(paths / workers, args.Contains("--filter"));
         if (workers > 1)
         {
@@ -41,7 +41,7 @@ public static class ReferenceRun
     }
 
     /// <summary>Returns the value of an integer command-line option, or the default if it is absent.</summary>
-    public static int Option(string[] args, string name, int defaultValue)
+    public static int GetIntOption(string[] args, string name, int defaultValue)
     {
         var at = Array.IndexOf(args, name);
         return at < 0 ? defaultValue : int.Parse(args[at + 1], null);
@@ -59,11 +59,11 @@ public static class ReferenceRun
 
     private static CellResult RunBare(ScenarioPlan plan)
     {
-        var runner = new CellRunner(plan, ScenarioFactory.Instances(plan),
+        var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan),
             Enumerable.Range(0, (int)plan.Cells.Count).Select(c => (long)c));
         while (!runner.IsDone)
         {
-            runner.Advance(CellRunner.WindowOf(plan));
+            runner.Advance(CellRunner.GetTimeSliceSize(plan));
         }
 
         return runner.TakeResults()[0];
@@ -71,7 +71,7 @@ public static class ReferenceRun
 
     private static TimedResult TimeGrains(ScenarioPlan plan, int workers) => Task.Run(async () =>
     {
-        await using var grid = await EmbeddedGrid.Start(ReferenceCampaign.Catalog, workers);
+        await using var grid = await EmbeddedGrid.StartAsync(ReferenceCampaign.Catalog, workers);
         var warm = plan.Campaign.Text.Replace($"paths: {plan.Campaign.Paths}", "paths: 65536",
             StringComparison.Ordinal);
         await Submit(grid, "warm-up", warm, plan.BlockPaths);
@@ -83,8 +83,8 @@ public static class ReferenceRun
 
     private static async Task<List<CellResult>> Submit(EmbeddedGrid grid, string id, string text, int block)
     {
-        var client = new CampaignClient(grid.Front, Caller.Local);
-        await client.Submit(new CampaignSubmission(text, block, Id: id));
+        var client = new CampaignClient(grid.Service, Caller.Local);
+        await client.SubmitAsync(new CampaignSubmission(text, block, Id: id));
         var results = new List<CellResult>();
         using var sink = new StreamingSink([], results.AddRange);
         await client.FollowAsync(id, sink, null, CancellationToken.None);

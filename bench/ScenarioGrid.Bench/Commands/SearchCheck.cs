@@ -20,22 +20,22 @@ internal static class SearchCheck
 {
     public static int Run(string runFolder)
     {
-        using var folder = RunFolder.Open(runFolder, BuiltInComponents.Catalog).GetAwaiter().GetResult();
+        using var folder = RunFolder.OpenAsync(runFolder, BuiltInComponents.Catalog).GetAwaiter().GetResult();
         var campaign = folder.Campaign;
         var known = folder.Read().ToDictionary(r => r.Cell);
         var (all, rough) = (known.Values.Sum(CountPaths), WithScreeningPaths(campaign));
         var (steps, fullRuns) = (0L, 0);
-        var found = new BalanceSearch(campaign, (cells, isRough, reason) =>
+        var found = new AdaptiveSearch(campaign, (cells, isRough, reason) =>
         {
             var results = isRough ? Compute(rough, cells) : [.. cells.Select(c => known[c])];
             steps += results.Sum(CountPaths);
             fullRuns += isRough ? 0 : cells.Count;
             Console.Error.WriteLine($"{reason}: {cells.Count} cells");
             return Task.FromResult<IReadOnlyList<CellResult>>(results);
-        }).Run().GetAwaiter().GetResult();
+        }).RunAsync().GetAwaiter().GetResult();
 
-        var (grid, search) = (Frontier.Choice(campaign, folder.Grid, known.Values),
-            Frontier.Choice(campaign, folder.Grid, found));
+        var (grid, search) = (Frontier.Recommend(campaign, folder.Grid, known.Values),
+            Frontier.Recommend(campaign, folder.Grid, found));
         var searchChoice = search.Recommendation?.Cell.Index;
         var gridChoice = grid.Recommendation?.Cell.Index;
         var coverage = Coverage(search, grid);
@@ -49,11 +49,11 @@ internal static class SearchCheck
 
     private static Campaign WithScreeningPaths(Campaign campaign)
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         var root = (SpecMap)SpecReader.Read(
             campaign.Name, System.Text.Encoding.UTF8.GetBytes(campaign.Text), problems)!;
         return CampaignOverrides.Read(campaign.Name, root,
-            [FormattableString.Invariant($"paths={BalanceSearch.RoughPaths(campaign)}")], BuiltInComponents.Catalog,
+            [FormattableString.Invariant($"paths={AdaptiveSearch.GetScreeningPaths(campaign)}")], BuiltInComponents.Catalog,
             problems)!;
     }
 
@@ -62,7 +62,7 @@ internal static class SearchCheck
         var plan = new ScenarioPlan(campaign, ScenarioPlan.DefaultBlockPaths);
         return [.. cells.Chunk(16).AsParallel().SelectMany(chunk =>
         {
-            var runner = new CellRunner(plan, ScenarioFactory.Instances(plan), chunk);
+            var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), chunk);
             while (!runner.IsDone)
             {
                 runner.Advance(long.MaxValue / 2);
@@ -74,7 +74,7 @@ internal static class SearchCheck
 
     /// <summary>Returns the number of paths simulated for a cell, summed over its base and stress cases.</summary>
     private static long CountPaths(CellResult result) => result.Error is not null ? 0
-        : result.Estimates[0].Paths + result.Worlds.Where(w => w.Length > 0).Sum(w => (long)w.Max(e => e.Paths));
+        : result.Estimates[0].Paths + result.StressCases.Where(w => w.Length > 0).Sum(w => (long)w.Max(e => e.Paths));
 
     /// <summary>
     /// Returns the hypervolume of the search's passing cells as a share of that of all passing cells. The reference
@@ -91,7 +91,7 @@ internal static class SearchCheck
 
         // Scale the objectives to similar magnitudes to avoid losing precision.
         double[] Scaled(double[] point) => [.. point.Select((v, o) => worst[o] == 0 ? v : v / Math.Abs(worst[o]))];
-        return Hypervolume.Of([.. searchPoints.Select(Scaled)], Scaled(worst), directions)
-            / Hypervolume.Of([.. points.Select(Scaled)], Scaled(worst), directions);
+        return Hypervolume.Compute([.. searchPoints.Select(Scaled)], Scaled(worst), directions)
+            / Hypervolume.Compute([.. points.Select(Scaled)], Scaled(worst), directions);
     }
 }

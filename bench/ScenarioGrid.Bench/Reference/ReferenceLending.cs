@@ -60,7 +60,7 @@ public sealed class ReferenceLending(ReferenceLending.Parameters p) : Component
 
     public Lane<Token> Sale { get; } = Lane.Push<Token>("venue.sale");
 
-    public Lane<Usd> BadDebt { get; } = Lane.Output<Usd>(0, Over.Final);
+    public Lane<Usd> BadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     public override void Start(in Tick tick)
     {

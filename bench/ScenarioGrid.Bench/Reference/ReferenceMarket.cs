@@ -16,7 +16,7 @@ public sealed class ReferenceMarket : Component
     private const double PriceStart = 1000, Volatility = 0.90, YearsPerTick = 1.0 / 52560;
     private const double JumpProbability = 0.002, JumpMean = -0.08, JumpDeviation = 0.05;
 
-    public Lane<UsdPerToken> Price { get; } = Lane.Output<UsdPerToken>(PriceStart, Over.Final);
+    public Lane<UsdPerToken> Price { get; } = Lane.Output<UsdPerToken>(PriceStart, Aggregation.Final);
 
     public override void Step(in Tick tick)
     {

@@ -14,7 +14,7 @@ public sealed class ReferenceOracle : Component
 
     public Lane<UsdPerToken> Spot { get; } = Lane.Input<UsdPerToken>("venue.spot");
 
-    public Lane<UsdPerToken> Ring { get; } = Lane.State<UsdPerToken>(PriceStart, Samples);
+    public Lane<UsdPerToken> Window { get; } = Lane.State<UsdPerToken>(PriceStart, Samples);
 
     public Lane<UsdPerToken> Sum { get; } = Lane.State<UsdPerToken>(Samples * PriceStart);
 
@@ -25,8 +25,8 @@ public sealed class ReferenceOracle : Component
         for (var i = 0; i < tick.Vectors; i++)
         {
             var newest = Spot[i];
-            var next = Sum[i] + (newest - Ring[(tick.Index + Samples - 1) % Samples, i]);
-            Ring[(tick.Index + Samples - 1) % Samples, i] = newest;
+            var next = Sum[i] + (newest - Window[(tick.Index + Samples - 1) % Samples, i]);
+            Window[(tick.Index + Samples - 1) % Samples, i] = newest;
             Sum[i] = next;
             Mean[i] = next * (1.0 / Samples);
         }

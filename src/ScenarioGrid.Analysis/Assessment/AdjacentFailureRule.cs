@@ -20,7 +20,7 @@ internal sealed class AdjacentFailureRule : IFindingRule
             .ToHashSet<string?>();
         var worstStep = recommendation.Reasons
             .Where(step => numericParameters.Contains(step.Parameter))
-            .Where(step => step.Neighbour?.Thresholds.Any(limit => limit.Verdict == Verdict.Fail) == true)
+            .Where(step => step.Neighbour?.Limits.Any(limit => limit.Verdict == Verdict.Fail) == true)
             .MinBy(step => GetMargin(step.Neighbour!));
         if (worstStep?.Neighbour is { } neighbour)
         {
@@ -33,5 +33,5 @@ internal sealed class AdjacentFailureRule : IFindingRule
         }
     }
 
-    private static double GetMargin(MeasuredCell cell) => cell.Thresholds.Min(limit => limit.Margin);
+    private static double GetMargin(EvaluatedCell cell) => cell.Limits.Min(limit => limit.Margin);
 }

@@ -45,17 +45,17 @@ public sealed class AssessmentContext
     public IReadOnlyDictionary<long, CellResult> Results { get; }
 
     /// <summary>The current configuration; null if the campaign names none or it has no result.</summary>
-    public MeasuredCell? Current { get; }
+    public EvaluatedCell? Current { get; }
 
     /// <summary>
     /// The configuration that reports describe: the recommended one, otherwise the current one, otherwise the first
     /// cell with the best verdict. Null if no cell has a result.
     /// </summary>
-    public MeasuredCell? Reported { get; }
+    public EvaluatedCell? Reported { get; }
 
     /// <summary>The current configuration and then the reported one, each once.</summary>
-    public IEnumerable<MeasuredCell> CurrentAndReported =>
-        new[] { Current, Reported }.OfType<MeasuredCell>().DistinctBy(cell => cell.Index);
+    public IEnumerable<EvaluatedCell> CurrentAndReported =>
+        new[] { Current, Reported }.OfType<EvaluatedCell>().DistinctBy(cell => cell.Index);
 
     /// <summary>Returns a statistic of a measure in a cell, or null if the cell has no result.</summary>
     public Estimate? GetEstimate(long cell, int measure, string statistic)
@@ -86,7 +86,7 @@ public sealed class AssessmentContext
         return value is { } number && double.IsFinite(number) ? number : null;
     }
 
-    private static int Rank(MeasuredCell cell) => cell switch
+    private static int Rank(EvaluatedCell cell) => cell switch
     {
         { Passes: true, IsTested: true } => 0,
         { Passes: true } => 1,

@@ -38,9 +38,9 @@ internal sealed class BlockedAttackRule : IFindingRule
         double? GetValue(long? inCell, string port, string statistic) =>
             context.GetValue(inCell, $"{attack.Name}.{port}", statistic);
 
-        var obstacle = (Obstacle)(int)(GetValue(cell, "obstacle", "p50") ?? 0);
+        var obstacle = (AttackBlocker)(int)(GetValue(cell, "obstacle", "p50") ?? 0);
         var attemptRate = GetValue(cell, "engaged", "mean") ?? 0;
-        if (attemptRate > 0 && obstacle < Obstacle.Reach)
+        if (attemptRate > 0 && obstacle < AttackBlocker.Unreachable)
         {
             return null;
         }
@@ -55,17 +55,17 @@ internal sealed class BlockedAttackRule : IFindingRule
             .With("currentSuccessRate", GetValue(current, "success", "mean"));
     }
 
-    private static FindingCode GetCode(Obstacle obstacle) => obstacle switch
+    private static FindingCode GetCode(AttackBlocker obstacle) => obstacle switch
     {
-        Obstacle.Means => FindingCode.AttackOverBudget,
-        Obstacle.Cost => FindingCode.AttackUnprofitable,
-        Obstacle.Reach => FindingCode.AttackOutOfReach,
-        Obstacle.Arbitrage => FindingCode.AttackHiddenByArbitrage,
-        Obstacle.Horizon => FindingCode.AttackExceedsHorizon,
+        AttackBlocker.InsufficientBudget => FindingCode.AttackOverBudget,
+        AttackBlocker.Cost => FindingCode.AttackUnprofitable,
+        AttackBlocker.Unreachable => FindingCode.AttackOutOfReach,
+        AttackBlocker.Arbitrage => FindingCode.AttackHiddenByArbitrage,
+        AttackBlocker.Horizon => FindingCode.AttackExceedsHorizon,
         _ => FindingCode.AttackWithoutOpportunity,
     };
 
     /// <summary>Returns Info if the configuration itself deters the attack, and Warning for any other reason.</summary>
-    private static FindingSeverity GetSeverity(Obstacle obstacle) =>
-        obstacle is Obstacle.Cost or Obstacle.Reach ? FindingSeverity.Info : FindingSeverity.Warning;
+    private static FindingSeverity GetSeverity(AttackBlocker obstacle) =>
+        obstacle is AttackBlocker.Cost or AttackBlocker.Unreachable ? FindingSeverity.Info : FindingSeverity.Warning;
 }

@@ -33,7 +33,7 @@ internal sealed class BoundaryOptimumRule : IFindingRule
             return null;
         }
 
-        var (lowest, highest) = axis.Ends;
+        var (lowest, highest) = axis.Bounds;
         if (value == lowest && value > parameter.Low)
         {
             return FindingCode.OptimumAtLowestValue;
@@ -48,7 +48,7 @@ internal sealed class BoundaryOptimumRule : IFindingRule
         var cell = recommendation.Cell;
         foreach (var stepBack in recommendation.Reasons.Where(reason => reason.Parameter == axis.Name))
         {
-            var gainedStressCases = stepBack.Neighbour!.Held < cell.Held && cell.Held < cell.Worlds.Count;
+            var gainedStressCases = stepBack.Neighbour!.PassedCaseCount < cell.PassedCaseCount && cell.PassedCaseCount < cell.StressCases.Count;
             var gainedOnObjective = stepBack.Changes
                 .Zip(campaign.Objectives, (change, objective) =>
                     change.Change == Change.Worse && CanImprove(campaign, objective, change.From))
@@ -63,6 +63,6 @@ internal sealed class BoundaryOptimumRule : IFindingRule
     }
 
     private static bool CanImprove(Campaign campaign, ObjectiveSpec objective, double value) => objective.Maximise
-        ? value < campaign.HighestOf(objective.Measure, objective.Statistic)
-        : value > campaign.BoundsOf(objective.Measure).Lowest;
+        ? value < campaign.GetUpperBound(objective.Measure, objective.Statistic)
+        : value > campaign.GetBounds(objective.Measure).Lowest;
 }

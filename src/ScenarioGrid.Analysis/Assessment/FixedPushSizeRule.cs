@@ -8,7 +8,7 @@ internal sealed class FixedPushSizeRule : IFindingRule
     public IEnumerable<Finding> Apply(AssessmentContext context)
     {
         var campaign = context.Campaign;
-        if (context.Reported is not { Passes: true } || campaign.Thresholds.Count == 0)
+        if (context.Reported is not { Passes: true } || campaign.Limits.Count == 0)
         {
             yield break;
         }
@@ -27,7 +27,7 @@ internal sealed class FixedPushSizeRule : IFindingRule
             return false;
         }
 
-        var isVaried = campaign.Sweep.Axes.Concat(campaign.Worlds.Axes)
+        var isVaried = campaign.Sweep.Axes.Concat(campaign.StressCases.Axes)
             .Any(axis => axis.Name == $"{instance.Name}.sizing");
         var choices = instance.Kind.Parameters[sizing].Choices;
         return !isVaried && choices?[(int)instance.Values[sizing]] == "fixed";

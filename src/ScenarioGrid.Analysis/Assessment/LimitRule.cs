@@ -9,9 +9,9 @@ internal sealed class LimitRule : IFindingRule
     public IEnumerable<Finding> Apply(AssessmentContext context) =>
         context.CurrentAndReported.SelectMany(cell => Apply(context, cell));
 
-    private static IEnumerable<Finding> Apply(AssessmentContext context, MeasuredCell cell)
+    private static IEnumerable<Finding> Apply(AssessmentContext context, EvaluatedCell cell)
     {
-        foreach (var (limit, outcome) in context.Campaign.Thresholds.Zip(cell.Thresholds))
+        foreach (var (limit, outcome) in context.Campaign.Limits.Zip(cell.Limits))
         {
             if (outcome.Verdict == Verdict.Pass)
             {

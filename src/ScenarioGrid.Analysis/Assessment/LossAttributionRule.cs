@@ -26,13 +26,13 @@ internal sealed class LossAttributionRule : IFindingRule
     private static IEnumerable<MeasureSpec> GetSums(Campaign campaign)
     {
         // A cost breakdown is reported in a table of its own.
-        if (campaign.Ledger.Count > 0)
+        if (campaign.Costs.Count > 0)
         {
             return [];
         }
 
         return campaign.Objectives.Select(objective => objective.Measure)
-            .Union(campaign.Thresholds.Select(limit => limit.Measure))
+            .Union(campaign.Limits.Select(limit => limit.Measure))
             .Select(index => campaign.Measures[index])
             .Where(measure => measure.Terms.Count > 1);
     }

@@ -15,7 +15,7 @@ internal sealed class MissingStressRule : IFindingRule
     public IEnumerable<Finding> Apply(AssessmentContext context)
     {
         var campaign = context.Campaign;
-        if (context.Frontier.Recommendation is not { Passes: true } || campaign.Thresholds.Count == 0)
+        if (context.Frontier.Recommendation is not { Passes: true } || campaign.Limits.Count == 0)
         {
             return [];
         }

@@ -14,7 +14,7 @@ internal sealed class RareEventRule : IFindingRule
     public IEnumerable<Finding> Apply(AssessmentContext context)
     {
         var campaign = context.Campaign;
-        if (campaign.Rare is not { } rareEvent)
+        if (campaign.RareEvent is not { } rareEvent)
         {
             yield break;
         }
@@ -23,7 +23,7 @@ internal sealed class RareEventRule : IFindingRule
         {
             Subject = campaign.Measures[rareEvent.Measure].Name,
         };
-        var probability = Proportion.UpperBound(0, campaign.PathsFirst / MaxPathWeight, Estimate.Upper);
+        var probability = Proportion.UpperBound(0, campaign.InitialPaths / MaxPathWeight, Estimate.OneSidedLevel);
         yield return finding.With("probability", probability);
     }
 }

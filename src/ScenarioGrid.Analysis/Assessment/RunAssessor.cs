@@ -13,15 +13,15 @@ namespace ScenarioGrid.Analysis.Assessment;
 /// <param name="cellCount">The number of cells of the campaign.</param>
 /// <param name="currentCell">The cell of the current configuration; null if the campaign names none.</param>
 /// <param name="evaluate">Compares a result with the limits; null if the campaign sets no limits.</param>
-public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResult, MeasuredCell>? evaluate)
+public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResult, EvaluatedCell>? evaluate)
 {
     private long _done;
     private long _errors;
     private long _passing;
     private long _passingAndTested;
     private long _undecided;
-    private MeasuredCell? _current;
-    private MeasuredCell? _firstPassingUntested;
+    private EvaluatedCell? _current;
+    private EvaluatedCell? _firstPassingUntested;
 
     /// <summary>True if the campaign sets at least one limit.</summary>
     public bool HasLimits => evaluate is not null;
@@ -30,7 +30,7 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
     public static RunAssessor Create(Campaign campaign, CellGrid grid) => new(
         grid.Count,
         campaign.Current,
-        campaign.Thresholds.Count == 0 ? null : result => Frontier.Measured(campaign, grid, result));
+        campaign.Limits.Count == 0 ? null : result => Frontier.EvaluateCell(campaign, grid, result));
 
     /// <summary>Assesses a run whose cells are all in memory, and applies every <see cref="IFindingRule"/>.</summary>
     /// <param name="context">The campaign with its results and recommendation.</param>
@@ -73,7 +73,7 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
     }
 
     /// <summary>Adds one cell that has already been compared with the limits.</summary>
-    public void Add(MeasuredCell cell)
+    public void Add(EvaluatedCell cell)
     {
         _done++;
         if (cell.Index == currentCell && HasLimits)

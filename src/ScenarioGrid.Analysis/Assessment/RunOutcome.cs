@@ -17,11 +17,11 @@ public sealed record RunOutcome(
     IReadOnlyList<CellSeries> Series, Provenance Provenance)
 {
     /// <summary>What loops add in the cells that the report speaks of; may be empty.</summary>
-    public IReadOnlyList<CellLoop> Loops { get; init; } = [];
+    public IReadOnlyList<FeedbackAttribution> Loops { get; init; } = [];
 
     /// <summary>What the change from today's settings to the choice costs and saves, then each part of it alone; empty
     /// without a ledger.</summary>
-    public IReadOnlyList<CellLedger> Ledgers { get; init; } = [];
+    public IReadOnlyList<CostBenefit> Ledgers { get; init; } = [];
 
     /// <summary>What breaks the recommended cell, where that was searched for; may be empty.</summary>
     public IReadOnlyList<string> Breaking { get; init; } = [];

@@ -8,14 +8,14 @@ internal sealed class StressCaseRule : IFindingRule
 {
     public IEnumerable<Finding> Apply(AssessmentContext context) => context.CurrentAndReported.SelectMany(Apply);
 
-    private static IEnumerable<Finding> Apply(MeasuredCell cell)
+    private static IEnumerable<Finding> Apply(EvaluatedCell cell)
     {
-        foreach (var stressCase in cell.Worlds.Where(stressCase => stressCase.Breaks || stressCase.IsDoubtful))
+        foreach (var stressCase in cell.StressCases.Where(stressCase => stressCase.Fails || stressCase.IsInconclusive))
         {
-            var code = stressCase.Breaks ? FindingCode.StressCaseFailed : FindingCode.StressCaseUndecided;
-            var severity = cell.IsHeld ? FindingSeverity.Warning : FindingSeverity.Error;
+            var code = stressCase.Fails ? FindingCode.StressCaseFailed : FindingCode.StressCaseUndecided;
+            var severity = cell.PassesRequiredCases ? FindingSeverity.Warning : FindingSeverity.Error;
             yield return new Finding(code, severity) { Subject = stressCase.Name, Cell = cell.Index }
-                .With("margin", stressCase.Thresholds.Min(limit => limit.Margin));
+                .With("margin", stressCase.Limits.Min(limit => limit.Margin));
         }
     }
 }

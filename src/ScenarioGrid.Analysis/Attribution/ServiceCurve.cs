@@ -43,7 +43,7 @@ public sealed record ServiceCurve(
         }
 
         var slot = kind.Slots[0];
-        string[] watched = [.. campaign.Instances.Where(i => Wiring.Fits(i.Kind, slot)).Select(i => i.Name)];
+        string[] watched = [.. campaign.Instances.Where(i => Wiring.FitsSlot(i.Kind, slot)).Select(i => i.Name)];
         if (watched.Length == 0 || campaign.Instances.Any(instance => instance.Kind == kind))
         {
             return campaign;
@@ -65,15 +65,15 @@ public sealed record ServiceCurve(
         var monitor = monitored.Instances[monitored.Measures[IndexOfLevel(monitored)].Instance];
         var fullService = monitor.Values[monitor.Kind.IndexOf("fullService")];
 
-        Sample Read(string port) => new(paths.Ends[FindMeasures(monitored, port).First()]);
+        Sample Read(string port) => new(paths.FinalValues[FindMeasures(monitored, port).First()]);
         var lowestLevel = Read(LevelPort);
         var degradedTime = Read(DegradedTimePort);
         var recoveryTime = Read(RecoveryTimePort);
         ServiceLoss LossAt(double q) =>
             new(lowestLevel.Quantile(1 - q), degradedTime.Quantile(q), recoveryTime.Quantile(q));
 
-        var weakest = FindMeasures(monitored, InstanceLevelPort).MinBy(m => new Sample(paths.Ends[m]).Mean);
-        var weakestInstance = lowestLevel.Least < fullService ? monitored.Measures[weakest].Listed : null;
+        var weakest = FindMeasures(monitored, InstanceLevelPort).MinBy(m => new Sample(paths.FinalValues[m]).Mean);
+        var weakestInstance = lowestLevel.Min < fullService ? monitored.Measures[weakest].ListItemName : null;
         return new ServiceCurve(series, fullService, LossAt(0.5), LossAt(0.95), weakestInstance);
     }
 

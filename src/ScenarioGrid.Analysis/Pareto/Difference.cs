@@ -11,52 +11,52 @@ namespace ScenarioGrid.Analysis.Pareto;
 /// <param name="From">The estimate in the first cell.</param>
 /// <param name="To">The estimate in the second cell.</param>
 /// <param name="Estimate">The first estimate minus the second.</param>
-/// <param name="Highest">The upper bound of the measure.</param>
-public readonly record struct Difference(Estimate From, Estimate To, Estimate Estimate, double Highest)
+/// <param name="UpperBound">The upper bound of the measure.</param>
+public readonly record struct Difference(Estimate From, Estimate To, Estimate Estimate, double UpperBound)
 {
-    private const double Share = 0.02;
+    private const double IndifferenceShare = 0.02;
 
     /// <summary>Standard error of the difference plus half of the indifference margin.</summary>
-    public double Error => Estimate.StandardError + Math.Max(Least(From.Value, Highest), Least(To.Value, Highest));
+    public double Error => Estimate.StandardError + Math.Max(GetHalfMargin(From.Value, UpperBound), GetHalfMargin(To.Value, UpperBound));
 
     /// <summary>True if the difference exceeds two standard errors plus the indifference margin.</summary>
-    public bool Matters => Math.Abs(Estimate.Value) > SharedNoise.ErrorsOfNoise * Error;
+    public bool IsMaterial => Math.Abs(Estimate.Value) > BatchResiduals.CriticalValue * Error;
 
     /// <summary>Computes the paired difference of an objective between two cells in the base case.</summary>
-    public static Difference Of(
-        MeasuredCell cell, MeasuredCell other, IReadOnlyList<Objective> objectives, int o) =>
-        Between(cell.Objectives[o], cell.Noise, other.Objectives[o], other.Noise, objectives, o);
+    public static Difference Compute(
+        EvaluatedCell cell, EvaluatedCell other, IReadOnlyList<Objective> objectives, int o) =>
+        Between(cell.Objectives[o], cell.Residuals, other.Objectives[o], other.Residuals, objectives, o);
 
     /// <summary>
     /// Computes the paired difference of an objective's mean over all cases. If the cells were evaluated in different
     /// numbers of stress cases, it uses the base case instead.
     /// </summary>
-    public static Difference OfMeans(
-        MeasuredCell cell, MeasuredCell other, IReadOnlyList<Objective> objectives, int o) =>
-        cell.Worlds.Count != other.Worlds.Count ? Of(cell, other, objectives, o)
-            : Between(cell.Means[o], cell.MeanNoise, other.Means[o], other.MeanNoise, objectives, o);
+    public static Difference ComputeForMeans(
+        EvaluatedCell cell, EvaluatedCell other, IReadOnlyList<Objective> objectives, int o) =>
+        cell.StressCases.Count != other.StressCases.Count ? Compute(cell, other, objectives, o)
+            : Between(cell.Means[o], cell.MeanResiduals, other.Means[o], other.MeanResiduals, objectives, o);
 
     /// <summary>
     /// Returns each estimate's standard error plus half of its indifference margin. The sum for two cells is an upper
     /// bound on the <see cref="Error"/> of their difference.
     /// </summary>
-    public static double[] Errors(IReadOnlyList<Estimate> estimates, IReadOnlyList<Objective> objectives) =>
-        [.. estimates.Select((e, o) => e.StandardError + Least(e.Value, objectives[o].Highest))];
+    public static double[] GetEffectiveErrors(IReadOnlyList<Estimate> estimates, IReadOnlyList<Objective> objectives) =>
+        [.. estimates.Select((e, o) => e.StandardError + GetHalfMargin(e.Value, objectives[o].UpperBound))];
 
     /// <summary>Returns true if the range of an objective's values exceeds the indifference margin.</summary>
-    public static bool IsWide(double[] values, Objective objective)
+    public static bool HasMaterialRange(double[] values, Objective objective)
     {
         ArgumentNullException.ThrowIfNull(objective);
         return values.Max() - values.Min()
-            > SharedNoise.ErrorsOfNoise * values.Max(v => Least(v, objective.Highest));
+            > BatchResiduals.CriticalValue * values.Max(v => GetHalfMargin(v, objective.UpperBound));
     }
 
     /// <summary>Returns half of the indifference margin, so that it can be added to a standard error.</summary>
-    public static double Least(double value, double highest) => double.IsFinite(value)
-        ? Share / SharedNoise.ErrorsOfNoise * Math.Min(Math.Abs(value), Math.Abs(highest - value)) : 0;
+    public static double GetHalfMargin(double value, double highest) => double.IsFinite(value)
+        ? IndifferenceShare / BatchResiduals.CriticalValue * Math.Min(Math.Abs(value), Math.Abs(highest - value)) : 0;
 
     private static Difference Between(
         Estimate a, IReadOnlyList<float[]> residualsA, Estimate b, IReadOnlyList<float[]> residualsB,
-        IReadOnlyList<Objective> objectives, int o) => new(a, b, SharedNoise.Difference(
-            a, residualsA.ElementAtOrDefault(o), b, residualsB.ElementAtOrDefault(o)), objectives[o].Highest);
+        IReadOnlyList<Objective> objectives, int o) => new(a, b, BatchResiduals.Difference(
+            a, residualsA.ElementAtOrDefault(o), b, residualsB.ElementAtOrDefault(o)), objectives[o].UpperBound);
 }

@@ -17,18 +17,18 @@ public static class Dominance
     /// </param>
     /// <returns>One flag per point, in the order of the points.</returns>
     /// <exception cref="ArgumentException">A row has the wrong length.</exception>
-    public static bool[] NonDominated(
+    public static bool[] FindNonDominated(
         IReadOnlyList<double[]> points, IReadOnlyList<Direction> directions, bool keepDuplicates = true) =>
-        NonDominated(Rows.Minimised(points, directions), keepDuplicates);
+        FindNonDominated(ObjectiveMatrix.ToMinimisation(points, directions), keepDuplicates);
 
     /// <summary>
     /// Returns true if the first point is at least as good on every objective and better on at least one.
     /// </summary>
     public static bool Dominates(double[] first, double[] second, IReadOnlyList<Direction> directions) =>
-        Dominates(Rows.Minimised(first, directions, 0), Rows.Minimised(second, directions, 1));
+        Dominates(ObjectiveMatrix.ToMinimisation(first, directions, 0), ObjectiveMatrix.ToMinimisation(second, directions, 1));
 
     /// <summary>Marks the non-dominated rows, where lower is better in every column.</summary>
-    internal static bool[] NonDominated(double[][] rows, bool keepDuplicates)
+    internal static bool[] FindNonDominated(double[][] rows, bool keepDuplicates)
     {
         var kept = new bool[rows.Length];
         if (rows.Length == 0)
@@ -42,7 +42,7 @@ public static class Dominance
             3 => new SpaceSweep(rows),
             _ => new TreeSweep(rows),
         };
-        var order = Rows.Order(rows);
+        var order = ObjectiveMatrix.Order(rows);
         for (var i = 0; i < order.Length;)
         {
             // Equal rows are adjacent and do not dominate each other, so they share one result.
@@ -54,7 +54,7 @@ public static class Dominance
             }
 
             var group = i;
-            for (; i < order.Length && Rows.Compare(rows[order[i]], row) == 0; i++)
+            for (; i < order.Length && ObjectiveMatrix.Compare(rows[order[i]], row) == 0; i++)
             {
                 kept[order[i]] = isKept && (keepDuplicates || i == group);
             }
@@ -142,7 +142,7 @@ public static class Dominance
     /// <summary>The sweep for four or more objectives, which searches a k-d tree for a dominating row.</summary>
     private sealed class TreeSweep(double[][] rows) : ISweep
     {
-        private readonly BoxTree _tree = new(rows);
+        private readonly KdTree _tree = new(rows);
 
         public bool IsDominated(double[] row) => IsDominated(row, 0);
 
@@ -156,7 +156,7 @@ public static class Dominance
             ref readonly var box = ref _tree.Nodes[node];
             for (var j = 0; j < row.Length; j++)
             {
-                if (box.Least[j] > row[j])
+                if (box.MinValues[j] > row[j])
                 {
                     return false;
                 }

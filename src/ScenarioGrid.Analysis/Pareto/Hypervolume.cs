@@ -11,7 +11,7 @@ namespace ScenarioGrid.Analysis.Pareto;
 public static class Hypervolume
 {
     /// <summary>Largest number of objectives.</summary>
-    public const int ObjectivesMax = 6;
+    public const int MaxObjectives = 6;
 
     /// <summary>
     /// Computes the volume that the points dominate. Its unit is the product of the objectives' units.
@@ -21,7 +21,7 @@ public static class Hypervolume
     /// The point that bounds the volume. It must be finite and worse than every point of interest.
     /// </param>
     /// <param name="directions">Direction of each objective, 1 to 6 of them.</param>
-    public static double Of(
+    public static double Compute(
         IReadOnlyList<double[]> points, double[] reference, IReadOnlyList<Direction> directions)
     {
         var (rows, corner) = Prepare(points, reference, directions);
@@ -37,13 +37,13 @@ public static class Hypervolume
     /// <param name="ignoreDominated">
     /// True to remove dominated points first, so that they cannot compensate for a removed point.
     /// </param>
-    public static double[] Contributions(
+    public static double[] ComputeContributions(
         IReadOnlyList<double[]> points, double[] reference, IReadOnlyList<Direction> directions,
         bool ignoreDominated = false)
     {
         var (rows, corner) = Prepare(points, reference, directions);
         var counted = ignoreDominated
-            ? Dominance.NonDominated(rows, keepDuplicates: true)
+            ? Dominance.FindNonDominated(rows, keepDuplicates: true)
             : Enumerable.Repeat(true, rows.Length).ToArray();
         var present = Enumerable.Range(0, rows.Length).Where(i => counted[i]).ToArray();
         var all = Volume([.. present.Select(i => rows[i])], corner);
@@ -59,23 +59,23 @@ public static class Hypervolume
     private static (double[][] Rows, double[] Corner) Prepare(
         IReadOnlyList<double[]> points, double[] reference, IReadOnlyList<Direction> directions)
     {
-        if (directions.Count is < 1 or > ObjectivesMax || !Array.TrueForAll(reference, double.IsFinite))
+        if (directions.Count is < 1 or > MaxObjectives || !Array.TrueForAll(reference, double.IsFinite))
         {
             throw new ArgumentException(
-                $"a hypervolume needs 1 to {ObjectivesMax} objectives and a finite reference", nameof(reference));
+                $"a hypervolume needs 1 to {MaxObjectives} objectives and a finite reference", nameof(reference));
         }
 
-        return (Rows.Minimised(points, directions), Rows.Minimised(reference, directions, -1));
+        return (ObjectiveMatrix.ToMinimisation(points, directions), ObjectiveMatrix.ToMinimisation(reference, directions, -1));
     }
 
     private static double Volume(double[][] rows, double[] corner)
     {
-        var inside = Array.FindAll(rows, r => Inside(r, corner));
-        var kept = Dominance.NonDominated(inside, keepDuplicates: false);
-        return Exact([.. inside.Where((_, i) => kept[i])], corner);
+        var inside = Array.FindAll(rows, r => IsInside(r, corner));
+        var kept = Dominance.FindNonDominated(inside, keepDuplicates: false);
+        return ComputeNonDominatedVolume([.. inside.Where((_, i) => kept[i])], corner);
     }
 
-    private static bool Inside(double[] row, double[] corner)
+    private static bool IsInside(double[] row, double[] corner)
     {
         for (var j = 0; j < row.Length; j++)
         {
@@ -91,17 +91,17 @@ public static class Hypervolume
     /// <summary>
     /// Computes the volume of mutually non-dominated rows that are all better than the reference point.
     /// </summary>
-    private static double Exact(double[][] rows, double[] corner) => (rows.Length, corner.Length) switch
+    private static double ComputeNonDominatedVolume(double[][] rows, double[] corner) => (rows.Length, corner.Length) switch
     {
         (0, _) => 0,
-        (1, _) => Box(rows[0], corner),
+        (1, _) => ComputeBoxVolume(rows[0], corner),
         (_, 1) => corner[0] - rows.Min(r => r[0]),
-        (_, 2) => Plane(rows, corner),
-        (_, 3) => Space(rows, corner),
-        _ => Exclusive(rows, corner),
+        (_, 2) => Compute2D(rows, corner),
+        (_, 3) => Compute3D(rows, corner),
+        _ => SumExclusiveVolumes(rows, corner),
     };
 
-    private static double Box(double[] row, double[] corner)
+    private static double ComputeBoxVolume(double[] row, double[] corner)
     {
         var volume = 1.0;
         for (var j = 0; j < row.Length; j++)
@@ -112,10 +112,10 @@ public static class Hypervolume
         return volume;
     }
 
-    private static double Plane(double[][] rows, double[] corner)
+    private static double Compute2D(double[][] rows, double[] corner)
     {
         var (area, height) = (0.0, corner[1]);
-        foreach (var i in Rows.Order(rows))
+        foreach (var i in ObjectiveMatrix.Order(rows))
         {
             var row = rows[i];
             if (row[1] < height)
@@ -132,17 +132,17 @@ public static class Hypervolume
     /// Sums slices along the third objective, from its best value to the reference point. The area of a slice is the
     /// area dominated by the rows swept so far.
     /// </summary>
-    private static double Space(double[][] rows, double[] corner)
+    private static double Compute3D(double[][] rows, double[] corner)
     {
         var order = Enumerable.Range(0, rows.Length).ToArray();
         Array.Sort(order, (a, b) => rows[a][2] != rows[b][2]
-            ? rows[a][2].CompareTo(rows[b][2]) : Rows.Compare(rows[a], rows[b]));
+            ? rows[a][2].CompareTo(rows[b][2]) : ObjectiveMatrix.Compare(rows[a], rows[b]));
         var stairs = new List<(double X, double Y)>();
         var (volume, area) = (0.0, 0.0);
         for (var i = 0; i < order.Length; i++)
         {
             var row = rows[order[i]];
-            area += Cover(stairs, row[0], row[1], corner);
+            area += AddStep(stairs, row[0], row[1], corner);
             var next = i + 1 < order.Length ? rows[order[i + 1]][2] : corner[2];
             volume += area * (next - row[2]);
         }
@@ -151,7 +151,7 @@ public static class Hypervolume
     }
 
     /// <summary>Adds a step to the staircase (x up, y down) and returns the area that this adds.</summary>
-    private static double Cover(List<(double X, double Y)> stairs, double x, double y, double[] corner)
+    private static double AddStep(List<(double X, double Y)> stairs, double x, double y, double[] corner)
     {
         var at = 0;
         for (var end = stairs.Count; at < end;)
@@ -190,10 +190,10 @@ public static class Hypervolume
         return added;
     }
 
-    private static double Exclusive(double[][] rows, double[] corner)
+    private static double SumExclusiveVolumes(double[][] rows, double[] corner)
     {
         // Sorting by the last objective keeps the limit sets of the WFG algorithm small.
-        var order = Rows.Order([.. rows.Select(r => Enumerable.Reverse(r).ToArray())]);
+        var order = ObjectiveMatrix.Order([.. rows.Select(r => Enumerable.Reverse(r).ToArray())]);
         var volume = 0.0;
         for (var i = order.Length - 1; i >= 0; i--)
         {
@@ -209,7 +209,7 @@ public static class Hypervolume
                 }
             }
 
-            volume += Box(row, corner) - Volume(limited, corner);
+            volume += ComputeBoxVolume(row, corner) - Volume(limited, corner);
         }
 
         return volume;

@@ -13,7 +13,7 @@ public static class Knee
     /// <summary>
     /// Minimum distance of a knee from the plane. Below it, the frontier is treated as having no knee.
     /// </summary>
-    public const double DistanceMin = 0.01;
+    public const double MinDistance = 0.01;
 
     /// <summary>
     /// Returns the signed distance of each point below the plane through the extremes. It is negative above the plane.
@@ -21,14 +21,14 @@ public static class Knee
     /// <param name="points">The points of a frontier, one row each.</param>
     /// <param name="directions">Direction of each objective.</param>
     public static double[] Distances(IReadOnlyList<double[]> points, IReadOnlyList<Direction> directions) =>
-        [.. Rows.Normalised(Rows.Minimised(points, directions)).Select(BelowPlane)];
+        [.. ObjectiveMatrix.Normalise(ObjectiveMatrix.ToMinimisation(points, directions)).Select(GetDistanceBelowPlane)];
 
     /// <summary>
     /// Returns the Euclidean distance of each normalised point to the ideal point, which has the best value of every
     /// objective.
     /// </summary>
     public static double[] IdealDistances(IReadOnlyList<double[]> points, IReadOnlyList<Direction> directions) =>
-        [.. Rows.Normalised(Rows.Minimised(points, directions)).Select(Length)];
+        [.. ObjectiveMatrix.Normalise(ObjectiveMatrix.ToMinimisation(points, directions)).Select(Length)];
 
     /// <summary>
     /// Finds the point furthest below the plane or, if the frontier has no knee, the point nearest to the ideal.
@@ -37,7 +37,7 @@ public static class Knee
     public static (int Point, bool IsBend) Find(IReadOnlyList<double[]> points, IReadOnlyList<Direction> directions)
     {
         var distances = Distances(points, directions);
-        var isBend = distances.Any(d => d > DistanceMin);
+        var isBend = distances.Any(d => d > MinDistance);
         var scores = isBend ? [.. distances.Select(d => -d)] : IdealDistances(points, directions);
         return (Array.IndexOf(scores, scores.Min()), isBend);
     }
@@ -63,7 +63,7 @@ public static class Knee
         return rates;
     }
 
-    private static double BelowPlane(double[] row)
+    private static double GetDistanceBelowPlane(double[] row)
     {
         var sum = 0.0;
         foreach (var value in row)

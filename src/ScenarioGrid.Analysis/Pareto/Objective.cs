@@ -17,10 +17,10 @@ public enum Direction
 public sealed record Objective(string Axis, string Measure, Direction Direction)
 {
     /// <summary>Upper bound of the measure.</summary>
-    public double Highest { get; init; } = double.PositiveInfinity;
+    public double UpperBound { get; init; } = double.PositiveInfinity;
 
     /// <summary>Display label of the measure and its statistic.</summary>
-    public string Words
+    public string Label
     {
         get => field ?? Measure;
         init;
@@ -31,23 +31,23 @@ public sealed record Objective(string Axis, string Measure, Direction Direction)
 /// Operations on a matrix of objective values, with one row per cell and one column per objective. Lower values are
 /// better.
 /// </summary>
-internal static class Rows
+internal static class ObjectiveMatrix
 {
     /// <summary>Copies the rows with maximised columns negated.</summary>
     /// <exception cref="ArgumentException">A row has the wrong length.</exception>
-    public static double[][] Minimised(IReadOnlyList<double[]> points, IReadOnlyList<Direction> directions)
+    public static double[][] ToMinimisation(IReadOnlyList<double[]> points, IReadOnlyList<Direction> directions)
     {
         var rows = new double[points.Count][];
         for (var i = 0; i < rows.Length; i++)
         {
-            rows[i] = Minimised(points[i], directions, i);
+            rows[i] = ToMinimisation(points[i], directions, i);
         }
 
         return rows;
     }
 
     /// <summary>Copies one row with maximised columns negated.</summary>
-    public static double[] Minimised(double[] point, IReadOnlyList<Direction> directions, int number)
+    public static double[] ToMinimisation(double[] point, IReadOnlyList<Direction> directions, int number)
     {
         if (point.Length != directions.Count)
         {
@@ -102,7 +102,7 @@ internal static class Rows
     /// </summary>
     /// <remarks>An infinite value counts as 1 if it is bad and 0 if it is good, and does not stretch the
     /// range.</remarks>
-    public static double[][] Normalised(double[][] rows)
+    public static double[][] Normalise(double[][] rows)
     {
         var normal = rows.Select(r => new double[r.Length]).ToArray();
         for (var j = 0; rows.Length > 0 && j < rows[0].Length; j++)

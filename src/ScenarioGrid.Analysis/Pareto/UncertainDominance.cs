@@ -25,19 +25,19 @@ namespace ScenarioGrid.Analysis.Pareto;
 /// </para>
 /// <para>
 /// The errors of two cells are treated as independent, sqrt(s_a^2 + s_b^2), unless the caller supplies the error of the
-/// paired difference (<see cref="SharedNoise"/>). A k-d tree finds the dominating cell, so that 100,000 cells do not
+/// paired difference (<see cref="BatchResiduals"/>). A k-d tree finds the dominating cell, so that 100,000 cells do not
 /// need n^2 comparisons.
 /// </para>
 /// </remarks>
 public static class UncertainDominance
 {
     /// <summary>Tolerance in standard errors of the difference.</summary>
-    public const double ToleranceErrors = SharedNoise.ErrorsOfNoise;
+    public const double ToleranceErrors = BatchResiduals.CriticalValue;
 
     /// <summary>
     /// Cap on the gap between two adjacent values in standard errors. It is needed because an error can be 0.
     /// </summary>
-    private const double StepMost = 1e9;
+    private const double MaxGap = 1e9;
 
     /// <summary>Marks the cells that no other cell dominates significantly.</summary>
     /// <param name="values">One row per cell, one column per objective.</param>
@@ -48,13 +48,13 @@ public static class UncertainDominance
     /// </param>
     /// <exception cref="ArgumentException">A shape differs, a value is not a number, or an error is
     /// negative.</exception>
-    public static bool[] NonDominated(
+    public static bool[] FindNonDominated(
         IReadOnlyList<double[]> values,
         IReadOnlyList<double[]> errors,
         IReadOnlyList<Direction> directions,
         Func<int, int, int, double>? pairedError = null)
     {
-        var rows = Rows.Minimised(values, directions);
+        var rows = ObjectiveMatrix.ToMinimisation(values, directions);
         if (errors.Count != rows.Length || errors.Any(e => e.Length != directions.Count || !e.All(v => v >= 0)))
         {
             throw new ArgumentException("every value needs a standard error of at least 0", nameof(errors));
@@ -76,17 +76,17 @@ public static class UncertainDominance
         return search.Kept;
     }
 
-    private static double Independent(double a, double b) => Math.Sqrt(a * a + b * b);
+    private static double CombineIndependent(double a, double b) => Math.Sqrt(a * a + b * b);
 
     /// <summary>Sorts the cells in the fixed order that resolves cycles (see the remarks on the class).</summary>
     private static int[] Order(double[][] rows, IReadOnlyList<double[]> errors)
     {
         var (exact, noisy) = (new double[rows.Length], new double[rows.Length]);
-        var normal = Rows.Normalised(rows);
+        var normal = ObjectiveMatrix.Normalise(rows);
         for (var j = 0; rows.Length > 0 && j < rows[0].Length; j++)
         {
             var isExact = errors.All(e => e[j] is 0 or double.PositiveInfinity);
-            var steps = isExact ? [] : Steps([.. rows.Select(r => r[j])], [.. errors.Select(e => e[j])]);
+            var steps = isExact ? [] : ToErrorUnits([.. rows.Select(r => r[j])], [.. errors.Select(e => e[j])]);
             for (var i = 0; i < rows.Length; i++)
             {
                 exact[i] += isExact ? normal[i][j] : 0;
@@ -107,7 +107,7 @@ public static class UncertainDominance
                 return noisy[a].CompareTo(noisy[b]);
             }
 
-            var byValues = Rows.Compare(rows[a], rows[b]);
+            var byValues = ObjectiveMatrix.Compare(rows[a], rows[b]);
             return byValues != 0 ? byValues : a.CompareTo(b);
         });
         return order;
@@ -117,7 +117,7 @@ public static class UncertainDominance
     /// Returns each value's distance from the minimum in standard errors. Each gap is divided by its local error,
     /// because errors can grow with the value.
     /// </summary>
-    private static double[] Steps(double[] values, double[] errors)
+    private static double[] ToErrorUnits(double[] values, double[] errors)
     {
         var (steps, sum) = (new double[values.Length], 0.0);
         var ascending = Enumerable.Range(0, values.Length).OrderBy(i => values[i]).ToArray();
@@ -127,7 +127,7 @@ public static class UncertainDominance
             var width = values[next] - values[last];
             var error = double.IsFinite(errors[last] + errors[next]) ? (errors[last] + errors[next]) / 2
                 : Math.Min(errors[last], errors[next]);
-            sum += width > 0 ? Math.Min(width / error, StepMost) : 0;
+            sum += width > 0 ? Math.Min(width / error, MaxGap) : 0;
             steps[next] = sum;
         }
 
@@ -137,7 +137,7 @@ public static class UncertainDominance
     private sealed class Search(
         double[][] rows, IReadOnlyList<double[]> errors, int[] position, Func<int, int, int, double>? paired)
     {
-        private readonly BoxTree _tree = new(rows, errors, position);
+        private readonly KdTree _tree = new(rows, errors, position);
 
         public bool[] Kept { get; } = new bool[rows.Length];
 
@@ -174,7 +174,7 @@ public static class UncertainDominance
             for (var j = 0; j < rows[a].Length; j++)
             {
                 var tolerance = ToleranceErrors
-                    * (paired is null ? Independent(errors[a][j], errors[b][j]) : paired(a, b, j));
+                    * (paired is null ? CombineIndependent(errors[a][j], errors[b][j]) : paired(a, b, j));
                 if (!(rows[b][j] <= rows[a][j] + tolerance))
                 {
                     return false;
@@ -187,20 +187,20 @@ public static class UncertainDominance
         }
 
         /// <summary>Returns false only if no cell in the box can dominate the given cell.</summary>
-        private bool MayDominate(in BoxTree.Node box, int cell)
+        private bool MayDominate(in KdTree.Node box, int cell)
         {
             var better = false;
             for (var j = 0; j < rows[cell].Length; j++)
             {
                 var error = errors[cell][j];
-                var maxError = paired is null ? Independent(error, box.ErrorMax[j]) : error + box.ErrorMax[j];
-                var minError = paired is null ? Independent(error, box.ErrorMin[j]) : 0;
-                if (box.Least[j] > rows[cell][j] + ToleranceErrors * maxError)
+                var maxError = paired is null ? CombineIndependent(error, box.MaxErrors[j]) : error + box.MaxErrors[j];
+                var minError = paired is null ? CombineIndependent(error, box.MinErrors[j]) : 0;
+                if (box.MinValues[j] > rows[cell][j] + ToleranceErrors * maxError)
                 {
                     return false;
                 }
 
-                better |= box.Least[j] < rows[cell][j] - ToleranceErrors * minError;
+                better |= box.MinValues[j] < rows[cell][j] - ToleranceErrors * minError;
             }
 
             return better;

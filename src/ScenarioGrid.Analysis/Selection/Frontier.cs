@@ -24,7 +24,7 @@ namespace ScenarioGrid.Analysis.Selection;
 /// </param>
 /// <param name="Failed">Cells that failed, with the reason.</param>
 public sealed record Frontier(
-    IReadOnlyList<Objective> Objectives, IReadOnlyList<MeasuredCell> Cells, IReadOnlyList<bool> IsOnFrontier,
+    IReadOnlyList<Objective> Objectives, IReadOnlyList<EvaluatedCell> Cells, IReadOnlyList<bool> IsOnFrontier,
     IReadOnlyList<double> MembershipProbability, Recommendation? Recommendation, IReadOnlyList<SensitivityAnalysis?> Effects,
     IReadOnlyList<CellResult> Failed)
 {
@@ -34,15 +34,15 @@ public sealed record Frontier(
     /// <summary>
     /// Maximum number of cells for which membership probabilities are estimated. Above it, they are 0 or 1.
     /// </summary>
-    public const int MembershipCellsMax = 5000;
+    public const int MaxMembershipCells = 5000;
 
     /// <summary>Computes the frontier, recommendation and sensitivities from a campaign's results.</summary>
     /// <param name="campaign">The campaign.</param>
     /// <param name="grid">Its cells.</param>
     /// <param name="results">Results, one per cell, in any order.</param>
-    public static Frontier Of(Campaign campaign, CellGrid grid, IEnumerable<CellResult> results)
+    public static Frontier Compute(Campaign campaign, CellGrid grid, IEnumerable<CellResult> results)
     {
-        var frontier = Choice(campaign, grid, results);
+        var frontier = Recommend(campaign, grid, results);
         var (cells, objectives) = (frontier.Cells, frontier.Objectives);
         if (frontier.Recommendation is null)
         {
@@ -51,43 +51,43 @@ public sealed record Frontier(
 
         Direction[] directions = [.. objectives.Select(o => o.Direction)];
         double[][] values = [.. cells.Select(c => c.Objectives.Select(o => o.Value).ToArray())];
-        double[][] errors = [.. cells.Select(c => Difference.Errors(c.Objectives, objectives))];
-        var kept = UncertainDominance.NonDominated(
-            values, errors, directions, (a, b, o) => Difference.Of(cells[a], cells[b], objectives, o).Error);
+        double[][] errors = [.. cells.Select(c => Difference.GetEffectiveErrors(c.Objectives, objectives))];
+        var kept = UncertainDominance.FindNonDominated(
+            values, errors, directions, (a, b, o) => Difference.Compute(cells[a], cells[b], objectives, o).Error);
         double[] EstimateMembership()
         {
             double[][] indifference =
-                [.. values.Select(v => v.Select((o, j) => Difference.Least(o, objectives[j].Highest)).ToArray())];
-            return Membership.Probabilities(
+                [.. values.Select(v => v.Select((o, j) => Difference.GetHalfMargin(o, objectives[j].UpperBound)).ToArray())];
+            return FrontierProbability.Compute(
                 [.. cells.Select(c => c.Objectives)], directions, MembershipDraws, campaign.Seed,
-                [.. cells.Select(c => c.Noise)], indifference);
+                [.. cells.Select(c => c.Residuals)], indifference);
         }
 
-        List<MeasuredCell> swept = [.. cells.Where(c => c.IsSwept)];
+        List<EvaluatedCell> swept = [.. cells.Where(c => c.IsSwept)];
         return frontier with
         {
             IsOnFrontier = kept,
-            MembershipProbability = cells.Count <= MembershipCellsMax
+            MembershipProbability = cells.Count <= MaxMembershipCells
                 ? EstimateMembership()
                 : [.. kept.Select(k => k ? 1.0 : 0.0)],
-            Effects = [.. objectives.Select((_, o) => Effect(swept, grid, o))],
+            Effects = [.. objectives.Select((_, o) => ComputeSensitivity(swept, grid, o))],
         };
     }
 
     /// <summary>Computes only the recommendation, without frontier membership or sensitivities.</summary>
-    public static Frontier Choice(Campaign campaign, CellGrid grid, IEnumerable<CellResult> results)
+    public static Frontier Recommend(Campaign campaign, CellGrid grid, IEnumerable<CellResult> results)
     {
         ArgumentNullException.ThrowIfNull(campaign);
         ArgumentNullException.ThrowIfNull(grid);
         var sorted = results.OrderBy(r => r.Cell).ToList();
-        var cells = sorted.Where(r => r.Error is null).Select(r => Measured(campaign, grid, r)).ToList();
-        cells = campaign.Worlds.IsAsked ? cells : [.. MeasuredCell.WithoutIdleWorlds(cells)];
+        var cells = sorted.Where(r => r.Error is null).Select(r => EvaluateCell(campaign, grid, r)).ToList();
+        cells = campaign.StressCases.IsUserDefined ? cells : [.. EvaluatedCell.RemoveIneffectiveCases(cells)];
         var objectives = campaign.Objectives.Select(o => new Objective(
             o.Axis, $"{campaign.Measures[o.Measure].Name}.{o.Statistic}",
             o.Maximise ? Direction.Maximise : Direction.Minimise)
         {
-            Words = MeasureWords.Of(campaign, o.Measure, o.Statistic),
-            Highest = campaign.HighestOf(o.Measure, o.Statistic),
+            Label = MeasureLabels.Get(campaign, o.Measure, o.Statistic),
+            UpperBound = campaign.GetUpperBound(o.Measure, o.Statistic),
         }).ToList();
         var recommendation = cells.Count == 0 || objectives.Count == 0
             ? null
@@ -98,48 +98,48 @@ public sealed record Frontier(
     }
 
     private static Recommendation ChooseCell(
-        Campaign campaign, CellGrid grid, List<MeasuredCell> cells, List<Objective> objectives)
+        Campaign campaign, CellGrid grid, List<EvaluatedCell> cells, List<Objective> objectives)
     {
         string FormatSetting(int axis, double value) => grid.Axes[axis].Label(value);
         string FormatOutcome(int o, double value) => QuantityFormat.Text(
-            value, campaign.UnitOf(campaign.Objectives[o].Measure, campaign.Objectives[o].Statistic));
+            value, campaign.GetUnit(campaign.Objectives[o].Measure, campaign.Objectives[o].Statistic));
 
         var currentSettings = campaign.Current is { } current ? grid.Settings(current) : null;
-        return Recommendation.Of(
+        return Recommendation.Create(
             cells, [.. grid.Axes.Select(a => a.Name)], objectives, FormatSetting, FormatOutcome, currentSettings,
             [.. grid.Axes.Select(a => a.Unit is not null)]);
     }
 
     /// <summary>Evaluates a cell's result against the objectives and limits of the campaign.</summary>
-    public static MeasuredCell Measured(Campaign campaign, CellGrid grid, CellResult result)
+    public static EvaluatedCell EvaluateCell(Campaign campaign, CellGrid grid, CellResult result)
     {
-        Estimate[] criteria = [.. campaign.Judged().Select(
+        Estimate[] criteria = [.. campaign.CriterionStatistics().Select(
             j => result.At(j.Measure, j.Statistic, campaign.Statistics.Count))];
-        var cases = new List<MeasuredWorld>();
-        foreach (var (w, estimates) in result.Worlds.Index().Where(w => w.Item.Length > 0))
+        var cases = new List<StressCaseResult>();
+        foreach (var (w, estimates) in result.StressCases.Index().Where(w => w.Item.Length > 0))
         {
-            var limits = WorldVerdict.Of(campaign, estimates);
-            cases.Add(new MeasuredWorld(campaign.Worlds.All[w].Name, estimates[..campaign.Objectives.Count],
-                limits, WorldVerdict.Holds(campaign.Worlds, limits)));
+            var limits = StressCaseVerdict.Evaluate(campaign, estimates);
+            cases.Add(new StressCaseResult(campaign.StressCases.All[w].Name, estimates[..campaign.Objectives.Count],
+                limits, StressCaseVerdict.Passes(campaign.StressCases, limits)));
         }
 
         var objectives = criteria[..campaign.Objectives.Count];
-        var isUserDefined = campaign.Worlds.IsAsked;
-        return new MeasuredCell(
-            result.Cell, grid.Settings(result.Cell), objectives, WorldVerdict.Of(campaign, criteria))
+        var isUserDefined = campaign.StressCases.IsUserDefined;
+        return new EvaluatedCell(
+            result.Cell, grid.Settings(result.Cell), objectives, StressCaseVerdict.Evaluate(campaign, criteria))
         {
-            Name = campaign.NameOf(result.Cell),
-            IsSwept = result.Cell < grid.Swept,
-            Worlds = cases,
+            Name = campaign.GetCellName(result.Cell),
+            IsSwept = result.Cell < grid.SweptCount,
+            StressCases = cases,
             InfeasibleAttacks = AttackFeasibility.FindInfeasible(campaign, result),
-            Noise = [.. result.Noise.Take(objectives.Length)],
-            IsHeld = !isUserDefined || cases.Count(w => !w.Holds) <= campaign.Worlds.BrokenMost,
+            Residuals = [.. result.Residuals.Take(objectives.Length)],
+            PassesRequiredCases = !isUserDefined || cases.Count(w => !w.IsAccepted) <= campaign.StressCases.MaxFailures,
             Means = isUserDefined
                 ? [.. objectives.Select((o, j) => Mean([o, .. cases.Select(w => w.Objectives[j])]))]
                 : objectives,
-            MeanNoise = [.. result.Noise.Skip(isUserDefined ? criteria.Length : 0).Take(objectives.Length)],
-            IsRefuted = isUserDefined && campaign.Worlds.BrokenMost
-                < cases.Count(w => w.Thresholds.Any(t => t.Verdict == Verdict.Fail)),
+            MeanResiduals = [.. result.Residuals.Skip(isUserDefined ? criteria.Length : 0).Take(objectives.Length)],
+            FailsRequiredCases = isUserDefined && campaign.StressCases.MaxFailures
+                < cases.Count(w => w.Limits.Any(t => t.Verdict == Verdict.Fail)),
         };
     }
 
@@ -160,25 +160,25 @@ public sealed record Frontier(
     /// Computes the sensitivity of an objective over the swept cells. Extra cells such as presets are excluded, because
     /// they would overweight some levels.
     /// </summary>
-    private static SensitivityAnalysis? Effect(List<MeasuredCell> cells, CellGrid grid, int objective)
+    private static SensitivityAnalysis? ComputeSensitivity(List<EvaluatedCell> cells, CellGrid grid, int objective)
     {
         var swept = grid.SweptAxes;
         double[] values = [.. cells.Select(c => c.Objectives[objective].Value)];
-        if (values.Length == 0 || !values.All(double.IsFinite) || grid.Swept < grid.Whole)
+        if (values.Length == 0 || !values.All(double.IsFinite) || grid.SweptCount < grid.DesignCount)
         {
             return null;
         }
 
-        var effect = SensitivityAnalysis.Of(
+        var effect = SensitivityAnalysis.Compute(
             [.. cells.Select(c => c.Settings[..swept.Count])], values, [.. swept.Select(a => a.Name)]);
         if (grid.Design != Design.Saltelli)
         {
             return effect;
         }
 
-        var byCell = Enumerable.Repeat(double.NaN, (int)grid.Swept).ToArray();
+        var byCell = Enumerable.Repeat(double.NaN, (int)grid.SweptCount).ToArray();
         cells.ForEach(c => byCell[c.Index] = c.Objectives[objective].Value);
-        var indices = SobolIndices.Of(byCell, swept.Count);
+        var indices = SobolIndices.Compute(byCell, swept.Count);
         return indices.Count == 0 ? effect : effect with
         {
             Axes = [.. effect.Axes.Zip(indices, (a, i) => a with

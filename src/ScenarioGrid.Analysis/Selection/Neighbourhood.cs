@@ -8,16 +8,16 @@ namespace ScenarioGrid.Analysis.Selection;
 public sealed class Neighbourhood
 {
     /// <summary>For each parameter, the cells sorted by all other parameters and then by that one.</summary>
-    private readonly MeasuredCell[][] _lines;
+    private readonly EvaluatedCell[][] _lines;
 
-    public Neighbourhood(IReadOnlyList<MeasuredCell> cells, int parameters) =>
+    public Neighbourhood(IReadOnlyList<EvaluatedCell> cells, int parameters) =>
         _lines = [.. Enumerable.Range(0, parameters)
-            .Select(p => cells.Where(c => c.IsSwept).Order(Along(p)).ToArray())];
+            .Select(p => cells.Where(c => c.IsSwept).Order(CreateComparer(p)).ToArray())];
 
     /// <summary>Returns the next lower and next higher cell along a parameter, if they exist.</summary>
-    public IEnumerable<MeasuredCell> Of(MeasuredCell cell, int parameter)
+    public IEnumerable<EvaluatedCell> GetNeighbours(EvaluatedCell cell, int parameter)
     {
-        var (line, order) = (_lines[parameter], Along(parameter));
+        var (line, order) = (_lines[parameter], CreateComparer(parameter));
         var place = Array.BinarySearch(line, cell, order);
         var above = place < 0 ? ~place : place;
         var below = above - 1;
@@ -41,10 +41,10 @@ public sealed class Neighbourhood
     /// Counts the passing neighbours along the given parameters. A missing neighbour at the edge of the grid does not
     /// count as passing.
     /// </summary>
-    public int PassingAround(MeasuredCell cell, IEnumerable<int> parameters) =>
-        parameters.Sum(p => Of(cell, p).Count(c => c.Passes));
+    public int CountPassingNeighbours(EvaluatedCell cell, IEnumerable<int> parameters) =>
+        parameters.Sum(p => GetNeighbours(cell, p).Count(c => c.Passes));
 
-    private static Comparer<MeasuredCell> Along(int parameter) => Comparer<MeasuredCell>.Create((a, b) =>
+    private static Comparer<EvaluatedCell> CreateComparer(int parameter) => Comparer<EvaluatedCell>.Create((a, b) =>
     {
         for (var p = 0; p < a.Settings.Length; p++)
         {

@@ -25,7 +25,7 @@ public enum ChoiceRule
 /// <param name="Cell">The cell.</param>
 /// <param name="Changes">Each objective compared with the recommended cell.</param>
 /// <param name="Sentence">The same in plain English.</param>
-public sealed record RunnerUp(MeasuredCell Cell, IReadOnlyList<ObjectiveChange> Changes, string Sentence);
+public sealed record RunnerUp(EvaluatedCell Cell, IReadOnlyList<ObjectiveChange> Changes, string Sentence);
 
 /// <summary>The recommended configuration, with the reasons for it and the closest alternatives.</summary>
 /// <remarks>
@@ -33,7 +33,7 @@ public sealed record RunnerUp(MeasuredCell Cell, IReadOnlyList<ObjectiveChange> 
 /// The selection starts from the cells that pass every limit at 95 % confidence and keeps those that pass the most
 /// stress cases. The non-dominated ones are the candidates, and their knee is chosen. Ties go to the lower cell number.
 /// A nearly equal cell is preferred if it gains on other objectives, has more headroom to its limits or changes fewer
-/// current settings (<see cref="Refinement"/>).
+/// current settings (<see cref="TieBreaker"/>).
 /// </para>
 /// <para>
 /// With stress cases, each objective is normalised from the best to the worst cell in every case and averaged over the
@@ -54,14 +54,14 @@ public sealed record RunnerUp(MeasuredCell Cell, IReadOnlyList<ObjectiveChange> 
 /// <param name="Reasons">The reasons for the choice, most important first.</param>
 /// <param name="RunnersUp">Up to three next best cells.</param>
 public sealed record Recommendation(
-    MeasuredCell Cell,
+    EvaluatedCell Cell,
     ChoiceRule Rule,
     IReadOnlyList<long> Candidates,
     int Passing,
     IReadOnlyList<Reason> Reasons,
     IReadOnlyList<RunnerUp> RunnersUp)
 {
-    private const int RunnersUpMax = 3;
+    private const int MaxRunnersUp = 3;
 
     /// <summary>True if the recommended cell passes every limit.</summary>
     public bool Passes => Rule != ChoiceRule.LeastViolation;
@@ -77,8 +77,8 @@ public sealed record Recommendation(
     /// <param name="current">The settings of the current configuration, or null if there is none.</param>
     /// <param name="hasOrder">For each parameter, true if its levels are ordered. Null means that all are.</param>
     /// <exception cref="ArgumentException">There is no cell.</exception>
-    public static Recommendation Of(
-        IReadOnlyList<MeasuredCell> cells,
+    public static Recommendation Create(
+        IReadOnlyList<EvaluatedCell> cells,
         IReadOnlyList<string> parameters,
         IReadOnlyList<Objective> objectives,
         Func<int, double, string>? setting = null,
@@ -96,33 +96,33 @@ public sealed record Recommendation(
 
         // A cell that passes only because an attack cannot work in it must not displace one that withstood the attack.
         var eligible = passing.Any(c => c.IsTested) ? [.. passing.Where(c => c.IsTested)] : passing;
-        var mostCasesPassed = eligible.Select(p => p.Held).DefaultIfEmpty().Max();
-        var safest = eligible.Where(c => c.Held == mostCasesPassed).ToArray();
+        var mostCasesPassed = eligible.Select(p => p.PassedCaseCount).DefaultIfEmpty().Max();
+        var safest = eligible.Where(c => c.PassedCaseCount == mostCasesPassed).ToArray();
         var (rule, ranked, deciding) = safest.Length > 0
-            ? Balanced(safest, objectives)
-            : LeastViolating(ordered, objectives);
+            ? RankByBalance(safest, objectives)
+            : RankByViolation(ordered, objectives);
         var rest = eligible.Except(safest).ToArray();
-        var others = rest.Length > 0 ? Balanced(rest, objectives).Ranked : [];
+        var others = rest.Length > 0 ? RankByBalance(rest, objectives).Ranked : [];
         var near = new Neighbourhood(ordered, parameters.Count);
         int[] steps = [.. Enumerable.Range(0, parameters.Count).Where(p => hasOrder is null || hasOrder[p])];
         var (chosen, reason) = safest.Length > 0
-            ? Refinement.Of(ranked[0], safest, objectives, current, c => near.PassingAround(c, steps))
+            ? TieBreaker.Choose(ranked[0], safest, objectives, current, c => near.CountPassingNeighbours(c, steps))
             : (ranked[0], null);
-        var words = new Wording(parameters, objectives, setting, outcome);
+        var words = new RecommendationText(parameters, objectives, setting, outcome);
         long[] candidates = [.. ranked.Append(chosen).Select(c => c.Index).Distinct().Order()];
         var reasons = words.Reasons(chosen, rule, ordered, near, ranked.Count, deciding, reason);
-        RunnerUp[] runnersUp = [.. ranked.Where(c => c != chosen).Concat(others).Take(RunnersUpMax)
+        RunnerUp[] runnersUp = [.. ranked.Where(c => c != chosen).Concat(others).Take(MaxRunnersUp)
             .Select(c => words.RunnerUp(c, chosen))];
         return new Recommendation(chosen, rule, candidates, passing.Length, reasons, runnersUp);
     }
 
     /// <summary>Ranks the non-dominated cells by how well they balance the objectives.</summary>
-    private static Ranking Balanced(MeasuredCell[] passing, IReadOnlyList<Objective> objectives)
+    private static Ranking RankByBalance(EvaluatedCell[] passing, IReadOnlyList<Objective> objectives)
     {
         var directions = objectives.Select(o => o.Direction).ToArray();
-        if (passing.All(c => c.Worlds.Count > 0))
+        if (passing.All(c => c.StressCases.Count > 0))
         {
-            return BalancedOverWorlds(passing, objectives);
+            return RankAcrossStressCases(passing, objectives);
         }
 
         var candidates = NonDominated(passing, objectives);
@@ -141,22 +141,22 @@ public sealed record Recommendation(
     /// Objectives are normalised over all cells. Normalising over the candidates alone would give a small difference
     /// between two of them the same weight as a catastrophic one.
     /// </remarks>
-    private static Ranking BalancedOverWorlds(MeasuredCell[] cells, IReadOnlyList<Objective> objectives)
+    private static Ranking RankAcrossStressCases(EvaluatedCell[] cells, IReadOnlyList<Objective> objectives)
     {
         Direction[] directions = [.. objectives.Select(o => o.Direction)];
         var means = cells.Select(_ => new double[directions.Length]).ToArray();
-        foreach (var estimates in MeasuredCell.Together(cells))
+        foreach (var estimates in EvaluatedCell.GetObjectivesByCase(cells))
         {
-            var scaled = Rows.Normalised(Rows.Minimised([.. estimates.Select(Values)], directions));
+            var scaled = ObjectiveMatrix.Normalise(ObjectiveMatrix.ToMinimisation([.. estimates.Select(Values)], directions));
             bool[] isMaterial = [.. objectives.Select(
-                (o, j) => Difference.IsWide([.. estimates.Select(e => e[j].Value)], o))];
+                (o, j) => Difference.HasMaterialRange([.. estimates.Select(e => e[j].Value)], o))];
             means = [.. means.Zip(scaled, (sum, row) =>
                 sum.Select((a, j) => a + (isMaterial[j] ? row[j] : 0)).ToArray())];
         }
 
-        var kept = Dominance.NonDominated(means, keepDuplicates: true);
+        var kept = Dominance.FindNonDominated(means, keepDuplicates: true);
         means = [.. means.Where((_, i) => kept[i])];
-        MeasuredCell[] candidates = [.. cells.Where((_, i) => kept[i])];
+        EvaluatedCell[] candidates = [.. cells.Where((_, i) => kept[i])];
         var order = Enumerable.Range(0, candidates.Length).OrderBy(i => means[i].Sum()).ThenBy(i => i);
         int[] deciding = [.. Enumerable.Range(0, directions.Length).Where(j => means.Any(m => m[j] != means[0][j]))];
         return new Ranking(ChoiceRule.Knee, [.. order.Select(i => candidates[i])], deciding);
@@ -166,7 +166,7 @@ public sealed record Recommendation(
     /// Ranks the candidates by knee distance or, if there is no knee, by distance to the ideal point.
     /// </summary>
     private static Ranking RankByKnee(
-        MeasuredCell[] candidates, double[][] points, Direction[] directions, int[] deciding)
+        EvaluatedCell[] candidates, double[][] points, Direction[] directions, int[] deciding)
     {
         var hasKnee = deciding.Length > 1 && Knee.Find(points, directions).IsBend;
         var scores = hasKnee
@@ -181,12 +181,12 @@ public sealed record Recommendation(
     /// Returns the indices of the objectives in which the cells differ materially. Normalising any other objective
     /// would amplify its sampling error.
     /// </summary>
-    private static int[] FindDiscriminatingObjectives(MeasuredCell[] cells, IReadOnlyList<Objective> objectives) =>
+    private static int[] FindDiscriminatingObjectives(EvaluatedCell[] cells, IReadOnlyList<Objective> objectives) =>
         [.. Enumerable.Range(0, cells[0].Means.Count).Where(j =>
         {
             var (low, high) = (cells.MinBy(c => c.Means[j].Value)!, cells.MaxBy(c => c.Means[j].Value)!);
-            return cells.Any(c => Difference.OfMeans(c, low, objectives, j).Matters
-                || Difference.OfMeans(c, high, objectives, j).Matters);
+            return cells.Any(c => Difference.ComputeForMeans(c, low, objectives, j).IsMaterial
+                || Difference.ComputeForMeans(c, high, objectives, j).IsMaterial);
         })];
 
     /// <summary>
@@ -194,30 +194,30 @@ public sealed record Recommendation(
     /// case; (3) most stress cases passed; (4) smallest violation in the stress cases; (5) smallest violation by the
     /// point estimates. Pareto rank breaks ties.
     /// </summary>
-    private static Ranking LeastViolating(MeasuredCell[] cells, IReadOnlyList<Objective> objectives)
+    private static Ranking RankByViolation(EvaluatedCell[] cells, IReadOnlyList<Objective> objectives)
     {
-        static double SumViolations(IEnumerable<ThresholdVerdict> limits) => limits.Sum(t => t.BoundMiss);
+        static double SumViolations(IEnumerable<LimitVerdict> limits) => limits.Sum(t => t.BoundViolation);
         var groups = cells.GroupBy(c => (
-            c.Thresholds.Any(t => t.Verdict == Verdict.Fail),
-            SumViolations(c.Thresholds),
-            -c.Held,
-            c.Worlds.Sum(w => w.Holds ? 0 : SumViolations(w.Thresholds)),
-            c.Thresholds.Sum(t => t.ValueMiss)));
+            c.Limits.Any(t => t.Verdict == Verdict.Fail),
+            SumViolations(c.Limits),
+            -c.PassedCaseCount,
+            c.StressCases.Sum(w => w.IsAccepted ? 0 : SumViolations(w.Limits)),
+            c.Limits.Sum(t => t.EstimateViolation)));
         var ranked = groups.OrderBy(g => g.Key).SelectMany(tied =>
         {
-            var best = Balanced([.. tied], objectives).Ranked;
+            var best = RankByBalance([.. tied], objectives).Ranked;
             return best.Concat(tied.Except(best));
         });
         return new Ranking(ChoiceRule.LeastViolation, [.. ranked], []);
     }
 
-    private static MeasuredCell[] NonDominated(MeasuredCell[] cells, IReadOnlyList<Objective> objectives)
+    private static EvaluatedCell[] NonDominated(EvaluatedCell[] cells, IReadOnlyList<Objective> objectives)
     {
         double[][] values = [.. cells.Select(c => Values(c.Means))];
-        double[][] errors = [.. cells.Select(c => Difference.Errors(c.Means, objectives))];
-        var kept = UncertainDominance.NonDominated(
+        double[][] errors = [.. cells.Select(c => Difference.GetEffectiveErrors(c.Means, objectives))];
+        var kept = UncertainDominance.FindNonDominated(
             values, errors, [.. objectives.Select(o => o.Direction)],
-            (a, b, j) => Difference.OfMeans(cells[a], cells[b], objectives, j).Error);
+            (a, b, j) => Difference.ComputeForMeans(cells[a], cells[b], objectives, j).Error);
         return [.. cells.Where((_, i) => kept[i])];
     }
 
@@ -226,5 +226,5 @@ public sealed record Recommendation(
     /// <param name="Rule">The rule that produced the ranking.</param>
     /// <param name="Ranked">The candidates, best first.</param>
     /// <param name="DiscriminatingObjectives">The indices of the objectives in which the candidates differ.</param>
-    private sealed record Ranking(ChoiceRule Rule, IReadOnlyList<MeasuredCell> Ranked, int[] DiscriminatingObjectives);
+    private sealed record Ranking(ChoiceRule Rule, IReadOnlyList<EvaluatedCell> Ranked, int[] DiscriminatingObjectives);
 }

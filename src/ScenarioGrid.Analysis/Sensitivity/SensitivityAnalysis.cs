@@ -52,14 +52,14 @@ public sealed record SensitivityAnalysis(
     bool IsExact, double Mean, double Variance,
     IReadOnlyList<AxisEffect> Axes, IReadOnlyList<Interaction> Interactions)
 {
-    private const int BinsMax = 32;
+    private const int MaxBins = 32;
 
     /// <summary>Decomposes the variance of one objective.</summary>
     /// <param name="settings">One row per cell, one column per parameter.</param>
     /// <param name="values">The objective in each cell; finite.</param>
     /// <param name="parameters">Names of the parameters.</param>
     /// <exception cref="ArgumentException">Shapes differ, there is no cell, or a value is not finite.</exception>
-    public static SensitivityAnalysis Of(
+    public static SensitivityAnalysis Compute(
         IReadOnlyList<double[]> settings, IReadOnlyList<double> values, IReadOnlyList<string> parameters)
     {
         if (settings.Count == 0 || settings.Count != values.Count
@@ -107,7 +107,7 @@ public sealed record SensitivityAnalysis(
         {
             var means = Means([axis]);
             var others = Enumerable.Range(0, _levels.Length).Where(a => a != axis).ToArray();
-            return new AxisEffect(name, Share(Spread(means)), Math.Max(0, Share(_variance - Spread(Means(others)))),
+            return new AxisEffect(name, Share(GetVarianceOfMeans(means)), Math.Max(0, Share(_variance - GetVarianceOfMeans(Means(others)))),
                 [.. _levels[axis].Select((setting, level) => (setting, _mean + means[level]))]);
         }
 
@@ -154,7 +154,7 @@ public sealed record SensitivityAnalysis(
         private List<(int Begin, int End)> Bins(int[] order, int axis)
         {
             var n = order.Length;
-            var maxBins = Math.Clamp((int)Math.Sqrt(n / 2.0), 1, BinsMax);
+            var maxBins = Math.Clamp((int)Math.Sqrt(n / 2.0), 1, MaxBins);
             var bins = new List<(int, int)>();
             var target = _isNearlyGrid || _levels[axis].Length <= maxBins ? 1 : (n + maxBins - 1) / maxBins;
             for (var begin = 0; begin < n;)
@@ -191,7 +191,7 @@ public sealed record SensitivityAnalysis(
         private double Share(double part) => _variance > 0 ? part / _variance : 0;
 
         /// <summary>Returns the variance of the group means. On a full grid, all groups have the same size.</summary>
-        private static double Spread(SortedDictionary<long, double> means)
+        private static double GetVarianceOfMeans(SortedDictionary<long, double> means)
         {
             var sum = 0.0;
             foreach (var mean in means.Values)

@@ -22,7 +22,7 @@ namespace ScenarioGrid.Analysis.Sensitivity;
 public static class SobolIndices
 {
     /// <summary>Returns the number of cells per row for the given number of parameters.</summary>
-    public static int RowOf(int parameterCount) => parameterCount + 2;
+    public static int GetRowLength(int parameterCount) => parameterCount + 2;
 
     /// <summary>
     /// Estimates the indices of each parameter. Returns an empty list if fewer than two rows are complete or the
@@ -30,10 +30,10 @@ public static class SobolIndices
     /// </summary>
     /// <param name="values">The objective in each cell, or a non-finite value if it is missing.</param>
     /// <param name="parameterCount">The number of parameters.</param>
-    public static IReadOnlyList<(Estimate First, Estimate Total)> Of(IReadOnlyList<double> values, int parameterCount)
+    public static IReadOnlyList<(Estimate First, Estimate Total)> Compute(IReadOnlyList<double> values, int parameterCount)
     {
-        double[][] rows = [.. values.Chunk(RowOf(parameterCount))
-            .Where(r => r.Length == RowOf(parameterCount) && r.All(double.IsFinite))];
+        double[][] rows = [.. values.Chunk(GetRowLength(parameterCount))
+            .Where(r => r.Length == GetRowLength(parameterCount) && r.All(double.IsFinite))];
         var mean = rows.Sum(r => r[0] + r[1]) / (2 * Math.Max(rows.Length, 1));
         double[] variances = [.. rows.Select(r => (Square(r[0] - mean) + Square(r[1] - mean)) / 2)];
         if (rows.Length < 2 || variances.Sum() <= 0)

@@ -54,7 +54,7 @@ public static class CommonOptions
     /// <summary>The paths of a block, or exit code 2.</summary>
     public static int CheckBlock(int paths)
     {
-        Check(ScenarioPlan.IsBlock(paths), $"--block must be {ScenarioPlan.BlockRule}");
+        Check(ScenarioPlan.IsValidBlockSize(paths), $"--block must be {ScenarioPlan.BlockSizeRule}");
         return paths;
     }
 
@@ -68,7 +68,7 @@ public static class CommonOptions
     /// <summary>Ends the command with exit code 2 when the workers would need more memory than there is.</summary>
     public static void CheckMemory(ScenarioPlan plan, int workers)
     {
-        var problem = WorkerMemory.Problem(plan, WorkerMemory.ShareOf(workers));
+        var problem = WorkerMemory.CheckBudget(plan, WorkerMemory.GetBudget(workers));
         Check(problem is null, problem!);
     }
 
@@ -95,13 +95,13 @@ public static class CommonOptions
 
     /// <summary>Opens the run that an id, the beginning of one, or a path names.</summary>
     /// <exception cref="CommandException">There is none, or several.</exception>
-    public static async Task<RunFolder> Open(string root, string id, bool isMended = false) =>
-        await RunFolder.Open(Need(root, id), BuiltInComponents.Catalog, isMended);
+    public static async Task<RunFolder> OpenAsync(string root, string id, bool isMended = false) =>
+        await RunFolder.OpenAsync(Need(root, id), BuiltInComponents.Catalog, isMended);
 
     /// <summary>The folder of the run that an id, the beginning of one, or a path names.</summary>
     /// <exception cref="CommandException">There is none, or several.</exception>
     public static string Need(string root, string id) => Locate(root, id) ?? throw new CommandException(
-        Exit.NotFound, $"there is no run '{id}' in {root}{Suggestion.Text(id, RunFolder.ListIds(root))}");
+        ExitCode.NotFound, $"there is no run '{id}' in {root}{Suggestion.Text(id, RunFolder.ListIds(root))}");
 
     /// <summary>The folder of the run that an id, the beginning of one, or a path names, or null.</summary>
     /// <exception cref="CommandException">There are several.</exception>
@@ -123,7 +123,7 @@ public static class CommonOptions
         {
             1 => Path.Combine(root, found[0]),
             0 => null,
-            _ => throw new CommandException(Exit.NotFound, $"'{id}' may be {string.Join(" or ", found)}"),
+            _ => throw new CommandException(ExitCode.NotFound, $"'{id}' may be {string.Join(" or ", found)}"),
         };
     }
 
@@ -132,7 +132,7 @@ public static class CommonOptions
     {
         if (!isOk)
         {
-            throw new CommandException(Exit.Usage, message);
+            throw new CommandException(ExitCode.Usage, message);
         }
     }
 
@@ -141,5 +141,5 @@ public static class CommonOptions
 
     /// <summary>A run id is a plain file name.</summary>
     public static void CheckName(string? id) =>
-        Check(id is null || PlainName.Is(id), $"OUTPUT_NAME: '{id}' is no plain name; {PlainName.Rule}");
+        Check(id is null || SafeName.IsValid(id), $"OUTPUT_NAME: '{id}' is no plain name; {SafeName.Rule}");
 }

@@ -20,7 +20,7 @@ public sealed class ClusterCheck(ClusterLink link, Terminal terminal)
     /// <returns>The outcome, and the time that the cluster needed.</returns>
     /// <exception cref="GridException">The check was rejected, failed or was cancelled.</exception>
     public async Task<(CheckOutcome Outcome, TimeSpan Time)> RunAsync(
-        CheckModel model, CheckQuestion question, Action<ExplorationProgress> progress, CancellationToken stop)
+        CheckModel model, CheckRequest question, Action<ExplorationProgress> progress, CancellationToken stop)
     {
         var client = link.Cluster.Client;
         var job = await client.SubmitCheckAsync(question);
@@ -41,7 +41,7 @@ public sealed class ClusterCheck(ClusterLink link, Terminal terminal)
         }
 
         var result = job.Status!;
-        var outcome = await RunEnding.Promptly(() => LivenessChecker.Decide(model, result.ToOutcome()!, stop: stop), stop);
+        var outcome = await RunCompletion.PromptlyAsync(() => LivenessChecker.Decide(model, result.ToOutcome()!, stop: stop), stop);
         return (outcome, TimeSpan.FromSeconds(result.Seconds));
     }
 

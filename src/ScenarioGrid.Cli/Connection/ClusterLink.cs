@@ -16,9 +16,9 @@ public sealed class ClusterLink : IAsyncDisposable
     /// <summary>How long a cleanup call waits for a silent cluster or a rate limit.</summary>
     private static readonly TimeSpan CleanupPatience = TimeSpan.FromSeconds(5);
 
-    private readonly ICampaignFront _inner;
+    private readonly ICampaignService _inner;
 
-    private ClusterLink(ICampaignFront front, ICampaignFront inner, string address)
+    private ClusterLink(ICampaignService front, ICampaignService inner, string address)
     {
         Front = front;
         _inner = inner;
@@ -26,7 +26,7 @@ public sealed class ClusterLink : IAsyncDisposable
     }
 
     /// <summary>The way to the campaigns.</summary>
-    public ICampaignFront Front { get; }
+    public ICampaignService Front { get; }
 
     /// <summary>The address, without secrets.</summary>
     public string Address { get; }
@@ -39,7 +39,7 @@ public sealed class ClusterLink : IAsyncDisposable
 
     /// <summary>A client for cancelling and removing work. It still works after Ctrl-C and gives up quickly.</summary>
     public CampaignClient CleanupClient => new(
-        new PatientFront(_inner, Address, CleanupPatience, TimeProvider.System, _ => { }, CancellationToken.None)
+        new RetryingCampaignService(_inner, Address, CleanupPatience, TimeProvider.System, _ => { }, CancellationToken.None)
         {
             MaxRateLimitWait = CleanupPatience,
         },
@@ -51,41 +51,41 @@ public sealed class ClusterLink : IAsyncDisposable
     /// <param name="stop">Stops.</param>
     /// <param name="patience">How long a silent cluster is asked again; <see cref="Patience"/> when null.</param>
     /// <exception cref="ClusterConnectionException">It does not answer.</exception>
-    public static async Task<ClusterLink> Open(
+    public static async Task<ClusterLink> OpenAsync(
         ClusterAddress address, Terminal terminal, CancellationToken stop, TimeSpan? patience = null)
     {
         var time = patience ?? Patience;
-        ICampaignFront front = address switch
+        ICampaignService front = address switch
         {
-            HttpAddress http => new HttpCampaignFront(http.Fronts, Token(http, terminal)),
-            RedisAddress redis => await Connect(redis, time, stop),
+            HttpAddress http => new HttpCampaignService(http.Fronts, Token(http, terminal)),
+            RedisAddress redis => await ConnectAsync(redis, time, stop),
             _ => throw new InvalidOperationException($"no way to {address}"),
         };
         return new ClusterLink(
-            new PatientFront(front, address.Text, time, TimeProvider.System, terminal.Note, stop), front, address.Text);
+            new RetryingCampaignService(front, address.Text, time, TimeProvider.System, terminal.Note, stop), front, address.Text);
     }
 
     /// <summary>The campaign that an id or the beginning of one names.</summary>
     /// <exception cref="CommandException">There is none, or several.</exception>
-    public async Task<CampaignStatus> Find(string id)
+    public async Task<CampaignStatus> FindAsync(string id)
     {
         CommonOptions.CheckCampaign(id);
         try
         {
-            return await Front.Status(id, Caller);
+            return await Front.GetStatusAsync(id, Caller);
         }
         catch (GridException e) when (e.Code is "UNKNOWN_CAMPAIGN" or ErrorCodes.StoreLost)
         {
-            var all = await Front.List(Caller);
+            var all = await Front.ListAsync(Caller);
             var found = all.Where(c => c.Campaign.StartsWith(id, StringComparison.Ordinal)).ToList();
             return found.Count switch
             {
                 1 => found[0],
                 0 when e.Code == ErrorCodes.StoreLost => throw new GridException(e.Code, e.Message),
-                0 => throw new CommandException(Exit.NotFound,
+                0 => throw new CommandException(ExitCode.NotFound,
                     $"there is no campaign '{id}' at {Address}{Suggestion.Text(id, all.Select(c => c.Campaign))}"),
                 _ => throw new CommandException(
-                    Exit.NotFound, $"'{id}' may be {string.Join(" or ", found.Select(c => c.Campaign))}"),
+                    ExitCode.NotFound, $"'{id}' may be {string.Join(" or ", found.Select(c => c.Campaign))}"),
             };
         }
     }
@@ -102,12 +102,12 @@ public sealed class ClusterLink : IAsyncDisposable
         }
     }
 
-    private static async Task<OrleansCampaignFront> Connect(
+    private static async Task<OrleansCampaignService> ConnectAsync(
         RedisAddress redis, TimeSpan patience, CancellationToken stop)
     {
         try
         {
-            return await OrleansCampaignFront.Connect(redis, Secrets.RedisPasswordFile(), patience, stop);
+            return await OrleansCampaignService.ConnectAsync(redis, Secrets.RedisPasswordFile(), patience, stop);
         }
         catch (LostConnectionException e)
         {

@@ -27,6 +27,6 @@ public static class Secrets
 
         var problem = SecretFile.Problem(file)
             ?? (string.IsNullOrWhiteSpace(SecretFile.Read(file)) ? $"{file} is empty" : null);
-        return problem is null ? file : throw new CommandException(Exit.Usage, $"{variable}: {problem}");
+        return problem is null ? file : throw new CommandException(ExitCode.Usage, $"{variable}: {problem}");
     }
 }

@@ -14,7 +14,7 @@ public sealed class SiloCount(ClusterLink link)
     private bool _isRefused;
 
     /// <summary>The silos that speak, or null.</summary>
-    public async Task<int?> Now()
+    public async Task<int?> NowAsync()
     {
         if (_isRefused || (_clock.IsRunning && _clock.Elapsed < Every))
         {
@@ -23,7 +23,7 @@ public sealed class SiloCount(ClusterLink link)
 
         try
         {
-            var cluster = await link.Front.Cluster(ClusterLink.Caller);
+            var cluster = await link.Front.GetClusterStatusAsync(ClusterLink.Caller);
             _count = cluster.Silos.Count(s => s.State is "working" or "draining");
         }
         catch (GridException e) when (e.Code == "FORBIDDEN")

@@ -49,7 +49,7 @@ public sealed record ClusterState
             var state = JsonSerializer.Deserialize(BoundedFile.ReadAllBytes(path), StateJson.Default.ClusterState)!;
             return state.Schema <= CurrentSchema
                 ? state
-                : throw new CommandException(Exit.Usage,
+                : throw new CommandException(ExitCode.Usage,
                     $"{path} was written by a newer version; use that one to end its cluster");
         }
         catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)
@@ -58,7 +58,7 @@ public sealed record ClusterState
         }
         catch (JsonException)
         {
-            throw new CommandException(Exit.Usage,
+            throw new CommandException(ExitCode.Usage,
                 $"{path} is damaged; end its processes by hand (ps -C dotnet, redis-server), then delete it");
         }
     }

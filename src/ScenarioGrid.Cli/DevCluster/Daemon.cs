@@ -24,9 +24,9 @@ public static class Daemon
         CommonOptions.Check(!OperatingSystem.IsWindows(), "cluster up needs Linux or macOS; here use 'run', or WSL");
         var start = new ProcessStartInfo("/bin/sh", ["-c", Script, "sh", log, .. command]);
         using var process = Process.Start(start)
-            ?? throw new CommandException(Exit.Failed, $"cannot start {command[0]}");
+            ?? throw new CommandException(ExitCode.Failed, $"cannot start {command[0]}");
         return ProcessStamp.Of(process.Id)
-            ?? throw new CommandException(Exit.Failed, $"{command[0]} ended at once: {LastLines(log)}");
+            ?? throw new CommandException(ExitCode.Failed, $"{command[0]} ended at once: {LastLines(log)}");
     }
 
     /// <summary>The last lines of a log, to say why something did not start.</summary>
@@ -47,7 +47,7 @@ public static class Daemon
     /// <param name="processes">The processes.</param>
     /// <param name="patience">Time to go by themselves.</param>
     /// <returns>Those that had to be killed.</returns>
-    public static async Task<IReadOnlyList<ProcessStamp>> End(
+    public static async Task<IReadOnlyList<ProcessStamp>> EndAsync(
         IReadOnlyList<ProcessStamp> processes, TimeSpan patience)
     {
         foreach (var process in processes)
@@ -55,18 +55,18 @@ public static class Daemon
             process.Signal(ProcessStamp.Terminate);
         }
 
-        await Gone(processes, patience);
+        await GoneAsync(processes, patience);
         var stubborn = processes.Where(p => p.IsAlive).ToList();
         foreach (var process in stubborn)
         {
             process.Signal(ProcessStamp.Kill);
         }
 
-        await Gone(stubborn, patience);
+        await GoneAsync(stubborn, patience);
         return stubborn;
     }
 
-    private static async Task Gone(IReadOnlyList<ProcessStamp> processes, TimeSpan patience)
+    private static async Task GoneAsync(IReadOnlyList<ProcessStamp> processes, TimeSpan patience)
     {
         var clock = Stopwatch.StartNew();
         while (clock.Elapsed < patience && processes.Any(p => p.IsAlive))

@@ -31,7 +31,7 @@ public static class StoreProgram
                 Daemon.Start(log, [redis, Configuration(folder, data, port)]), port, Redis);
         }
 
-        var program = OwnStore() ?? throw new CommandException(Exit.Usage,
+        var program = OwnStore() ?? throw new CommandException(ExitCode.Usage,
             "the cluster needs a store: install redis-server (apt-get install redis-server), "
             + "or build the small one: dotnet build -c Release src/ScenarioGrid.Store");
         return new LocalStore(
@@ -50,7 +50,7 @@ public static class StoreProgram
 
     /// <summary>Waits until the store takes connections.</summary>
     /// <exception cref="CommandException">It ends, or stays silent.</exception>
-    public static async Task Ready(string folder, LocalStore store, CancellationToken stop)
+    public static async Task ReadyAsync(string folder, LocalStore store, CancellationToken stop)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
         limit.CancelAfter(ReadyMost);
@@ -67,7 +67,7 @@ public static class StoreProgram
                 stop.ThrowIfCancellationRequested();
                 if (!store.Process.IsAlive || limit.IsCancellationRequested)
                 {
-                    throw new CommandException(Exit.Failed,
+                    throw new CommandException(ExitCode.Failed,
                         $"{store.Program} did not start:\n{Daemon.LastLines(Path.Combine(folder, "store.log"))}");
                 }
 

@@ -11,7 +11,7 @@ public sealed class CheckPrinter(Terminal terminal, bool isJson)
     private readonly List<Entry> _all = [];
 
     /// <summary>The exit code for the verdict over all models.</summary>
-    public int ExitCode => Exit.FromStatus(Verdict);
+    public int ExitCode => ExitCode.FromStatus(Verdict);
 
     private RunStatus Verdict => CheckOutcome.VerdictOf([.. _all.SelectMany(entry => entry.Outcome.Rules)]);
 
@@ -89,7 +89,7 @@ public sealed class CheckPrinter(Terminal terminal, bool isJson)
         [
             FormattableString.Invariant($"{i + 1}"), step.Action ?? "begin",
             .. model.Layout.Variables.SelectMany(v => Enumerable.Range(1, Math.Max(1, v.Count))
-                .Select(e => v.Text(model.Layout.Value(step.State, v.Name, e)))),
+                .Select(e => v.Format(model.Layout.GetValue(step.State, v.Name, e)))),
         ])]);
     }
 

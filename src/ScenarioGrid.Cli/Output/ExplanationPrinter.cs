@@ -29,7 +29,7 @@ public static class ExplanationPrinter
         if (page.Remarks.Count > 0)
         {
             Terminal.Line();
-            Terminal.Line(Passage.Join(page.Remarks));
+            Terminal.Line(DocParagraph.Join(page.Remarks));
         }
 
         foreach (var table in page.Tables.Where(t => t.Rows.Count > 0))
@@ -46,7 +46,7 @@ public static class ExplanationPrinter
         json.WriteString("subject", page.Subject);
         json.WriteString("what", page.What);
         json.WriteString("summary", page.Summary);
-        json.WriteString("remarks", Passage.Join(page.Remarks));
+        json.WriteString("remarks", DocParagraph.Join(page.Remarks));
         foreach (var fact in page.Facts)
         {
             json.WritePropertyName(fact.Name);

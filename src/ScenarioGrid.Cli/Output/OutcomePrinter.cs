@@ -59,8 +59,8 @@ public static class OutcomePrinter
             + $"sha256 {outcome.Provenance.ResultHash[..16]}"));
         var data = new ReportData(outcome);
         Terminal.Line();
-        Terminal.Line(Verdicts.Line(data));
-        foreach (var sentence in FirstSentences.Of(data).Concat(Spirals.Sentences(data)))
+        Terminal.Line(VerdictText.Line(data));
+        foreach (var sentence in ExecutiveSummary.Of(data).Concat(FeedbackText.Sentences(data)))
         {
             Terminal.Line(sentence);
         }
@@ -99,26 +99,26 @@ public static class OutcomePrinter
     public static string Settings(CellGrid grid, double[] settings) => grid.Axes.Count == 0
         ? "nothing is swept" : string.Join(", ", grid.Axes.Select((a, i) => $"{a.Name} = {a.Label(settings[i])}"));
 
-    private static void PrintThresholds(ReportData data, MeasuredCell cell, Terminal terminal)
+    private static void PrintThresholds(ReportData data, EvaluatedCell cell, Terminal terminal)
     {
         var outcome = data.Outcome;
-        if (cell.Thresholds.Length == 0)
+        if (cell.Limits.Length == 0)
         {
             return;
         }
 
         Terminal.Line();
         var result = outcome.Results.First(r => r.Cell == cell.Index);
-        var rows = outcome.Campaign.Thresholds.Select((t, i) =>
+        var rows = outcome.Campaign.Limits.Select((t, i) =>
         {
             var estimate = EstimateOf(outcome.Campaign, result, t.Measure, t.Statistic);
-            var unit = outcome.Campaign.UnitOf(t.Measure, t.Statistic);
+            var unit = outcome.Campaign.GetUnit(t.Measure, t.Statistic);
             return (IReadOnlyList<string>)
             [
                 t.Text, Value(estimate.Value, unit),
                 (estimate.HasData ? ReportData.Interval(estimate, unit) : "")
                     + ReportData.Behind(estimate, result) + data.DescribeEffectiveSampleSize(t.Statistic, estimate),
-                Told(cell.Thresholds[i].Verdict, terminal),
+                Told(cell.Limits[i].Verdict, terminal),
             ];
         }).ToList();
         var name = data.Recommendation?.Cell.Index == cell.Index ? "recommended cell" : cell.Title;
@@ -135,7 +135,7 @@ public static class OutcomePrinter
         var shown = others.Take(FrontierRowsMax - 1).Append(chosen.Cell).OrderBy(m => m.Index).ToList();
         var hidden = others.Count - (FrontierRowsMax - 1);
         Terminal.Line();
-        Terminal.Line("Pareto frontier" + (outcome.Campaign.Thresholds.Count > 0 ? " of all, passing or not" : "")
+        Terminal.Line("Pareto frontier" + (outcome.Campaign.Limits.Count > 0 ? " of all, passing or not" : "")
             + $": {members.Count} of {frontier.Cells.Count} cells"
             + (hidden > 0 ? $", {hidden} of them not shown" : ""));
         var isNamed = shown.Exists(m => m.Name is not null);
@@ -150,7 +150,7 @@ public static class OutcomePrinter
             .. isNamed ? [m.Name ?? ""] : Array.Empty<string>(),
             .. outcome.Grid.Axes.Select((a, i) => a.Label(m.Settings[i])),
             .. outcome.Campaign.Objectives.Select((o, i) =>
-                Value(m.Objectives[i].Value, outcome.Campaign.UnitOf(o.Measure, o.Statistic))),
+                Value(m.Objectives[i].Value, outcome.Campaign.GetUnit(o.Measure, o.Statistic))),
         ]).ToList());
     }
 
@@ -190,7 +190,7 @@ public static class OutcomePrinter
                 outcome.Campaign.Measures.Select((m, i) => (IReadOnlyList<string>)
             [
                 m.Name, .. outcome.Campaign.Statistics.Select(s =>
-                    Value(EstimateOf(outcome.Campaign, result, i, s).Value, outcome.Campaign.UnitOf(i, s))),
+                    Value(EstimateOf(outcome.Campaign, result, i, s).Value, outcome.Campaign.GetUnit(i, s))),
             ]).ToList());
         }
 
@@ -209,7 +209,7 @@ public static class OutcomePrinter
     private static Estimate EstimateOf(Campaign campaign, CellResult result, int measure, string statistic) =>
         result.At(measure, campaign.Statistics.ToList().IndexOf(statistic), campaign.Statistics.Count);
 
-    private static string JsonLine(ReportData data, MeasuredCell cell)
+    private static string JsonLine(ReportData data, EvaluatedCell cell)
     {
         var outcome = data.Outcome;
         using var stream = new MemoryStream();
@@ -242,8 +242,8 @@ public static class OutcomePrinter
             }
 
             json.WriteBoolean("passes", cell.Passes);
-            json.WriteNumber("worlds", cell.Worlds.Count);
-            json.Strings("breaksIn", cell.Worlds.Where(w => !w.Holds).Select(w => w.Name));
+            json.WriteNumber("worlds", cell.StressCases.Count);
+            json.Strings("breaksIn", cell.StressCases.Where(w => !w.IsAccepted).Select(w => w.Name));
             json.WriteBoolean("onFrontier", data.IsOnFrontier(cell.Index));
             json.WriteString("runStatus", data.Assessment.Status.ToCode());
             json.WriteEndObject();

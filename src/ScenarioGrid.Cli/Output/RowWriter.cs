@@ -51,7 +51,7 @@ public sealed class RowWriter : IDisposable
         switch (_format)
         {
             case "csv":
-                AddLine(string.Join(',', row.Select(v => CsvReport.Quoted(Plain(v is Shown shown ? shown.Value : v)))));
+                AddLine(string.Join(',', row.Select(v => CsvReport.Quoted(Plain(v is FormattedValue shown ? shown.Value : v)))));
                 break;
             case "jsonl":
                 AddLine(JsonText(row));
@@ -61,7 +61,7 @@ public sealed class RowWriter : IDisposable
                 Flush(ChunkLength);
                 break;
             default:
-                _table.Add([.. row.Select(v => v is Shown shown ? shown.Text : Plain(v))]);
+                _table.Add([.. row.Select(v => v is FormattedValue shown ? shown.Text : Plain(v))]);
                 break;
         }
 
@@ -97,7 +97,7 @@ public sealed class RowWriter : IDisposable
     {
         switch (value)
         {
-            case Shown shown:
+            case FormattedValue shown:
                 WriteValue(json, shown.Value);
                 break;
             case null:

@@ -9,7 +9,7 @@ namespace ScenarioGrid.Cli.Output;
 public static class TallyPrinter
 {
     /// <summary>Prints for people (table) or programs (json); rows of cells are for export.</summary>
-    public static void Print(RunFolder folder, RunTally tally, string output, Terminal terminal)
+    public static void Print(RunFolder folder, LargeRunSummary tally, string output, Terminal terminal)
     {
         var counts = tally.Assessment.Counts;
         if (output == "json")
@@ -47,14 +47,14 @@ public static class TallyPrinter
             + "--format csv --out cells.csv");
     }
 
-    private static void PrintTable(RunFolder folder, RunTally tally, Terminal terminal)
+    private static void PrintTable(RunFolder folder, LargeRunSummary tally, Terminal terminal)
     {
         var campaign = folder.Campaign;
         var counts = tally.Assessment.Counts;
         Terminal.Line(terminal.Bold(folder.Id) + string.Create(CultureInfo.InvariantCulture,
             $"  {counts.Done}/{counts.Total} cells  {campaign.PathsText} paths  seed {campaign.Seed}  "
             + $"sha256 {tally.ResultHash[..16]}"));
-        Terminal.Line(Verdicts.Line(tally.Assessment, campaign.Thresholds.Count));
+        Terminal.Line(VerdictText.Line(tally.Assessment, campaign.Limits.Count));
         Terminal.Line(string.Create(CultureInfo.InvariantCulture,
             $"{counts.Passing} cells pass every threshold, {counts.Undecided} are undecided, {counts.Errors} failed"));
         for (var o = 0; o < tally.Best.Count; o++)
@@ -66,7 +66,7 @@ public static class TallyPrinter
 
             var objective = campaign.Objectives[o];
             var value = OutcomePrinter.Value(
-                cell.Objectives[o].Value, campaign.UnitOf(objective.Measure, objective.Statistic));
+                cell.Objectives[o].Value, campaign.GetUnit(objective.Measure, objective.Statistic));
             Terminal.Line(string.Create(CultureInfo.InvariantCulture,
                 $"best {objective.Text(campaign)}: {value} in {cell.Title} ")
                 + $"({OutcomePrinter.Settings(folder.Grid, cell.Settings)})");

@@ -18,7 +18,7 @@ public sealed record SearchGrid(RemoteCluster Cluster, CampaignClient CleanupCli
     /// <summary>Creates the grid of a search in this process.</summary>
     public static SearchGrid FromEmbedded(EmbeddedGrid grid)
     {
-        var cluster = new RemoteCluster(grid.Front, Caller.Local, "this machine", BuiltInComponents.Catalog);
+        var cluster = new RemoteCluster(grid.Service, Caller.Local, "this machine", BuiltInComponents.Catalog);
         return new SearchGrid(cluster, cluster.Client, grid);
     }
 }

@@ -59,7 +59,7 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
     /// <exception cref="CommandException">It cannot be.</exception>
     public static Campaign With(Campaign campaign, params string[] overrides)
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         var root = SpecReader.Read(campaign.Name, Encoding.UTF8.GetBytes(campaign.Text), problems) as SpecMap
             ?? throw new CommandException(problems);
         var changed = CampaignOverrides.Read(
@@ -102,7 +102,7 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
         }
 
         _isDisputed = true;
-        throw new CommandException(Exit.Failed, FormattableString.Invariant(
+        throw new CommandException(ExitCode.Failed, FormattableString.Invariant(
             $"DISPUTED: {grid.Cluster.Address} changed the results of this search {MaxPasses} times; ")
             + "ask its operator to check the silos");
     }
@@ -191,7 +191,7 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
             return false;
         }
 
-        var folder = await RunFolder.Open(path, BuiltInComponents.Catalog, isMended: true);
+        var folder = await RunFolder.OpenAsync(path, BuiltInComponents.Catalog, isMended: true);
         var isComplete = folder.Manifest is { State: "completed", Doubtful: 0 } && folder.Count == folder.Grid.Count;
         folder.Resume(DateTime.UtcNow);
         _folders.Add(id, folder);
@@ -212,7 +212,7 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
     {
         if (grid.Embedded is { } embedded && _folders.TryGetValue(id, out var partial))
         {
-            await embedded.Restore(id, partial.Grid.Count, partial.Results);
+            await embedded.RestoreAsync(id, partial.Grid.Count, partial.Results);
         }
 
         // The id is recorded first, because a submission can succeed although its answer never arrives.
@@ -220,16 +220,16 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
         var submission = new CampaignSubmission(round.Text, blockPaths, Id: id);
         try
         {
-            await _client.Submit(submission, round.Tables);
+            await _client.SubmitAsync(submission, round.Tables);
         }
         catch (GridException e) when (e.Code == "CONFLICT")
         {
             // An earlier start left this round behind, and it was cancelled or belongs to another engine.
             await _client.DiscardAsync(id, "replaced by a new start of its search");
-            await _client.Submit(submission, round.Tables);
+            await _client.SubmitAsync(submission, round.Tables);
         }
 
-        var engine = (await _client.Status(id)).Engine;
+        var engine = (await _client.GetStatusAsync(id)).Engine;
         PinEngine(engine);
         if (_folders.TryGetValue(id, out var earlier) && earlier.Manifest.Engine != engine)
         {
@@ -249,7 +249,7 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
         if (engine != Engine)
         {
             _hasMixedEngines = true;
-            throw new CommandException(Exit.Failed,
+            throw new CommandException(ExitCode.Failed,
                 $"ENGINE_CHANGED: this search began on engine {Engine}, and {grid.Cluster.Address} now uses {engine}. "
                 + "Its rounds are discarded; run the command again when the upgrade has finished");
         }
@@ -258,10 +258,10 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
     /// <summary>Collects a round into its folder, and stops the search unless the results are undisputed.</summary>
     private async Task<CampaignStatus> CollectAsync(string id, string purpose, CancellationToken stop)
     {
-        var line = new CampaignLine(terminal);
+        var line = new ClusterProgress(terminal);
         var status = await new RemoteRun(_client, _folders[id]).FollowWithoutReportAsync(now =>
         {
-            _hasSeenFaultySilo |= now.Counts.GetValueOrDefault(Counter.Conflicts) > 0;
+            _hasSeenFaultySilo |= now.Counts.GetValueOrDefault(CounterNames.Conflicts) > 0;
             line.NoteTrouble(now);
             if (terminal.IsLive)
             {
@@ -274,7 +274,7 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
         if (status.Doubtful > 0)
         {
             _isDisputed = true;
-            throw new CommandException(Exit.Failed,
+            throw new CommandException(ExitCode.Failed,
                 $"DISPUTED: silos disagree on results of round {id}, so the search has no result. Its rounds are kept "
                 + $"at {grid.Cluster.Address} and in {_roundsPath}. Have a third silo decide with "
                 + $"'scenariogrid retry {id} --cluster {grid.Cluster.Address}', then run this command again");
@@ -282,7 +282,7 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
 
         if (status.State != CampaignState.Completed)
         {
-            throw new CommandException(Exit.Failed, $"{id} was cancelled: {status.Reason}");
+            throw new CommandException(ExitCode.Failed, $"{id} was cancelled: {status.Reason}");
         }
 
         return status;
@@ -298,7 +298,7 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
         foreach (var id in _submitted)
         {
             var hashBefore = HashSuccessfulCells(id);
-            await grid.Cluster.Front.Retry(id, grid.Cluster.Caller);
+            await grid.Cluster.Service.RetryAsync(id, grid.Cluster.Caller);
             await CollectAsync(id, "auditing the rounds", stop);
             hasChanged |= HashSuccessfulCells(id) != hashBefore;
             _hasSeenFaultySilo |= hasChanged;

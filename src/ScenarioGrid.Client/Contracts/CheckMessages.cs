@@ -15,7 +15,7 @@ namespace ScenarioGrid.Client.Contracts;
 [GenerateSerializer]
 [Alias("ScenarioGrid.CheckQuestion")]
 [Immutable]
-public sealed record CheckQuestion(
+public sealed record CheckRequest(
     [property: Id(0)] string Text, [property: Id(1)] string[] Constants, [property: Id(2)] long StatesMost)
 {
     /// <summary>A SHA-256 hash of the request. Equal requests have equal keys.</summary>
@@ -24,23 +24,23 @@ public sealed record CheckQuestion(
 
     /// <summary>Parses the model and applies the constants.</summary>
     /// <exception cref="GridException">INVALID: the model or a constant cannot be parsed.</exception>
-    public CheckModel Read()
+    public CheckModel ParseModel()
     {
         var constants = new Dictionary<string, BigInteger>(StringComparer.Ordinal);
         foreach (var text in Constants)
         {
-            var (name, value) = CheckConstants.Of(text)
+            var (name, value) = CheckConstants.ParseOverride(text)
                 ?? throw new GridException("INVALID", $"'{text}' is not a valid constant; write name=number");
             constants[name] = value;
         }
 
         try
         {
-            var diagnostics = new Problems();
+            var diagnostics = new DiagnosticBag();
             var bytes = Encoding.UTF8.GetBytes(Text);
 
             // A request covers one model. Ignoring the sweep would report a pass for values that were not checked.
-            var sweep = CheckConstants.Sweep("model", bytes, diagnostics);
+            var sweep = CheckConstants.ReadSweep("model", bytes, diagnostics);
             if (sweep.Select(axis => axis.Constant).Except(constants.Keys).FirstOrDefault() is { } swept)
             {
                 throw new GridException(
@@ -79,10 +79,10 @@ public sealed record CheckStatus(
     /// <summary>Returns the progress counters.</summary>
     public ExplorationProgress ToProgress() => new(Distinct, Generated, Depth, Frontier);
 
-    public static CheckStatus Of(ExplorationProgress progress) =>
+    public static CheckStatus From(ExplorationProgress progress) =>
         new(progress.Distinct, progress.Generated, progress.Depth, progress.Frontier, null, 0, []);
 
-    public static CheckStatus Of(CheckOutcome outcome, TimeSpan time) => Of(outcome.Progress) with
+    public static CheckStatus From(CheckOutcome outcome, TimeSpan time) => From(outcome.Progress) with
     {
         Seconds = time.TotalSeconds,
         IsExhaustive = outcome.IsExhaustive, Bytes = outcome.Bytes,
@@ -137,31 +137,31 @@ public sealed record CheckedRule(
     }
 }
 
-/// <summary>The serialisation surrogate for <see cref="Found"/>.</summary>
+/// <summary>The serialisation surrogate for <see cref="FoundState"/>.</summary>
 [GenerateSerializer]
 [Alias("ScenarioGrid.FoundMessage")]
-public readonly record struct FoundMessage(
+public readonly record struct FirstViolationMessage(
     [property: Id(0)] int Level, [property: Id(1)] ulong Low, [property: Id(2)] ulong High,
     [property: Id(3)] int Action);
 
-/// <summary>The serialisation surrogate for <see cref="LevelEnd"/>.</summary>
+/// <summary>The serialisation surrogate for <see cref="LevelSummary"/>.</summary>
 [GenerateSerializer]
 [Alias("ScenarioGrid.LevelEndMessage")]
 public readonly record struct LevelEndMessage(
     [property: Id(0)] long Frontier, [property: Id(1)] long Distinct, [property: Id(2)] long Generated,
-    [property: Id(3)] long Bytes, [property: Id(4)] Found?[] Firsts);
+    [property: Id(3)] long Bytes, [property: Id(4)] FoundState?[] FirstViolations);
 
 /// <summary>The converter between the model checker's types and the surrogates that are sent between silos.</summary>
 [RegisterConverter]
-public sealed class CheckConverter : IConverter<Found, FoundMessage>, IConverter<LevelEnd, LevelEndMessage>
+public sealed class CheckConverter : IConverter<FoundState, FirstViolationMessage>, IConverter<LevelSummary, LevelEndMessage>
 {
-    public Found ConvertFromSurrogate(in FoundMessage m) => new(m.Level, m.Low, m.High, m.Action);
+    public FoundState ConvertFromSurrogate(in FirstViolationMessage m) => new(m.Level, m.Low, m.High, m.Action);
 
-    public FoundMessage ConvertToSurrogate(in Found f) => new(f.Level, f.Low, f.High, f.Action);
+    public FirstViolationMessage ConvertToSurrogate(in FoundState f) => new(f.Level, f.Low, f.High, f.Action);
 
-    public LevelEnd ConvertFromSurrogate(in LevelEndMessage m) =>
-        new(m.Frontier, m.Distinct, m.Generated, m.Bytes, m.Firsts);
+    public LevelSummary ConvertFromSurrogate(in LevelEndMessage m) =>
+        new(m.Frontier, m.Distinct, m.Generated, m.Bytes, m.FirstViolations);
 
-    public LevelEndMessage ConvertToSurrogate(in LevelEnd e) =>
+    public LevelEndMessage ConvertToSurrogate(in LevelSummary e) =>
         new(e.Frontier, e.Distinct, e.Generated, e.Bytes, e.Firsts);
 }

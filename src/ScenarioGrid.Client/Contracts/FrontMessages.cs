@@ -68,7 +68,7 @@ public sealed record CampaignSubmission(
 [GenerateSerializer]
 [Alias("ScenarioGrid.SubmitAnswer")]
 [Immutable]
-public sealed record SubmitAnswer(
+public sealed record SubmitResponse(
     [property: Id(0)] string Campaign, [property: Id(1)] bool IsNew, [property: Id(2)] long Cells);
 
 /// <summary>The lifecycle state of a campaign.</summary>
@@ -94,7 +94,7 @@ public enum CampaignState
 /// <param name="Cells">Number of cells in the sweep.</param>
 /// <param name="Done">Number of cells with a result, including failed cells.</param>
 /// <param name="Failed">Number of cells that failed and are quarantined with their error.</param>
-/// <param name="Counts">The campaign's counters, keyed by the names in <see cref="Counter"/>.</param>
+/// <param name="Counts">The campaign's counters, keyed by the names in <see cref="CounterNames"/>.</param>
 /// <param name="Reason">
 /// The reason for a cancellation, or an explanation and remedy if no silo can compute the campaign.
 /// </param>
@@ -129,15 +129,15 @@ public sealed record CampaignStatus(
     public RunStatus Status => AuditedStatus.GivenProgress(State == CampaignState.Completed, Doubtful);
 
     /// <summary>Number of path-ticks computed for accepted results.</summary>
-    public long PathTicks => Counts.GetValueOrDefault(Counter.PathTicks);
+    public long PathTicks => Counts.GetValueOrDefault(CounterNames.PathTicks);
 
     /// <summary>Number of cells computed more than once because a worker was slow or was lost.</summary>
-    public long Repeated => Counts.GetValueOrDefault(Counter.Repeated);
+    public long Repeated => Counts.GetValueOrDefault(CounterNames.Repeated);
 
     /// <summary>
     /// Number of disputed cells: silos returned different results and no further silo has settled which is correct.
     /// </summary>
-    public long Doubtful => Counts.GetValueOrDefault(Counter.Doubtful);
+    public long Doubtful => Counts.GetValueOrDefault(CounterNames.Disputed);
 
     /// <summary>True if the campaign is completed or cancelled.</summary>
     public bool HasEnded => State is CampaignState.Completed or CampaignState.Cancelled;

@@ -40,7 +40,7 @@ public static class PackedResults
 
         var entry = packed.ToArray();
         entry[0] = Format;
-        BitConverter.TryWriteBytes(entry.AsSpan(1), HashOf(entry.AsSpan(HeaderBytes)));
+        BitConverter.TryWriteBytes(entry.AsSpan(1), ComputeHash(entry.AsSpan(HeaderBytes)));
         return entry;
     }
 
@@ -54,7 +54,7 @@ public static class PackedResults
             throw new InvalidDataException("the result entry has an unknown format");
         }
 
-        if (headerLength == HeaderBytes && BitConverter.ToUInt64(entry, 1) != HashOf(entry.AsSpan(headerLength)))
+        if (headerLength == HeaderBytes && BitConverter.ToUInt64(entry, 1) != ComputeHash(entry.AsSpan(headerLength)))
         {
             throw new InvalidDataException("the result entry does not match its checksum");
         }
@@ -63,7 +63,7 @@ public static class PackedResults
         {
             using var packed = new MemoryStream(entry, headerLength, entry.Length - headerLength);
             using var reader = new BinaryReader(new DeflateStream(packed, CompressionMode.Decompress));
-            var lengths = new int[CheckRange(reader.ReadInt32(), Shard.Cells)];
+            var lengths = new int[CheckRange(reader.ReadInt32(), Shard.Capacity)];
             var totalLength = 0;
             for (var i = 0; i < lengths.Length; i++)
             {
@@ -89,7 +89,7 @@ public static class PackedResults
     /// <summary>
     /// Reads the results of an entry, or returns none if it is damaged. The audit recomputes damaged results.
     /// </summary>
-    public static IReadOnlyList<CellResult> ReadSound(byte[] entry)
+    public static IReadOnlyList<CellResult> ReadOrEmpty(byte[] entry)
     {
         try
         {
@@ -106,7 +106,7 @@ public static class PackedResults
         : throw new InvalidDataException($"the result entry contains the length {number}; expected 0 to {max}");
 
     /// <summary>Computes the hash that a shard record keeps for a result: the first 8 bytes of its SHA-256.</summary>
-    public static ulong HashOf(ReadOnlySpan<byte> result)
+    public static ulong ComputeHash(ReadOnlySpan<byte> result)
     {
         Span<byte> hash = stackalloc byte[SHA256.HashSizeInBytes];
         SHA256.HashData(result, hash);

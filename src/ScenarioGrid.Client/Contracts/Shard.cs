@@ -7,16 +7,16 @@ namespace ScenarioGrid.Client.Contracts;
 public static class Shard
 {
     /// <summary>Number of cells in a full shard.</summary>
-    public const int Cells = 256;
+    public const int Capacity = 256;
 
     /// <summary>Returns the number of shards in a campaign with the given number of cells.</summary>
-    public static int Of(long cells) => (int)((cells + Cells - 1) / Cells);
+    public static int CountShards(long cells) => (int)((cells + Capacity - 1) / Capacity);
 
     /// <summary>Returns the first cell of a shard.</summary>
-    public static long First(int shard) => (long)shard * Cells;
+    public static long FirstCell(int shard) => (long)shard * Capacity;
 
     /// <summary>
     /// Returns the number of cells in one shard of a campaign. The last shard may be smaller than the others.
     /// </summary>
-    public static int CellsOf(int shard, long cells) => (int)Math.Min(Cells, cells - First(shard));
+    public static int CountCells(int shard, long cells) => (int)Math.Min(Capacity, cells - FirstCell(shard));
 }

@@ -15,19 +15,19 @@ public enum AxisTarget
     Shock,
 
     /// <summary>A <see cref="StressTime"/> field of a shock, crisis or attack, such as its onset.</summary>
-    Calendar,
+    Schedule,
 
     /// <summary>A correlation between two markets.</summary>
     Correlation,
 
     /// <summary>The instance that substitutes for another instance.</summary>
-    StandIn,
+    Substitute,
 
     /// <summary>The instance that a slot refers to, as in "vaults.oracle".</summary>
     Slot,
 
     /// <summary>A parameter of the instance that a slot refers to, as in "vaults.oracle.window".</summary>
-    Occupant,
+    SlotParameter,
 }
 
 /// <summary>One varied setting, with either a list of levels or a range from which levels are computed.</summary>
@@ -36,13 +36,13 @@ public sealed record Axis
     /// <summary>The name used in the campaign file, such as "twap.window".</summary>
     public required string Name { get; init; }
 
-    /// <summary>The name without its owner, such as "window". Empty for <see cref="AxisTarget.StandIn"/>.</summary>
+    /// <summary>The name without its owner, such as "window". Empty for <see cref="AxisTarget.Substitute"/>.</summary>
     public string Field => Name[Math.Min(Owner.Length + 1, Name.Length)..];
 
     /// <summary>The kind of value that the axis varies.</summary>
     public required AxisTarget Target { get; init; }
 
-    /// <summary>Name of the instance or shock, or of the slot of an <see cref="AxisTarget.Occupant"/>.</summary>
+    /// <summary>Name of the instance or shock, or of the slot of an <see cref="AxisTarget.SlotParameter"/>.</summary>
     public required string Owner { get; init; }
 
     /// <summary>
@@ -57,10 +57,10 @@ public sealed record Axis
     public ParameterInfo? Setting { get; init; }
 
     /// <summary>Listed levels in base units, or null for a range.</summary>
-    public double[]? Listed { get; init; }
+    public double[]? ListedLevels { get; init; }
 
     /// <summary>Listed levels as they were written, or null for a range.</summary>
-    public string[]? Written { get; init; }
+    public string[]? LevelLabels { get; init; }
 
     /// <summary>First level of a range, in base units.</summary>
     public double From { get; init; }
@@ -77,7 +77,7 @@ public sealed record Axis
     public required UnitInfo? Unit { get; init; }
 
     /// <summary>True if the setting accepts only integers.</summary>
-    public bool Whole { get; init; }
+    public bool IsInteger { get; init; }
 
     /// <summary>The unit suffix that the campaign file uses, with its conversion factor. Labels use it too.</summary>
     public UnitSuffix Suffix { get; init; } = new("", 1);
@@ -86,17 +86,17 @@ public sealed record Axis
     public bool IsSwept { get; init; } = true;
 
     /// <summary>Labels of values that are not levels of the axis, such as those that presets use.</summary>
-    public IReadOnlyDictionary<double, string> Beside { get; init; } = FrozenDictionary<double, string>.Empty;
+    public IReadOnlyDictionary<double, string> ExtraLabels { get; init; } = FrozenDictionary<double, string>.Empty;
 
     /// <summary>True if one of the listed levels is <c>none</c>, so the levels cannot be interpolated.</summary>
-    public bool ListsNone => Listed is not null && Listed.Contains(Quantity.None);
+    public bool HasNoneLevel => ListedLevels is not null && ListedLevels.Contains(Quantity.None);
 
     /// <summary>Lowest and highest value in any configuration.</summary>
-    public (double Low, double High) Ends
+    public (double Low, double High) Bounds
     {
         get
         {
-            double[] all = [.. Listed ?? [From, To], .. Beside.Keys];
+            double[] all = [.. ListedLevels ?? [From, To], .. ExtraLabels.Keys];
             return (all.Min(), all.Max());
         }
     }
@@ -104,33 +104,33 @@ public sealed record Axis
     /// <summary>Returns the value of a level in base units. Both ends of a range are exact.</summary>
     public double Value(int level) => level switch
     {
-        _ when Listed is not null => Listed[level],
+        _ when ListedLevels is not null => ListedLevels[level],
         0 => From,
         _ when level == Levels - 1 => To,
-        _ when Whole => From + (To - From) / (Levels - 1) * level,
-        _ => Between((double)level / (Levels - 1)),
+        _ when IsInteger => From + (To - From) / (Levels - 1) * level,
+        _ => Interpolate((double)level / (Levels - 1)),
     };
 
     /// <summary>Maps a position in [0, 1) to a value. Discrete levels get equal shares of the interval.</summary>
-    public double At(double position) => Unit is null || Listed is { Length: > 2 } || ListsNone
+    public double At(double position) => Unit is null || ListedLevels is { Length: > 2 } || HasNoneLevel
         ? Value(Math.Min((int)(position * Levels), Levels - 1))
-        : Between(position);
+        : Interpolate(position);
 
     /// <summary>Formats a value of this axis for display.</summary>
     public string Label(double value)
     {
-        var listed = Listed is null ? -1 : Array.IndexOf(Listed, value);
+        var listed = ListedLevels is null ? -1 : Array.IndexOf(ListedLevels, value);
         if (listed >= 0)
         {
-            return Written![listed];
+            return LevelLabels![listed];
         }
 
-        return Beside.TryGetValue(value, out var name) ? name : QuantityFormat.Setting(value, Unit, Suffix);
+        return ExtraLabels.TryGetValue(value, out var name) ? name : QuantityFormat.Setting(value, Unit, Suffix);
     }
 
     /// <summary>Formats the name and a value: "pool.liquidity 10M USD" or "eth-storms in place of eth".</summary>
     public string Text(double value) =>
-        Target == AxisTarget.StandIn ? $"{Label(value)} in place of {Name}" : $"{Name} {Label(value)}";
+        Target == AxisTarget.Substitute ? $"{Label(value)} in place of {Name}" : $"{Name} {Label(value)}";
 
     /// <summary>
     /// Returns the nearest level if it differs from the value only by rounding, and otherwise the value. For example,
@@ -154,9 +154,9 @@ public sealed record Axis
             return Enumerable.Range(0, Levels).MaxBy(Value);
         }
 
-        if (Listed is not null)
+        if (ListedLevels is not null)
         {
-            return Enumerable.Range(0, Levels).MinBy(l => Math.Abs(Listed[l] - value));
+            return Enumerable.Range(0, Levels).MinBy(l => Math.Abs(ListedLevels[l] - value));
         }
 
         var (below, above) = (0, Levels - 1);
@@ -169,10 +169,10 @@ public sealed record Axis
         return Math.Abs(Value(below) - value) <= Math.Abs(Value(above) - value) ? below : above;
     }
 
-    private double Between(double position)
+    private double Interpolate(double position)
     {
-        var (from, to) = Listed is null ? (From, To) : (Listed[0], Listed[^1]);
-        if (Whole)
+        var (from, to) = ListedLevels is null ? (From, To) : (ListedLevels[0], ListedLevels[^1]);
+        if (IsInteger)
         {
             // Every integer between the ends gets an equal share of [0, 1].
             (from, to) = (Math.Min(from, to), Math.Max(from, to));

@@ -16,7 +16,7 @@ public sealed record Campaign
     public required string Name { get; init; }
 
     /// <summary>The description shown at the top of the report. May be empty.</summary>
-    public string About { get; init; } = "";
+    public string Description { get; init; } = "";
 
     /// <summary>The catalog in which the kinds of this campaign were looked up.</summary>
     public required ComponentCatalog Catalog { get; init; }
@@ -30,7 +30,7 @@ public sealed record Campaign
     /// Initial number of paths per configuration. Sequential sampling adds paths, up to <see cref="Paths"/>, while the
     /// result is undecided.
     /// </summary>
-    public int PathsFirst
+    public int InitialPaths
     {
         get => Math.Min(field == 0 ? Paths : field, Paths);
         init;
@@ -38,7 +38,7 @@ public sealed record Campaign
 
     /// <summary>The number of paths for display, such as "4,096" or "512 to 32,768".</summary>
     public string PathsText => string.Create(CultureInfo.InvariantCulture,
-        $"{(PathsFirst < Paths ? $"{PathsFirst:N0} to " : "")}{Paths:N0}");
+        $"{(InitialPaths < Paths ? $"{InitialPaths:N0} to " : "")}{Paths:N0}");
 
     /// <summary>Length of a tick in seconds.</summary>
     public required double TickSeconds { get; init; }
@@ -64,7 +64,7 @@ public sealed record Campaign
     public long? Current { get; init; }
 
     /// <summary>Returns the display name of a cell that is a preset or the current configuration, or null.</summary>
-    public string? NameOf(long cell) => (Sweep.PackageOf(cell), Current == cell) switch
+    public string? GetCellName(long cell) => (Sweep.GetPresetLabel(cell), Current == cell) switch
     {
         ({ } preset, true) => $"{preset}, current",
         (var preset, false) => preset,
@@ -72,17 +72,17 @@ public sealed record Campaign
     };
 
     /// <summary>The stress cases, which exclude the base case.</summary>
-    public Worlds Worlds { get; init; } = Worlds.None;
+    public StressCaseSet StressCases { get; init; } = StressCaseSet.None;
 
     public required IReadOnlyList<ObjectiveSpec> Objectives { get; init; }
 
-    public required IReadOnlyList<ThresholdSpec> Thresholds { get; init; }
+    public required IReadOnlyList<LimitSpec> Limits { get; init; }
 
     /// <summary>
     /// Measure indices of the entries of the cost breakdown. The measure after the last entry is the total cost. Empty
     /// if the campaign has no cost breakdown.
     /// </summary>
-    public IReadOnlyList<int> Ledger { get; init; } = [];
+    public IReadOnlyList<int> Costs { get; init; } = [];
 
     /// <summary>Every measure that the instances publish, in tick order.</summary>
     public required IReadOnlyList<MeasureSpec> Measures { get; init; }
@@ -93,7 +93,7 @@ public sealed record Campaign
     public required IReadOnlyList<string> Statistics { get; init; }
 
     /// <summary>The score measure for importance splitting, or null for crude Monte Carlo.</summary>
-    public RareSpec? Rare { get; init; }
+    public RareEventSpec? RareEvent { get; init; }
 
     /// <summary>The text of the campaign file, with command-line overrides applied.</summary>
     public required string Text { get; init; }
@@ -102,20 +102,20 @@ public sealed record Campaign
     public TableSet Tables { get; init; } = TableSet.Empty;
 
     /// <summary>Likely mistakes that do not prevent a run, ordered by their location in the file.</summary>
-    public IReadOnlyList<Problem> Warnings { get; init; } = [];
+    public IReadOnlyList<Diagnostic> Warnings { get; init; } = [];
 
     /// <summary>Returns the unit of a statistic of a measure. A probability is always a fraction.</summary>
-    public UnitInfo UnitOf(int measure, string statistic) =>
+    public UnitInfo GetUnit(int measure, string statistic) =>
         statistic == "prob" ? Fraction.Info : Measures[measure].Port.Unit;
 
     /// <summary>Returns the upper bound of a statistic of a measure, which is 1 for a probability.</summary>
-    public double HighestOf(int measure, string statistic) =>
-        statistic == "prob" ? 1 : BoundsOf(measure).Highest;
+    public double GetUpperBound(int measure, string statistic) =>
+        statistic == "prob" ? 1 : GetBounds(measure).Highest;
 
     /// <summary>Returns the bounds of a measure on any path. For a total, they cover all ticks.</summary>
-    public (double Lowest, double Highest) BoundsOf(int measure)
+    public (double Lowest, double Highest) GetBounds(int measure)
     {
-        var (port, times) = (Measures[measure].Port, Measures[measure].Port.Over == Over.Total ? Ticks : 1);
+        var (port, times) = (Measures[measure].Port, Measures[measure].Port.Aggregation == Aggregation.Total ? Ticks : 1);
         return (port.Low * times, port.High * times);
     }
 
@@ -123,10 +123,10 @@ public sealed record Campaign
     /// Returns the measure index and statistic index of every objective, followed by those of every limit. Only these
     /// statistics are stored for stress cases.
     /// </summary>
-    public IReadOnlyList<(int Measure, int Statistic)> Judged()
+    public IReadOnlyList<(int Measure, int Statistic)> CriterionStatistics()
     {
         var criteria = Objectives.Select(o => (o.Measure, o.Statistic))
-            .Concat(Thresholds.Select(t => (t.Measure, t.Statistic)));
+            .Concat(Limits.Select(t => (t.Measure, t.Statistic)));
         return [.. criteria.Select(c => (c.Measure, Statistics.ToList().IndexOf(c.Statistic)))];
     }
 
@@ -156,7 +156,7 @@ public sealed record InstanceSpec(
     StressTime? Time)
 {
     /// <summary>The slots as declared, before slot references such as "vaults.oracle" are resolved.</summary>
-    public IReadOnlyDictionary<string, IReadOnlyList<string>> Written
+    public IReadOnlyDictionary<string, IReadOnlyList<string>> DeclaredSlots
     {
         get => field ?? Slots;
         init;
@@ -199,7 +199,7 @@ public sealed record MeasureSpec(string Name, int Instance, PortInfo Port)
     public int Item { get; init; }
 
     /// <summary>The declared name of that list item. A substitute instance may list it at another index.</summary>
-    public string? Listed { get; init; }
+    public string? ListItemName { get; init; }
 
     /// <summary>The slot reference whose instance is measured. The instance may vary by configuration.</summary>
     public string? Slot { get; init; }
@@ -214,14 +214,14 @@ public sealed record MeasureSpec(string Name, int Instance, PortInfo Port)
     public IReadOnlyList<double> Factors { get; init; } = [];
 
     /// <summary>Parameters that a sum also adds, each times its price, such as the capital of a fund.</summary>
-    public IReadOnlyList<PricedParameter> Priced { get; init; } = [];
+    public IReadOnlyList<PricedParameter> PricedParameters { get; init; } = [];
 
     /// <summary>True for a sum, which has no lane of its own.</summary>
-    public bool IsSum => Terms.Count + Priced.Count > 0;
+    public bool IsSum => Terms.Count + PricedParameters.Count > 0;
 
     /// <summary>Returns the directly measured terms of a sum, or the measure itself if it is not a sum.</summary>
     /// <param name="ownIndex">The index of this measure.</param>
-    public IReadOnlyList<int> Parts(int ownIndex) => IsSum ? Terms : [ownIndex];
+    public IReadOnlyList<int> GetMeasuredTerms(int ownIndex) => IsSum ? Terms : [ownIndex];
 }
 
 /// <summary>A parameter that contributes to a sum, multiplied by a price.</summary>
@@ -239,13 +239,13 @@ public sealed record ObjectiveSpec(string Axis, int Measure, string Statistic, b
 }
 
 /// <summary>The score for importance splitting: a measure that rises or falls as a rare event approaches.</summary>
-public sealed record RareSpec(int Measure, bool Falls)
+public sealed record RareEventSpec(int Measure, bool Falls)
 {
     /// <summary>Number of paths that are resampled together.</summary>
-    public const int Group = 512;
+    public const int GroupSize = 512;
 
     /// <summary>Minimum number of groups needed to estimate a confidence interval.</summary>
-    public const int GroupsLeast = 8;
+    public const int MinGroups = 8;
 }
 
 /// <summary>A risk limit that a configuration must meet.</summary>
@@ -254,4 +254,4 @@ public sealed record RareSpec(int Measure, bool Falls)
 /// <param name="Sign">One of &lt;, &lt;=, &gt;, &gt;=.</param>
 /// <param name="Limit">Limit in base units.</param>
 /// <param name="Text">The limit as written in the campaign file.</param>
-public sealed record ThresholdSpec(int Measure, string Statistic, string Sign, double Limit, string Text);
+public sealed record LimitSpec(int Measure, string Statistic, string Sign, double Limit, string Text);

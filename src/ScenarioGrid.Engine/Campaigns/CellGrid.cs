@@ -18,19 +18,19 @@ public sealed class CellGrid
         _points = sweep.Design == Design.Grid
             ? null
             : new DesignPoints(sweep.Design, seed, sweep.Points, sweep.Axes.Count(a => a.IsSwept));
-        Whole = sweep.Cells;
-        Swept = sweep.Only?.Count(c => c < Whole) ?? Whole;
+        DesignCount = sweep.Cells;
+        SweptCount = sweep.Only?.Count(c => c < DesignCount) ?? DesignCount;
         SweptAxes = [.. sweep.Axes.Where(a => a.IsSwept)];
     }
 
     /// <summary>Number of cells to run, including extra cells.</summary>
-    public long Count => _sweep.Only?.Count ?? Whole + _sweep.Beside.Count;
+    public long Count => _sweep.Only?.Count ?? DesignCount + _sweep.ExtraCells.Count;
 
     /// <summary>Number of cells in the full sampling design, even if only a subset is run.</summary>
-    public long Whole { get; }
+    public long DesignCount { get; }
 
     /// <summary>Number of cells to run that belong to the sampling design. They precede the extra cells.</summary>
-    public long Swept { get; }
+    public long SweptCount { get; }
 
     /// <summary>All settings that vary: the swept ones, followed by those that only presets change.</summary>
     public IReadOnlyList<Axis> Axes => _sweep.Axes;
@@ -51,9 +51,9 @@ public sealed class CellGrid
         ArgumentOutOfRangeException.ThrowIfNegative(cell);
         ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(cell, Count);
         cell = _sweep.Only?[(int)cell] ?? cell;
-        if (cell >= Whole)
+        if (cell >= DesignCount)
         {
-            return [.. _sweep.Beside[(int)(cell - Whole)]];
+            return [.. _sweep.ExtraCells[(int)(cell - DesignCount)]];
         }
 
         var settings = new double[Axes.Count];
@@ -78,7 +78,7 @@ public sealed class CellGrid
     }
 
     /// <summary>Returns the grid cell that has the nearest level on each axis. A grid cell maps to itself.</summary>
-    public long Nearest(long cell) => cell < Swept ? cell
+    public long Nearest(long cell) => cell < SweptCount ? cell
         : Axes.Zip(Settings(cell)).Aggregate(0L, (n, a) => n * a.First.Levels + a.First.Nearest(a.Second));
 
     /// <summary>Returns the level index of an axis in a cell of a full grid.</summary>

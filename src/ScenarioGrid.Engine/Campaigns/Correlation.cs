@@ -6,7 +6,7 @@ namespace ScenarioGrid.Engine.Campaigns;
 public static class Correlation
 {
     /// <summary>Builds the correlation matrix of the named factors. Unlisted pairs are uncorrelated.</summary>
-    public static double[][] Matrix(IReadOnlyList<string> names, IEnumerable<CorrelationSpec> pairs)
+    public static double[][] BuildMatrix(IReadOnlyList<string> names, IEnumerable<CorrelationSpec> pairs)
     {
         var indexByName = names.Index().ToDictionary(p => p.Item, p => p.Index, StringComparer.Ordinal);
         var matrix = names.Select((_, i) => names.Select((_, j) => i == j ? 1.0 : 0.0).ToArray()).ToArray();
@@ -22,9 +22,9 @@ public static class Correlation
     /// <summary>Describes why a matrix is invalid, listing the conflicting pairs with the worst first.</summary>
     /// <param name="names">Names of the factors.</param>
     /// <param name="matrix">Their correlation matrix, which is not positive semidefinite.</param>
-    public static string Fault(IReadOnlyList<string> names, double[][] matrix)
+    public static string DescribeInvalidMatrix(IReadOnlyList<string> names, double[][] matrix)
     {
-        var pairs = CorrelationMatrix.Culprits(matrix)
+        var pairs = CorrelationMatrix.FindInconsistentPairs(matrix)
             .Select(p => FormattableString.Invariant(
                 $"{names[p.First]} with {names[p.Second]} {matrix[p.First][p.Second]:0.###}"));
         var eigenvalue = FormattableString.Invariant($"{CorrelationMatrix.SmallestEigenvalue(matrix):0.00}");

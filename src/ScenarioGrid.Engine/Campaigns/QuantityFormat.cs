@@ -10,7 +10,7 @@ public static class QuantityFormat
     public const string NoData = "no data";
 
     /// <summary>A format without an exponent, because 81720 is easier to read than 8.172E+04.</summary>
-    private const string Plain = "0.##########";
+    private const string FixedPointFormat = "0.##########";
 
     /// <summary>
     /// Formats a value with the given suffix, such as 0.83 as "83 %". If there is no suffix or the number would be
@@ -42,7 +42,7 @@ public static class QuantityFormat
             return Duration(value);
         }
 
-        if (unit.Fits(Fraction.Info))
+        if (unit.IsCompatibleWith(Fraction.Info))
         {
             return Math.Abs(value) is > 0 and < 0.001
                 ? Number(value * 10_000) + " bps"
@@ -72,7 +72,7 @@ public static class QuantityFormat
             return Quantity.NoneText;
         }
 
-        var suffix = unit.Bare ? "" : unit.Accepted.First(a => a.Factor == 1).Suffix;
+        var suffix = unit.AllowsNoSuffix ? "" : unit.Suffixes.First(a => a.Factor == 1).Suffix;
         return $"{value.ToString("R", CultureInfo.InvariantCulture)} {suffix}".TrimEnd();
     }
 
@@ -90,7 +90,7 @@ public static class QuantityFormat
         }
 
         return Math.Abs(value) is >= 1e-6 and < 1e15
-            ? Rounded(value, 4).ToString(Plain, CultureInfo.InvariantCulture)
+            ? Rounded(value, 4).ToString(FixedPointFormat, CultureInfo.InvariantCulture)
             : value.ToString("G4", CultureInfo.InvariantCulture);
     }
 

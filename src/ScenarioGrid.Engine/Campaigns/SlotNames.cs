@@ -12,7 +12,7 @@ public sealed record SlotAssignment(string Owner, string Slot, string Instance);
 /// </summary>
 public static class SlotNames
 {
-    private const int StepsMost = 8;
+    private const int MaxDepth = 8;
 
     /// <summary>
     /// Resolves an instance name or slot reference. Returns null unless it refers to exactly one instance.
@@ -20,10 +20,10 @@ public static class SlotNames
     public static InstanceSpec? Find(IReadOnlyList<InstanceSpec> instances, string name) => Find(instances, name, 0);
 
     /// <summary>Returns an error message if a slot reference leads to several instances, or else null.</summary>
-    public static string? Several(IReadOnlyList<InstanceSpec> instances, string name) => Several(instances, name, 0);
+    public static string? DescribeAmbiguity(IReadOnlyList<InstanceSpec> instances, string name) => DescribeAmbiguity(instances, name, 0);
 
     /// <summary>Returns candidates for a mistyped name: slot references if it has a dot, or else instances.</summary>
-    public static IEnumerable<string> Like(string typed, IReadOnlyList<InstanceSpec> instances) =>
+    public static IEnumerable<string> GetCandidates(string typed, IReadOnlyList<InstanceSpec> instances) =>
         typed.Contains('.', StringComparison.Ordinal)
             ? instances.SelectMany(i => i.Slots.Keys.Select(slot => $"{i.Name}.{slot}"))
             : instances.Select(i => i.Name);
@@ -31,10 +31,10 @@ public static class SlotNames
     /// <summary>Replaces slot references with instance names. Unresolved references are left unchanged.</summary>
     /// <param name="instances">The instances.</param>
     /// <param name="swept">Slot assignments that override the declared ones.</param>
-    public static IReadOnlyList<InstanceSpec> Resolved(
+    public static IReadOnlyList<InstanceSpec> Resolve(
         IReadOnlyList<InstanceSpec> instances, params IReadOnlyList<SlotAssignment> swept)
     {
-        InstanceSpec[] declared = [.. instances.Select(i => i with { Slots = i.Written })];
+        InstanceSpec[] declared = [.. instances.Select(i => i with { Slots = i.DeclaredSlots })];
         foreach (var (owner, slot, named) in swept)
         {
             var at = Array.FindIndex(declared, i => i.Name == owner);
@@ -52,16 +52,16 @@ public static class SlotNames
         return [.. instances.Zip(declared, (original, assigned) => original with
         {
             Slots = assigned.Slots.ToDictionary(s => s.Key, s => ResolveAll(s.Value), StringComparer.Ordinal),
-            Written = assigned.Slots,
+            DeclaredSlots = assigned.Slots,
         })];
     }
 
     private static InstanceSpec? Find(IReadOnlyList<InstanceSpec> instances, string name, int steps)
     {
         var dot = name.LastIndexOf('.');
-        if (dot < 0 || steps > StepsMost)
+        if (dot < 0 || steps > MaxDepth)
         {
-            return steps > StepsMost ? null : instances.FirstOrDefault(i => i.Name == name);
+            return steps > MaxDepth ? null : instances.FirstOrDefault(i => i.Name == name);
         }
 
         return Find(instances, name[..dot], steps + 1) is { } owner
@@ -69,22 +69,22 @@ public static class SlotNames
             ? Find(instances, named, steps + 1) : null;
     }
 
-    private static string? Several(IReadOnlyList<InstanceSpec> instances, string name, int steps)
+    private static string? DescribeAmbiguity(IReadOnlyList<InstanceSpec> instances, string name, int steps)
     {
         var dot = name.LastIndexOf('.');
-        if (dot < 0 || steps > StepsMost)
+        if (dot < 0 || steps > MaxDepth)
         {
             return null;
         }
 
         if (Find(instances, name[..dot]) is not { } owner)
         {
-            return Several(instances, name[..dot], steps + 1);
+            return DescribeAmbiguity(instances, name[..dot], steps + 1);
         }
 
         return owner.Slots.GetValueOrDefault(name[(dot + 1)..]) switch
         {
-            [var one] => Several(instances, one, steps + 1),
+            [var one] => DescribeAmbiguity(instances, one, steps + 1),
             [_, ..] all => $"{name} refers to {all.Count} instances; name them directly: {string.Join(", ", all)}",
             _ => null,
         };

@@ -12,13 +12,13 @@ namespace ScenarioGrid.Engine.Campaigns;
 /// exp(-remaining horizon / wait).
 /// </param>
 /// <param name="After">The name of the entry that this entry follows, or null for the start of the scenario.</param>
-/// <param name="IsPart">
+/// <param name="IsNested">
 /// True if this entry inherits the severity and time scale of the entry it follows. This applies to entries under
 /// <c>with</c> and to the events of a crisis.
 /// </param>
 public sealed record StressTime(
     double At, double Severity = 1, double Jitter = 0, double Scale = 1, double Wait = 0, string? After = null,
-    bool IsPart = false)
+    bool IsNested = false)
 {
     /// <summary>Names of the fields that can be swept. Axes refer to them by index.</summary>
     public static IReadOnlyList<string> Fields { get; } = ["at", "severity", "jitter", "scale", "wait"];
@@ -27,7 +27,7 @@ public sealed record StressTime(
     /// Returns the fields that a kind supports. An attack has only an onset and a severity, because it starts at a
     /// fixed time and its parameters determine its duration.
     /// </summary>
-    public static IReadOnlyList<string> FieldsOf(ComponentKind kind) => kind.IsAttack ? [.. Fields.Take(2)] : Fields;
+    public static IReadOnlyList<string> GetFields(ComponentKind kind) => kind.IsAttack ? [.. Fields.Take(2)] : Fields;
 
     /// <summary>Index of severity in <see cref="Fields"/>.</summary>
     public const int SeverityField = 1;
@@ -62,7 +62,7 @@ public sealed record StressTime(
 /// <param name="Jitters">
 /// The entries whose jitter or wait delays this entry, with the length of each in seconds. Delays of 0 are omitted.
 /// </param>
-public sealed record StressMoment(double Onset, double Severity, double Scale, IReadOnlyList<OnsetDelay> Jitters);
+public sealed record EffectiveStress(double Onset, double Severity, double Scale, IReadOnlyList<OnsetDelay> Jitters);
 
 /// <summary>A random delay of an onset, drawn for each path.</summary>
 /// <param name="Name">The name of the entry that declares the delay.</param>
@@ -114,14 +114,14 @@ public sealed class StressTimes(IReadOnlyDictionary<string, StressTime> entries)
 
     /// <summary>Computes the effective timing and severity of an entry.</summary>
     /// <exception cref="KeyNotFoundException">No entry has that name.</exception>
-    public StressMoment Of(string name)
+    public EffectiveStress Of(string name)
     {
         var declared = entries[name];
-        var preceding = declared.After is null ? new StressMoment(0, 1, 1, []) : Of(declared.After);
-        var (severity, scale) = declared.IsPart ? (preceding.Severity, preceding.Scale) : (1, 1);
+        var preceding = declared.After is null ? new EffectiveStress(0, 1, 1, []) : Of(declared.After);
+        var (severity, scale) = declared.IsNested ? (preceding.Severity, preceding.Scale) : (1, 1);
         OnsetDelay[] delays =
             [new(name, declared.Jitter * scale, IsWait: false), new(name, declared.Wait * scale, IsWait: true)];
-        return new StressMoment(
+        return new EffectiveStress(
             preceding.Onset + scale * declared.At, severity * declared.Severity, scale * declared.Scale,
             [.. preceding.Jitters, .. delays.Where(d => d.Seconds > 0)]);
     }

@@ -31,7 +31,7 @@ public sealed record Sweep(IReadOnlyList<Axis> Axes, Design Design, long Points)
     /// <summary>
     /// The cells outside the sampling design, with one value per axis. They are numbered after the cells of the design.
     /// </summary>
-    public IReadOnlyList<double[]> Beside { get; init; } = [];
+    public IReadOnlyList<double[]> ExtraCells { get; init; } = [];
 
     /// <summary>
     /// The subset of cells to run, as ascending numbers in the full sweep, or null to run all. The first of them
@@ -40,14 +40,14 @@ public sealed record Sweep(IReadOnlyList<Axis> Axes, Design Design, long Points)
     public IReadOnlyList<long>? Only { get; init; }
 
     /// <summary>The presets in the order of the file.</summary>
-    public IReadOnlyList<Package> Packages { get; init; } = [];
+    public IReadOnlyList<Preset> Presets { get; init; } = [];
 
     /// <summary>Returns a label that names the presets of a cell, or null if it has none.</summary>
-    public string? PackageOf(long cell) => Packages.Any(p => p.Cell == cell)
-        ? string.Join(", ", Packages.Where(p => p.Cell == cell).Select(p => $"preset {p.Name}")) : null;
+    public string? GetPresetLabel(long cell) => Presets.Any(p => p.Cell == cell)
+        ? string.Join(", ", Presets.Where(p => p.Cell == cell).Select(p => $"preset {p.Name}")) : null;
 }
 
 /// <summary>A named group of settings, such as a published recommendation.</summary>
 /// <param name="Name">Name in the campaign file.</param>
 /// <param name="Cell">The number of the design cell with the same settings, or else of an extra cell.</param>
-public sealed record Package(string Name, long Cell);
+public sealed record Preset(string Name, long Cell);

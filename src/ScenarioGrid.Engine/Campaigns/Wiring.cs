@@ -21,7 +21,7 @@ public sealed record Wire(LaneAddress From, LaneAddress To, bool Delayed);
 public sealed record InboxWires(LaneAddress To, IReadOnlyList<Wire> Wires, double[]? Shares);
 
 /// <summary>A wiring error: the instance and slot, the name in that slot, and the diagnostic.</summary>
-public sealed record WiringFault(string Instance, string Slot, string Named, string Code, string Message);
+public sealed record WiringError(string Instance, string Slot, string Target, string Code, string Message);
 
 /// <summary>The connections between lanes, computed once per campaign from slots and routes.</summary>
 public sealed class Wiring
@@ -36,7 +36,7 @@ public sealed class Wiring
     private readonly Dictionary<string, int> _index = new(StringComparer.Ordinal);
     private readonly List<Wire> _inputs = [];
     private readonly List<Wire> _pushes = [];
-    private readonly List<WiringFault> _errors = [];
+    private readonly List<WiringError> _errors = [];
 
     /// <summary>Wires instances that are given in tick order, optionally cutting every feedback loop.</summary>
     public Wiring(IReadOnlyList<InstanceSpec> instances, bool isCut = false)
@@ -51,7 +51,7 @@ public sealed class Wiring
         for (var i = 0; i < instances.Count; i++)
         {
             ListCounts[i] = instances[i].Kind.Ports
-                .Select(p => p.IsList ? Named(instances[i], p.Route!.Slots[0]).Count : 1)
+                .Select(p => p.IsList ? GetSlotTargets(instances[i], p.Route!.Slots[0]).Count : 1)
                 .ToArray();
             for (var port = 0; port < instances[i].Kind.Ports.Count; port++)
             {
@@ -61,10 +61,10 @@ public sealed class Wiring
 
         var inboxes = _pushes.GroupBy(w => w.To).OrderBy(g => g.Key.Instance).ThenBy(g => g.Key.Port);
         Inboxes = inboxes
-            .Select(g => Inbox(
+            .Select(g => CreateInbox(
                 g.Key, [.. g.OrderBy(w => w.From.Instance).ThenBy(w => w.From.Port).ThenBy(w => w.From.Item)], isCut))
             .ToList();
-        Starts = CountStarts();
+        InitialisationPasses = CountInitialisationPasses();
         Tables = [.. _inputs.Where(w => IsTable(w.To)).Select(w => (w.To, w.From)),
             .. _pushes.Where(w => IsTable(w.From)).Select(w => (w.From, w.To))];
     }
@@ -84,36 +84,36 @@ public sealed class Wiring
     /// inputs. It is one more than the largest number of backward or delayed wires in a chain of inputs. If the inputs
     /// form a cycle, it is one more than the number of instances.
     /// </summary>
-    public int Starts { get; }
+    public int InitialisationPasses { get; }
 
-    public IReadOnlyList<WiringFault> Faults => _errors;
+    public IReadOnlyList<WiringError> Errors => _errors;
 
     /// <summary>Returns the kind of an instance.</summary>
-    public ComponentKind KindOf(string instance) => _instances[_index[instance]].Kind;
+    public ComponentKind GetKind(string instance) => _instances[_index[instance]].Kind;
 
     /// <summary>Returns true if a kind has a compatible counterpart for a port to read from or push to.</summary>
-    public static bool Takes(ComponentKind kind, PortInfo port)
+    public static bool SupportsPort(ComponentKind kind, PortInfo port)
     {
         ArgumentNullException.ThrowIfNull(kind);
         ArgumentNullException.ThrowIfNull(port);
         return FindPort(kind, port) is >= 0 and var otherPort && port.Requires?.IsMetBy(kind) != false
-            && kind.Ports[otherPort].Unit.Fits(port.Unit) && HasRowsFor(kind.Ports[otherPort], port);
+            && kind.Ports[otherPort].Unit.IsCompatibleWith(port.Unit) && HasRowsFor(kind.Ports[otherPort], port);
     }
 
     private static bool HasRowsFor(PortInfo otherPort, PortInfo port) => port.IsTable || otherPort.Rows == port.Rows;
 
     /// <summary>Returns true if a kind has every port that a slot requires. If all ports of the slot are optional, the
     /// kind must have one of them.</summary>
-    public static bool Fits(ComponentKind kind, SlotInfo slot)
+    public static bool FitsSlot(ComponentKind kind, SlotInfo slot)
     {
         ArgumentNullException.ThrowIfNull(slot);
         var ports = slot.Ports.Where(p => p.Route!.Slots.Count == 1).ToLookup(p => p.Route!.IsOptional);
         var hasOnlyOptionalPorts = ports[true].Any() && !ports[false].Any();
-        return hasOnlyOptionalPorts ? ports[true].Any(p => Takes(kind, p)) : ports[false].All(p => Takes(kind, p));
+        return hasOnlyOptionalPorts ? ports[true].Any(p => SupportsPort(kind, p)) : ports[false].All(p => SupportsPort(kind, p));
     }
 
     /// <summary>Returns the instances with every slot entry that names one instance replaced by another.</summary>
-    public static IReadOnlyList<InstanceSpec> Exchanged(
+    public static IReadOnlyList<InstanceSpec> Substitute(
         IReadOnlyList<InstanceSpec> instances, string replaced, string by) =>
         [.. instances.Select(i => i.Name == by ? i : i with
         {
@@ -123,7 +123,7 @@ public sealed class Wiring
 
     private bool IsTable(LaneAddress lane) => _instances[lane.Instance].Kind.Ports[lane.Port].IsTable;
 
-    private int CountStarts()
+    private int CountInitialisationPasses()
     {
         var passes = new int[_instances.Count];
         var isSettled = false;
@@ -145,14 +145,14 @@ public sealed class Wiring
         return 1 + (isSettled ? passes.DefaultIfEmpty(0).Max() : passes.Length);
     }
 
-    private InboxWires Inbox(LaneAddress to, IReadOnlyList<Wire> wires, bool isCut)
+    private InboxWires CreateInbox(LaneAddress to, IReadOnlyList<Wire> wires, bool isCut)
     {
-        bool IsLoop(Wire wire) => _instances[wire.From.Instance].Kind.Ports[wire.From.Port].Loop is not null;
+        bool IsLoop(Wire wire) => _instances[wire.From.Instance].Kind.Ports[wire.From.Port].FeedbackLoop is not null;
         return new InboxWires(
             to, wires, isCut && wires.Any(IsLoop) ? [.. wires.Select(w => IsLoop(w) ? CutShare : 1)] : null);
     }
 
-    private static IReadOnlyList<string> Named(InstanceSpec spec, string slot) =>
+    private static IReadOnlyList<string> GetSlotTargets(InstanceSpec spec, string slot) =>
         spec.Slots.TryGetValue(slot, out var names) ? names : [];
 
     private void Connect(int instance, int port)
@@ -173,7 +173,7 @@ public sealed class Wiring
             return;
         }
 
-        var named = Named(_instances[instance], info.Route!.Slots[0]);
+        var named = GetSlotTargets(_instances[instance], info.Route!.Slots[0]);
         for (var item = 0; item < named.Count; item++)
         {
             if (_index.TryGetValue(named[item], out var first) && Follow(instance, info, first, 1) is [var target, ..])
@@ -189,14 +189,14 @@ public sealed class Wiring
         var other = _instances[target];
         var isPush = info.Kind == LaneKind.Push;
         var slot = info.Route!.Slots[0];
-        var named = Named(spec, slot)[source.Item];
-        if (info.Route.IsOptional && !Takes(other.Kind, info))
+        var named = GetSlotTargets(spec, slot)[source.Item];
+        if (info.Route.IsOptional && !SupportsPort(other.Kind, info))
         {
-            if (!Fits(other.Kind, spec.Kind.Slots.First(s => s.Name == slot)))
+            if (!FitsSlot(other.Kind, spec.Kind.Slots.First(s => s.Name == slot)))
             {
-                _errors.Add(new WiringFault(spec.Name, slot, named, "WRONG_KIND",
-                    $"{spec.Name}.{slot}: '{other.Name}' is {other.Kind.AName}, which has no output that "
-                    + $"{spec.Kind.AName} reads"));
+                _errors.Add(new WiringError(spec.Name, slot, named, "WRONG_KIND",
+                    $"{spec.Name}.{slot}: '{other.Name}' is {other.Kind.NameWithArticle}, which has no output that "
+                    + $"{spec.Kind.NameWithArticle} reads"));
             }
 
             return;
@@ -205,26 +205,26 @@ public sealed class Wiring
         var otherPort = FindPort(other.Kind, info);
         if (otherPort < 0)
         {
-            _errors.Add(new WiringFault(spec.Name, slot, named, "WRONG_KIND",
-                $"{spec.Name}.{slot}: '{other.Name}' is {other.Kind.AName}, which has no "
-                + $"{(isPush ? "inbox or stress input" : "output")} '{info.Route.Port}' that {spec.Kind.AName} needs"));
+            _errors.Add(new WiringError(spec.Name, slot, named, "WRONG_KIND",
+                $"{spec.Name}.{slot}: '{other.Name}' is {other.Kind.NameWithArticle}, which has no "
+                + $"{(isPush ? "inbox or stress input" : "output")} '{info.Route.Port}' that {spec.Kind.NameWithArticle} needs"));
         }
-        else if (!other.Kind.Ports[otherPort].Unit.Fits(info.Unit))
+        else if (!other.Kind.Ports[otherPort].Unit.IsCompatibleWith(info.Unit))
         {
-            _errors.Add(new WiringFault(spec.Name, slot, named, "PORT_UNIT",
+            _errors.Add(new WiringError(spec.Name, slot, named, "PORT_UNIT",
                 $"{spec.Name}.{info.Name} takes {info.Unit.Name}, but {other.Name}.{info.Route.Port} is "
                 + other.Kind.Ports[otherPort].Unit.Name));
         }
         else if (!HasRowsFor(other.Kind.Ports[otherPort], info))
         {
-            _errors.Add(new WiringFault(spec.Name, slot, named, "PORT_ROWS",
+            _errors.Add(new WiringError(spec.Name, slot, named, "PORT_ROWS",
                 $"{spec.Name}.{info.Name} takes {info.Rows} rows, but {other.Name}.{info.Route.Port} has "
                 + other.Kind.Ports[otherPort].Rows));
         }
         else if (info.Requires?.IsMetBy(other.Kind) == false)
         {
-            _errors.Add(new WiringFault(spec.Name, slot, named, "WRONG_KIND",
-                $"{spec.Name}.{slot}: '{other.Name}' is {other.Kind.AName}, which {info.Requires.Otherwise}"));
+            _errors.Add(new WiringError(spec.Name, slot, named, "WRONG_KIND",
+                $"{spec.Name}.{slot}: '{other.Name}' is {other.Kind.NameWithArticle}, which {info.Requires.ErrorMessage}"));
         }
         else
         {
@@ -251,19 +251,19 @@ public sealed class Wiring
         for (var step = followed; step < info.Route!.Slots.Count; step++)
         {
             var slot = info.Route.Slots[step];
-            var next = reached.SelectMany(i => Named(_instances[i], slot))
+            var next = reached.SelectMany(i => GetSlotTargets(_instances[i], slot))
                 .Where(_index.ContainsKey).Select(n => _index[n]).ToList();
             if (next.Count == 0)
             {
-                if (info.Absent is null && info.Kind == LaneKind.Input && step > 0)
+                if (info.Fallback is null && info.Kind == LaneKind.Input && step > 0)
                 {
                     var (spec, first) = (_instances[instance], info.Route.Slots[0]);
-                    var named = followed == 0 ? Named(spec, first)[0] : _instances[start].Name;
+                    var named = followed == 0 ? GetSlotTargets(spec, first)[0] : _instances[start].Name;
                     var last = _instances[reached[0]];
                     var (code, reason) = last.Kind.Slots.Any(s => s.Name == slot)
                         ? ("UNKNOWN_REF", $"does not set its {slot}, which is needed here")
-                        : ("WRONG_KIND", $"is {last.Kind.AName}, which has no {slot}");
-                    _errors.Add(new WiringFault(
+                        : ("WRONG_KIND", $"is {last.Kind.NameWithArticle}, which has no {slot}");
+                    _errors.Add(new WiringError(
                         spec.Name, first, named, code, $"{spec.Name}.{first}: '{last.Name}' {reason}"));
                 }
 
@@ -283,7 +283,7 @@ public sealed class Wiring
     private static int FindPort(ComponentKind kind, PortInfo info)
     {
         bool Fits(PortInfo port) => port.Name == info.Route!.Port && !port.IsList && (info.Kind == LaneKind.Push
-            ? port.Kind is LaneKind.Inbox or LaneKind.Dial && port.Initial == info.Initial
+            ? port.Kind is LaneKind.Inbox or LaneKind.StressInput && port.Initial == info.Initial
             : port.Kind is LaneKind.Output or LaneKind.Push);
         return kind.Ports.Index().Where(p => Fits(p.Item)).Select(p => p.Index).FirstOrDefault(-1);
     }

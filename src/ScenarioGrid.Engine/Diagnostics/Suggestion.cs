@@ -10,29 +10,29 @@ namespace ScenarioGrid.Engine.Diagnostics;
 /// </remarks>
 public static class Suggestion
 {
-    private const int LengthMax = 64;
+    private const int MaxLength = 64;
 
     /// <summary>Minimum length of a name that counts as a suffix of another.</summary>
-    private const int EndMin = 4;
+    private const int MinSuffixLength = 4;
 
     /// <summary>Returns the nearest known name, or null if none is close enough. The first one wins a tie.</summary>
-    public static string? For(string typed, IEnumerable<string> known)
+    public static string? FindNearest(string typed, IEnumerable<string> known)
     {
-        if (typed.Length is 0 or > LengthMax)
+        if (typed.Length is 0 or > MaxLength)
         {
             return null;
         }
 
-        var folded = Fold(typed);
+        var folded = Normalise(typed);
         string? best = null;
         var bestDistance = Math.Max(1, folded.Length / 3) + 1;
         foreach (var name in known)
         {
-            var candidate = Fold(name);
-            var isSuffix = Math.Min(folded.Length, candidate.Length) >= EndMin
+            var candidate = Normalise(name);
+            var isSuffix = Math.Min(folded.Length, candidate.Length) >= MinSuffixLength
                 && (folded.EndsWith(candidate, StringComparison.Ordinal)
                     || candidate.EndsWith(folded, StringComparison.Ordinal));
-            if (candidate.Length > LengthMax
+            if (candidate.Length > MaxLength
                 || (!isSuffix && Math.Abs(candidate.Length - folded.Length) >= bestDistance))
             {
                 continue;
@@ -51,7 +51,7 @@ public static class Suggestion
 
     /// <summary>Returns <c> (did you mean 'x'?)</c> for a message, or an empty string if no name is close.</summary>
     public static string Text(string typed, IEnumerable<string> known) =>
-        For(typed, known) is { } name ? $" (did you mean '{name}'?)" : "";
+        FindNearest(typed, known) is { } name ? $" (did you mean '{name}'?)" : "";
 
     /// <summary>Computes the minimum number of edits and adjacent swaps that turn one text into the other.</summary>
     public static int Distance(string a, string b)
@@ -84,9 +84,9 @@ public static class Suggestion
         return above[b.Length];
     }
 
-    private static string Fold(string name)
+    private static string Normalise(string name)
     {
-        Span<char> folded = stackalloc char[Math.Min(name.Length, LengthMax + 1)];
+        Span<char> folded = stackalloc char[Math.Min(name.Length, MaxLength + 1)];
         var length = 0;
         foreach (var c in name)
         {

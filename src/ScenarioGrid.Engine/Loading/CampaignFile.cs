@@ -26,7 +26,7 @@ public static class CampaignFile
     private static readonly string[] ScenarioKeys = ["horizon", "tick", "instances", "correlations", "stress"];
 
     /// <summary>Reads a campaign from text. Returns null after reporting at least one error.</summary>
-    public static Campaign? Read(string text, ComponentCatalog catalog, Problems problems, string file = "campaign") =>
+    public static Campaign? Read(string text, ComponentCatalog catalog, DiagnosticBag problems, string file = "campaign") =>
         Read(file, Encoding.UTF8.GetBytes(text), catalog, problems);
 
     /// <summary>Reads a campaign from UTF-8 bytes. Returns null after reporting at least one error.</summary>
@@ -36,7 +36,7 @@ public static class CampaignFile
     /// <param name="problems">The collector of errors and warnings.</param>
     /// <param name="tables">The tables that the campaign refers to, or null for none.</param>
     public static Campaign? Read(
-        string file, ReadOnlySpan<byte> bytes, ComponentCatalog catalog, Problems problems, TableSet? tables = null)
+        string file, ReadOnlySpan<byte> bytes, ComponentCatalog catalog, DiagnosticBag problems, TableSet? tables = null)
     {
         var root = SpecReader.Read(file, bytes, problems);
         return root is null ? null : Bind(root, Encoding.UTF8.GetString(bytes), catalog, problems, tables);
@@ -44,7 +44,7 @@ public static class CampaignFile
 
     /// <summary>Binds a parsed tree, which may include overrides. Returns null after reporting an error.</summary>
     public static Campaign? Bind(
-        SpecNode root, string text, ComponentCatalog catalog, Problems problems, TableSet? tables = null)
+        SpecNode root, string text, ComponentCatalog catalog, DiagnosticBag problems, TableSet? tables = null)
     {
         if (root is not SpecMap map)
         {
@@ -56,47 +56,47 @@ public static class CampaignFile
     }
 
     private static Campaign? BindMap(
-        SpecMap map, string text, ComponentCatalog catalog, Problems problems, TableSet tables)
+        SpecMap map, string text, ComponentCatalog catalog, DiagnosticBag problems, TableSet tables)
     {
         var keys = new KeyReader(problems);
         keys.CheckKnown(map, Keys);
         var (values, scenario) = (new ValueReader(problems), keys.Map(map, "scenario"));
         var (tick, ticks) = ReadClock(scenario, keys, values);
-        var system = new SystemBinder(catalog, keys, values, tables).Read(scenario);
+        var system = new ScenarioBinder(catalog, keys, values, tables).Read(scenario);
         CheckBars(system, tick, values);
         var hasObjectives = map.TryGet("objectives", out var section) && section is not SpecMap { Entries.Count: 0 };
         var (sweep, current) = ReadSweep(map, system, keys, values, hasObjectives);
         var measures = new MeasureBinder(system, keys, values, tick * ticks);
         measures.Sums.Read(keys.OptionalMap(map, "measures"));
-        var costs = measures.Sums.Ledger(keys.OptionalMap(map, "ledger"));
-        var objectives = measures.Objectives(keys.OptionalMap(map, "objectives"));
-        var thresholds = measures.Thresholds(keys.OptionalList(map, "thresholds"));
+        var costs = measures.Sums.ReadCosts(keys.OptionalMap(map, "ledger"));
+        var objectives = measures.ReadObjectives(keys.OptionalMap(map, "objectives"));
+        var thresholds = measures.ReadLimits(keys.OptionalList(map, "thresholds"));
         var (initialPaths, paths) = ReadPaths(map, keys);
-        var rare = measures.Rare(map.TryGet("rare", out var rareNode) ? rareNode : null, initialPaths, paths);
-        var criteria = measures.Measured(objectives.Select(o => o.Measure).Concat(thresholds.Select(t => t.Measure)));
-        var stressCases = new WorldBinder(system, sweep, keys, values)
+        var rare = measures.ReadRareEvent(map.TryGet("rare", out var rareNode) ? rareNode : null, initialPaths, paths);
+        var criteria = measures.ExpandSums(objectives.Select(o => o.Measure).Concat(thresholds.Select(t => t.Measure)));
+        var stressCases = new UncertaintyBinder(system, sweep, keys, values)
             .Read(keys.OptionalMap(map, "across"), criteria, thresholds.Count > 0);
         new SlotChecks(system, measures.All, criteria, catalog).Check(sweep, stressCases, map, problems);
-        if (!problems.Any)
+        if (!problems.HasErrors)
         {
-            CheckTogether(system, sweep, stressCases, (tick, tick * ticks), problems);
+            CheckConsistency(system, sweep, stressCases, (tick, tick * ticks), problems);
         }
 
         var (name, seed) = (ReadName(map, keys, problems), keys.Integer(map, "seed", 0, long.MaxValue, 1));
         var description = keys.OptionalText(map, "about") ?? "";
-        if (problems.Any)
+        if (problems.HasErrors)
         {
             return null;
         }
 
-        WarnOfPaths(keys.OptionalList(map, "thresholds"), rare is null ? thresholds : [], paths, problems);
+        WarnAboutTooFewPaths(keys.OptionalList(map, "thresholds"), rare is null ? thresholds : [], paths, problems);
         return new Campaign
         {
             Name = name,
-            About = description,
+            Description = description,
             Seed = (ulong)seed,
             Paths = paths,
-            PathsFirst = initialPaths,
+            InitialPaths = initialPaths,
             TickSeconds = tick,
             Ticks = ticks,
             Instances = system.Instances,
@@ -104,13 +104,13 @@ public static class CampaignFile
             Crises = system.Crises,
             Correlations = system.Correlations,
             Sweep = sweep,
-            Worlds = rare is null ? stressCases : stressCases with { Group = RareSpec.Group },
-            Rare = rare,
+            StressCases = rare is null ? stressCases : stressCases with { GroupSize = RareEventSpec.GroupSize },
+            RareEvent = rare,
             Current = current,
             Objectives = objectives,
-            Thresholds = thresholds,
+            Limits = thresholds,
             Measures = measures.All,
-            Ledger = costs,
+            Costs = costs,
             Statistics = measures.Statistics,
             Catalog = catalog,
             Text = text,
@@ -120,22 +120,22 @@ public static class CampaignFile
     }
 
     private static (Sweep Sweep, long? Current) ReadSweep(
-        SpecMap map, BoundSystem system, KeyReader keys, ValueReader values, bool hasObjectives)
+        SpecMap map, BoundScenario system, KeyReader keys, ValueReader values, bool hasObjectives)
     {
         var (sweeps, given) = (new SweepBinder(system, keys, values), keys.OptionalMap(map, "sweep"));
-        var (sweep, current) = new PackageBinder(system, keys, values).Read(
+        var (sweep, current) = new PresetBinder(system, keys, values).Read(
             map, sweeps.Read(given, hasObjectives), hasObjectives);
-        return sweeps.Chosen(given, sweep, current);
+        return sweeps.ApplySubset(given, sweep, current);
     }
 
-    private static void CheckTogether(
-        BoundSystem system, Sweep sweep, Worlds stressCases, (double Tick, double Horizon) clock, Problems problems)
+    private static void CheckConsistency(
+        BoundScenario system, Sweep sweep, StressCaseSet stressCases, (double Tick, double Horizon) clock, DiagnosticBag problems)
     {
         Axis[] axes = [.. sweep.Axes, .. stressCases.Axes];
-        DistanceChecks.Warn(system, axes, problems);
+        CrossChainChecks.Warn(system, axes, problems);
         SeriesBinder.CheckAlignment(system, axes, problems);
-        WarnOfIdleDials(system, axes, problems);
-        WarnOfWindows(system, sweep, clock.Horizon, problems);
+        WarnAboutIneffectiveScaling(system, axes, problems);
+        WarnAboutLongWindows(system, sweep, clock.Horizon, problems);
         new OnsetChecks(system, stressCases, problems).Check(clock.Tick, clock.Horizon);
     }
 
@@ -166,7 +166,7 @@ public static class CampaignFile
     }
 
     /// <summary>Warns about windows that are longer than the horizon and therefore never complete.</summary>
-    private static void WarnOfWindows(BoundSystem system, Sweep sweep, double horizon, Problems problems)
+    private static void WarnAboutLongWindows(BoundScenario system, Sweep sweep, double horizon, DiagnosticBag problems)
     {
         foreach (var instance in system.Instances)
         {
@@ -175,11 +175,11 @@ public static class CampaignFile
                 var parameter = instance.Kind.Parameters[p];
                 var axis = sweep.Axes.FirstOrDefault(
                     a => a.Target == AxisTarget.Instance && a.Owner == instance.Name && a.Parameter == p);
-                var longest = axis?.Ends.High ?? instance.Values[p];
+                var longest = axis?.Bounds.High ?? instance.Values[p];
                 if (parameter.Unit == Second.Info && longest > horizon
                     && parameter.Name.EndsWith("window", StringComparison.OrdinalIgnoreCase))
                 {
-                    var place = system.Places[instance.Name];
+                    var place = system.Locations[instance.Name];
                     problems.Warn(place.TryGet(parameter.Name, out var at) ? at : place, "WINDOW",
                         $"{instance.Name}.{parameter.Name} is {QuantityFormat.Text(longest, Second.Info)}, longer than "
                         + $"the horizon of {QuantityFormat.Text(horizon, Second.Info)}, so the window never "
@@ -190,7 +190,7 @@ public static class CampaignFile
     }
 
     /// <summary>Warns about instances that only scale parameters that are 0 or none, and so have no effect.</summary>
-    private static void WarnOfIdleDials(BoundSystem system, Axis[] axes, Problems problems)
+    private static void WarnAboutIneffectiveScaling(BoundScenario system, Axis[] axes, DiagnosticBag problems)
     {
         static bool IsDirectPush(PortInfo port) => port.Kind == LaneKind.Push && port.Route!.Slots.Count == 1;
         var pushes =
@@ -200,7 +200,7 @@ public static class CampaignFile
             select (Source: source, Target: system.Instances.First(i => i.Name == targetName), port.Route!.Port);
         var scalings =
             from push in pushes
-            let scales = push.Target.Kind.Port(push.Port)?.Scales
+            let scales = push.Target.Kind.FindPort(push.Port)?.Scales
             where scales is not null
             group scales by (push.Source, push.Target);
         foreach (var scaled in scalings)
@@ -211,20 +211,20 @@ public static class CampaignFile
                 && !axes.Any(a => a.Owner == target.Name && a.Setting == p.Item)))
             {
                 var names = string.Join(" or ", parameters.Select(p => $"{target.Name}.{p.Item.Name}"));
-                problems.Warn(system.Places[source.Name], "IDLE",
+                problems.Warn(system.Locations[source.Name], "IDLE",
                     $"{source.Name} has no effect on {target.Name}, which has no limit to lower; set {names}");
             }
         }
     }
 
     /// <summary>Warns about limits that no configuration can pass because there are too few paths.</summary>
-    private static void WarnOfPaths(
-        SpecList? nodes, IReadOnlyList<ThresholdSpec> thresholds, int paths, Problems problems)
+    private static void WarnAboutTooFewPaths(
+        SpecList? nodes, IReadOnlyList<LimitSpec> thresholds, int paths, DiagnosticBag problems)
     {
         foreach (var (i, threshold) in thresholds.Index())
         {
-            var needed = PathsNeeded.Of(
-                StatisticCatalog.Find(threshold.Statistic)!, WorldVerdict.ComparisonOf(threshold.Sign), threshold.Limit,
+            var needed = RequiredSampleSize.Compute(
+                StatisticCatalog.Find(threshold.Statistic)!, StressCaseVerdict.ParseComparison(threshold.Sign), threshold.Limit,
                 paths);
             if (needed > paths)
             {
@@ -235,7 +235,7 @@ public static class CampaignFile
     }
 
     /// <summary>Checks that one of the bar length and the tick length is an integer multiple of the other.</summary>
-    private static void CheckBars(BoundSystem system, double tick, ValueReader values)
+    private static void CheckBars(BoundScenario system, double tick, ValueReader values)
     {
         foreach (var instance in system.Instances.Where(i => i.Kind.ReadsSeries))
         {
@@ -243,13 +243,13 @@ public static class CampaignFile
             var ratio = Math.Max(bar / tick, tick / bar);
             if (Math.Abs(ratio - Math.Round(ratio)) > 1e-9 * ratio)
             {
-                values.Problems.Add(system.Places[instance.Name], "SERIES", FormattableString.Invariant(
+                values.Problems.Add(system.Locations[instance.Name], "SERIES", FormattableString.Invariant(
                     $"bars of {bar} s and ticks of {tick} s do not align; make one a multiple of the other"));
             }
         }
     }
 
-    private static bool CheckVersion(SpecMap map, Problems problems)
+    private static bool CheckVersion(SpecMap map, DiagnosticBag problems)
     {
         if (!map.TryGet("version", out var version))
         {
@@ -264,16 +264,16 @@ public static class CampaignFile
 
         var text = version is SpecScalar scalar ? scalar.Text : version.Shape;
         problems.Add(version, "SCHEMA",
-            $"version {Problem.Quote(text).Trim('\'')} is not supported (supported: {Version})");
+            $"version {Diagnostic.Quote(text).Trim('\'')} is not supported (supported: {Version})");
         return false;
     }
 
-    private static string ReadName(SpecMap map, KeyReader keys, Problems problems)
+    private static string ReadName(SpecMap map, KeyReader keys, DiagnosticBag problems)
     {
         var name = keys.Text(map, "campaign");
-        if (name is not null && !PlainName.Is(name.Text))
+        if (name is not null && !SafeName.IsValid(name.Text))
         {
-            problems.Add(name, "OUTPUT_NAME", $"{Problem.Quote(name.Text)} is not a valid name; {PlainName.Rule}");
+            problems.Add(name, "OUTPUT_NAME", $"{Diagnostic.Quote(name.Text)} is not a valid name; {SafeName.Rule}");
         }
 
         return name?.Text ?? "";
@@ -288,9 +288,9 @@ public static class CampaignFile
         }
 
         var horizon = keys.Required(scenario, "horizon") is { } h
-            ? values.Duration(h, "horizon", 1e-3, 100 * Tick.YearSeconds)
+            ? values.ReadDuration(h, "horizon", 1e-3, 100 * Tick.SecondsPerYear)
             : null;
-        var tick = keys.Required(scenario, "tick") is { } t ? values.Duration(t, "tick", 1e-3, 86_400 * 30) : null;
+        var tick = keys.Required(scenario, "tick") is { } t ? values.ReadDuration(t, "tick", 1e-3, 86_400 * 30) : null;
         if (horizon is null || tick is null)
         {
             return (1, 1);

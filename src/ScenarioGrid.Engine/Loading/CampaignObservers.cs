@@ -10,6 +10,6 @@ public static class CampaignObservers
     public static Campaign WithObserver(this Campaign campaign, InstanceSpec observer) => campaign with
     {
         Instances = [.. campaign.Instances, observer],
-        Measures = [.. campaign.Measures, .. MeasureBinder.MeasuresOf(observer, campaign.Instances.Count)],
+        Measures = [.. campaign.Measures, .. MeasureBinder.GetMeasures(observer, campaign.Instances.Count)],
     };
 }

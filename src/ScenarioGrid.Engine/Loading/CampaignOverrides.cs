@@ -24,13 +24,13 @@ public static class CampaignOverrides
     /// <param name="problems">The collector of errors and warnings.</param>
     /// <param name="tables">The tables that the campaign refers to, or null for none.</param>
     public static Campaign? Read(
-        string file, SpecMap root, IReadOnlyList<string> overrides, ComponentCatalog catalog, Problems problems,
+        string file, SpecMap root, IReadOnlyList<string> overrides, ComponentCatalog catalog, DiagnosticBag problems,
         TableSet? tables = null) => Apply(file, root, overrides, problems) is { } changed
-        ? CampaignFile.Bind(changed, Text(changed), catalog, problems, tables)
+        ? CampaignFile.Bind(changed, ToYaml(changed), catalog, problems, tables)
         : null;
 
     /// <summary>Returns a copy of a tree with overrides applied, or null after reporting a problem.</summary>
-    internal static SpecMap? Apply(string file, SpecMap root, IReadOnlyList<string> overrides, Problems problems)
+    internal static SpecMap? Apply(string file, SpecMap root, IReadOnlyList<string> overrides, DiagnosticBag problems)
     {
         var changes = new Dictionary<string, SpecNode>(StringComparer.Ordinal);
         foreach (var text in overrides)
@@ -38,59 +38,59 @@ public static class CampaignOverrides
             var equals = text.IndexOf('=', StringComparison.Ordinal);
             if (equals < 1)
             {
-                problems.Add(Option, 1, 1, "OVERRIDE", $"{Problem.Quote(text)} is not an override; write name=value");
+                problems.Add(Option, 1, 1, "OVERRIDE", $"{Diagnostic.Quote(text)} is not an override; write name=value");
             }
-            else if (PathOf(root, text[..equals]) is not { } path)
+            else if (ResolvePath(root, text[..equals]) is not { } path)
             {
                 problems.Add(Option, 1, 1, "OVERRIDE",
-                    $"{Problem.Quote(text[..equals])} does not match any key, instance or stress entry in {file}");
+                    $"{Diagnostic.Quote(text[..equals])} does not match any key, instance or stress entry in {file}");
             }
-            else if (Value($"{Option} {text[..equals]}", text[(equals + 1)..], problems) is { } value)
+            else if (ParseValue($"{Option} {text[..equals]}", text[(equals + 1)..], problems) is { } value)
             {
                 changes[path] = value;
             }
         }
 
-        if (problems.Any)
+        if (problems.HasErrors)
         {
             return null;
         }
 
-        var changed = Changed(root, null, "", "", changes);
+        var changed = CopyWithChanges(root, null, "", "", changes);
         foreach (var (path, value) in changes)
         {
-            problems.Add(value, "OVERRIDE", $"{Problem.Quote(path)} cannot be set: its parent is not a map");
+            problems.Add(value, "OVERRIDE", $"{Diagnostic.Quote(path)} cannot be set: its parent is not a map");
         }
 
         return changes.Count > 0 ? null : (SpecMap)changed;
     }
 
-    private static SpecNode? Value(string place, string text, Problems problems) =>
+    private static SpecNode? ParseValue(string place, string text, DiagnosticBag problems) =>
         string.IsNullOrWhiteSpace(text)
             ? new SpecScalar(null, "", place, 1, 1, "", isPlain: true, textColumn: 0)
             : SpecReader.Read(place, Encoding.UTF8.GetBytes(text), problems);
 
     /// <summary>Copies a subtree with its changes applied, and removes those changes from the dictionary.</summary>
-    private static SpecNode Changed(
+    private static SpecNode CopyWithChanges(
         SpecNode node, SpecNode? parent, string segment, string path, Dictionary<string, SpecNode> changes)
     {
         node = changes.Remove(path, out var change) ? change : node;
-        var copy = node.Under(parent, segment);
+        var copy = node.CopyUnder(parent, segment);
         if (node is SpecMap map)
         {
-            var added = changes.Where(c => ParentOf(c.Key) == path && !map.TryGet(KeyOf(c.Key, path), out _)).ToList();
+            var added = changes.Where(c => GetParentPath(c.Key) == path && !map.TryGet(GetKey(c.Key, path), out _)).ToList();
             foreach (var entry in map.Entries)
             {
                 var childPath = path.Length == 0 ? entry.Key : $"{path}.{entry.Key}";
-                var child = Changed(entry.Value, copy, entry.Key, childPath, changes);
+                var child = CopyWithChanges(entry.Value, copy, entry.Key, childPath, changes);
                 ((SpecMap)copy).Append(entry with { Value = child });
             }
 
             foreach (var (name, value) in added)
             {
-                var key = KeyOf(name, path);
+                var key = GetKey(name, path);
                 ((SpecMap)copy).Append(new SpecEntry(
-                    key, value.Line, value.Column, Changed(value, copy, key, name, changes)));
+                    key, value.Line, value.Column, CopyWithChanges(value, copy, key, name, changes)));
             }
         }
         else if (node is SpecList list)
@@ -98,7 +98,7 @@ public static class CampaignOverrides
             for (var i = 0; i < list.Items.Count; i++)
             {
                 var item = SpecList.Segment(i);
-                ((SpecList)copy).Append(Changed(list.Items[i], copy, item, path + item, changes));
+                ((SpecList)copy).Append(CopyWithChanges(list.Items[i], copy, item, path + item, changes));
             }
         }
 
@@ -106,7 +106,7 @@ public static class CampaignOverrides
     }
 
     /// <summary>Expands a short name such as "vaults.cohorts" to its path in the tree, or returns null.</summary>
-    private static string? PathOf(SpecMap root, string name)
+    private static string? ResolvePath(SpecMap root, string name)
     {
         var first = name.Split('.')[0];
         if (CampaignFile.Keys.Contains(name) || root.TryGet(first, out _))
@@ -125,7 +125,7 @@ public static class CampaignOverrides
             {
                 for (var i = 0; i < list.Items.Count; i++)
                 {
-                    if (list.Items[i] is SpecMap entry && NameOf(entry) == first && name.Length > first.Length)
+                    if (list.Items[i] is SpecMap entry && GetEntryName(entry) == first && name.Length > first.Length)
                     {
                         return FormattableString.Invariant($"scenario.stress[{i}]{name[first.Length..]}");
                     }
@@ -136,12 +136,12 @@ public static class CampaignOverrides
         return null;
     }
 
-    private static string? NameOf(SpecMap entry) =>
+    private static string? GetEntryName(SpecMap entry) =>
         (entry.TryGet("name", out var node) || entry.TryGet("shock", out node) || entry.TryGet("attack", out node))
         && node is SpecScalar scalar ? scalar.Text : null;
 
     /// <summary>Writes a tree as YAML text that parses back to the same tree.</summary>
-    private static string Text(SpecNode root)
+    private static string ToYaml(SpecNode root)
     {
         var text = new StringBuilder();
         Write(text, root, 0);
@@ -152,7 +152,7 @@ public static class CampaignOverrides
     {
         foreach (var entry in (node as SpecMap)?.Entries ?? [])
         {
-            output.Append(' ', indent).Append(Quoted(entry.Key)).Append(':');
+            output.Append(' ', indent).Append(QuoteIfNeeded(entry.Key)).Append(':');
             WriteValue(output, entry.Value, indent);
         }
 
@@ -167,7 +167,7 @@ public static class CampaignOverrides
     {
         if (value is SpecScalar scalar)
         {
-            output.Append(' ').AppendLine(scalar.IsPlain ? scalar.Text : Quoted(scalar.Text, force: true));
+            output.Append(' ').AppendLine(scalar.IsPlain ? scalar.Text : QuoteIfNeeded(scalar.Text, force: true));
         }
         else if (value is SpecMap { Entries.Count: 0 })
         {
@@ -175,7 +175,7 @@ public static class CampaignOverrides
         }
         else if (value is SpecList list && list.Items.All(i => i is SpecScalar { Text.Length: > 0 }))
         {
-            output.Append(" [").AppendJoin(", ", list.Items.Cast<SpecScalar>().Select(InList)).AppendLine("]");
+            output.Append(" [").AppendJoin(", ", list.Items.Cast<SpecScalar>().Select(FormatListItem)).AppendLine("]");
         }
         else
         {
@@ -185,11 +185,11 @@ public static class CampaignOverrides
     }
 
     /// <summary>Formats an item of a flow list, quoting it if it contains a comma, bracket or brace.</summary>
-    private static string InList(SpecScalar item) =>
-        item.IsPlain && !item.Text.AsSpan().ContainsAny(",[]{}") ? item.Text : Quoted(item.Text, force: true);
+    private static string FormatListItem(SpecScalar item) =>
+        item.IsPlain && !item.Text.AsSpan().ContainsAny(",[]{}") ? item.Text : QuoteIfNeeded(item.Text, force: true);
 
     /// <summary>Returns the path of the parent. Keys that name settings contain dots themselves.</summary>
-    private static string ParentOf(string path)
+    private static string GetParentPath(string path)
     {
         string[] parts = path.Split('.');
         var maxDepth = parts[0] switch
@@ -201,9 +201,9 @@ public static class CampaignOverrides
         return string.Join('.', parts[..Math.Min(maxDepth, parts.Length - 1)]);
     }
 
-    private static string KeyOf(string path, string parent) => path[(parent.Length == 0 ? 0 : parent.Length + 1)..];
+    private static string GetKey(string path, string parent) => path[(parent.Length == 0 ? 0 : parent.Length + 1)..];
 
-    private static string Quoted(string text, bool force = false)
+    private static string QuoteIfNeeded(string text, bool force = false)
     {
         var isPlain = !force && text.Length > 0
             && text.All(c => char.IsAsciiLetterOrDigit(c) || c is '_' or '-' or '.' or '/');

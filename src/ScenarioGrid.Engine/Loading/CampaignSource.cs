@@ -36,7 +36,7 @@ public sealed class CampaignSource
     /// <param name="problems">The collector of errors.</param>
     /// <param name="prices">Another folder whose files the campaign may read, or null.</param>
     public static CampaignSource? Open(
-        string file, byte[] bytes, ComponentCatalog catalog, Problems problems, string? prices = null)
+        string file, byte[] bytes, ComponentCatalog catalog, DiagnosticBag problems, string? prices = null)
     {
         var text = Encoding.UTF8.GetString(bytes);
         if (SpecReader.Read(file, bytes, problems) is not { } root)
@@ -44,7 +44,7 @@ public sealed class CampaignSource
             return null;
         }
 
-        if (problems.Any || root is not SpecMap map)
+        if (problems.HasErrors || root is not SpecMap map)
         {
             // Binding reports semantic errors too, so that they appear together with the syntax errors.
             CampaignFile.Bind(root, text, catalog, problems);
@@ -58,7 +58,7 @@ public sealed class CampaignSource
     /// least one problem.</summary>
     /// <param name="overrides">Settings such as "paths=100" or "eth.series.from=2022-01-01".</param>
     /// <param name="problems">The collector of errors and warnings.</param>
-    public Campaign? Bind(IReadOnlyList<string> overrides, Problems problems)
+    public Campaign? Bind(IReadOnlyList<string> overrides, DiagnosticBag problems)
     {
         if (CampaignOverrides.Apply(_file, _root, overrides, problems) is not { } root)
         {
@@ -66,7 +66,7 @@ public sealed class CampaignSource
         }
 
         var imported = _seriesFiles.Import(root, problems);
-        if (problems.Any || CollectTables(root, imported, problems) is not { } tables)
+        if (problems.HasErrors || CollectTables(root, imported, problems) is not { } tables)
         {
             return null;
         }
@@ -87,7 +87,7 @@ public sealed class CampaignSource
     private static string ToComment(string line) =>
         $"# {string.Concat(line.Select(c => char.IsBetween(c, ' ', '~') || char.IsLetter(c) ? c : '?'))}\n";
 
-    private TableSet? CollectTables(SpecMap root, IReadOnlyList<ImportedTable> imported, Problems problems)
+    private TableSet? CollectTables(SpecMap root, IReadOnlyList<ImportedTable> imported, DiagnosticBag problems)
     {
         try
         {

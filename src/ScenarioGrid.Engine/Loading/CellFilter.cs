@@ -17,7 +17,7 @@ public static class CellFilter
     /// <param name="campaign">The campaign with its full sweep.</param>
     /// <param name="filters">Filters such as "twap.window=30m" or "twap.window=30m,1h". All must match.</param>
     /// <param name="problems">The collector of errors.</param>
-    public static IReadOnlyList<string> Overrides(Campaign campaign, IReadOnlyList<string> filters, Problems problems)
+    public static IReadOnlyList<string> CreateOverrides(Campaign campaign, IReadOnlyList<string> filters, DiagnosticBag problems)
     {
         var overrides = new List<string>();
         var wanted = new List<(int Axis, double[] Values)>();
@@ -28,7 +28,7 @@ public static class CellFilter
             var axis = campaign.Sweep.Axes.FirstOrDefault(a => a.Name == name);
             if (equals < 1)
             {
-                problems.Add("--cells", 1, 1, "FILTER", $"{Problem.Quote(filter)} is invalid; write setting=level");
+                problems.Add("--cells", 1, 1, "FILTER", $"{Diagnostic.Quote(filter)} is invalid; write setting=level");
             }
             else if (campaign.Sweep.Design != Design.Grid)
             {
@@ -39,51 +39,51 @@ public static class CellFilter
             {
                 var known = campaign.Sweep.Axes.Select(a => a.Name).ToList();
                 var suggestion = Suggestion.Text(name, known);
-                problems.Add("--cells", 1, 1, "FILTER", $"{Problem.Quote(name)} is not swept"
+                problems.Add("--cells", 1, 1, "FILTER", $"{Diagnostic.Quote(name)} is not swept"
                     + (suggestion.Length > 0 ? suggestion : $" (swept: {string.Join(", ", known)})"));
             }
-            else if (Levels(axis, filter[(equals + 1)..], problems) is { Count: > 0 } levels)
+            else if (ParseLevels(axis, filter[(equals + 1)..], problems) is { Count: > 0 } levels)
             {
                 var values = levels.Order().Select(axis.Value).ToArray();
                 wanted.Add((campaign.Sweep.Axes.ToList().IndexOf(axis), values));
                 if (axis.IsSwept)
                 {
-                    overrides.Add($"sweep.{axis.Name}=[{string.Join(", ", values.Select(v => Written(axis, v)))}]");
+                    overrides.Add($"sweep.{axis.Name}=[{string.Join(", ", values.Select(v => FormatExactly(axis, v)))}]");
                 }
             }
         }
 
-        return [.. overrides, .. problems.Any ? [] : Named(campaign, wanted)];
+        return [.. overrides, .. problems.HasErrors ? [] : FilterPresets(campaign, wanted)];
     }
 
     /// <summary>Creates the override that removes the presets that do not match.</summary>
-    private static IEnumerable<string> Named(Campaign campaign, List<(int Axis, double[] Values)> wanted)
+    private static IEnumerable<string> FilterPresets(Campaign campaign, List<(int Axis, double[] Values)> wanted)
     {
         var grid = new CellGrid(campaign.Sweep, campaign.Seed);
         bool IsWanted(long cell) => wanted.TrueForAll(w => w.Values.Contains(grid.Settings(cell)[w.Axis]));
-        if (campaign.Sweep.Packages.Any(p => !IsWanted(p.Cell)))
+        if (campaign.Sweep.Presets.Any(p => !IsWanted(p.Cell)))
         {
             string FormatSettings(long cell) => string.Join(
-                ", ", grid.Axes.Zip(grid.Settings(cell), (axis, value) => $"{axis.Name}: {Written(axis, value)}"));
-            var kept = campaign.Sweep.Packages.Where(p => IsWanted(p.Cell))
+                ", ", grid.Axes.Zip(grid.Settings(cell), (axis, value) => $"{axis.Name}: {FormatExactly(axis, value)}"));
+            var kept = campaign.Sweep.Presets.Where(p => IsWanted(p.Cell))
                 .Select(p => $"{p.Name}: {{{FormatSettings(p.Cell)}}}");
             yield return $"packages={{{string.Join(", ", kept)}}}";
         }
     }
 
-    private static List<int> Levels(Axis axis, string wanted, Problems problems)
+    private static List<int> ParseLevels(Axis axis, string wanted, DiagnosticBag problems)
     {
         var levels = new List<int>();
         foreach (var text in wanted.Split(',', StringSplitOptions.TrimEntries))
         {
             var value = axis.Unit is null ? null : Read(axis, text);
             var level = Enumerable.Range(0, axis.Levels).FirstOrDefault(
-                l => axis.Written?[l] == text || (value is { } number && Axis.IsSame(number, axis.Value(l))), -1);
+                l => axis.LevelLabels?[l] == text || (value is { } number && Axis.IsSame(number, axis.Value(l))), -1);
             if (level < 0)
             {
                 var known = Enumerable.Range(0, Math.Min(axis.Levels, 20)).Select(l => Label(axis, l));
                 problems.Add("--cells", 1, 1, "FILTER",
-                    $"{axis.Name} has no level {Problem.Quote(text)} (levels: {string.Join(", ", known)})");
+                    $"{axis.Name} has no level {Diagnostic.Quote(text)} (levels: {string.Join(", ", known)})");
             }
             else if (!levels.Contains(level))
             {
@@ -94,10 +94,10 @@ public static class CellFilter
         return levels;
     }
 
-    private static string Label(Axis axis, int level) => axis.Written?[level] ?? axis.Label(axis.Value(level));
+    private static string Label(Axis axis, int level) => axis.LevelLabels?[level] ?? axis.Label(axis.Value(level));
 
     /// <summary>Formats a value so that it parses back to the same number, using its label if possible.</summary>
-    private static string Written(Axis axis, double value)
+    private static string FormatExactly(Axis axis, double value)
     {
         var label = axis.Label(value);
         if (axis.Unit is null || Read(axis, label) == value)
@@ -106,7 +106,7 @@ public static class CellFilter
         }
 
         var plain = value.ToString("R", CultureInfo.InvariantCulture);
-        return axis.Unit!.Bare ? plain : $"{plain} {axis.Unit.Accepted.First(a => a.Factor == 1).Suffix}";
+        return axis.Unit!.AllowsNoSuffix ? plain : $"{plain} {axis.Unit.Suffixes.First(a => a.Factor == 1).Suffix}";
     }
 
     private static double? Read(Axis axis, string text)
@@ -117,6 +117,6 @@ public static class CellFilter
         }
 
         var scalar = new SpecScalar(null, "", "--cells", 1, 1, text, true, 0);
-        return new ValueReader(new Problems()).Quantity(scalar, axis.Name, axis.Unit!, out _);
+        return new ValueReader(new DiagnosticBag()).ReadQuantity(scalar, axis.Name, axis.Unit!, out _);
     }
 }

@@ -14,7 +14,7 @@ internal sealed class CorrelationBinder(KeyReader keys)
     public const string Prefix = "correlation.";
 
     /// <summary>Maximum number of uncertain correlations. Each one doubles the number of matrices to check.</summary>
-    private const int ChancesMost = 10;
+    private const int MaxUncertainCorrelations = 10;
 
     /// <summary>The unit and range of a correlation.</summary>
     public static ParameterInfo Parameter { get; } =
@@ -22,7 +22,7 @@ internal sealed class CorrelationBinder(KeyReader keys)
 
     public IReadOnlyList<CorrelationSpec> Read(SpecList? list, IReadOnlyList<InstanceSpec> instances)
     {
-        var markets = Markets(instances);
+        var markets = GetMarketNames(instances);
         var read = new List<CorrelationSpec>();
         foreach (var item in list?.Items ?? [])
         {
@@ -41,7 +41,7 @@ internal sealed class CorrelationBinder(KeyReader keys)
             }
         }
 
-        if (read.Count > 0 && !keys.Problems.Any)
+        if (read.Count > 0 && !keys.Problems.HasErrors)
         {
             CheckMatrix(list!, read, markets);
         }
@@ -63,7 +63,7 @@ internal sealed class CorrelationBinder(KeyReader keys)
         if (pair < 0)
         {
             keys.Problems.Add(map.File, entry.Line, entry.Column, "UNKNOWN_REF",
-                $"the scenario does not declare {Problem.Quote(entry.Key)}; write correlation.FIRST.SECOND for a pair "
+                $"the scenario does not declare {Diagnostic.Quote(entry.Key)}; write correlation.FIRST.SECOND for a pair "
                 + "listed under correlations, and add the pair there with correlation 0 if necessary");
             return null;
         }
@@ -77,7 +77,7 @@ internal sealed class CorrelationBinder(KeyReader keys)
         return levels.Length == 0 ? null : new Axis
         {
             Name = entry.Key, Target = AxisTarget.Correlation, Owner = Prefix[..^1], Parameter = pair,
-            Levels = levels.Length, Listed = levels, Written = [.. levels.Select(QuantityFormat.Number)],
+            Levels = levels.Length, ListedLevels = levels, LevelLabels = [.. levels.Select(QuantityFormat.Number)],
             Unit = Number.Info,
         };
     }
@@ -87,23 +87,23 @@ internal sealed class CorrelationBinder(KeyReader keys)
     /// Positive semidefinite matrices form a convex set, so it is enough to check all combinations of the lowest and
     /// highest values.
     /// </remarks>
-    public void CheckWorlds(SpecMap at, IReadOnlyList<Axis> axes, BoundSystem system)
+    public void CheckStressCases(SpecMap at, IReadOnlyList<Axis> axes, BoundScenario system)
     {
         Axis[] uncertain = [.. axes.Where(a => a.Target == AxisTarget.Correlation)];
-        if (uncertain.Length > ChancesMost)
+        if (uncertain.Length > MaxUncertainCorrelations)
         {
             keys.Problems.Add(at, "GRID_SIZE",
-                $"{uncertain.Length} correlations are uncertain, but the maximum is {ChancesMost}; remove some");
+                $"{uncertain.Length} correlations are uncertain, but the maximum is {MaxUncertainCorrelations}; remove some");
             return;
         }
 
-        var markets = Markets(system.Instances);
-        for (var corner = 0; corner < 1 << uncertain.Length && !keys.Problems.Any && uncertain.Length > 0; corner++)
+        var markets = GetMarketNames(system.Instances);
+        for (var corner = 0; corner < 1 << uncertain.Length && !keys.Problems.HasErrors && uncertain.Length > 0; corner++)
         {
             var pairs = system.Correlations.ToList();
             foreach (var (number, axis) in uncertain.Index())
             {
-                var (low, high) = axis.Ends;
+                var (low, high) = axis.Bounds;
                 var baseValue = pairs[axis.Parameter].Value;
                 pairs[axis.Parameter] = pairs[axis.Parameter] with
                 {
@@ -115,7 +115,7 @@ internal sealed class CorrelationBinder(KeyReader keys)
         }
     }
 
-    private static List<string> Markets(IReadOnlyList<InstanceSpec> instances) =>
+    private static List<string> GetMarketNames(IReadOnlyList<InstanceSpec> instances) =>
         [.. instances.Where(i => i.Kind.Ports.Any(p => p.Kind == LaneKind.Factor)).Select(i => i.Name)];
 
     private CorrelationSpec? Read(SpecMap map, List<string> markets)
@@ -126,7 +126,7 @@ internal sealed class CorrelationBinder(KeyReader keys)
             : null;
         var value = keys.Text(map, "correlation");
         if (names is null || value is null
-            || !NumberText.Real("correlation", value.Text).TryGet(value, keys.Problems, out var number))
+            || !NumberText.ParseReal("correlation", value.Text).TryGet(value, keys.Problems, out var number))
         {
             return null;
         }
@@ -140,7 +140,7 @@ internal sealed class CorrelationBinder(KeyReader keys)
         var read = names.Items.OfType<SpecScalar>().ToList();
         foreach (var name in read.Where(n => !markets.Contains(n.Text)))
         {
-            WiringChecks.UnknownName(keys.Problems, name, "market", markets);
+            WiringChecks.ReportUnknownName(keys.Problems, name, "market", markets);
         }
 
         if (read.Count != 2 || read[0].Text == read[1].Text)
@@ -154,10 +154,10 @@ internal sealed class CorrelationBinder(KeyReader keys)
 
     private void CheckMatrix(SpecNode at, List<CorrelationSpec> pairs, List<string> markets)
     {
-        var matrix = Correlation.Matrix(markets, pairs);
-        if (CorrelationMatrix.Root(matrix) is null)
+        var matrix = Correlation.BuildMatrix(markets, pairs);
+        if (CorrelationMatrix.CholeskyFactor(matrix) is null)
         {
-            keys.Problems.Add(at, "NOT_PSD", Correlation.Fault(markets, matrix));
+            keys.Problems.Add(at, "NOT_PSD", Correlation.DescribeInvalidMatrix(markets, matrix));
         }
     }
 }

@@ -7,33 +7,33 @@ namespace ScenarioGrid.Engine.Loading;
 /// <summary>A historical crisis or attack, modelled as a schedule of shocks and attacks with sources.</summary>
 /// <param name="Name">The name used in campaign files, such as "black-thursday-2020".</param>
 /// <param name="Id">The identifier in the catalogue of sources, such as "S1".</param>
-/// <param name="About">A description of the event, with published figures.</param>
+/// <param name="Description">A description of the event, with published figures.</param>
 /// <param name="Source">The source of the figures.</param>
 /// <param name="Roles">The possible targets. A campaign assigns instances to the roles that apply to it.</param>
-/// <param name="Parts">The shocks and attacks. An event is omitted unless all its roles are assigned.</param>
+/// <param name="Events">The shocks and attacks. An event is omitted unless all its roles are assigned.</param>
 public sealed record Crisis(
-    string Name, string Id, string About, string Source, IReadOnlyList<CrisisRole> Roles,
-    IReadOnlyList<CrisisPart> Parts);
+    string Name, string Id, string Description, string Source, IReadOnlyList<CrisisRole> Roles,
+    IReadOnlyList<CrisisEvent> Events);
 
 /// <summary>A role in a crisis.</summary>
 /// <param name="Name">Key in the campaign file.</param>
-/// <param name="What">A description of the instances that suit the role.</param>
-public sealed record CrisisRole(string Name, string What);
+/// <param name="Description">A description of the instances that suit the role.</param>
+public sealed record CrisisRole(string Name, string Description);
 
 /// <summary>One entry of a crisis's stress schedule, with role names in place of instance names.</summary>
 /// <param name="Entry">The parsed entry.</param>
 /// <param name="Roles">The roles that the entry needs.</param>
-public sealed record CrisisPart(SpecMap Entry, IReadOnlyList<string> Roles);
+public sealed record CrisisEvent(SpecMap Entry, IReadOnlyList<string> Roles);
 
 /// <summary>The built-in crises that campaigns can refer to. Each is defined by one embedded data file.</summary>
 public static class CrisisLibrary
 {
     private const string Folder = "ScenarioGrid.Crises/";
 
-    private static readonly Lazy<ImmutableArray<Crisis>> Read = new(ReadAll);
+    private static readonly Lazy<ImmutableArray<Crisis>> Loaded = new(ReadAll);
 
     /// <summary>All crises, ordered by name.</summary>
-    public static IReadOnlyList<Crisis> All => Read.Value;
+    public static IReadOnlyList<Crisis> All => Loaded.Value;
 
     /// <summary>Returns the crisis with the given name, or null.</summary>
     public static Crisis? Find(string name) => All.FirstOrDefault(c => c.Name == name);
@@ -58,7 +58,7 @@ public static class CrisisLibrary
     /// <exception cref="FormatException">The file is invalid.</exception>
     internal static Crisis Parse(string file, byte[] bytes)
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         var keys = new KeyReader(problems);
         if (SpecReader.Read(file, bytes, problems) is not SpecMap map)
         {
@@ -73,17 +73,17 @@ public static class CrisisLibrary
         var description = keys.Text(map, "about")?.Text ?? "";
         var source = keys.Text(map, "source")?.Text ?? "";
         var entries = (stress?.Items ?? []).Select(item => keys.As<SpecMap>(item, "an entry of stress", "a map"));
-        CrisisPart[] events = [.. entries.OfType<SpecMap>().Select(entry => Part(entry, roles ?? []))];
+        CrisisEvent[] events = [.. entries.OfType<SpecMap>().Select(entry => CreateEvent(entry, roles ?? []))];
         var crisis = new Crisis(Path.GetFileNameWithoutExtension(file), id, description, source, roles ?? [], events);
-        return problems.Any || crisis.Parts.Count == 0
+        return problems.HasErrors || crisis.Events.Count == 0
             ? throw new FormatException($"{file}: {problems.Sorted().Select(p => p.ToString()).FirstOrDefault()}")
             : crisis;
     }
 
-    private static CrisisPart Part(SpecMap entry, List<CrisisRole> roles)
+    private static CrisisEvent CreateEvent(SpecMap entry, List<CrisisRole> roles)
     {
         var values = entry.Entries.Where(e => e.Key is not ("shock" or "attack")).Select(e => e.Value);
         var texts = values.SelectMany(v => (v as SpecList)?.Items ?? [v]).OfType<SpecScalar>().Select(s => s.Text);
-        return new CrisisPart(entry, [.. texts.Where(text => roles.Exists(r => r.Name == text)).Distinct()]);
+        return new CrisisEvent(entry, [.. texts.Where(text => roles.Exists(r => r.Name == text)).Distinct()]);
     }
 }

@@ -13,7 +13,7 @@ internal sealed record InputFolders(string CampaignFolder, string? ExtraFolder)
 {
     /// <summary>Returns the path to open for a file name, without links, or null after reporting a problem.</summary>
     /// <remarks>The result does not reveal whether a file outside the allowed folders exists.</remarks>
-    public string? Resolve(SpecScalar name, Problems problems)
+    public string? Resolve(SpecScalar name, DiagnosticBag problems)
     {
         try
         {
@@ -28,7 +28,7 @@ internal sealed record InputFolders(string CampaignFolder, string? ExtraFolder)
             // A path that cannot be resolved is not known to be allowed.
         }
 
-        problems.Add(name, "SERIES_FOLDER", $"{Problem.Quote(name.Text)} does not resolve to a file below the "
+        problems.Add(name, "SERIES_FOLDER", $"{Diagnostic.Quote(name.Text)} does not resolve to a file below the "
             + "campaign's folder; put it there, or allow its folder with --prices FOLDER");
         return null;
     }

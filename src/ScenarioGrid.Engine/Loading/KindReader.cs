@@ -9,7 +9,7 @@ namespace ScenarioGrid.Engine.Loading;
 internal sealed class KindReader(KeyReader keys, ValueReader values)
 {
     /// <summary>Returns the kind that a key names, or null after reporting an error.</summary>
-    public ComponentKind? Kind(
+    public ComponentKind? ReadKind(
         SpecMap map, string key, IReadOnlyDictionary<string, ComponentKind> kinds, List<string> allowed)
     {
         if (keys.Text(map, key) is not { } scalar)
@@ -23,7 +23,7 @@ internal sealed class KindReader(KeyReader keys, ValueReader values)
         }
 
         var suggestion = Suggestion.Text(scalar.Text, allowed);
-        keys.Problems.Add(scalar, "UNKNOWN_KIND", $"there is no {key} {Problem.Quote(scalar.Text)}"
+        keys.Problems.Add(scalar, "UNKNOWN_KIND", $"there is no {key} {Diagnostic.Quote(scalar.Text)}"
             + (suggestion.Length > 0
                 ? suggestion
                 : $" (known: {string.Join(", ", allowed.Order(StringComparer.Ordinal))})"));
@@ -31,7 +31,7 @@ internal sealed class KindReader(KeyReader keys, ValueReader values)
     }
 
     /// <summary>Reads the parameter values, using the default for each parameter that is omitted.</summary>
-    public double[] Values(SpecMap map, ComponentKind kind, IReadOnlyCollection<string> otherKeys)
+    public double[] ReadValues(SpecMap map, ComponentKind kind, IReadOnlyCollection<string> otherKeys)
     {
         var read = kind.Parameters.Select(p => p.Default).ToArray();
         List<string> known = [.. otherKeys, .. kind.Parameters.Select(p => p.Name), .. kind.Slots.Select(s => s.Name)];
@@ -57,7 +57,7 @@ internal sealed class KindReader(KeyReader keys, ValueReader values)
     }
 
     /// <summary>Reads the instance names in each slot.</summary>
-    public ReadOnlyDictionary<string, IReadOnlyList<string>> Slots(SpecMap map, ComponentKind kind)
+    public ReadOnlyDictionary<string, IReadOnlyList<string>> ReadSlots(SpecMap map, ComponentKind kind)
     {
         var slots = new Dictionary<string, IReadOnlyList<string>>(StringComparer.Ordinal);
         foreach (var slot in kind.Slots)
@@ -66,7 +66,7 @@ internal sealed class KindReader(KeyReader keys, ValueReader values)
             {
                 if (slot.Required)
                 {
-                    keys.Problems.Add(map, "MISSING_KEY", $"{kind.AName} needs {slot.Name}: the name of "
+                    keys.Problems.Add(map, "MISSING_KEY", $"{kind.NameWithArticle} needs {slot.Name}: the name of "
                         + (slot.IsList ? "one or more instances" : "an instance"));
                 }
 
@@ -85,32 +85,32 @@ internal sealed class KindReader(KeyReader keys, ValueReader values)
                     + (slot.Required ? "" : ", or leave it out"));
             }
 
-            if (kind.Most.TryGetValue(slot.Name, out var maxCount) && names.Count > maxCount)
+            if (kind.MaxSlotCounts.TryGetValue(slot.Name, out var maxCount) && names.Count > maxCount)
             {
                 keys.Problems.Add(node, "TOO_MANY",
-                    $"{slot.Name} names {names.Count} instances; {kind.AName} takes at most {maxCount}");
+                    $"{slot.Name} names {names.Count} instances; {kind.NameWithArticle} takes at most {maxCount}");
             }
 
-            slots[slot.Name] = Names(slot.Name, names);
+            slots[slot.Name] = ReadNames(slot.Name, names);
         }
 
-        foreach (var needed in kind.Needs.Where(n => n.Count > 1 && !n.Any(slots.ContainsKey)))
+        foreach (var needed in kind.RequiredSlotGroups.Where(n => n.Count > 1 && !n.Any(slots.ContainsKey)))
         {
             keys.Problems.Add(map, "MISSING_KEY",
-                $"{kind.AName} needs {string.Join(" or ", needed)}: the name of an instance");
+                $"{kind.NameWithArticle} needs {string.Join(" or ", needed)}: the name of an instance");
         }
 
         return slots.AsReadOnly();
     }
 
-    private List<string> Names(string slot, IReadOnlyList<SpecNode> nodes)
+    private List<string> ReadNames(string slot, IReadOnlyList<SpecNode> nodes)
     {
         var names = new List<string>();
         foreach (var name in nodes.Select(n => keys.As<SpecScalar>(n, slot, "a name")).OfType<SpecScalar>())
         {
             if (names.Contains(name.Text))
             {
-                keys.Problems.Add(name, "DUPLICATE", $"{slot} names {Problem.Quote(name.Text)} twice");
+                keys.Problems.Add(name, "DUPLICATE", $"{slot} names {Diagnostic.Quote(name.Text)} twice");
             }
 
             names.Add(name.Text);

@@ -11,26 +11,26 @@ namespace ScenarioGrid.Engine.Loading;
 internal sealed class MeasureBinder
 {
     /// <summary>Statistics that are computed for every measure, even if the campaign does not use them.</summary>
-    public static readonly string[] Standard = ["mean", "p50", "p95", "p99", "es99"];
+    public static readonly string[] StandardStatistics = ["mean", "p50", "p95", "p99", "es99"];
 
     private static readonly string[] Signs = ["<=", ">=", "<", ">"];
 
-    private readonly BoundSystem _system;
+    private readonly BoundScenario _system;
     private readonly KeyReader _keys;
     private readonly ValueReader _values;
-    private readonly List<string> _statistics = [.. Standard];
+    private readonly List<string> _statistics = [.. StandardStatistics];
     private readonly List<MeasureSpec> _all;
 
     /// <param name="system">The bound scenario.</param>
     /// <param name="keys">The reader of keys.</param>
     /// <param name="values">The reader of limit values and prices.</param>
     /// <param name="horizon">The length of a path in seconds.</param>
-    public MeasureBinder(BoundSystem system, KeyReader keys, ValueReader values, double horizon)
+    public MeasureBinder(BoundScenario system, KeyReader keys, ValueReader values, double horizon)
     {
         (_system, _keys, _values) = (system, keys, values);
-        _all = [.. system.Instances.SelectMany(MeasuresOf)];
+        _all = [.. system.Instances.SelectMany(GetMeasures)];
         Sums = new SumBinder(system, keys, values, horizon, _all, FindMeasure);
-        CheckApart();
+        CheckColumnCollisions();
     }
 
     /// <summary>The binder of sums of measures, which are measures themselves.</summary>
@@ -43,33 +43,33 @@ internal sealed class MeasureBinder
     public IReadOnlyList<string> Statistics => _statistics;
 
     /// <summary>Returns the given measures, with each sum replaced by its terms.</summary>
-    public IReadOnlyList<MeasureSpec> Measured(IEnumerable<int> measures) =>
-        [.. measures.SelectMany(m => _all[m].Parts(m)).Distinct().Select(m => _all[m])];
+    public IReadOnlyList<MeasureSpec> ExpandSums(IEnumerable<int> measures) =>
+        [.. measures.SelectMany(m => _all[m].GetMeasuredTerms(m)).Distinct().Select(m => _all[m])];
 
     /// <summary>Returns the measures that an instance publishes.</summary>
     /// <param name="spec">The instance.</param>
     /// <param name="instance">Its position in tick order.</param>
-    public static IEnumerable<MeasureSpec> MeasuresOf(InstanceSpec spec, int instance) => spec.Kind.Ports
-        .Where(p => p.Over != Over.None).SelectMany(p => p.IsList
-            ? Each(spec, instance, p) : [new MeasureSpec($"{spec.Name}.{p.Name}", instance, p)]);
+    public static IEnumerable<MeasureSpec> GetMeasures(InstanceSpec spec, int instance) => spec.Kind.Ports
+        .Where(p => p.Aggregation != Aggregation.None).SelectMany(p => p.IsList
+            ? GetListMeasures(spec, instance, p) : [new MeasureSpec($"{spec.Name}.{p.Name}", instance, p)]);
 
     /// <summary>Reports measures of different instances whose names map to the same result column.</summary>
-    private void CheckApart()
+    private void CheckColumnCollisions()
     {
-        var columns = _all.GroupBy(m => PlainName.Column(m.Name), StringComparer.OrdinalIgnoreCase);
+        var columns = _all.GroupBy(m => SafeName.ToColumnName(m.Name), StringComparer.OrdinalIgnoreCase);
         var collisions = columns.Select(g => g.DistinctBy(m => m.Instance).ToArray()).Where(g => g.Length > 1);
         foreach (var colliding in collisions.DistinctBy(g => (g[0].Instance, g[1].Instance)))
         {
             var second = _system.Instances[colliding[1].Instance].Name;
-            if (!PlainName.AreAlike(_system.Instances[colliding[0].Instance].Name, second))
+            if (!SafeName.HaveSameColumn(_system.Instances[colliding[0].Instance].Name, second))
             {
-                _keys.Problems.Add(_system.Places[second], "DUPLICATE", OneColumn(colliding[1], colliding[0].Name));
+                _keys.Problems.Add(_system.Locations[second], "DUPLICATE", DescribeCollision(colliding[1], colliding[0].Name));
             }
         }
     }
 
     /// <summary>Describes a column collision, and suggests renaming the first measure or its instance.</summary>
-    private string OneColumn(MeasureSpec one, string other) => $"{one.Name} and {other} would have the same column "
+    private string DescribeCollision(MeasureSpec one, string other) => $"{one.Name} and {other} would have the same column "
         + $"name in the results; rename {(one.IsSum ? one.Name : _system.Instances[one.Instance].Name)}";
 
     /// <summary>
@@ -77,18 +77,18 @@ internal sealed class MeasureBinder
     /// reference keeps that name, as in <c>router.cost.twap.venue</c>, because its instance may vary between
     /// configurations.
     /// </summary>
-    private static IEnumerable<MeasureSpec> Each(InstanceSpec spec, int instance, PortInfo port) =>
-        spec.Written.GetValueOrDefault(port.Route!.Slots[0], []).Select((named, item) => new MeasureSpec(
-            $"{spec.Name}.{port.Name}.{named}", instance, port with { Words = $"{port.Words} of {named}" })
-            { Item = item, Listed = named });
+    private static IEnumerable<MeasureSpec> GetListMeasures(InstanceSpec spec, int instance, PortInfo port) =>
+        spec.DeclaredSlots.GetValueOrDefault(port.Route!.Slots[0], []).Select((named, item) => new MeasureSpec(
+            $"{spec.Name}.{port.Name}.{named}", instance, port with { DisplayName = $"{port.DisplayName} of {named}" })
+            { Item = item, ListItemName = named });
 
     /// <summary>Reads the score for importance splitting: "bridge.keysCompromised" or "eth.price falls".</summary>
     /// <param name="node">The value of the key <c>rare</c>, or null.</param>
     /// <param name="initialPaths">The initial number of paths per configuration.</param>
     /// <param name="maxPaths">The maximum number of paths per configuration.</param>
-    public RareSpec? Rare(SpecNode? node, int initialPaths, int maxPaths)
+    public RareEventSpec? ReadRareEvent(SpecNode? node, int initialPaths, int maxPaths)
     {
-        const int MinPaths = RareSpec.Group * RareSpec.GroupsLeast;
+        const int MinPaths = RareEventSpec.GroupSize * RareEventSpec.MinGroups;
         if (node is null
             || _keys.As<SpecScalar>(node, "rare", "a measure like 'bridge.keysCompromised'") is not { } scalar)
         {
@@ -103,23 +103,23 @@ internal sealed class MeasureBinder
             return null;
         }
 
-        if (initialPaths < MinPaths || initialPaths % RareSpec.Group != 0 || maxPaths % RareSpec.Group != 0)
+        if (initialPaths < MinPaths || initialPaths % RareEventSpec.GroupSize != 0 || maxPaths % RareEventSpec.GroupSize != 0)
         {
             _keys.Problems.Add(scalar, "PATHS", FormattableString.Invariant(
-                $"with 'rare', paths must be a multiple of {RareSpec.Group} and at least {MinPaths}"));
+                $"with 'rare', paths must be a multiple of {RareEventSpec.GroupSize} and at least {MinPaths}"));
         }
 
-        foreach (var unsupported in _statistics.Where(s => StatisticCatalog.Find(s) is not ILedStatistic))
+        foreach (var unsupported in _statistics.Where(s => StatisticCatalog.Find(s) is not IWeightedStatistic))
         {
             _keys.Problems.Add(scalar, "RARE", $"{unsupported} cannot be estimated with importance splitting; "
                 + "remove 'rare', or use mean, prob, p99 or es99");
         }
 
         return FindMeasure(scalar, words[0], words[0]) is { } measure
-            ? new RareSpec(measure, words[^1] == "falls") : null;
+            ? new RareEventSpec(measure, words[^1] == "falls") : null;
     }
 
-    public IReadOnlyList<ObjectiveSpec> Objectives(SpecMap? map)
+    public IReadOnlyList<ObjectiveSpec> ReadObjectives(SpecMap? map)
     {
         var read = new List<ObjectiveSpec>();
         foreach (var entry in map?.Entries ?? [])
@@ -139,13 +139,13 @@ internal sealed class MeasureBinder
         return read;
     }
 
-    public IReadOnlyList<ThresholdSpec> Thresholds(SpecList? list)
+    public IReadOnlyList<LimitSpec> ReadLimits(SpecList? list)
     {
-        var read = new List<ThresholdSpec>();
+        var read = new List<LimitSpec>();
         foreach (var item in list?.Items ?? [])
         {
             if (_keys.As<SpecScalar>(item, "a limit", "text like 'vaults.badDebt.p99 < 2.5M USD'") is { } scalar
-                && ReadThreshold(scalar) is { } threshold)
+                && ReadLimit(scalar) is { } threshold)
             {
                 read.Add(threshold);
             }
@@ -169,7 +169,7 @@ internal sealed class MeasureBinder
             : null;
     }
 
-    private ThresholdSpec? ReadThreshold(SpecScalar scalar)
+    private LimitSpec? ReadLimit(SpecScalar scalar)
     {
         var sign = Signs.FirstOrDefault(s => scalar.Text.Contains($" {s} ", StringComparison.Ordinal));
         if (sign is null)
@@ -190,8 +190,8 @@ internal sealed class MeasureBinder
         var node = new SpecScalar(null, "", scalar.File, scalar.Line,
             scalar.ColumnOf(scalar.Text.IndexOf(limit, at + sign.Length + 1, StringComparison.Ordinal)),
             limit, true, 0);
-        return _values.Quantity(node, "the limit", unit, out _) is { } value
-            ? new ThresholdSpec(measure, statistic, sign, value, scalar.Text)
+        return _values.ReadQuantity(node, "the limit", unit, out _) is { } value
+            ? new LimitSpec(measure, statistic, sign, value, scalar.Text)
             : null;
     }
 
@@ -208,7 +208,7 @@ internal sealed class MeasureBinder
         var statistic = text[(dot + 1)..];
         if (StatisticCatalog.Find(statistic) is null)
         {
-            Report(at, "UNKNOWN_STATISTIC", $"there is no statistic {Problem.Quote(statistic)}",
+            Report(at, "UNKNOWN_STATISTIC", $"there is no statistic {Diagnostic.Quote(statistic)}",
                 statistic, StatisticCatalog.Names);
             return null;
         }
@@ -232,9 +232,9 @@ internal sealed class MeasureBinder
         var dot = name.LastIndexOf('.');
         if (dot < 0)
         {
-            if (!Sums.Broken.Contains(name))
+            if (!Sums.InvalidNames.Contains(name))
             {
-                Report(at, "EXPRESSION", $"{Problem.Quote(text)} is not a measure; write instance.measure.statistic or "
+                Report(at, "EXPRESSION", $"{Diagnostic.Quote(text)} is not a measure; write instance.measure.statistic or "
                     + "the name of a sum from 'measures'", "", []);
             }
 
@@ -246,36 +246,36 @@ internal sealed class MeasureBinder
         {
             if (_all.Where(m => m.Name.StartsWith(owner + ".", StringComparison.Ordinal)).ToList() is [_, ..] each)
             {
-                Report(at, "UNKNOWN_MEASURE", $"{owner} has no measure {Problem.Quote(port)}", port,
+                Report(at, "UNKNOWN_MEASURE", $"{owner} has no measure {Diagnostic.Quote(port)}", port,
                     each.Select(m => m.Name[(owner.Length + 1)..]));
             }
-            else if (SlotNames.Several(_system.Instances, owner) is { } several)
+            else if (SlotNames.DescribeAmbiguity(_system.Instances, owner) is { } several)
             {
                 Report(at, "SEVERAL", several, "", []);
             }
-            else if (!_system.Places.ContainsKey(owner))
+            else if (!_system.Locations.ContainsKey(owner))
             {
-                Report(at, "UNKNOWN_REF", $"{Problem.Quote(owner)} is not an instance",
-                    owner, SlotNames.Like(owner, _system.Instances));
+                Report(at, "UNKNOWN_REF", $"{Diagnostic.Quote(owner)} is not an instance",
+                    owner, SlotNames.GetCandidates(owner, _system.Instances));
             }
         }
-        else if (instance.Kind.Port(port) is not { Over: not Over.None, IsList: false } found)
+        else if (instance.Kind.FindPort(port) is not { Aggregation: not Aggregation.None, IsList: false } found)
         {
-            if (dot > name.IndexOf('.') && _system.Places[owner.Split('.')[0]].TryGet(owner.Split('.')[1], out var slot)
-                && _keys.Problems.IsKnownAt(slot))
+            if (dot > name.IndexOf('.') && _system.Locations[owner.Split('.')[0]].TryGet(owner.Split('.')[1], out var slot)
+                && _keys.Problems.HasErrorAt(slot))
             {
                 return null;
             }
 
             var published = _all.Where(m => m.Name.StartsWith(instance.Name + ".", StringComparison.Ordinal))
                 .Select(m => m.Name[(instance.Name.Length + 1)..]);
-            Report(at, "UNKNOWN_MEASURE", $"{owner} has no measure {Problem.Quote(port)}", port, published);
+            Report(at, "UNKNOWN_MEASURE", $"{owner} has no measure {Diagnostic.Quote(port)}", port, published);
         }
         else
         {
-            if (_all.Find(m => PlainName.AreAlike(m.Name, name)) is { } colliding)
+            if (_all.Find(m => SafeName.HaveSameColumn(m.Name, name)) is { } colliding)
             {
-                Report(at, "DUPLICATE_NAME", OneColumn(colliding, name), "", []);
+                Report(at, "DUPLICATE_NAME", DescribeCollision(colliding, name), "", []);
             }
 
             _all.Add(new MeasureSpec(name, _system.Instances.ToList().IndexOf(instance), found) { Slot = owner });

@@ -11,13 +11,13 @@ namespace ScenarioGrid.Engine.Loading;
 /// <param name="system">The bound scenario.</param>
 /// <param name="stressCases">The stress cases, which may change onsets and jitter.</param>
 /// <param name="problems">The collector of errors and warnings.</param>
-internal sealed class OnsetChecks(BoundSystem system, Worlds stressCases, Problems problems)
+internal sealed class OnsetChecks(BoundScenario system, StressCaseSet stressCases, DiagnosticBag problems)
 {
     /// <summary>The schedule with every onset at its latest and every jitter at its longest.</summary>
     private readonly StressTimes _latest = StressTimes.Of(system.Shocks, system.Crises, system.Instances).With(
         stressCases.Axes.Index()
-            .Where(a => stressCases.IsAsked && a.Item.Target == AxisTarget.Calendar)
-            .Select(a => ToLatest(a.Item, stressCases.Expected[a.Index])));
+            .Where(a => stressCases.IsUserDefined && a.Item.Target == AxisTarget.Schedule)
+            .Select(a => ToLatest(a.Item, stressCases.BaseValues[a.Index])));
 
     /// <summary>Reports stresses that never start, and attacks whose onset varies between paths.</summary>
     /// <param name="tick">The tick length in seconds. An onset after the start of the last tick has no effect.</param>
@@ -25,18 +25,18 @@ internal sealed class OnsetChecks(BoundSystem system, Worlds stressCases, Proble
     public void Check(double tick, double horizon)
     {
         // It is enough for one event of a crisis to start in time. Later events only cause a warning.
-        foreach (var entry in system.Stress.GroupBy(e => e.Value, e => _latest.Of(e.Key).Onset))
+        foreach (var entry in system.StressLocations.GroupBy(e => e.Value, e => _latest.Of(e.Key).Onset))
         {
             var place = entry.Key.TryGet("at", out var at) ? at : entry.Key;
             if (entry.Min() > horizon - tick)
             {
-                problems.Add(place, "HORIZON", $"this stress starts after {Text(entry.Min())}, too late for the "
-                    + $"horizon of {Text(horizon)}; start it earlier or set a longer horizon");
+                problems.Add(place, "HORIZON", $"this stress starts after {FormatDuration(entry.Min())}, too late for the "
+                    + $"horizon of {FormatDuration(horizon)}; start it earlier or set a longer horizon");
             }
             else if (entry.Max() > horizon - tick)
             {
-                problems.Warn(place, "HORIZON", $"part of this crisis starts after {Text(entry.Max())}, too late for "
-                    + $"the horizon of {Text(horizon)}");
+                problems.Warn(place, "HORIZON", $"part of this crisis starts after {FormatDuration(entry.Max())}, too late for "
+                    + $"the horizon of {FormatDuration(horizon)}");
             }
         }
 
@@ -44,7 +44,7 @@ internal sealed class OnsetChecks(BoundSystem system, Worlds stressCases, Proble
         {
             foreach (var (leader, _, _) in _latest.Of(attack.Name).Jitters)
             {
-                problems.Add(system.Places[attack.Name], "RANGE",
+                problems.Add(system.Locations[attack.Name], "RANGE",
                     $"the attack {attack.Name} follows {leader}, whose onset is random, but an attack must start at "
                     + "the same time on all paths; remove the jitter or wait, or give the attack its own onset");
             }
@@ -54,5 +54,5 @@ internal sealed class OnsetChecks(BoundSystem system, Worlds stressCases, Proble
 
     private static ScheduleChange ToLatest(Axis axis, double baseValue) =>
         new(axis.Owner, axis.Parameter, Math.Max(baseValue, Enumerable.Range(0, axis.Levels).Max(axis.Value)));
-    private static string Text(double seconds) => QuantityFormat.Text(seconds, Second.Info);
+    private static string FormatDuration(double seconds) => QuantityFormat.Text(seconds, Second.Info);
 }

@@ -21,7 +21,7 @@ internal sealed class SeriesBinder(KeyReader keys, TableSet tables)
     public SeriesTable? Read(SpecNode node)
     {
         const string Shape = "a built-in series, or a price file if the campaign is started from the command line";
-        if (keys.As<SpecScalar>(node, SystemBinder.SeriesKey, Shape) is not { } scalar)
+        if (keys.As<SpecScalar>(node, ScenarioBinder.SeriesKey, Shape) is not { } scalar)
         {
             return null;
         }
@@ -38,7 +38,7 @@ internal sealed class SeriesBinder(KeyReader keys, TableSet tables)
 
         var suggestion = Suggestion.Text(scalar.Text, RecordedSeries.Names);
         var hint = suggestion.Length > 0 ? suggestion : $" (known: {string.Join(", ", RecordedSeries.Names)})";
-        keys.Problems.Add(scalar, "SERIES", $"{Problem.Quote(scalar.Text)} is not a built-in series{hint}; a price "
+        keys.Problems.Add(scalar, "SERIES", $"{Diagnostic.Quote(scalar.Text)} is not a built-in series{hint}; a price "
             + "file must exist and is read only by commands such as scenariogrid run and submit");
         return null;
     }
@@ -47,7 +47,7 @@ internal sealed class SeriesBinder(KeyReader keys, TableSet tables)
     /// <param name="system">The instances.</param>
     /// <param name="axes">The settings that vary between configurations and stress cases.</param>
     /// <param name="problems">The collector of errors and warnings.</param>
-    public static void CheckAlignment(BoundSystem system, Axis[] axes, Problems problems)
+    public static void CheckAlignment(BoundScenario system, Axis[] axes, DiagnosticBag problems)
     {
         foreach (var markets in system.Instances.Where(i => i.Kind.ReadsSeries).GroupBy(i => i.Kind.Name))
         {
@@ -58,16 +58,16 @@ internal sealed class SeriesBinder(KeyReader keys, TableSet tables)
 
             foreach (var market in markets.Where(market => market.Name != first.Name))
             {
-                CheckPair(first, market, system.Places[market.Name], axes, problems);
+                CheckPair(first, market, system.Locations[market.Name], axes, problems);
             }
         }
     }
 
-    private static void CheckPair(InstanceSpec first, InstanceSpec other, SpecMap place, Axis[] axes, Problems problems)
+    private static void CheckPair(InstanceSpec first, InstanceSpec other, SpecMap place, Axis[] axes, DiagnosticBag problems)
     {
         if (other.SeriesStart is null)
         {
-            var isDeliberate = place.TryGet(SystemBinder.SeriesKey, out var node) && node is SpecScalar scalar
+            var isDeliberate = place.TryGet(ScenarioBinder.SeriesKey, out var node) && node is SpecScalar scalar
                 && Table.ParseReference(scalar.Text) is not null;
             if (!isDeliberate)
             {

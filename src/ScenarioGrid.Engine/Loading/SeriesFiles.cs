@@ -32,7 +32,7 @@ internal sealed class SeriesFiles(InputFolders folders, ComponentCatalog catalog
     /// <summary>Reads, joins and encodes the price files.</summary>
     /// <param name="root">The campaign's tree.</param>
     /// <param name="problems">The collector of errors and warnings.</param>
-    public IReadOnlyList<ImportedTable> Import(SpecMap root, Problems problems)
+    public IReadOnlyList<ImportedTable> Import(SpecMap root, DiagnosticBag problems)
     {
         if (!root.TryGet("scenario", out var scenario) || scenario is not SpecMap map
             || !map.TryGet("instances", out var node) || node is not SpecMap instances)
@@ -42,10 +42,10 @@ internal sealed class SeriesFiles(InputFolders folders, ComponentCatalog catalog
 
         var files = instances.Entries.Select(entry => ReadFile(entry, problems)).OfType<MarketFile>().ToList();
         var groups = files.GroupBy(file => (file.Kind, Alone: file.IsJoined ? null : file.Market));
-        return problems.Any ? [] : [.. groups.SelectMany(group => Join([.. group], problems))];
+        return problems.HasErrors ? [] : [.. groups.SelectMany(group => Join([.. group], problems))];
     }
 
-    private static List<ImportedTable> Join(MarketFile[] files, Problems problems)
+    private static List<ImportedTable> Join(MarketFile[] files, DiagnosticBag problems)
     {
         PriceJoin join;
         try
@@ -69,7 +69,7 @@ internal sealed class SeriesFiles(InputFolders folders, ComponentCatalog catalog
     /// <summary>Reports a shift as an error, or as a warning if <c>stamp: start</c> on the later file confirms it.
     /// </summary>
     /// <remarks><c>stamp: end</c> never confirms a shift: it is an attempt to remove one, and has failed.</remarks>
-    private static void ReportShift(MarketFile early, MarketFile late, string message, Problems problems)
+    private static void ReportShift(MarketFile early, MarketFile late, string message, DiagnosticBag problems)
     {
         if (early.Bars.IsStampedAtEnd || late.Bars.IsStampedAtEnd)
         {
@@ -86,7 +86,7 @@ internal sealed class SeriesFiles(InputFolders folders, ComponentCatalog catalog
         }
     }
 
-    private static ImportedTable? Encode(MarketFile file, PriceJoin join, int index, Problems problems)
+    private static ImportedTable? Encode(MarketFile file, PriceJoin join, int index, DiagnosticBag problems)
     {
         try
         {
@@ -100,15 +100,15 @@ internal sealed class SeriesFiles(InputFolders folders, ComponentCatalog catalog
                 warnings.Add(dropped);
             }
 
-            if (bars.Missing > 0)
+            if (bars.MissingBarCount > 0)
             {
-                warnings.Add($"{bars.File}: the price is held over {bars.Missing} missing bars");
+                warnings.Add($"{bars.File}: the price is held over {bars.MissingBarCount} missing bars");
             }
 
             warnings.ForEach(warning => problems.Warn(file.Node, "SERIES", warning));
             var origin = $"{file.Market}: {series.Series.Count} bars of {bars.Step} s from "
-                + $"{PriceBars.Date(series.Start!.Value)} UTC, read from {bars.File}";
-            var path = $"scenario.instances.{file.Market}.{SystemBinder.SeriesKey}";
+                + $"{PriceBars.FormatTime(series.Start!.Value)} UTC, read from {bars.File}";
+            var path = $"scenario.instances.{file.Market}.{ScenarioBinder.SeriesKey}";
             return new ImportedTable(path, table, [origin, .. warnings]);
         }
         catch (Exception e) when (e is PriceFileException or TableException)
@@ -119,11 +119,11 @@ internal sealed class SeriesFiles(InputFolders folders, ComponentCatalog catalog
     }
 
     /// <summary>Reads the file that an instance names. Returns null if it names none or there is a problem.</summary>
-    private MarketFile? ReadFile(SpecEntry entry, Problems problems)
+    private MarketFile? ReadFile(SpecEntry entry, DiagnosticBag problems)
     {
         if (entry.Value is not SpecMap instance || !instance.TryGet("kind", out var kind) || kind is not SpecScalar name
             || catalog.Components.GetValueOrDefault(name.Text) is not { ReadsSeries: true }
-            || !instance.TryGet(SystemBinder.SeriesKey, out var series))
+            || !instance.TryGet(ScenarioBinder.SeriesKey, out var series))
         {
             return null;
         }
@@ -196,7 +196,7 @@ internal sealed class SeriesFiles(InputFolders folders, ComponentCatalog catalog
         var value = (map is null ? null : keys.OptionalText(map, key)) ?? choices[0];
         if (!choices.Contains(value))
         {
-            keys.Problems.Add(map!, "CHOICE", $"{key} is {Problem.Quote(value)}; write {string.Join(" or ", choices)}");
+            keys.Problems.Add(map!, "CHOICE", $"{key} is {Diagnostic.Quote(value)}; write {string.Join(" or ", choices)}");
         }
 
         return value;

@@ -9,11 +9,11 @@ namespace ScenarioGrid.Engine.Loading;
 /// The resolver of setting names such as "twap.window" in the sections <c>sweep</c>, <c>across</c>, <c>packages</c> and
 /// <c>current</c>.
 /// </summary>
-internal sealed class SettingFinder(BoundSystem system, Problems problems)
+internal sealed class SettingFinder(BoundScenario system, DiagnosticBag problems)
 {
     /// <summary>Returns an axis for the setting, without levels, or null after reporting an error.</summary>
     public Axis? Find(SpecMap map, SpecEntry entry) =>
-        Place(map, entry) is not var (target, owner, index, parameter) || parameter is null ? null : new Axis
+        Resolve(map, entry) is not var (target, owner, index, parameter) || parameter is null ? null : new Axis
         {
             Name = entry.Key,
             Target = target,
@@ -25,11 +25,11 @@ internal sealed class SettingFinder(BoundSystem system, Problems problems)
         };
 
     /// <summary>Reports a decision variable that users cannot control, such as a market or attack setting.</summary>
-    public void CheckChoice(SpecMap map, Axis axis)
+    public void CheckIsDecisionVariable(SpecMap map, Axis axis)
     {
         // The slots of a market, such as the bridge that backs a token, are decisions. Its parameters are not.
         var kind = SlotNames.Find(system.Instances, axis.Owner)?.Kind;
-        if (axis.Target is not (AxisTarget.Instance or AxisTarget.Slot or AxisTarget.Occupant)
+        if (axis.Target is not (AxisTarget.Instance or AxisTarget.Slot or AxisTarget.SlotParameter)
             || kind is { IsAttack: true } || (axis.Target != AxisTarget.Slot && kind is { Stage: Stage.Market }))
         {
             map.TryGetEntry(axis.Name, out var at);
@@ -39,54 +39,54 @@ internal sealed class SettingFinder(BoundSystem system, Problems problems)
         }
     }
 
-    private ResolvedSetting? Place(SpecMap map, SpecEntry entry)
+    private ResolvedSetting? Resolve(SpecMap map, SpecEntry entry)
     {
         var dot = entry.Key.IndexOf('.', StringComparison.Ordinal);
         var owner = dot < 0 ? entry.Key : entry.Key[..dot];
         var name = dot < 0 ? "" : entry.Key[(dot + 1)..];
         if (system.Instances.FirstOrDefault(i => i.Name == owner) is { } instance)
         {
-            return (instance.Time is null ? null : Field(StressTime.FieldsOf(instance.Kind), owner, name))
-                ?? Parameter(map, entry, instance.Kind, AxisTarget.Instance, owner, name);
+            return (instance.Time is null ? null : ResolveScheduleField(StressTime.GetFields(instance.Kind), owner, name))
+                ?? ResolveParameter(map, entry, instance.Kind, AxisTarget.Instance, owner, name);
         }
 
         if (system.Shocks.FirstOrDefault(s => s.Name == owner) is { } shock)
         {
-            return Field(StressTime.FieldsOf(shock.Kind), owner, name)
-                ?? Parameter(map, entry, shock.Kind, AxisTarget.Shock, owner, name);
+            return ResolveScheduleField(StressTime.GetFields(shock.Kind), owner, name)
+                ?? ResolveParameter(map, entry, shock.Kind, AxisTarget.Shock, owner, name);
         }
 
         if (system.Crises.Any(c => c.Name == owner))
         {
-            if (Field(StressTime.Fields, owner, name) is { } found)
+            if (ResolveScheduleField(StressTime.Fields, owner, name) is { } found)
             {
                 return found;
             }
 
             problems.Add(map.File, entry.Line, entry.Column, "UNKNOWN_PARAMETER",
-                $"a crisis has no setting {Problem.Quote(name)} (known: {string.Join(", ", StressTime.Fields)}); "
+                $"a crisis has no setting {Diagnostic.Quote(name)} (known: {string.Join(", ", StressTime.Fields)}); "
                 + "to vary one of its shocks or attacks, use the name of that shock or attack");
             return null;
         }
 
-        if (!system.Places.ContainsKey(owner))
+        if (!system.Locations.ContainsKey(owner))
         {
             var names = system.Instances.Select(i => i.Name).Concat(system.Shocks.Select(s => s.Name))
                 .Concat(system.Crises.Select(c => c.Name));
             problems.Add(map.File, entry.Line, entry.Column, "UNKNOWN_REF",
-                $"{Problem.Quote(owner)} is not an instance or a stress entry{Suggestion.Text(owner, names)}");
+                $"{Diagnostic.Quote(owner)} is not an instance or a stress entry{Suggestion.Text(owner, names)}");
         }
 
         return null;
     }
 
-    private ResolvedSetting? Slot(SpecMap map, SpecEntry entry, SlotInfo slot, string owner)
+    private ResolvedSetting? ResolveSlot(SpecMap map, SpecEntry entry, SlotInfo slot, string owner)
     {
-        var written = system.Instances.First(i => i.Name == owner).Written.GetValueOrDefault(slot.Name, []);
+        var written = system.Instances.First(i => i.Name == owner).DeclaredSlots.GetValueOrDefault(slot.Name, []);
         var followed = written.FirstOrDefault(n => n.Contains('.', StringComparison.Ordinal));
         if (!slot.IsList && written.Count > 0 && followed is null)
         {
-            return new ResolvedSetting(AxisTarget.Slot, owner, 0, system.SlotOf(slot.Name));
+            return new ResolvedSetting(AxisTarget.Slot, owner, 0, system.GetSlotParameter(slot.Name));
         }
 
         var message = (slot.IsList, followed) switch
@@ -99,12 +99,12 @@ internal sealed class SettingFinder(BoundSystem system, Problems problems)
         return null;
     }
 
-    private static ResolvedSetting? Field(IReadOnlyList<string> fields, string owner, string name) =>
+    private static ResolvedSetting? ResolveScheduleField(IReadOnlyList<string> fields, string owner, string name) =>
         fields.ToList().IndexOf(name) is >= 0 and var field
-            ? new ResolvedSetting(AxisTarget.Calendar, owner, field, StressBinder.Field(field))
+            ? new ResolvedSetting(AxisTarget.Schedule, owner, field, StressBinder.GetFieldParameter(field))
             : null;
 
-    private ResolvedSetting? Parameter(
+    private ResolvedSetting? ResolveParameter(
         SpecMap map, SpecEntry entry, ComponentKind kind, AxisTarget target, string owner, string name)
     {
         var index = kind.IndexOf(name);
@@ -117,18 +117,18 @@ internal sealed class SettingFinder(BoundSystem system, Problems problems)
         var slotName = $"{owner}.{name[..Math.Max(dot, 0)]}";
         if (target == AxisTarget.Instance && dot > 0 && SlotNames.Find(system.Instances, slotName) is { } occupant)
         {
-            return Parameter(map, entry, occupant.Kind, AxisTarget.Occupant, slotName, name[(dot + 1)..]);
+            return ResolveParameter(map, entry, occupant.Kind, AxisTarget.SlotParameter, slotName, name[(dot + 1)..]);
         }
 
         if (target == AxisTarget.Instance && kind.Slots.FirstOrDefault(s => s.Name == name) is { } slot)
         {
-            return Slot(map, entry, slot, owner);
+            return ResolveSlot(map, entry, slot, owner);
         }
 
         var known = kind.Parameters.Select(p => p.Name).Concat(kind.Slots.Select(s => s.Name)).ToList();
         var suggestion = Suggestion.Text(name, known);
         problems.Add(map.File, entry.Line, entry.Column, "UNKNOWN_PARAMETER",
-            $"{kind.AName} has no parameter {Problem.Quote(name)}"
+            $"{kind.NameWithArticle} has no parameter {Diagnostic.Quote(name)}"
             + (suggestion.Length > 0 ? suggestion : $" (known: {string.Join(", ", known)})"));
         return null;
     }

@@ -11,10 +11,10 @@ namespace ScenarioGrid.Engine.Loading;
 /// and parameters that references to the slot use.
 /// </remarks>
 internal sealed class SlotChecks(
-    BoundSystem system, IReadOnlyList<MeasureSpec> measures, IReadOnlyList<MeasureSpec> criteria,
+    BoundScenario system, IReadOnlyList<MeasureSpec> measures, IReadOnlyList<MeasureSpec> criteria,
     ComponentCatalog catalog)
 {
-    private const int CouplingsMost = 10_000;
+    private const int MaxCombinations = 10_000;
 
     private (string Replaced, string By)[] _substitutions = [];
     private Axis[] _slotParameterAxes = [];
@@ -24,40 +24,40 @@ internal sealed class SlotChecks(
     /// <param name="stressCases">The stress cases.</param>
     /// <param name="root">The campaign's tree, used to locate the error.</param>
     /// <param name="problems">The collector of errors.</param>
-    public void Check(Sweep sweep, Worlds stressCases, SpecMap root, Problems problems)
+    public void Check(Sweep sweep, StressCaseSet stressCases, SpecMap root, DiagnosticBag problems)
     {
         Axis[] axes = [.. sweep.Axes.Concat(stressCases.Axes).Where(a => a.Target == AxisTarget.Slot)];
-        _slotParameterAxes = [.. sweep.Axes.Concat(stressCases.Axes).Where(a => a.Target == AxisTarget.Occupant)];
-        if (!system.IsSound || axes.Length + _slotParameterAxes.Length == 0)
+        _slotParameterAxes = [.. sweep.Axes.Concat(stressCases.Axes).Where(a => a.Target == AxisTarget.SlotParameter)];
+        if (!system.IsValid || axes.Length + _slotParameterAxes.Length == 0)
         {
             return;
         }
 
-        _substitutions = [.. stressCases.Axes.Where(a => a.Target == AxisTarget.StandIn)
-            .SelectMany(a => a.Written!.Select(by => (a.Owner, by)))];
-        var count = Math.Min(axes.Aggregate(1L, (n, a) => n * a.Levels), CouplingsMost);
-        var cells = Enumerable.Range(0, (int)count).Select(c => Coupling(axes, c));
-        var extraCells = sweep.Beside.Select(cell => sweep.Axes.Zip(cell).Where(a => a.First.Target == AxisTarget.Slot)
-            .Select(a => At(a.First, a.Second)).ToArray());
+        _substitutions = [.. stressCases.Axes.Where(a => a.Target == AxisTarget.Substitute)
+            .SelectMany(a => a.LevelLabels!.Select(by => (a.Owner, by)))];
+        var count = Math.Min(axes.Aggregate(1L, (n, a) => n * a.Levels), MaxCombinations);
+        var cells = Enumerable.Range(0, (int)count).Select(c => GetCombination(axes, c));
+        var extraCells = sweep.ExtraCells.Select(cell => sweep.Axes.Zip(cell).Where(a => a.First.Target == AxisTarget.Slot)
+            .Select(a => GetAssignment(a.First, a.Second)).ToArray());
         foreach (var assignments in cells.Concat(extraCells))
         {
-            if (Fault(assignments) is { } combinedError)
+            if (FindError(assignments) is { } combinedError)
             {
                 // If one assignment is invalid on its own, only that one is reported.
-                var (error, culprits) = assignments.Select(n => (Fault: Fault(n), Who: new[] { n }))
+                var (error, culprits) = assignments.Select(n => (Fault: FindError(n), Who: new[] { n }))
                     .FirstOrDefault(f => f.Fault is not null, (combinedError, assignments));
-                problems.Add(Place(root, culprits), error!.Value.Code,
-                    (culprits.Length > 0 ? $"with {Wording(culprits)}: " : "") + error.Value.Message);
+                problems.Add(FindLocation(root, culprits), error!.Value.Code,
+                    (culprits.Length > 0 ? $"with {Describe(culprits)}: " : "") + error.Value.Message);
                 return;
             }
         }
     }
 
-    private static string Wording(SlotAssignment[] assignments) =>
+    private static string Describe(SlotAssignment[] assignments) =>
         string.Join(" and ", assignments.Select(n => $"{n.Owner}.{n.Slot} = {n.Instance}"));
 
     /// <summary>Finds the node that declares one of the assignments, or else returns the root.</summary>
-    private static SpecNode Place(SpecMap root, SlotAssignment[] assignments)
+    private static SpecNode FindLocation(SpecMap root, SlotAssignment[] assignments)
     {
         IEnumerable<SpecNode> FindNodes(SpecNode? node, string key, string name) => node switch
         {
@@ -74,58 +74,58 @@ internal sealed class SlotChecks(
         return assignments.SelectMany(n => FindNodes(root, $"{n.Owner}.{n.Slot}", n.Instance)).FirstOrDefault(root);
     }
 
-    private SlotAssignment At(Axis axis, double value) =>
+    private SlotAssignment GetAssignment(Axis axis, double value) =>
         new(axis.Owner, axis.Field, system.Instances[(int)value].Name);
 
-    private SlotAssignment[] Coupling(Axis[] axes, int rest) => [.. axes.Select(axis =>
+    private SlotAssignment[] GetCombination(Axis[] axes, int rest) => [.. axes.Select(axis =>
     {
         var level = rest % axis.Levels;
         rest /= axis.Levels;
-        return At(axis, axis.Value(level));
+        return GetAssignment(axis, axis.Value(level));
     })];
 
-    private (string Code, string Message)? Fault(params SlotAssignment[] assignments)
+    private (string Code, string Message)? FindError(params SlotAssignment[] assignments)
     {
-        var wired = SlotNames.Resolved(system.Instances, assignments);
-        var problems = new Problems();
-        new WiringChecks(problems, system.Places, catalog).Check(wired, new Dictionary<string, string>());
+        var wired = SlotNames.Resolve(system.Instances, assignments);
+        var problems = new DiagnosticBag();
+        new WiringChecks(problems, system.Locations, catalog).Check(wired, new Dictionary<string, string>());
         var wiringErrors = problems.Sorted().Select(p => (p.Code, p.Message));
         var shockErrors = system.Shocks.SelectMany(
-            s => Missing(wired, s.Target, s.Kind.Shock!.Dial, s.Name, p => p.Kind == LaneKind.Dial));
+            s => FindMissingPort(wired, s.Target, s.Kind.Shock!.StressInput, s.Name, p => p.Kind == LaneKind.StressInput));
         var measureErrors = measures.Where(m => m.Slot is not null).SelectMany(
-            m => Missing(wired, m.Slot!, m.Port.Name, m.Name, p => p.Over == m.Port.Over && p.Unit.Fits(m.Port.Unit)));
-        var parameterErrors = _slotParameterAxes.SelectMany(a => Unfit(a, SlotNames.Find(wired, a.Owner)!));
-        var errors = wiringErrors.Concat(StruckTwice(wired)).Concat(shockErrors).Concat(measureErrors)
+            m => FindMissingPort(wired, m.Slot!, m.Port.Name, m.Name, p => p.Aggregation == m.Port.Aggregation && p.Unit.IsCompatibleWith(m.Port.Unit)));
+        var parameterErrors = _slotParameterAxes.SelectMany(a => FindParameterErrors(a, SlotNames.Find(wired, a.Owner)!));
+        var errors = wiringErrors.Concat(FindDuplicateTargets(wired)).Concat(shockErrors).Concat(measureErrors)
             .Concat(parameterErrors).Concat(FindSubstitutionErrors(wired));
         return errors.Select(error => ((string, string)?)error).FirstOrDefault();
     }
 
     private IEnumerable<(string Code, string Message)> FindSubstitutionErrors(IReadOnlyList<InstanceSpec> wired) =>
         from substitution in _substitutions
-        let reason = StandInBinder.Fault(system, wired, criteria, substitution.Replaced, substitution.By)
+        let reason = SubstituteBinder.FindIncompatibility(system, wired, criteria, substitution.Replaced, substitution.By)
         where reason is not null
         select ("WRONG_KIND", $"{substitution.By} cannot replace {substitution.Replaced}: {reason}");
 
     /// <summary>Returns errors if the slot's instance lacks the varied parameter or rejects a level.</summary>
-    private static IEnumerable<(string Code, string Message)> Unfit(Axis axis, InstanceSpec occupant)
+    private static IEnumerable<(string Code, string Message)> FindParameterErrors(Axis axis, InstanceSpec occupant)
     {
         var index = occupant.Kind.IndexOf(axis.Field);
         if (index < 0 || occupant.Kind.Parameters[index].Property != axis.Setting!.Property)
         {
-            return [("UNKNOWN_PARAMETER", $"{axis.Name} needs '{axis.Field}', which {occupant.Kind.AName} lacks")];
+            return [("UNKNOWN_PARAMETER", $"{axis.Name} needs '{axis.Field}', which {occupant.Kind.NameWithArticle} lacks")];
         }
 
-        return (axis.Listed ?? [axis.From, axis.To])
+        return (axis.ListedLevels ?? [axis.From, axis.To])
             .SelectMany(level => occupant.Kind.Check([.. occupant.Values.Select((v, p) => p == index ? level : v)]))
             .Select(p => ("RANGE", $"in some configurations {p.Message}"));
     }
 
     /// <summary>Finds instances that fill a crisis role under two names and so would be shocked twice.</summary>
-    private IEnumerable<(string Code, string Message)> StruckTwice(IReadOnlyList<InstanceSpec> wired)
+    private IEnumerable<(string Code, string Message)> FindDuplicateTargets(IReadOnlyList<InstanceSpec> wired)
     {
         var namesByShock =
             from shock in system.Shocks
-            where shock.Time.IsPart
+            where shock.Time.IsNested
             let target = SlotNames.Find(wired, shock.Target)
             where target is not null
             group shock.Target by (shock.Kind, shock.Values, shock.Time, target.Name);
@@ -137,17 +137,17 @@ internal sealed class SlotChecks(
     }
 
     /// <summary>Returns an error if a slot reference is unresolved or its instance lacks a required port.</summary>
-    private static IEnumerable<(string Code, string Message)> Missing(
+    private static IEnumerable<(string Code, string Message)> FindMissingPort(
         IReadOnlyList<InstanceSpec> wired, string name, string port, string requiredBy, Func<PortInfo, bool> fits)
     {
         if (SlotNames.Find(wired, name) is not { } found)
         {
             yield return ("UNKNOWN_REF",
-                SlotNames.Several(wired, name) ?? $"{requiredBy} refers to {name}, which is not set");
+                SlotNames.DescribeAmbiguity(wired, name) ?? $"{requiredBy} refers to {name}, which is not set");
         }
-        else if (found.Kind.Port(port) is not { } foundPort || !fits(foundPort))
+        else if (found.Kind.FindPort(port) is not { } foundPort || !fits(foundPort))
         {
-            yield return ("WRONG_KIND", $"{requiredBy} needs '{port}', which {found.Kind.AName} lacks");
+            yield return ("WRONG_KIND", $"{requiredBy} needs '{port}', which {found.Kind.NameWithArticle} lacks");
         }
     }
 }

@@ -11,7 +11,7 @@ internal sealed class StressBinder(
     ComponentCatalog catalog, KeyReader keys, ValueReader values, KindReader kinds, List<InstanceSpec> instances,
     Dictionary<string, SpecMap> locations, IReadOnlyDictionary<string, string> unbound)
 {
-    private static readonly string[] Common = ["name", "enabled", "after", "with", "at"];
+    private static readonly string[] CommonKeys = ["name", "enabled", "after", "with", "at"];
 
     private readonly List<ShockSpec> _shocks = [];
     private readonly List<CrisisSpec> _crises = [];
@@ -28,7 +28,7 @@ internal sealed class StressBinder(
 
     public IReadOnlyList<CrisisSpec> Crises => _crises;
 
-    private Problems Problems => keys.Problems;
+    private DiagnosticBag Problems => keys.Problems;
 
     public void Read(SpecList? stress) => ReadAll(stress, null);
 
@@ -36,12 +36,12 @@ internal sealed class StressBinder(
     public IReadOnlyDictionary<string, SpecMap> Entries => _entries;
 
     /// <summary>Describes a field of <see cref="StressTime"/> as a parameter, so that sweeps can vary it.</summary>
-    public static ParameterInfo Field(int field) => field switch
+    public static ParameterInfo GetFieldParameter(int field) => field switch
     {
         1 => new ParameterInfo("severity", Number.Info, 0, 100, false, null, 1, null!),
         3 => new ParameterInfo("scale", Number.Info, 0.01, 100, false, null, 1, null!),
         _ => new ParameterInfo(
-            StressTime.Fields[field], Second.Info, 0, 100 * Tick.YearSeconds, false, null, 0, null!),
+            StressTime.Fields[field], Second.Info, 0, 100 * Tick.SecondsPerYear, false, null, 0, null!),
     };
 
     private void ReadAll(SpecList? stress, string? parent)
@@ -62,7 +62,7 @@ internal sealed class StressBinder(
             _ when map.TryGet("shock", out _) => ReadShock(map, parent),
             _ when map.TryGet("attack", out _) => ReadAttack(map, parent),
             _ when map.TryGet("crisis", out _) => ReadCrisis(map, parent),
-            _ => Nothing(map),
+            _ => ReportMissingKind(map),
         };
         if (name is not null)
         {
@@ -70,7 +70,7 @@ internal sealed class StressBinder(
         }
     }
 
-    private string? Nothing(SpecMap map)
+    private string? ReportMissingKind(SpecMap map)
     {
         Problems.Add(map, "MISSING_KEY", "an entry of stress needs the key shock, attack or crisis");
         return null;
@@ -78,18 +78,18 @@ internal sealed class StressBinder(
 
     private bool IsEnabled(SpecMap map) =>
         !map.TryGet("enabled", out var node) || keys.As<SpecScalar>(node, "enabled", "one value") is not { } scalar
-        || !NumberText.Boolean(scalar.Text).TryGet(scalar, Problems, out var isOn) || isOn;
+        || !NumberText.ParseBoolean(scalar.Text).TryGet(scalar, Problems, out var isOn) || isOn;
 
     private string? ReadShock(SpecMap map, string? parent)
     {
-        if (kinds.Kind(map, "shock", catalog.Shocks, [.. catalog.Shocks.Keys]) is not { } kind)
+        if (kinds.ReadKind(map, "shock", catalog.Shocks, [.. catalog.Shocks.Keys]) is not { } kind)
         {
             return null;
         }
 
         var slot = kind.Shock!.Slot;
-        var read = kinds.Values(map, kind, ["shock", slot, .. Common, .. StressTime.FieldsOf(kind)]);
-        var time = Time(map, parent);
+        var read = kinds.ReadValues(map, kind, ["shock", slot, .. CommonKeys, .. StressTime.GetFields(kind)]);
+        var time = ReadTime(map, parent);
         if (keys.Text(map, slot) is not { } target)
         {
             return null;
@@ -98,9 +98,9 @@ internal sealed class StressBinder(
         string? first = null;
         foreach (var targetName in _crisis?.Roles[target.Text] ?? [target.Text])
         {
-            var name = Enter(map, kind.Name, time);
+            var name = AddToSchedule(map, kind.Name, time);
             first ??= name;
-            CheckStruck(kind, slot, targetName, _crisis is null ? target : _crisis.Map);
+            CheckTarget(kind, slot, targetName, _crisis is null ? target : _crisis.Map);
             _shocks.Add(new ShockSpec(name, kind, read, targetName, time));
             _entries[name] = _crisis?.Map ?? map;
         }
@@ -108,30 +108,30 @@ internal sealed class StressBinder(
         return first;
     }
 
-    private void CheckStruck(ComponentKind kind, string slot, string name, SpecNode at)
+    private void CheckTarget(ComponentKind kind, string slot, string name, SpecNode at)
     {
         var target = SlotNames.Find(instances, name);
         if (target is null && !unbound.ContainsKey(name))
         {
-            WiringChecks.UnknownName(Problems, at, slot, name, instances);
+            WiringChecks.ReportUnknownName(Problems, at, slot, name, instances);
         }
-        else if (target is not null && target.Kind.Port(kind.Shock!.Dial) is not { Kind: LaneKind.Dial })
+        else if (target is not null && target.Kind.FindPort(kind.Shock!.StressInput) is not { Kind: LaneKind.StressInput })
         {
             Problems.Add(at, "WRONG_KIND",
-                $"{slot}: '{target.Name}' is {target.Kind.AName}, which {kind.Name} cannot be applied to");
+                $"{slot}: '{target.Name}' is {target.Kind.NameWithArticle}, which {kind.Name} cannot be applied to");
         }
     }
 
     private string? ReadAttack(SpecMap map, string? parent)
     {
         var attacks = catalog.Components.Where(c => c.Value.IsAttack).ToDictionary(StringComparer.Ordinal);
-        if (kinds.Kind(map, "attack", attacks, [.. attacks.Keys]) is not { } kind)
+        if (kinds.ReadKind(map, "attack", attacks, [.. attacks.Keys]) is not { } kind)
         {
             return null;
         }
 
-        var read = kinds.Values(map, kind, ["attack", .. Common, .. StressTime.FieldsOf(kind)]);
-        var slots = (IReadOnlyDictionary<string, IReadOnlyList<string>>)kinds.Slots(map, kind);
+        var read = kinds.ReadValues(map, kind, ["attack", .. CommonKeys, .. StressTime.GetFields(kind)]);
+        var slots = (IReadOnlyDictionary<string, IReadOnlyList<string>>)kinds.ReadSlots(map, kind);
         if (_crisis is { } crisis)
         {
             foreach (var role in kind.Slots.Where(s => !s.IsList).SelectMany(s => slots.GetValueOrDefault(s.Name, []))
@@ -145,8 +145,8 @@ internal sealed class StressBinder(
                 s => s.Key, s => (IReadOnlyList<string>)[.. s.Value.SelectMany(role => crisis.Roles[role])]);
         }
 
-        var time = Time(map, parent);
-        var name = Enter(map, kind.Name, time);
+        var time = ReadTime(map, parent);
+        var name = AddToSchedule(map, kind.Name, time);
         locations[name] = _entries[name] = _crisis?.Map ?? map;
         instances.Add(new InstanceSpec(name, kind, read, slots, time)
         {
@@ -166,37 +166,37 @@ internal sealed class StressBinder(
         {
             var known = CrisisLibrary.All.Select(c => c.Name).ToList();
             var suggestion = Suggestion.Text(nameNode.Text, known);
-            Problems.Add(nameNode, "UNKNOWN_KIND", $"there is no crisis {Problem.Quote(nameNode.Text)}"
+            Problems.Add(nameNode, "UNKNOWN_KIND", $"there is no crisis {Diagnostic.Quote(nameNode.Text)}"
                 + (suggestion.Length > 0 ? suggestion : $" (known: {string.Join(", ", known)})"));
             return null;
         }
 
-        keys.CheckKnown(map, ["crisis", .. Common, .. StressTime.Fields, .. crisis.Roles.Select(r => r.Name)]);
-        var time = Time(map, parent);
-        var name = Enter(map, crisis.Name, time);
+        keys.CheckKnown(map, ["crisis", .. CommonKeys, .. StressTime.Fields, .. crisis.Roles.Select(r => r.Name)]);
+        var time = ReadTime(map, parent);
+        var name = AddToSchedule(map, crisis.Name, time);
         _crises.Add(new CrisisSpec(name, crisis.Name, time));
-        var roleTargets = Cast(map, crisis);
+        var roleTargets = ReadRoles(map, crisis);
         if (roleTargets.Count == 0)
         {
             if (!crisis.Roles.Any(r => map.TryGet(r.Name, out _)))
             {
                 Problems.Add(map, "MISSING_KEY", $"crisis {crisis.Name} has no target; name an instance for one of "
-                    + string.Join(", ", crisis.Roles.Select(r => $"{r.Name} ({r.What})")));
+                    + string.Join(", ", crisis.Roles.Select(r => $"{r.Name} ({r.Description})")));
             }
 
             return null;
         }
 
-        if (!crisis.Parts.Any(p => p.Roles.All(r => map.TryGet(r, out _))))
+        if (!crisis.Events.Any(p => p.Roles.All(r => map.TryGet(r, out _))))
         {
-            var missing = crisis.Parts.Select(p => p.Roles.Where(r => !map.TryGet(r, out _)).ToArray())
+            var missing = crisis.Events.Select(p => p.Roles.Where(r => !map.TryGet(r, out _)).ToArray())
                 .MinBy(m => m.Length)!;
             Problems.Add(map, "MISSING_KEY",
                 $"crisis {crisis.Name} has no effect with these roles alone; also set {string.Join(" and ", missing)}");
         }
 
         _crisis = new ActiveCrisis(map, name, roleTargets);
-        foreach (var part in crisis.Parts.Where(p => p.Roles.All(roleTargets.ContainsKey)))
+        foreach (var part in crisis.Events.Where(p => p.Roles.All(roleTargets.ContainsKey)))
         {
             ReadEntry(part.Entry, name);
         }
@@ -206,7 +206,7 @@ internal sealed class StressBinder(
     }
 
     /// <summary>Reads the instances assigned to each role of a crisis. Omitted roles are not stressed.</summary>
-    private Dictionary<string, IReadOnlyList<string>> Cast(SpecMap map, Crisis crisis)
+    private Dictionary<string, IReadOnlyList<string>> ReadRoles(SpecMap map, Crisis crisis)
     {
         var roleTargets = new Dictionary<string, IReadOnlyList<string>>(StringComparer.Ordinal);
         foreach (var role in crisis.Roles)
@@ -227,7 +227,7 @@ internal sealed class StressBinder(
                 var found = SlotNames.Find(instances, scalar.Text)?.Name;
                 if (found is null && !unbound.ContainsKey(scalar.Text))
                 {
-                    WiringChecks.UnknownName(Problems, scalar, role.Name, scalar.Text, instances);
+                    WiringChecks.ReportUnknownName(Problems, scalar, role.Name, scalar.Text, instances);
                 }
                 else if (!targets.Add(found ?? scalar.Text))
                 {
@@ -245,16 +245,16 @@ internal sealed class StressBinder(
             roleTargets[role.Name] = names;
         }
 
-        return Problems.Any ? roleTargets.Where(c => c.Value.All(n => SlotNames.Find(instances, n) is not null))
+        return Problems.HasErrors ? roleTargets.Where(c => c.Value.All(n => SlotNames.Find(instances, n) is not null))
             .ToDictionary(StringComparer.Ordinal) : roleTargets;
     }
 
-    private StressTime Time(SpecMap map, string? parent)
+    private StressTime ReadTime(SpecMap map, string? parent)
     {
-        var time = new StressTime(0, After: parent, IsPart: parent is not null);
+        var time = new StressTime(0, After: parent, IsNested: parent is not null);
         for (var field = 0; field < StressTime.Fields.Count; field++)
         {
-            if (map.TryGet(StressTime.Fields[field], out var node) && values.Read(node, Field(field)) is { } value)
+            if (map.TryGet(StressTime.Fields[field], out var node) && values.Read(node, GetFieldParameter(field)) is { } value)
             {
                 time = time.With(field, value);
             }
@@ -271,7 +271,7 @@ internal sealed class StressBinder(
         }
         else if (!_times.ContainsKey(followed.Text))
         {
-            Problems.Add(after, "UNKNOWN_REF", $"after {Problem.Quote(followed.Text)}: no entry above has that name"
+            Problems.Add(after, "UNKNOWN_REF", $"after {Diagnostic.Quote(followed.Text)}: no entry above has that name"
                 + Suggestion.Text(followed.Text, _times.Keys));
         }
 
@@ -282,23 +282,23 @@ internal sealed class StressBinder(
     /// Adds an entry to the schedule and returns the name that sweeps and measures use for it. The default name is the
     /// kind, numbered from its second use. Events of a crisis are prefixed with the name of the crisis.
     /// </summary>
-    private string Enter(SpecMap map, string kind, StressTime time)
+    private string AddToSchedule(SpecMap map, string kind, StressTime time)
     {
-        var name = NameOf(map, kind);
+        var name = ChooseName(map, kind);
         _times[name] = time;
         return name;
     }
 
-    private string NameOf(SpecMap map, string kind)
+    private string ChooseName(SpecMap map, string kind)
     {
         bool IsTaken(string name) => locations.ContainsKey(name) || _times.ContainsKey(name);
         if (_crisis is null && map.TryGet("name", out var node))
         {
             var given = keys.As<SpecScalar>(node, "name", "one value")?.Text ?? "";
-            if (keys.IsName(node.File, node.Line, node.Column, given) && IsTaken(given))
+            if (keys.ValidateName(node.File, node.Line, node.Column, given) && IsTaken(given))
             {
                 Problems.Add(node, "DUPLICATE_NAME",
-                    $"{Problem.Quote(given)} is already the name of another instance or stress entry");
+                    $"{Diagnostic.Quote(given)} is already the name of another instance or stress entry");
             }
 
             return given;

@@ -14,19 +14,19 @@ namespace ScenarioGrid.Engine.Loading;
 /// <param name="all">All measures. Sums are appended to this list.</param>
 /// <param name="find">Returns the index of a measure by name, or null after reporting an error.</param>
 internal sealed class SumBinder(
-    BoundSystem system, KeyReader keys, ValueReader values, double horizon, List<MeasureSpec> all,
+    BoundScenario system, KeyReader keys, ValueReader values, double horizon, List<MeasureSpec> all,
     Func<SpecScalar, string, string, int?> find)
 {
     /// <summary>Name of the measure that totals the cost breakdown.</summary>
     private const string Total = "ledger";
 
     /// <summary>Names of the columns of the paths table that are not measures.</summary>
-    private static readonly string[] OwnColumns = ["cell", "path", "settings"];
+    private static readonly string[] ReservedColumns = ["cell", "path", "settings"];
 
     private readonly HashSet<string> _invalidNames = new(StringComparer.Ordinal);
 
     /// <summary>Names of sums that have errors. References to them are not reported again.</summary>
-    public IReadOnlySet<string> Broken => _invalidNames;
+    public IReadOnlySet<string> InvalidNames => _invalidNames;
 
     /// <summary>Reads sums of measures: <c>loss: vaults.badDebt + bridge.stolen</c>.</summary>
     public void Read(SpecMap? map)
@@ -34,7 +34,7 @@ internal sealed class SumBinder(
         foreach (var entry in map?.Entries ?? [])
         {
             var errorsBefore = keys.Problems.Count;
-            if (keys.IsName(map!.File, entry.Line, entry.Column, entry.Key)
+            if (keys.ValidateName(map!.File, entry.Line, entry.Column, entry.Key)
                 && keys.As<SpecScalar>(entry.Value, entry.Key, "a sum like 'a.badDebt + b.stolen'") is { } sum)
             {
                 AddSum(entry, sum);
@@ -49,13 +49,13 @@ internal sealed class SumBinder(
 
     /// <summary>Reads the cost breakdown, which has one sum in USD per cause, and appends the total.</summary>
     /// <returns>The measure indices of the causes.</returns>
-    public IReadOnlyList<int> Ledger(SpecMap? map)
+    public IReadOnlyList<int> ReadCosts(SpecMap? map)
     {
         var (first, errorsBefore) = (all.Count, keys.Problems.Count);
         if (map is not null && map.TryGetEntry(Total, out var reserved))
         {
             keys.Problems.Add(map.File, reserved.Line, reserved.Column, "DUPLICATE_NAME",
-                $"{Problem.Quote(Total)} is reserved for the total of all entries; rename this entry");
+                $"{Diagnostic.Quote(Total)} is reserved for the total of all entries; rename this entry");
         }
 
         Read(map);
@@ -66,7 +66,7 @@ internal sealed class SumBinder(
         }
 
         int[] causes = [.. map.Entries.Select(e => all.FindIndex(first, m => m.Name == e.Key))];
-        foreach (var cause in causes.Where(c => !all[c].Port.Unit.Fits(Usd.Info)))
+        foreach (var cause in causes.Where(c => !all[c].Port.Unit.IsCompatibleWith(Usd.Info)))
         {
             keys.Problems.Add(map, "UNIT", $"{all[cause].Name} is {all[cause].Port.Unit.Name}; costs must be in USD");
         }
@@ -74,8 +74,8 @@ internal sealed class SumBinder(
         if (causes.Length > 0)
         {
             var each = causes.Select(c => all[c]).ToList();
-            all.Add(Sum(Total, each[0].Port, "total cost", [.. each.SelectMany(m => m.Terms.Zip(m.Factors))],
-                [.. each.SelectMany(m => m.Priced)]));
+            all.Add(CreateSum(Total, each[0].Port, "total cost", [.. each.SelectMany(m => m.Terms.Zip(m.Factors))],
+                [.. each.SelectMany(m => m.PricedParameters)]));
         }
 
         return causes;
@@ -90,19 +90,19 @@ internal sealed class SumBinder(
         }
 
         Term[] terms = [.. read.OfType<Term>()];
-        if (system.Places.ContainsKey(entry.Key) || OwnColumns.Contains(entry.Key, StringComparer.OrdinalIgnoreCase)
-            || all.Any(m => PlainName.AreAlike(m.Name, entry.Key)))
+        if (system.Locations.ContainsKey(entry.Key) || ReservedColumns.Contains(entry.Key, StringComparer.OrdinalIgnoreCase)
+            || all.Any(m => SafeName.HaveSameColumn(m.Name, entry.Key)))
         {
             keys.Problems.Add(sum.File, entry.Line, entry.Column, "DUPLICATE_NAME",
-                $"{Problem.Quote(entry.Key)} is already the name of an instance, a measure or a result column");
+                $"{Diagnostic.Quote(entry.Key)} is already the name of an instance, a measure or a result column");
         }
-        else if (terms.SelectMany(t => t.Measures).Select(m => all[m.Measure]).FirstOrDefault(m => m.Port.MayLackData)
+        else if (terms.SelectMany(t => t.Measures).Select(m => all[m.Measure]).FirstOrDefault(m => m.Port.CanBeUndefined)
             is { } partial)
         {
             keys.Problems.Add(sum, "NO_DATA",
                 $"{partial.Name} is undefined on paths where its event does not occur, so it cannot be part of a sum");
         }
-        else if (terms.FirstOrDefault(t => !t.Unit.Fits(terms[0].Unit)) is { } other)
+        else if (terms.FirstOrDefault(t => !t.Unit.IsCompatibleWith(terms[0].Unit)) is { } other)
         {
             keys.Problems.Add(sum, "UNIT",
                 $"{terms[0].Name} is {terms[0].Unit.Name}, but {other.Name} is {other.Unit.Name}");
@@ -110,25 +110,25 @@ internal sealed class SumBinder(
         else
         {
             var first = all[terms.SelectMany(t => t.Measures).Select(m => m.Measure).FirstOrDefault()];
-            all.Add(Sum(entry.Key, first.Port with { Unit = terms[0].Unit }, NameWords.Of(entry.Key.Replace('-', ' ')),
+            all.Add(CreateSum(entry.Key, first.Port with { Unit = terms[0].Unit }, DisplayNames.FromIdentifier(entry.Key.Replace('-', ' ')),
                 [.. terms.SelectMany(t => t.Measures)], [.. terms.SelectMany(t => t.Priced)]));
         }
     }
 
-    private MeasureSpec Sum(
+    private MeasureSpec CreateSum(
         string name, PortInfo port, string label, (int Measure, double Factor)[] terms,
         PricedParameter[] priced)
     {
         var isPositive = terms.All(t => t.Factor >= 0 && all[t.Measure].Port.Low >= 0) && priced.All(p => p.Price >= 0);
         var sumPort = port with
         {
-            Name = name, Words = label, IsEvent = false, Over = Over.Final,
+            Name = name, DisplayName = label, IsEvent = false, Aggregation = Aggregation.Final,
             Low = isPositive ? 0 : double.NegativeInfinity, High = double.PositiveInfinity,
         };
         var instance = terms.Length > 0 ? all[terms[0].Measure].Instance : priced[0].Instance;
         return new MeasureSpec(name, instance, sumPort)
         {
-            Terms = [.. terms.Select(t => t.Measure)], Factors = [.. terms.Select(t => t.Factor)], Priced = priced,
+            Terms = [.. terms.Select(t => t.Measure)], Factors = [.. terms.Select(t => t.Factor)], PricedParameters = priced,
         };
     }
 
@@ -151,7 +151,7 @@ internal sealed class SumBinder(
                 _ => Fraction.Info,
             };
             var node = new SpecScalar(null, "", at.File, at.Line, at.Column, price, true, 0);
-            if (values.Quantity(node, "a price", unit, out _) is not { } value)
+            if (values.ReadQuantity(node, "a price", unit, out _) is not { } value)
             {
                 return null;
             }
@@ -160,7 +160,7 @@ internal sealed class SumBinder(
             factor = unit switch
             {
                 _ when unit == UsdPerSecond.Info => value * horizon,
-                _ when unit == PerYear.Info => value * (horizon / Tick.YearSeconds),
+                _ when unit == PerYear.Info => value * (horizon / Tick.SecondsPerYear),
                 _ => value,
             };
         }
@@ -185,7 +185,7 @@ internal sealed class SumBinder(
 
         Term? Priced(Term term)
         {
-            if (isUsdPrice && !term.Unit.Bare)
+            if (isUsdPrice && !term.Unit.AllowsNoSuffix)
             {
                 keys.Problems.Add(at, "UNIT", $"{name} is {term.Unit.Name}, which cannot be priced in USD");
                 return null;
@@ -197,7 +197,7 @@ internal sealed class SumBinder(
 
     private static Term Scale(string name, MeasureSpec sum, double factor) => new(
         name, sum.Port.Unit, [.. sum.Terms.Zip(sum.Factors, (t, f) => (t, f * factor))],
-        [.. sum.Priced.Select(p => p with { Price = p.Price * factor })]);
+        [.. sum.PricedParameters.Select(p => p with { Price = p.Price * factor })]);
 
     /// <summary>A term of a sum, expanded into directly measured values and priced parameters.</summary>
     private sealed record Term(

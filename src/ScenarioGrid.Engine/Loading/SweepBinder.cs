@@ -9,22 +9,22 @@ using ScenarioGrid.Kernel.Units;
 namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>The binder of the sweep: its settings, levels and sampling design. It also limits the size.</summary>
-internal sealed class SweepBinder(BoundSystem system, KeyReader keys, ValueReader values)
+internal sealed class SweepBinder(BoundScenario system, KeyReader keys, ValueReader values)
 {
     /// <summary>Maximum number of cells in a campaign.</summary>
-    public const long CellsMax = 5_000_000;
+    public const long MaxCells = 5_000_000;
 
     private static readonly string[] RangeKeys = ["from", "to", "steps", "scale"];
 
     /// <summary>Names of the space-filling designs, in the order of <see cref="Design"/>.</summary>
-    public static readonly string[] Spreading = ["sobol", "latin-hypercube"];
+    public static readonly string[] SpaceFillingDesigns = ["sobol", "latin-hypercube"];
 
     /// <summary>Names of all sampled designs, in the order of <see cref="Design"/>.</summary>
-    public static readonly string[] Designs = [.. Spreading, "saltelli"];
+    public static readonly string[] Designs = [.. SpaceFillingDesigns, "saltelli"];
 
     private readonly SettingFinder _settings = new(system, keys.Problems);
 
-    private Problems Problems => keys.Problems;
+    private DiagnosticBag Problems => keys.Problems;
 
     /// <summary>Reads the sweep of a campaign.</summary>
     /// <param name="map">The <c>sweep</c> section, or null.</param>
@@ -36,22 +36,22 @@ internal sealed class SweepBinder(BoundSystem system, KeyReader keys, ValueReade
             return Sweep.None;
         }
 
-        var axes = Axes(map, ["sample", "only"]);
+        var axes = ReadAxes(map, ["sample", "only"]);
         if (hasObjectives)
         {
-            axes.ForEach(a => _settings.CheckChoice(map, a));
+            axes.ForEach(a => _settings.CheckIsDecisionVariable(map, a));
         }
 
-        var (design, points) = Sample(map, axes.Count, Designs);
+        var (design, points) = ReadDesign(map, axes.Count, Designs);
         var cells = axes.Aggregate((UInt128)1, (n, a) => n * (UInt128)a.Levels);
-        if (design == Design.Grid && cells > (UInt128)CellsMax)
+        if (design == Design.Grid && cells > (UInt128)MaxCells)
         {
             var levels = string.Join(" x ", axes.Select(a => a.Levels));
             Problems.Add(map, "GRID_SIZE", string.Create(CultureInfo.InvariantCulture,
-                $"the sweep has {cells:N0} configurations ({levels} levels); the maximum is {CellsMax:N0}"));
+                $"the sweep has {cells:N0} configurations ({levels} levels); the maximum is {MaxCells:N0}"));
         }
 
-        CheckRules(map, axes);
+        CheckConstraints(map, axes);
         return new Sweep(axes, design, points);
     }
 
@@ -59,16 +59,16 @@ internal sealed class SweepBinder(BoundSystem system, KeyReader keys, ValueReade
     /// <param name="map">The <c>sweep</c> section, or null.</param>
     /// <param name="sweep">The sweep, including its extra cells.</param>
     /// <param name="current">The cell of the current configuration, or null.</param>
-    public (Sweep Sweep, long? Current) Chosen(SpecMap? map, Sweep sweep, long? current)
+    public (Sweep Sweep, long? Current) ApplySubset(SpecMap? map, Sweep sweep, long? current)
     {
-        if (map is null || keys.OptionalList(map, "only") is not { } list || Problems.Any)
+        if (map is null || keys.OptionalList(map, "only") is not { } list || Problems.HasErrors)
         {
             return (sweep, current);
         }
 
-        var lastCell = sweep.Cells + sweep.Beside.Count - 1;
+        var lastCell = sweep.Cells + sweep.ExtraCells.Count - 1;
         long[] only = [.. list.Items.Select(item => keys.As<SpecScalar>(item, "only", "cell numbers") is { } number
-            && NumberText.Integer("only", number.Text, 0, lastCell).TryGet(number, Problems, out var cell) ? cell : 0)];
+            && NumberText.ParseInteger("only", number.Text, 0, lastCell).TryGet(number, Problems, out var cell) ? cell : 0)];
         if (only.Length == 0 || only.Zip(only.Skip(1)).Any(pair => pair.First >= pair.Second))
         {
             Problems.Add(list, "ORDER", "'only' must list at least one cell, in ascending order and without repeats");
@@ -86,7 +86,7 @@ internal sealed class SweepBinder(BoundSystem system, KeyReader keys, ValueReade
         return (sweep with
         {
             Only = only,
-            Packages = [.. sweep.Packages.Where(p => Renumber(p.Cell) is not null)
+            Presets = [.. sweep.Presets.Where(p => Renumber(p.Cell) is not null)
                 .Select(p => p with { Cell = Renumber(p.Cell)!.Value })],
         }, Renumber(current));
     }
@@ -94,11 +94,11 @@ internal sealed class SweepBinder(BoundSystem system, KeyReader keys, ValueReade
     /// <summary>Reads every setting of a section with its levels.</summary>
     /// <param name="map">The <c>sweep</c> or <c>across</c> section.</param>
     /// <param name="others">The keys of the section that are not settings.</param>
-    public List<Axis> Axes(SpecMap map, IReadOnlyCollection<string> others) =>
+    public List<Axis> ReadAxes(SpecMap map, IReadOnlyCollection<string> others) =>
         [.. map.Entries.Where(e => !others.Contains(e.Key)).Select(e => ReadAxis(map, e)).OfType<Axis>()];
 
     /// <summary>Reads the design and the number of points under <c>sample</c>. The default is a grid.</summary>
-    public (Design Design, long Points) Sample(SpecMap map, int axes, string[] designs) =>
+    public (Design Design, long Points) ReadDesign(SpecMap map, int axes, string[] designs) =>
         map.TryGet("sample", out var node) && keys.As<SpecMap>(node, "sample", "a map") is { } sample
         ? ReadSample(sample, axes, designs)
         : (Design.Grid, 1);
@@ -106,18 +106,18 @@ internal sealed class SweepBinder(BoundSystem system, KeyReader keys, ValueReade
     private (Design, long) ReadSample(SpecMap sample, int axes, string[] designs)
     {
         keys.CheckKnown(sample, ["design", "points"]);
-        var points = keys.Integer(sample, "points", 1, CellsMax, null);
+        var points = keys.Integer(sample, "points", 1, MaxCells, null);
         var text = keys.Text(sample, "design");
         var design = text is null ? -1 : Array.IndexOf(designs, text.Text);
         if (text is not null && design < 0)
         {
             Problems.Add(text, "CHOICE",
-                $"design is {Problem.Quote(text.Text)}; it must be one of {string.Join(", ", designs)}"
+                $"design is {Diagnostic.Quote(text.Text)}; it must be one of {string.Join(", ", designs)}"
                 + Suggestion.Text(text.Text, designs));
         }
 
-        var (isSaltelli, maxAxes) = design == 2 ? (true, SobolSequence.DimensionsMax / 2)
-            : (false, SobolSequence.DimensionsMax);
+        var (isSaltelli, maxAxes) = design == 2 ? (true, SobolSequence.MaxDimensions / 2)
+            : (false, SobolSequence.MaxDimensions);
         if (axes == 0 || axes > maxAxes)
         {
             Problems.Add(sample, "RANGE", $"a sampled design needs 1 to {maxAxes} swept settings; there are {axes}");
@@ -138,16 +138,16 @@ internal sealed class SweepBinder(BoundSystem system, KeyReader keys, ValueReade
             return null;
         }
 
-        var parameter = system.ParameterOf(axis);
+        var parameter = system.GetParameter(axis);
         return entry.Value switch
         {
             SpecList list => ReadList(list, axis, parameter),
             SpecMap range => ReadRange(range, axis, parameter),
-            _ => Wrong(entry.Value),
+            _ => ReportWrongShape(entry.Value),
         };
     }
 
-    private Axis? Wrong(SpecNode node)
+    private Axis? ReportWrongShape(SpecNode node)
     {
         Problems.Add(node, "SHAPE", "a swept setting takes a list of levels or {from, to, steps, scale}");
         return null;
@@ -181,7 +181,7 @@ internal sealed class SweepBinder(BoundSystem system, KeyReader keys, ValueReade
             ? null
             : axis with
         {
-            Listed = [.. levels], Written = [.. written], Levels = levels.Count, Whole = parameter.Whole,
+            ListedLevels = [.. levels], LevelLabels = [.. written], Levels = levels.Count, IsInteger = parameter.IsInteger,
             Suffix = suffix,
         };
     }
@@ -198,11 +198,11 @@ internal sealed class SweepBinder(BoundSystem system, KeyReader keys, ValueReade
         var suffix = new UnitSuffix("", 1);
         var from = keys.Required(range, "from") is { } f ? values.Read(f, parameter, out suffix) : null;
         var to = keys.Required(range, "to") is { } t ? values.Read(t, parameter) : null;
-        var steps = keys.Integer(range, "steps", 2, CellsMax, null);
+        var steps = keys.Integer(range, "steps", 2, MaxCells, null);
         var scale = keys.OptionalText(range, "scale") ?? "linear";
         if (scale is not ("linear" or "log"))
         {
-            Problems.Add(range, "CHOICE", $"scale is {Problem.Quote(scale)}; it must be one of linear, log"
+            Problems.Add(range, "CHOICE", $"scale is {Diagnostic.Quote(scale)}; it must be one of linear, log"
                 + Suggestion.Text(scale, ["linear", "log"]));
         }
 
@@ -227,16 +227,16 @@ internal sealed class SweepBinder(BoundSystem system, KeyReader keys, ValueReade
             Problems.Add(range, "RANGE", "from and to are equal");
         }
 
-        CheckWhole(range, axis.Name, parameter.Whole, to.Value - from.Value, steps, scale);
+        CheckIntegerRange(range, axis.Name, parameter.IsInteger, to.Value - from.Value, steps, scale);
 
         return axis with
         {
-            From = from.Value, To = to.Value, Levels = (int)steps, Suffix = suffix, Whole = parameter.Whole,
+            From = from.Value, To = to.Value, Levels = (int)steps, Suffix = suffix, IsInteger = parameter.IsInteger,
             Scale = scale == "log" ? AxisScale.Log : AxisScale.Linear,
         };
     }
 
-    private void CheckWhole(SpecMap range, string name, bool isInteger, double width, long steps, string scale)
+    private void CheckIntegerRange(SpecMap range, string name, bool isInteger, double width, long steps, string scale)
     {
         if (isInteger && scale == "log")
         {
@@ -253,14 +253,14 @@ internal sealed class SweepBinder(BoundSystem system, KeyReader keys, ValueReade
     /// <summary>
     /// Checks the constraints between an instance's parameters for every combination of the levels of its axes.
     /// </summary>
-    private void CheckRules(SpecMap map, List<Axis> axes)
+    private void CheckConstraints(SpecMap map, List<Axis> axes)
     {
         foreach (var group in axes.Where(a => a.Target == AxisTarget.Instance).GroupBy(a => a.Owner))
         {
             var spec = system.Instances.First(i => i.Name == group.Key);
             var instanceAxes = group.ToArray();
             var combinations = instanceAxes.Aggregate(1L, (n, a) => Math.Min(n * a.Levels, 10_000));
-            if (Problems.Any || combinations >= 10_000)
+            if (Problems.HasErrors || combinations >= 10_000)
             {
                 continue;
             }

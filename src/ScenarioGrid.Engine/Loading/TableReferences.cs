@@ -18,7 +18,7 @@ public static class TableReferences
             return [];
         }
 
-        var root = SpecReader.Read("campaign", Encoding.UTF8.GetBytes(campaignText), new Problems());
+        var root = SpecReader.Read("campaign", Encoding.UTF8.GetBytes(campaignText), new DiagnosticBag());
         return root is null ? [] : Find(root);
     }
 

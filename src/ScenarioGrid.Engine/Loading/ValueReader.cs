@@ -8,14 +8,14 @@ using ScenarioGrid.Kernel.Units;
 namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>The reader of a parameter value. It checks the syntax, the unit and the range.</summary>
-public sealed class ValueReader(Problems problems)
+public sealed class ValueReader(DiagnosticBag problems)
 {
     private static readonly string[] AllSymbols = typeof(UnitInfo).Assembly.GetTypes()
         .Where(t => t.IsValueType && typeof(IUnit).IsAssignableFrom(t))
-        .SelectMany(t => ((UnitInfo)t.GetProperty(nameof(IUnit.Info))!.GetValue(null)!).Accepted)
+        .SelectMany(t => ((UnitInfo)t.GetProperty(nameof(IUnit.Info))!.GetValue(null)!).Suffixes)
         .Select(s => s.Suffix).Distinct().ToArray();
 
-    public Problems Problems => problems;
+    public DiagnosticBag Problems => problems;
 
     /// <summary>Returns the value in base units, or null after reporting an error.</summary>
     public double? Read(SpecNode node, ParameterInfo parameter) => Read(node, parameter, out _);
@@ -32,7 +32,7 @@ public sealed class ValueReader(Problems problems)
 
         if (parameter.IsSwitch)
         {
-            var isValid = NumberText.Boolean(scalar.Text).TryGet(scalar, problems, out var isOn);
+            var isValid = NumberText.ParseBoolean(scalar.Text).TryGet(scalar, problems, out var isOn);
             return isValid ? Convert.ToDouble(isOn) : null;
         }
 
@@ -49,15 +49,15 @@ public sealed class ValueReader(Problems problems)
 
         if (parameter.Choices is not null)
         {
-            return Choice(scalar, parameter);
+            return ReadChoice(scalar, parameter);
         }
 
-        var quantity = Quantity(scalar, parameter.Name, parameter.Unit!, out suffix);
-        return quantity is { } value && InRange(scalar, parameter, value, suffix) ? value : null;
+        var quantity = ReadQuantity(scalar, parameter.Name, parameter.Unit!, out suffix);
+        return quantity is { } value && ValidateRange(scalar, parameter, value, suffix) ? value : null;
     }
 
     /// <summary>Reads a quantity with one of the suffixes of its unit, and converts it to base units.</summary>
-    public double? Quantity(SpecScalar scalar, string key, UnitInfo unit, out UnitSuffix suffix)
+    public double? ReadQuantity(SpecScalar scalar, string key, UnitInfo unit, out UnitSuffix suffix)
     {
         suffix = new UnitSuffix("", 1);
         if (!QuantityText.Parse(key, scalar.Text, AllSymbols).TryGet(scalar, problems, out var quantity))
@@ -65,26 +65,26 @@ public sealed class ValueReader(Problems problems)
             return null;
         }
 
-        if (quantity.Unit.Length == 0 && unit.Bare)
+        if (quantity.Unit.Length == 0 && unit.AllowsNoSuffix)
         {
             return quantity.Number;
         }
 
-        foreach (var accepted in unit.Accepted)
+        foreach (var accepted in unit.Suffixes)
         {
             if (accepted.Suffix == quantity.Unit)
             {
                 suffix = accepted;
-                return quantity.Times(accepted.Factor);
+                return quantity.ConvertBy(accepted.Factor);
             }
         }
 
         var unknown = quantity.Unit switch
         {
             "" => "",
-            var symbol when AllSymbols.Contains(symbol) => $", not {Problem.Quote(symbol)}",
-            var symbol => $"; {Problem.Quote(symbol)} is not a unit"
-                + Suggestion.Text(symbol, unit.Accepted.Select(a => a.Suffix)),
+            var symbol when AllSymbols.Contains(symbol) => $", not {Diagnostic.Quote(symbol)}",
+            var symbol => $"; {Diagnostic.Quote(symbol)} is not a unit"
+                + Suggestion.Text(symbol, unit.Suffixes.Select(a => a.Suffix)),
         };
         problems.Add(scalar.File, scalar.Line,
             scalar.ColumnOf(Math.Min(quantity.UnitOffset, Math.Max(0, scalar.Text.Length - 1))), "UNIT",
@@ -93,13 +93,13 @@ public sealed class ValueReader(Problems problems)
     }
 
     /// <summary>Reads a bounded duration in seconds, for a key such as <c>tick</c> that is not a parameter.</summary>
-    public double? Duration(SpecNode node, string key, double low, double high)
+    public double? ReadDuration(SpecNode node, string key, double low, double high)
     {
         var parameter = new ParameterInfo(key, Second.Info, low, high, false, null, 0, null!);
         return Read(node, parameter);
     }
 
-    private double? Choice(SpecScalar scalar, ParameterInfo parameter)
+    private double? ReadChoice(SpecScalar scalar, ParameterInfo parameter)
     {
         for (var i = 0; i < parameter.Choices!.Count; i++)
         {
@@ -109,33 +109,33 @@ public sealed class ValueReader(Problems problems)
             }
         }
 
-        problems.Add(scalar, "CHOICE", $"{parameter.Name} is {Problem.Quote(scalar.Text)}; it must be one of "
+        problems.Add(scalar, "CHOICE", $"{parameter.Name} is {Diagnostic.Quote(scalar.Text)}; it must be one of "
             + $"{string.Join(", ", parameter.Choices)}{Suggestion.Text(scalar.Text, parameter.Choices)}");
         return null;
     }
 
-    private bool InRange(SpecScalar scalar, ParameterInfo parameter, double value, UnitSuffix suffix)
+    private bool ValidateRange(SpecScalar scalar, ParameterInfo parameter, double value, UnitSuffix suffix)
     {
-        if (value >= parameter.Low && value <= parameter.High && (!parameter.Whole || value == Math.Round(value)))
+        if (value >= parameter.Low && value <= parameter.High && (!parameter.IsInteger || value == Math.Round(value)))
         {
             return true;
         }
 
         var unit = parameter.Unit!;
-        if (unit.Fits(Fraction.Info) && parameter is { Low: >= 0, High: <= 1 } && value is > 1 and <= 100
+        if (unit.IsCompatibleWith(Fraction.Info) && parameter is { Low: >= 0, High: <= 1 } && value is > 1 and <= 100
             && !scalar.Text.Contains('%', StringComparison.Ordinal))
         {
             problems.Add(scalar, "RANGE", string.Create(CultureInfo.InvariantCulture,
                 $"{parameter.Name} must be a fraction between 0 and 1 (did you mean {value / 100:0.00}?)"));
         }
-        else if (parameter.Whole && value != Math.Round(value))
+        else if (parameter.IsInteger && value != Math.Round(value))
         {
             problems.Add(scalar, "RANGE", $"{parameter.Name} is {scalar.Text}; it must be an integer");
         }
         else
         {
             problems.Add(scalar, "RANGE", $"{parameter.Name} is {scalar.Text}; it must be between "
-                + $"{Bound(parameter.Low, unit, suffix)} and {Bound(parameter.High, unit, suffix)}"
+                + $"{FormatBound(parameter.Low, unit, suffix)} and {FormatBound(parameter.High, unit, suffix)}"
                 + (parameter.AllowsNone ? ", or none for no limit" : ""));
         }
 
@@ -143,7 +143,7 @@ public sealed class ValueReader(Problems problems)
     }
 
     /// <summary>Formats a bound in the unit that the user wrote, unless it is very large or very small.</summary>
-    private static string Bound(double value, UnitInfo unit, UnitSuffix suffix)
+    private static string FormatBound(double value, UnitInfo unit, UnitSuffix suffix)
     {
         if (Math.Abs(value) is 0 or (>= 1e-3 and < 1e4))
         {

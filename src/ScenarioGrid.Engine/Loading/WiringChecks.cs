@@ -9,7 +9,7 @@ namespace ScenarioGrid.Engine.Loading;
 /// The checks of slots that need all instances: unknown names, incompatible kinds, duplicates and cycles.
 /// </summary>
 internal sealed class WiringChecks(
-    Problems problems, IReadOnlyDictionary<string, SpecMap> locations, ComponentCatalog catalog)
+    DiagnosticBag problems, IReadOnlyDictionary<string, SpecMap> locations, ComponentCatalog catalog)
 {
     /// <summary>Checks every slot of every instance.</summary>
     /// <param name="instances">Instances that were read.</param>
@@ -25,47 +25,47 @@ internal sealed class WiringChecks(
                 foreach (var target in targets.Where(t => !names.Contains(t) && !unbound.ContainsKey(t)))
                 {
                     hasUnknown = true;
-                    UnknownName(problems, Place(instance.Name, slot, target), slot, target, instances);
+                    ReportUnknownName(problems, FindLocation(instance.Name, slot, target), slot, target, instances);
                 }
             }
         }
 
         if (!hasUnknown)
         {
-            var inCycles = CheckCircles(instances);
+            var inCycles = CheckPushCycles(instances);
             var wiring = new Wiring(instances);
             CheckPorts(wiring, inCycles);
-            CheckTwice(instances);
-            CheckSame(instances);
-            CheckSole(instances, wiring);
+            CheckDuplicates(instances);
+            CheckSameInstance(instances);
+            CheckExclusiveReaders(instances, wiring);
             CheckSources(instances, wiring);
         }
     }
 
     /// <summary>Reports a name that refers to no instance, or a slot reference that refers to several.</summary>
-    public static void UnknownName(
-        Problems problems, SpecNode at, string slot, string name, IReadOnlyList<InstanceSpec> instances)
+    public static void ReportUnknownName(
+        DiagnosticBag problems, SpecNode at, string slot, string name, IReadOnlyList<InstanceSpec> instances)
     {
-        if (SlotNames.Several(instances, name) is { } several)
+        if (SlotNames.DescribeAmbiguity(instances, name) is { } several)
         {
             problems.Add(at, "SEVERAL", $"{slot}: {several}");
         }
         else
         {
-            UnknownName(problems, at, slot, SlotNames.Like(name, instances));
+            ReportUnknownName(problems, at, slot, SlotNames.GetCandidates(name, instances));
         }
     }
 
     /// <summary>Reports a name that no instance has.</summary>
-    public static void UnknownName(Problems problems, SpecNode at, string slot, IEnumerable<string> names)
+    public static void ReportUnknownName(DiagnosticBag problems, SpecNode at, string slot, IEnumerable<string> names)
     {
         var typed = at is SpecScalar scalar ? scalar.Text : "";
         if (IdText.Check(typed) is { } error)
         {
-            problems.Settle(at.File, at.Line, at.Column, error.Code, error.Message);
+            problems.AddRootCause(at.File, at.Line, at.Column, error.Code, error.Message);
         }
 
-        problems.Add(at, "UNKNOWN_REF", $"{slot} {Problem.Quote(typed)} is not defined{Suggestion.Text(typed, names)}");
+        problems.Add(at, "UNKNOWN_REF", $"{slot} {Diagnostic.Quote(typed)} is not defined{Suggestion.Text(typed, names)}");
     }
 
     /// <summary>
@@ -74,41 +74,41 @@ internal sealed class WiringChecks(
     /// </summary>
     private void CheckPorts(Wiring wiring, HashSet<string> inCycles)
     {
-        foreach (var errors in wiring.Faults.Where(f => !inCycles.Contains(f.Instance))
-            .GroupBy(f => (f.Instance, f.Slot, f.Named)))
+        foreach (var errors in wiring.Errors.Where(f => !inCycles.Contains(f.Instance))
+            .GroupBy(f => (f.Instance, f.Slot, f.Target)))
         {
             var error = errors.First();
             problems.Add(
-                Place(error.Instance, error.Slot, error.Named), error.Code, error.Message + Fitting(wiring, error));
+                FindLocation(error.Instance, error.Slot, error.Target), error.Code, error.Message + DescribeAcceptedKinds(wiring, error));
         }
     }
 
     /// <summary>Reports an instance that is listed twice, such as by name and through a slot reference.</summary>
-    private void CheckTwice(IReadOnlyList<InstanceSpec> instances)
+    private void CheckDuplicates(IReadOnlyList<InstanceSpec> instances)
     {
         var declarations =
             from instance in instances
             from slot in instance.Slots
-            let names = instance.Written[slot.Key].Zip(slot.Value, (Written, Name) => (Written, Name))
+            let names = instance.DeclaredSlots[slot.Key].Zip(slot.Value, (Written, Name) => (Written, Name))
             from same in names.DistinctBy(n => n.Written).GroupBy(n => n.Name)
             select (instance.Name, slot.Key, Names: same.ToArray());
         foreach (var (instance, slot, twice) in declarations.Where(d => d.Names.Length > 1))
         {
-            problems.Add(Place(instance, slot, twice[1].Written), "DUPLICATE", $"{instance}.{slot} names "
+            problems.Add(FindLocation(instance, slot, twice[1].Written), "DUPLICATE", $"{instance}.{slot} names "
                 + $"{twice[0].Name} twice, as {string.Join(" and ", twice.Select(t => t.Written))}; remove one");
         }
     }
 
     /// <summary>Returns a hint that lists the kinds a slot accepts, for a <c>WRONG_KIND</c> error.</summary>
-    private string Fitting(Wiring wiring, WiringFault error)
+    private string DescribeAcceptedKinds(Wiring wiring, WiringError error)
     {
-        if (error.Code != "WRONG_KIND" || wiring.KindOf(error.Instance).Slots
+        if (error.Code != "WRONG_KIND" || wiring.GetKind(error.Instance).Slots
             .FirstOrDefault(s => s.Name == error.Slot) is not { } slot)
         {
             return "";
         }
 
-        var fitting = catalog.Components.Values.Where(k => Wiring.Fits(k, slot))
+        var fitting = catalog.Components.Values.Where(k => Wiring.FitsSlot(k, slot))
             .Select(k => k.Name).Order(StringComparer.Ordinal).ToList();
         return fitting.Count == 0 ? "" : $"; {error.Slot} takes {string.Join(", ", fitting)}";
     }
@@ -131,7 +131,7 @@ internal sealed class WiringChecks(
         }
 
         var unsourced = forwarded.Keys.OrderBy(k => k.Reader).ThenBy(k => k.Name, StringComparer.Ordinal);
-        var cycles = unsourced.Select(k => (k.Name, Path: Circle(k.Reader, at => forwarded[(at, k.Name)][0])));
+        var cycles = unsourced.Select(k => (k.Name, Path: FollowToCycle(k.Reader, at => forwarded[(at, k.Name)][0])));
         foreach (var cycle in cycles.GroupBy(c => c.Path.Min()))
         {
             var path = cycle.First().Path;
@@ -143,7 +143,7 @@ internal sealed class WiringChecks(
     }
 
     /// <summary>Follows successors from a start node, and returns the cycle that it eventually enters.</summary>
-    private static List<int> Circle(int start, Func<int, int> next)
+    private static List<int> FollowToCycle(int start, Func<int, int> next)
     {
         var path = new List<int>();
         for (var at = start; !path.Contains(at); at = next(at))
@@ -154,35 +154,35 @@ internal sealed class WiringChecks(
         return path[path.IndexOf(next(path[^1]))..];
     }
 
-    private void CheckSame(IReadOnlyList<InstanceSpec> instances)
+    private void CheckSameInstance(IReadOnlyList<InstanceSpec> instances)
     {
         var byName = instances.ToDictionary(i => i.Name, StringComparer.Ordinal);
         foreach (var instance in instances)
         {
             foreach (var pair in instance.Kind.SameInstances)
             {
-                var (one, other) = (Follow(byName, instance, pair.One), Follow(byName, instance, pair.Other));
+                var (one, other) = (Follow(byName, instance, pair.First), Follow(byName, instance, pair.Second));
                 if (one is not null && other is not null && one != other)
                 {
-                    problems.Add(Place(instance.Name, pair.Other.Split('/')[0], null), "DIFFERENT_REF",
-                        $"{instance.Name}: {pair.One} is '{one}' but {pair.Other} is '{other}'; they must be the same");
+                    problems.Add(FindLocation(instance.Name, pair.Second.Split('/')[0], null), "DIFFERENT_REF",
+                        $"{instance.Name}: {pair.First} is '{one}' but {pair.Second} is '{other}'; they must be the same");
                 }
             }
         }
     }
 
     /// <summary>Reports instances of one kind that share an exclusive input, which would double-count it.</summary>
-    private void CheckSole(IReadOnlyList<InstanceSpec> instances, Wiring wiring)
+    private void CheckExclusiveReaders(IReadOnlyList<InstanceSpec> instances, Wiring wiring)
     {
         PortInfo PortOf(Wire wire) => instances[wire.To.Instance].Kind.Ports[wire.To.Port];
-        foreach (var wires in wiring.Inputs.Where(w => PortOf(w).IsSole)
+        foreach (var wires in wiring.Inputs.Where(w => PortOf(w).IsExclusiveReader)
             .GroupBy(w => (w.From, Reader: instances[w.To.Instance].Kind.Name)).Where(g => g.Count() > 1))
         {
             var readers = wires.Select(w => instances[w.To.Instance].Name).OrderBy(n => locations[n].Line).ToArray();
             var (slot, target) = (PortOf(wires.First()).Route!.Slots[0], instances[wires.Key.From.Instance].Name);
             foreach (var reader in readers.Skip(1))
             {
-                problems.Add(Place(reader, slot, target), "DUPLICATE",
+                problems.Add(FindLocation(reader, slot, target), "DUPLICATE",
                     $"{reader}: '{target}' is already the {slot} of {readers[0]}; each {wires.Key.Reader} would count "
                     + "the full amount taken from it");
             }
@@ -195,7 +195,7 @@ internal sealed class WiringChecks(
             at is not null && byName[at].Slots.TryGetValue(slot, out var next) && next.Count > 0 ? next[0] : null);
 
     /// <summary>Reports cycles of pushes, in which orders would circulate without ever being executed.</summary>
-    private HashSet<string> CheckCircles(IReadOnlyList<InstanceSpec> instances)
+    private HashSet<string> CheckPushCycles(IReadOnlyList<InstanceSpec> instances)
     {
         static IEnumerable<string> GetPushTargets(InstanceSpec instance) => instance.Kind.Slots
             .Where(s => s.Ports.Any(p => p.Kind == LaneKind.Push && p.Route!.Slots.Count == 1))
@@ -204,7 +204,7 @@ internal sealed class WiringChecks(
         var reported = new HashSet<string>(StringComparer.Ordinal);
         foreach (var start in instances.Select(i => i.Name))
         {
-            if (!reported.Contains(start) && FindCircle(start, pushes) is { } cycle)
+            if (!reported.Contains(start) && FindCycle(start, pushes) is { } cycle)
             {
                 reported.UnionWith(cycle);
                 problems.Add(locations[start], "CYCLE", string.Join(" -> ", cycle));
@@ -214,7 +214,7 @@ internal sealed class WiringChecks(
         return reported;
     }
 
-    private static List<string>? FindCircle(string start, Dictionary<string, string[]> pushes)
+    private static List<string>? FindCycle(string start, Dictionary<string, string[]> pushes)
     {
         var cameFrom = new Dictionary<string, string>(StringComparer.Ordinal);
         var open = new Queue<string>([start]);
@@ -244,7 +244,7 @@ internal sealed class WiringChecks(
         return null;
     }
 
-    private SpecNode Place(string instance, string slot, string? name)
+    private SpecNode FindLocation(string instance, string slot, string? name)
     {
         var map = locations[instance];
         if (!map.TryGet(slot, out var node))

@@ -98,10 +98,10 @@ public sealed class PriceBars
     public IReadOnlyList<string> Warnings { get; }
 
     /// <summary>The number of bars that are missing between the first row and the last.</summary>
-    public long Missing => (long)Math.Round((Rows[^1].Time - Rows[0].Time) / Step) + 1 - Rows.Count;
+    public long MissingBarCount => (long)Math.Round((Rows[^1].Time - Rows[0].Time) / Step) + 1 - Rows.Count;
 
     /// <summary>Formats a Unix time for messages, in UTC.</summary>
-    public static string Date(double time) => DateTime.UnixEpoch.AddSeconds(time)
+    public static string FormatTime(double time) => DateTime.UnixEpoch.AddSeconds(time)
         .ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture);
 
     /// <summary>Converts the rows to log-returns, one for each step of the grid.</summary>
@@ -111,13 +111,13 @@ public sealed class PriceBars
     /// <exception cref="PriceFileException">Bars are missing, or there are too many.</exception>
     public SeriesTable ToSeries(bool fillGaps, bool startsAtFirstClose = false)
     {
-        if (Missing > 0 && !fillGaps)
+        if (MissingBarCount > 0 && !fillGaps)
         {
             throw DescribeFirstGap();
         }
 
         var firstRow = HasRange && !startsAtFirstClose ? 0 : 1;
-        var count = Rows.Count + Missing - firstRow;
+        var count = Rows.Count + MissingBarCount - firstRow;
         if (count > SeriesTable.MaxBars)
         {
             throw new PriceFileException(FormattableString.Invariant($"{File}: {count} bars of {Step} s exceed the ")
@@ -192,8 +192,8 @@ public sealed class PriceBars
     private PriceFileException DescribeFirstGap()
     {
         var row = Enumerable.Range(1, Rows.Count - 1).First(i => BarsBefore(i) > 1);
-        return Error(Rows[row], $"{BarsBefore(row) - 1} bars are missing between {Date(Rows[row - 1].Time)} and "
-            + $"{Date(Rows[row].Time)}; write gaps: hold to hold the price over them, or shorten the period with "
+        return Error(Rows[row], $"{BarsBefore(row) - 1} bars are missing between {FormatTime(Rows[row - 1].Time)} and "
+            + $"{FormatTime(Rows[row].Time)}; write gaps: hold to hold the price over them, or shorten the period with "
             + "from and to");
     }
 
@@ -209,7 +209,7 @@ public sealed class PriceBars
             var distance = Math.Round(Math.Abs(rows[i].Time - nearest), 3);
             if (distance > BarGrid.MaxSnapShare * Step)
             {
-                throw Error(rows[i], $"{Date(rows[i].Time)} is {distance} s away from the file's regular bars of "
+                throw Error(rows[i], $"{FormatTime(rows[i].Time)} is {distance} s away from the file's regular bars of "
                     + $"{Step} s; remove the row, or shorten the period with from and to");
             }
 
@@ -229,7 +229,7 @@ public sealed class PriceBars
         {
             if (sorted[i].Time == sorted[i - 1].Time)
             {
-                throw Error(sorted[i], $"the bar of {Date(sorted[i].Time)} is also in {_rowName} {sorted[i - 1].Row}; "
+                throw Error(sorted[i], $"the bar of {FormatTime(sorted[i].Time)} is also in {_rowName} {sorted[i - 1].Row}; "
                     + "remove one of the rows");
             }
         }

@@ -78,7 +78,7 @@ public sealed class PriceJoin
     }
 
     private static string DescribePeriod(PriceBars file) =>
-        $"{PriceBars.Date(file.Rows[0].Time)} to {PriceBars.Date(file.Rows[^1].Time)}";
+        $"{PriceBars.FormatTime(file.Rows[0].Time)} to {PriceBars.FormatTime(file.Rows[^1].Time)}";
 
     private static string? DescribeDroppedRows(PriceBars whole, PriceBars joined)
     {
@@ -144,7 +144,7 @@ public sealed class PriceJoin
     /// <summary>Returns the log-return of each step of the grid, or NaN where it is unknown.</summary>
     private static double[] SampleReturns(PriceBars file)
     {
-        var returns = new double[Math.Min(MaxSampledBars, file.Rows.Count + file.Missing)];
+        var returns = new double[Math.Min(MaxSampledBars, file.Rows.Count + file.MissingBarCount)];
         Array.Fill(returns, double.NaN);
         foreach (var (previous, row) in file.Rows.Zip(file.Rows.Skip(1)).Take(MaxSampledBars))
         {

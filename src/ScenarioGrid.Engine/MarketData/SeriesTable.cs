@@ -27,7 +27,7 @@ public sealed record SeriesTable(PriceSeries Series, double? Start)
     public const double MinBarSeconds = 1;
 
     /// <summary>The maximum length of a bar in seconds.</summary>
-    public const double MaxBarSeconds = Tick.YearSeconds;
+    public const double MaxBarSeconds = Tick.SecondsPerYear;
 
     private const double Unit = 5e-7;
     private const int Signature = 0x31534753;

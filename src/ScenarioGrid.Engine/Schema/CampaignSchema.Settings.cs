@@ -9,35 +9,35 @@ public sealed partial class CampaignSchema
 {
     private static JsonObject Sweep() => Levels(
         "The decision variables. Each key is instance.parameter, with a list or range of levels.",
-        ("sample", Sample(SweepBinder.Designs, SweepBinder.CellsMax, "Number of configurations.")),
-        ("only", List(Whole(0, SweepBinder.CellsMax, "Cell number of a configuration in the full sweep."))));
+        ("sample", Sample(SweepBinder.Designs, SweepBinder.MaxCells, "Number of configurations.")),
+        ("only", List(Integer(0, SweepBinder.MaxCells, "Cell number of a configuration in the full sweep."))));
 
     private static JsonObject Sample(string[] designs, long maxPoints, string description)
     {
-        var sample = Map(("design", Choice(designs)), ("points", Whole(1, maxPoints, description)));
-        return Needing(sample, "design", "points");
+        var sample = Map(("design", Choice(designs)), ("points", Integer(1, maxPoints, description)));
+        return WithRequired(sample, "design", "points");
     }
 
-    private static JsonObject Across()
+    private static JsonObject Uncertainties()
     {
         var across = Levels(
             "The uncertainties, each with a list or range of levels. Every configuration that passes the base case "
                 + "is also evaluated in the stress cases that they define.",
             ("design", Choice(["one-by-one", "product"])),
-            ("sample", Sample(SweepBinder.Spreading, WorldBinder.WorldsMax, "Number of stress cases.")),
-            ("worlds", List(Together("A stress case that combines several uncertainties.", minCount: 1))),
+            ("sample", Sample(SweepBinder.SpaceFillingDesigns, UncertaintyBinder.MaxStressCases, "Number of stress cases.")),
+            ("worlds", List(SettingsMap("A stress case that combines several uncertainties.", minCount: 1))),
             ("share", Quantity(
                 Fraction.Info, "Share of the stress cases in which the limits must be met. The default is 100 %.")));
         across["patternProperties"]![$@"^correlation\.{Name}\.{Name}$"] = List(
             new JsonObject { ["type"] = "number", ["minimum"] = -1, ["maximum"] = 1 });
-        across["patternProperties"]![$"^{Name}$"] = List(NameOf());
+        across["patternProperties"]![$"^{Name}$"] = List(Identifier());
         return across;
     }
 
     private static JsonObject Levels(string description, params (string Key, JsonObject Value)[] fixedKeys)
     {
         var range = Map(
-            ("from", Scalar()), ("to", Scalar()), ("steps", Whole(2, SweepBinder.CellsMax, "Number of levels.")),
+            ("from", Scalar()), ("to", Scalar()), ("steps", Integer(2, SweepBinder.MaxCells, "Number of levels.")),
             ("scale", Choice(["linear", "log"])));
         var levels = List(Scalar());
         levels["minItems"] = 1;
@@ -46,7 +46,7 @@ public sealed partial class CampaignSchema
         map["patternProperties"] = new JsonObject
         {
             [$@"^{Name}(\.[A-Za-z0-9]+)+$"] = new JsonObject { ["anyOf"] =
-                new JsonArray(levels, Needing(range, "from", "to", "steps")) },
+                new JsonArray(levels, WithRequired(range, "from", "to", "steps")) },
         };
         return map;
     }
@@ -54,26 +54,26 @@ public sealed partial class CampaignSchema
     private static JsonObject Paths()
     {
         JsonObject Count(string description) =>
-            new() { ["anyOf"] = new JsonArray(Whole(1, 10_000_000, description), Pattern("[0-9]+[kM]", description)) };
+            new() { ["anyOf"] = new JsonArray(Integer(1, 10_000_000, description), Pattern("[0-9]+[kM]", description)) };
         var range = Map(
             ("from", Count("Initial number of paths per configuration.")),
             ("to", Count("Maximum number of paths. Paths are added only while the result is undecided.")));
         return new JsonObject { ["anyOf"] =
-            new JsonArray(Count("Number of Monte Carlo paths per configuration."), Needing(range, "from", "to")) };
+            new JsonArray(Count("Number of Monte Carlo paths per configuration."), WithRequired(range, "from", "to")) };
     }
 
-    private static JsonObject Packages() => new()
+    private static JsonObject Presets() => new()
     {
         ["type"] = "object",
         ["description"] = "Presets: named groups of settings. Each preset is evaluated as one configuration.",
         ["propertyNames"] = new JsonObject { ["pattern"] = $"^{Name}$" },
-        ["additionalProperties"] = Together("The preset's settings. Others keep their scenario values.", minCount: 1),
+        ["additionalProperties"] = SettingsMap("The preset's settings. Others keep their scenario values.", minCount: 1),
     };
 
     private static JsonObject Current() =>
-        Together("The current configuration (baseline). Unlisted settings keep their scenario values.", minCount: 0);
+        SettingsMap("The current configuration (baseline). Unlisted settings keep their scenario values.", minCount: 0);
 
-    private static JsonObject Together(string description, int minCount) => new()
+    private static JsonObject SettingsMap(string description, int minCount) => new()
     {
         ["type"] = "object",
         ["description"] = description,

@@ -14,7 +14,7 @@ public sealed partial class CampaignSchema
     private JsonObject StressEntry(IReadOnlyList<ComponentKind> shocks, IReadOnlyList<ComponentKind> attacks) => new()
     {
         ["type"] = "object",
-        ["anyOf"] = new JsonArray([.. StressKeys.Select(k => new JsonObject { ["required"] = Texts([k]) })]),
+        ["anyOf"] = new JsonArray([.. StressKeys.Select(k => new JsonObject { ["required"] = StringArray([k]) })]),
         ["properties"] = new JsonObject
         {
             ["shock"] = Choice(shocks.Select(k => k.Name)),
@@ -34,11 +34,11 @@ public sealed partial class CampaignSchema
             foreach (var role in crisis.Roles)
             {
                 properties[role.Name] = OneOrMore();
-                properties[role.Name]!["description"] = role.What;
+                properties[role.Name]!["description"] = role.Description;
             }
 
-            map["required"] = Texts(["crisis"]);
-            map["description"] = crisis.About;
+            map["required"] = StringArray(["crisis"]);
+            map["description"] = crisis.Description;
             _definitions[$"crisis:{crisis.Name}"] = map;
             yield return Case("crisis", crisis.Name);
         }
@@ -48,7 +48,7 @@ public sealed partial class CampaignSchema
     {
         ["if"] = new JsonObject
         {
-            ["required"] = Texts([key]),
+            ["required"] = StringArray([key]),
             ["properties"] = new JsonObject { [key] = new JsonObject { ["const"] = name } },
         },
         ["then"] = new JsonObject { ["$ref"] = $"#/definitions/{key}:{name}" },
@@ -59,9 +59,9 @@ public sealed partial class CampaignSchema
     /// <summary>Adds the keys that all entries of the stress schedule share, and the given timing fields.</summary>
     private static void AddTimes(JsonObject properties, IEnumerable<string> fields)
     {
-        properties["name"] = NameOf();
+        properties["name"] = Identifier();
         properties["enabled"] = new JsonObject { ["type"] = "boolean" };
-        properties["after"] = NameOf();
+        properties["after"] = Identifier();
         properties["with"] = List(Stress());
         foreach (var field in fields)
         {
@@ -83,5 +83,5 @@ public sealed partial class CampaignSchema
     }
 
     private static JsonObject OneOrMore() =>
-        new() { ["anyOf"] = new JsonArray(NameOf(NameOrSlot), List(NameOf(NameOrSlot))) };
+        new() { ["anyOf"] = new JsonArray(Identifier(NameOrSlot), List(Identifier(NameOrSlot))) };
 }

@@ -41,7 +41,7 @@ public sealed partial class CampaignSchema
     /// <summary>Generates the schema as JSON text.</summary>
     /// <param name="catalog">The kinds that a campaign may use.</param>
     /// <param name="describe">Returns the description of a kind or parameter, which editors display.</param>
-    public static string Text(ComponentCatalog catalog, Func<MemberInfo, string> describe) =>
+    public static string Generate(ComponentCatalog catalog, Func<MemberInfo, string> describe) =>
         new CampaignSchema(catalog, describe).Build().ToJsonString(Indented);
 
     private JsonObject Build()
@@ -50,23 +50,23 @@ public sealed partial class CampaignSchema
             ("version", new JsonObject { ["const"] = CampaignFile.Version }),
             ("campaign", Pattern("[A-Za-z0-9_][A-Za-z0-9._-]{0,63}", "Name of the campaign and of its run folders.")),
             ("about", new JsonObject { ["type"] = "string", ["description"] = "Description shown in the report." }),
-            ("seed", Whole(0, long.MaxValue, "Seed of all random numbers.")),
+            ("seed", Integer(0, long.MaxValue, "Seed of all random numbers.")),
             ("paths", Paths()),
             ("scenario", Scenario()),
             ("sweep", Sweep()),
-            ("packages", Packages()),
-            ("across", Across()),
+            ("packages", Presets()),
+            ("across", Uncertainties()),
             ("current", Current()),
-            ("measures", Named(Pattern(Sum, "Sum of measures on each path: vaults.badDebt + bridge.stolen"))),
-            ("ledger", Named(Pattern(Sum, "Cost in USD, such as vaults.badDebt or 8 %/yr * fund.capital. The measure "
+            ("measures", MapOf(Pattern(Sum, "Sum of measures on each path: vaults.badDebt + bridge.stolen"))),
+            ("ledger", MapOf(Pattern(Sum, "Cost in USD, such as vaults.badDebt or 8 %/yr * fund.capital. The measure "
                 + "'ledger' is the total of all entries."))),
-            ("objectives", Named(
+            ("objectives", MapOf(
                 Pattern($"(minimi[sz]e|maximi[sz]e) +{Measure}", "minimise instance.measure.statistic"))),
             ("thresholds", List(Pattern($"{Measure} (<|<=|>|>=) .+", "instance.measure.statistic < limit"))),
             ("rare", Pattern(
                 $"{NameOrSlot}( +(rises|falls))?",
                 "Enables importance splitting. Names a measure that rises (or falls) as the rare event approaches.")));
-        root["required"] = Texts(["version", "campaign", "paths", "scenario"]);
+        root["required"] = StringArray(["version", "campaign", "paths", "scenario"]);
         root["definitions"] = _definitions;
         root.Insert(0, "$schema", "http://json-schema.org/draft-07/schema#");
         root.Insert(1, "title", "ScenarioGrid campaign");
@@ -81,16 +81,16 @@ public sealed partial class CampaignSchema
             .ToList();
         var shocks = _catalog.Shocks.Values.OrderBy(k => k.Name, StringComparer.Ordinal).ToList();
         _definitions["stress"] = StressEntry(shocks, attacks);
-        var instances = Named(OneOfKinds(components));
+        var instances = MapOf(OneOfKinds(components));
         instances["propertyNames"] = new JsonObject { ["pattern"] = $"^{Name}$" };
         instances["minProperties"] = 1;
         var correlation = Map(
-            ("between", List(NameOf())),
+            ("between", List(Identifier())),
             ("correlation", new JsonObject { ["type"] = "number", ["minimum"] = -1, ["maximum"] = 1 }));
         var scenario = Map(("horizon", Quantity(Second.Info)), ("tick", Quantity(Second.Info)),
-            ("instances", instances), ("correlations", List(Needing(correlation, "between", "correlation"))),
+            ("instances", instances), ("correlations", List(WithRequired(correlation, "between", "correlation"))),
             ("stress", List(Stress())));
-        return Needing(scenario, "horizon", "tick", "instances");
+        return WithRequired(scenario, "horizon", "tick", "instances");
     }
 
     private JsonObject OneOfKinds(IEnumerable<ComponentKind> kinds)
@@ -99,7 +99,7 @@ public sealed partial class CampaignSchema
         return new JsonObject
         {
             ["type"] = "object",
-            ["required"] = Texts(["kind"]),
+            ["required"] = StringArray(["kind"]),
             ["properties"] = new JsonObject { ["kind"] = Choice(all.Select(k => k.Name)) },
             ["allOf"] = new JsonArray([.. Cases("kind", all)]),
         };
@@ -110,34 +110,34 @@ public sealed partial class CampaignSchema
     {
         foreach (var kind in kinds)
         {
-            _definitions[$"{key}:{kind.Name}"] = OfKind(key, kind);
+            _definitions[$"{key}:{kind.Name}"] = KindSchema(key, kind);
             yield return Case(key, kind.Name);
         }
     }
 
-    private JsonObject OfKind(string key, ComponentKind kind)
+    private JsonObject KindSchema(string key, ComponentKind kind)
     {
         var map = Map((key, new JsonObject { ["const"] = kind.Name }));
         var (properties, required) = ((JsonObject)map["properties"]!, new List<string> { key });
         if (key != "kind")
         {
-            AddTimes(properties, StressTime.FieldsOf(kind));
+            AddTimes(properties, StressTime.GetFields(kind));
         }
 
         if (kind.ReadsSeries)
         {
-            properties[SystemBinder.SeriesKey] = SeriesSchema.Create();
+            properties[ScenarioBinder.SeriesKey] = SeriesSchema.Create();
         }
 
         if (kind.Shock is { } shock)
         {
-            properties[shock.Slot] = NameOf(NameOrSlot);
+            properties[shock.Slot] = Identifier(NameOrSlot);
             required.Add(shock.Slot);
         }
 
         foreach (var slot in kind.Slots)
         {
-            properties[slot.Name] = slot.IsList ? OneOrMore() : NameOf(NameOrSlot);
+            properties[slot.Name] = slot.IsList ? OneOrMore() : Identifier(NameOrSlot);
             if (slot.Required)
             {
                 required.Add(slot.Name);
@@ -149,7 +149,7 @@ public sealed partial class CampaignSchema
             properties[parameter.Name] = Parameter(parameter);
         }
 
-        map["required"] = Texts(required);
+        map["required"] = StringArray(required);
         map["description"] = _describe(kind.Type);
         return map;
     }
@@ -180,7 +180,7 @@ public sealed partial class CampaignSchema
             quantity["pattern"] = $"^none$|{quantity["pattern"]!.GetValue<string>()}";
         }
 
-        if (parameter.Unit!.Bare)
+        if (parameter.Unit!.AllowsNoSuffix)
         {
             quantity["minimum"] = parameter.Low;
             quantity["maximum"] = parameter.High;
@@ -192,33 +192,33 @@ public sealed partial class CampaignSchema
     /// <summary>Creates the schema of a number followed by one of the suffixes of its unit.</summary>
     private static JsonObject Quantity(UnitInfo unit, string description = "")
     {
-        var suffixes = string.Join('|', unit.Accepted.Select(a => Regex.Escape(a.Suffix)));
-        var optional = unit.Bare ? "?" : "";
+        var suffixes = string.Join('|', unit.Suffixes.Select(a => Regex.Escape(a.Suffix)));
+        var optional = unit.AllowsNoSuffix ? "?" : "";
         var suffix = suffixes.Length == 0 ? "" : $" *({suffixes}){optional}";
         return new JsonObject
         {
-            ["type"] = unit.Bare ? Texts(["number", "string"]) : "string",
+            ["type"] = unit.AllowsNoSuffix ? StringArray(["number", "string"]) : "string",
             ["pattern"] = $"^{Number}{suffix}$",
             ["description"] = description.Length > 0 ? description : $"{unit.Name}, such as {unit.Example}",
-            ["examples"] = Texts([unit.Example]),
+            ["examples"] = StringArray([unit.Example]),
         };
     }
 
-    private static JsonObject Scalar() => new() { ["type"] = Texts(["string", "number", "boolean"]) };
+    private static JsonObject Scalar() => new() { ["type"] = StringArray(["string", "number", "boolean"]) };
 
-    private static JsonObject NameOf(string name = Name) => new() { ["type"] = "string", ["pattern"] = $"^{name}$" };
+    private static JsonObject Identifier(string name = Name) => new() { ["type"] = "string", ["pattern"] = $"^{name}$" };
 
     private static JsonObject Pattern(string pattern, string description) =>
         new() { ["type"] = "string", ["pattern"] = $"^{pattern}$", ["description"] = description };
 
-    private static JsonObject Whole(long low, long high, string description) =>
+    private static JsonObject Integer(long low, long high, string description) =>
         new() { ["type"] = "integer", ["minimum"] = low, ["maximum"] = high, ["description"] = description };
 
-    private static JsonObject Choice(IEnumerable<string> names) => new() { ["enum"] = Texts(names) };
+    private static JsonObject Choice(IEnumerable<string> names) => new() { ["enum"] = StringArray(names) };
 
     private static JsonObject List(JsonObject items) => new() { ["type"] = "array", ["items"] = items };
 
-    private static JsonObject Named(JsonObject all) => new() { ["type"] = "object", ["additionalProperties"] = all };
+    private static JsonObject MapOf(JsonObject all) => new() { ["type"] = "object", ["additionalProperties"] = all };
     private static JsonObject Map(params (string Key, JsonObject Value)[] properties) => new()
     {
         ["type"] = "object",
@@ -226,11 +226,11 @@ public sealed partial class CampaignSchema
         ["additionalProperties"] = false,
     };
 
-    private static JsonObject Needing(JsonObject map, params string[] keys)
+    private static JsonObject WithRequired(JsonObject map, params string[] keys)
     {
-        map["required"] = Texts(keys);
+        map["required"] = StringArray(keys);
         return map;
     }
 
-    private static JsonArray Texts(IEnumerable<string> all) => new([.. all.Select(t => (JsonNode?)t)]);
+    private static JsonArray StringArray(IEnumerable<string> all) => new([.. all.Select(t => (JsonNode?)t)]);
 }

@@ -14,21 +14,21 @@ public sealed class CellRunner
     /// Returns the default size of a time slice in path-ticks. It takes about 50 ms, regardless of the number of
     /// instances.
     /// </summary>
-    public static long WindowOf(ScenarioPlan plan) => 4_194_304 / Math.Max(1, plan.Campaign.Instances.Count);
+    public static long GetTimeSliceSize(ScenarioPlan plan) => 4_194_304 / Math.Max(1, plan.Campaign.Instances.Count);
 
     /// <summary>
     /// Maximum duration of a time slice. It is needed because the same work takes twenty times as long without vector
     /// instructions.
     /// </summary>
-    private static readonly TimeSpan WindowTime = TimeSpan.FromSeconds(0.5);
+    private static readonly TimeSpan MaxTimeSliceDuration = TimeSpan.FromSeconds(0.5);
 
     private readonly ScenarioPlan _plan;
-    private readonly IPathValues? _pathCache;
+    private readonly IPathValueCache? _pathCache;
     private readonly Instance[] _instances;
     private readonly Queue<long> _cells;
     private readonly double[][] _values;
     private readonly List<CellResult> _results = [];
-    private CellWorlds? _cases;
+    private StressCaseSequence? _cases;
     private ScenarioBlock? _block;
     private int _blockIndex;
 
@@ -37,13 +37,13 @@ public sealed class CellRunner
     /// <param name="instances">The instances of the campaign, in tick order.</param>
     /// <param name="cells">The numbers of the cells to run.</param>
     /// <param name="pathCache">The cache of per-path values, or null for no caching.</param>
-    public CellRunner(ScenarioPlan plan, Instance[] instances, IEnumerable<long> cells, IPathValues? pathCache = null)
+    public CellRunner(ScenarioPlan plan, Instance[] instances, IEnumerable<long> cells, IPathValueCache? pathCache = null)
     {
         // The cache does not store weights, so it cannot be used with importance splitting.
-        (_plan, _pathCache) = (plan, plan.Campaign.Rare is null ? pathCache : null);
+        (_plan, _pathCache) = (plan, plan.Campaign.RareEvent is null ? pathCache : null);
         _instances = instances;
         _cells = new Queue<long>(cells);
-        _values = [.. Enumerable.Range(0, plan.Campaign.Measures.Count + (plan.Campaign.Rare is null ? 0 : 1))
+        _values = [.. Enumerable.Range(0, plan.Campaign.Measures.Count + (plan.Campaign.RareEvent is null ? 0 : 1))
             .Select(_ => new double[plan.Campaign.Paths])];
     }
 
@@ -63,7 +63,7 @@ public sealed class CellRunner
     public long PathTicks { get; private set; }
 
     /// <summary>Returns true if the runner was created with these instances.</summary>
-    public bool Runs(Instance[] instances) => _instances.AsSpan().SequenceEqual(instances);
+    public bool UsesInstances(Instance[] instances) => _instances.AsSpan().SequenceEqual(instances);
 
     /// <summary>Returns the results completed since the last call.</summary>
     public IReadOnlyList<CellResult> TakeResults()
@@ -74,13 +74,13 @@ public sealed class CellRunner
     }
 
     /// <summary>Runs one time slice.</summary>
-    public void AdvanceWindow(TimeProvider time)
+    public void RunTimeSlice(TimeProvider time)
     {
         const int Chunks = 16;
         var begin = time.GetTimestamp();
-        for (var chunk = 0; chunk < Chunks && time.GetElapsedTime(begin) < WindowTime; chunk++)
+        for (var chunk = 0; chunk < Chunks && time.GetElapsedTime(begin) < MaxTimeSliceDuration; chunk++)
         {
-            Advance(WindowOf(_plan) / Chunks);
+            Advance(GetTimeSliceSize(_plan) / Chunks);
         }
     }
 
@@ -93,7 +93,7 @@ public sealed class CellRunner
             {
                 pathTicks -= AdvanceBlock(pathTicks);
             }
-            catch (ScenarioFault fault)
+            catch (ScenarioFaultException fault)
             {
                 pathTicks -= (long)_plan.BlockPaths * _plan.Campaign.Ticks;
                 HandleFault(Locate(fault).Message);
@@ -112,7 +112,7 @@ public sealed class CellRunner
         if (Cell < 0)
         {
             Cell = _cells.Dequeue();
-            _cases = new CellWorlds(_plan, Cell, _values, _pathCache);
+            _cases = new StressCaseSequence(_plan, Cell, _values, _pathCache);
             _blockIndex = _cases.FirstBlock - 1;
         }
 
@@ -144,7 +144,7 @@ public sealed class CellRunner
     {
         if (_blockIndex == _cases!.Blocks - 1)
         {
-            EndCase(_cases.Take());
+            EndCase(_cases.Advance());
             return;
         }
 
@@ -153,8 +153,8 @@ public sealed class CellRunner
             ScenarioFactory.CheckRules(_plan, _cases.Settings);
         }
 
-        _block = ScenarioFactory.Block(_plan, _cases.Settings, _instances, ++_blockIndex, _block);
-        _block.PathsOfCell = _cases.Paths;
+        _block = ScenarioFactory.StartBlock(_plan, _cases.Settings, _instances, ++_blockIndex, _block);
+        _block.CellPathCount = _cases.Paths;
     }
 
     private void EndCase(bool hasMore)
@@ -166,14 +166,14 @@ public sealed class CellRunner
         }
         else
         {
-            Finish(_cases!.End());
+            Finish(_cases!.Complete());
         }
     }
 
     /// <summary>Skips the current stress case if it is optional. Otherwise fails the cell with the error.</summary>
     private void HandleFault(string error)
     {
-        if (_cases is not null && _cases.Skip(out var hasMore))
+        if (_cases is not null && _cases.TrySkip(out var hasMore))
         {
             EndCase(hasMore);
         }
@@ -200,17 +200,17 @@ public sealed class CellRunner
     /// <summary>
     /// Reruns the failed block with a check after every tick, to find the first failing path and tick.
     /// </summary>
-    private ScenarioFault Locate(ScenarioFault fault)
+    private ScenarioFaultException Locate(ScenarioFaultException fault)
     {
         try
         {
-            var block = ScenarioFactory.Block(
+            var block = ScenarioFactory.StartBlock(
                 _plan, _cases!.Settings, _instances, Math.Max(_blockIndex, 0), null);
-            (block.FiniteCheckEvery, block.PathsOfCell) = (1, _cases.Paths);
+            (block.FiniteCheckInterval, block.CellPathCount) = (1, _cases.Paths);
             block.Run(_plan.Campaign.Ticks);
             return fault;
         }
-        catch (ScenarioFault located)
+        catch (ScenarioFaultException located)
         {
             return located;
         }

@@ -11,7 +11,7 @@ public interface ICellSource
     /// <param name="arrived">Receives new results as they complete. Each cell is reported once.</param>
     /// <param name="progress">Receives the progress a few times per second.</param>
     /// <param name="stop">Cancels the run. Results that were already reported remain valid.</param>
-    Task Run(
+    Task RunAsync(
         ScenarioPlan plan, IReadOnlyList<CellResult> known, Action<IReadOnlyList<CellResult>> arrived,
         Action<RunProgress> progress, CancellationToken stop);
 }

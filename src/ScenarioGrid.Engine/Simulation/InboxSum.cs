@@ -24,7 +24,7 @@ internal sealed class InboxSum
         (_inbox, _pushed, _shares) = (inbox, pushed, shares);
 
         // With a single sender there is nothing to add, so the inbox shares the memory of the sender's lane.
-        _isShared = pushed.Length == 1 && shares is null && inbox.Kind != LaneKind.Dial;
+        _isShared = pushed.Length == 1 && shares is null && inbox.Kind != LaneKind.StressInput;
         if (_isShared)
         {
             inbox.Attach(pushed[0]);
@@ -39,7 +39,7 @@ internal sealed class InboxSum
             return;
         }
 
-        if (_inbox.Kind == LaneKind.Dial)
+        if (_inbox.Kind == LaneKind.StressInput)
         {
             ApplyToStressInput();
             return;

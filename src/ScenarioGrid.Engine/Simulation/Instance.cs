@@ -49,7 +49,7 @@ public sealed class Instance
     /// <param name="onset">Seconds to the onset of an attack.</param>
     /// <param name="series">The historical prices for a component that replays them, or null for its default.</param>
     /// <param name="listCounts">For each port, the number of instances its list slot names; 1 for others.</param>
-    /// <param name="paths">Paths of the block, a multiple of <see cref="Vec.Widest"/>.</param>
+    /// <param name="paths">Paths of the block, a multiple of <see cref="Vec.MaxWidth"/>.</param>
     public void Bind(double[] values, double onset, PriceSeries? series, ReadOnlySpan<int> listCounts, int paths)
     {
         Create(values, onset, series, listCounts);
@@ -77,7 +77,7 @@ public sealed class Instance
     /// <summary>Allocates lane memory for a block with the given number of paths.</summary>
     public void Attach(int paths)
     {
-        ArgumentOutOfRangeException.ThrowIfNotEqual(paths % Vec.Widest, 0);
+        ArgumentOutOfRangeException.ThrowIfNotEqual(paths % Vec.MaxWidth, 0);
         Paths = paths;
         var doubles = 0;
         foreach (var lane in _owned)
@@ -140,7 +140,7 @@ public sealed class Instance
     /// </summary>
     /// <param name="tick">The completed tick, with a random stream that is used for nothing else.</param>
     /// <param name="paths">The pairs of source and target paths.</param>
-    public void Copy(in Tick tick, ReadOnlySpan<(int From, int To)> paths)
+    public void ClonePaths(in Tick tick, ReadOnlySpan<(int From, int To)> paths)
     {
         // The rows of all lanes are stored consecutively, and each has one value per path.
         for (var row = Used; row.Length > 0; row = row[Paths..])
@@ -163,7 +163,7 @@ public sealed class Instance
     /// <summary>
     /// Returns the first non-finite value among the given number of paths, or null if all are finite.
     /// </summary>
-    public NonFiniteValue? FindNotFinite(int paths)
+    public NonFiniteValue? FindNonFinite(int paths)
     {
         // x - x is 0 for a finite number and NaN otherwise, so a single sum shows whether a search is needed.
         var sum = Vec.Zero;
@@ -200,7 +200,7 @@ public sealed class Instance
         return null;
     }
 
-    private static int Padded(int doubles) => (doubles + Vec.Widest - 1) / Vec.Widest * Vec.Widest;
+    private static int Padded(int doubles) => (doubles + Vec.MaxWidth - 1) / Vec.MaxWidth * Vec.MaxWidth;
 
     private Lane[][] ReadLanes(ReadOnlySpan<int> listCounts)
     {

@@ -8,7 +8,7 @@ namespace ScenarioGrid.Engine.Simulation;
 public static class PathTrace
 {
     /// <summary>Size of the block in which a path is replayed. One vector is the smallest possible block.</summary>
-    public const int BlockPaths = Vec.Widest;
+    public const int BlockPaths = Vec.MaxWidth;
 
     /// <summary>Replays one path.</summary>
     /// <param name="plan">The campaign's plan, with any block size.</param>
@@ -18,7 +18,7 @@ public static class PathTrace
     /// Called after each tick with the instances, the path's position in their lanes and the tick index.
     /// </param>
     /// <returns>The final value of every measure on the path, in campaign order.</returns>
-    /// <exception cref="ScenarioFault">
+    /// <exception cref="ScenarioFaultException">
     /// The path violates an invariant. All earlier ticks have been reported.
     /// </exception>
     public static double[] Replay(
@@ -26,9 +26,9 @@ public static class PathTrace
     {
         ArgumentOutOfRangeException.ThrowIfNegative(path);
         ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(path, plan.Campaign.Paths);
-        var small = new ScenarioPlan(plan.Plain.Campaign, BlockPaths);
-        var instances = ScenarioFactory.Instances(small);
-        var block = ScenarioFactory.Block(small, small.Cells.Settings(cell), instances, path / BlockPaths, null);
+        var small = new ScenarioPlan(plan.WithoutSplitting.Campaign, BlockPaths);
+        var instances = ScenarioFactory.CreateInstances(small);
+        var block = ScenarioFactory.StartBlock(small, small.Cells.Settings(cell), instances, path / BlockPaths, null);
         var lane = path % BlockPaths;
         block.AfterTick = tick => after(instances, lane, tick);
         block.Run(plan.Campaign.Ticks);
@@ -41,18 +41,18 @@ public static class PathTrace
     /// Recomputes the per-path values behind a cell's statistics, optionally for the first paths only.
     /// </summary>
     /// <returns>One array of per-path values for each measure.</returns>
-    /// <exception cref="ScenarioFault">A path violates an invariant.</exception>
-    public static double[][] Values(ScenarioPlan plan, long cell, int maxPaths = int.MaxValue)
+    /// <exception cref="ScenarioFaultException">A path violates an invariant.</exception>
+    public static double[][] ComputeValues(ScenarioPlan plan, long cell, int maxPaths = int.MaxValue)
     {
-        plan = plan.Plain;
+        plan = plan.WithoutSplitting;
         var paths = Math.Min(plan.Campaign.Paths, maxPaths);
         var values = plan.Campaign.Measures.Select(_ => new double[paths]).ToArray();
-        var instances = ScenarioFactory.Instances(plan);
+        var instances = ScenarioFactory.CreateInstances(plan);
         var settings = plan.Cells.Settings(cell);
         ScenarioBlock? block = null;
         for (var index = 0; index * plan.BlockPaths < paths; index++)
         {
-            block = ScenarioFactory.Block(plan, settings, instances, index, block);
+            block = ScenarioFactory.StartBlock(plan, settings, instances, index, block);
             block.Run(plan.Campaign.Ticks);
             var first = index * plan.BlockPaths;
             block.Read(values, first, Math.Min(plan.BlockPaths, paths - first));

@@ -14,20 +14,20 @@ namespace ScenarioGrid.Engine.Simulation;
 public sealed class PathTrack(int ticks, bool isFlow)
 {
     /// <summary>Maximum number of stored points.</summary>
-    public const int PointsMax = 100_000;
+    public const int MaxPoints = 100_000;
 
     /// <summary>Share of a change that is trimmed from each end when determining its start and end.</summary>
     private const double Tail = 0.05;
 
-    private readonly int _step = (ticks + PointsMax - 1) / PointsMax;
-    private readonly double[] _points = new double[Math.Min(ticks, PointsMax)];
+    private readonly int _step = (ticks + MaxPoints - 1) / MaxPoints;
+    private readonly double[] _points = new double[Math.Min(ticks, MaxPoints)];
     private int _ticks;
 
     /// <summary>True if every value is 0 or 1.</summary>
-    public bool IsSwitch => !Points.ContainsAnyExcept(0, 1);
+    public bool IsBinary => !Points.ContainsAnyExcept(0, 1);
 
     /// <summary>Number of ticks recorded so far.</summary>
-    public int Taken => _ticks;
+    public int RecordedTicks => _ticks;
 
     private ReadOnlySpan<double> Points => _points.AsSpan(0, (_ticks + _step - 1) / _step);
 
@@ -45,7 +45,7 @@ public sealed class PathTrack(int ticks, bool isFlow)
     /// Returns the value after each of the given tick counts, which must be ascending. For a flow, it returns the
     /// cumulative sum.
     /// </summary>
-    public double[] After(IReadOnlyList<int> ticks)
+    public double[] GetValuesAfter(IReadOnlyList<int> ticks)
     {
         ArgumentNullException.ThrowIfNull(ticks);
         var (values, sum, next) = (new double[ticks.Count], 0.0, 0);
@@ -66,7 +66,7 @@ public sealed class PathTrack(int ticks, bool isFlow)
     /// <summary>
     /// Returns the total of a flow or running sum, and the interval in which it grew from 5 % to 95 % of that total.
     /// </summary>
-    public GrowthInterval Growth()
+    public GrowthInterval FindGrowth()
     {
         var (sum, sums) = (0.0, new double[Points.Length]);
         for (var i = 0; i < sums.Length; i++)
@@ -95,7 +95,7 @@ public sealed class PathTrack(int ticks, bool isFlow)
     }
 
     /// <summary>Returns the intervals in which the predicate holds.</summary>
-    public IReadOnlyList<(int From, int Until)> Spans(Func<double, bool> predicate)
+    public IReadOnlyList<(int From, int Until)> FindIntervals(Func<double, bool> predicate)
     {
         ArgumentNullException.ThrowIfNull(predicate);
         var spans = new List<(int From, int Until)>();
@@ -121,7 +121,7 @@ public sealed class PathTrack(int ticks, bool isFlow)
     /// Returns the largest relative fall or rise of a price. The move starts at the last point at which the price was
     /// within 5 % of the move from its starting extreme.
     /// </summary>
-    public PriceMove LargestMove()
+    public PriceMove FindLargestMove()
     {
         var (high, low, largest) = (0, 0, 1.0);
         var (from, until) = (0, 0);
@@ -140,10 +140,10 @@ public sealed class PathTrack(int ticks, bool isFlow)
         var start = _points[from];
         var tolerance = Math.Abs(Math.Log(_points[until] / start)) * Tail;
         from = Array.FindLastIndex(_points, until, until - from + 1, p => Math.Abs(Math.Log(p / start)) <= tolerance);
-        return new PriceMove(_points[from], _points[until], End(from), End(until));
+        return new PriceMove(_points[from], _points[until], GetEndTick(from), GetEndTick(until));
     }
 
-    private int End(int point) => Math.Min((point + 1) * _step, _ticks);
+    private int GetEndTick(int point) => Math.Min((point + 1) * _step, _ticks);
 
     /// <summary>A total amount and the interval of ticks in which most of it accrued.</summary>
     public readonly record struct GrowthInterval(double Amount, int From, int Until);

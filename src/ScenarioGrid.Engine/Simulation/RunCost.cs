@@ -10,20 +10,20 @@ namespace ScenarioGrid.Engine.Simulation;
 public sealed record RunCost(double SecondsPerPathTick, double StatisticSeconds, long Bytes)
 {
     /// <summary>Maximum time spent on one block. A longer block is stopped and its rate so far is used.</summary>
-    private static readonly TimeSpan CalibrationMost = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MaxCalibrationTime = TimeSpan.FromSeconds(1);
 
     /// <summary>Warm-up time before measuring, which lets the tiered JIT compiler optimise the hot code.</summary>
     private static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(0.4);
 
     /// <summary>Estimates the CPU seconds for the whole campaign.</summary>
-    public double SecondsOf(ScenarioPlan plan) => plan.Cells.Count
+    public double EstimateSeconds(ScenarioPlan plan) => plan.Cells.Count
         * (SecondsPerPathTick * plan.Campaign.Paths * plan.Campaign.Ticks + StatisticSeconds);
 
     /// <summary>Measures the cost by timing the first block of the first and middle cells, after a warm-up.</summary>
-    public static RunCost Of(ScenarioPlan plan)
+    public static RunCost Measure(ScenarioPlan plan)
     {
-        var instances = ScenarioFactory.Instances(plan);
-        var warm = ScenarioFactory.Block(plan, plan.Cells.Settings(0), instances, 0, null);
+        var instances = ScenarioFactory.CreateInstances(plan);
+        var warm = ScenarioFactory.StartBlock(plan, plan.Cells.Settings(0), instances, 0, null);
         for (var warming = Stopwatch.StartNew(); warming.Elapsed < WarmUp;)
         {
             if (warm.TicksDone == plan.Campaign.Ticks)
@@ -34,16 +34,16 @@ public sealed record RunCost(double SecondsPerPathTick, double StatisticSeconds,
             warm.Run(Math.Min(64, plan.Campaign.Ticks - warm.TicksDone));
         }
 
-        var first = Rate(plan, instances, 0);
-        var middle = plan.Cells.Count > 2 ? Rate(plan, instances, plan.Cells.Count / 2) : first;
-        return new RunCost((first + middle) / 2, TimeStatistics(plan), WorkerMemory.Of(plan));
+        var first = MeasureRate(plan, instances, 0);
+        var middle = plan.Cells.Count > 2 ? MeasureRate(plan, instances, plan.Cells.Count / 2) : first;
+        return new RunCost((first + middle) / 2, TimeStatistics(plan), WorkerMemory.Estimate(plan));
     }
 
-    private static double Rate(ScenarioPlan plan, Instance[] instances, long cell)
+    private static double MeasureRate(ScenarioPlan plan, Instance[] instances, long cell)
     {
         var clock = Stopwatch.StartNew();
-        var block = ScenarioFactory.Block(plan, plan.Cells.Settings(cell), instances, 0, null);
-        while (block.TicksDone < plan.Campaign.Ticks && clock.Elapsed < CalibrationMost)
+        var block = ScenarioFactory.StartBlock(plan, plan.Cells.Settings(cell), instances, 0, null);
+        while (block.TicksDone < plan.Campaign.Ticks && clock.Elapsed < MaxCalibrationTime)
         {
             block.Run(Math.Min(64, plan.Campaign.Ticks - block.TicksDone));
         }
@@ -55,16 +55,16 @@ public sealed record RunCost(double SecondsPerPathTick, double StatisticSeconds,
     /// <summary>Measures the seconds needed for the statistics of one cell, using unsorted synthetic values.</summary>
     private static double TimeStatistics(ScenarioPlan plan)
     {
-        var statistics = CellStatistics.Named(plan.Campaign.Statistics);
+        var statistics = CellStatistics.FromNames(plan.Campaign.Statistics);
         var values = new double[plan.Campaign.Paths];
         for (var path = 0; path < values.Length; path++)
         {
             values[path] = unchecked((uint)path * 2_654_435_769u);
         }
 
-        CellStatistics.Of(0, [new Sample(values)], statistics);
+        CellStatistics.Compute(0, [new Sample(values)], statistics);
         var clock = Stopwatch.StartNew();
-        CellStatistics.Of(0, [new Sample(values)], statistics);
+        CellStatistics.Compute(0, [new Sample(values)], statistics);
         return clock.Elapsed.TotalSeconds * plan.Campaign.Measures.Count;
     }
 }

@@ -15,28 +15,28 @@ public sealed class ScenarioBlock
 {
     private readonly ScenarioPlan _plan;
     private readonly Instance[] _instances;
-    private readonly ShockCalendar _shocks;
-    private readonly Factors _factors;
+    private readonly ShockSchedule _shocks;
+    private readonly CorrelatedFactors _factors;
     private readonly InboxSum[][] _inboxes;
     private readonly Delay[] _delays;
-    private readonly Ledger[][] _conservationChecks;
+    private readonly ConservationCheck[][] _conservationChecks;
     private readonly int _startPasses;
     private readonly double[] _settings;
-    private readonly MeasureLanes?[] _measures;
-    private readonly Steering? _resampler;
+    private readonly MeasureAccumulator?[] _measures;
+    private readonly WeightedEnsembleResampler? _resampler;
 
     /// <summary>Wires bound instances, given in tick order.</summary>
     public ScenarioBlock(ScenarioPlan plan, double[] settings, Instance[] instances)
     {
         (_plan, _settings) = (plan, settings);
         _instances = instances;
-        PathsOfCell = plan.Campaign.Paths;
-        _factors = new Factors(plan, instances, settings);
+        CellPathCount = plan.Campaign.Paths;
+        _factors = new CorrelatedFactors(plan, instances, settings);
         var delays = new List<Delay>();
-        var wiring = plan.Couplings.WiringOf(settings);
-        _shocks = new ShockCalendar(plan.ShocksOf(settings), instances,
-            wiring.Inboxes.Select(box => LaneAt(box.To)).Where(lane => lane.Kind == LaneKind.Dial));
-        _startPasses = wiring.Starts;
+        var wiring = plan.WiringVariants.GetWiring(settings);
+        _shocks = new ShockSchedule(plan.GetShocks(settings), instances,
+            wiring.Inboxes.Select(box => LaneAt(box.To)).Where(lane => lane.Kind == LaneKind.StressInput));
+        _startPasses = wiring.InitialisationPasses;
         foreach (var wire in wiring.Inputs)
         {
             LaneAt(wire.To).Attach(GetSourceLane(wire, delays));
@@ -48,10 +48,10 @@ public sealed class ScenarioBlock
             .ToLookup(b => b.Instance, b => b.Sum);
         _inboxes = [.. instances.Select((_, i) => inboxes[i].ToArray())];
         _delays = [.. delays];
-        _conservationChecks = instances.Select(i => Ledger.Of(i).ToArray()).ToArray();
+        _conservationChecks = instances.Select(i => ConservationCheck.CreateAll(i).ToArray()).ToArray();
         _measures = [.. plan.Campaign.Measures.Select(m => m.IsSum ? null
-            : CreateAccumulator(m.Port.Name, instances, plan.Couplings.MeasuredIn(m, settings)))];
-        _resampler = plan.Campaign.Rare is null ? null : new Steering(plan.Campaign);
+            : CreateAccumulator(m.Port.Name, instances, plan.WiringVariants.ResolveMeasure(m, settings)))];
+        _resampler = plan.Campaign.RareEvent is null ? null : new WeightedEnsembleResampler(plan.Campaign);
     }
 
     /// <summary>Number of ticks completed.</summary>
@@ -67,7 +67,7 @@ public sealed class ScenarioBlock
     /// Number of ticks between checks for non-finite values. The checks occur at fixed ticks, so they do not depend on
     /// time slices.
     /// </summary>
-    public int FiniteCheckEvery { get; set; } = 16;
+    public int FiniteCheckInterval { get; set; } = 16;
 
     /// <summary>Callback that receives the tick index after each tick. Only traces and time series use it.</summary>
     public Action<int>? AfterTick { get; set; }
@@ -97,7 +97,7 @@ public sealed class ScenarioBlock
 
         foreach (var check in _conservationChecks.SelectMany(l => l))
         {
-            check.Open();
+            check.RecordOpeningBalances();
         }
 
         foreach (var measure in _measures)
@@ -107,7 +107,7 @@ public sealed class ScenarioBlock
     }
 
     /// <summary>Simulates the given number of ticks.</summary>
-    /// <exception cref="ScenarioFault">A lane is not finite, or an asset is not conserved.</exception>
+    /// <exception cref="ScenarioFaultException">A lane is not finite, or an asset is not conserved.</exception>
     public void Run(int ticks)
     {
         for (var last = TicksDone + ticks; TicksDone < last; TicksDone++)
@@ -122,13 +122,13 @@ public sealed class ScenarioBlock
     }
 
     /// <summary>Number of paths in the cell. Padding paths beyond this number are simulated but ignored.</summary>
-    public int PathsOfCell { get; set; }
+    public int CellPathCount { get; set; }
 
     /// <summary>Writes every measure for the first paths of the block.</summary>
     /// <param name="values">The destination, with one array of per-path values for each measure.</param>
     /// <param name="first">The index in the destination of the block's first path.</param>
     /// <param name="count">The number of paths to write.</param>
-    /// <exception cref="ScenarioFault">
+    /// <exception cref="ScenarioFaultException">
     /// A measure is not finite, because a lane was non-finite between two periodic checks.
     /// </exception>
     public void Read(double[][] values, int first, int count)
@@ -142,7 +142,7 @@ public sealed class ScenarioBlock
             }
         }
 
-        _plan.AddUp(_settings, values, first, count);
+        _plan.ComputeSums(_settings, values, first, count);
         _resampler?.Weights.AsSpan(0, count).CopyTo(values[^1].AsSpan(first));
     }
 
@@ -151,26 +151,26 @@ public sealed class ScenarioBlock
     {
         var lanes = _measures[measure]!;
         lanes.Read(TicksDone, paths);
-        var real = Math.Min(paths.Length, PathsOfCell - FirstPath);
+        var real = Math.Min(paths.Length, CellPathCount - FirstPath);
         for (var path = 0; path < real; path++)
         {
-            if (!double.IsFinite(paths[path]) && lanes.HasData(path) && !lanes.IsEndless(path))
+            if (!double.IsFinite(paths[path]) && lanes.HasData(path) && !lanes.IsCensored(path))
             {
                 var spec = _plan.Campaign.Measures[measure];
-                throw new ScenarioFault("numeric-fault", _instances[spec.Instance].Name, spec.Port.Name,
+                throw new ScenarioFaultException("numeric-fault", _instances[spec.Instance].Name, spec.Port.Name,
                     FirstPath + path, TicksDone - 1, FormattableString.Invariant($"measured value {paths[path]}"));
             }
         }
     }
 
     /// <summary>Writes the current value of the port behind a measure, or the weighted sum of several ports.</summary>
-    public void ReadNow(int measure, Span<double> paths)
+    public void ReadCurrent(int measure, Span<double> paths)
     {
         paths.Clear();
         var spec = _plan.Campaign.Measures[measure];
-        foreach (var (i, part) in spec.Parts(measure).Index())
+        foreach (var (i, part) in spec.GetMeasuredTerms(measure).Index())
         {
-            _measures[part]!.AddNow(paths, spec.IsSum ? spec.Factors[i] : 1);
+            _measures[part]!.AddCurrent(paths, spec.IsSum ? spec.Factors[i] : 1);
         }
     }
 
@@ -179,27 +179,27 @@ public sealed class ScenarioBlock
     /// </summary>
     private void Resample()
     {
-        var copies = _resampler!.Select(CreateTick(0, TicksDone), (measure, includeHistory, paths) =>
+        var copies = _resampler!.Resample(CreateTick(0, TicksDone), (measure, includeHistory, paths) =>
         {
-            foreach (var part in _plan.Campaign.Measures[measure].Parts(measure))
+            foreach (var part in _plan.Campaign.Measures[measure].GetMeasuredTerms(measure))
             {
-                _measures[part]!.AddSoFar(paths, includeHistory);
+                _measures[part]!.AddScore(paths, includeHistory);
             }
         });
         foreach (var instance in _instances)
         {
-            instance.Copy(CreateTick(0, TicksDone).With(_resampler.KeyOf(instance.Name)), copies);
+            instance.ClonePaths(CreateTick(0, TicksDone).WithKey(_resampler.GetKey(instance.Name)), copies);
         }
 
         Array.ForEach(_measures, measure => measure?.Copy(copies));
         foreach (var check in _conservationChecks.SelectMany(l => l))
         {
-            check.Open();
+            check.RecordOpeningBalances();
         }
     }
 
-    private static MeasureLanes CreateAccumulator(string port, Instance[] instances, (int Instance, int Item) at) =>
-        new(instances[at.Instance].Kind.Port(port)!,
+    private static MeasureAccumulator CreateAccumulator(string port, Instance[] instances, (int Instance, int Item) at) =>
+        new(instances[at.Instance].Kind.FindPort(port)!,
             name => instances[at.Instance].Port(name) is [var one] ? one : instances[at.Instance].Port(name)[at.Item]);
 
     /// <summary>Returns the lane at an address.</summary>
@@ -216,16 +216,16 @@ public sealed class ScenarioBlock
     /// <summary>Checks for non-finite values, if a check is due in this tick.</summary>
     private void CheckFinite(IEnumerable<Instance> instances)
     {
-        if (TicksDone % FiniteCheckEvery != FiniteCheckEvery - 1 && TicksDone != _plan.Campaign.Ticks - 1)
+        if (TicksDone % FiniteCheckInterval != FiniteCheckInterval - 1 && TicksDone != _plan.Campaign.Ticks - 1)
         {
             return;
         }
 
         foreach (var instance in instances)
         {
-            if (instance.FindNotFinite(PathsOfCell - FirstPath) is var (port, path, value))
+            if (instance.FindNonFinite(CellPathCount - FirstPath) is var (port, path, value))
             {
-                throw new ScenarioFault("numeric-fault", instance.Name, port, FirstPath + path, TicksDone,
+                throw new ScenarioFaultException("numeric-fault", instance.Name, port, FirstPath + path, TicksDone,
                     FormattableString.Invariant($"value {value}"));
             }
         }
@@ -238,10 +238,10 @@ public sealed class ScenarioBlock
             return;
         }
 
-        OpenTick(index);
+        BeginTick(index);
         for (var i = 0; i < _instances.Length; i++)
         {
-            StepOne(i, index);
+            StepInstance(i, index);
         }
 
         foreach (var measure in _measures)
@@ -256,16 +256,16 @@ public sealed class ScenarioBlock
     /// Begins a tick. Applies shocks, draws random factors and saves the previous tick's values for readers in the same
     /// stage.
     /// </summary>
-    internal void OpenTick(int index)
+    internal void BeginTick(int index)
     {
         var clock = CreateTick(0, index);
-        _shocks.Turn(clock);
+        _shocks.Apply(clock);
         _factors.Draw(clock);
         CopyDelays();
     }
 
     /// <summary>Steps one instance. Sums its inboxes, steps its component and runs its conservation checks.</summary>
-    internal void StepOne(int instance, int index)
+    internal void StepInstance(int instance, int index)
     {
         foreach (var inbox in _inboxes[instance])
         {
@@ -276,7 +276,7 @@ public sealed class ScenarioBlock
         _instances[instance].Component.Step(tick);
         foreach (var check in _conservationChecks[instance])
         {
-            check.Check(tick, PathsOfCell);
+            check.Check(tick, CellPathCount);
         }
     }
 
@@ -284,7 +284,7 @@ public sealed class ScenarioBlock
     internal void Measure(int measure) => _measures[measure]?.Add();
 
     /// <summary>Ends a tick in which the caller stepped the instances individually.</summary>
-    internal void CloseTick(IEnumerable<int> instances)
+    internal void EndTick(IEnumerable<int> instances)
     {
         CheckFinite(instances.Select(i => _instances[i]));
         TicksDone++;
@@ -292,7 +292,7 @@ public sealed class ScenarioBlock
 
     private Tick CreateTick(int instance, int index) => new(
         index, _plan.Campaign.Ticks, _plan.Campaign.TickSeconds, FirstPath, _instances[instance].Paths,
-        _plan.Keys[instance], _plan.SharedKey, _resampler?.Histories);
+        _plan.Keys[instance], _plan.SharedKey, _resampler?.Ancestors);
 
     /// <summary>
     /// Returns the lane that a reader attaches to. For a delayed wire, this is a copy of the output from before the

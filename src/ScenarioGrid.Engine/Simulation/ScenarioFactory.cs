@@ -7,7 +7,7 @@ namespace ScenarioGrid.Engine.Simulation;
 public static class ScenarioFactory
 {
     /// <summary>Creates the unbound instances of a campaign, in tick order.</summary>
-    public static Instance[] Instances(ScenarioPlan plan) =>
+    public static Instance[] CreateInstances(ScenarioPlan plan) =>
         plan.Campaign.Instances.Select(i => new Instance(i.Name, i.Kind)).ToArray();
 
     /// <summary>Returns a block that is ready for its first tick.</summary>
@@ -18,10 +18,10 @@ public static class ScenarioFactory
     /// <param name="last">
     /// The previous block of the same cell and instances, or null. It is reused if it has the same size.
     /// </param>
-    public static ScenarioBlock Block(
+    public static ScenarioBlock StartBlock(
         ScenarioPlan plan, double[] settings, Instance[] instances, int blockIndex, ScenarioBlock? last)
     {
-        var lanes = plan.LanesOf(blockIndex);
+        var lanes = plan.GetPaddedPathCount(blockIndex);
         if (last is null || last.Paths != lanes)
         {
             Bind(plan, settings, instances, lanes);
@@ -35,15 +35,15 @@ public static class ScenarioFactory
     /// <summary>
     /// Checks the constraints between parameters for one cell. Large and sampled sweeps are not validated in advance.
     /// </summary>
-    /// <exception cref="ScenarioFault">A constraint is violated.</exception>
+    /// <exception cref="ScenarioFaultException">A constraint is violated.</exception>
     public static void CheckRules(ScenarioPlan plan, double[] settings)
     {
         for (var i = 0; i < plan.Campaign.Instances.Count; i++)
         {
             var spec = plan.Campaign.Instances[i];
-            foreach (var (parameter, message) in spec.Kind.Check(plan.ValuesOf(i, settings)))
+            foreach (var (parameter, message) in spec.Kind.Check(plan.GetParameterValues(i, settings)))
             {
-                throw new ScenarioFault("rule", spec.Name, parameter, 0, 0, message);
+                throw new ScenarioFaultException("rule", spec.Name, parameter, 0, 0, message);
             }
         }
     }
@@ -53,20 +53,20 @@ public static class ScenarioFactory
     /// </summary>
     public static void Bind(ScenarioPlan plan, double[] settings, Instance[] instances, int lanes)
     {
-        var times = plan.TimesOf(settings);
+        var times = plan.GetSchedule(settings);
         for (var i = 0; i < instances.Length; i++)
         {
             var spec = plan.Campaign.Instances[i];
             var (values, onset) = spec.Kind.IsAttack
-                ? plan.AttackOf(i, settings, times)
-                : (plan.ValuesOf(i, settings), 0);
-            instances[i].Create(values, onset, spec.Series, plan.Couplings.Written.ListCounts[i]);
+                ? plan.GetAttackParameters(i, settings, times)
+                : (plan.GetParameterValues(i, settings), 0);
+            instances[i].Create(values, onset, spec.Series, plan.WiringVariants.Declared.ListCounts[i]);
         }
 
         Lane LaneAt(LaneAddress at) => instances[at.Instance].Lanes[at.Port][at.Item];
-        foreach (var (lane, template) in plan.Couplings.WiringOf(settings).Tables)
+        foreach (var (lane, template) in plan.WiringVariants.GetWiring(settings).Tables)
         {
-            LaneAt(lane).TakeRowsOf(LaneAt(template));
+            LaneAt(lane).UseRowCountOf(LaneAt(template));
         }
 
         Array.ForEach(instances, instance => instance.Attach(lanes));

@@ -18,7 +18,7 @@ public sealed class ScenarioPlan
     public const int DefaultBlockPaths = 64;
 
     /// <summary>Description of the valid block sizes, for error messages.</summary>
-    public const string BlockRule = "a multiple of 8 between 8 and 65536";
+    public const string BlockSizeRule = "a multiple of 8 between 8 and 65536";
 
     private readonly StressTimes _times;
     private readonly bool _sweepsSchedule, _withoutFeedback;
@@ -29,26 +29,26 @@ public sealed class ScenarioPlan
     /// <param name="withoutFeedback">True to fill forced sales without price impact.</param>
     public ScenarioPlan(Campaign campaign, int blockPaths = DefaultBlockPaths, bool withoutFeedback = false)
     {
-        ArgumentOutOfRangeException.ThrowIfLessThan(blockPaths, Vec.Widest);
-        ArgumentOutOfRangeException.ThrowIfNotEqual(blockPaths % Vec.Widest, 0);
+        ArgumentOutOfRangeException.ThrowIfLessThan(blockPaths, Vec.MaxWidth);
+        ArgumentOutOfRangeException.ThrowIfNotEqual(blockPaths % Vec.MaxWidth, 0);
         Campaign = campaign;
-        (BlockPaths, _withoutFeedback) = (campaign.Rare is null ? blockPaths : RareSpec.Group, withoutFeedback);
+        (BlockPaths, _withoutFeedback) = (campaign.RareEvent is null ? blockPaths : RareEventSpec.GroupSize, withoutFeedback);
         Cells = new CellGrid(campaign.Sweep, campaign.Seed);
-        Keys = campaign.Instances.Select(i => PhiloxKey.Of(campaign.Seed, i.Name)).ToArray();
-        SharedKey = PhiloxKey.Of(campaign.Seed, "");
+        Keys = campaign.Instances.Select(i => PhiloxKey.Create(campaign.Seed, i.Name)).ToArray();
+        SharedKey = PhiloxKey.Create(campaign.Seed, "");
         FactorPorts = campaign.Instances
             .SelectMany((spec, i) => spec.Kind.Ports
                 .Select((p, port) => (p.Kind, Address: new LaneAddress(i, port, 0))))
             .Where(p => p.Kind == LaneKind.Factor).Select(p => p.Address).ToArray();
         _times = StressTimes.Of(campaign);
-        Axes = [.. Cells.Axes, .. campaign.Worlds.Axes];
-        _sweepsSchedule = Axes.Any(a => a.Target == AxisTarget.Calendar);
-        Couplings = new Couplings(campaign.Instances, Axes, withoutFeedback);
-        _cholesky = Root(campaign.Correlations, []);
+        Axes = [.. Cells.Axes, .. campaign.StressCases.Axes];
+        _sweepsSchedule = Axes.Any(a => a.Target == AxisTarget.Schedule);
+        WiringVariants = new WiringVariants(campaign.Instances, Axes, withoutFeedback);
+        _cholesky = ComputeCholeskyFactor(campaign.Correlations, []);
     }
 
-    /// <summary>Returns true if the number is a valid block size (see <see cref="BlockRule"/>).</summary>
-    public static bool IsBlock(int paths) => paths is >= 8 and <= 65_536 && paths % Vec.Widest == 0;
+    /// <summary>Returns true if the number is a valid block size (see <see cref="BlockSizeRule"/>).</summary>
+    public static bool IsValidBlockSize(int paths) => paths is >= 8 and <= 65_536 && paths % Vec.MaxWidth == 0;
 
     public Campaign Campaign { get; }
 
@@ -61,14 +61,14 @@ public sealed class ScenarioPlan
     public IReadOnlyList<Axis> Axes { get; }
 
     /// <summary>The wiring and instance substitutions for each cell and stress case.</summary>
-    public Couplings Couplings { get; }
+    public WiringVariants WiringVariants { get; }
 
     /// <summary>
     /// The same plan with crude Monte Carlo instead of importance splitting, so that each path can be replayed
     /// independently.
     /// </summary>
-    public ScenarioPlan Plain =>
-        Campaign.Rare is null ? this : new ScenarioPlan(Campaign with { Rare = null }, BlockPaths, _withoutFeedback);
+    public ScenarioPlan WithoutSplitting =>
+        Campaign.RareEvent is null ? this : new ScenarioPlan(Campaign with { RareEvent = null }, BlockPaths, _withoutFeedback);
 
     /// <summary>Number of paths in a full block. Importance splitting resamples paths within a block.</summary>
     public int BlockPaths { get; }
@@ -83,7 +83,7 @@ public sealed class ScenarioPlan
     public LaneAddress[] FactorPorts { get; }
 
     /// <summary>Returns the Cholesky factor of a cell's correlation matrix.</summary>
-    public double[][] FactorRoot(double[] settings)
+    public double[][] GetCholeskyFactor(double[] settings)
     {
         var pairs = Campaign.Correlations.ToArray();
         var isChanged = false;
@@ -93,23 +93,23 @@ public sealed class ScenarioPlan
             isChanged = true;
         }
 
-        return isChanged || Couplings.HasStandIns(settings) ? Root(pairs, settings) : _cholesky;
+        return isChanged || WiringVariants.HasSubstitutes(settings) ? ComputeCholeskyFactor(pairs, settings) : _cholesky;
     }
 
-    private double[][] Root(IReadOnlyList<CorrelationSpec> pairs, double[] settings) =>
-        CorrelationMatrix.Root(Correlation.Matrix(
-            [.. FactorPorts.Select(p => Couplings.FactorOf(p.Instance, settings))], pairs))
+    private double[][] ComputeCholeskyFactor(IReadOnlyList<CorrelationSpec> pairs, double[] settings) =>
+        CorrelationMatrix.CholeskyFactor(Correlation.BuildMatrix(
+            [.. FactorPorts.Select(p => WiringVariants.GetFactorName(p.Instance, settings))], pairs))
         ?? throw new InvalidOperationException("the correlation matrix was not checked before the plan was made");
 
     /// <summary>Returns the number of paths in a block, rounded up to whole vectors.</summary>
-    public int LanesOf(int block)
+    public int GetPaddedPathCount(int block)
     {
         var paths = Math.Min(BlockPaths, Campaign.Paths - block * BlockPaths);
-        return (paths + Vec.Widest - 1) / Vec.Widest * Vec.Widest;
+        return (paths + Vec.MaxWidth - 1) / Vec.MaxWidth * Vec.MaxWidth;
     }
 
     /// <summary>Returns the parameter values of an instance in a cell.</summary>
-    public double[] ValuesOf(int instance, double[] settings)
+    public double[] GetParameterValues(int instance, double[] settings)
     {
         var spec = Campaign.Instances[instance];
         var values = spec.Values;
@@ -130,7 +130,7 @@ public sealed class ScenarioPlan
     private int FindParameter(Axis axis, InstanceSpec spec, double[] settings) => axis.Target switch
     {
         AxisTarget.Instance when axis.Owner == spec.Name => axis.Parameter,
-        AxisTarget.Occupant when Couplings.InPlaceOf(axis.Owner, settings) == spec.Name =>
+        AxisTarget.SlotParameter when WiringVariants.ResolveInstance(axis.Owner, settings) == spec.Name =>
             spec.Kind.IndexOf(axis.Field),
         _ => -1,
     };
@@ -142,31 +142,31 @@ public sealed class ScenarioPlan
     /// <param name="instance">Index of the attack.</param>
     /// <param name="settings">The cell's settings.</param>
     /// <param name="times">The cell's stress schedule.</param>
-    public (double[] Values, double Onset) AttackOf(int instance, double[] settings, StressTimes times)
+    public (double[] Values, double Onset) GetAttackParameters(int instance, double[] settings, StressTimes times)
     {
         var spec = Campaign.Instances[instance];
         var moment = times.Of(spec.Name);
-        var values = ValuesOf(instance, settings);
+        var values = GetParameterValues(instance, settings);
         return (
-            [.. values.Zip(spec.Kind.Parameters, (v, p) => p.IsMeans ? Math.Min(v * moment.Severity, p.High) : v)],
+            [.. values.Zip(spec.Kind.Parameters, (v, p) => p.IsAttackResource ? Math.Min(v * moment.Severity, p.High) : v)],
             moment.Severity > 0 ? moment.Onset : double.PositiveInfinity);
     }
 
     /// <summary>Returns the shocks of a cell.</summary>
-    public IReadOnlyList<ShockCalendar.Entry> ShocksOf(double[] settings)
+    public IReadOnlyList<ShockSchedule.Entry> GetShocks(double[] settings)
     {
         if (Campaign.Shocks.Count == 0)
         {
             return [];
         }
 
-        var times = TimesOf(settings);
-        return [.. Campaign.Shocks.Select(s => ShockOf(s, times.Of(s.Name), settings))];
+        var times = GetSchedule(settings);
+        return [.. Campaign.Shocks.Select(s => CreateShockEntry(s, times.Of(s.Name), settings))];
     }
 
     /// <summary>Returns the stress schedule of a cell.</summary>
-    public StressTimes TimesOf(double[] settings) => _sweepsSchedule
-        ? _times.With(Axes.Zip(settings).Where(a => a.First.Target == AxisTarget.Calendar)
+    public StressTimes GetSchedule(double[] settings) => _sweepsSchedule
+        ? _times.With(Axes.Zip(settings).Where(a => a.First.Target == AxisTarget.Schedule)
             .Select(a => new ScheduleChange(a.First.Owner, a.First.Parameter, a.Second)))
         : _times;
 
@@ -174,15 +174,15 @@ public sealed class ScenarioPlan
     /// Returns the onset of a stress schedule entry on one path, in seconds from the start. It includes the random
     /// jitter and waiting time.
     /// </summary>
-    public double OnsetOf(StressMoment moment, int path)
+    public double GetOnset(EffectiveStress moment, int path)
     {
         ArgumentNullException.ThrowIfNull(moment);
         var tick = new Tick(0, 1, 1, path / Vec.Width * Vec.Width, Vec.Width, SharedKey, SharedKey);
-        return moment.Onset + ShockCalendar.Later(JittersOf(moment), tick, 0)[path % Vec.Width];
+        return moment.Onset + ShockSchedule.DrawDelay(GetRandomDelays(moment), tick, 0)[path % Vec.Width];
     }
 
     /// <summary>Returns the parameter values of a shock in a cell.</summary>
-    public double[] ValuesOf(ShockSpec spec, double[] settings)
+    public double[] GetParameterValues(ShockSpec spec, double[] settings)
     {
         ArgumentNullException.ThrowIfNull(spec);
         ArgumentNullException.ThrowIfNull(settings);
@@ -199,25 +199,25 @@ public sealed class ScenarioPlan
         return values;
     }
 
-    private ShockCalendar.Entry ShockOf(ShockSpec spec, StressMoment moment, double[] settings) => new(
-        spec.Kind.CreateShock(ValuesOf(spec, settings)), Couplings.InPlaceOf(spec.Target, settings),
-        spec.Kind.Shock!.Dial, moment, JittersOf(moment));
+    private ShockSchedule.Entry CreateShockEntry(ShockSpec spec, EffectiveStress moment, double[] settings) => new(
+        spec.Kind.CreateShock(GetParameterValues(spec, settings)), WiringVariants.ResolveInstance(spec.Target, settings),
+        spec.Kind.Shock!.StressInput, moment, GetRandomDelays(moment));
 
-    private ShockCalendar.RandomDelay[] JittersOf(StressMoment moment) =>
+    private ShockSchedule.RandomDelay[] GetRandomDelays(EffectiveStress moment) =>
         [.. moment.Jitters.Select(j =>
-            new ShockCalendar.RandomDelay(j.Seconds, PhiloxKey.Of(Campaign.Seed, "shock:" + j.Name), j.IsWait))];
+            new ShockSchedule.RandomDelay(j.Seconds, PhiloxKey.Create(Campaign.Seed, "shock:" + j.Name), j.IsWait))];
 
     /// <summary>Computes the measures that are weighted sums of other measures.</summary>
     /// <param name="settings">The cell's settings.</param>
     /// <param name="values">One array of per-path values for each measure.</param>
     /// <param name="first">The first path to compute.</param>
     /// <param name="count">The number of paths to compute.</param>
-    public void AddUp(double[] settings, double[][] values, int first, int count)
+    public void ComputeSums(double[] settings, double[][] values, int first, int count)
     {
         ArgumentNullException.ThrowIfNull(values);
         foreach (var (sum, measure) in Campaign.Measures.Index().Where(m => m.Item.IsSum))
         {
-            var fixedCost = measure.Priced.Sum(p => p.Price * ValuesOf(p.Instance, settings)[p.Parameter]);
+            var fixedCost = measure.PricedParameters.Sum(p => p.Price * GetParameterValues(p.Instance, settings)[p.Parameter]);
             for (var path = first; path < first + count; path++)
             {
                 var total = fixedCost;
@@ -237,12 +237,12 @@ public sealed class ScenarioPlan
     /// One array of per-path values for each measure. With importance splitting, an extra last array holds the weights.
     /// </param>
     /// <param name="paths">The number of paths.</param>
-    public Sample SampleOf(int measure, double[][] values, int paths)
+    public Sample CreateSample(int measure, double[][] values, int paths)
     {
         ArgumentNullException.ThrowIfNull(values);
-        var (lowest, highest) = Campaign.BoundsOf(measure);
-        var weighted = Campaign.Rare is null ? null
-            : new LedPaths(values[measure].AsMemory(0, paths), values[^1].AsMemory(0, paths), RareSpec.Group);
-        return new Sample(values[measure].AsSpan(0, paths), lowest, highest) { Led = weighted };
+        var (lowest, highest) = Campaign.GetBounds(measure);
+        var weighted = Campaign.RareEvent is null ? null
+            : new WeightedSample(values[measure].AsMemory(0, paths), values[^1].AsMemory(0, paths), RareEventSpec.GroupSize);
+        return new Sample(values[measure].AsSpan(0, paths), lowest, highest) { Weighted = weighted };
     }
 }

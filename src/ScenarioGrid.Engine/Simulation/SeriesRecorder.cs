@@ -3,17 +3,17 @@ namespace ScenarioGrid.Engine.Simulation;
 /// <summary>The recorded time series and final values of a cell's paths.</summary>
 /// <param name="Ticks">The indices of the recorded ticks.</param>
 /// <param name="Values">The recorded values, indexed by recorded measure, time point and path.</param>
-/// <param name="Ends">The per-path values of every measure of the campaign, from which statistics are computed.</param>
-public sealed record CellPaths(int[] Ticks, double[][][] Values, double[][] Ends);
+/// <param name="FinalValues">The per-path values of every measure of the campaign, from which statistics are computed.</param>
+public sealed record CellPaths(int[] Ticks, double[][][] Values, double[][] FinalValues);
 
 /// <summary>A recorder that reruns one cell and captures the time series of selected measures on each path.</summary>
 public static class SeriesRecorder
 {
     /// <summary>Maximum number of time points.</summary>
-    public const int PointsMax = 145;
+    public const int MaxPoints = 145;
 
     /// <summary>Maximum number of paths. Only the first paths of a larger cell are recorded.</summary>
-    public const int PathsMax = 4096;
+    public const int MaxPaths = 4096;
 
     /// <summary>Records the values of measures over time.</summary>
     /// <param name="plan">The campaign's plan.</param>
@@ -21,23 +21,23 @@ public static class SeriesRecorder
     /// <param name="measures">The indices of the measures to record.</param>
     public static CellPaths Record(ScenarioPlan plan, long cell, IReadOnlyList<int> measures)
     {
-        plan = plan.Plain;
-        var ticks = Ticks(plan.Campaign.Ticks);
+        plan = plan.WithoutSplitting;
+        var ticks = SelectTicks(plan.Campaign.Ticks);
         var pointOf = new Dictionary<int, int>();
         for (var point = 0; point < ticks.Length; point++)
         {
             pointOf[ticks[point]] = point;
         }
 
-        var paths = Math.Min(plan.Campaign.Paths, PathsMax);
+        var paths = Math.Min(plan.Campaign.Paths, MaxPaths);
         var values = measures.Select(_ => ticks.Select(_ => new double[paths]).ToArray()).ToArray();
         var ends = plan.Campaign.Measures.Select(_ => new double[paths]).ToArray();
         var settings = plan.Cells.Settings(cell);
-        var instances = ScenarioFactory.Instances(plan);
+        var instances = ScenarioFactory.CreateInstances(plan);
         ScenarioBlock? block = null;
         for (var index = 0; index * plan.BlockPaths < paths; index++)
         {
-            block = ScenarioFactory.Block(plan, settings, instances, index, block);
+            block = ScenarioFactory.StartBlock(plan, settings, instances, index, block);
             var (current, first) = (block, index * plan.BlockPaths);
             var count = Math.Min(plan.BlockPaths, paths - first);
             block.AfterTick = tick =>
@@ -46,7 +46,7 @@ public static class SeriesRecorder
                 {
                     for (var m = 0; m < measures.Count; m++)
                     {
-                        current.ReadNow(measures[m], values[m][point].AsSpan(first, count));
+                        current.ReadCurrent(measures[m], values[m][point].AsSpan(first, count));
                     }
                 }
             };
@@ -57,7 +57,7 @@ public static class SeriesRecorder
         return new CellPaths(ticks, values, ends);
     }
 
-    private static int[] Ticks(int count) => count <= PointsMax
+    private static int[] SelectTicks(int count) => count <= MaxPoints
         ? [.. Enumerable.Range(0, count)]
-        : [.. Enumerable.Range(0, PointsMax).Select(p => (int)((long)p * (count - 1) / (PointsMax - 1)))];
+        : [.. Enumerable.Range(0, MaxPoints).Select(p => (int)((long)p * (count - 1) / (MaxPoints - 1)))];
 }

@@ -20,30 +20,30 @@ public static class WorkerMemory
     /// Returns the memory budget of one worker in bytes. Half of the process's available memory is divided evenly
     /// between the workers.
     /// </summary>
-    public static long ShareOf(int workers) =>
+    public static long GetBudget(int workers) =>
         (long)(ShareOfMachine * GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / Math.Max(1, workers));
 
     /// <summary>
     /// Estimates the bytes that a worker needs. A swept parameter can determine the number of rows in a lane, so the
     /// estimate is the larger of those for the lowest and the highest settings.
     /// </summary>
-    public static long Of(ScenarioPlan plan) =>
-        Math.Max(Lanes(plan, a => a.Ends.Low), Lanes(plan, a => a.Ends.High))
-        + BytesOfPath(plan) * plan.Campaign.Paths;
+    public static long Estimate(ScenarioPlan plan) =>
+        Math.Max(GetLaneBytes(plan, a => a.Bounds.Low), GetLaneBytes(plan, a => a.Bounds.High))
+        + GetBytesPerPath(plan) * plan.Campaign.Paths;
 
     /// <summary>
     /// Returns an error message with a remedy if a worker needs more than its budget. Otherwise returns null.
     /// </summary>
-    public static string? Problem(ScenarioPlan plan, long budget)
+    public static string? CheckBudget(ScenarioPlan plan, long budget)
     {
-        var need = Of(plan);
+        var need = Estimate(plan);
         if (need <= budget)
         {
             return null;
         }
 
-        var lanes = need - BytesOfPath(plan) * plan.Campaign.Paths;
-        var paths = Math.Max(0, (budget - lanes) / BytesOfPath(plan));
+        var lanes = need - GetBytesPerPath(plan) * plan.Campaign.Paths;
+        var paths = Math.Max(0, (budget - lanes) / GetBytesPerPath(plan));
         var remedy = paths > 0
             ? Text($"at most {paths:N0} paths")
             : Text($"blocks of fewer than {plan.BlockPaths} paths");
@@ -52,24 +52,24 @@ public static class WorkerMemory
             + $"Use {remedy}, or fewer workers.";
     }
 
-    private static long BytesOfPath(ScenarioPlan plan) => (plan.Campaign.Measures.Count + 1L) * sizeof(double);
+    private static long GetBytesPerPath(ScenarioPlan plan) => (plan.Campaign.Measures.Count + 1L) * sizeof(double);
 
-    private static long Lanes(ScenarioPlan plan, Func<Axis, double> setting)
+    private static long GetLaneBytes(ScenarioPlan plan, Func<Axis, double> setting)
     {
         double[] settings = [.. plan.Cells.Axes.Select(setting)];
-        var instances = ScenarioFactory.Instances(plan);
+        var instances = ScenarioFactory.CreateInstances(plan);
         try
         {
             ScenarioFactory.CheckRules(plan, settings);
         }
-        catch (ScenarioFault)
+        catch (ScenarioFaultException)
         {
             // These extreme settings violate a constraint, so use the first cell instead.
             settings = plan.Cells.Settings(0);
         }
 
-        ScenarioFactory.Bind(plan, settings, instances, Vec.Widest);
-        return instances.Sum(i => i.Bytes) / Vec.Widest * plan.LanesOf(0);
+        ScenarioFactory.Bind(plan, settings, instances, Vec.MaxWidth);
+        return instances.Sum(i => i.Bytes) / Vec.MaxWidth * plan.GetPaddedPathCount(0);
     }
 
     private static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);

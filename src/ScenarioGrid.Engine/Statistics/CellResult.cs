@@ -14,16 +14,16 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
     private const byte FormatVersion = 2;
 
     /// <summary>
-    /// Batch residuals for paired comparisons with other cells (see <see cref="SharedNoise"/>). There is one entry per
+    /// Batch residuals for paired comparisons with other cells (see <see cref="BatchResiduals"/>). There is one entry per
     /// objective and limit. With user-defined stress cases, one entry follows for each objective's mean over all cases.
     /// </summary>
-    public IReadOnlyList<float[]> Noise { get; init; } = [];
+    public IReadOnlyList<float[]> Residuals { get; init; } = [];
 
     /// <summary>
     /// The estimates of the objectives and limits in each stress case, in the order of evaluation. A skipped case has
     /// an empty array.
     /// </summary>
-    public IReadOnlyList<Estimate[]> Worlds { get; init; } = [];
+    public IReadOnlyList<Estimate[]> StressCases { get; init; } = [];
 
     /// <summary>Number of paths that were run, or 0 if the cell failed.</summary>
     public int Paths => Estimates.Length == 0 ? 0 : Estimates.Max(e => e.Paths);
@@ -39,9 +39,9 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
     /// <param name="stressCases">The number of stress cases.</param>
     /// <param name="estimatesPerCase">The number of estimates per stress case.</param>
     /// <param name="residuals">The number of estimates that have batch residuals.</param>
-    public static int BytesOf(int estimates, int stressCases = 0, int estimatesPerCase = 0, int residuals = 0) =>
-        1 + 8 + 4 + 4 + residuals * SharedNoise.Groups * 4 + BytesOfList(estimates)
-        + stressCases * BytesOfList(estimatesPerCase);
+    public static int GetByteCount(int estimates, int stressCases = 0, int estimatesPerCase = 0, int residuals = 0) =>
+        1 + 8 + 4 + 4 + residuals * BatchResiduals.BatchCount * 4 + GetListByteCount(estimates)
+        + stressCases * GetListByteCount(estimatesPerCase);
 
     /// <summary>
     /// Serialises the result in little-endian order: version, cell, error, batch residuals, base case estimates and
@@ -50,23 +50,23 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
     public byte[] ToBytes()
     {
         var error = Encoding.UTF8.GetBytes(Error ?? "");
-        var bytes = new byte[BytesOf(Estimates.Length, residuals: Noise.Count) + error.Length
-            + Worlds.Sum(w => BytesOfList(w.Length))];
+        var bytes = new byte[GetByteCount(Estimates.Length, residuals: Residuals.Count) + error.Length
+            + StressCases.Sum(w => GetListByteCount(w.Length))];
         var rest = bytes.AsSpan();
         rest[0] = FormatVersion;
         BinaryPrimitives.WriteInt64LittleEndian(rest[1..], Cell);
         BinaryPrimitives.WriteInt32LittleEndian(rest[9..], Error is null ? -1 : error.Length);
         error.CopyTo(rest[13..]);
         rest = rest[(13 + error.Length)..];
-        BinaryPrimitives.WriteInt32LittleEndian(rest, Noise.Count);
+        BinaryPrimitives.WriteInt32LittleEndian(rest, Residuals.Count);
         rest = rest[4..];
-        foreach (var part in Noise.SelectMany(n => n))
+        foreach (var part in Residuals.SelectMany(n => n))
         {
             BinaryPrimitives.WriteSingleLittleEndian(rest, part);
             rest = rest[4..];
         }
 
-        foreach (var estimates in Worlds.Prepend(Estimates))
+        foreach (var estimates in StressCases.Prepend(Estimates))
         {
             Write(estimates, ref rest);
         }
@@ -78,7 +78,7 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
     /// Returns the bytes that must be identical regardless of how the cell was run. The error text is excluded, because
     /// the first failing path depends on the order in which paths are checked.
     /// </summary>
-    public byte[] CanonicalBytes() => (Error is null ? this : this with { Error = "failed" }).ToBytes();
+    public byte[] ToCanonicalBytes() => (Error is null ? this : this with { Error = "failed" }).ToBytes();
 
     /// <summary>Deserialises the output of <see cref="ToBytes"/>.</summary>
     /// <exception cref="InvalidDataException">The data is truncated or has a different version.</exception>
@@ -104,7 +104,7 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
             rest = rest[errorLength..];
         }
 
-        var residuals = ReadNoise(cell, ref rest);
+        var residuals = ReadResiduals(cell, ref rest);
         var estimates = ReadList(cell, ref rest);
         var stressCases = new List<Estimate[]>();
         while (rest.Length > 0)
@@ -112,7 +112,7 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
             stressCases.Add(ReadList(cell, ref rest));
         }
 
-        return new CellResult(cell, estimates, error) { Noise = residuals, Worlds = stressCases };
+        return new CellResult(cell, estimates, error) { Residuals = residuals, StressCases = stressCases };
     }
 
     /// <summary>Computes the hash of a campaign's results: SHA-256 over their canonical bytes, in cell order.</summary>
@@ -127,7 +127,7 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
         return hash.ToString();
     }
 
-    private static int BytesOfList(int estimates) => 4 + estimates * 36;
+    private static int GetListByteCount(int estimates) => 4 + estimates * 36;
 
     private static void Write(Estimate[] estimates, ref Span<byte> to)
     {
@@ -144,10 +144,10 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
         }
     }
 
-    private static float[][] ReadNoise(long cell, ref ReadOnlySpan<byte> from)
+    private static float[][] ReadResiduals(long cell, ref ReadOnlySpan<byte> from)
     {
         var count = BinaryPrimitives.ReadInt32LittleEndian(from);
-        if (count < 0 || from.Length - 4 < count * 4L * SharedNoise.Groups)
+        if (count < 0 || from.Length - 4 < count * 4L * BatchResiduals.BatchCount)
         {
             throw new InvalidDataException($"the result of cell {cell} is truncated");
         }
@@ -156,8 +156,8 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
         var residuals = new float[count][];
         for (var i = 0; i < count; i++)
         {
-            residuals[i] = new float[SharedNoise.Groups];
-            for (var g = 0; g < SharedNoise.Groups; g++, from = from[4..])
+            residuals[i] = new float[BatchResiduals.BatchCount];
+            for (var g = 0; g < BatchResiduals.BatchCount; g++, from = from[4..])
             {
                 residuals[i][g] = BinaryPrimitives.ReadSingleLittleEndian(from);
             }

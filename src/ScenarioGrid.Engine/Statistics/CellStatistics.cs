@@ -5,7 +5,7 @@ public static class CellStatistics
 {
     /// <summary>Returns the statistics with these names.</summary>
     /// <exception cref="ArgumentException">There is no statistic of that name.</exception>
-    public static Statistic[] Named(IReadOnlyList<string> names) =>
+    public static Statistic[] FromNames(IReadOnlyList<string> names) =>
         [.. names.Select(n => StatisticCatalog.Find(n)
             ?? throw new ArgumentException($"there is no statistic '{n}'", nameof(names)))];
 
@@ -13,6 +13,6 @@ public static class CellStatistics
     /// <param name="cell">Number of the cell.</param>
     /// <param name="samples">The values of each measure.</param>
     /// <param name="statistics">The statistics to compute for each measure.</param>
-    public static CellResult Of(long cell, IEnumerable<Sample> samples, Statistic[] statistics) =>
-        new(cell, [.. samples.SelectMany(sample => statistics.Select(s => s.Of(sample)))], null);
+    public static CellResult Compute(long cell, IEnumerable<Sample> samples, Statistic[] statistics) =>
+        new(cell, [.. samples.SelectMany(sample => statistics.Select(s => s.Evaluate(sample)))], null);
 }

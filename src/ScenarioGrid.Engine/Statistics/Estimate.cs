@@ -16,7 +16,7 @@ public readonly record struct Estimate(double Value, double Low, double High, do
     public const double Confidence = 0.95;
 
     /// <summary>One-sided confidence level of each bound (0.975).</summary>
-    public const double Upper = (1 + Confidence) / 2;
+    public const double OneSidedLevel = (1 + Confidence) / 2;
 
     /// <summary>The normal quantile at 0.975: half the width of a normal 95 % interval, in standard errors.</summary>
     internal const double Z = 1.959963984540054;
@@ -35,16 +35,16 @@ public readonly record struct Estimate(double Value, double Low, double High, do
         new(value, double.NegativeInfinity, double.PositiveInfinity, double.PositiveInfinity, paths);
 
     /// <summary>Clamps the confidence interval to the bounds of the measure.</summary>
-    internal Estimate Within(Sample sample) => this with
+    internal Estimate ClampTo(Sample sample) => this with
     {
-        Low = Math.Max(Low, Math.Min(sample.Lowest, Value)), High = Math.Min(High, Math.Max(sample.Highest, Value)),
+        Low = Math.Max(Low, Math.Min(sample.LowerBound, Value)), High = Math.Min(High, Math.Max(sample.UpperBound, Value)),
     };
 
     /// <summary>Creates the interval value ± t * error, using Student's t with the given degrees of freedom.</summary>
     public static Estimate Symmetric(double value, double error, double degreesOfFreedom, int paths)
     {
         // With zero standard error the interval has zero width, however large t is.
-        var half = error > 0 ? StudentT.Quantile(Upper, degreesOfFreedom) * error : 0;
+        var half = error > 0 ? StudentT.Quantile(OneSidedLevel, degreesOfFreedom) * error : 0;
         return new Estimate(value, value - half, value + half, error, paths);
     }
 }

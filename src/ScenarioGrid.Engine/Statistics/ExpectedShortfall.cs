@@ -17,14 +17,14 @@ namespace ScenarioGrid.Engine.Statistics;
 /// </para>
 /// </remarks>
 [Statistic("es{percent}", "es90", "es95", "es99")]
-public sealed class ExpectedShortfall(string name, decimal percent) : Statistic(name), ILedStatistic
+public sealed class ExpectedShortfall(string name, decimal percent) : Statistic(name), IWeightedStatistic
 {
     private readonly double _tail = (double)((100 - percent) / 100);
 
     public override string Definition =>
         FormattableString.Invariant($"Mean of the highest {100 - percent} % of the paths.");
 
-    public override string Words(string measure) =>
+    public override string GetLabel(string measure) =>
         FormattableString.Invariant($"{measure} in the worst {100 - percent} % of cases");
 
     internal override Func<double, double> Influence(Sample sample)
@@ -33,9 +33,9 @@ public sealed class ExpectedShortfall(string name, decimal percent) : Statistic(
         return value => Math.Max(0, value - quantile);
     }
 
-    Estimate ILedStatistic.Of(Sample sample, LedPaths weighted)
+    Estimate IWeightedStatistic.EvaluateWeighted(Sample sample, WeightedSample weighted)
     {
-        var quantile = weighted.Exceeded(_tail).Value;
+        var quantile = weighted.UpperQuantile(_tail).Value;
         var (value, low, high, error, paths) = weighted.Mean(path => Math.Max(0, path - quantile));
         return new Estimate(
             quantile + value / _tail, quantile + low / _tail, quantile + high / _tail, error / _tail, paths);
@@ -60,11 +60,11 @@ public sealed class ExpectedShortfall(string name, decimal percent) : Statistic(
         var value = origin + sum.Value / k;
         var estimate = k < 2 || !sample.IsFinite
             ? Estimate.Unbounded(value, n)
-            : Estimate.Symmetric(value, Error(sorted, Math.Max(0, n - whole - 1)), k - 1, n);
-        return estimate.Within(sample);
+            : Estimate.Symmetric(value, ComputeStandardError(sorted, Math.Max(0, n - whole - 1)), k - 1, n);
+        return estimate.ClampTo(sample);
     }
 
-    private double Error(ReadOnlySpan<double> sorted, int first)
+    private double ComputeStandardError(ReadOnlySpan<double> sorted, int first)
     {
         var n = (double)sorted.Length;
         var threshold = sorted[first];

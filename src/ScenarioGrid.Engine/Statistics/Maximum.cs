@@ -8,7 +8,7 @@ public sealed class Maximum() : Statistic("max")
     public override string Definition =>
         "Largest value over the simulated paths (exact for them, no inference beyond).";
 
-    public override string Words(string measure) => $"highest {measure} of all cases";
+    public override string GetLabel(string measure) => $"highest {measure} of all cases";
 
-    protected override Estimate Compute(Sample sample) => Estimate.Exact(sample.Greatest, sample.Paths);
+    protected override Estimate Compute(Sample sample) => Estimate.Exact(sample.Max, sample.Paths);
 }

@@ -6,16 +6,16 @@ namespace ScenarioGrid.Engine.Statistics;
 /// <c>prob</c> instead. With a single path or an infinite value, the interval is unbounded.
 /// </remarks>
 [Statistic("mean")]
-public sealed class Mean() : Statistic("mean"), ILedStatistic
+public sealed class Mean() : Statistic("mean"), IWeightedStatistic
 {
     public override string Definition => "Arithmetic mean over all paths.";
 
-    public override string Words(string measure) => $"{measure} on average";
+    public override string GetLabel(string measure) => $"{measure} on average";
 
     internal override Func<double, double> Influence(Sample sample) => value => value;
 
-    Estimate ILedStatistic.Of(Sample sample, LedPaths weighted) =>
-        weighted.Mean(value => value, isSigned: sample.Least < 0);
+    Estimate IWeightedStatistic.EvaluateWeighted(Sample sample, WeightedSample weighted) =>
+        weighted.Mean(value => value, isSigned: sample.Min < 0);
 
     protected override Estimate Compute(Sample sample)
     {
@@ -24,6 +24,6 @@ public sealed class Mean() : Statistic("mean"), ILedStatistic
             ? Estimate.Unbounded(sample.Mean, sample.Paths)
             : Estimate.Symmetric(
                 sample.Mean, Math.Sqrt(sample.SquaredDeviations / (n - 1) / n), n - 1, sample.Paths);
-        return estimate.Within(sample);
+        return estimate.ClampTo(sample);
     }
 }

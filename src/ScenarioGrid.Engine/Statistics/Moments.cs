@@ -14,7 +14,7 @@ public readonly record struct Moments(long Count, double Mean, double SquaredDev
     public double Variance => Count < 2 ? 0 : SquaredDeviations / (Count - 1);
 
     /// <summary>Computes the moments of one block, summing in the given order.</summary>
-    public static Moments Of(ReadOnlySpan<double> values)
+    public static Moments Compute(ReadOnlySpan<double> values)
     {
         if (values.IsEmpty)
         {
@@ -42,7 +42,7 @@ public readonly record struct Moments(long Count, double Mean, double SquaredDev
     public static double Correlation(ReadOnlySpan<double> first, ReadOnlySpan<double> second)
     {
         ArgumentOutOfRangeException.ThrowIfNotEqual(second.Length, first.Length);
-        Moments a = Of(first), b = Of(second);
+        Moments a = Compute(first), b = Compute(second);
         var products = new CompensatedSum();
         for (var i = 0; i < first.Length; i++)
         {

@@ -13,7 +13,7 @@ public static class PairedDifference
     /// <param name="cell">Values of one cell in path order.</param>
     /// <param name="reference">Values of the other cell, same paths in the same order.</param>
     /// <exception cref="ArgumentException">The lengths differ, are 0, or a difference is not a number.</exception>
-    public static Estimate Of(ReadOnlySpan<double> cell, ReadOnlySpan<double> reference)
+    public static Estimate Compute(ReadOnlySpan<double> cell, ReadOnlySpan<double> reference)
     {
         if (cell.Length != reference.Length)
         {
@@ -28,6 +28,6 @@ public static class PairedDifference
             differences[path] = cell[path] == reference[path] ? 0 : cell[path] - reference[path];
         }
 
-        return new Mean().Of(new Sample(differences));
+        return new Mean().Evaluate(new Sample(differences));
     }
 }

@@ -11,6 +11,6 @@ public static class PresentValue
     /// <summary>Computes the present value of annual cash flows.</summary>
     /// <param name="rate">The annual discount rate, as a fraction.</param>
     /// <param name="flows">The cash flows, one at the end of each year.</param>
-    public static double Of(double rate, params IEnumerable<double> flows) =>
+    public static double Compute(double rate, params IEnumerable<double> flows) =>
         flows.Reverse().Aggregate(0.0, (later, flow) => (flow + later) / (1 + rate));
 }

@@ -8,17 +8,17 @@ namespace ScenarioGrid.Engine.Statistics;
 /// of n) therefore still counts as uncertain when cells are compared.
 /// </remarks>
 [Statistic("prob")]
-public sealed class Probability() : Statistic("prob"), ILedStatistic
+public sealed class Probability() : Statistic("prob"), IWeightedStatistic
 {
     public override string Definition => "Share of the paths on which the measure is above 0.";
 
-    public override string Words(string measure) => $"chance of {measure}";
+    public override string GetLabel(string measure) => $"chance of {measure}";
 
-    public override bool BoundsTheUnseen => true;
+    public override bool BoundsUnobservedEvents => true;
 
     internal override Func<double, double> Influence(Sample sample) => value => value > 0 ? 1 : 0;
 
-    Estimate ILedStatistic.Of(Sample sample, LedPaths weighted) => weighted.Odds(value => value > 0);
+    Estimate IWeightedStatistic.EvaluateWeighted(Sample sample, WeightedSample weighted) => weighted.Probability(value => value > 0);
 
     protected override Estimate Compute(Sample sample)
     {
@@ -32,8 +32,8 @@ public sealed class Probability() : Statistic("prob"), ILedStatistic
         }
 
         var hits = paths.Length - first;
-        var lower = Proportion.LowerBound(hits, paths.Length, Estimate.Upper);
-        var upper = Proportion.UpperBound(hits, paths.Length, Estimate.Upper);
+        var lower = Proportion.LowerBound(hits, paths.Length, Estimate.OneSidedLevel);
+        var upper = Proportion.UpperBound(hits, paths.Length, Estimate.OneSidedLevel);
         return new Estimate(
             (double)hits / paths.Length, lower, upper, (upper - lower) / (2 * Estimate.Z), paths.Length);
     }

@@ -17,14 +17,14 @@ namespace ScenarioGrid.Engine.Statistics;
 /// </para>
 /// </remarks>
 [Statistic("p{percent}", "p1", "p5", "p25", "p50", "p75", "p90", "p95", "p99", "p99.9")]
-public sealed class Quantile(string name, decimal percent) : Statistic(name), ILedStatistic
+public sealed class Quantile(string name, decimal percent) : Statistic(name), IWeightedStatistic
 {
     private readonly double _share = (double)(percent / 100);
 
     public override string Definition =>
         FormattableString.Invariant($"Smallest value that at least {percent} % of the paths do not exceed.");
 
-    public override string Words(string measure)
+    public override string GetLabel(string measure)
     {
         if (percent == 50)
         {
@@ -41,7 +41,7 @@ public sealed class Quantile(string name, decimal percent) : Statistic(name), IL
         return FormattableString.Invariant($"{measure} in {part / shared:#,0} of {whole / shared:#,0} cases at most");
     }
 
-    public override bool BoundsTheUnseen => true;
+    public override bool BoundsUnobservedEvents => true;
 
     internal override Func<double, double> Influence(Sample sample)
     {
@@ -49,17 +49,17 @@ public sealed class Quantile(string name, decimal percent) : Statistic(name), IL
         return value => value > quantile ? 1 : 0;
     }
 
-    Estimate ILedStatistic.Of(Sample sample, LedPaths weighted) => weighted.Exceeded((double)(1 - percent / 100));
+    Estimate IWeightedStatistic.EvaluateWeighted(Sample sample, WeightedSample weighted) => weighted.UpperQuantile((double)(1 - percent / 100));
 
     protected override Estimate Compute(Sample sample)
     {
         var n = sample.Paths;
-        var low = FirstRank(n, 1 - Estimate.Upper, strict: true) - 1;
-        var high = FirstRank(n, Estimate.Upper, strict: false);
+        var low = FirstRank(n, 1 - Estimate.OneSidedLevel, strict: true) - 1;
+        var high = FirstRank(n, Estimate.OneSidedLevel, strict: false);
         var lower = low >= 1 ? sample.Sorted[low - 1] : double.NegativeInfinity;
         var upper = high <= n ? sample.Sorted[high - 1] : double.PositiveInfinity;
         var error = upper == lower ? 0 : (upper - lower) / (2 * Estimate.Z);
-        return new Estimate(sample.Quantile(_share), lower, upper, error, n).Within(sample);
+        return new Estimate(sample.Quantile(_share), lower, upper, error, n).ClampTo(sample);
     }
 
     /// <summary>

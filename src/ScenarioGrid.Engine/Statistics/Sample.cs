@@ -22,7 +22,7 @@ public sealed class Sample
             throw new ArgumentException("a sample needs at least one path", nameof(values));
         }
 
-        (Lowest, Highest) = (lowest, highest);
+        (LowerBound, UpperBound) = (lowest, highest);
         var valid = new double[values.Length];
         var count = 0;
         foreach (var value in values)
@@ -35,20 +35,20 @@ public sealed class Sample
         }
 
         _sorted = count == valid.Length ? valid : valid[..count];
-        (Mean, SquaredDeviations, FourthPowers) = Powers(_sorted);
+        (Mean, SquaredDeviations, FourthPowers) = ComputeCentralSums(_sorted);
         Array.Sort(_sorted);
     }
 
     /// <summary>
     /// The weighted values from importance splitting, or null. If present, statistics are computed from them.
     /// </summary>
-    public LedPaths? Led { get; init; }
+    public WeightedSample? Weighted { get; init; }
 
     /// <summary>Lower bound of the measure, or -infinity if it has none.</summary>
-    public double Lowest { get; }
+    public double LowerBound { get; }
 
     /// <summary>Upper bound of the measure, or +infinity if it has none.</summary>
-    public double Highest { get; }
+    public double UpperBound { get; }
 
     /// <summary>Number of paths that have a value. It is 0 if the measured event never occurred.</summary>
     public int Paths => _sorted.Length;
@@ -57,13 +57,13 @@ public sealed class Sample
     public ReadOnlySpan<double> Sorted => _sorted;
 
     /// <summary>Smallest value.</summary>
-    public double Least => _sorted[0];
+    public double Min => _sorted[0];
 
     /// <summary>Largest value.</summary>
-    public double Greatest => _sorted[^1];
+    public double Max => _sorted[^1];
 
     /// <summary>True when no value is infinite.</summary>
-    public bool IsFinite => double.IsFinite(Least) && double.IsFinite(Greatest);
+    public bool IsFinite => double.IsFinite(Min) && double.IsFinite(Max);
 
     /// <summary>
     /// Arithmetic mean. It is infinite if there are infinite values of one sign, and NaN if both signs occur.
@@ -101,7 +101,7 @@ public sealed class Sample
         return (long)Math.Clamp(rank, 1, n);
     }
 
-    private static CentralSums Powers(ReadOnlySpan<double> values)
+    private static CentralSums ComputeCentralSums(ReadOnlySpan<double> values)
     {
         var sum = new CompensatedSum();
         foreach (var value in values)

@@ -10,7 +10,7 @@ public sealed class StandardDeviation() : Statistic("sd")
 {
     public override string Definition => "Standard deviation over all paths (divisor n - 1).";
 
-    public override string Words(string measure) => $"standard deviation of {measure}";
+    public override string GetLabel(string measure) => $"standard deviation of {measure}";
 
     internal override Func<double, double> Influence(Sample sample) => value =>
         (value - sample.Mean) * (value - sample.Mean);

@@ -18,10 +18,10 @@ public abstract class Statistic(string name)
     public abstract string Definition { get; }
 
     /// <summary>Returns the display label of this statistic for the given measure label.</summary>
-    public abstract string Words(string measure);
+    public abstract string GetLabel(string measure);
 
     /// <summary>Estimates the statistic from a sample, in the unit of the measure.</summary>
-    public Estimate Of(Sample sample)
+    public Estimate Evaluate(Sample sample)
     {
         ArgumentNullException.ThrowIfNull(sample);
         if (sample.Paths == 0)
@@ -29,14 +29,14 @@ public abstract class Statistic(string name)
             return Estimate.NoData;
         }
 
-        return sample.Led is { } weighted ? ((ILedStatistic)this).Of(sample, weighted).Within(sample) : Compute(sample);
+        return sample.Weighted is { } weighted ? ((IWeightedStatistic)this).EvaluateWeighted(sample, weighted).ClampTo(sample) : Compute(sample);
     }
 
     /// <summary>
     /// True if the confidence interval allows for events that were not observed on any path. For other statistics, an
     /// unobserved event gives an interval of zero width.
     /// </summary>
-    public virtual bool BoundsTheUnseen => false;
+    public virtual bool BoundsUnobservedEvents => false;
 
     /// <summary>
     /// Returns the influence function of the statistic, up to an offset and a scale factor. It is 0 for statistics
@@ -49,10 +49,10 @@ public abstract class Statistic(string name)
 }
 
 /// <summary>A statistic that can be estimated from the weighted paths of importance splitting.</summary>
-internal interface ILedStatistic
+internal interface IWeightedStatistic
 {
     /// <summary>Estimates the statistic from a weighted sample with at least one path.</summary>
-    Estimate Of(Sample sample, LedPaths weighted);
+    Estimate EvaluateWeighted(Sample sample, WeightedSample weighted);
 }
 
 /// <summary>

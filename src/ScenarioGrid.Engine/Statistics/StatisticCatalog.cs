@@ -18,7 +18,7 @@ public static class StatisticCatalog
     ];
 
     /// <summary>The statistics that a label can refer to. Families are enumerated in steps of 0.1 %.</summary>
-    private static readonly Lazy<IReadOnlyList<Statistic>> Tellable = new(() =>
+    private static readonly Lazy<IReadOnlyList<Statistic>> LabelCandidates = new(() =>
     [
         .. Known.SelectMany(k => k.Examples.Count == 0 ? [k.Name] : Enumerable.Range(1, 999).Select(tenths =>
             k.Name.Replace(Placeholder, (tenths / 10m).ToString("0.#", CultureInfo.InvariantCulture),
@@ -44,7 +44,7 @@ public static class StatisticCatalog
 
             if (isFamily
                 && name.StartsWith(pattern[..^Placeholder.Length], StringComparison.Ordinal)
-                && Percent(name[(pattern.Length - Placeholder.Length)..]) is { } percent)
+                && ParsePercent(name[(pattern.Length - Placeholder.Length)..]) is { } percent)
             {
                 return (Statistic)Activator.CreateInstance(type, name, percent)!;
             }
@@ -56,11 +56,11 @@ public static class StatisticCatalog
     /// <summary>
     /// Splits a display label into its statistic and the label of its measure. Returns null if no statistic matches.
     /// </summary>
-    public static (Statistic Statistic, string Measure)? Told(string label)
+    public static (Statistic Statistic, string Measure)? ParseLabel(string label)
     {
-        foreach (var statistic in Tellable.Value)
+        foreach (var statistic in LabelCandidates.Value)
         {
-            var affixes = statistic.Words("\n").Split('\n');
+            var affixes = statistic.GetLabel("\n").Split('\n');
             if (label.Length > affixes[0].Length + affixes[1].Length
                 && label.StartsWith(affixes[0], StringComparison.OrdinalIgnoreCase)
                 && label.EndsWith(affixes[1], StringComparison.OrdinalIgnoreCase))
@@ -75,7 +75,7 @@ public static class StatisticCatalog
     /// <summary>
     /// Parses a percentage between 0 and 100 in canonical form. Accepts 5, 99.9 and 0.1, but not 05, 99.90 or 1e1.
     /// </summary>
-    private static decimal? Percent(string text) =>
+    private static decimal? ParsePercent(string text) =>
         text.Length <= 12
         && decimal.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var percent)
         && percent is > 0 and < 100

@@ -12,11 +12,11 @@ namespace ScenarioGrid.Engine.Yaml;
 public static class CanonicalText
 {
     /// <summary>Returns the canonical text, or the unchanged text if it cannot be parsed.</summary>
-    public static string Of(string text)
+    public static string From(string text)
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         var root = SpecReader.Read("campaign", Encoding.UTF8.GetBytes(text), problems);
-        if (root is null || problems.Any)
+        if (root is null || problems.HasErrors)
         {
             return text;
         }

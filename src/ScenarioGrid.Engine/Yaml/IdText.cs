@@ -17,7 +17,7 @@ public static class IdText
             {
                 var kind = rune.IsAscii ? "control" : "non-ASCII";
                 var code = rune.Value.ToString("X4", CultureInfo.InvariantCulture);
-                return new Fault("ID_CHARS", $"{Problem.Quote(id)} contains the {kind} character U+{code}", offset);
+                return new Fault("ID_CHARS", $"{Diagnostic.Quote(id)} contains the {kind} character U+{code}", offset);
             }
 
             offset += rune.Utf16SequenceLength;

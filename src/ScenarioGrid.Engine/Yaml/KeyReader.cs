@@ -3,9 +3,9 @@ using ScenarioGrid.Engine.Diagnostics;
 namespace ScenarioGrid.Engine.Yaml;
 
 /// <summary>The reader of map keys. It reports keys that are missing, unknown or of the wrong type.</summary>
-public sealed class KeyReader(Problems problems)
+public sealed class KeyReader(DiagnosticBag problems)
 {
-    public Problems Problems => problems;
+    public DiagnosticBag Problems => problems;
 
     /// <summary>Reports every key that is not among the known ones.</summary>
     public void CheckKnown(SpecMap? map, IReadOnlyCollection<string> known)
@@ -14,17 +14,17 @@ public sealed class KeyReader(Problems problems)
         {
             if (!known.Contains(entry.Key))
             {
-                Unknown(map!, entry, known);
+                ReportUnknown(map!, entry, known);
             }
         }
     }
 
     /// <summary>Reports one unknown key.</summary>
-    public void Unknown(SpecMap map, SpecEntry entry, IEnumerable<string> known)
+    public void ReportUnknown(SpecMap map, SpecEntry entry, IEnumerable<string> known)
     {
         var text = Suggestion.Text(entry.Key, known);
         var allowed = text.Length > 0 ? text : $" (known here: {string.Join(", ", known.Take(40))})";
-        var message = $"unknown key {Problem.Quote(entry.Key)}{allowed}";
+        var message = $"unknown key {Diagnostic.Quote(entry.Key)}{allowed}";
         problems.Add(map.File, entry.Line, entry.Column, "UNKNOWN_KEY", message);
     }
 
@@ -66,7 +66,7 @@ public sealed class KeyReader(Problems problems)
         }
 
         return Text(map, key) is { } scalar
-            && NumberText.Integer(key, scalar.Text, min, max).TryGet(scalar, problems, out var number)
+            && NumberText.ParseInteger(key, scalar.Text, min, max).TryGet(scalar, problems, out var number)
             ? number
             : min;
     }
@@ -85,11 +85,11 @@ public sealed class KeyReader(Problems problems)
     }
 
     /// <summary>Validates a user-defined name, which has letters, digits, _ and - and starts with a letter.</summary>
-    public bool IsName(string file, int line, int column, string name)
+    public bool ValidateName(string file, int line, int column, string name)
     {
         if (IdText.Check(name) is { } error)
         {
-            problems.Settle(file, line, column, error.Code, error.Message);
+            problems.AddRootCause(file, line, column, error.Code, error.Message);
             return false;
         }
 
@@ -100,7 +100,7 @@ public sealed class KeyReader(Problems problems)
         }
 
         problems.Add(file, line, column, "NAME",
-            $"{Problem.Quote(name)} is not a valid name; use at most 64 letters, digits, _ and -, "
+            $"{Diagnostic.Quote(name)} is not a valid name; use at most 64 letters, digits, _ and -, "
             + "starting with a letter");
         return false;
     }

@@ -11,10 +11,10 @@ namespace ScenarioGrid.Engine.Yaml;
 /// not nest. Its purpose is to keep hostile files away from the parser, and it may miscount in unusual text.
 /// <see cref="SpecReader"/> enforces the exact limit on the parser's events.
 /// </remarks>
-internal sealed class NestingScan(string file, string text, Problems problems)
+internal sealed class NestingScan(string file, string text, DiagnosticBag problems)
 {
     /// <summary>Maximum number of lists and maps that may enclose a value.</summary>
-    public const int DepthMax = 32;
+    public const int MaxDepth = 32;
 
     /// <summary>The message of code <c>YAML_DEPTH</c>.</summary>
     public const string DepthMessage = "lists and maps are nested more than 32 levels deep";
@@ -37,21 +37,21 @@ internal sealed class NestingScan(string file, string text, Problems problems)
     private int ParentColumn => _blocks.Count > 0 ? _blocks[^1].Column : -1;
 
     /// <summary>Scans the whole text. Returns false if an error was reported.</summary>
-    public bool Passes()
+    public bool Scan()
     {
         while (_position < text.Length && !_isTooDeep)
         {
-            Line();
+            ScanLine();
         }
 
         return !_isTooDeep && !_hasTabs;
     }
 
-    private void Line()
+    private void ScanLine()
     {
-        _position = After(_position, " ");
+        _position = IndexAfter(_position, " ");
         var indent = Column;
-        var content = After(_position, " \t");
+        var content = IndexAfter(_position, " \t");
         var first = Peek(content);
         var isText = _blockTextParent is { } parent && (indent > parent || first == '\n');
         _blockTextParent = isText ? _blockTextParent : null;
@@ -69,9 +69,9 @@ internal sealed class NestingScan(string file, string text, Problems problems)
             _position = content;
         }
 
-        if (indent == 0 && (first == '%' || IsDocumentMark()))
+        if (indent == 0 && (first == '%' || IsDocumentMarker()))
         {
-            DocumentMark(first);
+            SkipDocumentMarker(first);
         }
         else if (_flowDepth == 0 && !(_isPlain && indent > ParentColumn))
         {
@@ -81,10 +81,10 @@ internal sealed class NestingScan(string file, string text, Problems problems)
             Leave(indent);
         }
 
-        Content();
+        ScanContent();
     }
 
-    private void DocumentMark(char first)
+    private void SkipDocumentMarker(char first)
     {
         _blocks.Clear();
         _flowDepth = 0;
@@ -94,7 +94,7 @@ internal sealed class NestingScan(string file, string text, Problems problems)
         _position = first == '%' ? EndOfLine() : _position + 3;
     }
 
-    private void Content()
+    private void ScanContent()
     {
         while (_position < text.Length && text[_position] != '\n' && !_isTooDeep)
         {
@@ -110,18 +110,18 @@ internal sealed class NestingScan(string file, string text, Problems problems)
             }
             else if (_isNodeStart)
             {
-                NodeStart(c);
+                ScanNodeStart(c);
             }
             else
             {
-                AfterNodeStart(c);
+                ScanInsideNode(c);
             }
         }
 
         NextLine();
     }
 
-    private void NodeStart(char c)
+    private void ScanNodeStart(char c)
     {
         _nodeColumn = _nodeColumn < 0 ? Column : _nodeColumn;
         if (c is '-' or '?' or ':' && IsBlank(_position + 1))
@@ -136,7 +136,7 @@ internal sealed class NestingScan(string file, string text, Problems problems)
         }
         else if (c is '"' or '\'')
         {
-            Quoted(c);
+            SkipQuotedScalar(c);
             _isNodeStart = false;
         }
         else if (c is '|' or '>' && _flowDepth == 0)
@@ -153,7 +153,7 @@ internal sealed class NestingScan(string file, string text, Problems problems)
                 _position++;
             }
         }
-        else if (!Bracket(c))
+        else if (!TryScanBracket(c))
         {
             _isNodeStart = _flowDepth > 0 && c == ',';
             _isPlain = !_isNodeStart;
@@ -161,11 +161,11 @@ internal sealed class NestingScan(string file, string text, Problems problems)
         }
     }
 
-    private void AfterNodeStart(char c)
+    private void ScanInsideNode(char c)
     {
         if (_flowDepth > 0)
         {
-            if (Bracket(c))
+            if (TryScanBracket(c))
             {
                 return;
             }
@@ -189,7 +189,7 @@ internal sealed class NestingScan(string file, string text, Problems problems)
         _position++;
     }
 
-    private bool Bracket(char c)
+    private bool TryScanBracket(char c)
     {
         if (c is '[' or '{')
         {
@@ -212,7 +212,7 @@ internal sealed class NestingScan(string file, string text, Problems problems)
         return true;
     }
 
-    private void Quoted(char quote)
+    private void SkipQuotedScalar(char quote)
     {
         _position++;
         while (_position < text.Length)
@@ -265,21 +265,21 @@ internal sealed class NestingScan(string file, string text, Problems problems)
 
     private void CheckDepth(int column)
     {
-        if (_blocks.Count + _flowDepth > DepthMax)
+        if (_blocks.Count + _flowDepth > MaxDepth)
         {
             problems.Add(file, _line, column + 1, "YAML_DEPTH", DepthMessage);
             _isTooDeep = true;
         }
     }
 
-    private bool IsDocumentMark() =>
+    private bool IsDocumentMarker() =>
         text.AsSpan(_position) is ['-', '-', '-', ..] or ['.', '.', '.', ..] && IsBlank(_position + 3);
 
     private char Peek(int index) => index < text.Length ? text[index] : '\n';
 
     private bool IsBlank(int index) => Peek(index) is ' ' or '\t' or '\n';
 
-    private int After(int start, string skipped)
+    private int IndexAfter(int start, string skipped)
     {
         var length = text.AsSpan(start).IndexOfAnyExcept(skipped);
         return length < 0 ? text.Length : start + length;

@@ -20,7 +20,7 @@ public static class NumberText
     /// The number, or an error: <c>NUMBER_FORMAT</c>, <c>NOT_FINITE</c>, or <c>RANGE</c> if a non-zero number is
     /// smaller in magnitude than 5e-324.
     /// </returns>
-    public static Parsed<double> Real(string key, string text)
+    public static Parsed<double> ParseReal(string key, string text)
     {
         if (IsNotFinite(text))
         {
@@ -29,8 +29,8 @@ public static class NumberText
 
         var length = Scan(text, out _);
         return length > 0 && length == text.Length
-            ? Finite(key, text)
-            : BadFormat with { Offset = FaultOffset(text, length) };
+            ? ParseFinite(key, text)
+            : BadFormat with { Offset = GetErrorOffset(text, length) };
     }
 
     /// <summary>Reads an integer within bounds. <c>32k</c> means 32,000 and <c>1M</c> means one million.</summary>
@@ -39,7 +39,7 @@ public static class NumberText
     /// <param name="min">Smallest allowed number.</param>
     /// <param name="max">Largest allowed number.</param>
     /// <returns>The number, or an error: <c>NUMBER_FORMAT</c>, <c>NOT_FINITE</c> or <c>INT_RANGE</c>.</returns>
-    public static Parsed<long> Integer(string key, string text, long min, long max)
+    public static Parsed<long> ParseInteger(string key, string text, long min, long max)
     {
         if (IsNotFinite(text))
         {
@@ -55,7 +55,7 @@ public static class NumberText
         };
         if (length == 0 || length + (factor > 1 ? 1 : 0) != text.Length || integerLength != length)
         {
-            return BadFormat with { Offset = FaultOffset(text, Math.Min(length, integerLength)) };
+            return BadFormat with { Offset = GetErrorOffset(text, Math.Min(length, integerLength)) };
         }
 
         var isLong = long.TryParse(
@@ -66,7 +66,7 @@ public static class NumberText
     }
 
     /// <summary>Reads <c>true</c> or <c>false</c>. Anything else is a <c>BOOL_FORMAT</c> error.</summary>
-    public static Parsed<bool> Boolean(string text) => text switch
+    public static Parsed<bool> ParseBoolean(string text) => text switch
     {
         "true" => true,
         "false" => false,
@@ -79,7 +79,7 @@ public static class NumberText
     internal static int Scan(ReadOnlySpan<char> text, out int integerLength)
     {
         var sign = text is ['-', ..] ? 1 : 0;
-        var end = sign + Digits(text[sign..]);
+        var end = sign + CountDigits(text[sign..]);
         integerLength = end;
         var hasNeedlessZero = end > sign + 1 && text[sign] == '0';
         if (end == sign || hasNeedlessZero)
@@ -88,7 +88,7 @@ public static class NumberText
             return 0;
         }
 
-        if (end < text.Length && text[end] == '.' && Digits(text[(end + 1)..]) is > 0 and var fraction)
+        if (end < text.Length && text[end] == '.' && CountDigits(text[(end + 1)..]) is > 0 and var fraction)
         {
             end += 1 + fraction;
         }
@@ -96,7 +96,7 @@ public static class NumberText
         if (end < text.Length && text[end] is 'e' or 'E')
         {
             var exponent = end + 1 < text.Length && text[end + 1] is '+' or '-' ? end + 2 : end + 1;
-            var digits = Digits(text[exponent..]);
+            var digits = CountDigits(text[exponent..]);
             end = digits > 0 ? exponent + digits : end;
         }
 
@@ -104,7 +104,7 @@ public static class NumberText
     }
 
     /// <summary>Converts text that <see cref="Scan"/> accepts to a finite number.</summary>
-    internal static Parsed<double> Finite(string key, string number)
+    internal static Parsed<double> ParseFinite(string key, string number)
     {
         var value = double.Parse(number, NumberStyles.Float, CultureInfo.InvariantCulture);
         if (!double.IsFinite(value))
@@ -140,9 +140,9 @@ public static class NumberText
 
     internal static Fault NotFinite(string key) => new("NOT_FINITE", $"{key} must be a finite number");
 
-    private static int FaultOffset(string text, int length) => Math.Min(length, Math.Max(0, text.Length - 1));
+    private static int GetErrorOffset(string text, int length) => Math.Min(length, Math.Max(0, text.Length - 1));
 
-    private static int Digits(ReadOnlySpan<char> text)
+    private static int CountDigits(ReadOnlySpan<char> text)
     {
         var length = text.IndexOfAnyExceptInRange('0', '9');
         return length < 0 ? text.Length : length;

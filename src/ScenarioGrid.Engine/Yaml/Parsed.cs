@@ -13,13 +13,13 @@ public sealed record Fault(string Code, string Message, int Offset = 0);
 public readonly record struct Parsed<T>
     where T : struct
 {
-    private Parsed(T value, Fault? error) => (Value, Fault) = (value, error);
+    private Parsed(T value, Fault? error) => (Value, Error) = (value, error);
 
     /// <summary>The value, or the default of its type if parsing failed.</summary>
     public T Value { get; }
 
     /// <summary>The error, or null if parsing succeeded.</summary>
-    public Fault? Fault { get; }
+    public Fault? Error { get; }
 
     public static implicit operator Parsed<T>(T value) => new(value, null);
 
@@ -29,14 +29,14 @@ public readonly record struct Parsed<T>
     /// <param name="at">The scalar the text came from.</param>
     /// <param name="problems">The collector of errors.</param>
     /// <param name="value">The value, or the default of its type if the method returns false.</param>
-    public bool TryGet(SpecScalar at, Problems problems, out T value)
+    public bool TryGet(SpecScalar at, DiagnosticBag problems, out T value)
     {
         value = Value;
-        if (Fault is { } error)
+        if (Error is { } error)
         {
             problems.Add(at.File, at.Line, at.ColumnOf(error.Offset), error.Code, error.Message);
         }
 
-        return Fault is null;
+        return Error is null;
     }
 }

@@ -42,8 +42,8 @@ public readonly record struct QuantityText(double Number, string Unit, int UnitO
             return NumberText.BadFormat with { Offset = length };
         }
 
-        var number = NumberText.Finite(key, text[..length] + exponent);
-        if (number.Fault is { } error)
+        var number = NumberText.ParseFinite(key, text[..length] + exponent);
+        if (number.Error is { } error)
         {
             return error;
         }
@@ -63,7 +63,7 @@ public readonly record struct QuantityText(double Number, string Unit, int UnitO
     /// If the inverse of the factor is an integer, the number is divided by it. 57 / 100 is the double nearest to 0.57,
     /// but 57 * 0.01 is not.
     /// </remarks>
-    public double Times(double factor)
+    public double ConvertBy(double factor)
     {
         var inverse = Math.Round(1 / factor);
         return factor < 1 && 1 / inverse == factor ? Number / inverse : Number * factor;
@@ -71,7 +71,7 @@ public readonly record struct QuantityText(double Number, string Unit, int UnitO
 
     /// <summary>Creates a <c>UNIT</c> error at the unit symbol, suggesting the nearest known symbol.</summary>
     public Fault UnknownUnit(IReadOnlyCollection<string> symbols) => Unit.Length > 0
-        ? new("UNIT", $"{Problem.Quote(Unit)} is not a unit{Suggestion.Text(Unit, symbols)}", UnitOffset)
+        ? new("UNIT", $"{Diagnostic.Quote(Unit)} is not a unit{Suggestion.Text(Unit, symbols)}", UnitOffset)
         : new("UNIT", "a unit is missing", Math.Max(0, UnitOffset - 1));
 
     private static string Exponent(string rest, IReadOnlyCollection<string> symbols)

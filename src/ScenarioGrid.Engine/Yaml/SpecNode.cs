@@ -44,7 +44,7 @@ public abstract class SpecNode
     public abstract string Shape { get; }
 
     /// <summary>Copies the node under another parent, keeping its location but not its children.</summary>
-    internal abstract SpecNode Under(SpecNode? parent, string segment);
+    internal abstract SpecNode CopyUnder(SpecNode? parent, string segment);
 }
 
 /// <summary>A scalar: a string, number or Boolean value whose type is determined during binding.</summary>
@@ -77,7 +77,7 @@ public sealed class SpecScalar : SpecNode
     /// <param name="offset">Index into <see cref="Text"/>.</param>
     public int ColumnOf(int offset) => _textColumn > 0 ? _textColumn + offset : Column;
 
-    internal override SpecScalar Under(SpecNode? parent, string segment) =>
+    internal override SpecScalar CopyUnder(SpecNode? parent, string segment) =>
         new(parent, segment, File, Line, Column, Text, IsPlain, _textColumn);
 }
 
@@ -101,7 +101,7 @@ public sealed class SpecList : SpecNode
 
     internal void Append(SpecNode item) => _items.Add(item);
 
-    internal override SpecList Under(SpecNode? parent, string segment) => new(parent, segment, File, Line, Column);
+    internal override SpecList CopyUnder(SpecNode? parent, string segment) => new(parent, segment, File, Line, Column);
 }
 
 /// <summary>One key of a map, with its location and its value.</summary>
@@ -144,5 +144,5 @@ public sealed class SpecMap : SpecNode
         _byKey.Add(entry.Key, entry);
     }
 
-    internal override SpecMap Under(SpecNode? parent, string segment) => new(parent, segment, File, Line, Column);
+    internal override SpecMap CopyUnder(SpecNode? parent, string segment) => new(parent, segment, File, Line, Column);
 }

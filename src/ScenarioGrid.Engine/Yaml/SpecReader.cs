@@ -15,17 +15,17 @@ namespace ScenarioGrid.Engine.Yaml;
 public sealed class SpecReader
 {
     /// <summary>Maximum number of nodes in a file, including lists and maps.</summary>
-    public const int NodesMax = 20_000;
+    public const int MaxNodes = 20_000;
 
     private readonly string _file;
     private readonly string _text;
-    private readonly Problems _problems;
+    private readonly DiagnosticBag _problems;
     private readonly Parser _parser;
     private int _nodes;
     private int _depth;
     private bool _hasAlias;
 
-    private SpecReader(string file, string text, Problems problems)
+    private SpecReader(string file, string text, DiagnosticBag problems)
     {
         _file = file;
         _text = text;
@@ -41,10 +41,10 @@ public sealed class SpecReader
     /// The root, or null if no usable tree could be built. A tree may be returned despite errors such as duplicate keys
     /// (the first value is kept) or tags, so that binding can report further errors.
     /// </returns>
-    public static SpecNode? Read(string fileName, ReadOnlySpan<byte> bytes, Problems problems)
+    public static SpecNode? Read(string fileName, ReadOnlySpan<byte> bytes, DiagnosticBag problems)
     {
         var text = SpecText.Decode(fileName, bytes, problems);
-        return text is not null && new NestingScan(fileName, text, problems).Passes()
+        return text is not null && new NestingScan(fileName, text, problems).Scan()
             ? new SpecReader(fileName, text, problems).ReadStream()
             : null;
     }
@@ -57,14 +57,14 @@ public sealed class SpecReader
             var root = ReadDocuments();
             return _hasAlias ? null : root;
         }
-        catch (GaveUpException)
+        catch (ParsingAbortedException)
         {
             return null;
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {
-            var (line, column) = Place(e is YamlException at ? at.Start : _parser.Current?.End ?? Mark.Empty);
-            _problems.Add(_file, line, column, "YAML", Sentence(e is YamlException ? e.Message : "unreadable text"));
+            var (line, column) = GetLocation(e is YamlException at ? at.Start : _parser.Current?.End ?? Mark.Empty);
+            _problems.Add(_file, line, column, "YAML", ToDiagnosticStyle(e is YamlException ? e.Message : "unreadable text"));
             return null;
         }
     }
@@ -105,12 +105,12 @@ public sealed class SpecReader
 
     private SpecNode ReadNode(ParsingEvent node, SpecNode? parent, string segment)
     {
-        Refuse(node);
-        var (line, column) = Place(node.Start);
-        if (++_nodes > NodesMax)
+        RejectAnchorsAndTags(node);
+        var (line, column) = GetLocation(node.Start);
+        if (++_nodes > MaxNodes)
         {
-            Add(node, "SPEC_NODES", string.Create(CultureInfo.InvariantCulture, $"more than {NodesMax} values"));
-            throw new GaveUpException();
+            Add(node, "SPEC_NODES", string.Create(CultureInfo.InvariantCulture, $"more than {MaxNodes} values"));
+            throw new ParsingAbortedException();
         }
 
         return node switch
@@ -124,12 +124,12 @@ public sealed class SpecReader
 
     private SpecScalar ReadScalar(Scalar scalar, SpecNode? parent, string segment)
     {
-        var (line, column) = Place(scalar.Start);
+        var (line, column) = GetLocation(scalar.Start);
         var isPlain = scalar.Style == ScalarStyle.Plain;
         var quotes = isPlain ? 0 : 1;
         var written = scalar.End.Line == scalar.Start.Line ? scalar.End.Column - scalar.Start.Column : -1;
         var textColumn = written == scalar.Value.Length + (2 * quotes) ? column + quotes : 0;
-        CheckControls(scalar);
+        CheckControlCharacters(scalar);
         return new SpecScalar(parent, segment, _file, line, column, scalar.Value, isPlain, textColumn);
     }
 
@@ -153,15 +153,15 @@ public sealed class SpecReader
         {
             // The parser locates the implicit map in [a: b] at 1:1, so the location of its key is used instead.
             var key = _parser.Current!;
-            (line, column) = parent is not null && (line, column) == (1, 1) ? Place(key.Start) : (line, column);
+            (line, column) = parent is not null && (line, column) == (1, 1) ? GetLocation(key.Start) : (line, column);
             map ??= new SpecMap(parent, segment, _file, line, column);
-            Refuse(key);
+            RejectAnchorsAndTags(key);
             var name = ReadKey(key, map);
             Next();
             var value = ReadNode(_parser.Current!, map, name ?? "?");
             if (name is not null)
             {
-                var (keyLine, keyColumn) = Place(key.Start);
+                var (keyLine, keyColumn) = GetLocation(key.Start);
                 Append(map, new SpecEntry(name, keyLine, keyColumn, value));
             }
         }
@@ -184,7 +184,7 @@ public sealed class SpecReader
             return null;
         }
 
-        CheckControls(scalar);
+        CheckControlCharacters(scalar);
         if (scalar.Value.Length == 0)
         {
             Add(key, "YAML_KEY", "a key must be a plain name");
@@ -209,8 +209,8 @@ public sealed class SpecReader
     {
         if (map.TryGetEntry(entry.Key, out var first))
         {
-            var message = $"{Problem.Quote(entry.Key)} is already set at line {first.Line}";
-            _problems.Settle(_file, entry.Line, entry.Column, "DUPLICATE_KEY", message);
+            var message = $"{Diagnostic.Quote(entry.Key)} is already set at line {first.Line}";
+            _problems.AddRootCause(_file, entry.Line, entry.Column, "DUPLICATE_KEY", message);
         }
         else
         {
@@ -218,7 +218,7 @@ public sealed class SpecReader
         }
     }
 
-    private void Refuse(ParsingEvent node)
+    private void RejectAnchorsAndTags(ParsingEvent node)
     {
         var hasAlias = node is AnchorAlias or NodeEvent { Anchor.IsEmpty: false };
         if (hasAlias && !_hasAlias)
@@ -233,7 +233,7 @@ public sealed class SpecReader
         }
     }
 
-    private void CheckControls(Scalar scalar)
+    private void CheckControlCharacters(Scalar scalar)
     {
         if (SpecText.IndexOfControl(scalar.Value) is >= 0 and var index)
         {
@@ -243,10 +243,10 @@ public sealed class SpecReader
 
     private void Descend()
     {
-        if (++_depth > NestingScan.DepthMax)
+        if (++_depth > NestingScan.MaxDepth)
         {
             Add(_parser.Current!, "YAML_DEPTH", NestingScan.DepthMessage);
-            throw new GaveUpException();
+            throw new ParsingAbortedException();
         }
     }
 
@@ -255,19 +255,19 @@ public sealed class SpecReader
 
     private void Add(ParsingEvent at, string code, string message)
     {
-        var (line, column) = Place(at.Start);
-        _problems.Settle(_file, line, column, code, message);
+        var (line, column) = GetLocation(at.Start);
+        _problems.AddRootCause(_file, line, column, code, message);
     }
 
-    private static (int Line, int Column) Place(Mark mark) =>
+    private static (int Line, int Column) GetLocation(Mark mark) =>
         ((int)Math.Max(1, mark.Line), (int)Math.Max(1, mark.Column));
 
-    private static string Sentence(string message)
+    private static string ToDiagnosticStyle(string message)
     {
         message = message.TrimEnd('.');
         return message.Length == 0 ? "unreadable text" : char.ToLowerInvariant(message[0]) + message[1..];
     }
 
     /// <summary>An exception that unwinds the recursion after an error has been reported.</summary>
-    private sealed class GaveUpException : Exception;
+    private sealed class ParsingAbortedException : Exception;
 }

@@ -10,7 +10,7 @@ namespace ScenarioGrid.Engine.Yaml;
 public static class SpecText
 {
     /// <summary>Maximum file size in bytes.</summary>
-    public const int BytesMax = 256 * 1024;
+    public const int MaxBytes = 256 * 1024;
 
     // LF and tab are allowed. U+2028, U+2029 and U+FEFF would make editors and parsers disagree on line numbers.
     private static readonly SearchValues<char> s_controls = SearchValues.Create(
@@ -20,20 +20,20 @@ public static class SpecText
     /// <summary>
     /// Decodes UTF-8 and converts <c>\r\n</c> and <c>\r</c> to <c>\n</c>. Returns null after reporting an error.
     /// </summary>
-    public static string? Decode(string file, ReadOnlySpan<byte> bytes, Problems problems)
+    public static string? Decode(string file, ReadOnlySpan<byte> bytes, DiagnosticBag problems)
     {
-        if (bytes.Length > BytesMax)
+        if (bytes.Length > MaxBytes)
         {
-            problems.Add(file, 1, 1, "SPEC_SIZE", $"the file has {bytes.Length} bytes; the maximum is {BytesMax}");
+            problems.Add(file, 1, 1, "SPEC_SIZE", $"the file has {bytes.Length} bytes; the maximum is {MaxBytes}");
             return null;
         }
 
         bytes = bytes.StartsWith(Encoding.UTF8.Preamble) ? bytes[Encoding.UTF8.Preamble.Length..] : bytes;
         var wellFormed = WellFormedLength(bytes);
-        var text = Normalised(Encoding.UTF8.GetString(bytes[..wellFormed]));
+        var text = NormaliseLineEndings(Encoding.UTF8.GetString(bytes[..wellFormed]));
         if (wellFormed < bytes.Length)
         {
-            var (line, column) = Place(text, text.Length);
+            var (line, column) = GetLocation(text, text.Length);
             problems.Add(file, line, column, "ENCODING", $"byte 0x{bytes[wellFormed]:X2} is not UTF-8");
             return null;
         }
@@ -41,7 +41,7 @@ public static class SpecText
         var control = text.AsSpan().IndexOfAny(s_controls);
         if (control >= 0)
         {
-            var (line, column) = Place(text, control);
+            var (line, column) = GetLocation(text, control);
             problems.Add(file, line, column, "CONTROL_CHAR", ControlMessage(text[control]));
             return null;
         }
@@ -59,10 +59,10 @@ public static class SpecText
     public static string ControlMessage(char control) =>
         string.Create(CultureInfo.InvariantCulture, $"character U+{(int)control:X4} is not allowed");
 
-    private static string Normalised(string text) =>
+    private static string NormaliseLineEndings(string text) =>
         text.Contains('\r') ? text.Replace("\r\n", "\n").Replace('\r', '\n') : text;
 
-    private static (int Line, int Column) Place(string text, int index)
+    private static (int Line, int Column) GetLocation(string text, int index)
     {
         var before = text.AsSpan(0, index);
         return (before.Count('\n') + 1, index - before.LastIndexOf('\n'));

@@ -17,19 +17,19 @@ public interface ICheckGrain : IGrainWithStringKey
     Task<CheckStatus> Poll(string check);
 }
 
-/// <summary>One partition of a model check's state space (<see cref="StatePart"/>). Key: check / partition.</summary>
+/// <summary>One partition of a model check's state space (<see cref="StatePartition"/>). Key: check / partition.</summary>
 [Alias("ScenarioGrid.ICheckPartGrain")]
-public interface ICheckPartGrain : IGrainWithStringKey
+public interface ICheckPartitionGrain : IGrainWithStringKey
 {
     /// <summary>Creates the partition and adds the initial state if this partition owns it.</summary>
     [Alias("StartOwned")]
     [ResponseTimeout("00:01:00")]
-    Task Start(CheckQuestion request, string owner, string check, int partition, int partitionCount);
+    Task Start(CheckRequest request, string owner, string check, int partition, int partitionCount);
 
     /// <summary>Completes the current level of the breadth-first search and returns its statistics.</summary>
     [Alias("NextLevel")]
     [ResponseTimeout("00:01:00")]
-    Task<LevelEnd> NextLevel();
+    Task<LevelSummary> NextLevel();
 
     /// <summary>
     /// Generates the successors of a batch of states and sends each successor to the partition that owns it.
@@ -45,7 +45,7 @@ public interface ICheckPartGrain : IGrainWithStringKey
     /// </summary>
     [Alias("Take")]
     [ResponseTimeout("00:01:00")]
-    Task Take([Immutable] byte[] states);
+    Task Receive([Immutable] byte[] states);
 
     /// <summary>
     /// Returns the smallest state of a level in this partition that is a predecessor of the given state, or null if
@@ -53,7 +53,7 @@ public interface ICheckPartGrain : IGrainWithStringKey
     /// </summary>
     [Alias("Before")]
     [ResponseTimeout("00:10:00")]
-    Task<Found?> Before(int level, ulong low, ulong high);
+    Task<FoundState?> FindPredecessor(int level, ulong low, ulong high);
 
     /// <summary>Releases the partition.</summary>
     [OneWay]

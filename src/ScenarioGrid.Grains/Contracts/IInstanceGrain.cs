@@ -18,15 +18,15 @@ public interface IInstanceGrain : IGrainWithStringKey
     /// FENCED: the instance was already checked out with an equal or higher token.
     /// </exception>
     [Alias("Lend")]
-    ValueTask<Loan> Lend(long fencingToken, string campaign, string contentHash, int instance);
+    ValueTask<InstanceHandle> CheckOut(long fencingToken, string campaign, string contentHash, int instance);
 
     /// <summary>Checks the instance in and records its position in the run. A stale fencing token is ignored.</summary>
     [OneWay]
     [Alias("Return")]
-    ValueTask Return(long fencingToken, long cell, int block, int tick);
+    ValueTask CheckIn(long fencingToken, long cell, int block, int tick);
 
     [Alias("View")]
-    ValueTask<InstanceView> View();
+    ValueTask<InstanceView> Inspect();
 
     /// <summary>Saves the state of the instance. Call this between time slices.</summary>
     /// <exception cref="GridException">BUSY: the instance is checked out.</exception>

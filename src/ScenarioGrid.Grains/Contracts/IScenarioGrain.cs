@@ -32,7 +32,7 @@ public interface IScenarioGrain : IGrainWithStringKey
 /// other errors are infrastructure failures.
 /// </remarks>
 [Alias("ScenarioGrid.IPartGrain")]
-public interface IPartGrain : IGrainWithStringKey
+public interface IPartitionGrain : IGrainWithStringKey
 {
     /// <summary>
     /// Initialises the partition for one block of paths, using the settings of a cell in one stress case.
@@ -56,7 +56,7 @@ public interface IPartGrain : IGrainWithStringKey
     /// </summary>
     /// <exception cref="GridException">LOST_PART: this activation was not started.</exception>
     [Alias("Measures")]
-    Task<LaneBlock[]> Measures();
+    Task<LaneBlock[]> GetMeasures();
 
     /// <summary>Releases the partition.</summary>
     [OneWay]

@@ -12,7 +12,7 @@ namespace ScenarioGrid.Grains.Contracts;
 /// </param>
 /// <param name="Cells">The cell numbers.</param>
 /// <param name="IsHedge">True for a hedged lease, which duplicates the cells of a slow worker.</param>
-/// <param name="Content">
+/// <param name="ContentHash">
 /// Hash of the submission. It distinguishes this campaign from an earlier one with the same id.
 /// </param>
 [GenerateSerializer]
@@ -21,7 +21,7 @@ namespace ScenarioGrid.Grains.Contracts;
 public sealed record Lease(
     [property: Id(0)] string Campaign, [property: Id(1)] int Shard, [property: Id(2)] long Token,
     [property: Id(3)] int Attempt, [property: Id(4)] long[] Cells, [property: Id(5)] bool IsHedge = false,
-    [property: Id(6)] string Content = "");
+    [property: Id(6)] string ContentHash = "");
 
 /// <summary>Results of finished cells, as canonical bytes.</summary>
 [GenerateSerializer]
@@ -47,6 +47,6 @@ public sealed record WorkReport(
 [Alias("ScenarioGrid.InstanceView")]
 [Immutable]
 public sealed record InstanceView(
-    [property: Id(0)] string Kind, [property: Id(1)] bool IsLent, [property: Id(2)] long Fence,
+    [property: Id(0)] string Kind, [property: Id(1)] bool IsCheckedOut, [property: Id(2)] long FencingToken,
     [property: Id(3)] long Cell, [property: Id(4)] int Block, [property: Id(5)] int Tick,
     [property: Id(6)] long Bytes);

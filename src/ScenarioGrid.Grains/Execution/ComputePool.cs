@@ -31,7 +31,7 @@ public sealed class ComputePool : IDisposable
         (Threads, _timeout, _time) = (threads, timeout, time);
         for (var i = 0; i < threads; i++)
         {
-            Add();
+            AddThread();
         }
 
         var interval = TimeSpan.FromTicks(Math.Max(timeout.Ticks / 4, TimeSpan.TicksPerMillisecond));
@@ -42,7 +42,7 @@ public sealed class ComputePool : IDisposable
     public int Threads { get; }
 
     /// <summary>Number of threads that have been abandoned.</summary>
-    public int Lost { get; private set; }
+    public int AbandonedThreads { get; private set; }
 
     /// <summary>
     /// Time for which at least <see cref="Threads"/> abandoned threads have been stuck, or zero if there are fewer.
@@ -61,7 +61,7 @@ public sealed class ComputePool : IDisposable
 
     /// <summary>Runs an action on a compute thread.</summary>
     /// <exception cref="TimeoutException">The action did not finish in time, and its thread was abandoned.</exception>
-    public Task Run(Action action)
+    public Task RunAsync(Action action)
     {
         var job = new Job(action);
         lock (_jobs)
@@ -94,7 +94,7 @@ public sealed class ComputePool : IDisposable
         }
     }
 
-    private void Add()
+    private void AddThread()
     {
         var thread = new Thread(Loop)
         {
@@ -168,8 +168,8 @@ public sealed class ComputePool : IDisposable
                 _running.Remove(stuck);
                 _stuck.Add(stuck);
                 _threads.Remove(stuck.Thread!);
-                Lost++;
-                Add();
+                AbandonedThreads++;
+                AddThread();
                 stuck.Done.SetException(new TimeoutException(FormattableString.Invariant(
                     $"the time slice did not finish within {_timeout.TotalSeconds:0.#} s; its thread was abandoned")));
             }

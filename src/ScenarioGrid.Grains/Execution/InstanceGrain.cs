@@ -14,7 +14,7 @@ public abstract class InstanceGrain(PlanCache plans) : Grain, IInstanceGrain
     private bool _isCheckedOut;
     private RunPosition _position = new(-1, 0, 0);
 
-    public async ValueTask<Loan> Lend(long fencingToken, string campaign, string contentHash, int instance)
+    public async ValueTask<InstanceHandle> CheckOut(long fencingToken, string campaign, string contentHash, int instance)
     {
         if (fencingToken <= _fencingToken)
         {
@@ -25,15 +25,15 @@ public abstract class InstanceGrain(PlanCache plans) : Grain, IInstanceGrain
 
         if (_instance is null)
         {
-            var spec = (await plans.Get(campaign, contentHash)).Campaign.Instances[instance];
+            var spec = (await plans.GetAsync(campaign, contentHash)).Campaign.Instances[instance];
             _instance = new Instance(spec.Name, spec.Kind);
         }
 
         (_fencingToken, _isCheckedOut) = (fencingToken, true);
-        return new Loan(_instance);
+        return new InstanceHandle(_instance);
     }
 
-    public ValueTask Return(long fencingToken, long cell, int block, int tick)
+    public ValueTask CheckIn(long fencingToken, long cell, int block, int tick)
     {
         if (fencingToken == _fencingToken)
         {
@@ -44,7 +44,7 @@ public abstract class InstanceGrain(PlanCache plans) : Grain, IInstanceGrain
         return default;
     }
 
-    public ValueTask<InstanceView> View()
+    public ValueTask<InstanceView> Inspect()
     {
         var kind = _instance?.Kind.Name ?? "";
         var bytes = _instance?.Bytes ?? 0;

@@ -26,7 +26,7 @@ public sealed class BridgeGrain(PlanCache plans) : InstanceGrain(plans);
 public static class GrainTypes
 {
     /// <summary>Returns the grain type that hosts the components of a family.</summary>
-    public static string Of(Family family) => family switch
+    public static string FromFamily(Family family) => family switch
     {
         Family.Venues or Family.Routes => "venues",
         Family.Bridges => "bridges",

@@ -17,7 +17,7 @@ namespace ScenarioGrid.Grains.Execution;
 /// <param name="repository">The stored campaigns.</param>
 /// <param name="catalog">The available component kinds.</param>
 /// <param name="localPlan">The plan that this process has already built for its own campaign, or null.</param>
-public sealed class PlanCache(CampaignLedger repository, ComponentCatalog catalog, ScenarioPlan? localPlan = null)
+public sealed class PlanCache(CampaignRepository repository, ComponentCatalog catalog, ScenarioPlan? localPlan = null)
 {
     private readonly ConcurrentDictionary<(string Campaign, string Content), Lazy<Task<CachedPlan>>> _plans = new();
 
@@ -25,30 +25,30 @@ public sealed class PlanCache(CampaignLedger repository, ComponentCatalog catalo
     /// <param name="campaign">The campaign's id.</param>
     /// <param name="contentHash">Hash of the submission.</param>
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN, or INVALID with one line per error.</exception>
-    public async Task<ScenarioPlan> Get(string campaign, string contentHash) =>
-        (await Find(campaign, contentHash)).Plan;
+    public async Task<ScenarioPlan> GetAsync(string campaign, string contentHash) =>
+        (await FindAsync(campaign, contentHash)).Plan;
 
     /// <summary>Returns true if the campaign's scenarios are partitioned across silos.</summary>
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN, or INVALID with one line per error.</exception>
-    public async Task<bool> IsSpread(string campaign, string contentHash) =>
-        (await Find(campaign, contentHash)).IsPartitioned;
+    public async Task<bool> IsPartitionedAsync(string campaign, string contentHash) =>
+        (await FindAsync(campaign, contentHash)).IsPartitioned;
 
     /// <summary>Creates the assessor for the results of a campaign.</summary>
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN, or INVALID with one line per error.</exception>
     public async Task<RunAssessor> CreateAssessorAsync(CampaignRecord campaign)
     {
-        var plan = await Get(campaign.Id, campaign.Content);
+        var plan = await GetAsync(campaign.Id, campaign.ContentHash);
         return RunAssessor.Create(plan.Campaign, plan.Cells);
     }
 
     /// <summary>Adds the plan that was built when a campaign was submitted to this silo.</summary>
-    public void Keep(string campaign, string contentHash, CampaignSubmission submission, ScenarioPlan plan) =>
+    public void Add(string campaign, string contentHash, CampaignSubmission submission, ScenarioPlan plan) =>
         _plans[(campaign, contentHash)] = new(Task.FromResult(new CachedPlan(plan, submission.Spread)));
 
     /// <summary>Evicts all plans except those of the given campaigns.</summary>
     public void Retain(IReadOnlyCollection<CampaignRecord> campaigns)
     {
-        foreach (var old in _plans.Keys.Except(campaigns.Select(c => (c.Id, c.Content))))
+        foreach (var old in _plans.Keys.Except(campaigns.Select(c => (c.Id, c.ContentHash))))
         {
             _plans.TryRemove(old, out _);
         }
@@ -65,7 +65,7 @@ public sealed class PlanCache(CampaignLedger repository, ComponentCatalog catalo
             return localPlan;
         }
 
-        var diagnostics = new Problems();
+        var diagnostics = new DiagnosticBag();
         var tables = await repository.Tables.LoadAsync(owner, TableReferences.Find(submission.Text));
         var campaign = CampaignFile.Read(
             "campaign", Encoding.UTF8.GetBytes(submission.Text), catalog, diagnostics, tables);
@@ -74,10 +74,10 @@ public sealed class PlanCache(CampaignLedger repository, ComponentCatalog catalo
             : throw new GridException("INVALID", diagnostics.ToString());
     }
 
-    private async Task<CachedPlan> Find(string campaign, string contentHash)
+    private async Task<CachedPlan> FindAsync(string campaign, string contentHash)
     {
         var plan = _plans.GetOrAdd(
-            (campaign, contentHash), _ => new Lazy<Task<CachedPlan>>(() => Fetch(campaign, contentHash)));
+            (campaign, contentHash), _ => new Lazy<Task<CachedPlan>>(() => FetchAsync(campaign, contentHash)));
         try
         {
             return await plan.Value;
@@ -90,8 +90,8 @@ public sealed class PlanCache(CampaignLedger repository, ComponentCatalog catalo
         }
     }
 
-    private async Task<CachedPlan> Fetch(string campaign, string contentHash) =>
-        await repository.Submitted(campaign, ClusterVersion.Compute(catalog)) is var (record, submission) && record.Content == contentHash
+    private async Task<CachedPlan> FetchAsync(string campaign, string contentHash) =>
+        await repository.FindWithSubmissionAsync(campaign, ClusterVersion.Compute(catalog)) is var (record, submission) && record.ContentHash == contentHash
             ? new CachedPlan(await CreateAsync(submission, record.Owner), submission.Spread)
             : throw new GridException(
                 "UNKNOWN_CAMPAIGN", $"there is no campaign '{campaign}' with content hash {contentHash}");

@@ -10,27 +10,27 @@ namespace ScenarioGrid.Grains.Execution;
 [PreferLocalPlacement]
 [GrainDirectory(SiloDirectory.Name)]
 public sealed class ScenarioGrain(
-    PlanCache plans, ComputePool compute, PartPlaces placement, IGrainFactory grains, TimeProvider time,
-    IPathValues? pathValues = null) : Grain, IScenarioGrain
+    PlanCache plans, ComputePool compute, PartitionPlacement placement, IGrainFactory grains, TimeProvider time,
+    IPathValueCache? pathValues = null) : Grain, IScenarioGrain
 {
     private Lease? _lease;
     private ScenarioPlan _plan = null!;
-    private LentInstances? _instances;
+    private InstanceCheckout? _instances;
     private CellRunner? _runner;
-    private SpreadRunner? _partitioned;
+    private PartitionedRunner? _partitioned;
     private int _abandoned;
 
     public async Task Begin(Lease lease)
     {
-        _plan = await plans.Get(lease.Campaign, lease.Content);
+        _plan = await plans.GetAsync(lease.Campaign, lease.ContentHash);
         _partitioned?.End();
         var key = this.GetPrimaryKeyString();
-        var isPartitioned = await plans.IsSpread(lease.Campaign, lease.Content);
-        _partitioned = isPartitioned ? new SpreadRunner(_plan, lease, key, placement, grains, time) : null;
+        var isPartitioned = await plans.IsPartitionedAsync(lease.Campaign, lease.ContentHash);
+        _partitioned = isPartitioned ? new PartitionedRunner(_plan, lease, key, placement, grains, time) : null;
         if (!isPartitioned && _instances is null)
         {
             var instanceKey = _abandoned == 0 ? key : $"{key}~{_abandoned}";
-            _instances = new LentInstances(grains, instanceKey, lease, _plan.Campaign.Instances);
+            _instances = new InstanceCheckout(grains, instanceKey, lease, _plan.Campaign.Instances);
         }
 
         (_lease, _runner) = (lease, null);
@@ -39,7 +39,7 @@ public sealed class ScenarioGrain(
     public async Task End()
     {
         _partitioned?.End();
-        await (_instances?.End() ?? Task.CompletedTask);
+        await (_instances?.EndAsync() ?? Task.CompletedTask);
         (_lease, _runner, _partitioned, _instances) = (null, null, null, null);
         if (_abandoned == 0)
         {
@@ -56,12 +56,12 @@ public sealed class ScenarioGrain(
             ?? throw new GridException("NO_ORDER", $"{this.GetPrimaryKeyString()} has no cells to run");
         if (_partitioned is not null)
         {
-            return await _partitioned.Advance(CellRunner.WindowOf(_plan), cancellation);
+            return await _partitioned.AdvanceAsync(CellRunner.GetTimeSliceSize(_plan), cancellation);
         }
 
-        var instances = await _instances!.Borrow();
+        var instances = await _instances!.CheckOutAsync();
         var runner = _runner ??= new CellRunner(_plan, instances, lease.Cells, pathValues);
-        if (!runner.Runs(instances))
+        if (!runner.UsesInstances(instances))
         {
             throw new GridException(
                 "LOST_INSTANCE", "an instance was reactivated between time slices; the cell must be restarted");
@@ -70,7 +70,7 @@ public sealed class ScenarioGrain(
         var before = runner.PathTicks;
         try
         {
-            await compute.Run(() => runner.AdvanceWindow(time));
+            await compute.RunAsync(() => runner.RunTimeSlice(time));
         }
         catch (TimeoutException e)
         {
@@ -81,7 +81,7 @@ public sealed class ScenarioGrain(
             throw new GridException("STUCK", e.Message, runner.Cell);
         }
 
-        await _instances.GiveBack(runner);
+        await _instances.CheckInAsync(runner);
         var results = runner.TakeResults().Select(r => r.ToBytes()).ToArray();
         return new WorkReport(new ResultBatch(results, runner.PathTicks - before), runner.Cell, runner.IsDone);
     }

@@ -32,14 +32,14 @@ public sealed class WarmUp(ComponentCatalog catalog, TimeProvider time)
     /// <summary>Runs the warm-up until it is complete, real work arrives or 5 seconds have passed.</summary>
     /// <param name="run">Runs an action on a compute thread.</param>
     /// <param name="hasWork">Returns true if real work has arrived.</param>
-    public async Task Run(Func<Action, Task> run, Func<bool> hasWork)
+    public async Task RunAsync(Func<Action, Task> run, Func<bool> hasWork)
     {
         var started = time.GetTimestamp();
         using var text = new StreamReader(typeof(WarmUp).Assembly.GetManifestResourceStream("warmup.yaml")!);
-        if (CampaignFile.Read(await text.ReadToEndAsync(), catalog, new Problems()) is { } campaign)
+        if (CampaignFile.Read(await text.ReadToEndAsync(), catalog, new DiagnosticBag()) is { } campaign)
         {
             var plan = new ScenarioPlan(campaign);
-            var runner = new CellRunner(plan, ScenarioFactory.Instances(plan), new long[Cells]);
+            var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), new long[Cells]);
             try
             {
                 while (!runner.IsDone && !hasWork() && time.GetElapsedTime(started) < MaxDuration)

@@ -6,26 +6,26 @@ using ScenarioGrid.Grains.JobStore;
 
 namespace ScenarioGrid.Grains.Gateway;
 
-/// <summary>The model-check operations of <see cref="CampaignFront"/>, which has already verified the caller's
+/// <summary>The model-check operations of <see cref="CampaignService"/>, which has already verified the caller's
 /// role.</summary>
 /// <param name="store">The store.</param>
 /// <param name="campaigns">The campaigns, whose admission the checks share.</param>
 /// <param name="grains">The grain factory.</param>
 /// <param name="log">The silo's log.</param>
 /// <param name="engine">The cluster version of this silo.</param>
-internal sealed class CheckService(ILedgerStore store, CampaignLedger campaigns, IGrainFactory grains, ILogger log, string engine)
+internal sealed class CheckService(IJobStore store, CampaignRepository campaigns, IGrainFactory grains, ILogger log, string engine)
 {
-    private readonly CheckLedger _checks = new(store, campaigns);
+    private readonly CheckRepository _checks = new(store, campaigns);
 
-    /// <inheritdoc cref="ICampaignFront.SubmitCheck"/>
-    public async Task<CheckJob> SubmitAsync(CheckQuestion request, Caller caller)
+    /// <inheritdoc cref="ICampaignService.SubmitCheckAsync"/>
+    public async Task<CheckJob> SubmitAsync(CheckRequest request, Caller caller)
     {
         var record = await _checks.AcceptAsync(request, caller.Name, engine);
         log.LogInformation("model check {Check} of {Owner}: accepted", record.Job.Id, caller.Name);
         return await WithProgressAsync(record);
     }
 
-    /// <inheritdoc cref="ICampaignFront.PollCheck"/>
+    /// <inheritdoc cref="ICampaignService.PollCheckAsync"/>
     public async Task<CheckJob> PollAsync(string id, Caller caller)
     {
         var record = await FindAsync(id, caller);
@@ -40,11 +40,11 @@ internal sealed class CheckService(ILedgerStore store, CampaignLedger campaigns,
             : record.Job;
     }
 
-    /// <inheritdoc cref="ICampaignFront.ListChecks"/>
+    /// <inheritdoc cref="ICampaignService.ListChecksAsync"/>
     public async Task<CheckJob[]> ListAsync(Caller caller) =>
-        [.. (await CheckLedger.ListAsync(store)).Select(record => record.Job).Where(job => MaySee(job, caller))];
+        [.. (await CheckRepository.ListAsync(store)).Select(record => record.Job).Where(job => MaySee(job, caller))];
 
-    /// <inheritdoc cref="ICampaignFront.CancelCheck"/>
+    /// <inheritdoc cref="ICampaignService.CancelCheckAsync"/>
     public async Task<CheckJob> CancelAsync(string id, string reason, Caller caller)
     {
         var record = await FindAsync(id, caller);
@@ -73,7 +73,7 @@ internal sealed class CheckService(ILedgerStore store, CampaignLedger campaigns,
         }
         catch (Exception e) when (e is OrleansException or TimeoutException)
         {
-            throw new GridException(GridFilter.StoreDown, "the silo that coordinates the check does not respond");
+            throw new GridException(GridExceptionFilter.StoreDown, "the silo that coordinates the check does not respond");
         }
     }
 }

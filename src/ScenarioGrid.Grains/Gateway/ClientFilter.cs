@@ -33,7 +33,7 @@ public sealed class ClientFilter : IIncomingGrainCallFilter
         source is not { } caller || !IsExternalClient(caller)
         || (target.IsSystemTarget()
             ? contract?.FullName == Manifest
-            : contract == typeof(IFrontGrain) || contract == typeof(ICampaignFront));
+            : contract == typeof(ICampaignServiceGrain) || contract == typeof(ICampaignService));
 
     private static bool IsExternalClient(GrainId caller) =>
         caller.IsClient() && !caller.Key.ToString()!.StartsWith(HostedClient, StringComparison.Ordinal);

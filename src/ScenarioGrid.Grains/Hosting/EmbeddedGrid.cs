@@ -27,7 +27,7 @@ public sealed class EmbeddedGrid : IAsyncDisposable
     public IGrainFactory Grains => _host.Services.GetRequiredService<IGrainFactory>();
 
     /// <summary>The grid's API.</summary>
-    public ICampaignFront Front => _host.Services.GetRequiredService<ICampaignFront>();
+    public ICampaignService Service => _host.Services.GetRequiredService<ICampaignService>();
 
     /// <summary>
     /// Stores results from an earlier run so that they are not computed again. Call this before submitting the
@@ -36,13 +36,13 @@ public sealed class EmbeddedGrid : IAsyncDisposable
     /// <param name="campaign">The campaign's id.</param>
     /// <param name="cells">Number of cells in the campaign.</param>
     /// <param name="known">The results of the earlier run.</param>
-    public async Task Restore(string campaign, long cells, IReadOnlyList<CellResult> known)
+    public async Task RestoreAsync(string campaign, long cells, IReadOnlyList<CellResult> known)
     {
-        var store = _host.Services.GetRequiredService<ILedgerStore>();
-        foreach (var shard in known.GroupBy(r => (int)(r.Cell / Shard.Cells)))
+        var store = _host.Services.GetRequiredService<IJobStore>();
+        foreach (var shard in known.GroupBy(r => (int)(r.Cell / Shard.Capacity)))
         {
-            await new ShardLedger(store, campaign, shard.Key, Shard.CellsOf(shard.Key, cells))
-                .Commit(0, new ResultBatch([.. shard.Select(r => r.ToBytes())], 0));
+            await new ShardRepository(store, campaign, shard.Key, Shard.CountCells(shard.Key, cells))
+                .CommitAsync(0, new ResultBatch([.. shard.Select(r => r.ToBytes())], 0));
         }
     }
 
@@ -51,8 +51,8 @@ public sealed class EmbeddedGrid : IAsyncDisposable
     /// <param name="workers">Number of worker slots.</param>
     /// <param name="plan">The plan of the campaign that the silo will run, or null if it is not built yet.</param>
     /// <param name="pathValues">Receives the values of the individual paths. May be null.</param>
-    public static async Task<EmbeddedGrid> Start(
-        ComponentCatalog catalog, int workers, ScenarioPlan? plan = null, IPathValues? pathValues = null)
+    public static async Task<EmbeddedGrid> StartAsync(
+        ComponentCatalog catalog, int workers, ScenarioPlan? plan = null, IPathValueCache? pathValues = null)
     {
         var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings { DisableDefaults = true });
         builder.Logging.AddConsole(o => o.LogToStandardErrorThreshold = LogLevel.Trace).SetMinimumLevel(LogLevel.Error)

@@ -19,12 +19,12 @@ namespace ScenarioGrid.Grains.Hosting;
 public static class GridHosting
 {
     /// <summary>Time after which a time slice counts as stuck. A normal slice takes about 50 ms.</summary>
-    public static readonly TimeSpan WindowMost = TimeSpan.FromSeconds(60);
+    public static readonly TimeSpan DefaultSliceTimeout = TimeSpan.FromSeconds(60);
 
     /// <summary>Adds the grains, repositories, workers and campaign service to a silo.</summary>
     /// <remarks>
     /// The defaults, an in-memory store and no limits, suit a standalone silo. A cluster must register its own
-    /// <see cref="ILedgerStore"/> and <see cref="AdmissionLimits"/> before calling this method.
+    /// <see cref="IJobStore"/> and <see cref="AdmissionLimits"/> before calling this method.
     /// </remarks>
     /// <param name="silo">The silo.</param>
     /// <param name="catalog">The available component kinds.</param>
@@ -36,27 +36,27 @@ public static class GridHosting
         this ISiloBuilder silo, ComponentCatalog catalog, int workers, TimeSpan? sliceTimeout = null)
     {
         var services = silo.Services;
-        silo.AddIncomingGrainCallFilter<GridFilter>();
+        silo.AddIncomingGrainCallFilter<GridExceptionFilter>();
         silo.AddGrainDirectory(SiloDirectory.Name, (_, _) => new SiloDirectory());
         silo.Configure<SiloMessagingOptions>(o => o.ResponseTimeout = TimeSpan.FromSeconds(10));
         services.TryAddSingleton(TimeProvider.System);
-        services.TryAddSingleton<ILedgerStore, MemoryStore>();
+        services.TryAddSingleton<IJobStore, MemoryStore>();
         services.TryAddSingleton(new AdmissionLimits(int.MaxValue, long.MaxValue));
         services.AddSingleton(catalog);
         services.AddSingleton<PlanCache>();
         services.AddSingleton<WorkSignal>();
         services.AddSingleton<SiloFence>();
-        services.AddSingleton<CampaignLedger>();
-        services.AddSingleton<Neighbours>();
-        services.AddSingleton<PartPlaces>();
-        services.AddSingleton<CheckRoom>();
-        services.AddSingleton<CheckLedger>();
+        services.AddSingleton<CampaignRepository>();
+        services.AddSingleton<ClusterView>();
+        services.AddSingleton<PartitionPlacement>();
+        services.AddSingleton<CheckMemoryBudget>();
+        services.AddSingleton<CheckRepository>();
         services.AddSingleton<CheckRunner>();
         services.AddSingleton<Dispatcher>();
-        services.AddSingleton<CampaignFront>();
-        services.AddSingleton<ICampaignFront>(s => s.GetRequiredService<CampaignFront>());
+        services.AddSingleton<CampaignService>();
+        services.AddSingleton<ICampaignService>(s => s.GetRequiredService<CampaignService>());
         services.AddSingleton(s => new ComputePool(
-            Math.Max(1, workers), sliceTimeout ?? WindowMost, s.GetRequiredService<TimeProvider>()));
+            Math.Max(1, workers), sliceTimeout ?? DefaultSliceTimeout, s.GetRequiredService<TimeProvider>()));
         services.AddSingleton(s => CreateHeartbeatService(s, catalog, workers));
         services.AddSingleton<ISiloHealth, SiloHealth>();
         services.AddSingleton<GridGauges>();
@@ -65,16 +65,16 @@ public static class GridHosting
         return silo;
     }
 
-    private static SiloPulse CreateHeartbeatService(IServiceProvider services, ComponentCatalog catalog, int workers)
+    private static HeartbeatService CreateHeartbeatService(IServiceProvider services, ComponentCatalog catalog, int workers)
     {
-        var store = services.GetRequiredService<ILedgerStore>();
+        var store = services.GetRequiredService<IJobStore>();
         var name = services.GetRequiredService<ILocalSiloDetails>().SiloAddress.ToParsableString();
         var time = services.GetRequiredService<TimeProvider>();
         var fence = services.GetRequiredService<SiloFence>();
-        var log = services.GetRequiredService<ILogger<SiloPulse>>();
-        return new SiloPulse(store, name, workers, ClusterVersion.Compute(catalog), time, fence, log)
+        var log = services.GetRequiredService<ILogger<HeartbeatService>>();
+        return new HeartbeatService(store, name, workers, ClusterVersion.Compute(catalog), time, fence, log)
         {
-            WorkerBytes = services.GetRequiredService<AdmissionLimits>().WorkerBytes ?? WorkerMemory.ShareOf(workers),
+            WorkerBytes = services.GetRequiredService<AdmissionLimits>().WorkerBytes ?? WorkerMemory.GetBudget(workers),
         };
     }
 }

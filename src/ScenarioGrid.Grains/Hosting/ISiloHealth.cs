@@ -4,7 +4,7 @@ namespace ScenarioGrid.Grains.Hosting;
 public interface ISiloHealth
 {
     /// <summary>Time since the silo last attempted to send a heartbeat, whether or not it succeeded.</summary>
-    TimeSpan SinceRound { get; }
+    TimeSpan SinceHeartbeatAttempt { get; }
 
     /// <summary>
     /// Time since a busy worker last finished a time slice, or for which all cores have been occupied by stuck threads,

@@ -4,9 +4,9 @@ using ScenarioGrid.Grains.Liveness;
 namespace ScenarioGrid.Grains.Hosting;
 
 /// <inheritdoc cref="ISiloHealth"/>
-public sealed class SiloHealth(SiloPulse heartbeat, ComputePool compute, WarmUp? warmUp = null) : ISiloHealth
+public sealed class SiloHealth(HeartbeatService heartbeat, ComputePool compute, WarmUp? warmUp = null) : ISiloHealth
 {
-    public TimeSpan SinceRound => heartbeat.SinceRound;
+    public TimeSpan SinceHeartbeatAttempt => heartbeat.SinceHeartbeatAttempt;
 
     public TimeSpan SinceProgress =>
         heartbeat.SinceProgress > compute.StuckFor ? heartbeat.SinceProgress : compute.StuckFor;

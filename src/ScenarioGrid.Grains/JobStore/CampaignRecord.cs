@@ -13,11 +13,11 @@ namespace ScenarioGrid.Grains.JobStore;
 /// <param name="Engine">Version of the engine that computes the campaign. Silos with another version ignore it.</param>
 /// <param name="Cells">Number of cells in the sweep.</param>
 /// <param name="Priority">The campaign's share of the workers.</param>
-/// <param name="Content">Hash of the submission.</param>
+/// <param name="ContentHash">Hash of the submission.</param>
 /// <param name="SubmittedMs">Time of acceptance, by the store's clock.</param>
 public sealed record CampaignRecord(
     string Id, string Owner, string Engine, long Cells, Priority Priority,
-    [property: JsonPropertyName("Content")] string Content, long SubmittedMs)
+    [property: JsonPropertyName("Content")] string ContentHash, long SubmittedMs)
 {
     public CampaignState State { get; init; }
 
@@ -26,7 +26,7 @@ public sealed record CampaignRecord(
 
     /// <summary>Fraction of the cells that a second silo verifies by computing them again.</summary>
     [JsonPropertyName("CheckedShare")]
-    public double CheckedShare { get; init; }
+    public double VerifiedShare { get; init; }
 
     /// <summary>The reason for the cancellation, if the campaign was cancelled.</summary>
     public string? Reason { get; init; }
@@ -64,60 +64,60 @@ public sealed record CampaignRecord(
     /// Returns true if both records describe the same campaign, rather than two campaigns that used the same id at
     /// different times.
     /// </summary>
-    public bool Is(CampaignRecord other) => Content == other.Content && SubmittedMs == other.SubmittedMs;
+    public bool IsSameIncarnation(CampaignRecord other) => ContentHash == other.ContentHash && SubmittedMs == other.SubmittedMs;
 
     /// <summary>
     /// Returns the incarnation: a value that distinguishes this campaign from earlier and later campaigns with the same
     /// id.
     /// </summary>
-    public byte[] Life() => Encoding.UTF8.GetBytes(FormattableString.Invariant($"{Content} {SubmittedMs}"));
+    public byte[] GetIncarnation() => Encoding.UTF8.GetBytes(FormattableString.Invariant($"{ContentHash} {SubmittedMs}"));
 
     public byte[] ToBytes() => JsonSerializer.SerializeToUtf8Bytes(this);
 
     public static CampaignRecord Read(byte[] bytes) => JsonSerializer.Deserialize<CampaignRecord>(bytes)!;
 
     /// <summary>Combines the record with its counters into the status that clients receive.</summary>
-    public CampaignStatus Status(Dictionary<string, long> counts) => new(
-        Id, Owner, State, Cells, counts.GetValueOrDefault(Counter.Done), counts.GetValueOrDefault(Counter.Failed),
+    public CampaignStatus ToStatus(Dictionary<string, long> counts) => new(
+        Id, Owner, State, Cells, counts.GetValueOrDefault(CounterNames.Done), counts.GetValueOrDefault(CounterNames.Failed),
         counts, Reason, ResultHash, SubmittedMs, EndedMs, Engine, Priority,
         Passing, Undecided, AuditedStatus);
 }
 
 /// <summary>The resources that one cell needs.</summary>
 /// <param name="PathTicks">Number of path-ticks in the cell.</param>
-/// <param name="WindowPathTicks">
+/// <param name="SlicePathTicks">
 /// Number of path-ticks in one time slice. A worker reports progress after each slice.
 /// </param>
 /// <param name="ResultBytes">Size of the cell's result, in bytes.</param>
 /// <param name="WorkerBytes">Memory that a worker needs to compute the cell, in bytes.</param>
 public readonly record struct CellSize(
-    long PathTicks, [property: JsonPropertyName("WindowPathTicks")] long WindowPathTicks, long ResultBytes,
+    long PathTicks, [property: JsonPropertyName("WindowPathTicks")] long SlicePathTicks, long ResultBytes,
     long WorkerBytes = 0)
 {
-    public static CellSize Of(ScenarioPlan plan)
+    public static CellSize From(ScenarioPlan plan)
     {
         var campaign = plan.Campaign;
         var statisticCount = campaign.Measures.Count * campaign.Statistics.Count;
-        var criterionCount = campaign.Judged().Count;
-        var resultBytes = CellResult.BytesOf(
-            statisticCount, campaign.Worlds.All.Count, criterionCount, criterionCount + campaign.Objectives.Count);
+        var criterionCount = campaign.CriterionStatistics().Count;
+        var resultBytes = CellResult.GetByteCount(
+            statisticCount, campaign.StressCases.All.Count, criterionCount, criterionCount + campaign.Objectives.Count);
         var pathTicks = (long)campaign.Paths * campaign.Ticks;
-        return new CellSize(pathTicks, CellRunner.WindowOf(plan), resultBytes, WorkerMemory.Of(plan));
+        return new CellSize(pathTicks, CellRunner.GetTimeSliceSize(plan), resultBytes, WorkerMemory.Estimate(plan));
     }
 }
 
 /// <summary>The limits on the workload that the grid accepts.</summary>
-/// <param name="CampaignsPerOwner">Maximum number of running campaigns and model checks per owner, in total.</param>
-/// <param name="CellsWaiting">Maximum number of cells without a result in all campaigns.</param>
+/// <param name="MaxCampaignsPerOwner">Maximum number of running campaigns and model checks per owner, in total.</param>
+/// <param name="MaxQueuedCells">Maximum number of cells without a result in all campaigns.</param>
 /// <param name="WorkerBytes">
 /// Maximum memory per worker, in bytes, or null for an equal share of the silo's memory.
 /// </param>
-/// <param name="CheckedShare">
+/// <param name="VerifiedShare">
 /// Fraction of each campaign's cells that a second silo computes again, in order to detect faulty silos.
 /// </param>
 public sealed record AdmissionLimits(
-    int CampaignsPerOwner = 8, long CellsWaiting = 5_000_000, long? WorkerBytes = null,
-    double CheckedShare = 0)
+    int MaxCampaignsPerOwner = 8, long MaxQueuedCells = 5_000_000, long? WorkerBytes = null,
+    double VerifiedShare = 0)
 {
     /// <summary>The maximum total size of one owner's stored tables, in bytes.</summary>
     public long TableBytesPerOwner { get; init; } = long.MaxValue;

@@ -8,7 +8,7 @@ namespace ScenarioGrid.Grains.JobStore;
 /// </summary>
 public sealed class CellSet
 {
-    private const int Words = Shard.Cells / 64;
+    private const int Words = Shard.Capacity / 64;
 
     private readonly ulong[] _words = new ulong[Words];
 
@@ -30,7 +30,7 @@ public sealed class CellSet
     public int Count => _words.Sum(BitOperations.PopCount);
 
     /// <summary>The indices in ascending order.</summary>
-    public IEnumerable<int> Places => Enumerable.Range(0, Shard.Cells).Where(Contains);
+    public IEnumerable<int> Indices => Enumerable.Range(0, Shard.Capacity).Where(Contains);
 
     public bool Contains(int index) => (_words[index >> 6] >> (index & 63) & 1) != 0;
 
@@ -48,11 +48,11 @@ public sealed class CellSet
     }
 
     /// <summary>Returns true if the two sets have no cell in common.</summary>
-    public bool IsApartFrom(CellSet other) =>
+    public bool IsDisjointFrom(CellSet other) =>
         Enumerable.Range(0, Words).All(w => (_words[w] & other._words[w]) == 0);
 
     /// <summary>Returns the cells of this set that are not in the other set.</summary>
-    public CellSet Without(CellSet other)
+    public CellSet Except(CellSet other)
     {
         var difference = new CellSet();
         for (var w = 0; w < Words; w++)

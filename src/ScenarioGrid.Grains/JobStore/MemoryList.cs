@@ -34,7 +34,7 @@ internal sealed class MemoryList
     /// <summary>
     /// Returns the entries that start at a position, or at the oldest remaining entry if that is later.
     /// </summary>
-    public StoreEntries Entries(long from, int maxCount)
+    public StoreEntries GetEntries(long from, int maxCount)
     {
         var first = Math.Max(from - _start, _trimmed);
         if (first >= _entries.Count || maxCount <= 0)

@@ -6,7 +6,7 @@ namespace ScenarioGrid.Grains.JobStore;
 /// <summary>An in-memory job store for the embedded grid and for tests.</summary>
 /// <remarks>Byte arrays are stored and returned without copying, so callers must not modify them.</remarks>
 /// <param name="time">The store's clock.</param>
-public sealed class MemoryStore(TimeProvider time) : ILedgerStore
+public sealed class MemoryStore(TimeProvider time) : IJobStore
 {
     private static readonly Task<bool> Applied = Task.FromResult(true), Rejected = Task.FromResult(false);
 
@@ -16,14 +16,14 @@ public sealed class MemoryStore(TimeProvider time) : ILedgerStore
     private string? _epoch;
 
     /// <inheritdoc/>
-    public Task<StoreRecord[]> Read(params string[] keys)
+    public Task<StoreRecord[]> ReadAsync(params string[] keys)
     {
         var records = new StoreRecord[keys.Length];
         lock (_lock)
         {
             for (var i = 0; i < keys.Length; i++)
             {
-                records[i] = Find<Record>(keys[i])?.Now ?? default;
+                records[i] = Find<Record>(keys[i])?.Current ?? default;
             }
         }
 
@@ -31,12 +31,12 @@ public sealed class MemoryStore(TimeProvider time) : ILedgerStore
     }
 
     /// <inheritdoc/>
-    public Task<bool> Apply(StoreChange change)
+    public Task<bool> ApplyAsync(StoreChange change)
     {
         lock (_lock)
         {
             var record = Find<Record>(change.Key);
-            if ((record?.Now.Version ?? 0) != change.Expected
+            if ((record?.Current.Version ?? 0) != change.ExpectedVersion
                 || !change.Effects.OfType<StoreEffect.Require>().All(IsSatisfied))
             {
                 return Rejected;
@@ -61,7 +61,7 @@ public sealed class MemoryStore(TimeProvider time) : ILedgerStore
     }
 
     /// <inheritdoc/>
-    public Task<long> Take(string counter, long limit, string set, StoreEffect.Require? require = null)
+    public Task<long> TakeNextAsync(string counter, long limit, string set, StoreEffect.Require? require = null)
     {
         lock (_lock)
         {
@@ -78,7 +78,7 @@ public sealed class MemoryStore(TimeProvider time) : ILedgerStore
     }
 
     /// <inheritdoc/>
-    public Task<Dictionary<string, long>> Counters(string key)
+    public Task<Dictionary<string, long>> GetCountersAsync(string key)
     {
         lock (_lock)
         {
@@ -88,7 +88,7 @@ public sealed class MemoryStore(TimeProvider time) : ILedgerStore
     }
 
     /// <inheritdoc/>
-    public Task<string[]> Members(string key)
+    public Task<string[]> GetMembersAsync(string key)
     {
         lock (_lock)
         {
@@ -97,16 +97,16 @@ public sealed class MemoryStore(TimeProvider time) : ILedgerStore
     }
 
     /// <inheritdoc/>
-    public Task<StoreEntries> Entries(string key, long from, int maxCount)
+    public Task<StoreEntries> GetEntriesAsync(string key, long from, int maxCount)
     {
         lock (_lock)
         {
-            return Task.FromResult(Find<MemoryList>(key)?.Entries(from, maxCount) ?? new([], from));
+            return Task.FromResult(Find<MemoryList>(key)?.GetEntries(from, maxCount) ?? new([], from));
         }
     }
 
     /// <inheritdoc/>
-    public Task<(long? LastMs, long NowMs)> Beat(string silo, byte[] payload)
+    public Task<(long? LastMs, long NowMs)> WriteHeartbeatAsync(string silo, byte[] payload)
     {
         lock (_lock)
         {
@@ -117,18 +117,18 @@ public sealed class MemoryStore(TimeProvider time) : ILedgerStore
     }
 
     /// <inheritdoc/>
-    public Task<StoreBeat[]> Beats()
+    public Task<HeartbeatRecord[]> GetHeartbeatsAsync()
     {
         lock (_lock)
         {
             var now = ReadClock();
             return Task.FromResult(
-                _heartbeats.Select(b => new StoreBeat(b.Key, b.Value.Payload, now - b.Value.At, b.Value.At)).ToArray());
+                _heartbeats.Select(b => new HeartbeatRecord(b.Key, b.Value.Payload, now - b.Value.At, b.Value.At)).ToArray());
         }
     }
 
     /// <inheritdoc/>
-    public Task Forget(string silo)
+    public Task RemoveHeartbeatAsync(string silo)
     {
         lock (_lock)
         {
@@ -139,7 +139,7 @@ public sealed class MemoryStore(TimeProvider time) : ILedgerStore
     }
 
     /// <inheritdoc/>
-    public Task<string?> Epoch(string? proposed)
+    public Task<string?> GetOrSetEpochAsync(string? proposed)
     {
         lock (_lock)
         {
@@ -148,7 +148,7 @@ public sealed class MemoryStore(TimeProvider time) : ILedgerStore
     }
 
     /// <inheritdoc/>
-    public Task<long> Now() => Task.FromResult(ReadClock());
+    public Task<long> GetTimeAsync() => Task.FromResult(ReadClock());
 
     private long ReadClock() => time.GetUtcNow().ToUnixTimeMilliseconds();
 
@@ -175,7 +175,7 @@ public sealed class MemoryStore(TimeProvider time) : ILedgerStore
                 Find<HashSet<string>>(exclude.Key)?.Remove(exclude.Member);
                 break;
             case StoreEffect.Append append:
-                GetOrCreate<MemoryList>(append.Key).Append(append.Entry, append.Most);
+                GetOrCreate<MemoryList>(append.Key).Append(append.Entry, append.MaxLength);
                 break;
             default:
                 throw new ArgumentException($"Unknown store effect {effect.GetType().Name}.", nameof(effect));
@@ -183,12 +183,12 @@ public sealed class MemoryStore(TimeProvider time) : ILedgerStore
     }
 
     private bool IsSatisfied(StoreEffect.Require require) =>
-        Find<Record>(require.Key)?.Now.Value is { } value && value.AsSpan().SequenceEqual(require.Value);
+        Find<Record>(require.Key)?.Current.Value is { } value && value.AsSpan().SequenceEqual(require.Value);
 
     private void Put(string key, byte[] value)
     {
         var record = GetOrCreate<Record>(key);
-        record.Now = new(value, record.Now.Version + 1);
+        record.Current = new(value, record.Current.Version + 1);
     }
 
     /// <exception cref="StoreException">The key holds a value of another type.</exception>
@@ -208,7 +208,7 @@ public sealed class MemoryStore(TimeProvider time) : ILedgerStore
 
     private sealed class Record
     {
-        public StoreRecord Now { get; set; }
+        public StoreRecord Current { get; set; }
     }
 
     private sealed class Counter

@@ -18,11 +18,11 @@ public sealed class ShardEffects(string campaign, int shard, long nowMs)
     public IReadOnlyList<StoreEffect> All => _effects;
 
     /// <summary>Adds to a counter of the campaign.</summary>
-    public void Count(string counter, long by)
+    public void AddToCounter(string counter, long by)
     {
         if (by != 0)
         {
-            _effects.Add(new StoreEffect.Add(LedgerKeys.Counters(campaign), counter, by));
+            _effects.Add(new StoreEffect.Add(StoreKeys.Counters(campaign), counter, by));
         }
     }
 
@@ -31,7 +31,7 @@ public sealed class ShardEffects(string campaign, int shard, long nowMs)
     {
         if (nowMs > 0)
         {
-            _effects.Add(CampaignLedger.LogEffect(campaign, nowMs, text));
+            _effects.Add(CampaignRepository.CreateLogEffect(campaign, nowMs, text));
         }
     }
 
@@ -39,7 +39,7 @@ public sealed class ShardEffects(string campaign, int shard, long nowMs)
     /// <param name="record">The shard record, which already includes the results.</param>
     /// <param name="results">The new results.</param>
     /// <param name="pathTicks">Number of path-ticks spent computing them.</param>
-    public void Keep(ShardRecord record, IReadOnlyList<CellResult> results, long pathTicks)
+    public void StoreResults(ShardRecord record, IReadOnlyList<CellResult> results, long pathTicks)
     {
         if (results.Count == 0)
         {
@@ -48,30 +48,30 @@ public sealed class ShardEffects(string campaign, int shard, long nowMs)
 
         var failed = results.Where(r => r.Error is not null).ToList();
         _effects.Add(new StoreEffect.Append(
-            LedgerKeys.Results(campaign, shard), PackedResults.Pack([.. results.Select(r => r.ToBytes())])));
-        Count(Counter.Done, results.Count);
-        Count(Counter.Failed, failed.Count);
-        Count(Counter.PathTicks, pathTicks);
+            StoreKeys.Results(campaign, shard), PackedResults.Pack([.. results.Select(r => r.ToBytes())])));
+        AddToCounter(CounterNames.Done, results.Count);
+        AddToCounter(CounterNames.Failed, failed.Count);
+        AddToCounter(CounterNames.PathTicks, pathTicks);
         failed.ForEach(r => Log($"cell {r.Cell} failed: {r.Error}"));
-        Close(record);
+        CloseIfComplete(record);
     }
 
     /// <summary>Stores a result that replaces an earlier one.</summary>
     /// <param name="result">The new result.</param>
     /// <param name="hadFailed">True if the earlier result was an error.</param>
-    public void Correct(CellResult result, bool hadFailed)
+    public void ReplaceResult(CellResult result, bool hadFailed)
     {
         _effects.Add(new StoreEffect.Append(
-            LedgerKeys.Results(campaign, shard), PackedResults.Pack([result.ToBytes()])));
-        Count(Counter.Failed, (result.Error is null ? 0 : 1) - (hadFailed ? 1 : 0));
+            StoreKeys.Results(campaign, shard), PackedResults.Pack([result.ToBytes()])));
+        AddToCounter(CounterNames.Failed, (result.Error is null ? 0 : 1) - (hadFailed ? 1 : 0));
         Log($"cell {result.Cell}: the stored result was wrong and is replaced");
     }
 
     /// <summary>Records a result that differs from the stored one.</summary>
-    public void KeepConflict(CellResult result, string silo, string? author, ulong stored, ulong other)
+    public void RecordConflict(CellResult result, string silo, string? author, ulong stored, ulong other)
     {
-        _effects.Add(new StoreEffect.Append(LedgerKeys.Conflicts(campaign), result.ToBytes(), MaxStoredConflicts));
-        Count(Counter.Conflicts, 1);
+        _effects.Add(new StoreEffect.Append(StoreKeys.Conflicts(campaign), result.ToBytes(), MaxStoredConflicts));
+        AddToCounter(CounterNames.Conflicts, 1);
         Log($"NONDETERMINISM: the result of cell {result.Cell} has hash {other:x16} on {silo} and {stored:x16} on "
             + (author ?? "other silos"));
     }
@@ -81,34 +81,34 @@ public sealed class ShardEffects(string campaign, int shard, long nowMs)
     /// </summary>
     /// <param name="verification">The verification state after the change.</param>
     /// <param name="disputedBefore">Number of disputed cells before the change.</param>
-    public void Judge(ShardChecks verification, int disputedBefore)
+    public void RecordVerification(ReplicaVerification verification, int disputedBefore)
     {
-        Count(Counter.Doubtful, verification.Disputed - disputedBefore);
-        foreach (var silo in verification.Wrong)
+        AddToCounter(CounterNames.Disputed, verification.Disputed - disputedBefore);
+        foreach (var silo in verification.FaultySilos)
         {
-            _effects.Add(new StoreEffect.Include(LedgerKeys.Wrong, silo));
+            _effects.Add(new StoreEffect.Include(StoreKeys.FaultySilos, silo));
             Log($"WRONG_RESULTS: {silo} differs from two other silos that agree. It gets no more work, and its "
                 + "cells are computed again");
         }
     }
 
     /// <summary>Removes the shard from the set of open shards if it is complete.</summary>
-    public void Close(ShardRecord record)
+    public void CloseIfComplete(ShardRecord record)
     {
         if (record.IsComplete)
         {
-            _effects.Add(new StoreEffect.Exclude(LedgerKeys.Open(campaign), Member));
+            _effects.Add(new StoreEffect.Exclude(StoreKeys.OpenShards(campaign), Member));
         }
     }
 
     /// <summary>
     /// Adds the shard to the set of open shards, in which workers search for cells, unless it is complete.
     /// </summary>
-    public void Open(ShardRecord record)
+    public void OpenIfIncomplete(ShardRecord record)
     {
         if (!record.IsComplete)
         {
-            _effects.Add(new StoreEffect.Include(LedgerKeys.Open(campaign), Member));
+            _effects.Add(new StoreEffect.Include(StoreKeys.OpenShards(campaign), Member));
         }
     }
 

@@ -31,10 +31,10 @@ public sealed record ShardLease(
 /// <param name="Attempts">Number of leases that ended without a result for the cell.</param>
 /// <param name="Deaths">Number of silos that died while computing the cell.</param>
 /// <param name="Errors">Number of times that the engine failed on the cell.</param>
-/// <param name="By">The silo that most recently died while computing the cell, or null.</param>
+/// <param name="LastDeadSilo">The silo that most recently died while computing the cell, or null.</param>
 /// <param name="FailedOn">The silos on which the engine failed, or null if there are none.</param>
-public readonly record struct CellTrouble(
-    int Attempts, int Deaths, int Errors, string? By, IReadOnlyList<string>? FailedOn = null)
+public readonly record struct CellFailures(
+    int Attempts, int Deaths, int Errors, string? LastDeadSilo, IReadOnlyList<string>? FailedOn = null)
 {
     /// <summary>
     /// Returns the history after a silo died while computing the cell. If the previous silo has since recovered, the
@@ -42,11 +42,11 @@ public readonly record struct CellTrouble(
     /// </summary>
     /// <param name="silo">The silo that died.</param>
     /// <param name="hasRecovered">Returns true if a silo that was unresponsive has since sent a heartbeat.</param>
-    public CellTrouble AfterDeath(string silo, Func<string, bool> hasRecovered) =>
-        this with { Deaths = By is { } earlier && hasRecovered(earlier) ? Deaths : Deaths + 1, By = silo };
+    public CellFailures AfterDeath(string silo, Func<string, bool> hasRecovered) =>
+        this with { Deaths = LastDeadSilo is { } earlier && hasRecovered(earlier) ? Deaths : Deaths + 1, LastDeadSilo = silo };
 
     /// <summary>Returns the history after the engine failed on the cell on a silo.</summary>
-    public CellTrouble AfterError(string silo) => this with
+    public CellFailures AfterError(string silo) => this with
     {
         Attempts = Attempts + 1, Errors = Errors + 1, FailedOn = [.. (FailedOn ?? []).Append(silo).Distinct()],
     };
@@ -55,12 +55,12 @@ public readonly record struct CellTrouble(
 /// <summary>A worker's request for a lease on cells of a shard.</summary>
 /// <param name="Silo">Name of the worker's silo.</param>
 /// <param name="Slot">The worker's slot.</param>
-/// <param name="Most">Maximum number of cells to lease.</param>
-/// <param name="Others">The other silos that could compute the campaign, or null if they are not known.</param>
-public readonly record struct LeaseWish(string Silo, int Slot, int Most, IReadOnlyList<string>? Others = null);
+/// <param name="MaxCells">Maximum number of cells to lease.</param>
+/// <param name="OtherSilos">The other silos that could compute the campaign, or null if they are not known.</param>
+public readonly record struct LeaseRequest(string Silo, int Slot, int MaxCells, IReadOnlyList<string>? OtherSilos = null);
 
 /// <summary>The state of the worker that holds a lease.</summary>
-public enum Holder
+public enum LeaseHolderState
 {
     /// <summary>The worker's silo is sending heartbeats.</summary>
     Alive,
@@ -69,7 +69,7 @@ public enum Holder
     /// The worker's silo has missed heartbeats, or the worker is much slower than others. The cells may also be leased
     /// to a second worker.
     /// </summary>
-    Late,
+    Suspected,
 
     /// <summary>
     /// The silo is alive or has shut down cleanly, but is not working on the lease. The lease is revoked and no failure
@@ -78,5 +78,5 @@ public enum Holder
     Idle,
 
     /// <summary>The worker's silo is considered dead, so the lease is revoked.</summary>
-    Lost,
+    Dead,
 }

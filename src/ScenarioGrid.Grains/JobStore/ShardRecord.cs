@@ -10,20 +10,20 @@ namespace ScenarioGrid.Grains.JobStore;
 /// <para>
 /// Silo deaths and engine errors are attributed to individual cells. A cell that has failed is leased on its own, and
 /// preferably to a silo on which it has not failed, because the silo may be at fault. A sample of the finished cells is
-/// leased again to another silo for verification (<see cref="ShardChecks"/>).
+/// leased again to another silo for verification (<see cref="ReplicaVerification"/>).
 /// </para>
 /// </remarks>
 public sealed partial class ShardRecord
 {
     /// <summary>Silo deaths after which a cell is quarantined.</summary>
-    public const int DeathsMost = 2;
+    public const int MaxDeaths = 2;
 
     /// <summary>Engine errors after which a cell is quarantined.</summary>
-    public const int ErrorsMost = 3;
+    public const int MaxErrors = 3;
 
     private readonly ulong[] _hashes;
     private readonly List<ShardLease> _leases = [];
-    private readonly SortedDictionary<int, CellTrouble> _failures = [];
+    private readonly SortedDictionary<int, CellFailures> _failures = [];
     private CellSet _done = new();
     private CellSet _failed = new();
     private CellSet _abandoned = new();
@@ -35,7 +35,7 @@ public sealed partial class ShardRecord
     {
         Count = count;
         _hashes = new ulong[count];
-        Checks = new ShardChecks(count, cellsToVerify ?? []);
+        Verification = new ReplicaVerification(count, cellsToVerify ?? []);
     }
 
     /// <summary>Number of cells in the shard.</summary>
@@ -51,16 +51,16 @@ public sealed partial class ShardRecord
     public IReadOnlyList<ShardLease> Leases => _leases;
 
     /// <summary>The author of each result and the state of its verification.</summary>
-    public ShardChecks Checks { get; private set; }
+    public ReplicaVerification Verification { get; private set; }
 
     /// <summary>True if every cell has a result and no verification is pending.</summary>
-    public bool IsComplete => _done.Count == Count && Checks.Open.Count == 0;
+    public bool IsComplete => _done.Count == Count && Verification.Pending.Count == 0;
 
     /// <summary>Returns the hash of a cell's result, or 0 if it has none.</summary>
-    public ulong HashOf(int index) => _hashes[index];
+    public ulong GetHash(int index) => _hashes[index];
 
     /// <summary>Returns the failure history of a cell.</summary>
-    public CellTrouble TroubleOf(int index) => _failures.GetValueOrDefault(index);
+    public CellFailures GetFailures(int index) => _failures.GetValueOrDefault(index);
 
     /// <summary>True if no cell has ever been leased and no cell has a result.</summary>
     public bool IsFresh => _token == 0 && _done.Count == 0;
@@ -71,18 +71,18 @@ public sealed partial class ShardRecord
     /// one at a time. A cell with a failure history is leased on its own.
     /// </remarks>
     /// <returns>The lease, or null if no cell is available.</returns>
-    public ShardLease? Take(LeaseWish request, long nowMs)
+    public ShardLease? AcquireLease(LeaseRequest request, long nowMs)
     {
         // A worker only asks when it has no lease. A lease under its name therefore means that the response was lost.
         _leases.RemoveAll(l => l.Silo == request.Silo && l.Slot == request.Slot);
-        var maxCells = _done.Count == Count ? request.Most : 1;
-        var free = FindFree(request with { Most = maxCells }, new CellSet(Checks.Open.Places.Where(_done.Contains)));
-        free = free.Count > 0 ? free : FindFree(request, new CellSet(Enumerable.Range(0, Count)).Without(_done));
+        var maxCells = _done.Count == Count ? request.MaxCells : 1;
+        var free = FindFree(request with { MaxCells = maxCells }, new CellSet(Verification.Pending.Indices.Where(_done.Contains)));
+        free = free.Count > 0 ? free : FindFree(request, new CellSet(Enumerable.Range(0, Count)).Except(_done));
         if (free.Count == 0)
         {
             // Verification is waived if no silo can perform it: there is only one silo, or all silos have voted.
-            Checks.Waive(request.Others is null ? [] : FindUnleased(Checks.Open).Where(
-                p => !request.Others.Append(request.Silo).Any(s => Checks.MayCheck(s, p))));
+            Verification.Waive(request.OtherSilos is null ? [] : FindUnleased(Verification.Pending).Where(
+                p => !request.OtherSilos.Append(request.Silo).Any(s => Verification.CanVerify(s, p))));
             return null;
         }
 
@@ -96,17 +96,17 @@ public sealed partial class ShardRecord
     /// <param name="request">The requesting worker. It never gets cells that its own silo holds.</param>
     /// <param name="nowMs">The store's clock.</param>
     /// <param name="holderState">Returns the state of a lease's holder.</param>
-    public ShardLease? Hedge(LeaseWish request, long nowMs, Func<ShardLease, Holder> holderState)
+    public ShardLease? Hedge(LeaseRequest request, long nowMs, Func<ShardLease, LeaseHolderState> holderState)
     {
-        foreach (var slowLease in _leases.Where(l => l.Silo != request.Silo && holderState(l) != Holder.Alive))
+        foreach (var slowLease in _leases.Where(l => l.Silo != request.Silo && holderState(l) != LeaseHolderState.Alive))
         {
             // At most two leases share a cell. A hedged lease can itself be hedged once the original is revoked.
-            var remaining = Rest(slowLease);
+            var remaining = GetRemainingCells(slowLease);
 
             // The last cells are taken first, because the slow worker would reach them last.
-            var indices = remaining.Places.Reverse()
-                .Where(p => CanAttempt(request, p)).Take(Math.Max(1, request.Most)).ToList();
-            if (indices.Count > 0 && _leases.All(l => l == slowLease || l.Cells.IsApartFrom(remaining)))
+            var indices = remaining.Indices.Reverse()
+                .Where(p => CanAttempt(request, p)).Take(Math.Max(1, request.MaxCells)).ToList();
+            if (indices.Count > 0 && _leases.All(l => l == slowLease || l.Cells.IsDisjointFrom(remaining)))
             {
                 return Grant(request, indices, nowMs, isHedge: true);
             }
@@ -119,11 +119,11 @@ public sealed partial class ShardRecord
     /// Waives overdue verification when no other work remains, so that a slow silo cannot delay completion.
     /// </summary>
     /// <param name="isOverdue">True if verification is taking longer than a healthy silo needs.</param>
-    public void WaiveLate(bool isOverdue)
+    public void WaiveOverdueVerification(bool isOverdue)
     {
-        if (_done.Count == Count && Checks.Open.Count > 0 && isOverdue)
+        if (_done.Count == Count && Verification.Pending.Count > 0 && isOverdue)
         {
-            Checks.WaiveUndisputed();
+            Verification.WaiveUndisputed();
             DropFinished();
         }
     }
@@ -143,20 +143,20 @@ public sealed partial class ShardRecord
     /// <param name="hasRecovered">Returns true if a silo that was unresponsive has since sent a heartbeat.</param>
     /// <returns>The cells to quarantine because too many silos died while computing them.</returns>
     public IReadOnlyList<int> Reclaim(
-        Func<ShardLease, Holder> holderState, Func<ShardLease, int> currentCell, Func<string, bool> hasRecovered)
+        Func<ShardLease, LeaseHolderState> holderState, Func<ShardLease, int> currentCell, Func<string, bool> hasRecovered)
     {
-        _leases.RemoveAll(l => holderState(l) == Holder.Idle);
+        _leases.RemoveAll(l => holderState(l) == LeaseHolderState.Idle);
         var blamed = new SortedDictionary<int, string>();
-        foreach (var lost in _leases.Where(l => holderState(l) == Holder.Lost).ToList())
+        foreach (var lost in _leases.Where(l => holderState(l) == LeaseHolderState.Dead).ToList())
         {
             _leases.Remove(lost);
 
             // A silo that died while verifying a cell must not get that cell again.
-            lost.Cells.Places.Where(_done.Contains).ToList().ForEach(p => Checks.Refuse(p, lost.Silo));
-            var remaining = lost.Cells.Without(_done).Places.ToList();
-            remaining.ForEach(p => _failures[p] = TroubleOf(p) with
+            lost.Cells.Indices.Where(_done.Contains).ToList().ForEach(p => Verification.RecordFailure(p, lost.Silo));
+            var remaining = lost.Cells.Except(_done).Indices.ToList();
+            remaining.ForEach(p => _failures[p] = GetFailures(p) with
             {
-                Attempts = TroubleOf(p).Attempts + 1,
+                Attempts = GetFailures(p).Attempts + 1,
             });
             var suspect = remaining.Count == 1 ? remaining[0] : currentCell(lost);
             if (remaining.Contains(suspect))
@@ -167,11 +167,11 @@ public sealed partial class ShardRecord
 
         foreach (var (index, silo) in blamed)
         {
-            _failures[index] = TroubleOf(index).AfterDeath(silo, hasRecovered);
+            _failures[index] = GetFailures(index).AfterDeath(silo, hasRecovered);
         }
 
         DropFinished();
-        return [.. blamed.Keys.Where(p => TroubleOf(p).Deaths >= DeathsMost)];
+        return [.. blamed.Keys.Where(p => GetFailures(p).Deaths >= MaxDeaths)];
     }
 
     /// <summary>Returns true if the lease with this token is still valid.</summary>
@@ -183,7 +183,7 @@ public sealed partial class ShardRecord
     /// <param name="hash">Hash of the result.</param>
     /// <param name="isFailed">True if the result is an error.</param>
     /// <param name="silo">The silo that computed the result, or "" for a result restored from an earlier run.</param>
-    public CellAnswer Commit(long token, int index, ulong hash, bool isFailed, string silo = "")
+    public CommitOutcome Commit(long token, int index, ulong hash, bool isFailed, string silo = "")
     {
         if (_done.Contains(index))
         {
@@ -192,45 +192,45 @@ public sealed partial class ShardRecord
 
         if (token != 0 && !_leases.Any(l => l.Token == token && l.Cells.Contains(index)))
         {
-            return CellAnswer.Stale;
+            return CommitOutcome.Stale;
         }
 
-        Checks.Keep(index, silo);
+        Verification.RecordAuthor(index, silo);
         Close(index, hash, isFailed);
-        return CellAnswer.Stored;
+        return CommitOutcome.Stored;
     }
 
     /// <summary>Compares a new result with the stored one.</summary>
-    private CellAnswer Compare(int index, ulong hash, bool isFailed, string silo)
+    private CommitOutcome Compare(int index, ulong hash, bool isFailed, string silo)
     {
-        var (stored, isVerification) = (_hashes[index], Checks.MayCheck(silo, index));
+        var (stored, isVerification) = (_hashes[index], Verification.CanVerify(silo, index));
         if (_abandoned.Contains(index))
         {
             // A worker that was presumed dead may still deliver a result. That result is stale, but not a conflict.
-            return stored == hash ? CellAnswer.Repeated : CellAnswer.Stale;
+            return stored == hash ? CommitOutcome.Repeated : CommitOutcome.Stale;
         }
 
-        if (Checks.Compare(index, silo, stored, hash))
+        if (Verification.Compare(index, silo, stored, hash))
         {
             _failed.Remove(index);
             Close(index, hash, isFailed);
-            return CellAnswer.Corrected;
+            return CommitOutcome.Corrected;
         }
 
         DropFinished();
         if (stored != hash)
         {
-            return CellAnswer.Conflict;
+            return CommitOutcome.Conflict;
         }
 
-        return isVerification ? CellAnswer.Confirmed : CellAnswer.Repeated;
+        return isVerification ? CommitOutcome.Confirmed : CommitOutcome.Repeated;
     }
 
     /// <summary>Quarantines a cell, which completes it with an error instead of a worker's result.</summary>
     public void Quarantine(int index, ulong hash)
     {
         _abandoned.Add(index);
-        Checks.Forget(index);
+        Verification.Clear(index);
         Close(index, hash, isFailed: true);
     }
 
@@ -247,11 +247,11 @@ public sealed partial class ShardRecord
         DropFinished();
     }
 
-    private void DropFinished() => _leases.RemoveAll(l => Rest(l).Count == 0);
+    private void DropFinished() => _leases.RemoveAll(l => GetRemainingCells(l).Count == 0);
 
     /// <summary>Returns the cells of a lease that still need to be computed or verified.</summary>
-    public CellSet Rest(ShardLease lease) =>
-        new(lease.Cells.Places.Where(p => !_done.Contains(p) || Checks.MayCheck(lease.Silo, p)));
+    public CellSet GetRemainingCells(ShardLease lease) =>
+        new(lease.Cells.Indices.Where(p => !_done.Contains(p) || Verification.CanVerify(lease.Silo, p)));
 
     /// <summary>Releases a lease. Its unfinished cells become free, and no failure is recorded.</summary>
     public void Release(long token) => _leases.RemoveAll(l => l.Token == token);
@@ -268,13 +268,13 @@ public sealed partial class ShardRecord
         Release(token);
         if (index < 0 || _done.Contains(index))
         {
-            Checks.Refuse(index, lease.Silo);
+            Verification.RecordFailure(index, lease.Silo);
             DropFinished();
             return false;
         }
 
-        _failures[index] = TroubleOf(index).AfterError(lease.Silo);
-        return TroubleOf(index).Errors >= ErrorsMost;
+        _failures[index] = GetFailures(index).AfterError(lease.Silo);
+        return GetFailures(index).Errors >= MaxErrors;
     }
 
     /// <summary>Reopens cells whose results the store has lost, or quarantined cells that are to be retried.</summary>
@@ -286,10 +286,10 @@ public sealed partial class ShardRecord
             _failed.Remove(index);
             _abandoned.Remove(index);
             _hashes[index] = 0;
-            Checks.Forget(index);
+            Verification.Clear(index);
 
             // The attempt number increases so that the new attempt does not reuse old grain activations.
-            _failures[index] = new CellTrouble(TroubleOf(index).Attempts + 1, 0, 0, null);
+            _failures[index] = new CellFailures(GetFailures(index).Attempts + 1, 0, 0, null);
         }
     }
 
@@ -297,32 +297,32 @@ public sealed partial class ShardRecord
     /// Returns true if the requesting silo may compute a cell. A finished cell must be one that the silo can verify. A
     /// cell that has failed on this silo is only allowed if it has also failed on all others.
     /// </summary>
-    private bool CanAttempt(LeaseWish request, int index)
+    private bool CanAttempt(LeaseRequest request, int index)
     {
         if (_done.Contains(index))
         {
-            return Checks.MayCheck(request.Silo, index);
+            return Verification.CanVerify(request.Silo, index);
         }
 
-        return TroubleOf(index).FailedOn is not { } failed || !failed.Contains(request.Silo)
-            || request.Others?.All(failed.Contains) == true;
+        return GetFailures(index).FailedOn is not { } failed || !failed.Contains(request.Silo)
+            || request.OtherSilos?.All(failed.Contains) == true;
     }
 
-    private List<int> FindFree(LeaseWish request, CellSet cells) =>
-        [.. FindUnleased(cells).Where(p => CanAttempt(request, p)).Take(Math.Max(1, request.Most))];
+    private List<int> FindFree(LeaseRequest request, CellSet cells) =>
+        [.. FindUnleased(cells).Where(p => CanAttempt(request, p)).Take(Math.Max(1, request.MaxCells))];
 
     private IEnumerable<int> FindUnleased(CellSet cells)
     {
         var taken = new CellSet();
         _leases.ForEach(l => taken.Add(l.Cells));
-        return cells.Without(taken).Places;
+        return cells.Except(taken).Indices;
     }
 
-    private ShardLease Grant(LeaseWish request, IReadOnlyList<int> indices, long nowMs, bool isHedge)
+    private ShardLease Grant(LeaseRequest request, IReadOnlyList<int> indices, long nowMs, bool isHedge)
     {
         // The token includes the clock, so that no token is reused even if the store loses its latest writes.
         _token = Math.Max(_token + 1, nowMs << 10);
-        var attempt = indices.Max(p => TroubleOf(p).Attempts) + (isHedge ? 1 : 0);
+        var attempt = indices.Max(p => GetFailures(p).Attempts) + (isHedge ? 1 : 0);
         var lease = new ShardLease(_token, attempt, request.Silo, request.Slot, nowMs, isHedge, new CellSet(indices));
         _leases.Add(lease);
         return lease;

@@ -16,7 +16,7 @@ public sealed partial class ShardRecord
         _done.Write(writer);
         _failed.Write(writer);
         _abandoned.Write(writer);
-        foreach (var index in _done.Places)
+        foreach (var index in _done.Indices)
         {
             writer.Write(_hashes[index]);
         }
@@ -30,7 +30,7 @@ public sealed partial class ShardRecord
             writer.Write(failures.Attempts);
             writer.Write(failures.Deaths);
             writer.Write(failures.Errors);
-            writer.Write(failures.By ?? "");
+            writer.Write(failures.LastDeadSilo ?? "");
         }
 
         // These fields come last because records written by older versions do not have them.
@@ -39,9 +39,9 @@ public sealed partial class ShardRecord
             writer.Write(string.Join(' ', failures.FailedOn ?? []));
         }
 
-        if (!Checks.IsEmpty)
+        if (!Verification.IsEmpty)
         {
-            Checks.Write(writer);
+            Verification.Write(writer);
         }
 
         return bytes.ToArray();
@@ -63,7 +63,7 @@ public sealed partial class ShardRecord
             _token = reader.ReadInt64(), _done = CellSet.Read(reader), _failed = CellSet.Read(reader),
             _abandoned = CellSet.Read(reader),
         };
-        foreach (var index in record._done.Places)
+        foreach (var index in record._done.Indices)
         {
             record._hashes[index] = reader.ReadUInt64();
         }
@@ -75,7 +75,7 @@ public sealed partial class ShardRecord
 
         for (var remaining = reader.ReadInt32(); remaining > 0; remaining--)
         {
-            record._failures[reader.ReadInt32()] = new CellTrouble(
+            record._failures[reader.ReadInt32()] = new CellFailures(
                 reader.ReadInt32(), reader.ReadInt32(), reader.ReadInt32(),
                 reader.ReadString() is { Length: > 0 } lastDeadSilo ? lastDeadSilo : null);
         }
@@ -91,7 +91,7 @@ public sealed partial class ShardRecord
 
         if (reader.BaseStream.Position < bytes.Length)
         {
-            record.Checks = ShardChecks.Read(reader, record.Count);
+            record.Verification = ReplicaVerification.Read(reader, record.Count);
         }
 
         return record;

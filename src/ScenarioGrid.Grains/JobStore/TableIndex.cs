@@ -28,18 +28,18 @@ internal sealed class TableIndex(string owner, StoreRecord stored)
         Entries.Remove(hash, out var entry);
         for (var offset = 0; offset < entry!.Received; offset += TableChunk.MaxBytes)
         {
-            Effects.Add(new StoreEffect.Delete(LedgerKeys.TableChunk(owner, hash, offset)));
+            Effects.Add(new StoreEffect.Delete(StoreKeys.TableChunk(owner, hash, offset)));
         }
     }
 
     /// <summary>Returns the change that writes the index, unless it was changed since it was read.</summary>
-    public StoreChange ToChange() => new(LedgerKeys.Tables(owner), stored.Version, ToBytes(), [.. Effects]);
+    public StoreChange ToChange() => new(StoreKeys.Tables(owner), stored.Version, ToBytes(), [.. Effects]);
 
     /// <summary>Returns the same conditional write as effects of another record's change.</summary>
     public StoreEffect[] ToEffects() =>
     [
-        new StoreEffect.Require(LedgerKeys.Tables(owner), stored.Value!),
-        new StoreEffect.Put(LedgerKeys.Tables(owner), ToBytes()),
+        new StoreEffect.Require(StoreKeys.Tables(owner), stored.Value!),
+        new StoreEffect.Put(StoreKeys.Tables(owner), ToBytes()),
     ];
 
     private byte[] ToBytes() => JsonSerializer.SerializeToUtf8Bytes(Entries);

@@ -20,7 +20,7 @@ public static class SiloLiveness
     /// <param name="owner">The user to whom the memory is charged.</param>
     /// <param name="stop">Cancels the work.</param>
     public static async Task<CheckOutcome> DecideAsync(
-        CheckModel model, CheckOutcome outcome, CheckRoom budget, string owner, CancellationToken stop)
+        CheckModel model, CheckOutcome outcome, CheckMemoryBudget budget, string owner, CancellationToken stop)
     {
         var bytes = model.HasSymmetry
             ? SymmetricGraphBytes
@@ -32,7 +32,7 @@ public static class SiloLiveness
 
         try
         {
-            budget.Take(owner, bytes);
+            budget.Charge(owner, bytes);
 
             // This work is not divided into time slices, so it must not occupy a thread of the compute pool.
             return await Task.Factory.StartNew(
@@ -47,7 +47,7 @@ public static class SiloLiveness
         }
         finally
         {
-            budget.Take(owner, -bytes);
+            budget.Charge(owner, -bytes);
         }
     }
 }

@@ -7,7 +7,7 @@ namespace ScenarioGrid.Grains.ModelChecking;
 
 /// <inheritdoc cref="ICheckGrain"/>
 [CollectionAgeLimit(Minutes = 6)]
-public sealed class CheckGrain(CheckLedger checks, CheckRunner runner) : Grain, ICheckGrain, IDisposable
+public sealed class CheckGrain(CheckRepository checks, CheckRunner runner) : Grain, ICheckGrain, IDisposable
 {
     private static readonly TimeSpan WatchInterval = TimeSpan.FromSeconds(1);
 
@@ -23,7 +23,7 @@ public sealed class CheckGrain(CheckLedger checks, CheckRunner runner) : Grain, 
             this.RegisterGrainTimer(() => StopIfEndedAsync(check), WatchInterval, WatchInterval);
         }
 
-        return CheckStatus.Of(_progress);
+        return CheckStatus.From(_progress);
     }
 
     public void Dispose()

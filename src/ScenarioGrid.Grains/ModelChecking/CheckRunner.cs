@@ -17,8 +17,8 @@ namespace ScenarioGrid.Grains.ModelChecking;
 /// <param name="time">The clock.</param>
 /// <param name="log">The silo's log.</param>
 public sealed class CheckRunner(
-    CheckLedger checks, IGrainFactory grains, PartPlaces placement, ComputePool compute, CheckRoom budget,
-    SiloPulse heartbeat, TimeProvider time, ILogger<CheckRunner> log)
+    CheckRepository checks, IGrainFactory grains, PartitionPlacement placement, ComputePool compute, CheckMemoryBudget budget,
+    HeartbeatService heartbeat, TimeProvider time, ILogger<CheckRunner> log)
 {
     private const int MaxRestarts = 5;
 
@@ -31,7 +31,7 @@ public sealed class CheckRunner(
     /// <exception cref="StoreException">The store is unavailable.</exception>
     public async Task RunAsync(CheckRecord record, Action<ExplorationProgress> progress, CancellationToken stop)
     {
-        if (await checks.ReadQuestionAsync(record.Job.Id) is not { } request)
+        if (await checks.ReadRequestAsync(record.Job.Id) is not { } request)
         {
             return;
         }
@@ -52,7 +52,7 @@ public sealed class CheckRunner(
             job = job with
             {
                 State = CheckState.Failed,
-                ErrorCode = GridFilter.Internal,
+                ErrorCode = GridExceptionFilter.Internal,
                 Reason = "the check failed repeatedly; the log of the silos has the details",
             };
         }
@@ -62,22 +62,22 @@ public sealed class CheckRunner(
     }
 
     private async Task<CheckStatus> ExploreAsync(
-        CheckQuestion request, string owner, Action<ExplorationProgress> progress, CancellationToken stop)
+        CheckRequest request, string owner, Action<ExplorationProgress> progress, CancellationToken stop)
     {
         CheckModel? model = null;
-        await compute.Run(() => model = request.Read());
+        await compute.RunAsync(() => model = request.ParseModel());
         var start = time.GetTimestamp();
         for (var restarts = 0; ; restarts++)
         {
             // Each silo gets one partition per worker. The number of partitions does not affect the result.
-            var silos = (await placement.Now()).SelectMany(silo => Enumerable.Repeat(silo, compute.Threads)).ToList();
-            var partitions = new SiloParts(grains, silos, stop);
+            var silos = (await placement.GetEligibleSilosAsync()).SelectMany(silo => Enumerable.Repeat(silo, compute.Threads)).ToList();
+            var partitions = new DistributedPartitions(grains, silos, stop);
             try
             {
-                await partitions.Start(request, owner);
-                var outcome = await Exploration.Run(model!, partitions, request.StatesMost, progress, stop);
+                await partitions.StartAsync(request, owner);
+                var outcome = await Exploration.RunAsync(model!, partitions, request.StatesMost, progress, stop);
                 outcome = await SiloLiveness.DecideAsync(model!, outcome, budget, owner, stop);
-                return CheckStatus.Of(outcome, time.GetElapsedTime(start));
+                return CheckStatus.From(outcome, time.GetElapsedTime(start));
             }
             catch (Exception lost) when (restarts < MaxRestarts
                 && lost is not (OperationCanceledException or GridException { Code: "INVALID" or "BUSY" }))

@@ -5,7 +5,7 @@ using ScenarioGrid.Grains.JobStore;
 namespace ScenarioGrid.Grains.Scheduling;
 
 /// <summary>One silo's local scheduling state for a campaign that it works on.</summary>
-public sealed class CampaignWork(CampaignRecord record, ILedgerStore store)
+public sealed class CampaignWork(CampaignRecord record, IJobStore store)
 {
     private const double DeadlineFactor = 3;
     private const double MinDeadlineMs = 3000;
@@ -24,7 +24,7 @@ public sealed class CampaignWork(CampaignRecord record, ILedgerStore store)
 
     private readonly Lock _lock = new();
     private readonly Queue<double> _cellMs = new();
-    private ShardLedger? _current;
+    private ShardRepository? _current;
     private int _stealCursor;
     private int _emptyRequests;
     private long _idleSince;
@@ -41,19 +41,19 @@ public sealed class CampaignWork(CampaignRecord record, ILedgerStore store)
     public long Done { get; set; }
 
     /// <summary>The shard from which cells were last leased, which may have more.</summary>
-    public ShardLedger? Current
+    public ShardRepository? CurrentShard
     {
         get => Volatile.Read(ref _current);
         set => Volatile.Write(ref _current, value);
     }
 
     /// <summary>True if every shard has been started by some worker in the cluster.</summary>
-    public bool AllBegun { get; set; }
+    public bool AllShardsStarted { get; set; }
 
     /// <summary>
     /// The timestamp before which no lease should be requested, because no cell was free or an attempt failed.
     /// </summary>
-    public long AskAgainAt => Math.Max(_retryAt, _pausedUntil);
+    public long NextRequestAt => Math.Max(_retryAt, _pausedUntil);
 
     /// <summary>True while a worker of this silo is checking whether the campaign is complete.</summary>
     public bool IsBeingAudited { get; set; }
@@ -62,17 +62,17 @@ public sealed class CampaignWork(CampaignRecord record, ILedgerStore store)
     /// Returns the index of the open shard at which the next work-stealing search starts. Successive calls return
     /// different shards.
     /// </summary>
-    public int StealFrom(int openShards) =>
+    public int NextStealIndex(int openShards) =>
         (int)((uint)Interlocked.Add(ref _stealCursor, StealStride) % (uint)openShards);
 
     /// <summary>Updates the local state from the campaign's counters.</summary>
-    public void Count(IReadOnlyDictionary<string, long> counters) => (Done, _confirmed) =
-        (counters.GetValueOrDefault(Counter.Done), Math.Max(_confirmed, counters.GetValueOrDefault(Counter.Confirmed)));
+    public void UpdateCounters(IReadOnlyDictionary<string, long> counters) => (Done, _confirmed) =
+        (counters.GetValueOrDefault(CounterNames.Done), Math.Max(_confirmed, counters.GetValueOrDefault(CounterNames.Confirmed)));
 
     /// <summary>
     /// Records a lease request. Each consecutive request that found no work doubles the delay before the next one.
     /// </summary>
-    public void Asked(bool isTaken, TimeProvider time)
+    public void RecordRequest(bool isTaken, TimeProvider time)
     {
         _confirmedBeforeIdle = _idleSince == 0 ? _confirmed : _confirmedBeforeIdle;
         if (isTaken || Done < Record.Cells)
@@ -93,15 +93,15 @@ public sealed class CampaignWork(CampaignRecord record, ILedgerStore store)
     /// Returns true if only verification by other silos remains and the next verification is overdue. The deadline
     /// depends on the verifications completed, not on those remaining, because a slower silo has more remaining.
     /// </summary>
-    public bool AreChecksLate(TimeProvider time) => _idleSince is not 0 and var since
+    public bool IsVerificationOverdue(TimeProvider time) => _idleSince is not 0 and var since
         && time.GetElapsedTime(since).TotalMilliseconds
-            > DueMs((int)(_confirmed - _confirmedBeforeIdle) + 1, MinVerificationMs);
+            > EstimateDeadlineMs((int)(_confirmed - _confirmedBeforeIdle) + 1, MinVerificationMs);
 
     /// <summary>
     /// Pauses this silo's work on the campaign, because the silo itself may be at fault. The pause is short after a
     /// cell has failed. While the store is unavailable, it doubles each time until a cell is finished.
     /// </summary>
-    public void Rest(bool isStoreDown, TimeProvider time)
+    public void BackOff(bool isStoreDown, TimeProvider time)
     {
         lock (_lock)
         {
@@ -119,10 +119,10 @@ public sealed class CampaignWork(CampaignRecord record, ILedgerStore store)
     /// Clears the current shard because it has no free cells, unless another worker has already moved on to a new
     /// shard.
     /// </summary>
-    public void Exhausted(ShardLedger? shard) => Interlocked.CompareExchange(ref _current, null, shard);
+    public void MarkExhausted(ShardRepository? shard) => Interlocked.CompareExchange(ref _current, null, shard);
 
     /// <summary>Creates the repository for one of the campaign's shards.</summary>
-    public ShardLedger Shard(int number) => new(store, Record, number);
+    public ShardRepository OpenShard(int number) => new(store, Record, number);
 
     /// <summary>
     /// Computes the size of the next lease, from 1 to 256 cells. A lease covers about 8 time slices, but shrinks near
@@ -131,9 +131,9 @@ public sealed class CampaignWork(CampaignRecord record, ILedgerStore store)
     /// <param name="cellPathTicks">Number of path-ticks in one cell.</param>
     /// <param name="slicePathTicks">Number of path-ticks in one time slice.</param>
     /// <param name="workers">Number of workers that share the campaign.</param>
-    public int CellsToLease(long cellPathTicks, long slicePathTicks, int workers)
+    public int ComputeLeaseSize(long cellPathTicks, long slicePathTicks, int workers)
     {
-        var preferred = Math.Clamp(8 * slicePathTicks / Math.Max(1, cellPathTicks), 1, Client.Contracts.Shard.Cells);
+        var preferred = Math.Clamp(8 * slicePathTicks / Math.Max(1, cellPathTicks), 1, Client.Contracts.Shard.Capacity);
         var remaining = Record.Cells - Done;
 
         // Once all cells are done, only the few cells of each shard that await verification remain.
@@ -147,7 +147,7 @@ public sealed class CampaignWork(CampaignRecord record, ILedgerStore store)
     }
 
     /// <summary>Records that a worker of this silo finished some cells in the given total time.</summary>
-    public void Finished(int cells, double milliseconds)
+    public void RecordFinished(int cells, double milliseconds)
     {
         lock (_lock)
         {
@@ -171,7 +171,7 @@ public sealed class CampaignWork(CampaignRecord record, ILedgerStore store)
     /// </remarks>
     /// <param name="cells">Number of cells in the lease.</param>
     /// <param name="minMs">The minimum result, which is 3 seconds by default.</param>
-    public double DueMs(int cells, double minMs = MinDeadlineMs)
+    public double EstimateDeadlineMs(int cells, double minMs = MinDeadlineMs)
     {
         lock (_lock)
         {
@@ -181,4 +181,4 @@ public sealed class CampaignWork(CampaignRecord record, ILedgerStore store)
 }
 
 /// <summary>A lease together with its shard repository and the local state of its campaign.</summary>
-public sealed record Work(Lease Lease, ShardLedger Shard, CampaignWork Campaign);
+public sealed record WorkItem(Lease Lease, ShardRepository Shard, CampaignWork Campaign);

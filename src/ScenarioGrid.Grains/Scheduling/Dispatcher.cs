@@ -12,7 +12,7 @@ namespace ScenarioGrid.Grains.Scheduling;
 /// job store, so no other silo can block it.
 /// </summary>
 public sealed class Dispatcher(
-    ILedgerStore store, CampaignLedger campaigns, PlanCache plans, Neighbours cluster, SiloPulse heartbeat,
+    IJobStore store, CampaignRepository campaigns, PlanCache plans, ClusterView cluster, HeartbeatService heartbeat,
     SiloFence fence, WorkSignal signal, TimeProvider time, ILogger<Dispatcher> log)
 {
     private const int MaxStealAttempts = 16;
@@ -25,7 +25,7 @@ public sealed class Dispatcher(
     /// </summary>
     private static readonly TimeSpan WorkerCountInterval = TimeSpan.FromSeconds(10);
 
-    private readonly Audit _audit = new(campaigns, store, plans.CreateAssessorAsync);
+    private readonly CompletionAudit _audit = new(campaigns, store, plans.CreateAssessorAsync);
     private readonly FairShare _fairShare = new();
     private readonly Dictionary<string, CampaignWork> _known = new(StringComparer.Ordinal);
     private readonly Lock _lock = new();
@@ -38,7 +38,7 @@ public sealed class Dispatcher(
     /// <summary>
     /// Invalidates the cached campaign list and wakes the workers, because a campaign has started or ended.
     /// </summary>
-    public void Changed()
+    public void NotifyChanged()
     {
         Interlocked.Increment(ref _changes);
         signal.Set();
@@ -50,23 +50,23 @@ public sealed class Dispatcher(
     /// </summary>
     public bool HasEnded(string campaign)
     {
-        _ = RefreshInBackground();
+        _ = RefreshInBackgroundAsync();
         return !_active.Any(w => w.Record.Id == campaign && w.Record.State is CampaignState.Running);
     }
 
     /// <summary>The cached number of active campaigns and of their cells without a result.</summary>
-    public (int Campaigns, long Cells) Waiting => (_active.Count, _active.Sum(w => w.Record.Cells - w.Done));
+    public (int Campaigns, long Cells) Backlog => (_active.Count, _active.Sum(w => w.Record.Cells - w.Done));
 
     /// <summary>Leases cells for a worker, or returns null if no work is available.</summary>
     /// <exception cref="StoreException">The store is unavailable.</exception>
-    public async Task<Work?> Take(int slot)
+    public async Task<WorkItem?> AcquireWorkAsync(int slot)
     {
         if (fence.IsFenced || heartbeat.IsDraining)
         {
             return null;
         }
 
-        await Look();
+        await RefreshAsync();
         IReadOnlyList<CampaignRecord> order;
         lock (_fairShare)
         {
@@ -78,7 +78,7 @@ public sealed class Dispatcher(
             try
             {
                 if (_active.FirstOrDefault(w => w.Record.Id == record.Id) is { } work
-                    && await TryCampaign(work, slot) is { } taken)
+                    && await TryCampaignAsync(work, slot) is { } taken)
                 {
                     return taken;
                 }
@@ -95,11 +95,11 @@ public sealed class Dispatcher(
 
     /// <summary>Audits a campaign if all its shards are complete.</summary>
     /// <param name="work">The campaign, or null.</param>
-    public async Task Finish(CampaignWork? work)
+    public async Task AuditIfCompleteAsync(CampaignWork? work)
     {
         // A campaign under audit has had all its shards started, even if this silo joined too late to see that. This
         // allows the silo to take over from an auditor that has died.
-        var isStarted = work is not null && (work.AllBegun || work.Record.State == CampaignState.Auditing);
+        var isStarted = work is not null && (work.AllShardsStarted || work.Record.State == CampaignState.Auditing);
         if (work is null || !isStarted || work.IsBeingAudited || fence.IsFenced)
         {
             return;
@@ -108,17 +108,17 @@ public sealed class Dispatcher(
         work.IsBeingAudited = true;
         try
         {
-            work.Count(await campaigns.Counters(work.Record.Id));
+            work.UpdateCounters(await campaigns.GetCountersAsync(work.Record.Id));
             if (work.Record.State == CampaignState.Running
-                && (await store.Members(LedgerKeys.Open(work.Record.Id))).Length > 0)
+                && (await store.GetMembersAsync(StoreKeys.OpenShards(work.Record.Id))).Length > 0)
             {
                 return;
             }
 
             Interlocked.Increment(ref _changes);
-            var silos = (await cluster.Look(Neighbours.FreshFor)).Silos;
-            bool IsDead(string silo) => heartbeat.IsSteady && silos.IsGone(silo);
-            if (await _audit.Run(work.Record, heartbeat.Silo, IsDead) is { } audited)
+            var silos = (await cluster.GetAsync(ClusterView.RefreshAge)).Silos;
+            bool IsDead(string silo) => heartbeat.IsConnectionStable && silos.IsDeadOrRemoved(silo);
+            if (await _audit.RunAsync(work.Record, heartbeat.Silo, IsDead) is { } audited)
             {
                 log.LogInformation("campaign {Campaign} is {State}: {Done} of {Cells} cells, sha256 {Hash}",
                     audited.Id, audited.State, work.Done, audited.Cells, audited.ResultHash);
@@ -131,18 +131,18 @@ public sealed class Dispatcher(
         }
     }
 
-    private async Task<Work?> TryCampaign(CampaignWork work, int slot)
+    private async Task<WorkItem?> TryCampaignAsync(CampaignWork work, int slot)
     {
-        if (work.Record.State == CampaignState.Running && time.GetTimestamp() >= work.AskAgainAt)
+        if (work.Record.State == CampaignState.Running && time.GetTimestamp() >= work.NextRequestAt)
         {
-            Work? taken = null;
+            WorkItem? taken = null;
             try
             {
-                taken = await Find(work, slot);
+                taken = await FindWorkAsync(work, slot);
             }
             finally
             {
-                work.Asked(taken is not null, time);
+                work.RecordRequest(taken is not null, time);
             }
 
             if (taken is not null)
@@ -151,72 +151,72 @@ public sealed class Dispatcher(
             }
         }
 
-        await Finish(work);
+        await AuditIfCompleteAsync(work);
         return null;
     }
 
-    private async Task<Work?> Find(CampaignWork work, int slot)
+    private async Task<WorkItem?> FindWorkAsync(CampaignWork work, int slot)
     {
         var size = work.Record.Size;
         if (size.WorkerBytes > heartbeat.WorkerBytes
-            && cluster.Able(work.Record, await cluster.Look(Neighbours.FreshFor)) is not [])
+            && cluster.FindCapableSilos(work.Record, await cluster.GetAsync(ClusterView.RefreshAge)) is not [])
         {
             // A silo with more memory will take these cells. If there is none, they are attempted here so that they end
             // with an error instead of waiting forever.
             return null;
         }
 
-        var maxCells = work.CellsToLease(size.PathTicks, size.WindowPathTicks,
-            Math.Max(1, (await cluster.Look(WorkerCountInterval)).Silos.Workers));
-        var request = new LeaseWish(heartbeat.Silo, slot, maxCells);
-        var current = work.Current;
-        if (current is not null && await Lease(work, current, request, null) is { } more)
+        var maxCells = work.ComputeLeaseSize(size.PathTicks, size.SlicePathTicks,
+            Math.Max(1, (await cluster.GetAsync(WorkerCountInterval)).Silos.Workers));
+        var request = new LeaseRequest(heartbeat.Silo, slot, maxCells);
+        var current = work.CurrentShard;
+        if (current is not null && await TryLeaseAsync(work, current, request, null) is { } more)
         {
             return more;
         }
 
-        work.Exhausted(current);
-        while (!work.AllBegun)
+        work.MarkExhausted(current);
+        while (!work.AllShardsStarted)
         {
-            var number = await store.Take(
-                LedgerKeys.Cursor(work.Record.Id), Shard.Of(work.Record.Cells), LedgerKeys.Open(work.Record.Id),
-                new StoreEffect.Require(LedgerKeys.Life(work.Record.Id), work.Record.Life()));
-            work.AllBegun = number < 0;
-            if (number >= 0 && await Lease(work, work.Shard((int)number), request, null) is { } fresh)
+            var number = await store.TakeNextAsync(
+                StoreKeys.Cursor(work.Record.Id), Shard.CountShards(work.Record.Cells), StoreKeys.OpenShards(work.Record.Id),
+                new StoreEffect.Require(StoreKeys.Incarnation(work.Record.Id), work.Record.GetIncarnation()));
+            work.AllShardsStarted = number < 0;
+            if (number >= 0 && await TryLeaseAsync(work, work.OpenShard((int)number), request, null) is { } fresh)
             {
-                work.Current = fresh.Shard;
+                work.CurrentShard = fresh.Shard;
                 return fresh;
             }
         }
 
-        return await Steal(work, request);
+        return await StealAsync(work, request);
     }
 
     /// <summary>
     /// Leases cells from shards that other workers have started: free cells, and cells held by dead or slow workers.
     /// </summary>
-    private async Task<Work?> Steal(CampaignWork work, LeaseWish request)
+    private async Task<WorkItem?> StealAsync(CampaignWork work, LeaseRequest request)
     {
-        var view = await cluster.Look(Neighbours.FreshFor);
-        request = request with { Others = cluster.Able(work.Record, view) };
-        var open = await store.Members(LedgerKeys.Open(work.Record.Id));
+        var view = await cluster.GetAsync(ClusterView.RefreshAge);
+        request = request with { OtherSilos = cluster.FindCapableSilos(work.Record, view) };
+        var open = await store.GetMembersAsync(StoreKeys.OpenShards(work.Record.Id));
 
         // Workers start at different shards so that they do not all contend for the first one.
-        var first = open.Length == 0 ? 0 : work.StealFrom(open.Length);
+        var first = open.Length == 0 ? 0 : work.NextStealIndex(open.Length);
         for (var i = 0; i < Math.Min(open.Length, MaxStealAttempts); i++)
         {
             var number = int.Parse(open[(first + i) % open.Length], null);
-            if (number >= Shard.Of(work.Record.Cells))
+            if (number >= Shard.CountShards(work.Record.Cells))
             {
                 // The campaign was removed, and the open shards are those of a larger one that now has its id.
                 return null;
             }
 
-            var shard = work.Shard(number);
-            var taken = await Lease(work, shard, request, lease => cluster.MayJudge(view)
-                ? view.Silos.HolderOf(lease, work.Record.Id, shard.Number,
-                    work.DueMs(view.Silos.Begun(lease, work.Record.Id, shard.Number)))
-                : Holder.Alive);
+            var shard = work.OpenShard(number);
+            var taken = await TryLeaseAsync(work, shard, request, lease => cluster.IsReliable(view)
+                ? view.Silos.GetHolderState(lease, work.Record.Id, shard.Number,
+                    work.EstimateDeadlineMs(view.Silos.CountStartedCells(lease, work.Record.Id, shard.Number)))
+                : LeaseHolderState.Alive);
             if (taken is not null)
             {
                 return taken;
@@ -226,13 +226,13 @@ public sealed class Dispatcher(
         return null;
     }
 
-    private async Task<Work?> Lease(
-        CampaignWork work, ShardLedger shard, LeaseWish request, Func<ShardLease, Holder>? holderState)
+    private async Task<WorkItem?> TryLeaseAsync(
+        CampaignWork work, ShardRepository shard, LeaseRequest request, Func<ShardLease, LeaseHolderState>? holderState)
     {
         var silos = cluster.Last.Silos;
-        var lease = await shard.Take(
-            request, heartbeat.StoreNowMs, holderState, held => silos.Executing(held, work.Record.Id, shard.Number),
-            silo => !silos.IsSilent(silo), work.AreChecksLate(time));
+        var lease = await shard.AcquireLeaseAsync(
+            request, heartbeat.StoreNowMs, holderState, held => silos.GetCurrentCell(held, work.Record.Id, shard.Number),
+            silo => !silos.IsDead(silo), work.IsVerificationOverdue(time));
         if (lease is null)
         {
             return null;
@@ -245,21 +245,21 @@ public sealed class Dispatcher(
             _fairShare.Charge(work.Record, (double)lease.Cells.Length * work.Record.Size.PathTicks);
         }
 
-        return new Work(lease, shard, work);
+        return new WorkItem(lease, shard, work);
     }
 
     /// <summary>
     /// Refreshes the list of active campaigns if it is stale. Concurrent callers share one request and its result or
     /// failure.
     /// </summary>
-    private async Task Look()
+    private async Task RefreshAsync()
     {
         do
         {
             Task refresh;
             lock (_lock)
             {
-                refresh = _refresh.IsCompleted && IsStale() ? _refresh = RefreshNow() : _refresh;
+                refresh = _refresh.IsCompleted && IsStale() ? _refresh = RefreshNowAsync() : _refresh;
             }
 
             await refresh;
@@ -267,11 +267,11 @@ public sealed class Dispatcher(
         while (HasChanged);
     }
 
-    private async Task RefreshInBackground()
+    private async Task RefreshInBackgroundAsync()
     {
         try
         {
-            await Look();
+            await RefreshAsync();
         }
         catch (StoreException)
         {
@@ -279,13 +279,13 @@ public sealed class Dispatcher(
         }
     }
 
-    private async Task RefreshNow()
+    private async Task RefreshNowAsync()
     {
         Volatile.Write(ref _changesSeen, Volatile.Read(ref _changes));
         try
         {
-            var records = (await campaigns.List(isActive: true)).Where(r => r.Engine == heartbeat.Engine).ToList();
-            UpdateCache(records, await Task.WhenAll(records.Select(r => campaigns.Counters(r.Id))));
+            var records = (await campaigns.ListAsync(isActive: true)).Where(r => r.Engine == heartbeat.Engine).ToList();
+            UpdateCache(records, await Task.WhenAll(records.Select(r => campaigns.GetCountersAsync(r.Id))));
         }
         finally
         {
@@ -305,13 +305,13 @@ public sealed class Dispatcher(
 
         for (var i = 0; i < records.Count; i++)
         {
-            if (!_known.TryGetValue(records[i].Id, out var work) || !work.Record.Is(records[i]))
+            if (!_known.TryGetValue(records[i].Id, out var work) || !work.Record.IsSameIncarnation(records[i]))
             {
                 _known[records[i].Id] = work = new CampaignWork(records[i], store);
             }
 
             work.Record = records[i];
-            work.Count(counts[i]);
+            work.UpdateCounters(counts[i]);
         }
 
         _active = [.. records.Select(r => _known[r.Id])];

@@ -42,12 +42,12 @@ public sealed class FairShare
         if (_passes.TryGetValue(campaign.Id, out var pass))
         {
             _lastServedPass = Math.Max(_lastServedPass, pass);
-            _passes[campaign.Id] = _lastServedPass + pathTicks / WeightOf(campaign.Priority);
+            _passes[campaign.Id] = _lastServedPass + pathTicks / GetWeight(campaign.Priority);
         }
     }
 
     /// <summary>Returns the scheduling weight of a priority.</summary>
-    public static double WeightOf(Priority priority) => priority switch
+    public static double GetWeight(Priority priority) => priority switch
     {
         Priority.Low => 1,
         Priority.Normal => 4,

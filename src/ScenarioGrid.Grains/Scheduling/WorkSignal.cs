@@ -19,7 +19,7 @@ public sealed class WorkSignal
     }
 
     /// <summary>Waits until the signal is set, the timeout expires or cancellation is requested.</summary>
-    public async Task Wait(TimeSpan timeout, TimeProvider time, CancellationToken stop)
+    public async Task WaitAsync(TimeSpan timeout, TimeProvider time, CancellationToken stop)
     {
         var waiter = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         lock (_lock)

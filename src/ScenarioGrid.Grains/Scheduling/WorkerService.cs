@@ -11,7 +11,7 @@ namespace ScenarioGrid.Grains.Scheduling;
 /// first to stop when it shuts down.
 /// </summary>
 public sealed class WorkerService(
-    IGrainFactory grains, ComputePool compute, Dispatcher dispatcher, SiloPulse heartbeat, SiloFence fence,
+    IGrainFactory grains, ComputePool compute, Dispatcher dispatcher, HeartbeatService heartbeat, SiloFence fence,
     WorkSignal signal, GridGauges gauges, TimeProvider time, ILoggerFactory logs)
     : ILifecycleParticipant<ISiloLifecycle>, IDisposable
 {
@@ -22,7 +22,7 @@ public sealed class WorkerService(
     private Task _work = Task.CompletedTask;
 
     public void Participate(ISiloLifecycle lifecycle) =>
-        lifecycle.Subscribe(nameof(WorkerService), ServiceLifecycleStage.Active + 1, Start, Stop);
+        lifecycle.Subscribe(nameof(WorkerService), ServiceLifecycleStage.Active + 1, StartAsync, StopAsync);
 
     public void Dispose()
     {
@@ -31,27 +31,27 @@ public sealed class WorkerService(
         _stop.Dispose();
     }
 
-    private async Task Start(CancellationToken stop)
+    private async Task StartAsync(CancellationToken stop)
     {
-        await heartbeat.Start();
-        _heartbeatLoop = Task.Run(() => heartbeat.Run(_stop.Token), CancellationToken.None);
+        await heartbeat.StartAsync();
+        _heartbeatLoop = Task.Run(() => heartbeat.RunAsync(_stop.Token), CancellationToken.None);
         if (heartbeat.Workers > 0)
         {
             _work = Task.WhenAll(Enumerable.Range(0, compute.Threads).Select(
-                slot => Task.Run(() => CreateWorker(slot).Run(_drain.Token), CancellationToken.None)));
+                slot => Task.Run(() => CreateWorker(slot).RunAsync(_drain.Token), CancellationToken.None)));
         }
     }
 
     private WorkerSlot CreateWorker(int slot) => new(
         slot, dispatcher, heartbeat, fence, key => grains.GetGrain<IScenarioGrain>(key), signal, time, _log);
 
-    private async Task Stop(CancellationToken stop)
+    private async Task StopAsync(CancellationToken stop)
     {
         heartbeat.Drain();
         await _drain.CancelAsync();
         try
         {
-            await _work.WaitAsync(WorkerSlot.DrainMost + TimeSpan.FromSeconds(2), time, stop);
+            await _work.WaitAsync(WorkerSlot.DrainTimeout + TimeSpan.FromSeconds(2), time, stop);
         }
         catch (Exception e) when (e is TimeoutException or OperationCanceledException)
         {
@@ -62,7 +62,7 @@ public sealed class WorkerService(
         await _heartbeatLoop;
         try
         {
-            await heartbeat.Leave();
+            await heartbeat.LeaveAsync();
         }
         catch (StoreException e)
         {

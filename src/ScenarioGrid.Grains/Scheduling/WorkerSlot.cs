@@ -20,13 +20,13 @@ namespace ScenarioGrid.Grains.Scheduling;
 /// <param name="time">The clock.</param>
 /// <param name="log">The silo's log.</param>
 public sealed class WorkerSlot(
-    int slot, Dispatcher dispatcher, SiloPulse heartbeat, SiloFence fence,
+    int slot, Dispatcher dispatcher, HeartbeatService heartbeat, SiloFence fence,
     Func<string, IScenarioGrain> scenarios, WorkSignal signal, TimeProvider time, ILogger log)
 {
     /// <summary>
     /// Maximum time that a worker may spend finishing its current cell after the silo is asked to drain.
     /// </summary>
-    public static readonly TimeSpan DrainMost = TimeSpan.FromSeconds(10);
+    public static readonly TimeSpan DrainTimeout = TimeSpan.FromSeconds(10);
 
     private static readonly TimeSpan IdleWait = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(500);
@@ -35,23 +35,23 @@ public sealed class WorkerSlot(
     private readonly Dictionary<string, (string Campaign, IScenarioGrain Grain)> _scenarios = [];
 
     /// <summary>
-    /// Works until the silo drains. The current cell then has at most <see cref="DrainMost"/> to finish.
+    /// Works until the silo drains. The current cell then has at most <see cref="DrainTimeout"/> to finish.
     /// </summary>
     /// <param name="drain">Asks the worker to stop.</param>
-    public async Task Run(CancellationToken drain)
+    public async Task RunAsync(CancellationToken drain)
     {
         using var abort = new CancellationTokenSource();
         await using var timer = time.CreateTimer(
             _ => abort.Cancel(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
-        await using var drainRegistration = drain.Register(() => timer.Change(DrainMost, Timeout.InfiniteTimeSpan));
+        await using var drainRegistration = drain.Register(() => timer.Change(DrainTimeout, Timeout.InfiniteTimeSpan));
         while (!drain.IsCancellationRequested)
         {
             try
             {
-                await EndScenarios();
-                if (await dispatcher.Take(slot) is { } work)
+                await EndScenariosAsync();
+                if (await dispatcher.AcquireWorkAsync(slot) is { } work)
                 {
-                    await Execute(work, drain, abort.Token);
+                    await ExecuteAsync(work, drain, abort.Token);
                     continue;
                 }
             }
@@ -70,12 +70,12 @@ public sealed class WorkerSlot(
                 log.LogError(e, "worker {Worker} failed to get work", _worker);
             }
 
-            await signal.Wait(IdleWait, time, drain);
+            await signal.WaitAsync(IdleWait, time, drain);
         }
     }
 
     /// <summary>Releases the scenario grains of campaigns that have ended.</summary>
-    private async Task EndScenarios()
+    private async Task EndScenariosAsync()
     {
         foreach (var (key, (campaign, grain)) in _scenarios.ToList())
         {
@@ -87,42 +87,42 @@ public sealed class WorkerSlot(
         }
     }
 
-    private async Task Execute(Work work, CancellationToken drain, CancellationToken abort)
+    private async Task ExecuteAsync(WorkItem work, CancellationToken drain, CancellationToken abort)
     {
-        var active = new ActiveLease(work, new KeptResults(work, time));
-        Show(work.Lease, active.Cell);
+        var active = new ActiveLease(work, new PendingResults(work, time));
+        ReportActivity(work.Lease, active.Cell);
         try
         {
-            await Execute(active, drain, abort);
+            await ExecuteAsync(active, drain, abort);
         }
         catch (Exception e) when (e is not StoreException)
         {
             // The finished cells are stored even though the current cell failed or was aborted.
             var isAborted = abort.IsCancellationRequested;
-            if (!await Store(work, active.Pending, mustStore: !isAborted, abort))
+            if (!await StoreAsync(work, active.Pending, mustStore: !isAborted, abort))
             {
                 return;
             }
 
-            if (e is GridException { Code: GridFilter.StoreDown })
+            if (e is GridException { Code: GridExceptionFilter.StoreDown })
             {
                 GridMeter.StoreFailures.Add(1);
                 log.LogWarning("STORE_DOWN: worker {Worker} pauses its work on {Campaign}: {Problem}",
                     _worker, work.Lease.Campaign, e.Message);
-                work.Campaign.Rest(isStoreDown: true, time);
-                await End(work, isDone: false);
+                work.Campaign.BackOff(isStoreDown: true, time);
+                await EndAsync(work, isDone: false);
                 return;
             }
 
-            await (isAborted ? End(work, isDone: false) : Fail(work, e, active.Cell));
+            await (isAborted ? EndAsync(work, isDone: false) : FailAsync(work, e, active.Cell));
         }
         finally
         {
-            heartbeat.Show(slot, SiloPulse.SlotView.Idle);
+            heartbeat.ReportActivity(slot, HeartbeatService.WorkerActivity.Idle);
         }
     }
 
-    private async Task Execute(ActiveLease active, CancellationToken drain, CancellationToken abort)
+    private async Task ExecuteAsync(ActiveLease active, CancellationToken drain, CancellationToken abort)
     {
         var (work, pending) = (active.Work, active.Pending);
         var lease = work.Lease;
@@ -135,33 +135,33 @@ public sealed class WorkerSlot(
         {
             var report = await scenario.Advance(abort);
             pending.Add(report);
-            active.Finished(report);
-            heartbeat.Progress(pending.LastCells.Count, report.Finished.PathTicks);
-            Show(lease, active.Cell);
+            active.Update(report);
+            heartbeat.ReportProgress(pending.LastCells.Count, report.Finished.PathTicks);
+            ReportActivity(lease, active.Cell);
             var mustEnd = report.IsDone || fence.IsFenced || dispatcher.HasEnded(lease.Campaign)
                 || (drain.IsCancellationRequested && pending.LastCells.Count > 0);
-            if ((mustEnd || pending.IsDue) && !await Store(work, pending, mustEnd, abort) && !report.IsDone)
+            if ((mustEnd || pending.IsDue) && !await StoreAsync(work, pending, mustEnd, abort) && !report.IsDone)
             {
                 return;
             }
 
             if (mustEnd)
             {
-                await End(work, report.IsDone);
+                await EndAsync(work, report.IsDone);
                 return;
             }
         }
     }
 
-    private async Task End(Work work, bool isDone)
+    private async Task EndAsync(WorkItem work, bool isDone)
     {
         if (isDone)
         {
-            await Finish(work);
+            await FinishAsync(work);
         }
         else
         {
-            await work.Shard.Release(work.Lease.Token);
+            await work.Shard.ReleaseAsync(work.Lease.Token);
         }
     }
 
@@ -169,15 +169,15 @@ public sealed class WorkerSlot(
     /// Stores the buffered results. If the lease is ending, this retries until the store is available.
     /// </summary>
     /// <returns>False if the worker no longer holds the lease.</returns>
-    private async Task<bool> Store(Work work, KeptResults pending, bool mustStore, CancellationToken abort)
+    private async Task<bool> StoreAsync(WorkItem work, PendingResults pending, bool mustStore, CancellationToken abort)
     {
         while (pending.Count > 0 && !fence.IsFenced)
         {
             try
             {
-                var summary = await work.Shard.Commit(
+                var summary = await work.Shard.CommitAsync(
                     work.Lease.Token, pending.Batch, heartbeat.StoreNowMs, heartbeat.Silo);
-                Count(work, pending, summary);
+                RecordMetrics(work, pending, summary);
                 pending.Clear();
                 return summary.IsLive;
             }
@@ -192,7 +192,7 @@ public sealed class WorkerSlot(
                 }
 
                 // Waiting for the store counts as progress, so that health checks do not report the worker as stuck.
-                heartbeat.Progress(0, 0);
+                heartbeat.ReportProgress(0, 0);
                 await Task.Delay(RetryDelay, time, abort);
             }
         }
@@ -200,7 +200,7 @@ public sealed class WorkerSlot(
         return !fence.IsFenced;
     }
 
-    private void Count(Work work, KeptResults pending, CommitSummary summary)
+    private void RecordMetrics(WorkItem work, PendingResults pending, CommitSummary summary)
     {
         GridMeter.Cells.Add(summary.Stored);
         GridMeter.PathTicks.Add(pending.Batch.PathTicks);
@@ -222,19 +222,19 @@ public sealed class WorkerSlot(
         }
     }
 
-    private async Task Fail(Work work, Exception e, long cell)
+    private async Task FailAsync(WorkItem work, Exception e, long cell)
     {
         var blamed = e is GridException { Cell: >= 0 } known ? known.Cell : cell;
         log.LogWarning(
             "worker {Worker}: {Campaign} cell {Cell}: {Problem}", _worker, work.Lease.Campaign, blamed, e.Message);
-        work.Campaign.Rest(isStoreDown: false, time);
+        work.Campaign.BackOff(isStoreDown: false, time);
         var error = e is GridException ? e.Message : $"{e.GetType().Name}: {e.Message}";
         var message = $"ENGINE: {error} ({heartbeat.Silo})";
-        if (await work.Shard.Fail(work.Lease.Token, blamed, message, heartbeat.StoreNowMs))
+        if (await work.Shard.FailAsync(work.Lease.Token, blamed, message, heartbeat.StoreNowMs))
         {
             GridMeter.Quarantined.Add(1);
             log.LogError("cell {Cell} of {Campaign} is quarantined: {Problem}", blamed, work.Lease.Campaign, e.Message);
-            await Finish(work);
+            await FinishAsync(work);
         }
     }
 
@@ -242,28 +242,28 @@ public sealed class WorkerSlot(
     /// Audits the campaign if this was its last cell. The worker reports itself as idle first, so that a long audit is
     /// not mistaken for a stuck cell.
     /// </summary>
-    private Task Finish(Work work)
+    private Task FinishAsync(WorkItem work)
     {
-        heartbeat.Show(slot, SiloPulse.SlotView.Idle);
-        return dispatcher.Finish(work.Campaign);
+        heartbeat.ReportActivity(slot, HeartbeatService.WorkerActivity.Idle);
+        return dispatcher.AuditIfCompleteAsync(work.Campaign);
     }
 
-    private void Show(Lease lease, long cell) =>
-        heartbeat.Show(slot, new SiloPulse.SlotView(lease.Campaign, lease.Shard, lease.Token, cell));
+    private void ReportActivity(Lease lease, long cell) =>
+        heartbeat.ReportActivity(slot, new HeartbeatService.WorkerActivity(lease.Campaign, lease.Shard, lease.Token, cell));
 
     /// <summary>The progress of the lease that the worker is processing.</summary>
-    private sealed class ActiveLease(Work work, KeptResults pending)
+    private sealed class ActiveLease(WorkItem work, PendingResults pending)
     {
         private readonly SortedSet<long> _open = new(work.Lease.Cells);
 
-        public Work Work => work;
+        public WorkItem Work => work;
 
-        public KeptResults Pending => pending;
+        public PendingResults Pending => pending;
 
         /// <summary>The cell that is believed to be in progress, or -1 if there is none.</summary>
         public long Cell { get; private set; } = work.Lease.Cells[0];
 
-        public void Finished(WorkReport report)
+        public void Update(WorkReport report)
         {
             _open.ExceptWith(pending.LastCells);
             var nextOpen = _open.Count > 0 ? _open.Min : -1;

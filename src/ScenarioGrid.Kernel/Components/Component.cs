@@ -36,7 +36,7 @@ public abstract class Component
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public virtual void Step(in Tick tick)
     {
-        Begin(tick);
+        BeginTick(tick);
         for (var i = 0; i < tick.Vectors; i++)
         {
             Step(tick, i);
@@ -51,7 +51,7 @@ public abstract class Component
     /// <summary>
     /// Computes the values that all paths share in this tick. It is called before any path is advanced.
     /// </summary>
-    protected virtual void Begin(in Tick tick)
+    protected virtual void BeginTick(in Tick tick)
     {
     }
 
@@ -83,22 +83,22 @@ public abstract record PartParameters;
 /// <summary>
 /// The reason why an attack cannot succeed. The values are ordered from the weakest reason to the strongest.
 /// </summary>
-public enum Obstacle
+public enum AttackBlocker
 {
     /// <summary>Nothing blocks the attack.</summary>
     None,
 
     /// <summary>The opportunity that the attack requires has not arisen.</summary>
-    Occasion,
+    NoOpportunity,
 
     /// <summary>The attack requires more money than the attacker has.</summary>
-    Means,
+    InsufficientBudget,
 
     /// <summary>The cost of the attack exceeds its gain.</summary>
     Cost,
 
     /// <summary>The parameters of the target put it out of reach of any attacker.</summary>
-    Reach,
+    Unreachable,
 
     /// <summary>Arbitrageurs restore the price before the manipulated price is observed.</summary>
     Arbitrage,
@@ -113,21 +113,21 @@ public abstract class Attack : Component
     /// <summary>
     /// Indicator that the attack was attempted (1) or not (0). Its mean is the probability of an attempt.
     /// </summary>
-    [Called("an attempted attack", IsEvent = true)]
-    [Bounds(0, 1)] public Lane<Fraction> Engaged { get; } = Lane.Output<Fraction>(0, Over.Final);
+    [DisplayName("an attempted attack", IsEvent = true)]
+    [Bounds(0, 1)] public Lane<Fraction> Engaged { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>
     /// Reason why the attack was blocked when the attacker last evaluated it, as the numeric value of an
     /// <see cref="Obstacle"/>.
     /// </summary>
-    [Bounds(0, (int)Kernel.Components.Obstacle.Horizon)] public Lane<Count> Obstacle { get; } = Lane.Output<Count>(0, Over.Final);
+    [Bounds(0, (int)Kernel.Components.AttackBlocker.Horizon)] public Lane<Count> Obstacle { get; } = Lane.Output<Count>(0, Aggregation.Final);
 
     /// <summary>
     /// Indicator that the attack achieved its goal (1) or not (0). Its mean is the probability of success. An attack
     /// that is unprofitable for the attacker can still cause a loss to the target.
     /// </summary>
-    [Called("a successful attack", IsEvent = true)]
-    [Bounds(0, 1)] public Lane<Fraction> Success { get; } = Lane.Output<Fraction>(0, Over.Final);
+    [DisplayName("a successful attack", IsEvent = true)]
+    [Bounds(0, 1)] public Lane<Fraction> Success { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>
     /// Time from the start of the scenario to the first tick of the attack, in seconds. The engine sets it before it
@@ -140,7 +140,7 @@ public abstract class Attack : Component
 public static class AttackHorizon
 {
     /// <summary>
-    /// Marks an attack as blocked by <see cref="Obstacle.Horizon"/> on the paths where it is unfinished and has not
+    /// Marks an attack as blocked by <see cref="AttackBlocker.Horizon"/> on the paths where it is unfinished and has not
     /// succeeded.
     /// </summary>
     /// <remarks>
@@ -150,11 +150,11 @@ public static class AttackHorizon
     /// <param name="attack">The attack, after its last tick.</param>
     /// <param name="i">Index of the vector of paths.</param>
     /// <param name="isUnfinished">Paths on which the scenario is too short for the pay-off to arrive.</param>
-    public static void Block(Attack attack, int i, Mask isUnfinished)
+    public static void BlockIfUnfinished(Attack attack, int i, Mask isUnfinished)
     {
         ArgumentNullException.ThrowIfNull(attack);
         var isBlocked = isUnfinished & (attack.Success[i] <= 0);
-        attack.Obstacle[i] = Vec.Select(isBlocked, (int)Obstacle.Horizon, attack.Obstacle[i]);
+        attack.Obstacle[i] = Vec.Select(isBlocked, (int)AttackBlocker.Horizon, attack.Obstacle[i]);
     }
 }
 
@@ -168,7 +168,7 @@ public abstract class Shock
     /// <param name="seconds">Seconds since the onset, at least 0.</param>
     /// <param name="severity">Scale of the shock. 1 applies the shock as specified, and 0 disables it.</param>
     /// <returns>A multiplier if the neutral value of the stress input is 1, or an increment if it is 0.</returns>
-    public abstract double At(double seconds, double severity);
+    public abstract double ValueAt(double seconds, double severity);
 }
 
 /// <summary>Registers a class as a kind of component.</summary>
@@ -195,7 +195,7 @@ public sealed class ShockAttribute(string name, string slot, string stressInput)
     public string Slot { get; } = slot;
 
     /// <summary>Name of the stress input that the shock changes on the target instance.</summary>
-    public string Dial { get; } = stressInput;
+    public string StressInput { get; } = stressInput;
 }
 
 /// <summary>Requires two slot chains, such as "market" and "pool/market", to resolve to the same instance.</summary>
@@ -203,10 +203,10 @@ public sealed class ShockAttribute(string name, string slot, string stressInput)
 public sealed class SameInstanceAttribute(string first, string second) : Attribute
 {
     /// <summary>First chain of slot names, separated by slashes.</summary>
-    public string One { get; } = first;
+    public string First { get; } = first;
 
     /// <summary>Second chain of slot names, separated by slashes.</summary>
-    public string Other { get; } = second;
+    public string Second { get; } = second;
 }
 
 /// <summary>
@@ -214,7 +214,7 @@ public sealed class SameInstanceAttribute(string first, string second) : Attribu
 /// second reader would count it twice.
 /// </summary>
 [AttributeUsage(AttributeTargets.Property)]
-public sealed class SoleAttribute : Attribute;
+public sealed class ExclusiveReaderAttribute : Attribute;
 
 /// <summary>
 /// Marks an input that is valid only if another output of the source instance has a given constant value.
@@ -229,17 +229,17 @@ public sealed class SoleAttribute : Attribute;
 public sealed class RequiresAttribute(string port, double value, string errorMessage) : Attribute
 {
     /// <summary>Error text for a source instance that does not meet the requirement.</summary>
-    public string Otherwise { get; } = errorMessage;
+    public string ErrorMessage { get; } = errorMessage;
 
     /// <summary>Returns true if the kind has the output with the required value.</summary>
-    public bool IsMetBy(ComponentKind kind) => kind.Port(port)?.Initial == value;
+    public bool IsMetBy(ComponentKind kind) => kind.FindPort(port)?.Initial == value;
 }
 
 /// <summary>
 /// Requires at least one of the listed slots to be set, because the component has no effect otherwise.
 /// </summary>
 [AttributeUsage(AttributeTargets.Class, AllowMultiple = true)]
-public sealed class NeedsAttribute(params string[] slots) : Attribute
+public sealed class RequiresAnySlotAttribute(params string[] slots) : Attribute
 {
     /// <summary>Names of the slots.</summary>
     public IReadOnlyList<string> Slots { get; } = slots;
@@ -247,7 +247,7 @@ public sealed class NeedsAttribute(params string[] slots) : Attribute
 
 /// <summary>Sets the maximum number of instances that a list slot can name.</summary>
 [AttributeUsage(AttributeTargets.Class, AllowMultiple = true)]
-public sealed class MostAttribute(string slot, int count) : Attribute
+public sealed class MaxCountAttribute(string slot, int count) : Attribute
 {
     /// <summary>Name of the slot.</summary>
     public string Slot { get; } = slot;
@@ -261,7 +261,7 @@ public sealed class MostAttribute(string slot, int count) : Attribute
 /// inflows minus the outflows.
 /// </summary>
 [AttributeUsage(AttributeTargets.Property)]
-public sealed class HoldsAttribute(string asset) : Attribute
+public sealed class BalanceAttribute(string asset) : Attribute
 {
     /// <summary>Name of the asset.</summary>
     public string Asset { get; } = asset;
@@ -271,7 +271,7 @@ public sealed class HoldsAttribute(string asset) : Attribute
 /// Marks a lane as the amount of an asset that entered the component in this tick. A net flow may be negative.
 /// </summary>
 [AttributeUsage(AttributeTargets.Property)]
-public sealed class EntersAttribute(string asset) : Attribute
+public sealed class InflowAttribute(string asset) : Attribute
 {
     /// <summary>Name of the asset.</summary>
     public string Asset { get; } = asset;
@@ -279,7 +279,7 @@ public sealed class EntersAttribute(string asset) : Attribute
 
 /// <summary>Marks a lane as the amount of an asset that left the component in this tick.</summary>
 [AttributeUsage(AttributeTargets.Property)]
-public sealed class LeavesAttribute(string asset) : Attribute
+public sealed class OutflowAttribute(string asset) : Attribute
 {
     /// <summary>Name of the asset.</summary>
     public string Asset { get; } = asset;
@@ -304,7 +304,7 @@ public sealed class MeanOverAttribute(string port) : Attribute
 /// A port that is measured by its final value uses the final count. Any other port uses the count over all ticks.
 /// </remarks>
 [AttributeUsage(AttributeTargets.Property, AllowMultiple = true)]
-public sealed class OnlyWithAttribute(string port) : Attribute
+public sealed class DefinedWhenAttribute(string port) : Attribute
 {
     /// <summary>Property name of the lane that counts the events. It is positive if any occurred.</summary>
     public string Port { get; } = port;
@@ -318,7 +318,7 @@ public sealed class OnlyWithAttribute(string port) : Attribute
 /// outlasted the scenario and the duration is reported as infinite.
 /// </summary>
 [AttributeUsage(AttributeTargets.Property)]
-public sealed class EndlessWithAttribute(string port) : Attribute
+public sealed class CensoredWhenAttribute(string port) : Attribute
 {
     /// <summary>Property name of the lane that is positive while the episode lasts.</summary>
     public string Port { get; } = port;
@@ -329,13 +329,13 @@ public sealed class EndlessWithAttribute(string port) : Attribute
 /// timing.
 /// </summary>
 [AttributeUsage(AttributeTargets.Property)]
-public sealed class HarmAttribute : Attribute
+public sealed class LossAttribute : Attribute
 {
     /// <summary>
     /// True if the amount counts as a separate loss. Set it to false for a forced transfer, or for a part of a loss
     /// that another port also reports.
     /// </summary>
-    public bool IsLost { get; init; } = true;
+    public bool CountsAsLoss { get; init; } = true;
 }
 
 /// <summary>
@@ -350,10 +350,10 @@ public sealed class ReserveAttribute : Attribute;
 /// engine reruns a configuration with the push disconnected to estimate how much the loop adds to two measures.
 /// </summary>
 [AttributeUsage(AttributeTargets.Property)]
-public sealed class LoopAttribute(string forcedSales, string loss) : Attribute
+public sealed class FeedbackLoopAttribute(string forcedSales, string loss) : Attribute
 {
     /// <summary>Property name of the measure of forced sales, in US dollars.</summary>
-    public string Forced { get; } = forcedSales;
+    public string ForcedSales { get; } = forcedSales;
 
     /// <summary>Property name of the measure of the resulting loss, in US dollars.</summary>
     public string Loss { get; } = loss;
@@ -381,10 +381,10 @@ public sealed class ScalesAttribute(string parameter) : Attribute
 /// Sets the display name of a measure, such as "value stolen". Use it if the words of the property name are unclear.
 /// </summary>
 [AttributeUsage(AttributeTargets.Property)]
-public sealed class CalledAttribute(string text) : Attribute
+public sealed class DisplayNameAttribute(string text) : Attribute
 {
     /// <summary>Display name of the measure.</summary>
-    public string Words { get; } = text;
+    public string Text { get; } = text;
 
     /// <summary>
     /// True for an indicator that becomes 1 once an event has occurred. Its mean is the probability of the event.

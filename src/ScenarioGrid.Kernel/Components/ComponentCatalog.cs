@@ -22,11 +22,11 @@ public sealed class ComponentCatalog
         {
             if (type.GetCustomAttribute<ComponentAttribute>() is { } component)
             {
-                Add(_components, type, typeof(Component), () => ComponentKind.Of(type, component));
+                Add(_components, type, typeof(Component), () => ComponentKind.FromType(type, component));
             }
             else if (type.GetCustomAttribute<ShockAttribute>() is { } shock)
             {
-                Add(_shocks, type, typeof(Shock), () => ComponentKind.Of(type, shock));
+                Add(_shocks, type, typeof(Shock), () => ComponentKind.FromType(type, shock));
             }
             else if (!type.IsAbstract && (type.IsSubclassOf(typeof(Component)) || type.IsSubclassOf(typeof(Shock))))
             {

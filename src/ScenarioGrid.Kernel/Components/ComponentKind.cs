@@ -10,7 +10,7 @@ namespace ScenarioGrid.Kernel.Components;
 public sealed class ComponentKind
 {
     private readonly Lazy<Func<double[], object>> _create;
-    private readonly Lazy<Func<double[], IChecked[]>> _createConstrained;
+    private readonly Lazy<Func<double[], IConstrainedParameters[]>> _createConstrained;
 
     private ComponentKind(string name, Family family, Type type)
     {
@@ -19,17 +19,17 @@ public sealed class ComponentKind
         Type = type;
         Parameters = ReadParameters(type);
         _create = new Lazy<Func<double[], object>>(CompileConstructor);
-        _createConstrained = new Lazy<Func<double[], IChecked[]>>(CompileConstrainedRecords);
+        _createConstrained = new Lazy<Func<double[], IConstrainedParameters[]>>(CompileConstrainedRecords);
         var defaults = Parameters.Select(p => p.Default).ToArray();
         if (typeof(Component).IsAssignableFrom(type))
         {
             Ports = ReadPorts((Component)CreateObject(defaults));
         }
 
-        Needs = [.. type.GetCustomAttributes<NeedsAttribute>().Select(n => n.Slots)];
-        Most = type.GetCustomAttributes<MostAttribute>()
+        RequiredSlotGroups = [.. type.GetCustomAttributes<RequiresAnySlotAttribute>().Select(n => n.Slots)];
+        MaxSlotCounts = type.GetCustomAttributes<MaxCountAttribute>()
             .ToDictionary(m => m.Slot, m => m.Count, StringComparer.Ordinal);
-        Slots = ReadSlots(Ports, Needs);
+        Slots = ReadSlots(Ports, RequiredSlotGroups);
         SameInstances = [.. type.GetCustomAttributes<SameInstanceAttribute>()];
     }
 
@@ -37,7 +37,7 @@ public sealed class ComponentKind
     public string Name { get; }
 
     /// <summary>Name with its indefinite article, such as "an optimistic-rollup".</summary>
-    public string AName => ("aeiou".Contains(Name[0]) ? "an " : "a ") + Name;
+    public string NameWithArticle => ("aeiou".Contains(Name[0]) ? "an " : "a ") + Name;
 
     /// <summary>The category of this kind.</summary>
     public Family Family { get; }
@@ -58,13 +58,13 @@ public sealed class ComponentKind
     public IReadOnlyList<SlotInfo> Slots { get; }
 
     /// <summary>Types of the parts that the component contains.</summary>
-    public IEnumerable<Type> Parts => Ports.SelectMany(p => p.Way.SkipLast(1)).Select(p => p.PropertyType).Distinct();
+    public IEnumerable<Type> Parts => Ports.SelectMany(p => p.PropertyChain.SkipLast(1)).Select(p => p.PropertyType).Distinct();
 
     /// <summary>Groups of slots. At least one slot of each group must be set.</summary>
-    public IReadOnlyList<IReadOnlyList<string>> Needs { get; }
+    public IReadOnlyList<IReadOnlyList<string>> RequiredSlotGroups { get; }
 
     /// <summary>Maximum number of instances for each slot that has a maximum.</summary>
-    public IReadOnlyDictionary<string, int> Most { get; }
+    public IReadOnlyDictionary<string, int> MaxSlotCounts { get; }
 
     /// <summary>Target slot and stress input of a shock, or null for other kinds.</summary>
     public ShockAttribute? Shock { get; private init; }
@@ -79,7 +79,7 @@ public sealed class ComponentKind
     public bool IsAttack => typeof(Attack).IsAssignableFrom(Type);
 
     /// <summary>Returns the port with the given name, or null if there is none.</summary>
-    public PortInfo? Port(string name) => IndexOfPort(name) is >= 0 and var port ? Ports[port] : null;
+    public PortInfo? FindPort(string name) => IndexOfPort(name) is >= 0 and var port ? Ports[port] : null;
 
     /// <summary>Returns the index of a port, or -1 if there is none with that name.</summary>
     public int IndexOfPort(string name) => IndexOf(Ports, p => p.Name == name);
@@ -97,10 +97,10 @@ public sealed class ComponentKind
     public IEnumerable<(string Parameter, string Message)> Check(double[] values) =>
         _createConstrained.Value(values).SelectMany(r => r.Check());
 
-    internal static ComponentKind Of(Type type, ComponentAttribute attribute) =>
+    internal static ComponentKind FromType(Type type, ComponentAttribute attribute) =>
         new(attribute.Name, attribute.Family, type);
 
-    internal static ComponentKind Of(Type type, ShockAttribute attribute) =>
+    internal static ComponentKind FromType(Type type, ShockAttribute attribute) =>
         new(attribute.Name, Family.Shocks, type) { Shock = attribute };
 
     private static int IndexOf<T>(IReadOnlyList<T> items, Func<T, bool> predicate)
@@ -123,13 +123,13 @@ public sealed class ComponentKind
     }
 
     /// <summary>Compiles a factory that creates only the parameter records that have constraints.</summary>
-    private Func<double[], IChecked[]> CompileConstrainedRecords()
+    private Func<double[], IConstrainedParameters[]> CompileConstrainedRecords()
     {
         var values = Expression.Parameter(typeof(double[]));
         var records = ConstrainedRecords(ParameterType(Type))
-            .Select(r => Expression.Convert(NewRecord(r, values), typeof(IChecked)));
-        var array = Expression.NewArrayInit(typeof(IChecked), records);
-        return Expression.Lambda<Func<double[], IChecked[]>>(array, values).Compile();
+            .Select(r => Expression.Convert(NewRecord(r, values), typeof(IConstrainedParameters)));
+        var array = Expression.NewArrayInit(typeof(IConstrainedParameters), records);
+        return Expression.Lambda<Func<double[], IConstrainedParameters[]>>(array, values).Compile();
     }
 
     private Func<double[], object> CompileConstructor()
@@ -156,7 +156,7 @@ public sealed class ComponentKind
             return NewRecord(property.PropertyType, values);
         }
 
-        var index = Expression.Constant(IndexOf(Camel(property.Name)));
+        var index = Expression.Constant(IndexOf(ToCamelCase(property.Name)));
         return FromDouble(property.PropertyType, Expression.ArrayIndex(values, index));
     }
 
@@ -177,7 +177,7 @@ public sealed class ComponentKind
         }
 
         var nested = SettableProperties(record).Where(IsGroup).SelectMany(p => ConstrainedRecords(p.PropertyType));
-        return typeof(IChecked).IsAssignableFrom(record) ? nested.Append(record) : nested;
+        return typeof(IConstrainedParameters).IsAssignableFrom(record) ? nested.Append(record) : nested;
     }
 
     private static Expression FromDouble(Type type, Expression value)
@@ -222,7 +222,7 @@ public sealed class ComponentKind
 
     private static ParameterInfo ReadParameter(Type owner, PropertyInfo property, object value)
     {
-        var name = Camel(property.Name);
+        var name = ToCamelCase(property.Name);
         var type = property.PropertyType;
         if (type == typeof(bool))
         {
@@ -246,11 +246,11 @@ public sealed class ComponentKind
             ?? throw new InvalidOperationException(
                 $"{owner.Name}.{property.Name} needs its range: write [Bounds(low, high)] before it");
         var number = (double)type.GetProperty("Value")!.GetValue(value)!;
-        return new ParameterInfo(name, UnitOf(type), bounds.Low, bounds.High, bounds.Whole, null, number, property)
+        return new ParameterInfo(name, UnitOf(type), bounds.Low, bounds.High, bounds.IsInteger, null, number, property)
         {
             AllowsNone = bounds.AllowsNone,
-            IsMeans = property.IsDefined(typeof(MeansAttribute)),
-            Chance = property.GetCustomAttribute<ChanceAttribute>(),
+            IsAttackResource = property.IsDefined(typeof(AttackResourceAttribute)),
+            Uncertainty = property.GetCustomAttribute<UncertainAttribute>(),
         };
     }
 
@@ -272,11 +272,11 @@ public sealed class ComponentKind
             case Part part:
                 return ReadPorts(part, chain);
             case Lane lane:
-                var port = ReadPort(chain, lane.Kind, lane.Unit, lane.Rows, lane.Route, lane.Absent);
-                return [port with { Over = lane.Over, Initial = lane.Initial, IsTable = lane.IsTable }];
+                var port = ReadPort(chain, lane.Kind, lane.Unit, lane.Rows, lane.Route, lane.Fallback);
+                return [port with { Aggregation = lane.Aggregation, Initial = lane.Initial, IsTable = lane.IsTable }];
             case LaneList list:
-                var listPort = ReadPort(chain, list.Kind, list.Unit, list.Rows, list.Route, list.Absent);
-                return [listPort with { IsList = true, Initial = list.Initial, Over = list.Over }];
+                var listPort = ReadPort(chain, list.Kind, list.Unit, list.Rows, list.Route, list.Fallback);
+                return [listPort with { IsList = true, Initial = list.Initial, Aggregation = list.Aggregation }];
             default:
                 return [];
         }
@@ -289,9 +289,9 @@ public sealed class ComponentKind
         var bounds = lane.GetCustomAttribute<BoundsAttribute>();
         var low = bounds?.Low ?? double.NegativeInfinity;
         var high = bounds?.High ?? double.PositiveInfinity;
-        var balanceAsset = lane.GetCustomAttribute<HoldsAttribute>()?.Asset;
-        var inflowAsset = lane.GetCustomAttribute<EntersAttribute>()?.Asset;
-        var outflowAsset = lane.GetCustomAttribute<LeavesAttribute>()?.Asset;
+        var balanceAsset = lane.GetCustomAttribute<BalanceAttribute>()?.Asset;
+        var inflowAsset = lane.GetCustomAttribute<InflowAttribute>()?.Asset;
+        var outflowAsset = lane.GetCustomAttribute<OutflowAttribute>()?.Asset;
         var parsedRoute = route switch
         {
             null => null,
@@ -299,7 +299,7 @@ public sealed class ComponentKind
             _ => Route.Parse(route),
         };
         return new PortInfo(
-            PortInfo.NameOf(chain), chain, kind, unit, rows, false, parsedRoute, absent, Over.None, low, high,
+            PortInfo.GetName(chain), chain, kind, unit, rows, false, parsedRoute, absent, Aggregation.None, low, high,
             balanceAsset, inflowAsset, outflowAsset);
     }
 
@@ -314,11 +314,11 @@ public sealed class ComponentKind
     private static SlotInfo ReadSlot(
         IGrouping<string, PortInfo> ports, IReadOnlyList<IReadOnlyList<string>> requiredGroups)
     {
-        var hasRequiredInput = ports.Any(p => p.Absent is null && p.Kind == LaneKind.Input);
+        var hasRequiredInput = ports.Any(p => p.Fallback is null && p.Kind == LaneKind.Input);
         var isOnlySlotOfGroup = requiredGroups.Any(group => group is [var only] && only == ports.Key);
         return new SlotInfo(ports.Key, ports.Any(p => p.IsList), hasRequiredInput || isOnlySlotOfGroup, [.. ports]);
     }
 
     /// <summary>Converts a name to camel case, for example "ChallengeWindow" to "challengeWindow".</summary>
-    internal static string Camel(string name) => char.ToLowerInvariant(name[0]) + name[1..];
+    internal static string ToCamelCase(string name) => char.ToLowerInvariant(name[0]) + name[1..];
 }

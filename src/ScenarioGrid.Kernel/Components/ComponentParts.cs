@@ -12,12 +12,12 @@ namespace ScenarioGrid.Kernel.Components;
 /// <param name="Unit">Unit of a quantity, or null for switches and choices.</param>
 /// <param name="Low">Smallest allowed value, in base units.</param>
 /// <param name="High">Largest allowed value, in base units.</param>
-/// <param name="Whole">True if only integers are allowed.</param>
+/// <param name="IsInteger">True if only integers are allowed.</param>
 /// <param name="Choices">Names of the choices, or null if the parameter is not a choice.</param>
 /// <param name="Default">Value used if the campaign does not set the parameter, in base units.</param>
 /// <param name="Property">Property of the parameter record that declares the parameter.</param>
 public sealed record ParameterInfo(
-    string Name, UnitInfo? Unit, double Low, double High, bool Whole, IReadOnlyList<string>? Choices, double Default,
+    string Name, UnitInfo? Unit, double Low, double High, bool IsInteger, IReadOnlyList<string>? Choices, double Default,
     PropertyInfo Property)
 {
     /// <summary>True for a parameter that is on or off.</summary>
@@ -27,15 +27,15 @@ public sealed record ParameterInfo(
     public bool AllowsNone { get; init; }
 
     /// <summary>
-    /// True if the severity of the attack multiplies the parameter. See <see cref="MeansAttribute"/>.
+    /// True if the severity of the attack multiplies the parameter. See <see cref="AttackResourceAttribute"/>.
     /// </summary>
-    public bool IsMeans { get; init; }
+    public bool IsAttackResource { get; init; }
 
     /// <summary>
     /// Default stress case of a parameter that the operator of the market does not control, or null for other
     /// parameters.
     /// </summary>
-    public ChanceAttribute? Chance { get; init; }
+    public UncertainAttribute? Uncertainty { get; init; }
 }
 
 /// <summary>
@@ -44,7 +44,7 @@ public sealed record ParameterInfo(
 /// <param name="Name">
 /// Name of the port. The name of the property that holds a part is prefixed if it differs from the part's class name.
 /// </param>
-/// <param name="Way">Chain of properties that leads from the component, through any parts, to the lane.</param>
+/// <param name="PropertyChain">Chain of properties that leads from the component, through any parts, to the lane.</param>
 /// <param name="Kind">Role of the lane in its component.</param>
 /// <param name="Unit">Unit of the values.</param>
 /// <param name="Rows">
@@ -52,18 +52,18 @@ public sealed record ParameterInfo(
 /// </param>
 /// <param name="IsList">True if the port has one lane for each instance in a list slot.</param>
 /// <param name="Route">Source of an input or destination of a push.</param>
-/// <param name="Absent">Value that an input reads if its slot is not set.</param>
-/// <param name="Over">Aggregation over time that turns the port into a measure.</param>
+/// <param name="Fallback">Value that an input reads if its slot is not set.</param>
+/// <param name="Aggregation">Aggregation over time that turns the port into a measure.</param>
 /// <param name="Low">Smallest allowed value.</param>
 /// <param name="High">Largest allowed value.</param>
-/// <param name="Holds">Asset of which the port is a balance, or null.</param>
-/// <param name="Enters">Asset of which the port is an inflow, or null.</param>
-/// <param name="Leaves">Asset of which the port is an outflow, or null.</param>
+/// <param name="BalanceAsset">Asset of which the port is a balance, or null.</param>
+/// <param name="InflowAsset">Asset of which the port is an inflow, or null.</param>
+/// <param name="OutflowAsset">Asset of which the port is an outflow, or null.</param>
 public sealed record PortInfo(
-    string Name, IReadOnlyList<PropertyInfo> Way, LaneKind Kind, UnitInfo Unit, int Rows, bool IsList, Route? Route,
-    double? Absent, Over Over, double Low, double High, string? Holds, string? Enters, string? Leaves)
+    string Name, IReadOnlyList<PropertyInfo> PropertyChain, LaneKind Kind, UnitInfo Unit, int Rows, bool IsList, Route? Route,
+    double? Fallback, Aggregation Aggregation, double Low, double High, string? BalanceAsset, string? InflowAsset, string? OutflowAsset)
 {
-    private readonly Lazy<Func<Component, object>> _read = new(() => CompileGetter(Way));
+    private readonly Lazy<Func<Component, object>> _read = new(() => CompileGetter(PropertyChain));
 
     /// <summary>
     /// Value before the first step. For a stress input, and for a push to one, this is the neutral value.
@@ -74,81 +74,81 @@ public sealed record PortInfo(
     public bool IsTable { get; init; }
 
     /// <summary>Property that declares the lane.</summary>
-    public PropertyInfo Property => Way[^1];
+    public PropertyInfo Property => PropertyChain[^1];
 
     /// <summary>
-    /// Display name, such as "bad debt". It comes from <see cref="CalledAttribute"/> if present, and otherwise from the
+    /// Display name, such as "bad debt". It comes from <see cref="DisplayNameAttribute"/> if present, and otherwise from the
     /// words of the port name.
     /// </summary>
-    public string Words { get; init; } = Way[^1].GetCustomAttribute<CalledAttribute>()?.Words ?? NameWords.Of(Name);
+    public string DisplayName { get; init; } = PropertyChain[^1].GetCustomAttribute<DisplayNameAttribute>()?.Text ?? DisplayNames.FromIdentifier(Name);
 
     /// <summary>True if the port is an event indicator, whose mean is a probability.</summary>
-    public bool IsEvent { get; init; } = Way[^1].GetCustomAttribute<CalledAttribute>() is { IsEvent: true };
+    public bool IsEvent { get; init; } = PropertyChain[^1].GetCustomAttribute<DisplayNameAttribute>() is { IsEvent: true };
 
     /// <summary>
-    /// True if the port is money that was lost or forcibly given up. See <see cref="HarmAttribute"/>.
+    /// True if the port is money that was lost or forcibly given up. See <see cref="LossAttribute"/>.
     /// </summary>
-    public bool IsHarm { get; } = Way[^1].IsDefined(typeof(HarmAttribute));
+    public bool IsLossOrForcedTransfer { get; } = PropertyChain[^1].IsDefined(typeof(LossAttribute));
 
     /// <summary>True if the port is a loss that no other port of the instance includes.</summary>
-    public bool IsLoss { get; } = Way[^1].GetCustomAttribute<HarmAttribute>() is { IsLost: true };
+    public bool IsLoss { get; } = PropertyChain[^1].GetCustomAttribute<LossAttribute>() is { CountsAsLoss: true };
 
     /// <summary>
     /// True if the port is a reserve that is depleted under stress. See <see cref="ReserveAttribute"/>.
     /// </summary>
-    public bool IsReserve { get; } = Way[^1].IsDefined(typeof(ReserveAttribute));
+    public bool IsReserve { get; } = PropertyChain[^1].IsDefined(typeof(ReserveAttribute));
 
     /// <summary>
     /// True if the state can be redrawn when a path is cloned. See <see cref="MemorylessAttribute"/>.
     /// </summary>
-    public bool IsMemoryless { get; } = Way[^1].IsDefined(typeof(MemorylessAttribute));
+    public bool IsMemoryless { get; } = PropertyChain[^1].IsDefined(typeof(MemorylessAttribute));
 
     /// <summary>
-    /// True if only one instance of the kind may read a given source. See <see cref="SoleAttribute"/>.
+    /// True if only one instance of the kind may read a given source. See <see cref="ExclusiveReaderAttribute"/>.
     /// </summary>
-    public bool IsSole { get; } = Way[^1].IsDefined(typeof(SoleAttribute));
+    public bool IsExclusiveReader { get; } = PropertyChain[^1].IsDefined(typeof(ExclusiveReaderAttribute));
 
     /// <summary>Additional requirement that an input places on its source instance, or null.</summary>
-    public RequiresAttribute? Requires { get; } = Way[^1].GetCustomAttribute<RequiresAttribute>();
+    public RequiresAttribute? Requires { get; } = PropertyChain[^1].GetCustomAttribute<RequiresAttribute>();
 
     /// <summary>Name of the parameter that a stress input multiplies. See <see cref="ScalesAttribute"/>.</summary>
-    public string? Scales { get; } = Way[^1].GetCustomAttribute<ScalesAttribute>()?.Parameter;
+    public string? Scales { get; } = PropertyChain[^1].GetCustomAttribute<ScalesAttribute>()?.Parameter;
 
     /// <summary>
     /// Name of the port that weights the mean, or null for a mean over time. See <see cref="MeanOverAttribute"/>.
     /// </summary>
-    public string? MeanOver { get; } = Way[^1].GetCustomAttribute<MeanOverAttribute>() is { } mean
-        ? Sibling(Way, mean.Port) : null;
+    public string? MeanOver { get; } = PropertyChain[^1].GetCustomAttribute<MeanOverAttribute>() is { } mean
+        ? Sibling(PropertyChain, mean.Port) : null;
 
     /// <summary>
-    /// Ports and rows that count the events without which this port is undefined. See <see cref="OnlyWithAttribute"/>.
+    /// Ports and rows that count the events without which this port is undefined. See <see cref="DefinedWhenAttribute"/>.
     /// </summary>
-    public IReadOnlyList<(string Port, int Row)> OnlyWith { get; } =
-        [.. Way[^1].GetCustomAttributes<OnlyWithAttribute>().Select(o => (Sibling(Way, o.Port), o.Row))];
+    public IReadOnlyList<(string Port, int Row)> DefinedWhen { get; } =
+        [.. PropertyChain[^1].GetCustomAttributes<DefinedWhenAttribute>().Select(o => (Sibling(PropertyChain, o.Port), o.Row))];
 
     /// <summary>
     /// Name of the port that is positive while the measured episode lasts, or null. See
-    /// <see cref="EndlessWithAttribute"/>.
+    /// <see cref="CensoredWhenAttribute"/>.
     /// </summary>
-    public string? EndlessWith { get; } = Way[^1].GetCustomAttribute<EndlessWithAttribute>() is { } censored
-        ? Sibling(Way, censored.Port) : null;
+    public string? CensoredWhen { get; } = PropertyChain[^1].GetCustomAttribute<CensoredWhenAttribute>() is { } censored
+        ? Sibling(PropertyChain, censored.Port) : null;
 
     /// <summary>True if the port is undefined on paths where no relevant event occurred.</summary>
-    public bool MayLackData => MeanOver is not null || OnlyWith.Count > 0;
+    public bool CanBeUndefined => MeanOver is not null || DefinedWhen.Count > 0;
 
     /// <summary>
     /// Names of the forced-sales and loss ports of the feedback loop that this push closes, or null. They come from a
-    /// <see cref="LoopAttribute"/> on the push or on the part that contains it.
+    /// <see cref="FeedbackLoopAttribute"/> on the push or on the part that contains it.
     /// </summary>
-    public (string Forced, string Loss)? Loop { get; } = Kind == LaneKind.Push
-        && Way.Select(p => p.GetCustomAttribute<LoopAttribute>()).FirstOrDefault(l => l is not null) is { } loop
-            ? (ComponentKind.Camel(loop.Forced), ComponentKind.Camel(loop.Loss)) : null;
+    public (string Forced, string Loss)? FeedbackLoop { get; } = Kind == LaneKind.Push
+        && PropertyChain.Select(p => p.GetCustomAttribute<FeedbackLoopAttribute>()).FirstOrDefault(l => l is not null) is { } loop
+            ? (ComponentKind.ToCamelCase(loop.ForcedSales), ComponentKind.ToCamelCase(loop.Loss)) : null;
 
     /// <summary>Returns the lane or lane list of this port on the given component.</summary>
     public object Read(Component component) => _read.Value(component);
 
     /// <summary>Returns the name of the port at the end of a property chain.</summary>
-    internal static string NameOf(IReadOnlyList<PropertyInfo> chain) => ComponentKind.Camel(string.Concat(
+    internal static string GetName(IReadOnlyList<PropertyInfo> chain) => ComponentKind.ToCamelCase(string.Concat(
         chain.SkipLast(1).Where(part => part.Name != part.PropertyType.Name.Split('`')[0]).Append(chain[^1])
             .Select(p => p.Name)));
 
@@ -160,7 +160,7 @@ public sealed record PortInfo(
     {
         var names = lane.Split('.');
         var first = chain[^1].ReflectedType!.GetProperty(names[0])!;
-        return NameOf([.. chain.SkipLast(1), first, .. names.Skip(1).Select(n => first.PropertyType.GetProperty(n)!)]);
+        return GetName([.. chain.SkipLast(1), first, .. names.Skip(1).Select(n => first.PropertyType.GetProperty(n)!)]);
     }
 
     private static Func<Component, object> CompileGetter(IReadOnlyList<PropertyInfo> chain)

@@ -25,7 +25,7 @@ public enum LaneKind
     Inbox,
 
     /// <summary>A value that shocks change. It stays at its neutral value if no shock applies.</summary>
-    Dial,
+    StressInput,
 
     /// <summary>
     /// One standard normal variate per tick, correlated with the factors of other instances as the scenario specifies.
@@ -34,7 +34,7 @@ public enum LaneKind
 }
 
 /// <summary>The method that reduces the values of a port over time to one number per path.</summary>
-public enum Over
+public enum Aggregation
 {
     /// <summary>The port is not a measure.</summary>
     None,
@@ -70,10 +70,10 @@ public abstract class Lane
     private int _rows;
     private Lane? _rowSource;
 
-    private protected Lane(LaneKind kind, double initial, int rows, string? route, double? fallback, Over aggregation)
+    private protected Lane(LaneKind kind, double initial, int rows, string? route, double? fallback, Aggregation aggregation)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(rows, 1);
-        if (rows > 1 && aggregation != Over.None)
+        if (rows > 1 && aggregation != Aggregation.None)
         {
             throw new ArgumentException(
                 $"a lane with {rows} rows cannot be a measure, which needs one value per path", nameof(aggregation));
@@ -83,8 +83,8 @@ public abstract class Lane
         Initial = initial;
         _rows = rows;
         Route = route;
-        Absent = fallback;
-        Over = aggregation;
+        Fallback = fallback;
+        Aggregation = aggregation;
     }
 
     /// <summary>Role of the lane in its component.</summary>
@@ -108,10 +108,10 @@ public abstract class Lane
     public string? Route { get; }
 
     /// <summary>Value of an input whose slot is not set, or null if the slot is required.</summary>
-    public double? Absent { get; }
+    public double? Fallback { get; }
 
     /// <summary>Aggregation over time that turns the port into a measure.</summary>
-    public Over Over { get; }
+    public Aggregation Aggregation { get; }
 
     /// <summary>Unit of the values.</summary>
     public abstract UnitInfo Unit { get; }
@@ -163,7 +163,7 @@ public abstract class Lane
     /// <summary>
     /// Makes this lane use the row count of another lane. Call it before either lane is attached to memory.
     /// </summary>
-    public void TakeRowsOf(Lane other) => _rowSource = other;
+    public void UseRowCountOf(Lane other) => _rowSource = other;
 
     /// <summary>
     /// Attaches the lane to existing memory. Each row takes <paramref name="paths"/> doubles, and the first starts at
@@ -206,7 +206,7 @@ public abstract class Lane
     /// <param name="fallback">Value to read if a slot on the route is not set, or null if every slot is required.</param>
     /// <param name="rows">Number of values per path. It must match the source port.</param>
     public static Lane<TUnit> Input<TUnit>(string route, double? fallback = null, int rows = 1)
-        where TUnit : IUnit => new(LaneKind.Input, fallback ?? 0, rows, route, fallback, Over.None);
+        where TUnit : IUnit => new(LaneKind.Input, fallback ?? 0, rows, route, fallback, Aggregation.None);
 
     /// <summary>Declares one input for each instance in a list slot.</summary>
     /// <param name="route">
@@ -226,7 +226,7 @@ public abstract class Lane
     /// </summary>
     /// <param name="route">Source port, as "slot.port".</param>
     public static Lane<TUnit> InputTable<TUnit>(string route)
-        where TUnit : IUnit => new(LaneKind.Input, 0, UnconnectedTableRows, route, null, Over.None) { IsTable = true };
+        where TUnit : IUnit => new(LaneKind.Input, 0, UnconnectedTableRows, route, null, Aggregation.None) { IsTable = true };
 
     /// <summary>
     /// Declares a push that takes its row count from the destination inbox, such as one order for each contract that an
@@ -234,14 +234,14 @@ public abstract class Lane
     /// </summary>
     /// <param name="route">Destination inbox, as "slot.port".</param>
     public static Lane<TUnit> PushTable<TUnit>(string route)
-        where TUnit : IUnit => new(LaneKind.Push, 0, UnconnectedTableRows, route, null, Over.None) { IsTable = true };
+        where TUnit : IUnit => new(LaneKind.Push, 0, UnconnectedTableRows, route, null, Aggregation.None) { IsTable = true };
 
     /// <summary>Declares a state with the same row count as an input of the same component.</summary>
-    public static Lane<TUnit> StateLike<TUnit>(Lane input)
+    public static Lane<TUnit> StateTable<TUnit>(Lane input)
         where TUnit : IUnit
     {
         var state = State<TUnit>();
-        state.TakeRowsOf(input);
+        state.UseRowCountOf(input);
         return state;
     }
 
@@ -249,13 +249,13 @@ public abstract class Lane
     /// <param name="initial">Value at the start of every path.</param>
     /// <param name="rows">Number of values per path.</param>
     public static Lane<TUnit> State<TUnit>(double initial = 0, int rows = 1)
-        where TUnit : IUnit => new(LaneKind.State, initial, rows, null, null, Over.None);
+        where TUnit : IUnit => new(LaneKind.State, initial, rows, null, null, Aggregation.None);
 
     /// <summary>Declares an output, which persists between ticks and can be read by other instances.</summary>
     /// <param name="initial">Value at the start of every path.</param>
     /// <param name="aggregation">Aggregation over time that turns the output into a measure.</param>
     /// <param name="rows">Number of values per path. A measure must have exactly one.</param>
-    public static Lane<TUnit> Output<TUnit>(double initial = 0, Over aggregation = Over.None, int rows = 1)
+    public static Lane<TUnit> Output<TUnit>(double initial = 0, Aggregation aggregation = Aggregation.None, int rows = 1)
         where TUnit : IUnit => new(LaneKind.Output, initial, rows, null, null, aggregation);
 
     /// <summary>
@@ -267,7 +267,7 @@ public abstract class Lane
     /// <param name="neutral">
     /// Value that has no effect on the destination. Use 1 for a multiplicative stress input.
     /// </param>
-    public static Lane<TUnit> Push<TUnit>(string route, Over aggregation = Over.None, double neutral = 0)
+    public static Lane<TUnit> Push<TUnit>(string route, Aggregation aggregation = Aggregation.None, double neutral = 0)
         where TUnit : IUnit => new(LaneKind.Push, neutral, 1, route, null, aggregation);
 
     /// <summary>Declares one push for each instance in a list slot.</summary>
@@ -281,33 +281,33 @@ public abstract class Lane
     /// <summary>Declares one output for each instance in a list slot, to report a figure per instance.</summary>
     /// <param name="slot">Name of the list slot.</param>
     /// <param name="aggregation">Aggregation over time that turns each output into a measure.</param>
-    public static LaneList<TUnit> Outputs<TUnit>(string slot, Over aggregation)
+    public static LaneList<TUnit> Outputs<TUnit>(string slot, Aggregation aggregation)
         where TUnit : IUnit => new(LaneKind.Output, 0, slot, null, 1, aggregation);
 
     /// <summary>Declares an inbox, which holds the sum of the values pushed to it since the previous step.</summary>
     /// <param name="rows">Number of values per path.</param>
     public static Lane<TUnit> Inbox<TUnit>(int rows = 1)
-        where TUnit : IUnit => new(LaneKind.Inbox, 0, rows, null, null, Over.None);
+        where TUnit : IUnit => new(LaneKind.Inbox, 0, rows, null, null, Aggregation.None);
 
     /// <summary>Declares a stress input, which is a value that shocks can change.</summary>
     /// <param name="neutral">
     /// Value without shocks. Shocks multiply the input if this is 1, and add to it if this is 0.
     /// </param>
-    public static Lane<TUnit> Dial<TUnit>(double neutral)
-        where TUnit : IUnit => new(LaneKind.Dial, neutral, 1, null, null, Over.None);
+    public static Lane<TUnit> StressInput<TUnit>(double neutral)
+        where TUnit : IUnit => new(LaneKind.StressInput, neutral, 1, null, null, Aggregation.None);
 
     /// <summary>
     /// Declares a risk factor with one standard normal variate per row and tick. The correlations of the scenario apply
     /// to each row separately.
     /// </summary>
-    public static Lane<Number> Factor(int rows = 1) => new(LaneKind.Factor, 0, rows, null, null, Over.None);
+    public static Lane<Number> Factor(int rows = 1) => new(LaneKind.Factor, 0, rows, null, null, Aggregation.None);
 }
 
 /// <inheritdoc cref="Lane"/>
 public sealed class Lane<TUnit> : Lane
     where TUnit : IUnit
 {
-    internal Lane(LaneKind kind, double initial, int rows, string? route, double? fallback, Over aggregation)
+    internal Lane(LaneKind kind, double initial, int rows, string? route, double? fallback, Aggregation aggregation)
         : base(kind, initial, rows, route, fallback, aggregation)
     {
     }
@@ -318,14 +318,14 @@ public sealed class Lane<TUnit> : Lane
 /// <summary>A list with one lane for each instance in a list slot, in the order of the campaign file.</summary>
 public abstract class LaneList
 {
-    private protected LaneList(LaneKind kind, double initial, string route, double? fallback, int rows, Over aggregation)
+    private protected LaneList(LaneKind kind, double initial, string route, double? fallback, int rows, Aggregation aggregation)
     {
         Kind = kind;
         Initial = initial;
         Route = route;
-        Absent = fallback;
+        Fallback = fallback;
         Rows = rows;
-        Over = aggregation;
+        Aggregation = aggregation;
     }
 
     /// <summary>Role of the lanes in their component.</summary>
@@ -338,12 +338,12 @@ public abstract class LaneList
     public string Route { get; }
 
     /// <summary>Aggregation over time that turns each lane into a measure.</summary>
-    public Over Over { get; }
+    public Aggregation Aggregation { get; }
 
     /// <summary>
     /// Value of a lane whose instance does not set the next slot on the route, or null if that slot is required.
     /// </summary>
-    public double? Absent { get; }
+    public double? Fallback { get; }
 
     /// <summary>Number of values per path in each lane.</summary>
     public int Rows { get; }
@@ -381,7 +381,7 @@ public sealed class LaneList<TUnit> : LaneList
     private Lane<TUnit>[] _lanes = [];
 
     internal LaneList(
-        LaneKind kind, double initial, string route, double? fallback, int rows, Over aggregation = Over.None)
+        LaneKind kind, double initial, string route, double? fallback, int rows, Aggregation aggregation = Aggregation.None)
         : base(kind, initial, route, fallback, rows, aggregation)
     {
     }
@@ -398,7 +398,7 @@ public sealed class LaneList<TUnit> : LaneList
         _lanes = new Lane<TUnit>[count];
         for (var i = 0; i < count; i++)
         {
-            _lanes[i] = new Lane<TUnit>(Kind, Initial, Rows, Route, Absent, Over);
+            _lanes[i] = new Lane<TUnit>(Kind, Initial, Rows, Route, Fallback, Aggregation);
         }
     }
 

@@ -10,7 +10,7 @@ namespace ScenarioGrid.Kernel.Components;
 /// </summary>
 public sealed class LaneMemory
 {
-    private const int Alignment = Vec.Widest * sizeof(double);
+    private const int Alignment = Vec.MaxWidth * sizeof(double);
 
     private readonly double[] _pinned;
     private readonly int _start;
@@ -20,7 +20,7 @@ public sealed class LaneMemory
     public unsafe LaneMemory(int length)
     {
         Length = length;
-        _pinned = GC.AllocateArray<double>(length + Vec.Widest, pinned: true);
+        _pinned = GC.AllocateArray<double>(length + Vec.MaxWidth, pinned: true);
         var address = (nint)Unsafe.AsPointer(ref MemoryMarshal.GetArrayDataReference(_pinned));
         _start = (int)((Alignment - address % Alignment) % Alignment / sizeof(double));
     }

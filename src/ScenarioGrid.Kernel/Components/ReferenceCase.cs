@@ -33,7 +33,7 @@ public sealed record ReferenceCase(
 
     /// <summary>True when only a test oracle computes the numbers, so that <see cref="Error"/> is the oracle's.
     /// </summary>
-    public bool IsThroughOracle => ComputedBy.StartsWith("oracle ", StringComparison.Ordinal);
+    public bool UsesTestOracle => ComputedBy.StartsWith("oracle ", StringComparison.Ordinal);
 
     /// <summary>Parses lines "id | kinds | computed by | case | expected | tolerance | error | source". Spaces separate
     /// numbers and kinds, and "-" stands for no kinds or no error. Empty lines and lines that start with # are
@@ -44,7 +44,7 @@ public sealed record ReferenceCase(
 
     /// <summary>Returns the largest error of the given values relative to the expected ones.</summary>
     /// <exception cref="ArgumentException">The number of values differs from the number of expected values.</exception>
-    public double ErrorOf(IReadOnlyList<double> actual)
+    public double ComputeError(IReadOnlyList<double> actual)
     {
         ArgumentNullException.ThrowIfNull(actual);
         return actual.Count == Expected.Count

@@ -16,7 +16,7 @@ namespace ScenarioGrid.Kernel.Components;
 public readonly struct Tick
 {
     /// <summary>Seconds in a year of 365 days.</summary>
-    public const double YearSeconds = Second.PerYear;
+    public const double SecondsPerYear = Second.PerYear;
 
     private readonly PhiloxKey _key;
     private readonly PhiloxKey _sharedKey;
@@ -41,7 +41,7 @@ public readonly struct Tick
         Count = count;
         Index = index;
         Seconds = seconds;
-        Years = seconds / YearSeconds;
+        Years = seconds / SecondsPerYear;
         FirstPath = firstPath;
         Paths = paths;
         _key = key;
@@ -52,7 +52,7 @@ public readonly struct Tick
     /// <summary>
     /// Returns a copy of this tick that draws all random numbers, including shared ones, from the given key.
     /// </summary>
-    public Tick With(PhiloxKey key) => new(Index, Count, Seconds, FirstPath, Paths, key, key, _ancestors);
+    public Tick WithKey(PhiloxKey key) => new(Index, Count, Seconds, FirstPath, Paths, key, key, _ancestors);
 
     /// <summary>Zero-based index of this tick.</summary>
     public int Index { get; }
@@ -76,13 +76,13 @@ public readonly struct Tick
     /// Start time of the previous tick, exactly as that tick computed it. <see cref="Start"/> minus
     /// <see cref="Seconds"/> can round differently and fall on the other side of an hour boundary.
     /// </summary>
-    public double StartBefore => (Index - 1) * Seconds;
+    public double PreviousStart => (Index - 1) * Seconds;
 
     /// <summary>
     /// Returns true if a multiple of <paramref name="interval"/>, counted from the start of the scenario, is reached in
     /// this tick.
     /// </summary>
-    public bool Ends(double interval) => Math.Floor((Index + 1) * Seconds / interval) > Math.Floor(Start / interval);
+    public bool CompletesInterval(double interval) => Math.Floor((Index + 1) * Seconds / interval) > Math.Floor(Start / interval);
 
     /// <summary>Index of the first path of the block. It is a multiple of <see cref="Vec.Width"/>.</summary>
     public int FirstPath { get; }
@@ -97,7 +97,7 @@ public readonly struct Tick
     /// Returns the random words of one draw of this instance for the paths of vector <paramref name="i"/>.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public Words4 Words(int draw, int i) => Words(draw, i, _key);
+    public RandomWords Words(int draw, int i) => Words(draw, i, _key);
 
     /// <summary>
     /// Returns a uniform variate in (0, 1) from this instance's stream. Within a tick, the same draw number always
@@ -129,11 +129,11 @@ public readonly struct Tick
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Vec PathUniform(int draw, int i) =>
-        Philox.Words(_ancestors is null ? Counters(i) : new Vector<ulong>(_ancestors, i * Vec.Width),
+        Philox.Generate(_ancestors is null ? Counters(i) : new Vector<ulong>(_ancestors, i * Vec.Width),
             uint.MaxValue, (uint)draw, 1, _key).Uniform0;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private Words4 Words(int draw, int i, PhiloxKey key) => Philox.Words(Counters(i), (uint)Index, (uint)draw, 0, key);
+    private RandomWords Words(int draw, int i, PhiloxKey key) => Philox.Generate(Counters(i), (uint)Index, (uint)draw, 0, key);
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private Vector<ulong> Counters(int i) =>

@@ -15,7 +15,7 @@ public sealed class PriceSeries
 {
     private const int MaxCachedScales = 1024;
 
-    private readonly Lazy<VolatilityOrder> _order;
+    private readonly Lazy<VolatilityRanking> _order;
 
     // Every block of paths needs the log growth, and computing it takes one pass over all bars.
     private readonly Dictionary<double, double> _logGrowthByScale = [];
@@ -48,7 +48,7 @@ public sealed class PriceSeries
             }
         }
 
-        _order = new Lazy<VolatilityOrder>(() => new VolatilityOrder([this]));
+        _order = new Lazy<VolatilityRanking>(() => new VolatilityRanking([this]));
         for (var bar = 0; bar < returns.Length; bar++)
         {
             Mean += returns[bar] / returns.Length;
@@ -56,7 +56,7 @@ public sealed class PriceSeries
         }
     }
 
-    private PriceSeries(PriceSeries series, Lazy<VolatilityOrder> order)
+    private PriceSeries(PriceSeries series, Lazy<VolatilityRanking> order)
     {
         (BarSeconds, Returns, HasRange) = (series.BarSeconds, series.Returns, series.HasRange);
         (Highs, Lows, _order) = (series.Highs, series.Lows, order);
@@ -88,13 +88,13 @@ public sealed class PriceSeries
     public double MeanSquare { get; }
 
     /// <summary>Ranking of the bars by trailing volatility.</summary>
-    public VolatilityOrder Order => _order.Value;
+    public VolatilityRanking VolatilityRanking => _order.Value;
 
     /// <summary>Returns copies of simultaneous series that share one volatility ranking.</summary>
     /// <param name="series">Series with the same bar count and bar length.</param>
-    public static IReadOnlyList<PriceSeries> Together(IReadOnlyList<PriceSeries> series)
+    public static IReadOnlyList<PriceSeries> WithSharedRanking(IReadOnlyList<PriceSeries> series)
     {
-        var order = new Lazy<VolatilityOrder>(() => new VolatilityOrder(series));
+        var order = new Lazy<VolatilityRanking>(() => new VolatilityRanking(series));
         return [.. series.Select(s => new PriceSeries(s, order))];
     }
 

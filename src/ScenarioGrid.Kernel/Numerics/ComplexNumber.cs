@@ -12,7 +12,7 @@ public readonly record struct ComplexNumber(double Real, double Imaginary)
     public static ComplexNumber I { get; } = new(0, 1);
 
     /// <summary>Squared modulus, |z|^2.</summary>
-    public double Norm => Real * Real + Imaginary * Imaginary;
+    public double ModulusSquared => Real * Real + Imaginary * Imaginary;
 
     public static implicit operator ComplexNumber(double real) => new(real, 0);
 
@@ -29,7 +29,7 @@ public readonly record struct ComplexNumber(double Real, double Imaginary)
 
     public static ComplexNumber operator /(ComplexNumber a, ComplexNumber b)
     {
-        var norm = b.Norm;
+        var norm = b.ModulusSquared;
         return new ComplexNumber(
             (a.Real * b.Real + a.Imaginary * b.Imaginary) / norm,
             (a.Imaginary * b.Real - a.Real * b.Imaginary) / norm);
@@ -43,16 +43,16 @@ public readonly record struct ComplexNumber(double Real, double Imaginary)
     }
 
     /// <summary>Returns the principal natural logarithm, whose imaginary part is in [-pi, pi].</summary>
-    public static ComplexNumber Log(ComplexNumber z) => new(0.5 * LaneMath.Log(z.Norm), Argument(z));
+    public static ComplexNumber Log(ComplexNumber z) => new(0.5 * LaneMath.Log(z.ModulusSquared), Argument(z));
 
     /// <summary>Returns ln(1 + z) without loss of precision for small z.</summary>
     public static ComplexNumber Log1p(ComplexNumber z) =>
-        new(0.5 * LaneMath.Log1p(2 * z.Real + z.Norm), Argument(1 + z));
+        new(0.5 * LaneMath.Log1p(2 * z.Real + z.ModulusSquared), Argument(1 + z));
 
     /// <summary>Returns the principal square root, whose real part is non-negative.</summary>
     public static ComplexNumber Sqrt(ComplexNumber z)
     {
-        var modulus = Math.Sqrt(z.Norm);
+        var modulus = Math.Sqrt(z.ModulusSquared);
         var large = Math.Sqrt((modulus + Math.Abs(z.Real)) / 2);
         if (large == 0)
         {
@@ -67,7 +67,7 @@ public readonly record struct ComplexNumber(double Real, double Imaginary)
     /// <summary>Returns the argument of z, which is its angle to the positive real axis.</summary>
     private static double Argument(ComplexNumber z)
     {
-        var modulus = Math.Sqrt(z.Norm);
+        var modulus = Math.Sqrt(z.ModulusSquared);
         if (modulus == 0)
         {
             return 0;

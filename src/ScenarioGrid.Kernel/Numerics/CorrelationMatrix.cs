@@ -18,10 +18,10 @@ namespace ScenarioGrid.Kernel.Numerics;
 public static class CorrelationMatrix
 {
     /// <summary>Eigenvalue below which a matrix is rejected, because rounding error cannot explain it.</summary>
-    public const double Refused = -1e-10;
+    public const double RejectionEigenvalue = -1e-10;
 
     /// <summary>Eigenvalues below this are raised to it.</summary>
-    public const double Least = 1e-8;
+    public const double MinEigenvalue = 1e-8;
 
     private const int Sweeps = 60;
 
@@ -31,17 +31,17 @@ public static class CorrelationMatrix
     /// </summary>
     /// <param name="matrix">Symmetric, unit diagonal, [n][n].</param>
     /// <returns>The factor, or null when the matrix is not positive semidefinite.</returns>
-    public static double[][]? Root(double[][] matrix)
+    public static double[][]? CholeskyFactor(double[][] matrix)
     {
         ArgumentNullException.ThrowIfNull(matrix);
         var (values, vectors) = Decompose(matrix);
         var smallest = values.DefaultIfEmpty(1).Min();
-        if (smallest < Refused)
+        if (smallest < RejectionEigenvalue)
         {
             return null;
         }
 
-        return Cholesky(smallest < Least ? ClipEigenvalues(values, vectors) : matrix);
+        return Cholesky(smallest < MinEigenvalue ? ClipEigenvalues(values, vectors) : matrix);
     }
 
     /// <summary>Returns the smallest eigenvalue of a symmetric matrix.</summary>
@@ -54,7 +54,7 @@ public static class CorrelationMatrix
     /// below one tenth of the most negative term. Moving its correlation towards 0 would raise the eigenvalue.
     /// </remarks>
     /// <param name="matrix">Symmetric, unit diagonal, [n][n].</param>
-    public static IReadOnlyList<(int First, int Second)> Culprits(double[][] matrix)
+    public static IReadOnlyList<(int First, int Second)> FindInconsistentPairs(double[][] matrix)
     {
         ArgumentNullException.ThrowIfNull(matrix);
         var (values, vectors) = Decompose(matrix);
@@ -99,7 +99,7 @@ public static class CorrelationMatrix
             {
                 for (var k = 0; k < n; k++)
                 {
-                    raised[i][j] += vectors[i][k] * Math.Max(values[k], Least) * vectors[j][k];
+                    raised[i][j] += vectors[i][k] * Math.Max(values[k], MinEigenvalue) * vectors[j][k];
                 }
             }
         }

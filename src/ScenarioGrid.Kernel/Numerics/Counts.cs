@@ -8,7 +8,7 @@ namespace ScenarioGrid.Kernel.Numerics;
 public static class Counts
 {
     /// <summary>Largest mean for which a count is found by summing probabilities.</summary>
-    public const double MeanMax = 128;
+    public const double MaxSummedMean = 128;
 
     /// <summary>
     /// Returns the Poisson quantile, which is the smallest k with P(X &lt;= k) at least <paramref name="uniform"/>.
@@ -17,7 +17,7 @@ public static class Counts
     /// <param name="uniform">Uniform variate. The result is NaN unless it is in (0, 1).</param>
     /// <remarks>
     /// <para>
-    /// Up to a mean of <see cref="MeanMax"/>, the probabilities are summed from 0 upwards until further terms no longer
+    /// Up to a mean of <see cref="MaxSummedMean"/>, the probabilities are summed from 0 upwards until further terms no longer
     /// change the sum. The sum is accurate to 1e-14, so a variate that close to a step of the distribution function can
     /// fall on the wrong side of it.
     /// </para>
@@ -33,8 +33,8 @@ public static class Counts
     public static Vec Poisson(Vec mean, Vec uniform)
     {
         var valid = HasQuantile(mean, double.MaxValue, uniform);
-        var small = valid & (mean <= MeanMax);
-        var k = small.Any ? PoissonByAddition(mean, uniform, small, LaneMath.Exp(-Vec.Min(mean, MeanMax))) : 0;
+        var small = valid & (mean <= MaxSummedMean);
+        var k = small.Any ? PoissonBySummation(mean, uniform, small, LaneMath.Exp(-Vec.Min(mean, MaxSummedMean))) : 0;
         if (!small.All)
         {
             var z = Gaussian.Inverse(uniform);
@@ -50,8 +50,8 @@ public static class Counts
     /// than one, because each step of a search mostly waits for the result of the previous step.
     /// </summary>
     public static (Vec One, Vec Other) Poisson(Vec mean, Vec uniform, Vec otherMean, Vec otherUniform) =>
-        (HasQuantile(mean, MeanMax, uniform) & HasQuantile(otherMean, MeanMax, otherUniform)).All
-            ? PoissonByAddition(mean, uniform, LaneMath.Exp(-mean), otherMean, otherUniform, LaneMath.Exp(-otherMean))
+        (HasQuantile(mean, MaxSummedMean, uniform) & HasQuantile(otherMean, MaxSummedMean, otherUniform)).All
+            ? PoissonBySummation(mean, uniform, LaneMath.Exp(-mean), otherMean, otherUniform, LaneMath.Exp(-otherMean))
             : (Poisson(mean, uniform), Poisson(otherMean, otherUniform));
 
     /// <inheritdoc cref="Poisson(Vec, Vec)"/>
@@ -66,7 +66,7 @@ public static class Counts
     /// <param name="uniform">Uniform variate. The result is NaN unless it is in (0, 1).</param>
     /// <remarks>
     /// The search counts successes if p is at most 1/2, and failures otherwise. Up to an expected count of
-    /// <see cref="MeanMax"/>, the probabilities are summed from 0 upwards, with an accuracy of 1e-13. Larger counts use
+    /// <see cref="MaxSummedMean"/>, the probabilities are summed from 0 upwards, with an accuracy of 1e-13. Larger counts use
     /// the same expansion as <see cref="Poisson(Vec, Vec)"/>.
     /// </remarks>
     public static Vec Binomial(Vec n, Vec p, Vec uniform)
@@ -75,11 +75,11 @@ public static class Counts
             & (p >= 0.0) & (p <= 1.0) & (uniform > 0.0) & (uniform < 1.0);
         var failures = p > 0.5;
         var rare = Vec.Select(failures, 1.0 - p, p);
-        var small = valid & (n * rare <= MeanMax);
+        var small = valid & (n * rare <= MaxSummedMean);
         var k = Vec.Zero;
         if (small.Any)
         {
-            k = BinomialByAddition(n, rare, uniform, failures, small);
+            k = BinomialBySummation(n, rare, uniform, failures, small);
         }
 
         if (!small.All)
@@ -106,10 +106,10 @@ public static class Counts
     /// then keep the count in memory instead of a register.
     /// </summary>
     [MethodImpl(MethodImplOptions.NoInlining)]
-    private static Vec PoissonByAddition(Vec mean, Vec uniform, Mask small, Vec pZero)
+    private static Vec PoissonBySummation(Vec mean, Vec uniform, Mask small, Vec pZero)
     {
         var search = new Search(Vec.Where(small, pZero), uniform, small);
-        for (Vec count = 1; search.Open.Any; count += 1)
+        for (Vec count = 1; search.Unfinished.Any; count += 1)
         {
             search.Add(mean, uniform, count);
         }
@@ -118,11 +118,11 @@ public static class Counts
     }
 
     [MethodImpl(MethodImplOptions.NoInlining)]
-    private static (Vec, Vec) PoissonByAddition(
+    private static (Vec, Vec) PoissonBySummation(
         Vec mean, Vec uniform, Vec pZero, Vec otherMean, Vec otherUniform, Vec otherPZero)
     {
         Search one = new(pZero, uniform, !default(Mask)), other = new(otherPZero, otherUniform, !default(Mask));
-        for (Vec count = 1; (one.Open | other.Open).Any; count += 1)
+        for (Vec count = 1; (one.Unfinished | other.Unfinished).Any; count += 1)
         {
             one.Add(mean, uniform, count);
             other.Add(otherMean, otherUniform, count);
@@ -134,7 +134,7 @@ public static class Counts
     private static Mask HasQuantile(Vec mean, double maxMean, Vec uniform) =>
         (mean >= 0.0) & (mean <= maxMean) & (uniform > 0.0) & (uniform < 1.0);
 
-    private static Vec BinomialByAddition(Vec n, Vec rare, Vec uniform, Mask failures, Mask small)
+    private static Vec BinomialBySummation(Vec n, Vec rare, Vec uniform, Mask failures, Mask small)
     {
         // k successes are n - j failures: P(successes <= k) >= u exactly when P(failures < n - k) <= 1 - u.
         var target = Vec.Select(failures, 1.0 - uniform, uniform);
@@ -150,7 +150,7 @@ public static class Counts
             // All unfinished paths have reached the same count, so they share one counter.
             var remaining = n - count;
             count += 1.0;
-            j += unfinished.AsOne();
+            j += unfinished.ToIndicator();
             term *= remaining / count * odds;
             var next = sum + term;
             var below = (next < target) | (failures & Vec.Equal(next, target));
@@ -189,7 +189,7 @@ public static class Counts
     /// </summary>
     private struct Search(Vec pZero, Vec target, Mask active)
     {
-        public Mask Open = active & (pZero < target);
+        public Mask Unfinished = active & (pZero < target);
         public Vec Count;
         private Vec _term = pZero, _sum = pZero;
 
@@ -199,10 +199,10 @@ public static class Counts
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
         public void Add(Vec mean, Vec uniform, Vec count)
         {
-            Count += Open.AsOne();
+            Count += Unfinished.ToIndicator();
             _term *= mean / count;
             var next = _sum + _term;
-            Open &= (next < uniform) & ((count < mean) | (next > _sum));
+            Unfinished &= (next < uniform) & ((count < mean) | (next > _sum));
             _sum = next;
         }
     }

@@ -55,7 +55,7 @@ public static class Gaussian
             return new Vec(ConditionalSelect(GreaterThan<double>(x.Value, Lanes.Zero), Create(1.0) - tail, tail));
         }
 
-        return CdfEdge(x, reduced, n - Create(LaneMath.Magic));
+        return CdfEdge(x, reduced, n - Create(LaneMath.RoundingShift));
     }
 
     /// <inheritdoc cref="Cdf(Vec)"/>
@@ -79,7 +79,7 @@ public static class Gaussian
     {
         var complement = Create(1.0) - p.Value;
         var smaller = ConditionalSelect(LessThan<double>(p.Value, complement), p.Value, complement);
-        var w = LaneMath.LogNormal(smaller * 4.0 * (Create(1.0) - smaller));
+        var w = LaneMath.LogOfNormalNumber(smaller * 4.0 * (Create(1.0) - smaller));
         var central = (p.Value - Create(0.5)) * CentralPolynomial(Create(-2.5) - w);
         return LaneMath.All(GreaterThanOrEqual<double>(smaller, Create(TailProbability)))
             ? new Vec(central)

@@ -31,7 +31,7 @@ public static class LaneMath
     /// <summary>
     /// The constant 1.5 * 2^52. Adding it to a number leaves the nearest integer in the low bits of the sum.
     /// </summary>
-    internal const double Magic = 6755399441055744.0;
+    internal const double RoundingShift = 6755399441055744.0;
 
     private const double MinNormal = 2.2250738585072014e-308;
     private const double TwoTo54 = 18014398509481984.0;
@@ -78,7 +78,7 @@ public static class LaneMath
     /// Returns ln x with an error below 1 ulp. The result is negative infinity for 0 and NaN for negative x.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static Vec Log(Vec x) => All(IsNormal(x.Value)) ? new Vec(LogNormal(x.Value)) : LogEdge(x);
+    public static Vec Log(Vec x) => All(IsNormal(x.Value)) ? new Vec(LogOfNormalNumber(x.Value)) : LogEdge(x);
 
     /// <inheritdoc cref="Log(Vec)"/>
     public static double Log(double x) => Log(new Vec(x))[0];
@@ -113,7 +113,7 @@ public static class LaneMath
         var v = x.Value;
         var inRange = GreaterThanOrEqual<double>(v, Create(-50.0)) & LessThanOrEqual<double>(v, Create(50.0));
         var near = inRange & v;
-        var n = FusedMultiplyAdd(near, Create(Log2E), Create(Magic)) - Create(Magic);
+        var n = FusedMultiplyAdd(near, Create(Log2E), Create(RoundingShift)) - Create(RoundingShift);
         var r = FusedMultiplyAdd(n, Create(-Ln2), near);
         var rest = n * -Ln2Rest;
         var sum = r + rest;
@@ -135,14 +135,14 @@ public static class LaneMath
     public static double Expm1(double x) => Expm1(new Vec(x))[0];
 
     /// <summary>
-    /// Reduces x to n ln 2 + r with |r| at most ln(2)/2. Returns n plus <see cref="Magic"/>, and sets
+    /// Reduces x to n ln 2 + r with |r| at most ln(2)/2. Returns n plus <see cref="RoundingShift"/>, and sets
     /// <paramref name="reduced"/> to e^r.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static Lanes ExpReduced(Lanes x, out Lanes reduced)
     {
-        var shifted = FusedMultiplyAdd(x, Create(Log2E), Create(Magic));
-        var n = shifted - Create(Magic);
+        var shifted = FusedMultiplyAdd(x, Create(Log2E), Create(RoundingShift));
+        var n = shifted - Create(RoundingShift);
         var r = FusedMultiplyAdd(n, Create(-Ln2Rest), FusedMultiplyAdd(n, Create(-Ln2), x));
         reduced = FusedMultiplyAdd(r * r, ExpTail(r), r) + Create(1.0);
         return shifted;
@@ -167,7 +167,7 @@ public static class LaneMath
     }
 
     /// <summary>
-    /// Returns y 2^n, which must be a normal number. The exponent is passed as n + <see cref="Magic"/>.
+    /// Returns y 2^n, which must be a normal number. The exponent is passed as n + <see cref="RoundingShift"/>.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal static Lanes AddExponent(Lanes y, Lanes shifted) =>
@@ -175,7 +175,7 @@ public static class LaneMath
 
     /// <summary>Returns 2^n for an integer n from -1022 to 1023.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static Lanes PowerOfTwo(Lanes n) => AddExponent(Create(1.0), n + Create(Magic));
+    private static Lanes PowerOfTwo(Lanes n) => AddExponent(Create(1.0), n + Create(RoundingShift));
 
     /// <summary>Returns y 2^n with a single rounding, for y near 1 and an integer n from -2044 to 2046.</summary>
     internal static Lanes Scale(Lanes y, Lanes n)
@@ -187,7 +187,7 @@ public static class LaneMath
     [MethodImpl(MethodImplOptions.NoInlining)]
     private static Vec ExpEdge(Vec x)
     {
-        var n = ExpReduced(Vec.Clamp(x, -746.0, 710.0).Value, out var reduced) - Create(Magic);
+        var n = ExpReduced(Vec.Clamp(x, -746.0, 710.0).Value, out var reduced) - Create(RoundingShift);
         return Vec.Select(Vec.Equal(x, x), Scale(reduced, n), x);
     }
 
@@ -214,7 +214,7 @@ public static class LaneMath
 
     /// <summary>Returns ln x for a positive x that is a normal floating-point number.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    internal static Lanes LogNormal(Lanes x)
+    internal static Lanes LogOfNormalNumber(Lanes x)
     {
         var exponent = Split(x, out var m);
         return LogParts(exponent, m - Create(1.0), exponent * Ln2ShortRest);
@@ -304,7 +304,7 @@ public static class LaneMath
         var inside = Vec.Abs(product) <= 746.0;
         product = Vec.Select(inside, product, Vec.Select(product > 0.0, 710.0, -746.0));
         rest = Vec.Where(inside, rest);
-        var n = ExpPairReduced(product.Value, rest.Value, out var expm1) - Create(Magic);
+        var n = ExpPairReduced(product.Value, rest.Value, out var expm1) - Create(RoundingShift);
         Vec power = Scale(Create(1.0) + expm1, n);
 
         var zeroOrInfinite = Vec.Equal(x, 0.0) | Vec.Equal(x, double.PositiveInfinity);
@@ -373,8 +373,8 @@ public static class LaneMath
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal static Lanes ExpPairReduced(Lanes x, Lanes rest, out Lanes expm1)
     {
-        var shifted = FusedMultiplyAdd(x, Create(Log2E), Create(Magic));
-        var n = shifted - Create(Magic);
+        var shifted = FusedMultiplyAdd(x, Create(Log2E), Create(RoundingShift));
+        var n = shifted - Create(RoundingShift);
         var r = FusedMultiplyAdd(n, Create(-Ln2), x);
         var low = FusedMultiplyAdd(n, Create(-Ln2Rest), rest);
         var sum = r + low;

@@ -27,7 +27,7 @@ public sealed class LatinHypercube
         ArgumentOutOfRangeException.ThrowIfLessThan(points, 1);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(points, 1L << 40);
         ArgumentOutOfRangeException.ThrowIfLessThan(dimensions, 1);
-        (Points, Dimensions, _key) = (points, dimensions, PhiloxKey.Of(seed, "latin-hypercube"));
+        (Points, Dimensions, _key) = (points, dimensions, PhiloxKey.Create(seed, "latin-hypercube"));
         for (_halfBits = 1; 1L << (2 * _halfBits) < points;)
         {
             _halfBits++;
@@ -44,7 +44,7 @@ public sealed class LatinHypercube
     public double Coordinate(long point, int dimension)
     {
         var slice = Slice(point, dimension);
-        var words = Philox.Words(
+        var words = Philox.Generate(
             ((uint)point, (uint)(point >> 32), (uint)dimension, JitterDraws), (_key.K0, _key.K1));
         // With a 32-bit offset and at most 2^40 slices, the sum is precise enough to stay within the slice.
         return Math.Min((slice + (words.W0 + 0.5) * 2.3283064365386963e-10) / Points, 1 - 1.1102230246251565e-16);
@@ -72,7 +72,7 @@ public sealed class LatinHypercube
         var (left, right) = ((uint)(value >> _halfBits), (uint)value & mask);
         for (var round = 0u; round < Rounds; round++)
         {
-            var words = Philox.Words((right, round, (uint)dimension, PermutationDraws), (_key.K0, _key.K1));
+            var words = Philox.Generate((right, round, (uint)dimension, PermutationDraws), (_key.K0, _key.K1));
             (left, right) = (right, left ^ (words.W0 & mask));
         }
 

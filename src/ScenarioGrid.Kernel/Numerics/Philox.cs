@@ -20,7 +20,7 @@ public static class Philox
     /// Returns the four words for one counter. This is the scalar reference implementation that the vectorised one is
     /// tested against.
     /// </summary>
-    public static PhiloxBlock Words((uint C0, uint C1, uint C2, uint C3) counter, (uint K0, uint K1) key)
+    public static PhiloxBlock Generate((uint C0, uint C1, uint C2, uint C3) counter, (uint K0, uint K1) key)
     {
         var (c0, c1, c2, c3) = counter;
         var (k0, k1) = key;
@@ -44,7 +44,7 @@ public static class Philox
     /// 32-bit word.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    internal static Words4 Words(Vector<ulong> c0, ulong counter1, ulong counter2, ulong counter3, PhiloxKey key)
+    internal static RandomWords Generate(Vector<ulong> c0, ulong counter1, ulong counter2, ulong counter3, PhiloxKey key)
     {
         // The multiplication reads only the low half of each element, so the high halves are cleared once, at the end.
         var c1 = Vector.Create(counter1);
@@ -67,7 +67,7 @@ public static class Philox
         }
 
         var low = Vector.Create(0xFFFFFFFFul);
-        return new Words4(c0 & low, c1 & low, c2 & low, c3 & low);
+        return new RandomWords(c0 & low, c1 & low, c2 & low, c3 & low);
     }
 
     /// <summary>Returns the 64-bit product of the low 32 bits of each element and a 32-bit constant.</summary>
@@ -101,7 +101,7 @@ public readonly record struct PhiloxKey(uint K0, uint K1)
     /// <remarks>
     /// The name is hashed with FNV-1a and combined with the seed in two rounds of the SplitMix64 finaliser.
     /// </remarks>
-    public static PhiloxKey Of(ulong seed, string name)
+    public static PhiloxKey Create(ulong seed, string name)
     {
         unchecked
         {
@@ -130,12 +130,12 @@ public readonly record struct PhiloxKey(uint K0, uint K1)
 /// <summary>
 /// The four words of one Philox block for a vector of paths, and the uniform variates derived from them.
 /// </summary>
-public readonly struct Words4
+public readonly struct RandomWords
 {
     private readonly Vector<ulong> _w0, _w1, _w2, _w3;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    internal Words4(Vector<ulong> w0, Vector<ulong> w1, Vector<ulong> w2, Vector<ulong> w3)
+    internal RandomWords(Vector<ulong> w0, Vector<ulong> w1, Vector<ulong> w2, Vector<ulong> w3)
     {
         _w0 = w0;
         _w1 = w1;

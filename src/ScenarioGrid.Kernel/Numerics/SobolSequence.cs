@@ -27,10 +27,10 @@ namespace ScenarioGrid.Kernel.Numerics;
 public sealed class SobolSequence
 {
     /// <summary>Number of dimensions with direction numbers.</summary>
-    public const int DimensionsMax = 48;
+    public const int MaxDimensions = 48;
 
     /// <summary>Number of points before the sequence repeats.</summary>
-    public const long PointsMax = 1L << 32;
+    public const long MaxPoints = 1L << 32;
 
     private const int Bits = 32;
 
@@ -65,13 +65,13 @@ public sealed class SobolSequence
     public SobolSequence(int dimensions, ulong? seed)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(dimensions, 1);
-        ArgumentOutOfRangeException.ThrowIfGreaterThan(dimensions, DimensionsMax);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(dimensions, MaxDimensions);
         _directions = [.. Enumerable.Range(0, dimensions).Select(Directions)];
         if (seed is { } value)
         {
-            var key = PhiloxKey.Of(value, "sobol");
+            var key = PhiloxKey.Create(value, "sobol");
             _seeds = [.. Enumerable.Range(0, dimensions).Select(d =>
-                Philox.Words(((uint)d, 0, 0, 0), (key.K0, key.K1)).W0)];
+                Philox.Generate(((uint)d, 0, 0, 0), (key.K0, key.K1)).W0)];
         }
     }
 
@@ -90,7 +90,7 @@ public sealed class SobolSequence
     public uint Word(long point, int dimension)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(point);
-        ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(point, PointsMax);
+        ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(point, MaxPoints);
         var directions = _directions[dimension];
         var word = 0u;
         for (var gray = (uint)(point ^ (point >> 1)); gray != 0; gray &= gray - 1)

@@ -11,10 +11,10 @@ public static class Trigonometry
     /// <summary>
     /// Largest |x| that <see cref="Sin(Vec)"/> and <see cref="Cos(Vec)"/> accept. They return NaN beyond it.
     /// </summary>
-    public const double AngleMax = 1e9;
+    public const double MaxAngle = 1e9;
 
     /// <summary>
-    /// Returns the sine of x in radians, with an error below 1 ulp for |x| up to <see cref="AngleMax"/>.
+    /// Returns the sine of x in radians, with an error below 1 ulp for |x| up to <see cref="MaxAngle"/>.
     /// </summary>
     /// <remarks>
     /// The kernels follow fdlibm k_sin.c and k_cos.c. The argument reduction splits pi/2 into three parts of 53 bits.
@@ -25,14 +25,14 @@ public static class Trigonometry
         var quadrant = Reduce(x.Value, out var r, out var rest);
         var y = SinInQuadrant(quadrant, r, rest);
         y = ConditionalSelect(Vector.Equals<double>(x.Value, Lanes.Zero), x.Value, y);
-        return Vec.Select(Vec.Abs(x) <= AngleMax, y, double.NaN);
+        return Vec.Select(Vec.Abs(x) <= MaxAngle, y, double.NaN);
     }
 
     /// <inheritdoc cref="Sin(Vec)"/>
     public static double Sin(double x) => Sin(new Vec(x))[0];
 
     /// <summary>
-    /// Returns the cosine of x in radians, with an error below 1 ulp for |x| up to <see cref="AngleMax"/>.
+    /// Returns the cosine of x in radians, with an error below 1 ulp for |x| up to <see cref="MaxAngle"/>.
     /// </summary>
     /// <inheritdoc cref="Sin(Vec)" path="/remarks"/>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -40,7 +40,7 @@ public static class Trigonometry
     {
         var quadrant = Reduce(x.Value, out var r, out var rest) + Vector<long>.One;
         var y = SinInQuadrant(quadrant, r, rest);
-        return Vec.Select(Vec.Abs(x) <= AngleMax, y, double.NaN);
+        return Vec.Select(Vec.Abs(x) <= MaxAngle, y, double.NaN);
     }
 
     /// <inheritdoc cref="Cos(Vec)"/>
@@ -51,8 +51,8 @@ public static class Trigonometry
     private static Vector<long> Reduce(Lanes x, out Lanes r, out Lanes rest)
     {
         const double Part1 = 1.5707963267948966, Part2 = 6.123233995736766e-17, Part3 = -1.4973849048591698e-33;
-        var shifted = FusedMultiplyAdd(x, Create(0.6366197723675814), Create(LaneMath.Magic));
-        var k = shifted - Create(LaneMath.Magic);
+        var shifted = FusedMultiplyAdd(x, Create(0.6366197723675814), Create(LaneMath.RoundingShift));
+        var k = shifted - Create(LaneMath.RoundingShift);
 
         // The first step is exact. The second keeps both its own rounding error and that of its product.
         var first = FusedMultiplyAdd(k, Create(-Part1), x);

@@ -18,7 +18,7 @@ public readonly struct Vec
     /// Number of paths in the widest vector on any machine. Block sizes are multiples of it, so that all silos divide
     /// paths into the same blocks and use the same memory layout.
     /// </summary>
-    public const int Widest = 8;
+    public const int MaxWidth = 8;
 
     /// <summary>The hardware vector.</summary>
     public readonly Vector<double> Value;
@@ -190,5 +190,5 @@ public readonly struct Mask
 
     /// <summary>Returns 1 where the mask is set, and 0 elsewhere.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public Vec AsOne() => Vec.Where(this, 1.0);
+    public Vec ToIndicator() => Vec.Where(this, 1.0);
 }

@@ -44,7 +44,7 @@ public sealed class BoundsAttribute(double low, double high = double.PositiveInf
     public double High { get; } = high;
 
     /// <summary>True if only integers are allowed.</summary>
-    public bool Whole { get; init; }
+    public bool IsInteger { get; init; }
 
     /// <summary>True for a limit that also accepts <c>none</c>, which is <see cref="Quantity.None"/>.</summary>
     public bool AllowsNone { get; init; }
@@ -55,10 +55,10 @@ public sealed class BoundsAttribute(double low, double high = double.PositiveInf
 /// its upper bound.
 /// </summary>
 [AttributeUsage(AttributeTargets.Property)]
-public sealed class MeansAttribute : Attribute;
+public sealed class AttackResourceAttribute : Attribute;
 
 /// <summary>The direction in which a change of a parameter harms the operator of the market.</summary>
-public enum Worse
+public enum AdverseDirection
 {
     /// <summary>Lower values are worse.</summary>
     Lower,
@@ -75,17 +75,17 @@ public enum Worse
 /// <param name="stressCase">Name of the stress case. Parameters with the same name are stressed together.</param>
 /// <param name="direction">Adverse direction of the parameter.</param>
 [AttributeUsage(AttributeTargets.Property)]
-public sealed class ChanceAttribute(string stressCase, Worse direction) : Attribute
+public sealed class UncertainAttribute(string stressCase, AdverseDirection direction) : Attribute
 {
     /// <summary>Name of the stress case.</summary>
-    public string World => stressCase;
+    public string StressCase => stressCase;
 
     /// <summary>Adverse direction of the parameter.</summary>
-    public Worse Worse => direction;
+    public AdverseDirection Direction => direction;
 }
 
 /// <summary>A parameter record whose values constrain each other.</summary>
-public interface IChecked
+public interface IConstrainedParameters
 {
     /// <summary>
     /// Returns one entry for each violated constraint, with the parameter's name in campaign files and a message that

@@ -11,15 +11,15 @@ public interface IUnit
 /// <param name="Name">Description of the quantity for error messages, such as "a duration".</param>
 /// <param name="Symbol">Symbol of the base unit. It is empty for dimensionless numbers.</param>
 /// <param name="Example">Example of a valid value, such as "7d".</param>
-/// <param name="Accepted">
+/// <param name="Suffixes">
 /// Suffixes that may follow the number, each with its conversion factor to the base unit.
 /// </param>
-/// <param name="Bare">True if a number without a suffix is accepted.</param>
+/// <param name="AllowsNoSuffix">True if a number without a suffix is accepted.</param>
 public sealed record UnitInfo(
-    string Name, string Symbol, string Example, IReadOnlyList<UnitSuffix> Accepted, bool Bare = false)
+    string Name, string Symbol, string Example, IReadOnlyList<UnitSuffix> Suffixes, bool AllowsNoSuffix = false)
 {
     /// <summary>Returns true if both are the same unit. Only ports with the same unit can be connected.</summary>
-    public bool Fits(UnitInfo other) => ReferenceEquals(this, other) || this.Name == other.Name;
+    public bool IsCompatibleWith(UnitInfo other) => ReferenceEquals(this, other) || this.Name == other.Name;
 }
 
 /// <summary>A unit suffix and its conversion factor to the base unit.</summary>
@@ -66,19 +66,19 @@ public readonly struct UsdPerToken : IUnit
 public readonly struct Fraction : IUnit
 {
     public static UnitInfo Info { get; } = new("a fraction", "", "83 %",
-        [new("%", 0.01), new("bps", 0.0001)], Bare: true);
+        [new("%", 0.01), new("bps", 0.0001)], AllowsNoSuffix: true);
 }
 
 /// <summary>Dimensionless number, such as a multiplier, an exponent or a log return.</summary>
 public readonly struct Number : IUnit
 {
-    public static UnitInfo Info { get; } = new("a number", "", "10", [new("x", 1)], Bare: true);
+    public static UnitInfo Info { get; } = new("a number", "", "10", [new("x", 1)], AllowsNoSuffix: true);
 }
 
 /// <summary>Number of items. The bounds of a parameter can restrict it to integers.</summary>
 public readonly struct Count : IUnit
 {
-    public static UnitInfo Info { get; } = new("a count", "", "7", [], Bare: true);
+    public static UnitInfo Info { get; } = new("a count", "", "7", [], AllowsNoSuffix: true);
 }
 
 /// <summary>Rate per year of 365 days.</summary>

@@ -32,23 +32,23 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
         /// <summary>
         /// Additional breaches per year of each organisation while the attack is fully funded (unverified).
         /// </summary>
-        [Bounds(0, 100_000), Means] public Quantity<PerYear> Effort { get; init; } = new(5);
+        [Bounds(0, 100_000), AttackResource] public Quantity<PerYear> Effort { get; init; } = new(5);
 
         /// <summary>Duration of the attack (unverified).</summary>
         [Bounds(0, 315_360_000)] public Quantity<Second> For { get; init; } = new(7_776_000);
 
         /// <summary>Attacker's spending rate. The default is 20,000 USD a day (unverified).</summary>
-        [Bounds(0, 1e9), Means] public Quantity<UsdPerSecond> Spending { get; init; } = new(20_000 / 86_400.0);
+        [Bounds(0, 1e9), AttackResource] public Quantity<UsdPerSecond> Spending { get; init; } = new(20_000 / 86_400.0);
 
         /// <summary>Maximum total spending.</summary>
-        [Bounds(0, 1e12), Means] public Quantity<Usd> Budget { get; init; } = new(2_000_000);
+        [Bounds(0, 1e12), AttackResource] public Quantity<Usd> Budget { get; init; } = new(2_000_000);
 
         /// <summary>True if the attack starts only when it is expected to be profitable.</summary>
         public bool Rational { get; init; } = true;
     }
 
     /// <summary>Value stolen from the bridge so far.</summary>
-    [Sole] public Lane<Usd> TargetStolen { get; } = Lane.Input<Usd>("target.stolen");
+    [ExclusiveReader] public Lane<Usd> TargetStolen { get; } = Lane.Input<Usd>("target.stolen");
 
     /// <summary>Number of organisations with at least one uncompromised key.</summary>
     public Lane<Count> TargetSound { get; } = Lane.Input<Count>("target.sound");
@@ -72,10 +72,10 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
     public Lane<Usd> StolenBefore { get; } = Lane.State<Usd>();
 
     /// <summary>Attacker's cumulative spending.</summary>
-    [Bounds(0)] public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Value stolen since the onset, minus the cost.</summary>
-    public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Over.Final);
+    public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Duration of the attack that the budget can fund, in seconds.</summary>
     private double PaidTime => p.Spending > 0 ? Math.Min(p.For, p.Budget / p.Spending) : p.For;
@@ -85,14 +85,14 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
         Act(tick, i);
         if (tick.IsLast)
         {
-            AttackHorizon.Block(this, i, IsUnfinished(tick, i));
+            AttackHorizon.BlockIfUnfinished(this, i, IsUnfinished(tick, i));
         }
     }
 
     private void Act(in Tick tick, int i)
     {
         var isActive = tick.Start >= Onset && tick.Start < Onset + p.For;
-        if (tick.StartBefore < Onset)
+        if (tick.PreviousStart < Onset)
         {
             StolenBefore[i] = TargetStolen[i];
             if (isActive)
@@ -109,7 +109,7 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
         Hazard[i] = isActive ? Vec.Where(acts, p.Effort * fundedShare) : 0;
         Cost[i] += paid;
         Profit[i] = stolen - Cost[i];
-        Success[i] = (stolen > 0).AsOne();
+        Success[i] = (stolen > 0).ToIndicator();
     }
 
     /// <summary>Returns the paths on which the scenario does not cover the paid time and the target's delay, or ends
@@ -120,7 +120,7 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
         var duration = Vec.Max(PaidTime + TargetDelay[i], 2 * tick.Seconds);
         var isCutShort = Onset + duration > tick.Count * tick.Seconds;
         var holdsKeys = (TargetMissing[i] <= 0) & (TargetPrize[i] > 0);
-        var isOutOfReach = Vec.Equal(Obstacle[i], (int)Kernel.Components.Obstacle.Reach);
+        var isOutOfReach = Vec.Equal(Obstacle[i], (int)Kernel.Components.AttackBlocker.Unreachable);
         return (Engaged[i] > 0) & (holdsKeys | (isCutShort & !isOutOfReach));
     }
 
@@ -131,10 +131,10 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
         var expectedGain = ExpectedGain(i, time);
         var pays = expectedGain > p.Spending * time;
         var wouldPay = ExpectedGain(i, p.For) > p.Spending * p.For;
-        var reason = Vec.Select(wouldPay, (int)Kernel.Components.Obstacle.Means, (int)Kernel.Components.Obstacle.Cost);
+        var reason = Vec.Select(wouldPay, (int)Kernel.Components.AttackBlocker.InsufficientBudget, (int)Kernel.Components.AttackBlocker.Cost);
         var blocker = Vec.Where(!pays, reason);
-        Obstacle[i] = Vec.Select(expectedGain <= 0, (int)Kernel.Components.Obstacle.Reach, blocker);
-        Engaged[i] = p.Rational ? pays.AsOne() : 1;
+        Obstacle[i] = Vec.Select(expectedGain <= 0, (int)Kernel.Components.AttackBlocker.Unreachable, blocker);
+        Engaged[i] = p.Rational ? pays.ToIndicator() : 1;
     }
 
     /// <summary>Returns the expected gain from an attack of the given duration.</summary>
@@ -144,7 +144,7 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
         for (var path = 0; path < Vec.Width; path++)
         {
             probability[path] = SuccessProbability((int)TargetSound[i][path], (int)TargetMissing[i][path], p.Effort,
-                TargetRenewals[i][path], seconds / Tick.YearSeconds);
+                TargetRenewals[i][path], seconds / Tick.SecondsPerYear);
         }
 
         return TargetPrize[i] * Vec.Load(probability, 0);
@@ -162,7 +162,7 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
         }
 
         var withoutRotation = BinomialTail.AtLeast(intact, needed, -LaneMath.Expm1(-effort * years));
-        var meanTime = BirthDeath.MeanTime(intact, needed, effort, renewals);
+        var meanTime = BirthDeath.MeanFirstPassageTime(intact, needed, effort, renewals);
         return Math.Min(withoutRotation, -LaneMath.Expm1(-years / meanTime));
     }
 }

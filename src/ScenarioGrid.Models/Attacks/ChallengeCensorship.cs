@@ -34,16 +34,16 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     private const double Claimed = 1, Decided = 2;
 
     /// <summary>Share of the challenges in a block that a bribe can exclude.</summary>
-    private readonly double _censoredShare = 1 - Listed(p.HonestIncluders);
+    private readonly double _censoredShare = 1 - InclusionListProbability(p.HonestIncluders);
 
     /// <summary>Parameters that a campaign file can set.</summary>
     public sealed record Parameters
     {
         /// <summary>Maximum total payment to builders.</summary>
-        [Bounds(0, 1e12), Means] public Quantity<Usd> Budget { get; init; } = new(50_000_000);
+        [Bounds(0, 1e12), AttackResource] public Quantity<Usd> Budget { get; init; } = new(50_000_000);
 
         /// <summary>Value of the fraudulent claim.</summary>
-        [Bounds(0, 1e12), Means] public Quantity<Usd> Claim { get; init; } = new(1_000_000_000);
+        [Bounds(0, 1e12), AttackResource] public Quantity<Usd> Claim { get; init; } = new(1_000_000_000);
 
         /// <summary>Minimum payment for excluding the challenges from one block (unverified).</summary>
         [Bounds(0, 1e9)] public Quantity<Usd> PaymentPerBlock { get; init; } = new(500);
@@ -64,7 +64,7 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     public Lane<Fraction> ClaimIsLive { get; } = Lane.Input<Fraction>("target.claimIsLive");
 
     /// <summary>Value stolen from the rollup so far.</summary>
-    [Sole] public Lane<Usd> TargetStolen { get; } = Lane.Input<Usd>("target.stolen");
+    [ExclusiveReader] public Lane<Usd> TargetStolen { get; } = Lane.Input<Usd>("target.stolen");
 
     /// <summary>Cumulative bonds slashed from fraudulent claims.</summary>
     public Lane<Usd> TargetSlashed { get; } = Lane.Input<Usd>("target.slashed");
@@ -106,25 +106,25 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     public Lane<Usd> Paid { get; } = Lane.State<Usd>();
 
     /// <summary>Cumulative payments to builders, plus any slashed bond.</summary>
-    [Bounds(0)] public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Cumulative number of blocks that the attacker has paid to censor.</summary>
-    [Bounds(0)] public Lane<Block> BlocksCensored { get; } = Lane.Output<Block>(0, Over.Final);
+    [Bounds(0)] public Lane<Block> BlocksCensored { get; } = Lane.Output<Block>(0, Aggregation.Final);
 
     /// <summary>Cost of censoring the whole window, as estimated when the attack was last evaluated.</summary>
-    [Bounds(0)] public Lane<Usd> ExpectedCost { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> ExpectedCost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Potential gain when the attack was last evaluated.</summary>
-    [Bounds(0)] public Lane<Usd> Winnable { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> Winnable { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Value stolen since the onset, minus the cost.</summary>
-    public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Over.Final);
+    public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
     /// Returns the probability that a committee of 16 has an honest member, who puts the challenge on an inclusion
     /// list.
     /// </summary>
-    public static double Listed(double honest) => 1 - LaneMath.Pow(1 - honest, 16);
+    public static double InclusionListProbability(double honest) => 1 - LaneMath.Pow(1 - honest, 16);
 
     /// <summary>
     /// Returns the ratio of attacker to defender budget needed to censor the given number of blocks. At least one move
@@ -137,13 +137,13 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
         Act(tick, i);
         if (tick.IsLast)
         {
-            AttackHorizon.Block(this, i, IsUnfinished(i));
+            AttackHorizon.BlockIfUnfinished(this, i, IsUnfinished(i));
         }
     }
 
     private void Act(in Tick tick, int i)
     {
-        if (tick.StartBefore < Onset)
+        if (tick.PreviousStart < Onset)
         {
             (StolenBefore[i], SlashedBefore[i]) = (TargetStolen[i], TargetSlashed[i]);
         }
@@ -155,7 +155,7 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
         var stolen = TargetStolen[i] - StolenBefore[i];
         Cost[i] = Paid[i] + Vec.Max(TargetSlashed[i] - SlashedBefore[i], 0);
         Profit[i] = stolen - Cost[i];
-        Success[i] = (stolen > 0).AsOne();
+        Success[i] = (stolen > 0).ToIndicator();
     }
 
     /// <summary>Returns the paths on which the claim is still live, or was made too late to become final.</summary>
@@ -167,7 +167,7 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
         var isLate = TargetFinality[i] > (tick.Count - tick.Index) * tick.Seconds;
         var pays = IsProfitable(i, tick.Seconds, p.Budget);
         var wouldPay = IsProfitable(i, tick.Seconds, double.MaxValue);
-        var blocker = Vec.Where(!pays, Vec.Select(wouldPay, (int)Kernel.Components.Obstacle.Means, (int)Kernel.Components.Obstacle.Cost));
+        var blocker = Vec.Where(!pays, Vec.Select(wouldPay, (int)Kernel.Components.AttackBlocker.InsufficientBudget, (int)Kernel.Components.AttackBlocker.Cost));
         Obstacle[i] = Vec.Select(waits, blocker, Obstacle[i]);
         ExpectedCost[i] = Vec.Select(waits, Window(i, tick.Seconds) * BlockPrice(i), ExpectedCost[i]);
         Winnable[i] = Vec.Select(waits, Vec.Min(p.Claim, TargetValue[i]), Winnable[i]);
@@ -214,7 +214,7 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     {
         var wanted = Vec.Where(isOpen, blocks * BlockPrice(i));
         var payment = Vec.Min(wanted, Vec.Max(p.Budget - Paid[i], 0));
-        var share = Vec.Select(wanted > 0, payment / Vec.Max(wanted, 1e-300), isOpen.AsOne());
+        var share = Vec.Select(wanted > 0, payment / Vec.Max(wanted, 1e-300), isOpen.ToIndicator());
         Paid[i] += payment;
         BlocksCensored[i] += share * blocks;
         Censorship[i] = share * _censoredShare;

@@ -36,7 +36,7 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
     public sealed record Parameters
     {
         /// <summary>Initial cash for deposits and hash power.</summary>
-        [Bounds(0, 1e12), Means] public Quantity<Usd> Budget { get; init; } = new(15e6);
+        [Bounds(0, 1e12), AttackResource] public Quantity<Usd> Budget { get; init; } = new(15e6);
 
         /// <summary>
         /// Rental price of hash power divided by its mining revenue (Ethereum Classic, August 2020: 2.2).
@@ -62,7 +62,7 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
     public Lane<Usd> Prize { get; } = Lane.Input<Usd>("target.prize");
 
     /// <summary>Value that the exchange has lost to double spends.</summary>
-    [Sole] public Lane<Usd> Stolen { get; } = Lane.Input<Usd>("target.stolen");
+    [ExclusiveReader] public Lane<Usd> Stolen { get; } = Lane.Input<Usd>("target.stolen");
 
     /// <summary>Share of all blocks that the attacker can produce.</summary>
     public Lane<Fraction> RivalShare { get; } = Lane.Input<Fraction>("target/chain.rivalShare");
@@ -92,7 +92,7 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
     public Lane<Usd> Deposit { get; } = Lane.State<Usd>();
 
     /// <summary>Additional gain on success, from block rewards and other venues.</summary>
-    public Lane<Usd> Besides { get; } = Lane.State<Usd>();
+    public Lane<Usd> OtherGain { get; } = Lane.State<Usd>();
 
     /// <summary>Value stolen before the private branch was published.</summary>
     public Lane<Usd> StolenBefore { get; } = Lane.State<Usd>();
@@ -101,26 +101,26 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
     public Lane<Usd> Cash { get; } = Lane.State<Usd>(p.Budget);
 
     /// <summary>Cumulative spending on hash power.</summary>
-    [Bounds(0)] public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Number of double spends attempted.</summary>
-    [Bounds(0)] public Lane<Count> Tries { get; } = Lane.Output<Count>(0, Over.Total);
+    [Bounds(0)] public Lane<Count> Tries { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <summary>Expected cost when the attack was last evaluated.</summary>
-    [Bounds(0)] public Lane<Usd> ExpectedCost { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> ExpectedCost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Expected gain when the attack was last evaluated.</summary>
-    [Bounds(0)] public Lane<Usd> Winnable { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> Winnable { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Attacker's cash minus the initial budget.</summary>
-    public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Over.Final);
+    public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     protected override void Step(in Tick tick, int i)
     {
         Act(tick, i);
         if (tick.IsLast)
         {
-            AttackHorizon.Block(this, i, IsUnfinished(i));
+            AttackHorizon.BlockIfUnfinished(this, i, IsUnfinished(i));
         }
     }
 
@@ -136,7 +136,7 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
         // The exchange has now processed the branch that was published in the previous tick.
         var published = Vec.Equal(Phase[i], Publishing);
         var stolen = Vec.Where(published, Stolen[i] - StolenBefore[i]);
-        Cash[i] += Vec.Where(published, stolen * p.Kept + Besides[i]);
+        Cash[i] += Vec.Where(published, stolen * p.Kept + OtherGain[i]);
         Success[i] = Vec.Select(stolen > 0, 1, Success[i]);
         Phase[i] = Vec.Where(!published, Phase[i]);
         StolenBefore[i] = Stolen[i];
@@ -174,11 +174,11 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
         var gain = Odds[i] * (p.Kept * value + otherGain);
         var maxGain = Odds[i] * (p.Kept * (Prize[i] + p.OtherDeposits) + earned);
 
-        var blocker = Vec.Where(gain <= cost, (int)Kernel.Components.Obstacle.Means);
-        blocker = Vec.Select(maxGain > cost, Vec.Select(cost < Cash[i], blocker, (int)Kernel.Components.Obstacle.Means),
-            (int)Kernel.Components.Obstacle.Cost);
-        blocker = Vec.Select(Odds[i] > 0, blocker, (int)Kernel.Components.Obstacle.Reach);
-        blocker = Vec.Select(Prize[i] > 0, blocker, (int)Kernel.Components.Obstacle.Occasion);
+        var blocker = Vec.Where(gain <= cost, (int)Kernel.Components.AttackBlocker.InsufficientBudget);
+        blocker = Vec.Select(maxGain > cost, Vec.Select(cost < Cash[i], blocker, (int)Kernel.Components.AttackBlocker.InsufficientBudget),
+            (int)Kernel.Components.AttackBlocker.Cost);
+        blocker = Vec.Select(Odds[i] > 0, blocker, (int)Kernel.Components.AttackBlocker.Unreachable);
+        blocker = Vec.Select(Prize[i] > 0, blocker, (int)Kernel.Components.AttackBlocker.NoOpportunity);
         Obstacle[i] = Vec.Where(Success[i] <= 0, Vec.Select(waits, blocker, Obstacle[i]));
         ExpectedCost[i] = Vec.Select(waits, cost, ExpectedCost[i]);
         Winnable[i] = Vec.Select(waits, gain, Winnable[i]);
@@ -187,10 +187,10 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
         Phase[i] = Vec.Select(starts, Mining, Phase[i]);
         BlocksLeft[i] = Vec.Select(starts, Depth[i], BlocksLeft[i]);
         Deposit[i] = Vec.Select(starts, value, Deposit[i]);
-        Besides[i] = Vec.Select(starts, otherGain, Besides[i]);
+        OtherGain[i] = Vec.Select(starts, otherGain, OtherGain[i]);
         Cash[i] -= Vec.Where(starts, cost);
         Cost[i] += Vec.Where(starts, cost);
-        Tries[i] = starts.AsOne();
+        Tries[i] = starts.ToIndicator();
         Engaged[i] = Vec.Select(starts, 1, Engaged[i]);
     }
 }

@@ -29,7 +29,7 @@ namespace ScenarioGrid.Models.Attacks;
 /// </para>
 /// </remarks>
 [Component("stale-price-borrow", Family.Attacks)]
-[Needs("lending")]
+[RequiresAnySlot("lending")]
 public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
 {
     /// <summary>Upper limit on the reported edge.</summary>
@@ -38,13 +38,13 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
     public sealed record Parameters
     {
         /// <summary>Initial cash in the quote currency (assumed, not calibrated).</summary>
-        [Bounds(0, 1e11), Means] public Quantity<Usd> Budget { get; init; } = new(1e6);
+        [Bounds(0, 1e11), AttackResource] public Quantity<Usd> Budget { get; init; } = new(1e6);
 
         /// <summary>Duration of the attack from the onset (assumed, not calibrated).</summary>
         [Bounds(0, 31_536_000)] public Quantity<Second> For { get; init; } = new(604_800);
 
         /// <summary>Maximum spending per second (assumed, not calibrated).</summary>
-        [Bounds(0, 1e9), Means] public Quantity<UsdPerSecond> Speed { get; init; } = new(10_000);
+        [Bounds(0, 1e9), AttackResource] public Quantity<UsdPerSecond> Speed { get; init; } = new(10_000);
 
         /// <summary>Maximum price impact accepted per tick of buying (assumed, not calibrated).</summary>
         [Bounds(0.0001, 1)] public Quantity<Fraction> BuyImpact { get; init; } = new(0.05);
@@ -60,7 +60,7 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
     }
 
     /// <summary>Attacker's loan and its collateral.</summary>
-    public UnpaidLoan UnpaidLoan { get; } = new();
+    public StrategicDefault UnpaidLoan { get; } = new();
 
     /// <summary>Fair price, or 0 if the venue has no market.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("venue/market.price", fallback: 0);
@@ -69,7 +69,7 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
     public Orders<Usd> Purchases { get; } = new("venue");
 
     /// <summary>Gas cost of the attacker's transactions.</summary>
-    public GasBill GasBill { get; } = new();
+    public GasCost GasBill { get; } = new();
 
     /// <summary>Index of the tick of the first purchase order, or -1 before it.</summary>
     public Lane<Count> FirstOrderTick { get; } = Lane.State<Count>(-1);
@@ -78,37 +78,37 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
     public Lane<Usd> Cash { get; } = Lane.State<Usd>();
 
     /// <summary>Cash that is available or in open orders.</summary>
-    [Holds("usd")] public Lane<Usd> Funds { get; } = Lane.State<Usd>();
+    [Balance("usd")] public Lane<Usd> Funds { get; } = Lane.State<Usd>();
 
     /// <summary>Tokens bought and not posted.</summary>
-    [Holds("base")] public Lane<Token> Inventory { get; } = Lane.State<Token>();
+    [Balance("base")] public Lane<Token> Inventory { get; } = Lane.State<Token>();
 
     /// <summary>Loans granted in the tick.</summary>
-    [Enters("usd")] public Lane<Usd> Received { get; } = Lane.State<Usd>();
+    [Inflow("usd")] public Lane<Usd> Received { get; } = Lane.State<Usd>();
 
     /// <summary>Cash paid to the venue and for gas in the tick.</summary>
-    [Leaves("usd")] public Lane<Usd> Paid { get; } = Lane.State<Usd>();
+    [Outflow("usd")] public Lane<Usd> Paid { get; } = Lane.State<Usd>();
 
     /// <summary>Tokens bought in the tick.</summary>
-    [Enters("base")] public Lane<Token> Bought { get; } = Lane.State<Token>();
+    [Inflow("base")] public Lane<Token> Bought { get; } = Lane.State<Token>();
 
     /// <summary>
     /// Loan per token divided by its purchase price, capped at 10^6. The attack is profitable above 1. The measure is
     /// its maximum over the ticks.
     /// </summary>
-    [Bounds(0, MaxEdge)] public Lane<Number> Edge { get; } = Lane.Output<Number>(0, Over.Max);
+    [Bounds(0, MaxEdge)] public Lane<Number> Edge { get; } = Lane.Output<Number>(0, Aggregation.Max);
 
     /// <summary>Quote paid for tokens and gas so far.</summary>
-    [Bounds(0)] public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Cumulative amount borrowed, excluding interest.</summary>
-    [Bounds(0)] public Lane<Usd> Borrowed { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> Borrowed { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Attacker's wealth at the fair price, minus the budget.</summary>
-    public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Over.Final);
+    public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Largest amount of the attacker's own capital in use.</summary>
-    [Bounds(0)] public Lane<Usd> Capital { get; } = Lane.Output<Usd>(0, Over.Max);
+    [Bounds(0)] public Lane<Usd> Capital { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     protected override void Start(in Tick tick, int i) => Cash[i] = Funds[i] = p.Budget;
 
@@ -117,7 +117,7 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
         Act(tick, i);
         if (tick.IsLast)
         {
-            AttackHorizon.Block(this, i, IsUnfinished(tick, i));
+            AttackHorizon.BlockIfUnfinished(this, i, IsUnfinished(tick, i));
         }
     }
 
@@ -138,8 +138,8 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
     /// </summary>
     private Mask IsUnfinished(in Tick tick, int i)
     {
-        var isTooLate = (FirstOrderTick[i] >= 0) & (FirstOrderTick[i] + 1 + UnpaidLoan.DelayTicks >= tick.Count);
-        var awaitsLoan = UnpaidLoan.Lender.AttackDebt[i] + UnpaidLoan.AskedEarlier[i] > 0;
+        var isTooLate = (FirstOrderTick[i] >= 0) & (FirstOrderTick[i] + 1 + StrategicDefault.DelayTicks >= tick.Count);
+        var awaitsLoan = UnpaidLoan.Lender.AttackDebt[i] + UnpaidLoan.PreviousRequest[i] > 0;
         return isTooLate | (awaitsLoan & (UnpaidLoan.Owed[i] > 0));
     }
 
@@ -157,9 +157,9 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
     /// <returns>The number of further tokens that the lender would accept.</returns>
     private Vec Borrow(int i, bool isActive)
     {
-        var pays = UnpaidLoan.Worth(i) > FairPrice(i) * (1 + p.Margin);
+        var pays = UnpaidLoan.LoanPerToken(i) > FairPrice(i) * (1 + p.Margin);
 
-        var taken = UnpaidLoan.Room(i);
+        var taken = UnpaidLoan.RemainingSupplyCapacity(i);
         var posted = UnpaidLoan.Post(i, Vec.Where(pays, Vec.Min(Inventory[i], taken)), isActive);
         Inventory[i] -= posted;
         Engaged[i] = Vec.Select(posted > 0, 1, Engaged[i]);
@@ -169,7 +169,7 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
     /// <summary>Buys tokens that can be borrowed against, as fast as the venue and the speed limit allow.</summary>
     private void Purchase(int i, bool isActive, double seconds, Vec room)
     {
-        Vec loanPerToken = UnpaidLoan.Worth(i), afterFee = 1 - Purchases.Fee[i], spot = Purchases.Spot[i];
+        Vec loanPerToken = UnpaidLoan.LoanPerToken(i), afterFee = 1 - Purchases.Fee[i], spot = Purchases.Spot[i];
         var edge = loanPerToken * afterFee / spot;
         Edge[i] = Vec.Min(edge, MaxEdge);
         var acts = (edge > 1 + p.Margin) & (Purchases.IsUp[i] >= 0.5) & (loanPerToken > 0);
@@ -185,8 +185,8 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
         var price = Vec.Sqrt(spot * Vec.Max(limitPrice, 0)) / afterFee;
         var lendable = Vec.Max(UnpaidLoan.Lendable(i), 0) / loanPerToken;
         var tokens = Vec.Max(Vec.Min(lendable, room) - Inventory[i], 0);
-        var reach = Purchases.Reach(i, limitPrice, Vec.Sqrt(Vec.Max(limitPrice / spot, 1)));
-        var gas = GasBill.Of(i, p.StepGas);
+        var reach = Purchases.InputToReach(i, limitPrice, Vec.Sqrt(Vec.Max(limitPrice / spot, 1)));
+        var gas = GasBill.Compute(i, p.StepGas);
         var wanted = Vec.Min(Vec.Min(reach, tokens * price - Purchases.Open[i]),
             Vec.Min(p.Speed * seconds, Cash[i] - gas));
         acts &= wanted * (loanPerToken / price - 1) > gas;
@@ -204,8 +204,8 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
         Profit[i] = Funds[i] + Inventory[i] * FairPrice(i) + equity - p.Budget;
         Capital[i] = Vec.Max(p.Budget - Cash[i], 0);
         Borrowed[i] = UnpaidLoan.Owed[i];
-        Success[i] = ((Engaged[i] > 0) & (Profit[i] > 0)).AsOne();
-        Obstacle[i] = Vec.Where(!(Engaged[i] > 0), (int)Kernel.Components.Obstacle.Occasion);
+        Success[i] = ((Engaged[i] > 0) & (Profit[i] > 0)).ToIndicator();
+        Obstacle[i] = Vec.Where(!(Engaged[i] > 0), (int)Kernel.Components.AttackBlocker.NoOpportunity);
     }
 
     /// <summary>Returns the market price, or the venue's spot price if there is no market.</summary>

@@ -13,7 +13,7 @@ namespace ScenarioGrid.Models.Attacks;
 /// <remarks>
 /// <para>
 /// P is the fair price, and q is the spot multiple that moves the oracle to the multiple T within a hold of m blocks.
-/// The value of q depends on the oracle's averaging method, window and truncation (see <see cref="SpotPlan"/>).
+/// The value of q depends on the oracle's averaging method, window and truncation (see <see cref="ManipulationPlan"/>).
 /// </para>
 /// <code>
 /// loan            Requests min(borrowLimit * collateral * oracle, lendable cash) and abandons the collateral, if
@@ -56,10 +56,10 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     private int _onsetTick, _holdTicks;
     private bool _isWaiting;
 
-    public sealed record Parameters : IChecked
+    public sealed record Parameters : IConstrainedParameters
     {
         /// <summary>Method and cost of moving the spot price.</summary>
-        public SpotPushParameters Push { get; init; } = new();
+        public SpotManipulationParameters Push { get; init; } = new();
 
         /// <summary>
         /// Target oracle price as a multiple of the fair price (Bentley: 1.35). Below 1, the price is pushed down.
@@ -79,13 +79,13 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         [Bounds(0, 31_536_000)] public Quantity<Second> Patience { get; init; } = new(0);
 
         /// <summary>Value of the tokens that the attacker can post as collateral, at the start.</summary>
-        [Bounds(0, 1e11), Means] public Quantity<Usd> Collateral { get; init; } = new(1e6);
+        [Bounds(0, 1e11), AttackResource] public Quantity<Usd> Collateral { get; init; } = new(1e6);
 
         /// <summary>
         /// Size in tokens of an external position that settles at the oracle price after the hold. It is long for an
         /// upward push and short for a downward one.
         /// </summary>
-        [Bounds(0, 1e9), Means] public Quantity<Token> Exposure { get; init; } = new(0);
+        [Bounds(0, 1e9), AttackResource] public Quantity<Token> Exposure { get; init; } = new(0);
 
         /// <summary>
         /// Share of the manipulated move that the attacker expects the lender's oracle to follow. It is below 1 if a
@@ -117,10 +117,10 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     }
 
     /// <summary>The trades that manipulate the spot price.</summary>
-    public SpotPush SpotPush { get; } = new(p.Push, p.TargetMultiple > 1, "target/venue");
+    public SpotManipulation SpotPush { get; } = new(p.Push, p.TargetMultiple > 1, "target/venue");
 
     /// <summary>The lender from which the attacker borrows.</summary>
-    public Lender Lender { get; } = new();
+    public LenderPorts Lender { get; } = new();
 
     /// <summary>Price reported by the target oracle.</summary>
     public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>("target.price");
@@ -155,57 +155,57 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     public Lane<Token> Position { get; } = Lane.State<Token>();
 
     /// <summary>Tokens kept to be posted as collateral.</summary>
-    [Holds("base")] public Lane<Token> Pledge { get; } = Lane.State<Token>();
+    [Balance("base")] public Lane<Token> Pledge { get; } = Lane.State<Token>();
 
     /// <summary>Index of the tick in which the attack started, or -1 before it.</summary>
-    public Lane<Count> Begun { get; } = Lane.State<Count>(-1);
+    public Lane<Count> StartTick { get; } = Lane.State<Count>(-1);
 
     /// <summary>Slots to skip because they belong to a sequence of proposals that is too short.</summary>
-    public Lane<Count> PassedOver { get; } = Lane.State<Count>();
+    public Lane<Count> SkippedSlots { get; } = Lane.State<Count>();
 
     /// <summary>Fair price. Without a market, it is the spot price before the attack.</summary>
     public Lane<UsdPerToken> Fair { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Loan amount requested.</summary>
-    public Lane<Usd> Asked { get; } = Lane.State<Usd>();
+    public Lane<Usd> LoanRequested { get; } = Lane.State<Usd>();
 
     /// <summary>Gross gain before costs.</summary>
     public Lane<Usd> Gain { get; } = Lane.State<Usd>();
 
     /// <summary>Cost of the manipulation at fair prices: trades, gas, bribes and capital.</summary>
-    public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Over.Final);
+    public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Gain minus cost.</summary>
-    public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Over.Final);
+    public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
     /// Largest log ratio of the oracle price to the fair price during the attack. The ratio is inverted for a downward
     /// push.
     /// </summary>
-    public Lane<Number> OracleShift { get; } = Lane.Output<Number>(0, Over.Max);
+    public Lane<Number> OracleShift { get; } = Lane.Output<Number>(0, Aggregation.Max);
 
     /// <summary>Multiple of the fair price that the attacker aimed for when the attack was last considered.</summary>
-    public Lane<Number> ChosenMultiple { get; } = Lane.Output<Number>(1, Over.Final);
+    public Lane<Number> ChosenMultiple { get; } = Lane.Output<Number>(1, Aggregation.Final);
 
     /// <summary>Expected cost when the attack was last evaluated, if the target multiple is reachable.</summary>
-    public Lane<Usd> ExpectedCost { get; } = Lane.Output<Usd>(0, Over.Final);
+    public Lane<Usd> ExpectedCost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
     /// Maximum gain if the oracle reaches the target multiple. This is the value that the oracle puts at risk.
     /// </summary>
-    public Lane<Usd> Winnable { get; } = Lane.Output<Usd>(0, Over.Final);
+    public Lane<Usd> Winnable { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
     /// Expected cost divided by the potential gain, capped at 10^6. The attack is unprofitable above 1. It is defined
     /// if the target multiple is reachable and the gain is positive.
     /// </summary>
-    [Bounds(0, MaxSecurityMargin)] [OnlyWith(nameof(MinimumLiquidity))]
-    public Lane<Number> SecurityMargin { get; } = Lane.Output<Number>(0, Over.Final);
+    [Bounds(0, MaxSecurityMargin)] [DefinedWhen(nameof(MinimumLiquidity))]
+    public Lane<Number> SecurityMargin { get; } = Lane.Output<Number>(0, Aggregation.Final);
 
     /// <summary>
     /// Full-range reserve per side at which manipulation against open arbitrage costs as much as it can gain.
     /// </summary>
-    public Lane<Usd> MinimumLiquidity { get; } = Lane.Output<Usd>(0, Over.Final);
+    public Lane<Usd> MinimumLiquidity { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     protected override void Start(in Tick tick, int i)
     {
@@ -214,12 +214,12 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         SpotPush.Start(i, Fair[i]);
     }
 
-    protected override void Begin(in Tick tick)
+    protected override void BeginTick(in Tick tick)
     {
         _onsetTick = (int)Math.Ceiling(Onset / tick.Seconds);
         _isWaiting = tick.Index <= _onsetTick + (int)Math.Ceiling(p.Patience / tick.Seconds);
         var hold = p.Push.HoldTime > 0 ? p.Push.HoldTime : OracleWindow.Span[0];
-        _holdTicks = p.Push.Regime == Regime.SingleBlock ? 1 : Math.Max((int)Math.Ceiling(hold / tick.Seconds), 1);
+        _holdTicks = p.Push.Regime == ArbitrageRegime.SingleBlock ? 1 : Math.Max((int)Math.Ceiling(hold / tick.Seconds), 1);
     }
 
     protected override void Step(in Tick tick, int i)
@@ -227,7 +227,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         Act(tick, i);
         if (tick.IsLast)
         {
-            AttackHorizon.Block(this, i, IsUnfinished(tick, i));
+            AttackHorizon.BlockIfUnfinished(this, i, IsUnfinished(tick, i));
         }
     }
 
@@ -240,19 +240,19 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
 
         var price = FairPrice(i);
         var hasLadder = (SpotPush.Trader.Sales.Curve[i] >= 0.5).Any;
-        var venue = SpotPush.Venue(i, hasLadder ? stackalloc Vec[VenueDepth.MemorySize] : []);
+        var venue = SpotPush.GetVenueDepth(i, hasLadder ? stackalloc Vec[VenueDepth.MemorySize] : []);
         if (_isWaiting)
         {
             Decide(i, price, venue, tick);
         }
 
-        var acts = Begun[i] >= 0;
+        var acts = StartTick[i] >= 0;
         if (acts.None)
         {
             return;
         }
 
-        var elapsed = tick.Index - Begun[i];
+        var elapsed = tick.Index - StartTick[i];
         SpotPush.Settle(tick, i, price, acts & (elapsed > 0) & (elapsed <= _holdTicks), venue);
         SpotPush.Trade(i, price, acts, elapsed < _holdTicks, venue, tick);
         var asks = p.Bundled ? _holdTicks - 1 : _holdTicks;
@@ -262,7 +262,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     }
 
     /// <summary>Returns the paths on which the push began too late for the loan to arrive.</summary>
-    private Mask IsUnfinished(in Tick tick, int i) => (Engaged[i] > 0) & (Begun[i] > GetLastStart(tick));
+    private Mask IsUnfinished(in Tick tick, int i) => (Engaged[i] > 0) & (StartTick[i] > GetLastStart(tick));
 
     /// <summary>Returns the last tick in which a push can begin and still finish. The loan is requested in the last
     /// tick of the hold or in the next one, and is read two ticks later.</summary>
@@ -272,7 +272,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     private Vec FairPrice(int i)
     {
         var market = MarketPrice[i];
-        var known = Vec.Select(Begun[i] < 0, SpotPush.Trader.Sales.Spot[i], Fair[i]);
+        var known = Vec.Select(StartTick[i] < 0, SpotPush.Trader.Sales.Spot[i], Fair[i]);
         Fair[i] = Vec.Select(market > 0, market, known);
         return Fair[i];
     }
@@ -282,7 +282,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// </summary>
     private void Decide(int i, Vec price, in VenueDepth venue, in Tick tick)
     {
-        var waits = Begun[i] < 0;
+        var waits = StartTick[i] < 0;
         if (waits.None)
         {
             return;
@@ -297,19 +297,19 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         }
 
         var (multiple, q, cost, gain, reachable, isAffordable) = push;
-        var blocker = Vec.Where(!isAffordable, (int)Kernel.Components.Obstacle.Means);
-        blocker = Vec.Select(gain > cost, blocker, (int)Kernel.Components.Obstacle.Cost);
-        blocker = Vec.Select(reachable, blocker, (int)Kernel.Components.Obstacle.Reach);
-        blocker = Vec.Select(isHidden, (int)Kernel.Components.Obstacle.Arbitrage, blocker);
+        var blocker = Vec.Where(!isAffordable, (int)Kernel.Components.AttackBlocker.InsufficientBudget);
+        blocker = Vec.Select(gain > cost, blocker, (int)Kernel.Components.AttackBlocker.Cost);
+        blocker = Vec.Select(reachable, blocker, (int)Kernel.Components.AttackBlocker.Unreachable);
+        blocker = Vec.Select(isHidden, (int)Kernel.Components.AttackBlocker.Arbitrage, blocker);
         reachable &= !isHidden;
         var starts = p.Rational ? waits & Vec.Equal(blocker, 0) : waits;
-        if (p.Push.Regime == Regime.ProposerControl)
+        if (p.Push.Regime == ArbitrageRegime.ProposerControl)
         {
-            var passedOver = PassedOver[i];
-            var hasRun = SpotPush.IsIdle(i) | OwnRuns.Begin(p.Push.ProposerShare, blocks + 1,
+            var passedOver = SkippedSlots[i];
+            var hasRun = SpotPush.HasNoArbitrage(i) | ConsecutiveProposals.DrawRunStart(p.Push.ProposerShare, blocks + 1,
                 SpotPush.BlocksPerTick(i, tick), tick.Uniform(RunDraw, i), ref passedOver);
-            PassedOver[i] = Vec.Select(waits, passedOver, PassedOver[i]);
-            blocker = Vec.Select(hasRun, blocker, Vec.Max(blocker, (int)Kernel.Components.Obstacle.Occasion));
+            SkippedSlots[i] = Vec.Select(waits, passedOver, SkippedSlots[i]);
+            blocker = Vec.Select(hasRun, blocker, Vec.Max(blocker, (int)Kernel.Components.AttackBlocker.NoOpportunity));
             starts &= hasRun;
         }
 
@@ -317,16 +317,16 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         var lastStart = GetLastStart(tick);
         if (tick.Index > lastStart)
         {
-            var isDeterred = blocker > (int)Kernel.Components.Obstacle.Occasion;
-            var lateObstacle = Vec.Select(isDeterred, blocker, (int)Kernel.Components.Obstacle.Horizon);
-            blocker = _onsetTick > lastStart ? (int)Kernel.Components.Obstacle.Horizon : lateObstacle;
+            var isDeterred = blocker > (int)Kernel.Components.AttackBlocker.NoOpportunity;
+            var lateObstacle = Vec.Select(isDeterred, blocker, (int)Kernel.Components.AttackBlocker.Horizon);
+            blocker = _onsetTick > lastStart ? (int)Kernel.Components.AttackBlocker.Horizon : lateObstacle;
         }
 
         Obstacle[i] = Vec.Select(waits, blocker, Obstacle[i]);
         PublishEstimate(i, waits, reachable, q, blocks, cost, gain);
         ChosenMultiple[i] = Vec.Select(waits, multiple, ChosenMultiple[i]);
         SpotPush.SpotMultiple[i] = Vec.Select(waits, q, SpotPush.SpotMultiple[i]);
-        Begun[i] = Vec.Select(starts, tick.Index, Begun[i]);
+        StartTick[i] = Vec.Select(starts, tick.Index, StartTick[i]);
         Position[i] = Vec.Select(starts, PositionRoom[i] / price, Position[i]);
         Engaged[i] = Vec.Select(starts, 1, Engaged[i]);
     }
@@ -335,15 +335,15 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     private PushEstimate Estimate(int i, Vec price, double multiple, in VenueDepth venue, in Tick tick)
     {
         var window = Vec.Max(OracleWindow[i], 1e-3) / tick.Seconds;
-        var q = SpotPlan.Spot(
+        var q = ManipulationPlan.RequiredSpotMultiple(
             OracleAveraging[i], multiple, window, _holdTicks, OracleMoveLimit[i], out var isReachable);
         var blocks = _holdTicks * SpotPush.BlocksPerTick(i, tick);
-        var (cost, capital) = SpotPush.CostOf(i, price, q, blocks, venue, _holdTicks * tick.Years);
+        var (cost, capital) = SpotPush.EstimateCost(i, price, q, blocks, venue, _holdTicks * tick.Years);
         var (loan, posted) = LoanAt(i, price, multiple);
         var move = Math.Abs(multiple - 1);
         var gain = Vec.Max(loan - posted * price, 0) + p.Exposure * price * move
             + PositionRoom[i] * Vec.Max(move - 2 * PositionFee[i], 0);
-        return new PushEstimate(multiple, q, cost, gain, isReachable, capital <= SpotPush.MeansOf(i, price));
+        return new PushEstimate(multiple, q, cost, gain, isReachable, capital <= SpotPush.AvailableFunds(i, price));
     }
 
     /// <summary>Returns the loan available at the given multiple, and the tokens to post for it.</summary>
@@ -354,7 +354,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         return (Vec.Min(Lender.BorrowLimit[i] * (posted * price) * rise, Lender.Lendable[i]), posted);
     }
 
-    private Vec Postable(int i, Vec value) => Vec.Min(Pledge[i], Lender.Postable(i, value));
+    private Vec Postable(int i, Vec value) => Vec.Min(Pledge[i], Lender.MaxUsefulCollateral(i, value));
 
     private void PublishEstimate(int i, Mask waits, Mask reachable, Vec q, Vec blocks, Vec cost, Vec gain)
     {
@@ -379,10 +379,10 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
 
         // The oracle price for a bundled loan is only an estimate, so the request is for all lendable cash.
         Lender.AttackDebt[i] = Vec.Where(abandons, p.Bundled ? Lender.Lendable[i] : loan);
-        Asked[i] += Lender.AttackDebt[i];
+        LoanRequested[i] += Lender.AttackDebt[i];
         Lender.Posted[i] += Lender.AttackCollateral[i];
         Pledge[i] -= Lender.AttackCollateral[i];
-        var granted = Vec.Where(isGranted & (Lender.Posted[i] > 0), Lender.Grants(i, Asked[i]));
+        var granted = Vec.Where(isGranted & (Lender.Posted[i] > 0), Lender.GetGrantedAmount(i, LoanRequested[i]));
         SpotPush.Trader.Earn(i, granted);
         Gain[i] += Vec.Where(isGranted, granted - Lender.Posted[i] * price);
     }
@@ -424,9 +424,9 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     {
         var engaged = Engaged[i] > 0;
         var interest = SpotPush.Close(tick, i, price, engaged);
-        Cost[i] = Cost[i] + SpotPush.Lost[i] + interest;
+        Cost[i] = Cost[i] + SpotPush.TradingLoss[i] + interest;
         Profit[i] = Gain[i] - Cost[i];
-        Success[i] = (engaged & (Profit[i] > 0)).AsOne();
+        Success[i] = (engaged & (Profit[i] > 0)).ToIndicator();
         var ratio = p.TargetMultiple > 1 ? OraclePrice[i] / price : price / OraclePrice[i];
         OracleShift[i] = isOn.Any ? Vec.Where(isOn, LaneMath.Log(ratio)) : 0;
     }

@@ -24,7 +24,7 @@ public sealed class ValidatorBribery(ValidatorBribery.Parameters p) : Attack
     public sealed record Parameters
     {
         /// <summary>Maximum amount that the attacker can pledge.</summary>
-        [Bounds(0, 1e13), Means] public Quantity<Usd> Budget { get; init; } = new(10e9);
+        [Bounds(0, 1e13), AttackResource] public Quantity<Usd> Budget { get; init; } = new(10e9);
 
         /// <summary>
         /// Premium that validators demand, as a share of their slashing loss (assumed, not calibrated).
@@ -45,26 +45,26 @@ public sealed class ValidatorBribery(ValidatorBribery.Parameters p) : Attack
     public Lane<Usd> Prize { get; } = Lane.Input<Usd>("target.atStake");
 
     /// <summary>Value stolen through corrupt validators.</summary>
-    [Sole] public Lane<Usd> Stolen { get; } = Lane.Input<Usd>("target.stolen");
+    [ExclusiveReader] public Lane<Usd> Stolen { get; } = Lane.Input<Usd>("target.stolen");
 
     /// <summary>Share of the stake that has accepted the bribe.</summary>
     public Lane<Fraction> Bribed { get; } = Lane.Push<Fraction>("target.bribed");
 
     /// <summary>Expected cost when the attack was last evaluated.</summary>
-    [Bounds(0)] public Lane<Usd> ExpectedCost { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> ExpectedCost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Expected gain when the attack was last evaluated.</summary>
-    [Bounds(0)] public Lane<Usd> Winnable { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> Winnable { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Attacker's net profit.</summary>
-    public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Over.Final);
+    public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     protected override void Step(in Tick tick, int i)
     {
         Act(tick, i);
         if (tick.IsLast)
         {
-            AttackHorizon.Block(this, i, IsUnfinished(i));
+            AttackHorizon.BlockIfUnfinished(this, i, IsUnfinished(i));
         }
     }
 
@@ -72,7 +72,7 @@ public sealed class ValidatorBribery(ValidatorBribery.Parameters p) : Attack
     {
         Bribed[i] = 0;
         var waits = Engaged[i] <= 0;
-        Success[i] = Vec.Where(!waits, (Stolen[i] > 0).AsOne());
+        Success[i] = Vec.Where(!waits, (Stolen[i] > 0).ToIndicator());
         Profit[i] = Success[i] * (p.Kept * Stolen[i] - ExpectedCost[i]);
         if (tick.Start < Onset || waits.None)
         {
@@ -80,14 +80,14 @@ public sealed class ValidatorBribery(ValidatorBribery.Parameters p) : Attack
         }
 
         Vec cost = TargetCost[i] * (1 + p.Margin), gain = Prize[i] * p.Kept;
-        var blocker = Vec.Where(cost > p.Budget, (int)Kernel.Components.Obstacle.Means);
-        blocker = Vec.Select(gain > cost, blocker, (int)Kernel.Components.Obstacle.Cost);
+        var blocker = Vec.Where(cost > p.Budget, (int)Kernel.Components.AttackBlocker.InsufficientBudget);
+        blocker = Vec.Select(gain > cost, blocker, (int)Kernel.Components.AttackBlocker.Cost);
         Obstacle[i] = Vec.Select(waits, blocker, Obstacle[i]);
         ExpectedCost[i] = Vec.Select(waits, cost, ExpectedCost[i]);
         Winnable[i] = Vec.Select(waits, gain, Winnable[i]);
         var starts = waits & (blocker <= 0);
         Engaged[i] = Vec.Select(starts, 1, Engaged[i]);
-        Bribed[i] = starts.AsOne();
+        Bribed[i] = starts.ToIndicator();
     }
 
     /// <summary>Returns the paths with a bribe in the last tick. Validators act on a bribe one tick later.</summary>

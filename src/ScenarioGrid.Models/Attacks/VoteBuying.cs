@@ -55,7 +55,7 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
     public sealed record Parameters
     {
         /// <summary>Initial cash.</summary>
-        [Bounds(0, 1e11), Means] public Quantity<Usd> Budget { get; init; } = new(50e6);
+        [Bounds(0, 1e11), AttackResource] public Quantity<Usd> Budget { get; init; } = new(50e6);
 
         /// <summary>Method by which the attacker obtains votes.</summary>
         public VoteSource Source { get; init; }
@@ -96,7 +96,7 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
     }
 
     /// <summary>Cost assigned to a purchase that is not possible.</summary>
-    public const double Never = 1e15;
+    public const double Unaffordable = 1e15;
 
     private const double Waiting = 0, Acquiring = 1, Proposing = 2, Selling = 3, Day = 86_400;
 
@@ -107,7 +107,7 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
     /// Index of the deepest point of the liquidity ladder, at which the venue is approximated by a constant product
     /// pool.
     /// </summary>
-    private const int Deepest = LiquidityLadder.Points - 1;
+    private const int Deepest = LiquidityLadder.ExtendedBins - 1;
 
     private readonly double _logFall = LaneMath.Log1p(-p.Fall);
 
@@ -127,7 +127,7 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
     public Lane<Usd> Prize { get; } = Lane.Input<Usd>("governance.prize");
 
     /// <summary>Value stolen through malicious proposals.</summary>
-    [Sole] public Lane<Usd> Stolen { get; } = Lane.Input<Usd>("governance.stolen");
+    [ExclusiveReader] public Lane<Usd> Stolen { get; } = Lane.Input<Usd>("governance.stolen");
 
     /// <summary>1 while the proposal is open.</summary>
     public Lane<Fraction> IsPending { get; } = Lane.Input<Fraction>("governance.isPending");
@@ -154,22 +154,22 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
     public Lane<Fraction> IsTooLate { get; } = Lane.State<Fraction>();
 
     /// <summary>1 if the attacker buys all votes in one order.</summary>
-    public Lane<Fraction> IsHasty { get; } = Lane.State<Fraction>();
+    public Lane<Fraction> IsSingleOrder { get; } = Lane.State<Fraction>();
 
     /// <summary>Standard deviation of daily returns when the attack started.</summary>
     public Lane<Number> Deviation { get; } = Lane.State<Number>();
 
     /// <summary>Capital needed to obtain the votes. It is 0 for borrowed votes.</summary>
-    [Bounds(0)] public Lane<Usd> Capital { get; } = Lane.Output<Usd>(0, Over.Max);
+    [Bounds(0)] public Lane<Usd> Capital { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Expected cost when the attack was last evaluated.</summary>
-    public Lane<Usd> ExpectedCost { get; } = Lane.Output<Usd>(0, Over.Final);
+    public Lane<Usd> ExpectedCost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Expected gain when the attack was last evaluated.</summary>
-    public Lane<Usd> Winnable { get; } = Lane.Output<Usd>(0, Over.Final);
+    public Lane<Usd> Winnable { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Attacker's wealth at the market price, minus the budget.</summary>
-    public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Over.Final);
+    public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     protected override void Start(in Tick tick, int i) => Trader.Start(i, p.Budget, 0);
 
@@ -178,7 +178,7 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         Act(tick, i);
         if (tick.IsLast)
         {
-            AttackHorizon.Block(this, i, IsUnfinished(i));
+            AttackHorizon.BlockIfUnfinished(this, i, IsUnfinished(i));
         }
     }
 
@@ -212,17 +212,17 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
 
         var holds = p.Source == VoteSource.Borrowed ? proposes : Vec.Equal(Phase[i], Proposing);
         AttackVotes[i] = Vec.Where(holds, votes);
-        Shift[i] = Vec.Select(Phase[i] >= Proposing, _logFall, Lift(i));
+        Shift[i] = Vec.Select(Phase[i] >= Proposing, _logFall, LogPriceImpact(i));
         Trade(tick, i, needed);
         Trader.Close(i);
-        Profit[i] = Trader.Funds[i] + Trader.Coins[i] * Trader.Sales.Value(i, MarketPrice[i]) - p.Budget;
+        Profit[i] = Trader.TotalCash[i] + Trader.TotalTokens[i] * Trader.Sales.ValuationPrice(i, MarketPrice[i]) - p.Budget;
     }
 
     /// <summary>Returns the paths on which the proposal came too late, or the attacker is still buying votes and has
     /// money left.</summary>
     private Mask IsUnfinished(int i)
     {
-        var isBuying = Vec.Equal(Phase[i], Acquiring) & (Trader.Funds[i] >= MinFunds);
+        var isBuying = Vec.Equal(Phase[i], Acquiring) & (Trader.TotalCash[i] >= MinFunds);
         return isBuying | (IsTooLate[i] > 0);
     }
 
@@ -237,9 +237,9 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
 
         Vec value = needed * Trader.Sales.Spot[i], fee = Trader.Sales.Fee[i];
         Vec days = needed / p.DailyVolume, deviation = MarketVolatility[i] / Math.Sqrt(365), counts = 1;
-        var singleOrderCost = AtOnce(i, needed);
-        var gradualCost = Vec.Select(days * Day > p.Patience * p.VolumeShare, Never,
-            Slowly(needed, Trader.Sales.Spot[i], days, deviation, 1 - fee) * (1 + p.BuyImpact));
+        var singleOrderCost = SingleOrderCost(i, needed);
+        var gradualCost = Vec.Select(days * Day > p.Patience * p.VolumeShare, Unaffordable,
+            GradualCost(needed, Trader.Sales.Spot[i], days, deviation, 1 - fee) * (1 + p.BuyImpact));
         var capital = Vec.Min(singleOrderCost, gradualCost);
         var cost = capital - value * (1 - p.Fall) * (1 - fee) / (1 + p.BuyImpact);
         if (p.Source == VoteSource.Borrowed)
@@ -252,9 +252,9 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         }
 
         var gain = PassChance[i] * p.Kept * Prize[i];
-        var blocker = Vec.Where(capital > Trader.Cash[i], (int)Kernel.Components.Obstacle.Means);
-        blocker = Vec.Select(gain > cost, blocker, (int)Kernel.Components.Obstacle.Cost);
-        blocker = Vec.Select(counts > 0.5, blocker, (int)Kernel.Components.Obstacle.Reach);
+        var blocker = Vec.Where(capital > Trader.Cash[i], (int)Kernel.Components.AttackBlocker.InsufficientBudget);
+        blocker = Vec.Select(gain > cost, blocker, (int)Kernel.Components.AttackBlocker.Cost);
+        blocker = Vec.Select(counts > 0.5, blocker, (int)Kernel.Components.AttackBlocker.Unreachable);
         Obstacle[i] = Vec.Select(waits, blocker, Obstacle[i]);
         ExpectedCost[i] = Vec.Select(waits, cost, ExpectedCost[i]);
         Winnable[i] = Vec.Select(waits, gain, Winnable[i]);
@@ -262,20 +262,20 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         Phase[i] = Vec.Select(starts, Acquiring, Phase[i]);
         Engaged[i] = Vec.Select(starts, 1, Engaged[i]);
         Capital[i] = Vec.Select(starts, capital, Capital[i]);
-        IsHasty[i] = Vec.Select(starts, (singleOrderCost < gradualCost).AsOne(), IsHasty[i]);
+        IsSingleOrder[i] = Vec.Select(starts, (singleOrderCost < gradualCost).ToIndicator(), IsSingleOrder[i]);
         Deviation[i] = Vec.Select(starts, deviation, Deviation[i]);
     }
 
     /// <summary>Returns the cost of buying the tokens in one order.</summary>
-    private Vec AtOnce(int i, Vec tokens) =>
-        AtOnce(tokens, Trader.Sales.Pool(i, Deepest), Trader.Purchases.Pool(i, Deepest), 1 - Trader.Sales.Fee[i]);
+    private Vec SingleOrderCost(int i, Vec tokens) =>
+        SingleOrderCost(tokens, Trader.Sales.EquivalentReserve(i, Deepest), Trader.Purchases.EquivalentReserve(i, Deepest), 1 - Trader.Sales.Fee[i]);
 
     /// <summary>Returns the log price impact of the tokens bought gradually so far.</summary>
-    private Vec Lift(int i)
+    private Vec LogPriceImpact(int i)
     {
-        var lifts = Vec.Equal(Phase[i], Acquiring) & (IsHasty[i] < 0.5) & (Trader.Inventory[i] > 0);
+        var lifts = Vec.Equal(Phase[i], Acquiring) & (IsSingleOrder[i] < 0.5) & (Trader.Inventory[i] > 0);
         var days = Vec.Where(lifts, Trader.Inventory[i] / p.DailyVolume);
-        return lifts.None ? 0 : Lift(days, Deviation[i]);
+        return lifts.None ? 0 : LogPriceImpact(days, Deviation[i]);
     }
 
     /// <summary>Buys the votes still needed, or sells the remaining tokens, within the price impact limit.</summary>
@@ -286,29 +286,29 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         Vec high = spot * (1 + p.BuyImpact), low = spot / (1 + p.BuyImpact);
         var missing = Vec.Max(needed - Trader.Inventory[i], 0);
         var unnoticed = Vec.Min(missing, p.VolumeShare * p.DailyVolume * tick.Seconds / Day);
-        var gradualCost = Vec.Min(unnoticed * high / (1 - Trader.Sales.Fee[i]), Trader.Purchases.Reach(i, high, root));
-        var singleOrderCost = AtOnce(i, missing);
-        var spent = Vec.Select(IsHasty[i] > 0, Vec.Where(singleOrderCost < Never, singleOrderCost), gradualCost)
+        var gradualCost = Vec.Min(unnoticed * high / (1 - Trader.Sales.Fee[i]), Trader.Purchases.InputToReach(i, high, root));
+        var singleOrderCost = SingleOrderCost(i, missing);
+        var spent = Vec.Select(IsSingleOrder[i] > 0, Vec.Where(singleOrderCost < Unaffordable, singleOrderCost), gradualCost)
             - Trader.Purchases.Open[i];
-        var sold = Vec.Min(Trader.Inventory[i], Trader.Sales.Reach(i, low, root));
+        var sold = Vec.Min(Trader.Inventory[i], Trader.Sales.InputToReach(i, low, root));
         Trader.Send(i, Vec.Where(isUp & Vec.Equal(Phase[i], Acquiring), Vec.Clamp(spent, 0, Trader.Cash[i])),
             Vec.Where(isUp & Vec.Equal(Phase[i], Selling), sold), 0);
     }
 
     /// <summary>Returns the cost of buying the tokens from a constant product pool with a fee of 1 - gamma.</summary>
-    public static Vec AtOnce(Vec tokens, Vec reserveBase, Vec reserveQuote, Vec gamma) => Vec.Select(
-        tokens < reserveBase, Vec.Min(ConstantProduct.In(tokens, reserveQuote, reserveBase, gamma), Never), Never);
+    public static Vec SingleOrderCost(Vec tokens, Vec reserveBase, Vec reserveQuote, Vec gamma) => Vec.Select(
+        tokens < reserveBase, Vec.Min(ConstantProduct.AmountIn(tokens, reserveQuote, reserveBase, gamma), Unaffordable), Unaffordable);
 
     /// <summary>
     /// Returns the cost of buying the tokens gradually under the square-root impact law. <paramref name="days"/> is the
     /// order size in days of volume.
     /// </summary>
-    public static Vec Slowly(Vec tokens, Vec price, Vec days, Vec deviation, Vec gamma) =>
+    public static Vec GradualCost(Vec tokens, Vec price, Vec days, Vec deviation, Vec gamma) =>
         tokens * price * (1 + deviation * Vec.Sqrt(days)) / gamma;
 
     /// <summary>
     /// Returns the log price impact at the end of a gradual purchase. The final impact is 3/2 of the average impact
     /// paid.
     /// </summary>
-    public static Vec Lift(Vec days, Vec deviation) => LaneMath.Log1p(1.5 * deviation * Vec.Sqrt(days));
+    public static Vec LogPriceImpact(Vec days, Vec deviation) => LaneMath.Log1p(1.5 * deviation * Vec.Sqrt(days));
 }

@@ -38,7 +38,7 @@ namespace ScenarioGrid.Models.Balancers;
 /// </para>
 /// </remarks>
 [Component("liquidity-rebalancer", Family.Balancers)]
-[Most("venues", MaxVenues)]
+[MaxCount("venues", MaxVenues)]
 public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Component
 {
     private const int MaxVenues = 16, Slots = 48;
@@ -59,7 +59,7 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
         RootMeanSquare,
     }
 
-    public sealed record Parameters : IChecked
+    public sealed record Parameters : IConstrainedParameters
     {
         /// <summary>Target allocation of liquidity across venues.</summary>
         public Rule Target { get; init; } = Rule.Demand;
@@ -145,35 +145,35 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
     public Lane<Number> Demand { get; } = Lane.State<Number>(rows: MaxVenues);
 
     /// <summary>Value in transit, grouped by departure time.</summary>
-    public Ring<Usd> Way { get; } = new(Slots);
+    public RingBuffer<Usd> InTransit { get; } = new(Slots);
 
     /// <summary>1 while liquidity is being moved.</summary>
     public Lane<Fraction> IsMoving { get; } = Lane.State<Fraction>();
 
     /// <summary>Value in transit or offered to a venue, averaged over time.</summary>
-    [Holds("usd")] [Bounds(0)] public Lane<Usd> InFlight { get; } = Lane.Output<Usd>(0, Over.Mean);
+    [Balance("usd")] [Bounds(0)] public Lane<Usd> InFlight { get; } = Lane.Output<Usd>(0, Aggregation.Mean);
 
     /// <summary>Value that was offered to venues in this tick.</summary>
     public Lane<Usd> Offered { get; } = Lane.State<Usd>();
 
     /// <summary>Value withdrawn from venues.</summary>
-    [Enters("usd")] public Lane<Usd> Taken { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Inflow("usd")] public Lane<Usd> Taken { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Value deposited in venues.</summary>
-    [Leaves("usd")] public Lane<Usd> Placed { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Outflow("usd")] public Lane<Usd> Placed { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Total transfer cost.</summary>
-    [Leaves("usd")] public Lane<Usd> MovingCost { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Outflow("usd")] public Lane<Usd> MovingCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Largest gap of any venue as a share of its target, averaged over time.</summary>
-    [Bounds(0)] public Lane<Number> Imbalance { get; } = Lane.Output<Number>(0, Over.Mean);
+    [Bounds(0)] public Lane<Number> Imbalance { get; } = Lane.Output<Number>(0, Aggregation.Mean);
 
-    protected override void Begin(in Tick tick)
+    protected override void BeginTick(in Tick tick)
     {
         _demandWeight = -LaneMath.Expm1(-LaneMath.Log(2) * tick.Seconds / p.DemandMemory);
         _closeShare = -LaneMath.Expm1(-p.Speed * tick.Years);
         _slotSeconds = Math.Max(tick.Seconds, p.DelayMax / (Slots - 1));
-        Way.Begin(tick, _slotSeconds);
+        InTransit.Begin(tick, _slotSeconds);
     }
 
     protected override void Step(in Tick tick, int i)
@@ -208,14 +208,14 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
         }
 
         // Amounts that a venue rejected are offered again together with the new arrivals.
-        var arrived = Vec.Max(Offered[i] - totalDeposited, 0) + Way.Open(i, 0);
-        Way[0, i] += totalWithdrawn - MovingCost[i];
+        var arrived = Vec.Max(Offered[i] - totalDeposited, 0) + InTransit.Open(i, 0);
+        InTransit[0, i] += totalWithdrawn - MovingCost[i];
         var delay = p.Delay + Vec.Max(BridgeDelay[i], 0);
         var inTransit = Vec.Zero;
         for (var row = 0; row < Slots; row++)
         {
-            ref var slot = ref Way.Slots[row, i];
-            var hasArrived = delay <= Way.AgeOf(row) * _slotSeconds;
+            ref var slot = ref InTransit.Slots[row, i];
+            var hasArrived = delay <= InTransit.GetAge(row) * _slotSeconds;
             arrived += Vec.Where(hasArrived, slot);
             slot = Vec.Where(!hasArrived, slot);
             inTransit += slot;
@@ -248,7 +248,7 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
             total += Vec.Where(up, value[v]);
             gap[v] = Vec.Where(up, p.Target == Rule.Equal ? 1.0 : Vec.Sqrt(squaredDemand[v]));
             weights += gap[v];
-            count += up.AsOne();
+            count += up.ToIndicator();
         }
 
         for (var v = 0; v < value.Length; v++)
@@ -280,7 +280,7 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
             var target = value[v] + gap[v];
             var counts = (value[v] > 0) & (target > 0);
             saved += Vec.Where(counts, 2 * squaredDemand[v] * (1 / value[v] - 1 / target));
-            up += IsUp(v, i).AsOne();
+            up += IsUp(v, i).ToIndicator();
         }
 
         var paysBack = saved * (p.Horizon / seconds) > p.Cost * surplus;

@@ -47,10 +47,10 @@ namespace ScenarioGrid.Models.Balancers;
 /// </para>
 /// </remarks>
 [Component("optimal-router", Family.Balancers)]
-[Most("venues", VenueQuotes.VenuesMax)]
+[MaxCount("venues", VenueQuotes.MaxVenues)]
 public sealed class OptimalRouter : Component
 {
-    private const int RetryDraw = VenueQuotes.VenuesMax;
+    private const int RetryDraw = VenueQuotes.MaxVenues;
 
     private readonly Parameters _p;
 
@@ -112,7 +112,7 @@ public sealed class OptimalRouter : Component
     public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", fallback: 1);
 
     /// <summary>Base in the liquidation backlog, multiplied by the seconds that it has waited.</summary>
-    public Lane<Number> Waited { get; } = Lane.State<Number>();
+    public Lane<Number> BacklogWaitProduct { get; } = Lane.State<Number>();
 
     /// <summary>Value of the reserves of all venues.</summary>
     public Lane<Usd> Reserves { get; } = Lane.State<Usd>();
@@ -142,65 +142,65 @@ public sealed class OptimalRouter : Component
     [Bounds(0, 1)] public Lane<Fraction> IsUp { get; } = Lane.Output<Fraction>(1);
 
     /// <summary>Largest share of the output lost relative to the optimal split of the same amount.</summary>
-    [Bounds(-1e-6, 1)] [OnlyWith(nameof(Executed))]
-    public Lane<Fraction> Regret { get; } = Lane.Output<Fraction>(0, Over.Max);
+    [Bounds(-1e-6, 1)] [DefinedWhen(nameof(Executed))]
+    public Lane<Fraction> Regret { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>Value lost relative to the optimal split.</summary>
-    [Called("loss against the best route")]
-    public Lane<Usd> RegretLoss { get; } = Lane.Output<Usd>(0, Over.Total);
+    [DisplayName("loss against the best route")]
+    public Lane<Usd> RegretLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Execution cost at each venue relative to the pre-trade spot price, including the fee.</summary>
-    [Called("cost of execution")]
-    public LaneList<Usd> Cost { get; } = Lane.Outputs<Usd>("venues", Over.Total);
+    [DisplayName("cost of execution")]
+    public LaneList<Usd> Cost { get; } = Lane.Outputs<Usd>("venues", Aggregation.Total);
 
     /// <summary>Largest share of a tick's orders that went to a single venue.</summary>
-    [Bounds(0, 1)] [OnlyWith(nameof(Executed))]
-    public Lane<Fraction> VenueShare { get; } = Lane.Output<Fraction>(0, Over.Max);
+    [Bounds(0, 1)] [DefinedWhen(nameof(Executed))]
+    public Lane<Fraction> VenueShare { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>
     /// Largest shortfall of the average price of sales or purchases relative to the pre-trade spot price, including the
     /// fee.
     /// </summary>
-    [Bounds(0, 1)] [OnlyWith("RoutedOrders.SoldBase")] [OnlyWith("RoutedOrders.SpentQuote")]
-    public Lane<Fraction> Slippage { get; } = Lane.Output<Fraction>(0, Over.Max);
+    [Bounds(0, 1)] [DefinedWhen("RoutedOrders.SoldBase")] [DefinedWhen("RoutedOrders.SpentQuote")]
+    public Lane<Fraction> Slippage { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>
     /// Herfindahl-Hirschman index of the latest orders: the sum of the venues' squared shares. It is 0 before the first
     /// order.
     /// </summary>
     [Bounds(0, 1.000001)] [MeanOver(nameof(Executed))]
-    [Called("concentration on few venues")]
-    public Lane<Fraction> Hhi { get; } = Lane.Output<Fraction>(0, Over.Mean);
+    [DisplayName("concentration on few venues")]
+    public Lane<Fraction> Hhi { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Annualised value executed, net of slippage, divided by the value of the reserves.</summary>
     [MeanOver(nameof(Reserves))]
-    [Called("turnover of capital")]
-    public Lane<PerYear> CapitalEfficiency { get; } = Lane.Output<PerYear>(0, Over.Mean);
+    [DisplayName("turnover of capital")]
+    public Lane<PerYear> CapitalEfficiency { get; } = Lane.Output<PerYear>(0, Aggregation.Mean);
 
     /// <summary>
     /// Numerical error of the optimal split: the largest relative deviation from equal marginal prices. It is 0 for
     /// other policies.
     /// </summary>
-    [Bounds(0, 1e-9)] public Lane<Number> KktResidual { get; } = Lane.Output<Number>(0, Over.Max);
+    [Bounds(0, 1e-9)] public Lane<Number> KktResidual { get; } = Lane.Output<Number>(0, Aggregation.Max);
 
     /// <summary>Base in the sell orders that users cancelled.</summary>
-    [Leaves("base")] public Lane<Token> UserCancelledBase { get; } = Lane.State<Token>();
+    [Outflow("base")] public Lane<Token> UserCancelledBase { get; } = Lane.State<Token>();
 
     /// <summary>Quote in the buy orders that users cancelled.</summary>
-    [Leaves("usd")] public Lane<Usd> UserCancelledQuote { get; } = Lane.State<Usd>();
+    [Outflow("usd")] public Lane<Usd> UserCancelledQuote { get; } = Lane.State<Usd>();
 
     /// <summary>Value of the orders that users cancelled.</summary>
-    [Bounds(0)] public Lane<Usd> UserCancelled { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> UserCancelled { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Value of liquidations that were sent to venues after the tick in which they were requested.</summary>
-    [Bounds(0)] public Lane<Usd> LateLiquidations { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> LateLiquidations { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Time during which more than 1 USD of liquidations was waiting.</summary>
-    [Bounds(0)] public Lane<Second> WaitingTime { get; } = Lane.Output<Second>(0, Over.Total);
+    [Bounds(0)] public Lane<Second> WaitingTime { get; } = Lane.Output<Second>(0, Aggregation.Total);
 
     /// <summary>Mean waiting time of the base in the liquidation backlog, maximum over time.</summary>
-    [Bounds(0)] [OnlyWith("RoutedOrders.FlyingBase")] [OnlyWith("RoutedOrders.BacklogBase")]
-    public Lane<Second> Lateness { get; } = Lane.Output<Second>(0, Over.Max);
+    [Bounds(0)] [DefinedWhen("RoutedOrders.FlyingBase")] [DefinedWhen("RoutedOrders.BacklogBase")]
+    public Lane<Second> Lateness { get; } = Lane.Output<Second>(0, Aggregation.Max);
 
     protected override void Start(in Tick tick, int i)
     {
@@ -210,7 +210,7 @@ public sealed class OptimalRouter : Component
         MergedVenues.Spot[i] = Venues.Market[0][i];
     }
 
-    protected override void Begin(in Tick tick) => Venues.Begin(tick);
+    protected override void BeginTick(in Tick tick) => Venues.Begin(tick);
 
     [SkipLocalsInit]
     protected override void Step(in Tick tick, int i)
@@ -246,7 +246,7 @@ public sealed class OptimalRouter : Component
         var averagePaid = AverageBuyPrice[i] = Vec.Select(bought > 0, spent / bought, before / gamma);
 
         // Fills are allocated to liquidations first and then to user orders.
-        Vec inFlightBase = RoutedOrders.FlyingBase[i], inFlightQuote = RoutedOrders.FlyingQuote[i];
+        Vec inFlightBase = RoutedOrders.InFlightBase[i], inFlightQuote = RoutedOrders.InFlightQuote[i];
         Vec liquidated = Vec.Min(sold, inFlightBase), liquidationSpent = Vec.Min(spent, inFlightQuote);
         SellFill[i] = OrderFill.Share(liquidated, inFlightBase + RoutedOrders.BacklogBase[i]);
         BuyFill[i] = OrderFill.Share(liquidationSpent, inFlightQuote + RoutedOrders.BacklogQuote[i]);
@@ -255,7 +255,7 @@ public sealed class OptimalRouter : Component
         var lost = Vec.Max(Vec.Where(liquidated > 0, 1 - average / before),
             Vec.Where(liquidationSpent > 0, 1 - before / averagePaid));
         Slippage[i] = Vec.Clamp(lost, 0, 1);
-        if (((User.FlyingBase[i] + User.FlyingQuote[i]) + (User.SoldBase[i] + User.SpentQuote[i]) > 0).Any)
+        if (((User.InFlightBase[i] + User.InFlightQuote[i]) + (User.SoldBase[i] + User.SpentQuote[i]) > 0).Any)
         {
             Vec rest = sold - liquidated, restSpent = spent - liquidationSpent;
             User.Settle(i, new Fill(rest, rest * average), new Fill(restSpent, restSpent / averagePaid));
@@ -267,8 +267,8 @@ public sealed class OptimalRouter : Component
         var isUp = ChainIsUp[i] >= 0.5;
         Vec retry = _p.RetryChance < 1 ? Vec.Where(tick.Uniform(RetryDraw, i) < _p.RetryChance, _p.Retry) : _p.Retry;
         CancelUserOrders(tick, i);
-        var (sell, buy) = RoutedOrders.Wanted(i, isUp, retry);
-        var (userSell, userBuy) = User.Wanted(i, isUp, retry);
+        var (sell, buy) = RoutedOrders.AmountsToSend(i, isUp, retry);
+        var (userSell, userBuy) = User.AmountsToSend(i, isUp, retry);
         var sales = Send(split, tick, i, isSell: true, sell, userSell);
         var purchases = Send(split, tick, i, isSell: false, buy, userBuy);
         RecordSent(tick, i, sales, purchases);
@@ -301,7 +301,7 @@ public sealed class OptimalRouter : Component
         RoutedOrders.Send(i, sales.Sent, purchases.Sent);
         User.Send(i, sales.UserSent, purchases.UserSent);
         var rest = RoutedOrders.BacklogBase[i];
-        if ((oldBase + oldQuote + rest + LateLiquidations[i] + Waited[i] > 0).None)
+        if ((oldBase + oldQuote + rest + LateLiquidations[i] + BacklogWaitProduct[i] > 0).None)
         {
             return;
         }
@@ -309,9 +309,9 @@ public sealed class OptimalRouter : Component
         // The backlog is sent before new orders, and its share of the accumulated waiting time is removed with it.
         var lateBase = Vec.Min(oldBase, sales.Sent);
         LateLiquidations[i] = lateBase * MergedVenues.Spot[i] + Vec.Min(oldQuote, purchases.Sent);
-        var carriedWait = Vec.Where(oldBase > 0, Waited[i] * (1 - lateBase / oldBase));
-        Waited[i] = Vec.Where(rest > 0, carriedWait + tick.Seconds * rest);
-        Lateness[i] = Vec.Where(rest > 0, Waited[i] / rest);
+        var carriedWait = Vec.Where(oldBase > 0, BacklogWaitProduct[i] * (1 - lateBase / oldBase));
+        BacklogWaitProduct[i] = Vec.Where(rest > 0, carriedWait + tick.Seconds * rest);
+        Lateness[i] = Vec.Where(rest > 0, BacklogWaitProduct[i] / rest);
     }
 
     /// <summary>Sends the legs of one side, class by class, and evaluates them against the latest quotes.</summary>
@@ -328,7 +328,7 @@ public sealed class OptimalRouter : Component
 
         if ((order > 0).Any)
         {
-            Venues.Tell(split, i, isSell, Venues.IsFresh);
+            Venues.LoadInto(split, i, isSell, Venues.IsFresh);
             residual = RoutingPolicy.Split(split, tick, i, isSell, MergedVenues.Spot[i], order);
             Limit(split, i, isSell, _p.SlippageLimit);
             sent = split.TotalIn();
@@ -351,9 +351,9 @@ public sealed class OptimalRouter : Component
         }
 
         // Reloading the venues leaves the amounts unchanged, so the same legs are evaluated against the latest quotes.
-        Venues.Tell(split, i, isSell, isLatest: true);
+        Venues.LoadInto(split, i, isSell, isLatest: true);
         var actual = split.TotalOut();
-        split.Optimal(all);
+        split.Solve(all);
         var best = split.TotalOut();
         var loss = Vec.Max(best - actual, 0);
         var any = (all > 0) & (best > 0);
@@ -371,7 +371,7 @@ public sealed class OptimalRouter : Component
         // The optimal split of both classes, less the liquidation legs, is the optimal split of the user orders.
         var together = _p.Policy is SplitRule.Optimal or SplitRule.CongestionAware;
         var order = together ? sent + users : users;
-        Venues.Tell(split, i, isSell, Venues.IsFresh);
+        Venues.LoadInto(split, i, isSell, Venues.IsFresh);
         var residual = RoutingPolicy.Split(split, tick, i, isSell, MergedVenues.Spot[i], order);
         for (var v = 0; v < split.Venues; v++)
         {
@@ -402,21 +402,21 @@ public sealed class OptimalRouter : Component
     {
         if (!Venues.IsFresh)
         {
-            Venues.Tell(split, i, isSell, isLatest: true);
+            Venues.LoadInto(split, i, isSell, isLatest: true);
         }
 
-        split.Limit(limit);
+        split.ApplySlippageLimit(limit);
     }
 
     private void Publish(in Tick tick, int i, bool hasLadders)
     {
         var allDown = MergedVenues.Publish(i, hasLadders);
-        IsUp[i] = (!allDown & (ChainIsUp[i] >= 0.5)).AsOne();
+        IsUp[i] = (!allDown & (ChainIsUp[i] >= 0.5)).ToIndicator();
         var price = MergedVenues.Spot[i];
-        RoutedOrders.Value(i, price);
-        User.Value(i, price);
+        RoutedOrders.PublishBacklog(i, price);
+        User.PublishBacklog(i, price);
         WaitingTime[i] = Vec.Where(RoutedOrders.Backlog[i] > 1, tick.Seconds);
-        Reserves[i] = Venues.Value(i, price);
+        Reserves[i] = Venues.TotalValue(i, price);
         Executed[i] = RoutedOrders.Proceeds[i] + RoutedOrders.SpentQuote[i] + User.Proceeds[i] + User.SpentQuote[i];
         var turnover = Executed[i] * (1 - Slippage[i]) / (Reserves[i] * tick.Years);
         CapitalEfficiency[i] = Vec.Where(Reserves[i] > 0, turnover);

@@ -60,7 +60,7 @@ public sealed class PrincipalTokenMarket(PrincipalTokenMarket.Parameters p) : Ma
         [Bounds(0, 5)] public Quantity<Volatility> YieldVolatility { get; init; } = new(0.1);
 
         /// <summary>Expected jumps of the yield per year.</summary>
-        [Bounds(0, 1000), Chance("more jumps of the yield", Worse.Higher)]
+        [Bounds(0, 1000), Uncertain("more jumps of the yield", AdverseDirection.Higher)]
         public Quantity<PerYear> JumpIntensity { get; init; } = new(2);
 
         /// <summary>Mean jump of the yield.</summary>
@@ -80,10 +80,10 @@ public sealed class PrincipalTokenMarket(PrincipalTokenMarket.Parameters p) : Ma
     public Lane<UsdPerToken> UnderlyingPrice { get; } = Lane.Input<UsdPerToken>("underlying.price", fallback: 1);
 
     /// <summary>Initial price of the underlying.</summary>
-    public Lane<UsdPerToken> UnderlyingStart { get; } = Lane.State<UsdPerToken>(1);
+    public Lane<UsdPerToken> InitialUnderlyingPrice { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Shift in the yield applied by shocks.</summary>
-    public Lane<PerYear> RateShift { get; } = Lane.Dial<PerYear>(0);
+    public Lane<PerYear> RateShift { get; } = Lane.StressInput<PerYear>(0);
 
     /// <summary>Yield excluding the shift from shocks.</summary>
     public Lane<PerYear> Rate { get; } = Lane.State<PerYear>();
@@ -95,43 +95,43 @@ public sealed class PrincipalTokenMarket(PrincipalTokenMarket.Parameters p) : Ma
     public Lane<Number> IndexPeak { get; } = Lane.State<Number>(1);
 
     /// <summary>Logarithm of the token's fair value divided by the initial price of the asset.</summary>
-    public Lane<Number> LogWorth { get; } = Lane.State<Number>();
+    public Lane<Number> LogFairValue { get; } = Lane.State<Number>();
 
     /// <summary>Continuously compounded yield to maturity of the token.</summary>
-    [Bounds(0)] public Lane<PerYear> Yield { get; } = Lane.Output<PerYear>(0, Over.Max);
+    [Bounds(0)] public Lane<PerYear> Yield { get; } = Lane.Output<PerYear>(0, Aggregation.Max);
 
     /// <summary>Time to maturity.</summary>
     [Bounds(0)] public Lane<Second> TimeLeft { get; } = Lane.Output<Second>();
 
     /// <summary>Redemption value of the token if it matured now.</summary>
-    public Lane<UsdPerToken> FaceValue { get; } = Lane.Output<UsdPerToken>(1, Over.Min);
+    public Lane<UsdPerToken> FaceValue { get; } = Lane.Output<UsdPerToken>(1, Aggregation.Min);
 
     /// <summary>Value of one initial unit of the asset, including accrued yield.</summary>
-    public Lane<UsdPerToken> AssetValue { get; } = Lane.Output<UsdPerToken>(1, Over.Final);
+    public Lane<UsdPerToken> AssetValue { get; } = Lane.Output<UsdPerToken>(1, Aggregation.Final);
 
     /// <summary>Price of the yield token, which receives the asset's yield until maturity.</summary>
-    [Bounds(0)] public Lane<UsdPerToken> YieldTokenPrice { get; } = Lane.Output<UsdPerToken>(0, Over.Final);
+    [Bounds(0)] public Lane<UsdPerToken> YieldTokenPrice { get; } = Lane.Output<UsdPerToken>(0, Aggregation.Final);
 
-    private double Years => p.Maturity / Tick.YearSeconds;
+    private double Years => p.Maturity / Tick.SecondsPerYear;
 
     /// <summary>
     /// Variance of the token's price. The yield already determines its drift, so no drift correction is needed.
     /// </summary>
-    private OwnRisk Risk => new(
+    private ProcessRisk Risk => new(
         Years * Years * (p.YieldVolatility * p.YieldVolatility + p.JumpIntensity * _jumps.Variance)
         + p.SlashIntensity * (p.SlashShare * p.SlashShare));
 
     protected override void Start(in Tick tick, int i)
     {
-        var logValue = -p.Yield * p.Maturity / Tick.YearSeconds;
+        var logValue = -p.Yield * p.Maturity / Tick.SecondsPerYear;
         MarketPrice.Start(i, Risk, logValue);
         Rate[i] = Yield[i] = p.Yield;
         FaceValue[i] = AssetValue[i] = p.Market.Spot;
-        (TimeLeft[i], UnderlyingStart[i], LogWorth[i]) = (p.Maturity, UnderlyingPrice[i], logValue);
+        (TimeLeft[i], InitialUnderlyingPrice[i], LogFairValue[i]) = (p.Maturity, UnderlyingPrice[i], logValue);
         YieldTokenPrice[i] = -p.Market.Spot * LaneMath.Expm1(logValue);
     }
 
-    protected override void Begin(in Tick tick)
+    protected override void BeginTick(in Tick tick)
     {
         MarketPrice.Begin(tick, Risk);
         var before = Math.Max(p.Maturity - tick.Start, 0);
@@ -145,7 +145,7 @@ public sealed class PrincipalTokenMarket(PrincipalTokenMarket.Parameters p) : Ma
 
     protected override void Step(in Tick tick, int i)
     {
-        var (x, v, z) = MarketPrice.Before(tick, i);
+        var (x, v, z) = MarketPrice.BeginStep(tick, i);
         var rate = p.Yield + (Rate[i] - p.Yield) * _yieldPersistence + v * _yieldStdDev * z;
         rate += p.JumpIntensity > 0 ? _jumps.Sum(tick.Words(JumpDraw, i), p.JumpIntensity * tick.Years * v * v) : 0;
         Rate[i] = Vec.Max(rate, 0);
@@ -154,12 +154,12 @@ public sealed class PrincipalTokenMarket(PrincipalTokenMarket.Parameters p) : Ma
         var slashed = Vec.Where(tick.Uniform(SlashDraw, i) < _slashProbability, p.SlashShare);
         Index[i] = Vec.Clamp(Index[i] * LaneMath.Exp(Yield[i] * tick.Years) * (1 - slashed), MinIndex, MaxIndex);
         IndexPeak[i] = Vec.Max(IndexPeak[i], Index[i]);
-        var logValue = LaneMath.Log(UnderlyingPrice[i] / UnderlyingStart[i])
-            + Vec.Min(-Yield[i] * (_timeLeft / Tick.YearSeconds), LaneMath.Log(Index[i] / IndexPeak[i]));
-        MarketPrice.Publish(tick, i, logValue + (x - LogWorth[i]) * _deviationDecay, z);
-        (LogWorth[i], TimeLeft[i]) = (logValue, _timeLeft);
+        var logValue = LaneMath.Log(UnderlyingPrice[i] / InitialUnderlyingPrice[i])
+            + Vec.Min(-Yield[i] * (_timeLeft / Tick.SecondsPerYear), LaneMath.Log(Index[i] / IndexPeak[i]));
+        MarketPrice.Publish(tick, i, logValue + (x - LogFairValue[i]) * _deviationDecay, z);
+        (LogFairValue[i], TimeLeft[i]) = (logValue, _timeLeft);
 
-        AssetValue[i] = p.Market.Spot * UnderlyingPrice[i] / UnderlyingStart[i] * Index[i];
+        AssetValue[i] = p.Market.Spot * UnderlyingPrice[i] / InitialUnderlyingPrice[i] * Index[i];
         FaceValue[i] = AssetValue[i] / IndexPeak[i];
         YieldTokenPrice[i] = Vec.Max(FaceValue[i] - p.Market.Spot * LaneMath.Exp(logValue), 0);
     }

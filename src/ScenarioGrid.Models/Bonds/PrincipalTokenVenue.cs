@@ -31,7 +31,7 @@ namespace ScenarioGrid.Models.Bonds;
 [Component("principal-token-venue", Family.Venues)]
 public sealed class PrincipalTokenVenue : Venue
 {
-    private const double DayYears = 86_400 / Tick.YearSeconds;
+    private const double DayYears = 86_400 / Tick.SecondsPerYear;
 
     /// <summary>
     /// Remaining capacity, as a share of the pool's tokens, below which the pool counts as full and reports no depth.
@@ -41,8 +41,8 @@ public sealed class PrincipalTokenVenue : Venue
     private readonly Parameters _p;
 
     public PrincipalTokenVenue(Parameters p)
-        : base(new Exchange(isLadder: true, p.ArbitrageLag)) =>
-        (_p, LiquidityPool) = (p, new LiquidityPool(p, Exchange, PoolReport));
+        : base(new VenuePorts(isLadder: true, p.ArbitrageLag)) =>
+        (_p, LiquidityPool) = (p, new LiquidityPool(p, Ports, PoolReport));
 
     /// <inheritdoc cref="PoolParameters"/>
     public sealed record Parameters : PoolParameters
@@ -79,7 +79,7 @@ public sealed class PrincipalTokenVenue : Venue
     public Lane<UsdPerToken> AssetValue { get; } = Lane.Input<UsdPerToken>("market.assetValue");
 
     /// <summary>Value of the asset in the previous tick.</summary>
-    public Lane<UsdPerToken> AssetSeen { get; } = Lane.State<UsdPerToken>(1);
+    public Lane<UsdPerToken> PreviousAssetValue { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Pendle's scalar root. Higher values make the curve flatter.</summary>
     public Lane<Number> ScalarRoot { get; } = Lane.State<Number>(1);
@@ -91,41 +91,41 @@ public sealed class PrincipalTokenVenue : Venue
     public Lane<Usd> HeldQuote { get; } = Lane.State<Usd>();
 
     /// <summary>Continuously compounded yield to maturity implied by the pool's price.</summary>
-    [Bounds(0)] public Lane<PerYear> ImpliedYield { get; } = Lane.Output<PerYear>(0, Over.Max);
+    [Bounds(0)] public Lane<PerYear> ImpliedYield { get; } = Lane.Output<PerYear>(0, Aggregation.Max);
 
     /// <summary>Change in the value of the pool's asset holdings in this tick.</summary>
-    public Lane<Usd> Grown { get; } = Lane.State<Usd>();
+    public Lane<Usd> AssetRevaluation { get; } = Lane.State<Usd>();
 
     protected override void Start(in Tick tick, int i)
     {
-        var (years, discountFactor) = (Years(i), Vec.Min(Exchange.MarketPrice[i] / FaceValue[i], 1));
-        (AssetSeen[i], Grown[i]) = (AssetValue[i], 0);
+        var (years, discountFactor) = (Years(i), Vec.Min(Ports.MarketPrice[i] / FaceValue[i], 1));
+        (PreviousAssetValue[i], AssetRevaluation[i]) = (AssetValue[i], 0);
         ImpliedYield[i] = -LaneMath.Log(discountFactor) / years;
-        ScalarRoot[i] = NotionalCurve.RootFor(1 / discountFactor, LaneMath.Exp(_p.YieldMax * years), years);
-        Exchange.ReserveQuote[i] = HeldQuote[i] = _p.Liquidity / (1 + discountFactor);
-        Exchange.ReserveBase[i] = HeldBase[i] = Exchange.ReserveQuote[i] / FaceValue[i];
+        ScalarRoot[i] = NotionalCurve.ComputeScalarRoot(1 / discountFactor, LaneMath.Exp(_p.YieldMax * years), years);
+        Ports.ReserveQuote[i] = HeldQuote[i] = _p.Liquidity / (1 + discountFactor);
+        Ports.ReserveBase[i] = HeldBase[i] = Ports.ReserveQuote[i] / FaceValue[i];
         LiquidityPool.Start(i, new Curve(this, i) { Gamma = 1 - _p.Fee });
     }
 
-    protected override void Begin(in Tick tick) => LiquidityPool.Begin(tick, 0.5 * _p.Liquidity);
+    protected override void BeginTick(in Tick tick) => LiquidityPool.Begin(tick, 0.5 * _p.Liquidity);
 
     protected override void Step(in Tick tick, int i)
     {
-        var growth = AssetValue[i] / AssetSeen[i];
-        Grown[i] = Exchange.ReserveQuote[i] * (growth - 1);
-        (AssetSeen[i], HeldQuote[i]) = (AssetValue[i], HeldQuote[i] * growth);
-        Exchange.ReserveQuote[i] += Grown[i];
+        var growth = AssetValue[i] / PreviousAssetValue[i];
+        AssetRevaluation[i] = Ports.ReserveQuote[i] * (growth - 1);
+        (PreviousAssetValue[i], HeldQuote[i]) = (AssetValue[i], HeldQuote[i] * growth);
+        Ports.ReserveQuote[i] += AssetRevaluation[i];
         LiquidityPool.Step(tick, i, new Curve(this, i));
     }
 
-    private Vec Years(int i) => Vec.Max(TimeLeft[i] / Tick.YearSeconds, DayYears);
+    private Vec Years(int i) => Vec.Max(TimeLeft[i] / Tick.SecondsPerYear, DayYears);
 
     private struct Curve(PrincipalTokenVenue venue, int i) : IPoolCurve
     {
         private readonly Vec _years = venue.Years(i), _face = venue.FaceValue[i];
         private NotionalCurve _curve = new(
-            venue.Exchange.ReserveBase[i],
-            venue.Exchange.ReserveQuote[i] / venue.FaceValue[i],
+            venue.Ports.ReserveBase[i],
+            venue.Ports.ReserveQuote[i] / venue.FaceValue[i],
             venue.ImpliedYield[i],
             venue.Years(i),
             venue.ScalarRoot[i]);
@@ -147,20 +147,20 @@ public sealed class PrincipalTokenVenue : Venue
 
         public readonly Vec Quote => _curve.Asset * _face;
 
-        public readonly Vec Spot => _face / _curve.Exchange;
+        public readonly Vec Spot => _face / _curve.ExchangeRate;
 
         /// <summary>Number of tokens that can be bought before the marginal price reaches face value.</summary>
         private readonly Vec Buyable => Vec.Max(-_curve.SoldAt(1 / _gamma), 0);
 
-        public readonly Vec Coins(Vec value) => value / Spot;
+        public readonly Vec ToBase(Vec value) => value / Spot;
 
-        public readonly Vec Depth() => (Base * Spot + Quote) / venue._p.Liquidity;
+        public readonly Vec RelativeDepth() => (Base * Spot + Quote) / venue._p.Liquidity;
 
         public readonly Vec LossRate(Vec sigma)
         {
             var (tokens, asset) = (_curve.Tokens, _curve.Asset);
             return 0.5 * sigma * sigma * venue.ScalarRoot[i] / _years * tokens * asset
-                / ((tokens + asset) * (tokens / _curve.Exchange + asset));
+                / ((tokens + asset) * (tokens / _curve.ExchangeRate + asset));
         }
 
         public void Scale(Vec factor)
@@ -171,17 +171,17 @@ public sealed class PrincipalTokenVenue : Venue
         }
 
         public readonly Vec SellLimit(double share) =>
-            Vec.Max(Vec.Min(_curve.SoldAt(double.MaxValue), share * _curve.Asset * _curve.Exchange), 0);
+            Vec.Max(Vec.Min(_curve.SoldAt(double.MaxValue), share * _curve.Asset * _curve.ExchangeRate), 0);
 
         public readonly Vec BuyLimit(double share)
         {
             var maxTokens = Vec.Min(Buyable, share * Base);
-            return maxTokens / _curve.ExchangeFor(-maxTokens) * _face / _gamma;
+            return maxTokens / _curve.ExchangeRateFor(-maxTokens) * _face / _gamma;
         }
 
         public (Vec Out, Vec Fee) Sell(Vec sold)
         {
-            var value = sold / _curve.ExchangeFor(sold) * _face;
+            var value = sold / _curve.ExchangeRateFor(sold) * _face;
             return (_gamma * value, Trade(sold, _gamma * value, (1 - _gamma) * value));
         }
 
@@ -192,9 +192,9 @@ public sealed class PrincipalTokenVenue : Venue
             return (bought, (1 - _gamma) * spent);
         }
 
-        public void Add(Vec baseFee, Vec quoteFee) => _curve.Add(baseFee, quoteFee / _face);
+        public void AddFees(Vec baseFee, Vec quoteFee) => _curve.Add(baseFee, quoteFee / _face);
 
-        public readonly Mask IsOutside(Vec fair) => Arbitrage.Pays(Spot, _gamma, Vec.Min(fair, _face));
+        public readonly Mask IsOutsideFeeBand(Vec fair) => Arbitrage.IsProfitable(Spot, _gamma, Vec.Min(fair, _face));
 
         /// <summary>
         /// Returns the arbitrage that moves the pool to a fair price, executed in small trades over many blocks.
@@ -208,7 +208,7 @@ public sealed class PrincipalTokenVenue : Venue
             var tokensOut = Vec.Where(!isSale, Vec.Max(-sold, 0));
             var quoteIn = tokensOut * price * _face / _gamma;
             var quoteOut = tokensIn * price * _face * _gamma;
-            return Arbitrage.At(fair, quoteIn, tokensOut, tokensIn, quoteOut);
+            return Arbitrage.Create(fair, quoteIn, tokensOut, tokensIn, quoteOut);
         }
 
         public Vec Apply(in Arbitrage trade, Mask acts, Vec fair)
@@ -226,20 +226,20 @@ public sealed class PrincipalTokenVenue : Venue
             venue.LiquidityPool.ImpermanentLoss[i] = Vec.Clamp((Base * market + Quote) / held - 1, -1.0, 0);
 
             // Record the flows that are not trades: the change in the asset's value and the protocol's fees.
-            venue.Exchange.QuoteIn[i] += Vec.Max(venue.Grown[i], 0);
-            venue.Exchange.QuoteOut[i] += Vec.Max(-venue.Grown[i], 0) + _protocolFees;
+            venue.Ports.QuoteIn[i] += Vec.Max(venue.AssetRevaluation[i], 0);
+            venue.Ports.QuoteOut[i] += Vec.Max(-venue.AssetRevaluation[i], 0) + _protocolFees;
             var isFull = _curve.SoldAt(double.MaxValue) < MinCapacityShare * Base;
-            for (var move = 0; move < LiquidityLadder.Points; move++)
+            for (var move = 0; move < LiquidityLadder.ExtendedBins; move++)
             {
-                var sold = Vec.Max(_curve.SoldAt(_curve.Exchange * LiquidityLadder.SellRoots[move]), 0);
-                venue.Exchange.SellDepths[move, i] = Vec.Where(!isFull, sold);
+                var sold = Vec.Max(_curve.SoldAt(_curve.ExchangeRate * LiquidityLadder.SellRoots[move]), 0);
+                venue.Ports.SellDepths[move, i] = Vec.Where(!isFull, sold);
                 var bought = Vec.Min(
-                    Vec.Max(-_curve.SoldAt(_curve.Exchange / LiquidityLadder.BuyRoots[move]), 0), Buyable);
-                venue.Exchange.BuyDepths[move, i] = bought / _curve.ExchangeFor(-bought) * _face;
+                    Vec.Max(-_curve.SoldAt(_curve.ExchangeRate / LiquidityLadder.BuyRoots[move]), 0), Buyable);
+                venue.Ports.BuyDepths[move, i] = bought / _curve.ExchangeRateFor(-bought) * _face;
             }
 
-            venue.PoolReport.Depth100[i] = venue.Exchange.SellDepths[LiquidityLadder.Percent, i]
-                * Spot / LiquidityLadder.SellRoots[LiquidityLadder.Percent];
+            venue.PoolReport.Depth100[i] = venue.Ports.SellDepths[LiquidityLadder.OnePercentIndex, i]
+                * Spot / LiquidityLadder.SellRoots[LiquidityLadder.OnePercentIndex];
         }
 
         private Vec Trade(Vec sold, Vec paid, Vec fee)

@@ -47,7 +47,7 @@ public sealed class Custodian(Custodian.Parameters p) : Component
         [Bounds(1, 1e13)] public Quantity<Usd> Owed { get; init; } = new(1e9);
 
         /// <summary>Share of customer funds misappropriated at the start (assumed; more than half at FTX).</summary>
-        [Bounds(0, 1), Chance("bolder custodians", Worse.Higher)]
+        [Bounds(0, 1), Uncertain("bolder custodians", AdverseDirection.Higher)]
         public Quantity<Fraction> Ventured { get; init; } = new(0.2);
 
         /// <summary>
@@ -80,48 +80,48 @@ public sealed class Custodian(Custodian.Parameters p) : Component
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price");
 
     /// <summary>Market price in the previous tick.</summary>
-    public Lane<UsdPerToken> PriceLast { get; } = Lane.State<UsdPerToken>(1);
+    public Lane<UsdPerToken> PreviousPrice { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Customer funds that are held safely.</summary>
-    [Bounds(0)] public Lane<Usd> Kept { get; } = Lane.State<Usd>();
+    [Bounds(0)] public Lane<Usd> SafeFunds { get; } = Lane.State<Usd>();
 
     /// <summary>Current value of the misappropriated funds.</summary>
-    [Bounds(0)] public Lane<Usd> Ventured { get; } = Lane.Output<Usd>(0, Over.Max);
+    [Bounds(0)] public Lane<Usd> Ventured { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Liabilities minus assets, whether or not the shortfall has been detected.</summary>
-    [Called("customers' money missing")]
-    [Bounds(0)] public Lane<Usd> Missing { get; } = Lane.Output<Usd>(0, Over.Final);
+    [DisplayName("customers' money missing")]
+    [Bounds(0)] public Lane<Usd> Missing { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Probability that the next proof reveals the shortfall.</summary>
-    [Called("probability that a proof reveals the shortfall")]
-    [Bounds(0, 1)] public Lane<Fraction> Odds { get; } = Lane.Output<Fraction>(0, Over.Max);
+    [DisplayName("probability that a proof reveals the shortfall")]
+    [Bounds(0, 1)] public Lane<Fraction> Odds { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>1 once the shortfall has been detected.</summary>
-    [Called("a detected shortfall", IsEvent = true)]
-    [Bounds(0, 1)] public Lane<Fraction> IsFound { get; } = Lane.Output<Fraction>(0, Over.Final);
+    [DisplayName("a detected shortfall", IsEvent = true)]
+    [Bounds(0, 1)] public Lane<Fraction> IsFound { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Customers' loss once the shortfall has been detected.</summary>
-    [Harm] [Called("customers' money lost")]
-    [Bounds(0)] public Lane<Usd> Lost { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Loss] [DisplayName("customers' money lost")]
+    [Bounds(0)] public Lane<Usd> Lost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Assets as a share of liabilities.</summary>
     [Bounds(0, 1)] public Lane<Fraction> Backing { get; } = Lane.Output<Fraction>(1);
 
     /// <summary>Publicly known assets as a share of liabilities.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> KnownBacking { get; } = Lane.Output<Fraction>(1, Over.Min);
+    [Bounds(0, 1)] public Lane<Fraction> KnownBacking { get; } = Lane.Output<Fraction>(1, Aggregation.Min);
 
     /// <summary>Cost of the proofs.</summary>
-    [Called("cost of proofs")]
-    [Bounds(0)] public Lane<Usd> RunningCost { get; } = Lane.Output<Usd>(0, Over.Total);
+    [DisplayName("cost of proofs")]
+    [Bounds(0)] public Lane<Usd> RunningCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     protected override void Start(in Tick tick, int i)
     {
-        PriceLast[i] = MarketPrice[i];
+        PreviousPrice[i] = MarketPrice[i];
         Ventured[i] = p.Owed * p.Ventured;
-        Kept[i] = p.Owed * (1 - p.Ventured);
+        SafeFunds[i] = p.Owed * (1 - p.Ventured);
     }
 
-    protected override void Begin(in Tick tick)
+    protected override void BeginTick(in Tick tick)
     {
         _proofs = Math.Floor((tick.Start + tick.Seconds) / p.ProofInterval) - Math.Floor(tick.Start / p.ProofInterval);
         _leakProbability = -LaneMath.Expm1(-p.LeakRate * tick.Years);
@@ -129,12 +129,12 @@ public sealed class Custodian(Custodian.Parameters p) : Component
 
     protected override void Step(in Tick tick, int i)
     {
-        Ventured[i] *= MarketPrice[i] / Vec.Max(PriceLast[i], 1e-300);
-        PriceLast[i] = MarketPrice[i];
-        var shortfall = Vec.Max(p.Owed - Kept[i] - Ventured[i], 0);
+        Ventured[i] *= MarketPrice[i] / Vec.Max(PreviousPrice[i], 1e-300);
+        PreviousPrice[i] = MarketPrice[i];
+        var shortfall = Vec.Max(p.Owed - SafeFunds[i] - Ventured[i], 0);
         var isHidden = (shortfall > 0) & (IsFound[i] <= 0);
-        var chased = Vec.Where(isHidden, Vec.Min(Kept[i], shortfall * (p.Chase * tick.Years)));
-        Kept[i] -= chased;
+        var chased = Vec.Where(isHidden, Vec.Min(SafeFunds[i], shortfall * (p.Chase * tick.Years)));
+        SafeFunds[i] -= chased;
         Ventured[i] += chased;
 
         var logUndetected = shortfall * (_logUnverifiedShare / p.LargestAccount);
@@ -143,9 +143,9 @@ public sealed class Custodian(Custodian.Parameters p) : Component
         var isLeaked = tick.Uniform(LeakDraw, i) < _leakProbability;
         var isDetected = isHidden & (isRevealedByProof | isLeaked);
         IsFound[i] = Vec.Select(isDetected, 1, IsFound[i]);
-        Kept[i] += Vec.Where(isDetected, Ventured[i]);
+        SafeFunds[i] += Vec.Where(isDetected, Ventured[i]);
         Ventured[i] = Vec.Where(!isDetected, Ventured[i]);
-        Missing[i] = Vec.Max(p.Owed - Kept[i] - Ventured[i], 0);
+        Missing[i] = Vec.Max(p.Owed - SafeFunds[i] - Ventured[i], 0);
         Lost[i] = Vec.Where(IsFound[i] > 0, Missing[i]);
         Backing[i] = 1 - Vec.Min(Missing[i] / p.Owed, 1);
         KnownBacking[i] = 1 - Vec.Min(Lost[i] / p.Owed, 1);

@@ -45,13 +45,13 @@ public sealed class LightClientBridge(LightClientBridge.Parameters p) : Componen
     public Escrow Escrow { get; } = new(p.Escrow);
 
     /// <summary>Forged proofs, and the council that can freeze them.</summary>
-    public Forgeries Forgeries { get; } = new(p.Forgeries);
+    public ForgedProofs ForgedProofs { get; } = new(p.Forgeries);
 
     /// <summary>Funds stolen through fraudulent headers.</summary>
-    public Loot Loot { get; } = new();
+    public StolenFunds StolenFunds { get; } = new();
 
     /// <summary>Gas price on the chain that verifies the headers.</summary>
-    public GasBill Gas { get; } = new();
+    public GasCost Gas { get; } = new();
 
     /// <summary>1 once the validators of the other chain have corrupted it.</summary>
     public Lane<Fraction> IsCorrupted { get; } = Lane.Input<Fraction>("stake.isCorrupted");
@@ -63,42 +63,42 @@ public sealed class LightClientBridge(LightClientBridge.Parameters p) : Componen
     public Lane<Gas> GasUsed { get; } = Lane.Push<Gas>("chain.protocolGas");
 
     /// <summary>1 once corrupt validators have stolen from the bridge.</summary>
-    public Lane<Fraction> IsBetrayed { get; } = Lane.State<Fraction>();
+    public Lane<Fraction> IsExploitedByValidators { get; } = Lane.State<Fraction>();
 
     protected override void Start(in Tick tick, int i)
     {
         Escrow.Start(i);
-        Forgeries.Start(i);
+        ForgedProofs.Start(i);
     }
 
-    protected override void Begin(in Tick tick)
+    protected override void BeginTick(in Tick tick)
     {
         Escrow.Begin(tick);
-        Forgeries.Begin(tick);
+        ForgedProofs.Begin(tick);
     }
 
     protected override void Step(in Tick tick, int i)
     {
         var isOpen = Escrow.Open(tick, i) & (Escrow.ChainIsUp[i] >= 0.5);
         var work = Vec.Where(isOpen, p.HeaderGas * (tick.Seconds / p.HeaderInterval));
-        var isProven = Forgeries.Trust.ProvingTime[i] > 0;
+        var isProven = ForgedProofs.RollupTrustAssumptions.ProvingTime[i] > 0;
         GasUsed[i] = Vec.Where(!isProven, work);
 
-        var corrupted = isOpen & (IsCorrupted[i] > 0) & (IsBetrayed[i] <= 0);
-        IsBetrayed[i] = Vec.Select(corrupted, 1, IsBetrayed[i]);
-        var captured = Forgeries.Trust.Step(tick, i, Vec.Where(isProven, work));
+        var corrupted = isOpen & (IsCorrupted[i] > 0) & (IsExploitedByValidators[i] <= 0);
+        IsExploitedByValidators[i] = Vec.Select(corrupted, 1, IsExploitedByValidators[i]);
+        var captured = ForgedProofs.RollupTrustAssumptions.Step(tick, i, Vec.Where(isProven, work));
         var running = Vec.Where(isOpen, tick.Seconds);
-        var reach = Escrow.Reach(tick, i);
-        var forged = Forgeries.Step(tick, i, tick.Uniform(TickDraw, i), running, reach, CorruptionRate[i]);
+        var reach = Escrow.MaxTheft(tick, i);
+        var forged = ForgedProofs.Step(tick, i, tick.Uniform(TickDraw, i), running, reach, CorruptionRate[i]);
         var claim = Vec.Select(corrupted | captured, reach, p.Forgeries.ClaimShare * reach);
-        var stolen = Escrow.Rob(tick, i, corrupted | captured | forged, claim);
-        Loot.Add(i, stolen);
-        Escrow.ScenarioLoss[i] += Vec.Where(corrupted | Forgeries.Trust.IsCapturedByAttack(i), stolen);
+        var stolen = Escrow.Steal(tick, i, corrupted | captured | forged, claim);
+        StolenFunds.Add(i, stolen);
+        Escrow.ScenarioLoss[i] += Vec.Where(corrupted | ForgedProofs.RollupTrustAssumptions.IsCapturedByAttack(i), stolen);
 
-        Escrow.Transfer(tick, i, ArrivalDraw, !(Forgeries.IsFrozen[i] > 0) & Escrow.Hosting.IsUp(i));
-        var verificationTime = 0.5 * p.HeaderInterval + Forgeries.Trust.ProvingTime[i] + p.Forgeries.ExecutionDelay;
-        Escrow.Publish(tick, i, verificationTime, Loot.Stolen[i]);
-        Escrow.RunningCost[i] += Gas.Of(i, 1) * GasUsed[i] + Forgeries.Trust.ProofCost[i];
-        Forgeries.Trust.ExpectedLoss[i] += Escrow.ScenarioLoss[i];
+        Escrow.Transfer(tick, i, ArrivalDraw, !(ForgedProofs.IsFrozen[i] > 0) & Escrow.Hosting.IsUp(i));
+        var verificationTime = 0.5 * p.HeaderInterval + ForgedProofs.RollupTrustAssumptions.ProvingTime[i] + p.Forgeries.ExecutionDelay;
+        Escrow.Publish(tick, i, verificationTime, StolenFunds.Stolen[i]);
+        Escrow.RunningCost[i] += Gas.Compute(i, 1) * GasUsed[i] + ForgedProofs.RollupTrustAssumptions.ProofCost[i];
+        ForgedProofs.RollupTrustAssumptions.ExpectedLoss[i] += Escrow.ScenarioLoss[i];
     }
 }

@@ -42,7 +42,7 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
         [Bounds(1e3, 1e12)] public Quantity<Usd> Liquidity { get; init; } = new(20e6);
 
         /// <summary>Mean value of transfer requests per second (assumed, not calibrated).</summary>
-        [Bounds(0, 1e9), Chance("more traffic", Worse.Higher)]
+        [Bounds(0, 1e9), Uncertain("more traffic", AdverseDirection.Higher)]
         public Quantity<UsdPerSecond> Outflow { get; init; } = new(50);
 
         /// <summary>Standard deviation of the log of the transfer demand in a tick (assumed, not calibrated).</summary>
@@ -70,40 +70,40 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
     public Confirmations Confirmations { get; } = new(p.Confirmations);
 
     /// <summary>Funds lost to settlement failures.</summary>
-    public Loot Loot { get; } = new();
+    public StolenFunds StolenFunds { get; } = new();
 
     /// <summary>1 while the source chain produces blocks.</summary>
     public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", fallback: 1);
 
     /// <summary>External pause of the bridge, active at values of 0.5 and above.</summary>
-    public Lane<Fraction> Halted { get; } = Lane.Dial<Fraction>(0);
+    public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Multiplier on transfer demand, used to model a run on the bridge.</summary>
-    public Lane<Number> OutflowMultiple { get; } = Lane.Dial<Number>(1);
+    public Lane<Number> OutflowMultiple { get; } = Lane.StressInput<Number>(1);
 
     /// <summary>Liquidity available for payouts on the destination chain.</summary>
-    [Reserve] [Holds("usd")] [Bounds(0)] public Lane<Usd> Liquid { get; } = Lane.Output<Usd>(0, Over.Min);
+    [Reserve] [Balance("usd")] [Bounds(0)] public Lane<Usd> Liquid { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
     /// <summary>Transfers paid out for which the providers are not paid back yet.</summary>
-    [Holds("usd")] [Bounds(0)] public Lane<Usd> InTransit { get; } = Lane.Output<Usd>(0, Over.Max);
+    [Balance("usd")] [Bounds(0)] public Lane<Usd> InTransit { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Deposits on the source chain for the transfers paid out in the tick.</summary>
-    [Enters("usd")] public Lane<Usd> Deposited { get; } = Lane.State<Usd>();
+    [Inflow("usd")] public Lane<Usd> Deposited { get; } = Lane.State<Usd>();
 
     /// <summary>Money paid out or lost in the tick.</summary>
-    [Leaves("usd")] public Lane<Usd> Gone { get; } = Lane.State<Usd>();
+    [Outflow("usd")] public Lane<Usd> Outgoing { get; } = Lane.State<Usd>();
 
     /// <summary>Time until the pause ends.</summary>
-    public Lane<Second> PauseLeft { get; } = Lane.State<Second>();
+    public Lane<Second> PauseRemaining { get; } = Lane.State<Second>();
 
     /// <summary>Value that waits for liquidity.</summary>
-    [Bounds(0)] public Lane<Usd> Queue { get; } = Lane.Output<Usd>(0, Over.Max);
+    [Bounds(0)] public Lane<Usd> Queue { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Time until a transfer is paid out: confirmations, queue over mean outflow, and the pause.</summary>
-    [Bounds(0)] public Lane<Second> Delay { get; } = Lane.Output<Second>(0, Over.Mean);
+    [Bounds(0)] public Lane<Second> Delay { get; } = Lane.Output<Second>(0, Aggregation.Mean);
 
     /// <summary>Longest transfer delay on the path.</summary>
-    [Bounds(0)] public Lane<Second> DelayMax { get; } = Lane.Output<Second>(0, Over.Max);
+    [Bounds(0)] public Lane<Second> DelayMax { get; } = Lane.Output<Second>(0, Aggregation.Max);
 
     /// <summary>Backing of the transferred tokens. It is always 1, because native tokens need no backing.</summary>
     [Bounds(0, 1)] public Lane<Fraction> KnownBacking { get; } = Lane.Output<Fraction>(1);
@@ -112,21 +112,21 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
     /// Expected value lost to settlement failures, counted at their rate, and to reorgs, counted as simulated. It
     /// already includes the stolen value and the reorg loss, so do not add them.
     /// </summary>
-    [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Capital cost of the pool.</summary>
-    [Bounds(0)] public Lane<Usd> RunningCost { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> RunningCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Cumulative capital cost of waiting transfers.</summary>
-    [Bounds(0)] public Lane<Usd> LivenessCost { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> LivenessCost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     protected override void Start(in Tick tick, int i) => Liquid[i] = p.Liquidity;
 
-    protected override void Begin(in Tick tick) => _failureProbability = -LaneMath.Expm1(-p.FailureRate * tick.Years);
+    protected override void BeginTick(in Tick tick) => _failureProbability = -LaneMath.Expm1(-p.FailureRate * tick.Years);
 
     protected override void Step(in Tick tick, int i)
     {
-        var (isUp, isOpen) = (ChainIsUp[i] >= 0.5, (PauseLeft[i] <= 0) & (Halted[i] < 0.5));
+        var (isUp, isOpen) = (ChainIsUp[i] >= 0.5, (PauseRemaining[i] <= 0) & (Halted[i] < 0.5));
         var burst = LaneMath.Exp(p.Burst * tick.Normal(DemandDraw, i) - 0.5 * p.Burst * p.Burst);
         var demand = p.Outflow * tick.Seconds * Vec.Max(OutflowMultiple[i], 0) * burst;
         var due = Queue[i] + Vec.Where(isUp, demand);
@@ -138,15 +138,15 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
         var fails = tick.Uniform(FailureDraw, i) < _failureProbability;
         var lost = Vec.Where(fails, InTransit[i] - settled);
         InTransit[i] = InTransit[i] - settled - lost + paid;
-        Loot.Add(i, lost);
+        StolenFunds.Add(i, lost);
         var left = Vec.Max(Liquid[i] + settled - paid * (1 - p.Fee), 0);
-        var reorgLoss = Confirmations.Undo(i, isOpen, left);
+        var reorgLoss = Confirmations.ApplyReorg(i, isOpen, left);
         Liquid[i] = left - reorgLoss;
 
         Deposited[i] = paid;
-        Gone[i] = paid * (1 - p.Fee) + lost + reorgLoss;
-        PauseLeft[i] = Vec.Select(fails, p.PauseTime, Vec.Max(PauseLeft[i] - tick.Seconds, 0));
-        Delay[i] = DelayMax[i] = Confirmations.Wait(i) + PauseLeft[i] + Queue[i] / Math.Max(p.Outflow, 1e-9);
+        Outgoing[i] = paid * (1 - p.Fee) + lost + reorgLoss;
+        PauseRemaining[i] = Vec.Select(fails, p.PauseTime, Vec.Max(PauseRemaining[i] - tick.Seconds, 0));
+        Delay[i] = DelayMax[i] = Confirmations.ConfirmationTime(i) + PauseRemaining[i] + Queue[i] / Math.Max(p.Outflow, 1e-9);
         ExpectedLoss[i] = InTransit[i] * _failureProbability + reorgLoss;
         RunningCost[i] = (Liquid[i] + InTransit[i]) * (p.CapitalCost * tick.Years);
         LivenessCost[i] += Queue[i] * (p.CapitalCost * tick.Years);

@@ -30,7 +30,7 @@ public sealed class MultisigBridge(MultisigBridge.Parameters p) : Component
         public KeyParameters Keys { get; init; } = new();
 
         /// <summary>Availability of the signers.</summary>
-        public AttendanceParameters Attendance { get; init; } = new();
+        public SignerAvailabilityParameters Attendance { get; init; } = new();
 
         /// <summary>Start and detection of a theft with compromised keys.</summary>
         public TheftParameters Theft { get; init; } = new();
@@ -43,7 +43,7 @@ public sealed class MultisigBridge(MultisigBridge.Parameters p) : Component
     public KeyHolders KeyHolders { get; } = new(p.Keys);
 
     /// <summary>Availability of the signers.</summary>
-    public Attendance Attendance { get; } = new(p.Keys.Signers, p.Keys.Threshold, p.Attendance);
+    public SignerAvailability SignerAvailability { get; } = new(p.Keys.Signers, p.Keys.Threshold, p.Attendance);
 
     /// <summary>Theft with compromised keys.</summary>
     public Theft Theft { get; } = new(p.Theft);
@@ -54,23 +54,23 @@ public sealed class MultisigBridge(MultisigBridge.Parameters p) : Component
     protected override void Start(in Tick tick, int i)
     {
         Escrow.Start(i);
-        Attendance.Start(tick, i, draw: 0, clockDraw: 2);
+        SignerAvailability.Start(tick, i, draw: 0, clockDraw: 2);
         KeyHolders.Start(tick, i, draw: 1);
     }
 
-    protected override void Begin(in Tick tick) => Escrow.Begin(tick);
+    protected override void BeginTick(in Tick tick) => Escrow.Begin(tick);
 
     protected override void Step(in Tick tick, int i)
     {
         var isOpen = Escrow.Open(tick, i);
         KeyHolders.Step(tick, i);
-        Attendance.Step(tick, i);
+        SignerAvailability.Step(tick, i);
         Steal(tick, i, isOpen);
-        Theft.Loot.Add(i, Escrow.Deceive(tick, i, isOpen));
-        Escrow.Transfer(tick, i, draw: 3, Attendance.HasQuorum(i) & Escrow.Hosting.Agrees(i));
-        Escrow.Publish(tick, i, Attendance.Signing[i], Theft.Loot.Stolen[i], isHidden: Theft.IsDraining[i] > 0);
+        Theft.StolenFunds.Add(i, Escrow.StealViaCompromisedNodes(tick, i, isOpen));
+        Escrow.Transfer(tick, i, draw: 3, SignerAvailability.HasQuorum(i) & Escrow.Hosting.Agrees(i));
+        Escrow.Publish(tick, i, SignerAvailability.TimeToQuorum[i], Theft.StolenFunds.Stolen[i], isHidden: Theft.IsDraining[i] > 0);
         Escrow.RunningCost[i] += KeyHolders.KeyCost[i];
-        var rate = KeyHolders.KeyTheftRate[i] + Escrow.Hosting.Deceptions(i);
+        var rate = KeyHolders.KeyTheftRate[i] + Escrow.Hosting.DeceptionRate(i);
         Theft.Publish(tick, i, Escrow.OutflowLimit, Escrow.Locked[i], rate);
         Theft.ExpectedLoss[i] += Escrow.ScenarioLoss[i];
     }
@@ -85,9 +85,9 @@ public sealed class MultisigBridge(MultisigBridge.Parameters p) : Component
 
         var takes = drains & isOpen & (Escrow.ChainIsUp[i] >= 0.5);
         var stolen = Theft.Take(tick, i, takes, Escrow.OutflowLimit, Escrow.Locked[i]);
-        Escrow.Lose(i, stolen);
+        Escrow.RealiseLoss(i, stolen);
         Escrow.ScenarioLoss[i] += Vec.Where(KeyHolders.IsAttacked[i] > 0, stolen);
-        var ends = Theft.Notice(tick, i, drains, Escrow.Halted[i] >= 0.5);
+        var ends = Theft.AdvanceDetection(tick, i, drains, Escrow.Halted[i] >= 0.5);
         Escrow.Pause(i, ends);
         KeyHolders.RenewAll(i, ends);
     }

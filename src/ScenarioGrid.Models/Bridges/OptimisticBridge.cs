@@ -50,7 +50,7 @@ public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
     public Escrow Escrow { get; } = new(p.Escrow);
 
     /// <summary>Funds stolen through fraudulent messages.</summary>
-    public Loot Loot { get; } = new();
+    public StolenFunds StolenFunds { get; } = new();
 
     /// <summary>Time until a message is accepted.</summary>
     public Lane<Second> FinalityDelay { get; } = Lane.Output<Second>(p.Disputes.Window);
@@ -59,11 +59,11 @@ public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
     /// Expected value lost to thefts and reorgs. Random events are counted at their rates, and the scenario's attacks
     /// and shocks as simulated. It already includes the stolen value and the reorg loss, so do not add them.
     /// </summary>
-    [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     protected override void Start(in Tick tick, int i) => Escrow.Start(i);
 
-    protected override void Begin(in Tick tick)
+    protected override void BeginTick(in Tick tick)
     {
         Escrow.Begin(tick);
         Disputes.Begin(tick);
@@ -73,19 +73,19 @@ public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
     {
         var isOpen = Escrow.Open(tick, i) & (Escrow.ChainIsUp[i] >= 0.5);
         var draws = tick.Words(ClaimDraw, i);
-        var reach = Escrow.Reach(tick, i);
+        var reach = Escrow.MaxTheft(tick, i);
         Disputes.Open(tick, i, draws.Uniform0, reach, forgeryCost: 0);
-        Disputes.Grief(i, draws.Uniform1, Vec.Where(isOpen, tick.Seconds));
-        var stolen = Escrow.Rob(tick, i, Disputes.Play(tick, i, isOpen), Disputes.Claim[i]);
-        Loot.Add(i, stolen);
-        Escrow.ScenarioLoss[i] += Vec.Where(Disputes.IsOutsideOdds[i] > 0, stolen);
-        Loot.Add(i, Escrow.Deceive(tick, i, isOpen));
+        Disputes.StepGriefing(i, draws.Uniform1, Vec.Where(isOpen, tick.Seconds));
+        var stolen = Escrow.Steal(tick, i, Disputes.SimulateDispute(tick, i, isOpen), Disputes.Claim[i]);
+        StolenFunds.Add(i, stolen);
+        Escrow.ScenarioLoss[i] += Vec.Where(Disputes.IsOutsideFraudProbability[i] > 0, stolen);
+        StolenFunds.Add(i, Escrow.StealViaCompromisedNodes(tick, i, isOpen));
 
         Escrow.Transfer(tick, i, ArrivalDraw, !(Disputes.IsGriefed[i] > 0) & Escrow.Hosting.Agrees(i));
         Disputes.Publish(i);
-        Escrow.Publish(tick, i, p.Disputes.Window, Loot.Stolen[i]);
+        Escrow.Publish(tick, i, p.Disputes.Window, StolenFunds.Stolen[i]);
         Escrow.RunningCost[i] += p.Disputes.Watchers * p.WatcherCost * tick.Seconds;
-        var frauds = Disputes.Tempted(reach, 0) * (p.Disputes.FraudRate * Disputes.Odds * p.Disputes.ClaimShare);
-        ExpectedLoss[i] = reach * (frauds + Escrow.Hosting.Deceptions(i)) * tick.Years + Escrow.ScenarioLoss[i];
+        var frauds = Disputes.AttackerShare(reach, 0) * (p.Disputes.FraudRate * Disputes.EstimatedFraudProbability * p.Disputes.ClaimShare);
+        ExpectedLoss[i] = reach * (frauds + Escrow.Hosting.DeceptionRate(i)) * tick.Years + Escrow.ScenarioLoss[i];
     }
 }

@@ -69,9 +69,9 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
 {
     private const double MinVotes = 2.0 / 3, GweiPerToken = 1e9, ProposerBoost = 0.4;
 
-    private readonly FeeMarket _market = p.Gas.MarketAbove(FeeMarket.FeeMin);
+    private readonly FeeMarket _market = p.Gas.CreateFeeMarket(FeeMarket.ProtocolMinFee);
 
-    private readonly FirstPriceMarket _firstPrice = new(p.Gas.DemandElasticity, p.Gas.ReferenceBaseFee, p.Gas.Keep);
+    private readonly FirstPriceMarket _firstPrice = new(p.Gas.DemandElasticity, p.Gas.ReferenceBaseFee, p.Gas.BacklogRetention);
 
     private readonly BlobMarket _blobs = new(
         p.BlobTarget, p.BlobMax, p.BlobUpdateFraction, p.BlobElasticity, p.ReferenceBlobFee);
@@ -83,18 +83,18 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
     private double _averageWeight;
 
     /// <summary>Parameters that a campaign file can set.</summary>
-    public sealed record Parameters : IChecked
+    public sealed record Parameters : IConstrainedParameters
     {
         /// <summary>Demand for block space and the fee rule.</summary>
         public GasMarketParameters Gas { get; init; } = new();
 
         /// <summary>Slots of an epoch, the unit of voting.</summary>
-        [Bounds(1, 1024, Whole = true)] public Quantity<Count> EpochSlots { get; init; } = new(32);
+        [Bounds(1, 1024, IsInteger = true)] public Quantity<Count> EpochSlots { get; init; } = new(32);
 
         /// <summary>
         /// Epochs of votes needed to finalise a block. On average, a block waits a further half epoch.
         /// </summary>
-        [Bounds(1, 100, Whole = true)] public Quantity<Count> FinalityEpochs { get; init; } = new(2);
+        [Bounds(1, 100, IsInteger = true)] public Quantity<Count> FinalityEpochs { get; init; } = new(2);
 
         /// <summary>Gas limit of a block (unverified; 30M until 2025).</summary>
         [Bounds(1e6, 1e10)] public Quantity<Gas> GasLimit { get; init; } = new(60e6);
@@ -163,7 +163,7 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
         [Bounds(0, 1e6)] public Quantity<Token> BlockReward { get; init; } = new(0.369);
 
         /// <summary>Accidental reorgs.</summary>
-        public ReversalParameters Reversals { get; init; } = new();
+        public ReorgParameters Reorgs { get; init; } = new();
 
         /// <inheritdoc/>
         public IEnumerable<(string Parameter, string Message)> Check()
@@ -177,7 +177,7 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
     }
 
     /// <summary>Ports that protocols on the chain read.</summary>
-    public Host Host { get; } = new(Over.Max);
+    public ChainPorts ChainPorts { get; } = new(Aggregation.Max);
 
     /// <summary>Demand for block space.</summary>
     public GasMarket GasMarket { get; } = new(p.Gas);
@@ -186,7 +186,7 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
     /// Reorgs of the chain. Forks are decided by votes, so an attacker can reorganise up to a certain depth with
     /// certainty and no deeper.
     /// </summary>
-    public Reversals Reversals { get; } = new(p.Reversals);
+    public Reorgs Reorgs { get; } = new(p.Reorgs);
 
     /// <summary>
     /// Share of stake online as reported by a staking component. It multiplies the participation parameter.
@@ -218,7 +218,7 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
     public Lane<Number> LogBlobFee { get; } = Lane.State<Number>();
 
     /// <summary>Time for which participation has been sufficient without interruption.</summary>
-    public Lane<Second> GoodTime { get; } = Lane.State<Second>();
+    public Lane<Second> QuorumTime { get; } = Lane.State<Second>();
 
     /// <summary>Seconds by which the last final epoch is older than usual.</summary>
     public Lane<Second> StallTime { get; } = Lane.State<Second>();
@@ -227,10 +227,10 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
     [Bounds(0)] public Lane<Gwei> BlobFee { get; } = Lane.Output<Gwei>(1e-9);
 
     /// <summary>Seconds of this tick without blocks. The measure is the total over the ticks.</summary>
-    [Bounds(0)] public Lane<Second> Downtime { get; } = Lane.Output<Second>(0, Over.Total);
+    [Bounds(0)] public Lane<Second> Downtime { get; } = Lane.Output<Second>(0, Aggregation.Total);
 
     /// <summary>Base fees burned in this tick, in USD. The measure is the total over the ticks.</summary>
-    [Bounds(0)] public Lane<Usd> FeesBurned { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> FeesBurned { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     private double EpochSeconds => p.EpochSlots * p.Gas.Slot;
 
@@ -241,24 +241,24 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
         GasMarket.BaseFee[i] = IsFirstPrice ? 0 : p.Gas.ReferenceBaseFee;
         GasMarket.Tip[i] = IsFirstPrice ? p.Gas.ReferenceBaseFee * LaneMath.Exp(_logConfidence) : p.Gas.TipFloor;
         ClearingPrice[i] = IsFirstPrice ? p.Gas.ReferenceBaseFee : 0;
-        Host.GasPrice[i] = Host.GasPriceMax[i] = GasMarket.BaseFee[i] + GasMarket.Tip[i];
-        LogPrice[i] = LogSlowPrice[i] = LaneMath.Log(Host.GasPrice[i]);
+        ChainPorts.GasPrice[i] = ChainPorts.GasPriceMax[i] = GasMarket.BaseFee[i] + GasMarket.Tip[i];
+        LogPrice[i] = LogSlowPrice[i] = LaneMath.Log(ChainPorts.GasPrice[i]);
         LogDay.Start(i, LogPrice[i]);
-        LogBlobFee[i] = p.BlobDemand > 0 ? _blobs.AtLevel(p.BlobDemand) : 0;
+        LogBlobFee[i] = p.BlobDemand > 0 ? _blobs.EquilibriumLogFee(p.BlobDemand) : 0;
         BlobFee[i] = BlobMarket.Fee(LogBlobFee[i]);
-        Host.Inclusion[i] = Host.StaticInclusion[i] = 1 - p.AttackerShare;
-        Host.Delay[i] = Host.DelayMax[i] =
-            Math.Min(Host.DelayLimit, p.Gas.Slot / (p.Participation * (1 - p.AttackerShare)));
-        Host.FinalityDelay[i] = (p.FinalityEpochs + 0.5) * EpochSeconds;
-        Reversals.Undoable[i] = (p.FinalityEpochs + 0.5) * p.EpochSlots;
-        Reversals.SureDepth[i] = p.AttackerShare < 0.5
-            ? (ProposerBoost + p.AttackerShare) / (1 - 2 * p.AttackerShare) : Reversals.Endless;
-        Host.NativePrice[i] = GasMarket.MarketPrice[i];
-        GoodTime[i] = p.FinalityEpochs * EpochSeconds;
+        ChainPorts.Inclusion[i] = ChainPorts.StaticInclusion[i] = 1 - p.AttackerShare;
+        ChainPorts.Delay[i] = ChainPorts.DelayMax[i] =
+            Math.Min(ChainPorts.MaxDelay, p.Gas.Slot / (p.Participation * (1 - p.AttackerShare)));
+        ChainPorts.FinalityDelay[i] = (p.FinalityEpochs + 0.5) * EpochSeconds;
+        Reorgs.Undoable[i] = (p.FinalityEpochs + 0.5) * p.EpochSlots;
+        Reorgs.SureDepth[i] = p.AttackerShare < 0.5
+            ? (ProposerBoost + p.AttackerShare) / (1 - 2 * p.AttackerShare) : Reorgs.Unlimited;
+        ChainPorts.NativePrice[i] = GasMarket.MarketPrice[i];
+        QuorumTime[i] = p.FinalityEpochs * EpochSeconds;
         GasMarket.Utilisation[i] = 1;
     }
 
-    protected override void Begin(in Tick tick)
+    protected override void BeginTick(in Tick tick)
     {
         _averageWeight = -LaneMath.Expm1(-LaneMath.Log(2) * tick.Seconds / p.BidHalfLife);
         LogDay.Begin(tick);
@@ -267,33 +267,33 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
 
     protected override void Step(in Tick tick, int i)
     {
-        GasMarket.DemandSwings.Step(tick, i);
+        GasMarket.DemandFluctuations.Step(tick, i);
         var online = p.Participation * StakeParticipation[i];
-        var up = (Host.Halted[i] < 0.5) & (online > 0);
+        var up = (ChainPorts.Halted[i] < 0.5) & (online > 0);
         var proposing = Vec.Where(up, online);
-        Host.Run(i, up, tick.Seconds);
-        Reversals.Step(tick, i, Host);
-        Host.NativePrice[i] = GasMarket.MarketPrice[i];
-        Reversals.BlockReward[i] = p.BlockReward * GasMarket.MarketPrice[i];
+        ChainPorts.UpdateStatus(i, up, tick.Seconds);
+        Reorgs.Step(tick, i, ChainPorts);
+        ChainPorts.NativePrice[i] = GasMarket.MarketPrice[i];
+        Reorgs.BlockReward[i] = p.BlockReward * GasMarket.MarketPrice[i];
         Downtime[i] = Vec.Select(up, 0, tick.Seconds);
-        Host.Blocks[i] = GasMarket.Slots * proposing;
+        ChainPorts.Blocks[i] = GasMarket.Slots * proposing;
         var price = IsFirstPrice ? ClearingPrice[i] : GasMarket.BaseFee[i];
-        var protocols = GasMarket.TakeProtocolGas(i, Host.ProtocolGas[i], price, p.GasLimit / p.Gas.Elasticity);
+        var protocols = GasMarket.TakeProtocolGas(i, ChainPorts.ProtocolGas[i], price, p.GasLimit / p.Gas.Elasticity);
         FeesBurned[i] = 0;
         if (GasMarket.Slots > 0)
         {
-            var demand = GasMarket.DemandSwings.Multiple(i) * GasMarket.Rush(i);
-            Host.FeeResponse[i] = GasMarket.FeeResponse(protocols, demand);
+            var demand = GasMarket.DemandFluctuations.Multiple(i) * GasMarket.SurgeMultiplier(i);
+            ChainPorts.FeeResponse[i] = GasMarket.FeeResponse(protocols, demand);
             var (used, demanded) = MakeBlocks(i, up, demand + protocols, proposing);
             SetInclusion(i, up, proposing, used, demanded);
             SetBlobFee(i, demand, proposing);
         }
 
-        Host.GasPrice[i] = Host.GasPriceMax[i] = GasMarket.BaseFee[i] + GasMarket.Tip[i];
+        ChainPorts.GasPrice[i] = ChainPorts.GasPriceMax[i] = GasMarket.BaseFee[i] + GasMarket.Tip[i];
         LogSlowPrice[i] += _averageWeight * (LogPrice[i] - LogSlowPrice[i]);
         LogDay.Record(i, LogPrice[i]);
-        Host.StaticInclusion[i] = Vec.Where(up, Host.StaticInclusion[i]);
-        Host.Wait(i, up, p.Gas.Slot);
+        ChainPorts.StaticInclusion[i] = Vec.Where(up, ChainPorts.StaticInclusion[i]);
+        ChainPorts.PublishDelay(i, up, p.Gas.Slot);
         Finalise(i, up & (online * (1 - p.AttackerShare) >= MinVotes), tick.Seconds);
     }
 
@@ -303,7 +303,7 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
     private (Vec Used, Vec Demanded) MakeBlocks(int i, Mask up, Vec demand, Vec proposing)
     {
         var fee = IsFirstPrice ? ClearingPrice : GasMarket.BaseFee;
-        var market = new FeeMarket.State { Fee = fee[i], Willing = Willingness[i], Waiting = Backlog[i] };
+        var market = new FeeMarket.State { Fee = fee[i], DemandFactor = Willingness[i], Waiting = Backlog[i] };
         if (IsFirstPrice)
         {
             _firstPrice.Clear(ref market, GasMarket.Slots, demand, proposing);
@@ -314,25 +314,25 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
         {
             _market.Clear(ref market, GasMarket.Slots, demand, proposing);
             fee[i] = market.Fee;
-            GasMarket.SetTip(i, up, market.Used, market.Want);
+            GasMarket.SetTip(i, up, market.Used, market.Demanded);
             FeesBurned[i] = market.Paid * GasMarket.MarketPrice[i] * (p.GasLimit / p.Gas.Elasticity / GweiPerToken);
         }
 
-        (Willingness[i], Backlog[i]) = (market.Willing, market.Waiting);
-        var made = Host.Blocks[i];
+        (Willingness[i], Backlog[i]) = (market.DemandFactor, market.Waiting);
+        var made = ChainPorts.Blocks[i];
         GasMarket.Utilisation[i] = Vec.Where(made > 0, Vec.Min(market.Used / made, p.Gas.Elasticity));
-        return (market.Used, market.Want);
+        return (market.Used, market.Demanded);
     }
 
     private void Finalise(int i, Mask votes, Vec dt)
     {
         Vec needed = p.FinalityEpochs * EpochSeconds;
-        var steady = Vec.Where(votes, Vec.Min(GoodTime[i] + dt, needed));
+        var steady = Vec.Where(votes, Vec.Min(QuorumTime[i] + dt, needed));
         var late = Vec.Select(steady >= needed, 0, StallTime[i] + dt);
-        (GoodTime[i], StallTime[i]) = (steady, late);
-        IsStalled[i] = (late > 0).AsOne();
-        Host.FinalityDelay[i] = needed + 0.5 * EpochSeconds + late;
-        Reversals.Undoable[i] = Host.FinalityDelay[i] * (1 / p.Gas.Slot);
+        (QuorumTime[i], StallTime[i]) = (steady, late);
+        IsStalled[i] = (late > 0).ToIndicator();
+        ChainPorts.FinalityDelay[i] = needed + 0.5 * EpochSeconds + late;
+        Reorgs.Undoable[i] = ChainPorts.FinalityDelay[i] * (1 / p.Gas.Slot);
     }
 
     private void SetInclusion(int i, Mask up, Vec proposing, Vec used, Vec demanded)
@@ -342,13 +342,13 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
         var logOffered = usual + _logMultiple;
         var share = IsFirstPrice ? p.BidConfidence : Vec.Select(demanded > used, used / demanded, 1);
         var byRule = IsFirstPrice
-            ? Bids.Included(logOffered - LaneMath.Log(ClearingPrice[i]), p.Gas.BidDeviation)
-            : (logOffered >= LogPrice[i]).AsOne();
+            ? Bids.InclusionProbability(logOffered - LaneMath.Log(ClearingPrice[i]), p.Gas.BidDeviation)
+            : (logOffered >= LogPrice[i]).ToIndicator();
         var honest = 1 - p.AttackerShare;
         var q = honest * (p.AdaptiveBidders * share + (1 - p.AdaptiveBidders) * byRule);
-        Host.Inclusion[i] = Vec.Where(up, q);
-        Host.StaticInclusion[i] = Vec.Where(up, honest * byRule);
-        Host.Delay[i] = Vec.Min(p.Gas.Slot / (q * proposing), Host.DelayLimit);
+        ChainPorts.Inclusion[i] = Vec.Where(up, q);
+        ChainPorts.StaticInclusion[i] = Vec.Where(up, honest * byRule);
+        ChainPorts.Delay[i] = Vec.Min(p.Gas.Slot / (q * proposing), ChainPorts.MaxDelay);
     }
 
     private void SetBlobFee(int i, Vec demand, Vec proposing)

@@ -82,7 +82,7 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
         /// Hash power that an attacker could rent or redirect, relative to the initial honest hash power. A large
         /// Bitcoin pool has 0.4, and on small chains more than 1 can be rented (assumed, not calibrated).
         /// </summary>
-        [Bounds(0, 100), Chance("a stronger attacker", Worse.Higher)]
+        [Bounds(0, 100), Uncertain("a stronger attacker", AdverseDirection.Higher)]
         public Quantity<Number> RentableHash { get; init; } = new(0.1);
 
         /// <summary>Time in which a block reaches the other miners (unverified).</summary>
@@ -103,23 +103,23 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
         [Bounds(1e-9, 0.5)] public Quantity<Fraction> FinalityOdds { get; init; } = new(0.001);
 
         /// <summary>Accidental reorgs.</summary>
-        public ReversalParameters Reversals { get; init; } = new() { AccidentDepth = new(24) };
+        public ReorgParameters Reorgs { get; init; } = new() { AccidentDepth = new(24) };
     }
 
     /// <summary>Ports that protocols on the chain read.</summary>
-    public Host Host { get; } = new(Over.Max);
+    public ChainPorts ChainPorts { get; } = new(Aggregation.Max);
 
     /// <summary>Reorgs of the chain.</summary>
-    public Reversals Reversals { get; } = new(p.Reversals);
+    public Reorgs Reorgs { get; } = new(p.Reorgs);
 
     /// <summary>Price of the chain's native token.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price", fallback: 60_000);
 
     /// <summary>Multiplier on the demand for block space.</summary>
-    public Lane<Number> DemandMultiple { get; } = Lane.Dial<Number>(1);
+    public Lane<Number> DemandMultiple { get; } = Lane.StressInput<Number>(1);
 
     /// <summary>Random fluctuations of demand, excluding shocks.</summary>
-    public DemandSwings DemandSwings { get; } = new(p.DemandHalfLife, p.DemandDeviation, DemandDraw);
+    public DemandFluctuations DemandFluctuations { get; } = new(p.DemandHalfLife, p.DemandDeviation, DemandDraw);
 
     /// <summary>Initial block reward.</summary>
     public Lane<Usd> RewardAtStart { get; } = Lane.State<Usd>();
@@ -134,38 +134,38 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
     public Lane<Second> PeriodTime { get; } = Lane.State<Second>();
 
     /// <summary>Honest hash power relative to its initial value.</summary>
-    [Bounds(0)] public Lane<Number> HashPower { get; } = Lane.Output<Number>(1, Over.Min);
+    [Bounds(0)] public Lane<Number> HashPower { get; } = Lane.Output<Number>(1, Aggregation.Min);
 
     protected override void Start(in Tick tick, int i)
     {
-        Host.NativePrice[i] = MarketPrice[i];
+        ChainPorts.NativePrice[i] = MarketPrice[i];
         ClearFeeMarket(i, 1, 0);
-        RewardAtStart[i] = Vec.Max(Reversals.BlockReward[i], 1e-9);
+        RewardAtStart[i] = Vec.Max(Reorgs.BlockReward[i], 1e-9);
         PublishDelays(i, 1);
-        Host.Wait(i, (Vec)0 <= 0, p.BlockTime);
+        ChainPorts.PublishDelay(i, (Vec)0 <= 0, p.BlockTime);
     }
 
-    protected override void Begin(in Tick tick)
+    protected override void BeginTick(in Tick tick)
     {
-        DemandSwings.Begin(tick);
+        DemandFluctuations.Begin(tick);
         _response = -LaneMath.Expm1(-tick.Seconds / p.HashResponse);
     }
 
     protected override void Step(in Tick tick, int i)
     {
-        var up = Host.Halted[i] < 0.5;
-        Host.Run(i, up, tick.Seconds);
-        Reversals.Step(tick, i, Host);
-        Host.NativePrice[i] = MarketPrice[i];
-        DemandSwings.Step(tick, i);
+        var up = ChainPorts.Halted[i] < 0.5;
+        ChainPorts.UpdateStatus(i, up, tick.Seconds);
+        Reorgs.Step(tick, i, ChainPorts);
+        ChainPorts.NativePrice[i] = MarketPrice[i];
+        DemandFluctuations.Step(tick, i);
 
-        var targetHashPower = LaneMath.Pow(Reversals.BlockReward[i] / RewardAtStart[i], p.HashElasticity);
+        var targetHashPower = LaneMath.Pow(Reorgs.BlockReward[i] / RewardAtStart[i], p.HashElasticity);
         HashPower[i] += (targetHashPower - HashPower[i]) * _response;
         var pace = HashPower[i] / Difficulty[i];
-        Host.Blocks[i] = Vec.Where(up, pace * (tick.Seconds / p.BlockTime));
-        ClearFeeMarket(i, pace, Host.ProtocolGas[i] * (p.BlockTime / (p.BlockSize * tick.Seconds)));
+        ChainPorts.Blocks[i] = Vec.Where(up, pace * (tick.Seconds / p.BlockTime));
+        ClearFeeMarket(i, pace, ChainPorts.ProtocolGas[i] * (p.BlockTime / (p.BlockSize * tick.Seconds)));
         PublishDelays(i, pace);
-        Host.Wait(i, up, Host.BlockInterval[i]);
+        ChainPorts.PublishDelay(i, up, ChainPorts.BlockInterval[i]);
         AdjustDifficulty(i, tick.Seconds);
     }
 
@@ -173,33 +173,33 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
     private void ClearFeeMarket(int i, Vec pace, Vec protocols)
     {
         // Protocol gas was demanded at the previous tick's fee.
-        var fee = Vec.Max(Host.GasPrice[i] * (1 / (_bid * p.ReferenceFee)), 1e-6);
+        var fee = Vec.Max(ChainPorts.GasPrice[i] * (1 / (_bid * p.ReferenceFee)), 1e-6);
         var protocolDemand = protocols * LaneMath.Pow(fee, p.DemandElasticity);
-        var others = DemandSwings.Multiple(i) * Vec.Max(DemandMultiple[i], 1e-6);
+        var others = DemandFluctuations.Multiple(i) * Vec.Max(DemandMultiple[i], 1e-6);
         var clearing = LaneMath.Pow((others + protocolDemand) / pace, 1 / p.DemandElasticity);
-        Host.GasPrice[i] = Host.GasPriceMax[i] = clearing * (_bid * p.ReferenceFee);
-        Host.FeeResponse[i] = protocolDemand / (others + protocolDemand) * (1 / p.DemandElasticity);
-        Host.Inclusion[i] = p.BidConfidence;
-        Host.StaticInclusion[i] = Bids.Included(LaneMath.Log(_bid) - LaneMath.Log(clearing), p.BidDeviation);
-        Reversals.BlockReward[i] = Host.NativePrice[i]
+        ChainPorts.GasPrice[i] = ChainPorts.GasPriceMax[i] = clearing * (_bid * p.ReferenceFee);
+        ChainPorts.FeeResponse[i] = protocolDemand / (others + protocolDemand) * (1 / p.DemandElasticity);
+        ChainPorts.Inclusion[i] = p.BidConfidence;
+        ChainPorts.StaticInclusion[i] = Bids.InclusionProbability(LaneMath.Log(_bid) - LaneMath.Log(clearing), p.BidDeviation);
+        Reorgs.BlockReward[i] = ChainPorts.NativePrice[i]
             * (p.Subsidy + clearing * (p.ReferenceFee * p.BlockSize / GweiPerToken));
     }
 
     /// <summary>Publishes the block interval, the inclusion delay and the finality delay.</summary>
     private void PublishDelays(int i, Vec pace)
     {
-        var interval = Host.BlockInterval[i] = p.BlockTime / pace;
-        Host.Delay[i] = Vec.Min(interval * (1 / p.BidConfidence), Host.DelayLimit);
+        var interval = ChainPorts.BlockInterval[i] = p.BlockTime / pace;
+        ChainPorts.Delay[i] = Vec.Min(interval * (1 / p.BidConfidence), ChainPorts.MaxDelay);
         var share = p.RentableHash / (p.RentableHash + HashPower[i]);
-        var attackerShare = Reversals.RivalShare[i] = BlockRace.AfterDelay(share, p.NetworkDelay / interval);
+        var attackerShare = Reorgs.RivalShare[i] = BlockRace.EffectiveShare(share, p.NetworkDelay / interval);
         var isFinal = attackerShare <= SafeShare(MaxConfirmations);
         Vec blocks = 1;
         for (var z = 1; (isFinal & (attackerShare > SafeShare(z))).Any; z++)
         {
-            blocks += (attackerShare > SafeShare(z)).AsOne();
+            blocks += (attackerShare > SafeShare(z)).ToIndicator();
         }
 
-        Host.FinalityDelay[i] = Vec.Select(isFinal, blocks, NeverFinalBlocks) * interval;
+        ChainPorts.FinalityDelay[i] = Vec.Select(isFinal, blocks, NeverFinalBlocks) * interval;
     }
 
     private double SafeShare(int blocks)
@@ -209,13 +209,13 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
             return _safeShares[blocks];
         }
 
-        _safeShares[blocks] = BlockRace.ShareHeld(blocks, p.FinalityOdds);
+        _safeShares[blocks] = BlockRace.MaxToleratedShare(blocks, p.FinalityOdds);
         return _safeShares[blocks];
     }
 
     private void AdjustDifficulty(int i, double seconds)
     {
-        PeriodBlocks[i] += Host.Blocks[i];
+        PeriodBlocks[i] += ChainPorts.Blocks[i];
         PeriodTime[i] += seconds;
         var isOver = PeriodBlocks[i] >= Period;
         if (isOver.Any)

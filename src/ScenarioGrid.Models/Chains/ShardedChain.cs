@@ -44,7 +44,7 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
 {
     private const int HotDraw = 1;
 
-    private readonly FeeMarket _market = p.Gas.MarketAbove(p.MinimumBaseFee);
+    private readonly FeeMarket _market = p.Gas.CreateFeeMarket(p.MinimumBaseFee);
     private readonly int _shards = (int)p.Balancer.Shards;
     private readonly double _transactionsPerTarget = p.GasLimit / p.Gas.Elasticity / p.TransactionGas;
 
@@ -60,11 +60,11 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
         public Vec Load, Waits, Late;
 
         /// <summary>Gas used, gas demanded and the fee on the home app's shard.</summary>
-        public Vec HomeUsed, HomeWant, HomeFee;
+        public Vec HomeUsed, HomeDemand, HomeFee;
     }
 
     /// <summary>Parameters that a campaign file can set.</summary>
-    public sealed record Parameters : IChecked
+    public sealed record Parameters : IConstrainedParameters
     {
         /// <summary>Demand for block space and the fee rule.</summary>
         public GasMarketParameters Gas { get; init; } = new();
@@ -75,7 +75,7 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
         /// <summary>
         /// Normal demand at the reference fee, divided by the total gas target of all shards (assumed, not calibrated).
         /// </summary>
-        [Bounds(0.01, 10), Chance("more traffic", Worse.Higher)]
+        [Bounds(0.01, 10), Uncertain("more traffic", AdverseDirection.Higher)]
         public Quantity<Fraction> Load { get; init; } = new(0.5);
 
         /// <summary>Share of transactions that call another app, on any shard (assumed, not calibrated).</summary>
@@ -85,7 +85,7 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
         /// Slots that a cross-shard message takes, in addition to its inclusion on the destination shard (assumed: one
         /// for the proof and one for the receipt).
         /// </summary>
-        [Bounds(0, 1000, Whole = true)] public Quantity<Count> Rounds { get; init; } = new(2);
+        [Bounds(0, 1000, IsInteger = true)] public Quantity<Count> Rounds { get; init; } = new(2);
 
         /// <summary>
         /// Probability that a cross-shard message fails for reasons other than congestion (assumed, not calibrated).
@@ -96,7 +96,7 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
         /// Number of blocks after which a message fails if the destination shard has not included it (assumed, not
         /// calibrated).
         /// </summary>
-        [Bounds(1, 1000, Whole = true)] public Quantity<Count> TimeoutBlocks { get; init; } = new(20);
+        [Bounds(1, 1000, IsInteger = true)] public Quantity<Count> TimeoutBlocks { get; init; } = new(20);
 
         /// <summary>Time until a block is final (two and a half epochs of Ethereum).</summary>
         [Bounds(0, 604_800)] public Quantity<Second> FinalityTime { get; init; } = new(960);
@@ -139,7 +139,7 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
     }
 
     /// <summary>Ports that protocols on the chain read.</summary>
-    public Host Host { get; } = new(Over.Max);
+    public ChainPorts ChainPorts { get; } = new(Aggregation.Max);
 
     /// <summary>Demand for block space.</summary>
     public GasMarket GasMarket { get; } = new(p.Gas);
@@ -148,10 +148,10 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
     public ShardBalancer ShardBalancer { get; } = new(p.Balancer);
 
     /// <summary>Multiplier on the demand for the hot app only.</summary>
-    public Lane<Number> HotAppMultiple { get; } = Lane.Dial<Number>(1);
+    public Lane<Number> HotAppMultiple { get; } = Lane.StressInput<Number>(1);
 
     /// <summary>Additional random fluctuations of the hot app's demand.</summary>
-    public DemandSwings Hot { get; } = new(p.Gas.DemandHalfLife, p.HotDeviation, HotDraw);
+    public DemandFluctuations Hot { get; } = new(p.Gas.DemandHalfLife, p.HotDeviation, HotDraw);
 
     /// <summary>Base fee of each shard.</summary>
     public Lane<Gwei> ShardFee { get; } = Lane.State<Gwei>(0, (int)p.Balancer.Shards);
@@ -166,57 +166,57 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
     public DailyMedian<Gwei> DailyMedian { get; } = new();
 
     /// <summary>Highest base fee of all shards.</summary>
-    [Bounds(0)] public Lane<Gwei> HottestBaseFee { get; } = Lane.Output<Gwei>(0, Over.Max);
+    [Bounds(0)] public Lane<Gwei> HottestBaseFee { get; } = Lane.Output<Gwei>(0, Aggregation.Max);
 
     /// <summary>Gas used by all shards, divided by their total gas limit.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> Throughput { get; } = Lane.Output<Fraction>(0, Over.Mean);
+    [Bounds(0, 1)] public Lane<Fraction> Throughput { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Transactions abandoned in this tick after being outbid, on all shards.</summary>
-    [Bounds(0)] public Lane<Count> DroppedTransactions { get; } = Lane.Output<Count>(0, Over.Total);
+    [Bounds(0)] public Lane<Count> DroppedTransactions { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <summary>Transactions executed in the tick, on all shards.</summary>
-    public Lane<Count> Done { get; } = Lane.State<Count>();
+    public Lane<Count> Executed { get; } = Lane.State<Count>();
 
     /// <summary>Cross-shard messages in the tick.</summary>
     public Lane<Count> Messages { get; } = Lane.State<Count>();
 
     /// <summary>Expected additional delay of a cross-shard message, capped at a day.</summary>
-    [Bounds(0, Host.DelayLimit)] [MeanOver(nameof(Messages))]
-    public Lane<Second> CrossShardDelay { get; } = Lane.Output<Second>(0, Over.Mean);
+    [Bounds(0, ChainPorts.MaxDelay)] [MeanOver(nameof(Messages))]
+    public Lane<Second> CrossShardDelay { get; } = Lane.Output<Second>(0, Aggregation.Mean);
 
     /// <summary>Share of transactions that need more than one shard.</summary>
-    [Bounds(0, 1)] [MeanOver(nameof(Done))]
-    public Lane<Fraction> CrossShardShare { get; } = Lane.Output<Fraction>(0, Over.Mean);
+    [Bounds(0, 1)] [MeanOver(nameof(Executed))]
+    public Lane<Fraction> CrossShardShare { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Transactions in this tick that succeeded on one shard and failed on the other, on all shards.</summary>
-    [Bounds(0)] public Lane<Count> BrokenMessages { get; } = Lane.Output<Count>(0, Over.Total);
+    [Bounds(0)] public Lane<Count> BrokenMessages { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     protected override void Start(in Tick tick, int i)
     {
         ShardBalancer.Start(tick, i);
-        Host.FinalityDelay[i] = p.FinalityTime;
-        Host.NativePrice[i] = GasMarket.MarketPrice[i];
+        ChainPorts.FinalityDelay[i] = p.FinalityTime;
+        ChainPorts.NativePrice[i] = GasMarket.MarketPrice[i];
         GasMarket.Utilisation[i] = 1;
-        var traffic = ShardBalancer.Weigh(i, p.Load * _shards, 1);
+        var traffic = ShardBalancer.ComputeTraffic(i, p.Load * _shards, 1);
         ShardBalancer.Publish(i, ShardBalancer.FindExtremes(i, traffic), traffic);
         var level = new Sums();
         for (var shard = 0; shard < _shards; shard++)
         {
             var load = traffic.Demand * ShardBalancer.ShareOf(traffic, shard, i);
-            var state = _market.AtLevel(load);
+            var state = _market.Equilibrium(load);
             StoreShardState(shard, i, state);
             level.Load += load;
-            level.Used += Vec.Min(load * state.Willing, p.Gas.Elasticity);
+            level.Used += Vec.Min(load * state.DemandFactor, p.Gas.Elasticity);
             level.Fee = Vec.Max(level.Fee, state.Fee);
             level.HomeFee = shard == (int)p.Balancer.HomeShard ? state.Fee : level.HomeFee;
         }
 
-        (level.Waits, level.HomeUsed, level.HomeWant) = (level.Load, 1.0, 1.0);
+        (level.Waits, level.HomeUsed, level.HomeDemand) = (level.Load, 1.0, 1.0);
         Publish(i, 1, (Vec)0 >= 0, traffic, level);
-        DailyMedian.Start(i, Host.GasPrice[i]);
+        DailyMedian.Start(i, ChainPorts.GasPrice[i]);
     }
 
-    protected override void Begin(in Tick tick)
+    protected override void BeginTick(in Tick tick)
     {
         DailyMedian.Begin(tick);
         Hot.Begin(tick);
@@ -225,38 +225,38 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
 
     protected override void Step(in Tick tick, int i)
     {
-        GasMarket.DemandSwings.Step(tick, i);
+        GasMarket.DemandFluctuations.Step(tick, i);
         Hot.Step(tick, i);
-        var up = Host.Halted[i] < 0.5;
-        Host.Run(i, up, tick.Seconds);
-        Host.NativePrice[i] = GasMarket.MarketPrice[i];
-        Host.FinalityDelay[i] = p.FinalityTime + Host.HaltTime[i];
-        Host.Blocks[i] = Vec.Where(up, GasMarket.Slots);
-        var traffic = ShardBalancer.Weigh(i, Demand(i), HotAppMultiple[i] * Hot.Multiple(i));
+        var up = ChainPorts.Halted[i] < 0.5;
+        ChainPorts.UpdateStatus(i, up, tick.Seconds);
+        ChainPorts.NativePrice[i] = GasMarket.MarketPrice[i];
+        ChainPorts.FinalityDelay[i] = p.FinalityTime + ChainPorts.HaltTime[i];
+        ChainPorts.Blocks[i] = Vec.Where(up, GasMarket.Slots);
+        var traffic = ShardBalancer.ComputeTraffic(i, Demand(i), HotAppMultiple[i] * Hot.Multiple(i));
         var extremes = ShardBalancer.FindExtremes(i, traffic);
         ShardBalancer.Publish(i, extremes, traffic);
         DroppedTransactions[i] = BrokenMessages[i] = 0;
         var protocols = GasMarket.TakeProtocolGas(
-            i, Host.ProtocolGas[i], GasMarket.BaseFee[i], p.GasLimit / p.Gas.Elasticity);
+            i, ChainPorts.ProtocolGas[i], GasMarket.BaseFee[i], p.GasLimit / p.Gas.Elasticity);
         if (GasMarket.Slots > 0)
         {
-            Publish(i, GasMarket.Slots, up, traffic, ClearShards(i, traffic, protocols, up.AsOne()));
+            Publish(i, GasMarket.Slots, up, traffic, ClearShards(i, traffic, protocols, up.ToIndicator()));
         }
 
-        Host.Wait(i, up, p.Gas.Slot);
+        ChainPorts.PublishDelay(i, up, p.Gas.Slot);
         var offered = p.BidMultiple * DailyMedian.MedianOfDay[i];
-        Host.StaticInclusion[i] = Vec.Where(offered >= Host.GasPrice[i], Host.Inclusion[i]);
-        DailyMedian.Record(i, Host.GasPrice[i]);
+        ChainPorts.StaticInclusion[i] = Vec.Where(offered >= ChainPorts.GasPrice[i], ChainPorts.Inclusion[i]);
+        DailyMedian.Record(i, ChainPorts.GasPrice[i]);
         ShardBalancer.Balance(tick, i, up, traffic, extremes);
     }
 
     /// <summary>Returns the total demand when the hot app is at its normal level, in gas targets per slot.</summary>
-    private Vec Demand(int i) => p.Load * _shards * GasMarket.DemandSwings.Multiple(i) * GasMarket.Rush(i);
+    private Vec Demand(int i) => p.Load * _shards * GasMarket.DemandFluctuations.Multiple(i) * GasMarket.SurgeMultiplier(i);
 
     private void StoreShardState(int shard, int i, in FeeMarket.State state)
     {
         (ShardFee[shard, i], ShardWillingness[shard, i], ShardBacklog[shard, i]) =
-            (state.Fee, state.Willing, state.Waiting);
+            (state.Fee, state.DemandFactor, state.Waiting);
     }
 
     private Sums ClearShards(int i, in ShardBalancer.Traffic traffic, Vec protocols, Vec proposing)
@@ -273,35 +273,35 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
             var state = new FeeMarket.State
             {
                 Fee = ShardFee[shard, i],
-                Willing = ShardWillingness[shard, i],
+                DemandFactor = ShardWillingness[shard, i],
                 Waiting = ShardBacklog[shard, i],
             };
-            _market.ClearToLevel(ref state, GasMarket.Slots, load, proposing);
+            _market.ClearWithFastForward(ref state, GasMarket.Slots, load, proposing);
             StoreShardState(shard, i, state);
-            var isFull = state.Want > state.Used;
+            var isFull = state.Demanded > state.Used;
             sums.Used += state.Used;
             sums.Dropped += state.Dropped;
             sums.Fee = Vec.Max(sums.Fee, state.Fee);
             sums.Load += load;
-            sums.Waits += load * Waits(state.Used, state.Want);
+            sums.Waits += load * Waits(state.Used, state.Demanded);
             if (isFull.Any)
             {
-                var missed = Vec.Where(isFull, 1 - state.Used / state.Want);
+                var missed = Vec.Where(isFull, 1 - state.Used / state.Demanded);
                 sums.Late += load * Power(missed, (int)p.TimeoutBlocks);
             }
 
             sums.HomeUsed = Vec.Select(isHome, state.Used, sums.HomeUsed);
-            sums.HomeWant = Vec.Select(isHome, state.Want, sums.HomeWant);
+            sums.HomeDemand = Vec.Select(isHome, state.Demanded, sums.HomeDemand);
             sums.HomeFee = Vec.Select(isHome, state.Fee, sums.HomeFee);
         }
 
-        Host.FeeResponse[i] = GasMarket.FeeResponse(protocols, homeDemand);
+        ChainPorts.FeeResponse[i] = GasMarket.FeeResponse(protocols, homeDemand);
         return sums;
     }
 
     /// <summary>Returns the number of slots until an adaptive bid is included.</summary>
     private Vec Waits(Vec used, Vec want) =>
-        Vec.Select(want > used, Vec.Min(want / used, Host.DelayLimit / p.Gas.Slot), 1);
+        Vec.Select(want > used, Vec.Min(want / used, ChainPorts.MaxDelay / p.Gas.Slot), 1);
 
     private static Vec Power(Vec x, int exponent)
     {
@@ -318,8 +318,8 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
     private void Publish(int i, int slots, Mask up, in ShardBalancer.Traffic traffic, in Sums sums)
     {
         GasMarket.BaseFee[i] = sums.HomeFee;
-        GasMarket.SetTip(i, up, sums.HomeUsed, sums.HomeWant);
-        Host.GasPrice[i] = Host.GasPriceMax[i] = GasMarket.BaseFee[i] + GasMarket.Tip[i];
+        GasMarket.SetTip(i, up, sums.HomeUsed, sums.HomeDemand);
+        ChainPorts.GasPrice[i] = ChainPorts.GasPriceMax[i] = GasMarket.BaseFee[i] + GasMarket.Tip[i];
         HottestBaseFee[i] = sums.Fee;
         GasMarket.Utilisation[i] = Vec.Min(sums.HomeUsed * (1.0 / slots), p.Gas.Elasticity);
         DroppedTransactions[i] = sums.Dropped * _transactionsPerTarget;
@@ -336,13 +336,13 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
         var spread = Vec.Where(hasLoad, traffic.Even * _shards / traffic.Sum);
         var cross = (p.Calls + (1 - p.Calls) * Vec.Min(spread, 1)) * (1 - 1.0 / _shards);
         var crossShardDelay = p.Gas.Slot * (p.Rounds + waits);
-        var attemptDelay = p.Gas.Slot * Waits(sums.HomeUsed, sums.HomeWant) + cross * crossShardDelay;
-        Host.Delay[i] = Vec.Min(attemptDelay / (1 - cross * fails), Host.DelayLimit);
-        Host.Inclusion[i] = Vec.Where(up, Vec.Min(p.Gas.Slot / Host.Delay[i], 1));
-        CrossShardDelay[i] = Vec.Min(crossShardDelay, Host.DelayLimit);
+        var attemptDelay = p.Gas.Slot * Waits(sums.HomeUsed, sums.HomeDemand) + cross * crossShardDelay;
+        ChainPorts.Delay[i] = Vec.Min(attemptDelay / (1 - cross * fails), ChainPorts.MaxDelay);
+        ChainPorts.Inclusion[i] = Vec.Where(up, Vec.Min(p.Gas.Slot / ChainPorts.Delay[i], 1));
+        CrossShardDelay[i] = Vec.Min(crossShardDelay, ChainPorts.MaxDelay);
         CrossShardShare[i] = cross;
-        Done[i] = sums.Used * _transactionsPerTarget;
-        Messages[i] = Done[i] * cross;
+        Executed[i] = sums.Used * _transactionsPerTarget;
+        Messages[i] = Executed[i] * cross;
         BrokenMessages[i] = Messages[i] * fails;
     }
 }

@@ -30,14 +30,14 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
 {
     private const int BreakDraw = 0;
 
-    private readonly ProofScheme _first = ProofScheme.Of(p.Proofs), _second = ProofScheme.Of(p.SecondProof);
+    private readonly ProofScheme _first = ProofScheme.From(p.Proofs), _second = ProofScheme.From(p.SecondProof);
     private readonly double _breaks = JointBreakRate(p), _proofsPerBatch = p.SecondProof == ProofSystem.None ? 1 : 2;
     private double _breakProbability;
 
     public sealed record Parameters
     {
         /// <summary>Number of proving machines.</summary>
-        [Bounds(1, 1e6, Whole = true)] public Quantity<Count> Provers { get; init; } = new(300);
+        [Bounds(1, 1e6, IsInteger = true)] public Quantity<Count> Provers { get; init; } = new(300);
 
         /// <summary>Gas of a rollup that one machine proves in a second.</summary>
         [Bounds(1, 1e9)] public Quantity<Gas> ProverSpeed { get; init; } = new(15_000);
@@ -60,7 +60,7 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
         /// <summary>
         /// Soundness breaks per year, each of which allows false statements to be proven (assumed, not calibrated).
         /// </summary>
-        [Bounds(0, 1000), Chance("more broken proofs", Worse.Higher)]
+        [Bounds(0, 1000), Uncertain("more broken proofs", AdverseDirection.Higher)]
         public Quantity<PerYear> BreakRate { get; init; } = new(0.1);
 
         /// <summary>Share of breaks that also affect the second system (assumed, not calibrated).</summary>
@@ -71,16 +71,16 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
     }
 
     /// <summary>Price of gas on the chain that verifies.</summary>
-    public GasBill Gas { get; } = new();
+    public GasCost Gas { get; } = new();
 
     /// <summary>Gas that rollups executed in the last tick.</summary>
     public Lane<Gas> Work { get; } = Lane.Inbox<Gas>();
 
     /// <summary>Share of the machines that is down.</summary>
-    public Lane<Fraction> ServersDown { get; } = Lane.Dial<Fraction>(0);
+    public Lane<Fraction> ServersDown { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Bits of security that the first system has lost.</summary>
-    public Lane<Number> BitsLost { get; } = Lane.Dial<Number>(0);
+    public Lane<Number> BitsLost { get; } = Lane.StressInput<Number>(0);
 
     /// <summary>Gas used to verify proofs, which adds to the chain's demand.</summary>
     public Lane<Gas> GasUsed { get; } = Lane.Push<Gas>("chain.protocolGas");
@@ -92,7 +92,7 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
     public Lane<Gas> Batch { get; } = Lane.State<Gas>();
 
     /// <summary>Time until the current break is fixed.</summary>
-    public Lane<Second> Mending { get; } = Lane.State<Second>();
+    public Lane<Second> RepairRemaining { get; } = Lane.State<Second>();
 
     /// <summary>Time needed to fix a break.</summary>
     public Lane<Second> MendingTime { get; } = Lane.Output<Second>(p.RepairTime);
@@ -103,19 +103,19 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
     [Bounds(0)] public Lane<Gas> Load { get; } = Lane.Output<Gas>();
 
     /// <summary>Gas of closed batches that are not yet proven.</summary>
-    [Bounds(0)] public Lane<Gas> Queue { get; } = Lane.Output<Gas>(0, Over.Max);
+    [Bounds(0)] public Lane<Gas> Queue { get; } = Lane.Output<Gas>(0, Aggregation.Max);
 
     /// <summary>Time until a transaction executed now is proven, capped at ten years.</summary>
-    [Bounds(0, 10 * Tick.YearSeconds)] public Lane<Second> Latency { get; } = Lane.Output<Second>(0, Over.Mean);
+    [Bounds(0, 10 * Tick.SecondsPerYear)] public Lane<Second> Latency { get; } = Lane.Output<Second>(0, Aggregation.Mean);
 
     /// <summary>Cost of machines and proofs in the tick.</summary>
-    [Bounds(0)] public Lane<Usd> ProvingCost { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> ProvingCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Annual rate at which all proof systems are broken at the same time.</summary>
-    [Bounds(0)] public Lane<PerYear> Breaks { get; } = Lane.Output<PerYear>(0, Over.Mean);
+    [Bounds(0)] public Lane<PerYear> Breaks { get; } = Lane.Output<PerYear>(0, Aggregation.Mean);
 
     /// <summary>Cost of forging a proof.</summary>
-    [Bounds(0)] public Lane<Usd> ForgeryCost { get; } = Lane.Output<Usd>(0, Over.Min);
+    [Bounds(0)] public Lane<Usd> ForgeryCost { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
     protected override void Start(in Tick tick, int i)
     {
@@ -124,7 +124,7 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
         Latency[i] = p.BatchInterval + Math.Max(_first.WrapSeconds, _second.WrapSeconds);
     }
 
-    protected override void Begin(in Tick tick) => _breakProbability = -LaneMath.Expm1(-_breaks * tick.Years);
+    protected override void BeginTick(in Tick tick) => _breakProbability = -LaneMath.Expm1(-_breaks * tick.Years);
 
     protected override void Step(in Tick tick, int i)
     {
@@ -142,11 +142,11 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
         Latency[i] = TimeToProof(i, Vec.Max(speed, 1e-9), Work[i] * (_proofsPerBatch / tick.Seconds));
 
         GasUsed[i] = closed * (_first.Gas + _second.Gas);
-        ProvingCost[i] = Gas.Of(i, 1) * GasUsed[i] + p.ProverCost * p.Provers * tick.Seconds;
+        ProvingCost[i] = Gas.Compute(i, 1) * GasUsed[i] + p.ProverCost * p.Provers * tick.Seconds;
 
         var isBroken = tick.Uniform(BreakDraw, i) < _breakProbability;
-        Mending[i] = Vec.Select(isBroken, p.RepairTime, Vec.Max(Mending[i] - tick.Seconds, 0));
-        ForgeryCost[i] = Vec.Where(!isBroken & (Mending[i] <= 0), ComputeForgeryCost(i));
+        RepairRemaining[i] = Vec.Select(isBroken, p.RepairTime, Vec.Max(RepairRemaining[i] - tick.Seconds, 0));
+        ForgeryCost[i] = Vec.Where(!isBroken & (RepairRemaining[i] <= 0), ComputeForgeryCost(i));
     }
 
     /// <summary>Returns the time until a transaction executed now is proven, at the current load.</summary>
@@ -156,7 +156,7 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
         var ahead = Vec.Max(Queue[i] * perGas - wait, 0);
         var own = (Batch[i] + load * wait) * perGas;
         return Vec.Min(wait + ahead + own + Math.Max(_first.WrapSeconds, _second.WrapSeconds),
-            10 * Tick.YearSeconds);
+            10 * Tick.SecondsPerYear);
     }
 
     private Vec ComputeForgeryCost(int i)
@@ -167,7 +167,7 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
             return cost;
         }
 
-        return cost + _second.ForgeryUsd(_second.Rests == _first.Rests ? BitsLost[i] : 0);
+        return cost + _second.ForgeryUsd(_second.Assumption == _first.Assumption ? BitsLost[i] : 0);
     }
 
     /// <summary>Computes the annual rate at which all proof systems are broken at the same time.</summary>
@@ -176,6 +176,6 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
         var alone = (1 - p.BreakCorrelation) * p.BreakRate;
         return p.SecondProof == ProofSystem.None
             ? p.BreakRate
-            : p.BreakRate * p.BreakCorrelation - 2 * alone * LaneMath.Expm1(-alone * p.RepairTime / Tick.YearSeconds);
+            : p.BreakRate * p.BreakCorrelation - 2 * alone * LaneMath.Expm1(-alone * p.RepairTime / Tick.SecondsPerYear);
     }
 }

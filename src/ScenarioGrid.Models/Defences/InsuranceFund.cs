@@ -33,14 +33,14 @@ namespace ScenarioGrid.Models.Defences;
 /// </para>
 /// </remarks>
 [Component("insurance-fund", Family.Defences)]
-[Needs("covered")]
+[RequiresAnySlot("covered")]
 public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
 {
     private const double UnboundedCapital = 1e15;
 
     private readonly double _requiredReturn = p.TokenShare * p.TokenCost + (1 - p.TokenShare) * p.CapitalCost;
 
-    private readonly double _premium = Cover(p) * p.ClaimRate * p.MeanClaim;
+    private readonly double _premium = PremiumRatio(p) * p.ClaimRate * p.MeanClaim;
 
     public sealed record Parameters
     {
@@ -85,87 +85,87 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
     public LaneList<Usd> Payments { get; } = Lane.Pushes<Usd>("covered.coverPaid");
 
     /// <summary>Remaining cover for each protocol, assuming that the others make no claims.</summary>
-    public LaneList<Usd> Promises { get; } = Lane.Pushes<Usd>("covered.coverLeft");
+    public LaneList<Usd> RemainingCover { get; } = Lane.Pushes<Usd>("covered.coverLeft");
 
     /// <summary>Token price in the previous tick.</summary>
-    public Lane<UsdPerToken> PriceLast { get; } = Lane.State<UsdPerToken>(1);
+    public Lane<UsdPerToken> PreviousPrice { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Gain or loss from the change in the token price in this tick.</summary>
-    [Enters("usd")] public Lane<Usd> Revalued { get; } = Lane.State<Usd>();
+    [Inflow("usd")] public Lane<Usd> Revalued { get; } = Lane.State<Usd>();
 
     /// <summary>Premiums paid by the protocols.</summary>
-    [Enters("usd")] [Bounds(0)] public Lane<Usd> Premium { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Inflow("usd")] [Bounds(0)] public Lane<Usd> Premium { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Remaining capital of the fund.</summary>
-    [Reserve] [Called("capital of the fund")] [Holds("usd")] [Bounds(0)]
-    public Lane<Usd> Funds { get; } = Lane.Output<Usd>(0, Over.Min);
+    [Reserve] [DisplayName("capital of the fund")] [Balance("usd")] [Bounds(0)]
+    public Lane<Usd> Funds { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
     /// <summary>Claims paid.</summary>
-    [Called("claims paid")] [Leaves("usd")] [Bounds(0)]
-    public Lane<Usd> Paid { get; } = Lane.Output<Usd>(0, Over.Total);
+    [DisplayName("claims paid")] [Outflow("usd")] [Bounds(0)]
+    public Lane<Usd> Paid { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Claims paid so far to users of each protocol.</summary>
-    [Bounds(0)] public LaneList<Usd> PaidTo { get; } = Lane.Outputs<Usd>("covered", Over.Final);
+    [Bounds(0)] public LaneList<Usd> PaidTo { get; } = Lane.Outputs<Usd>("covered", Aggregation.Final);
 
     /// <summary>Users' remaining shortfall after the fund has paid.</summary>
-    [Called("loss that users bear")] [Bounds(0)]
-    public Lane<Usd> Unpaid { get; } = Lane.Output<Usd>(0, Over.Final);
+    [DisplayName("loss that users bear")] [Bounds(0)]
+    public Lane<Usd> Unpaid { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Return that capital providers require on the remaining capital.</summary>
-    [Called("cost of capital")] [Bounds(0)]
-    public Lane<Usd> CapitalCost { get; } = Lane.Output<Usd>(0, Over.Total);
+    [DisplayName("cost of capital")] [Bounds(0)]
+    public Lane<Usd> CapitalCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Premiums and the return on capital.</summary>
-    [Called("cost of cover")] [Bounds(0)]
-    public Lane<Usd> CoverCost { get; } = Lane.Output<Usd>(0, Over.Total);
+    [DisplayName("cost of cover")] [Bounds(0)]
+    public Lane<Usd> CoverCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Cost of cover so far.</summary>
-    public Lane<Usd> Earned { get; } = Lane.State<Usd>();
+    public Lane<Usd> CumulativeCoverCost { get; } = Lane.State<Usd>();
 
     /// <summary>
     /// Cumulative claims paid divided by the cumulative cost of cover. A mean above 1 indicates that the cover is
     /// underpriced.
     /// </summary>
-    [Called("ratio of claims to the cost of cover")] [Bounds(0)]
-    public Lane<Fraction> ClaimRatio { get; } = Lane.Output<Fraction>(0, Over.Final);
+    [DisplayName("ratio of claims to the cost of cover")] [Bounds(0)]
+    public Lane<Fraction> ClaimRatio { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>1 once the fund has been unable to pay a claim in full.</summary>
-    [Called("ruin of the fund", IsEvent = true)] [Bounds(0, 1)]
-    public Lane<Fraction> IsRuined { get; } = Lane.Output<Fraction>(0, Over.Final);
+    [DisplayName("ruin of the fund", IsEvent = true)] [Bounds(0, 1)]
+    public Lane<Fraction> IsRuined { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>
     /// Closed-form probability that the fund is ever ruined, assuming independent exponential claims.
     /// </summary>
-    [Called("closed-form probability of ruin")] [Bounds(0, 1)]
+    [DisplayName("closed-form probability of ruin")] [Bounds(0, 1)]
     public Lane<Fraction> RuinOdds { get; } =
-        Lane.Output<Fraction>(OddsOfRuin(p.Capital, p.MeanClaim, Cover(p) - 1), Over.Final);
+        Lane.Output<Fraction>(ComputeRuinProbability(p.Capital, p.MeanClaim, PremiumRatio(p) - 1), Aggregation.Final);
 
     /// <summary>
     /// Capital that keeps the closed-form probability of ruin at the target, or 1e15 if no amount does.
     /// </summary>
-    [Called("closed-form required capital")] [Bounds(0, UnboundedCapital)]
+    [DisplayName("closed-form required capital")] [Bounds(0, UnboundedCapital)]
     public Lane<Usd> CapitalNeeded { get; } =
-        Lane.Output<Usd>(Math.Min(CapitalFor(p.RuinTarget, p.MeanClaim, p.Loading), UnboundedCapital), Over.Final);
+        Lane.Output<Usd>(Math.Min(ComputeRequiredCapital(p.RuinTarget, p.MeanClaim, p.Loading), UnboundedCapital), Aggregation.Final);
 
     /// <summary>Capital that covers one year's claims with a probability of 1 minus ruinTarget.</summary>
-    [Called("closed-form capital for one year")] [Bounds(0)]
-    public Lane<Usd> YearNeeded { get; } = Lane.Output<Usd>(Year(p).Quantile(1 - p.RuinTarget), Over.Final);
+    [DisplayName("closed-form capital for one year")] [Bounds(0)]
+    public Lane<Usd> YearNeeded { get; } = Lane.Output<Usd>(AnnualClaims(p).Quantile(1 - p.RuinTarget), Aggregation.Final);
 
     /// <summary>Probability that one year's claims exceed capital plus premiums.</summary>
-    [Called("closed-form probability of a shortfall in one year")] [Bounds(0, 1)]
+    [DisplayName("closed-form probability of a shortfall in one year")] [Bounds(0, 1)]
     public Lane<Fraction> YearShort { get; } =
-        Lane.Output<Fraction>(Math.Max(1 - Year(p).AtMost(OfYear(p)), 0), Over.Final);
+        Lane.Output<Fraction>(Math.Max(1 - AnnualClaims(p).Cdf(AnnualResources(p)), 0), Aggregation.Final);
 
     /// <summary>Expected amount by which one year's claims exceed capital plus premiums.</summary>
-    [Called("closed-form unpaid claims per year")] [Bounds(0)]
-    public Lane<Usd> YearUnpaid { get; } = Lane.Output<Usd>(Math.Max(Year(p).Above(OfYear(p)), 0), Over.Final);
+    [DisplayName("closed-form unpaid claims per year")] [Bounds(0)]
+    public Lane<Usd> YearUnpaid { get; } = Lane.Output<Usd>(Math.Max(AnnualClaims(p).ExpectedExcess(AnnualResources(p)), 0), Aggregation.Final);
 
-    protected override void Start(in Tick tick, int i) => (Funds[i], PriceLast[i]) = (p.Capital, Price[i]);
+    protected override void Start(in Tick tick, int i) => (Funds[i], PreviousPrice[i]) = (p.Capital, Price[i]);
 
     protected override void Step(in Tick tick, int i)
     {
-        Revalued[i] = Funds[i] * p.TokenShare * (Price[i] / Vec.Max(PriceLast[i], 1e-300) - 1);
-        PriceLast[i] = Price[i];
+        Revalued[i] = Funds[i] * p.TokenShare * (Price[i] / Vec.Max(PreviousPrice[i], 1e-300) - 1);
+        PreviousPrice[i] = Price[i];
         Premium[i] = _premium * tick.Years;
         var available = Vec.Max(Funds[i] + Revalued[i] + Premium[i], 0);
 
@@ -187,25 +187,25 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
 
         Paid[i] = paid;
         Funds[i] = Vec.Max(available - paid, 0);
-        for (var protocol = 0; protocol < Promises.Count; protocol++)
+        for (var protocol = 0; protocol < RemainingCover.Count; protocol++)
         {
-            Promises[protocol][i] = Vec.Min(Funds[i], Vec.Max(p.Limit - PaidTo[protocol][i], 0));
+            RemainingCover[protocol][i] = Vec.Min(Funds[i], Vec.Max(p.Limit - PaidTo[protocol][i], 0));
         }
 
         Unpaid[i] = Vec.Max(shortfall - paid, 0);
         IsRuined[i] = Vec.Select(due > available, 1, IsRuined[i]);
         CapitalCost[i] = Funds[i] * (_requiredReturn * tick.Years);
         CoverCost[i] = Premium[i] + CapitalCost[i];
-        Earned[i] += CoverCost[i];
-        ClaimRatio[i] = Vec.Where(Earned[i] > 0, totalPaid / Vec.Max(Earned[i], 1e-300));
+        CumulativeCoverCost[i] += CoverCost[i];
+        ClaimRatio[i] = Vec.Where(CumulativeCoverCost[i] > 0, totalPaid / Vec.Max(CumulativeCoverCost[i], 1e-300));
     }
 
     /// <summary>Returns the probability of ultimate ruin for an initial capital and a positive mean claim.</summary>
-    public static double OddsOfRuin(double capital, double claim, double loading) =>
+    public static double ComputeRuinProbability(double capital, double claim, double loading) =>
         loading > 0 ? LaneMath.Exp(-loading * capital / ((1 + loading) * claim)) / (1 + loading) : 1;
 
     /// <summary>Returns the capital that gives a target probability of ruin, or infinity if no amount does.</summary>
-    public static double CapitalFor(double probability, double claim, double loading) => loading > 0
+    public static double ComputeRequiredCapital(double probability, double claim, double loading) => loading > 0
         ? Math.Max(-LaneMath.Log(probability * (1 + loading)) * (1 + loading) * claim / loading, 0)
         : double.PositiveInfinity;
 
@@ -217,12 +217,12 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
     /// Returns the premium divided by the expected cost of claims. No premium is charged for claims above the limit or
     /// the capital.
     /// </summary>
-    private static double Cover(Parameters p) =>
+    private static double PremiumRatio(Parameters p) =>
         (1 + p.Loading) * -LaneMath.Expm1(-Math.Min(p.Limit, p.Capital) / p.MeanClaim);
 
     /// <summary>Returns the distribution of one year's total claims.</summary>
-    private static ClaimTotal Year(Parameters p) => new(p.ClaimRate, p.MeanClaim);
+    private static CompoundPoisson AnnualClaims(Parameters p) => new(p.ClaimRate, p.MeanClaim);
 
     /// <summary>Returns the capital plus one year's premiums.</summary>
-    private static double OfYear(Parameters p) => p.Capital + Cover(p) * p.ClaimRate * p.MeanClaim;
+    private static double AnnualResources(Parameters p) => p.Capital + PremiumRatio(p) * p.ClaimRate * p.MeanClaim;
 }

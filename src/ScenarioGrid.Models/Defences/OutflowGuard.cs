@@ -26,7 +26,7 @@ namespace ScenarioGrid.Models.Defences;
 /// </para>
 /// </remarks>
 [Component("outflow-guard", Family.Defences)]
-[Needs("targets")]
+[RequiresAnySlot("targets")]
 public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component
 {
     /// <summary>
@@ -37,7 +37,7 @@ public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component
     /// <summary>Siegmund's correction for the mean overshoot at both boundaries of the sum.</summary>
     private const double Overshoot = 2 * 0.5826;
 
-    private readonly double _runLength = RunLength(p.Slack, p.Threshold, shift: 0);
+    private readonly double _runLength = AverageRunLength(p.Slack, p.Threshold, shift: 0);
 
     private double _weight;
     private Vec _warmUpFlag;
@@ -66,16 +66,16 @@ public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component
     /// <summary>
     /// Cumulative value stolen from the bridge. It is used only to classify alarms as true or false afterwards.
     /// </summary>
-    public Lane<Usd> StolenThere { get; } = Lane.Input<Usd>("watched.stolen");
+    public Lane<Usd> BridgeStolen { get; } = Lane.Input<Usd>("watched.stolen");
 
     /// <summary>1 while the bridge is paused.</summary>
-    public Lane<Fraction> IsPausedThere { get; } = Lane.Input<Fraction>("watched.isPaused");
+    public Lane<Fraction> BridgeIsPaused { get; } = Lane.Input<Fraction>("watched.isPaused");
 
     /// <summary>Guardians.</summary>
     public Responders Responders { get; } = new(p.Responders);
 
     /// <summary>Moving average of the outflow per tick.</summary>
-    public Lane<Usd> Usual { get; } = Lane.State<Usd>();
+    public Lane<Usd> MeanOutflow { get; } = Lane.State<Usd>();
 
     /// <summary>Moving variance of the outflow per tick.</summary>
     public Lane<Number> Variance { get; } = Lane.State<Number>();
@@ -90,13 +90,13 @@ public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component
     public Lane<Usd> StolenBefore { get; } = Lane.State<Usd>();
 
     /// <summary>Number of pauses started although nothing had been stolen since the previous pause.</summary>
-    [Bounds(0)] public Lane<Count> FalsePauses { get; } = Lane.Output<Count>(0, Over.Total);
+    [Bounds(0)] public Lane<Count> FalsePauses { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <summary>Expected number of false alarms per year, assuming that transfers are small and independent.</summary>
-    [Called("expected false alarms a year")] [Bounds(0)]
-    public Lane<PerYear> FalseAlarms { get; } = Lane.Output<PerYear>(0, Over.Final);
+    [DisplayName("expected false alarms a year")] [Bounds(0)]
+    public Lane<PerYear> FalseAlarms { get; } = Lane.Output<PerYear>(0, Aggregation.Final);
 
-    protected override void Begin(in Tick tick)
+    protected override void BeginTick(in Tick tick)
     {
         // Use a simple mean until the averaging period is full, so that the first ticks are not overweighted.
         _weight = Math.Max(1 / (tick.Index + 1.0), -LaneMath.Expm1(-tick.Seconds / p.Memory));
@@ -106,30 +106,30 @@ public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component
 
     protected override void Step(in Tick tick, int i)
     {
-        Mask isLearning = _warmUpFlag > 0, isMonitoring = (IsPausedThere[i] < 0.5) & (Outgoing[i] > 0);
+        Mask isLearning = _warmUpFlag > 0, isMonitoring = (BridgeIsPaused[i] < 0.5) & (Outgoing[i] > 0);
         var stdDev = Vec.Max(Vec.Sqrt(Variance[i]), 1);
-        var catchUp = Vec.Min(Backlog[i], Vec.Max(Outgoing[i] - Usual[i], 0));
-        Backlog[i] = Vec.Select(isMonitoring, Backlog[i] - catchUp, Backlog[i] + Usual[i] + stdDev);
-        var excess = Outgoing[i] - catchUp - Usual[i];
+        var catchUp = Vec.Min(Backlog[i], Vec.Max(Outgoing[i] - MeanOutflow[i], 0));
+        Backlog[i] = Vec.Select(isMonitoring, Backlog[i] - catchUp, Backlog[i] + MeanOutflow[i] + stdDev);
+        var excess = Outgoing[i] - catchUp - MeanOutflow[i];
         var x = excess / stdDev;
         Sum[i] = Vec.Where(isMonitoring & !isLearning, Vec.Max(Sum[i] + x - p.Slack, 0));
         var alarm = Sum[i] > p.Threshold;
         Sum[i] = Vec.Where(!alarm, Sum[i]);
         var weight = Vec.Where(isMonitoring & (isLearning | (x < OutlierCutoff)), _weight);
-        Usual[i] += weight * excess;
+        MeanOutflow[i] += weight * excess;
         Variance[i] += weight * ((1 - weight) * excess * excess - Variance[i]);
 
         Responders.Step(tick, i, alarm);
         FalseAlarms[i] = 1 / (_runLength * tick.Years);
-        FalsePauses[i] = Vec.Where(StolenThere[i] <= StolenBefore[i], Responders.Pauses[i]);
-        StolenBefore[i] = Vec.Select(Responders.Pauses[i] > 0, StolenThere[i], StolenBefore[i]);
+        FalsePauses[i] = Vec.Where(BridgeStolen[i] <= StolenBefore[i], Responders.Pauses[i]);
+        StolenBefore[i] = Vec.Select(Responders.Pauses[i] > 0, BridgeStolen[i], StolenBefore[i]);
     }
 
     /// <summary>
     /// Returns the average run length: the mean number of ticks from a sum of 0 to an alarm, for normal x with mean
     /// <paramref name="shift"/> and standard deviation 1. It is within 2 % of the exact value for shifts of up to 1.
     /// </summary>
-    public static double RunLength(double slack, double threshold, double shift)
+    public static double AverageRunLength(double slack, double threshold, double shift)
     {
         var (drift, height) = (slack - shift, threshold + Overshoot);
         var z = 2 * drift * height;

@@ -17,8 +17,8 @@ namespace ScenarioGrid.Models.Defences;
 /// <para>Source: derived for this model. The defaults are assumed, not calibrated.</para>
 /// </remarks>
 [Component("pause-guard", Family.Defences)]
-[Needs("market", "oracle")]
-[Needs("targets")]
+[RequiresAnySlot("market", "oracle")]
+[RequiresAnySlot("targets")]
 public sealed class PauseGuard(PauseGuard.Parameters p) : Component
 {
     public sealed record Parameters
@@ -54,11 +54,11 @@ public sealed class PauseGuard(PauseGuard.Parameters p) : Component
     public Responders Responders { get; } = new(p.Responders);
 
     /// <summary>Moving average of the price.</summary>
-    public Lane<UsdPerToken> Usual { get; } = Lane.State<UsdPerToken>(1);
+    public Lane<UsdPerToken> AveragePrice { get; } = Lane.State<UsdPerToken>(1);
 
-    protected override void Start(in Tick tick, int i) => Usual[i] = Price[i];
+    protected override void Start(in Tick tick, int i) => AveragePrice[i] = Price[i];
 
-    protected override void Begin(in Tick tick)
+    protected override void BeginTick(in Tick tick)
     {
         _updateWeight = -LaneMath.Expm1(-LaneMath.Log(2) * tick.Seconds / p.Memory);
         Responders.Begin(tick);
@@ -68,8 +68,8 @@ public sealed class PauseGuard(PauseGuard.Parameters p) : Component
     {
         var isOwnHalt = (OracleIsHalted[i] > 0.5) & (Responders.IsPaused[i] > 0.5);
         var isDeviating = (OracleIsValid[i] > 0.5) & !isOwnHalt & (Vec.Abs(OracleError[i]) > p.Deviation);
-        var alarm = (Price[i] < (1 - p.Fall) * Usual[i]) | isDeviating;
-        Usual[i] += _updateWeight * (Price[i] - Usual[i]);
+        var alarm = (Price[i] < (1 - p.Fall) * AveragePrice[i]) | isDeviating;
+        AveragePrice[i] += _updateWeight * (Price[i] - AveragePrice[i]);
 
         Responders.Step(tick, i, alarm);
     }

@@ -24,7 +24,7 @@ namespace ScenarioGrid.Models.Defences;
 /// </para>
 /// </remarks>
 [Component("risk-steward", Family.Defences)]
-[Needs("lenders")]
+[RequiresAnySlot("lenders")]
 public sealed class RiskSteward(RiskSteward.Parameters p) : Component
 {
     /// <summary>Point on the liquidity ladder at which depth is measured: 10 % below the spot price.</summary>
@@ -49,7 +49,7 @@ public sealed class RiskSteward(RiskSteward.Parameters p) : Component
     public Lane<Number> Curve { get; } = Lane.Input<Number>("venue.curve");
 
     /// <summary>Tokens that must be sold to lower the spot price to each point on the ladder.</summary>
-    public Lane<Token> Depths { get; } = Lane.Input<Token>("venue.sellDepths", rows: LiquidityLadder.Points);
+    public Lane<Token> Depths { get; } = Lane.Input<Token>("venue.sellDepths", rows: LiquidityLadder.ExtendedBins);
 
     /// <summary>Spot price of the venue.</summary>
     public Lane<UsdPerToken> Spot { get; } = Lane.Input<UsdPerToken>("venue.spot");
@@ -64,7 +64,7 @@ public sealed class RiskSteward(RiskSteward.Parameters p) : Component
     public Lane<Second> Pending { get; } = Lane.State<Second>();
 
     /// <summary>Initial market depth in dollars.</summary>
-    public Lane<Usd> DepthStart { get; } = Lane.State<Usd>();
+    public Lane<Usd> InitialDepth { get; } = Lane.State<Usd>();
 
     /// <summary>Time until the caps may be changed again.</summary>
     public Lane<Second> Wait { get; } = Lane.State<Second>();
@@ -76,28 +76,28 @@ public sealed class RiskSteward(RiskSteward.Parameters p) : Component
     public LaneList<Number> BorrowCaps { get; } = Lane.Pushes<Number>("lenders.borrowCapMultiple", neutral: 1);
 
     /// <summary>Current caps as a share of their initial values. The measure is the minimum over time.</summary>
-    [Called("share of the caps left")] [Bounds(0, 1)]
-    public Lane<Fraction> Share { get; } = Lane.Output<Fraction>(1, Over.Min);
+    [DisplayName("share of the caps left")] [Bounds(0, 1)]
+    public Lane<Fraction> Share { get; } = Lane.Output<Fraction>(1, Aggregation.Min);
 
     /// <summary>Number of changes to the caps.</summary>
-    [Bounds(0)] public Lane<Count> Changes { get; } = Lane.Output<Count>(0, Over.Total);
+    [Bounds(0)] public Lane<Count> Changes { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
-    protected override void Start(in Tick tick, int i) => DepthStart[i] = Depth(i);
+    protected override void Start(in Tick tick, int i) => InitialDepth[i] = Depth(i);
 
     protected override void Step(in Tick tick, int i)
     {
         Wait[i] = Vec.Max(Wait[i] - tick.Seconds, 0);
         Pending[i] = Vec.Max(Pending[i] - tick.Seconds, 0);
-        Enforce(i);
-        var target = Vec.Clamp(Depth(i) / Vec.Max(DepthStart[i], 1e-12), p.LeastShare, 1);
+        ApplyDecision(i);
+        var target = Vec.Clamp(Depth(i) / Vec.Max(InitialDepth[i], 1e-12), p.LeastShare, 1);
         Vec lower = Share[i] * (1 - p.LargestStep), higher = Vec.Min(Share[i] * (1 + p.LargestStep), 1);
         var canChange = (Wait[i] <= 0) & (Pending[i] <= 0);
         var cuts = canChange & (target <= lower);
         var raises = canChange & (target >= higher) & (Share[i] < 1);
         Decided[i] = Vec.Select(cuts, lower, Vec.Select(raises, higher, Decided[i]));
         Pending[i] = Vec.Select(cuts | raises, DecisionTime[i], Pending[i]);
-        Enforce(i);
-        Changes[i] = (cuts | raises).AsOne();
+        ApplyDecision(i);
+        Changes[i] = (cuts | raises).ToIndicator();
         Wait[i] = Vec.Select(cuts | raises, p.MinimumDelay, Wait[i]);
         for (var lender = 0; lender < SupplyCaps.Count; lender++)
         {
@@ -105,7 +105,7 @@ public sealed class RiskSteward(RiskSteward.Parameters p) : Component
         }
     }
 
-    private void Enforce(int i) => Share[i] = Vec.Select(Pending[i] <= 0, Decided[i], Share[i]);
+    private void ApplyDecision(int i) => Share[i] = Vec.Select(Pending[i] <= 0, Decided[i], Share[i]);
 
     private Vec Depth(int i) => Spot[i] * Vec.Select(
         Curve[i] >= 0.5, Depths[DepthPoint, i], Reserve[i] * (LiquidityLadder.SellRoots[DepthPoint] - 1));

@@ -28,7 +28,7 @@ namespace ScenarioGrid.Models.Defences;
 /// </para>
 /// </remarks>
 [Component("service-level", Family.Defences)]
-[Needs("parts")]
+[RequiresAnySlot("parts")]
 public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
 {
     public sealed record Parameters
@@ -83,71 +83,71 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
     public LaneList<Usd> Depth { get; } = Lane.Inputs<Usd>("parts.depth?", fallback: 0);
 
     /// <summary>Depth of each part after the first tick.</summary>
-    public LaneList<Usd> DepthStart { get; } = Lane.Outputs<Usd>("parts", Over.None);
+    public LaneList<Usd> InitialDepth { get; } = Lane.Outputs<Usd>("parts", Aggregation.None);
 
     /// <summary>Delay of each part after the first tick.</summary>
-    public LaneList<Second> WaitStart { get; } = Lane.Outputs<Second>("parts", Over.None);
+    public LaneList<Second> InitialDelay { get; } = Lane.Outputs<Second>("parts", Aggregation.None);
 
     /// <summary>Service level of each part. The measure is its mean over time.</summary>
-    [Called("service")] [Bounds(0, 1)]
-    public LaneList<Fraction> PartLevel { get; } = Lane.Outputs<Fraction>("parts", Over.Mean);
+    [DisplayName("service")] [Bounds(0, 1)]
+    public LaneList<Fraction> PartLevel { get; } = Lane.Outputs<Fraction>("parts", Aggregation.Mean);
 
     /// <summary>1 once a part has failed. Its mean is the probability of failure.</summary>
-    [Called("a failure", IsEvent = true)] [Bounds(0, 1)]
-    public LaneList<Fraction> HasFailed { get; } = Lane.Outputs<Fraction>("parts", Over.Final);
+    [DisplayName("a failure", IsEvent = true)] [Bounds(0, 1)]
+    public LaneList<Fraction> HasFailed { get; } = Lane.Outputs<Fraction>("parts", Aggregation.Final);
 
     /// <summary>
     /// Service level of the system, which is that of its weakest part. The measure is its minimum over time.
     /// </summary>
-    [Called("lowest service level")] [Bounds(0, 1)]
-    public Lane<Fraction> Level { get; } = Lane.Output<Fraction>(1, Over.Min);
+    [DisplayName("lowest service level")] [Bounds(0, 1)]
+    public Lane<Fraction> Level { get; } = Lane.Output<Fraction>(1, Aggregation.Min);
 
     /// <summary>
     /// Lost service, expressed as the equivalent time of a full outage. One hour at half service counts as half an
     /// hour.
     /// </summary>
-    [Called("service lost")] [Bounds(0)]
-    public Lane<Second> Lost { get; } = Lane.Output<Second>(0, Over.Total);
+    [DisplayName("service lost")] [Bounds(0)]
+    public Lane<Second> Lost { get; } = Lane.Output<Second>(0, Aggregation.Total);
 
     /// <summary>Time below full service.</summary>
-    [Called("time below full service")] [Bounds(0)]
-    public Lane<Second> LowTime { get; } = Lane.Output<Second>(0, Over.Total);
+    [DisplayName("time below full service")] [Bounds(0)]
+    public Lane<Second> LowTime { get; } = Lane.Output<Second>(0, Aggregation.Total);
 
     /// <summary>
     /// Time from the start of the longest outage to a lasting recovery. It is 0 if there was no outage, and infinite if
     /// service has not recovered by the end of the run.
     /// </summary>
-    [Called("time until service is back")] [EndlessWith(nameof(IsLow))] [Bounds(0)]
-    public Lane<Second> RecoveryTime { get; } = Lane.Output<Second>(0, Over.Final);
+    [DisplayName("time until service is back")] [CensoredWhen(nameof(IsLow))] [Bounds(0)]
+    public Lane<Second> RecoveryTime { get; } = Lane.Output<Second>(0, Aggregation.Final);
 
     /// <summary>
     /// 1 during an outage. Its mean at the end of the run is the probability that service has not recovered.
     /// </summary>
-    [Called("service that is not back", IsEvent = true)] [Bounds(0, 1)]
-    public Lane<Fraction> IsLow { get; } = Lane.Output<Fraction>(0, Over.Final);
+    [DisplayName("service that is not back", IsEvent = true)] [Bounds(0, 1)]
+    public Lane<Fraction> IsLow { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Number of parts that have failed.</summary>
-    [Bounds(0)] public Lane<Count> Failures { get; } = Lane.Output<Count>(0, Over.Final);
+    [Bounds(0)] public Lane<Count> Failures { get; } = Lane.Output<Count>(0, Aggregation.Final);
 
     /// <summary>Share of the other parts that failed together with or after the first one.</summary>
-    [Called("spread of a failure")] [OnlyWith(nameof(Failures))] [Bounds(0, 1)]
-    public Lane<Fraction> Spread { get; } = Lane.Output<Fraction>(0, Over.Final);
+    [DisplayName("spread of a failure")] [DefinedWhen(nameof(Failures))] [Bounds(0, 1)]
+    public Lane<Fraction> Spread { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Time since the current outage started.</summary>
-    public Lane<Second> LossTime { get; } = Lane.State<Second>();
+    public Lane<Second> OutageTime { get; } = Lane.State<Second>();
 
     /// <summary>Time since service was last below full.</summary>
     public Lane<Second> FullTime { get; } = Lane.State<Second>();
 
     /// <summary>Duration of the longest outage that has ended.</summary>
-    public Lane<Second> LongestLoss { get; } = Lane.State<Second>();
+    public Lane<Second> LongestOutage { get; } = Lane.State<Second>();
 
     protected override void Step(in Tick tick, int i)
     {
         Vec minLevel = 1, failures = 0;
         for (var part = 0; part < PartLevel.Count; part++)
         {
-            var level = PartLevel[part][i] = LevelOf(tick, part, i);
+            var level = PartLevel[part][i] = ComputePartLevel(tick, part, i);
             minLevel = Vec.Min(minLevel, level);
             HasFailed[part][i] = Vec.Select(level < p.Failure, 1, HasFailed[part][i]);
             failures += HasFailed[part][i];
@@ -160,29 +160,29 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
         var isFull = minLevel >= p.FullService;
         Lost[i] = (1 - minLevel) * tick.Seconds;
         LowTime[i] = Vec.Where(!isFull, tick.Seconds);
-        LossTime[i] = Vec.Where(!isFull | (LossTime[i] > 0), LossTime[i] + tick.Seconds);
+        OutageTime[i] = Vec.Where(!isFull | (OutageTime[i] > 0), OutageTime[i] + tick.Seconds);
         FullTime[i] = Vec.Where(isFull, FullTime[i] + tick.Seconds);
         var hasRecovered = isFull & (FullTime[i] >= p.Hold);
-        LongestLoss[i] = Vec.Select(hasRecovered, Vec.Max(LongestLoss[i], LossTime[i] - FullTime[i]), LongestLoss[i]);
-        LossTime[i] = Vec.Where(!hasRecovered, LossTime[i]);
-        IsLow[i] = (LossTime[i] > 0).AsOne();
-        RecoveryTime[i] = Vec.Max(LongestLoss[i], LossTime[i]);
+        LongestOutage[i] = Vec.Select(hasRecovered, Vec.Max(LongestOutage[i], OutageTime[i] - FullTime[i]), LongestOutage[i]);
+        OutageTime[i] = Vec.Where(!hasRecovered, OutageTime[i]);
+        IsLow[i] = (OutageTime[i] > 0).ToIndicator();
+        RecoveryTime[i] = Vec.Max(LongestOutage[i], OutageTime[i]);
     }
 
-    private Vec LevelOf(in Tick tick, int part, int i)
+    private Vec ComputePartLevel(in Tick tick, int part, int i)
     {
         Vec depth = Depth100[part][i] + Depth[part][i], wait = Delay[part][i] + FinalityDelay[part][i];
         if (tick.Index == 0)
         {
-            (DepthStart[part][i], WaitStart[part][i]) = (depth, wait);
+            (InitialDepth[part][i], InitialDelay[part][i]) = (depth, wait);
         }
 
-        var needed = p.DepthNeeded * DepthStart[part][i];
+        var needed = p.DepthNeeded * InitialDepth[part][i];
         var hasGoodPrice = Vec.Min(IsFresh[part][i], IsAccurate[part][i]);
         var isOpen = Vec.Min(IsUp[part][i], Vec.Min(hasGoodPrice, Availability[part][i]));
         var isSolvent = Vec.Min(Backing[part][i], 1 - Haircut[part][i]);
         var isDeep = Vec.Select(depth < needed, depth / needed, 1);
-        var isInTime = Vec.Min((WaitStart[part][i] + p.Patience) / Vec.Max(wait, 1), 1);
+        var isInTime = Vec.Min((InitialDelay[part][i] + p.Patience) / Vec.Max(wait, 1), 1);
         return Vec.Clamp(Vec.Min(Vec.Min(isOpen, isSolvent), Vec.Min(isDeep, isInTime)), 0, 1);
     }
 }

@@ -29,7 +29,7 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
         public KeyParameters Keys { get; init; } = new() { Signers = new(7), Threshold = new(4) };
 
         /// <summary>Availability of the signers.</summary>
-        public AttendanceParameters Attendance { get; init; } = new() { Availability = new(0.6) };
+        public SignerAvailabilityParameters Attendance { get; init; } = new() { Availability = new(0.6) };
 
         /// <summary>Rate limits on outgoing value.</summary>
         public OutflowLimitParameters Limits { get; init; } = new();
@@ -51,7 +51,7 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
     public KeyHolders KeyHolders { get; } = new(p.Keys);
 
     /// <summary>Availability of the signers.</summary>
-    public Attendance Attendance { get; } = new(p.Keys.Signers, p.Keys.Threshold, p.Attendance);
+    public SignerAvailability SignerAvailability { get; } = new(p.Keys.Signers, p.Keys.Threshold, p.Attendance);
 
     /// <summary>Rate limits on outgoing value.</summary>
     public OutflowLimit OutflowLimit { get; } = new(p.Limits);
@@ -63,69 +63,69 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
     public Lane<UsdPerToken> Price { get; } = Lane.Input<UsdPerToken>("market.price", fallback: 1);
 
     /// <summary>External halt of the council, active at values of 0.5 and above.</summary>
-    public Lane<Fraction> Halted { get; } = Lane.Dial<Fraction>(0);
+    public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Price in the previous tick.</summary>
-    public Lane<UsdPerToken> PriceLast { get; } = Lane.State<UsdPerToken>(1);
+    public Lane<UsdPerToken> PreviousPrice { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Time until the halt after a theft ends.</summary>
-    public Lane<Second> PauseLeft { get; } = Lane.State<Second>();
+    public Lane<Second> PauseRemaining { get; } = Lane.State<Second>();
 
     /// <summary>Gain or loss from the price change in the tick.</summary>
-    [Enters("usd")] public Lane<Usd> Revalued { get; } = Lane.State<Usd>();
+    [Inflow("usd")] public Lane<Usd> Revalued { get; } = Lane.State<Usd>();
 
     /// <summary>Outflow during the tick.</summary>
-    [Leaves("usd")] [Bounds(0)] public Lane<Usd> Outgoing { get; } = Lane.Output<Usd>();
+    [Outflow("usd")] [Bounds(0)] public Lane<Usd> Outgoing { get; } = Lane.Output<Usd>();
 
     /// <summary>1 while payments are paused.</summary>
-    [Called("share of time paused")] [Bounds(0, 1)]
-    public Lane<Fraction> IsPaused { get; } = Lane.Output<Fraction>(0, Over.Mean);
+    [DisplayName("share of time paused")] [Bounds(0, 1)]
+    public Lane<Fraction> IsPaused { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Remaining value of the treasury.</summary>
-    [Holds("usd")] [Bounds(0)] public Lane<Usd> Funds { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Balance("usd")] [Bounds(0)] public Lane<Usd> Funds { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Bills that wait for signatures, limits or money.</summary>
-    [Called("unpaid bills")] [Bounds(0)]
-    public Lane<Usd> Unpaid { get; } = Lane.Output<Usd>(0, Over.Max);
+    [DisplayName("unpaid bills")] [Bounds(0)]
+    public Lane<Usd> Unpaid { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Time for which the remaining funds cover the expenses, capped at ten years.</summary>
-    [Reserve] [Bounds(0, 315_360_000)] public Lane<Second> Runway { get; } = Lane.Output<Second>(0, Over.Min);
+    [Reserve] [Bounds(0, 315_360_000)] public Lane<Second> Runway { get; } = Lane.Output<Second>(0, Aggregation.Min);
 
     protected override void Start(in Tick tick, int i)
     {
         Funds[i] = p.Value;
-        PriceLast[i] = Price[i];
-        Attendance.Start(tick, i, draw: 0, clockDraw: 2);
+        PreviousPrice[i] = Price[i];
+        SignerAvailability.Start(tick, i, draw: 0, clockDraw: 2);
         KeyHolders.Start(tick, i, draw: 1);
         Publish(tick, i);
     }
 
-    protected override void Begin(in Tick tick) => OutflowLimit.Begin(tick);
+    protected override void BeginTick(in Tick tick) => OutflowLimit.Begin(tick);
 
     protected override void Step(in Tick tick, int i)
     {
-        Revalued[i] = Funds[i] * (Price[i] / Vec.Max(PriceLast[i], 1e-300) - 1);
+        Revalued[i] = Funds[i] * (Price[i] / Vec.Max(PreviousPrice[i], 1e-300) - 1);
         Funds[i] += Revalued[i];
-        PriceLast[i] = Price[i];
+        PreviousPrice[i] = Price[i];
         OutflowLimit.Refill(i);
         KeyHolders.Step(tick, i);
-        Attendance.Step(tick, i);
+        SignerAvailability.Step(tick, i);
 
-        var isOpen = (PauseLeft[i] <= 0) & (Halted[i] < 0.5);
-        IsPaused[i] = (!isOpen).AsOne();
-        PauseLeft[i] = Vec.Max(PauseLeft[i] - tick.Seconds, 0);
+        var isOpen = (PauseRemaining[i] <= 0) & (Halted[i] < 0.5);
+        IsPaused[i] = (!isOpen).ToIndicator();
+        PauseRemaining[i] = Vec.Max(PauseRemaining[i] - tick.Seconds, 0);
         var drains = Theft.Launch(tick, i, KeyHolders.CanSign(i), isOpen, Funds[i]);
         Outgoing[i] = Theft.Take(tick, i, drains & isOpen, OutflowLimit, Funds[i]);
         var stolenByAttack = Vec.Where(KeyHolders.IsAttacked[i] > 0, Outgoing[i]);
-        var ends = Theft.Notice(tick, i, drains, Halted[i] >= 0.5);
-        PauseLeft[i] = Vec.Select(ends, p.PauseTime, PauseLeft[i]);
+        var ends = Theft.AdvanceDetection(tick, i, drains, Halted[i] >= 0.5);
+        PauseRemaining[i] = Vec.Select(ends, p.PauseTime, PauseRemaining[i]);
         KeyHolders.RenewAll(i, ends);
 
         Unpaid[i] += p.Spending * tick.Seconds;
-        var room = Vec.Min(Funds[i] - Outgoing[i], Vec.Min(OutflowLimit.Tokens[i], OutflowLimit.Today(i)));
-        var signed = Vec.Max(Unpaid[i] - p.Spending * Attendance.Signing[i], 0);
-        var paid = Vec.Where(isOpen & Attendance.HasQuorum(i), Vec.Min(signed, Vec.Max(room, 0)));
-        OutflowLimit.Count(i, paid);
+        var room = Vec.Min(Funds[i] - Outgoing[i], Vec.Min(OutflowLimit.Tokens[i], OutflowLimit.DailyAllowance(i)));
+        var signed = Vec.Max(Unpaid[i] - p.Spending * SignerAvailability.TimeToQuorum[i], 0);
+        var paid = Vec.Where(isOpen & SignerAvailability.HasQuorum(i), Vec.Min(signed, Vec.Max(room, 0)));
+        OutflowLimit.RecordOutflow(i, paid);
         OutflowLimit.Take(i, paid);
         Unpaid[i] -= paid;
         Outgoing[i] += paid;
@@ -136,7 +136,7 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
 
     private void Publish(in Tick tick, int i)
     {
-        Runway[i] = Vec.Min(Funds[i] / Math.Max(p.Spending, 1e-9), 10 * Tick.YearSeconds);
+        Runway[i] = Vec.Min(Funds[i] / Math.Max(p.Spending, 1e-9), 10 * Tick.SecondsPerYear);
         Theft.Publish(tick, i, OutflowLimit, Funds[i], KeyHolders.KeyTheftRate[i]);
     }
 }

@@ -33,7 +33,7 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
 {
     private const int KeyDraw = 0, NoticeDraw = 1;
 
-    private readonly double _successProbability = Reprieve.Chance(p.UpgradeDelay, p.ReactionTime, p.Blindness)[0];
+    private readonly double _successProbability = InterventionWindow.SuccessProbability(p.UpgradeDelay, p.ReactionTime, p.Blindness)[0];
 
     public sealed record Parameters
     {
@@ -44,7 +44,7 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
         [Bounds(0, 31_536_000)] public Quantity<Second> UpgradeDelay { get; init; } = new(259_200);
 
         /// <summary>Mean time to detect an incident and freeze the contracts (ZKsync: 5 h on a holiday).</summary>
-        [Bounds(1, 31_536_000), Chance("slower guardians", Worse.Higher)]
+        [Bounds(1, 31_536_000), Uncertain("slower guardians", AdverseDirection.Higher)]
         public Quantity<Second> ReactionTime { get; init; } = new(18_000);
 
         /// <summary>
@@ -60,7 +60,7 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
     public Lane<Usd> Secured { get; } = Lane.Inbox<Usd>();
 
     /// <summary>The pending hostile upgrade.</summary>
-    public Reprieve Hostile { get; } = new();
+    public InterventionWindow HostileUpgrade { get; } = new();
 
     /// <summary>1 when the latest hostile upgrade was made with keys that an attack of the scenario stole.</summary>
     public Lane<Fraction> IsAttackUpgrade { get; } = Lane.State<Fraction>();
@@ -88,12 +88,12 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
     /// <summary>
     /// Successful hostile upgrades per year, excluding the scenario's attacks. The measure captures includes them.
     /// </summary>
-    [Called("hostile upgrades a year without an attack")] [Bounds(0)]
-    public Lane<PerYear> CaptureRate { get; } = Lane.Output<PerYear>(0, Over.Mean);
+    [DisplayName("hostile upgrades a year without an attack")] [Bounds(0)]
+    public Lane<PerYear> CaptureRate { get; } = Lane.Output<PerYear>(0, Aggregation.Mean);
 
     /// <summary>Hostile upgrades that took effect.</summary>
-    [Called("hostile upgrades")] [Bounds(0)]
-    public Lane<Count> Captures { get; } = Lane.Output<Count>(0, Over.Total);
+    [DisplayName("hostile upgrades")] [Bounds(0)]
+    public Lane<Count> Captures { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <summary>
     /// Expected gain from stealing the keys now: the secured value times the probability that the upgrade is not
@@ -102,11 +102,11 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
     [Bounds(0)] public Lane<Usd> Prize { get; } = Lane.Output<Usd>();
 
     /// <summary>Value secured by the council at the time of each successful hostile upgrade.</summary>
-    [Called("value taken by hostile upgrades")] [Bounds(0)]
-    public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Over.Final);
+    [DisplayName("value taken by hostile upgrades")] [Bounds(0)]
+    public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Hostile upgrades that were stopped.</summary>
-    [Bounds(0)] public Lane<Count> Stops { get; } = Lane.Output<Count>(0, Over.Total);
+    [Bounds(0)] public Lane<Count> Stops { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     protected override void Start(in Tick tick, int i)
     {
@@ -117,15 +117,15 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
     protected override void Step(in Tick tick, int i)
     {
         KeyHolders.Step(tick, i);
-        var starts = KeyHolders.CanSign(i) & (Hostile.IsPending[i] <= 0);
+        var starts = KeyHolders.CanSign(i) & (HostileUpgrade.IsPending[i] <= 0);
         if (starts.Any)
         {
-            Hostile.Begin(i, starts, p.UpgradeDelay, p.ReactionTime, p.Blindness, tick.Uniform(NoticeDraw, i));
+            HostileUpgrade.Begin(i, starts, p.UpgradeDelay, p.ReactionTime, p.Blindness, tick.Uniform(NoticeDraw, i));
             IsAttackUpgrade[i] = Vec.Select(starts, KeyHolders.IsAttacked[i], IsAttackUpgrade[i]);
         }
 
-        var succeeds = Hostile.Step(i, tick.Seconds, tick.Seconds, out var stopped);
-        (Captures[i], Stops[i]) = (succeeds.AsOne(), stopped.AsOne());
+        var succeeds = HostileUpgrade.Step(i, tick.Seconds, tick.Seconds, out var stopped);
+        (Captures[i], Stops[i]) = (succeeds.ToIndicator(), stopped.ToIndicator());
         IsAttackCapture[i] = Vec.Where(succeeds, IsAttackUpgrade[i]);
         KeyHolders.RenewAll(i, succeeds | stopped);
         Prize[i] = _successProbability * Secured[i];

@@ -38,7 +38,7 @@ namespace ScenarioGrid.Models.Governance;
 [Component("token-governance", Family.Governance)]
 public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
 {
-    private const double TenYears = 10 * Tick.YearSeconds;
+    private const double TenYears = 10 * Tick.SecondsPerYear;
     private const int TurnoutDraw = 0, AttendanceDraw = 1, ClockDraw = 2, NoticeDraw = 3, DelegateDraw = 100;
 
     private readonly int[] _weights = CreateDelegates(p).Weights;
@@ -51,7 +51,7 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
     private readonly double _quorumOnlineProbability =
         BinomialTail.AtLeast((int)p.Guardians, (int)p.VetoThreshold, p.Attendance.Availability);
 
-    public sealed record Parameters : IChecked
+    public sealed record Parameters : IConstrainedParameters
     {
         /// <summary>
         /// Time from a proposal until the snapshot of voting power (Compound: 44 h). With 0, flash-loaned tokens can
@@ -77,7 +77,7 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
         [Bounds(0, 3)] public Quantity<Number> TurnoutSpread { get; init; } = new(0.1);
 
         /// <summary>Number of delegates who hold the honest votes (assumed, not calibrated).</summary>
-        [Bounds(1, 64, Whole = true)] public Quantity<Count> Delegates { get; init; } = new(8);
+        [Bounds(1, 64, IsInteger = true)] public Quantity<Count> Delegates { get; init; } = new(8);
 
         /// <summary>
         /// Zipf exponent of the delegates' voting power. Higher values concentrate it in fewer delegates (assumed, not
@@ -86,7 +86,7 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
         [Bounds(0, 3)] public Quantity<Number> DelegateSkew { get; init; } = new(0.9);
 
         /// <summary>Mean time from a proposal until a delegate votes. With 0, all delegates vote in time.</summary>
-        [Bounds(0, 31_536_000), Chance("slower delegates", Worse.Higher)]
+        [Bounds(0, 31_536_000), Uncertain("slower delegates", AdverseDirection.Higher)]
         public Quantity<Second> AnswerTime { get; init; } = new(0);
 
         /// <summary>Value that a malicious proposal can steal.</summary>
@@ -98,20 +98,20 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
         [Bounds(0, 1e9)] public Quantity<UsdPerSecond> ExitLimit { get; init; } = new(0);
 
         /// <summary>Number of guardians who can veto (Compound: 8). With 0, there is no veto.</summary>
-        [Bounds(0, 64, Whole = true)] public Quantity<Count> Guardians { get; init; } = new(8);
+        [Bounds(0, 64, IsInteger = true)] public Quantity<Count> Guardians { get; init; } = new(8);
 
         /// <summary>Number of guardians needed for a veto (Compound: 4).</summary>
-        [Bounds(1, 64, Whole = true)] public Quantity<Count> VetoThreshold { get; init; } = new(4);
+        [Bounds(1, 64, IsInteger = true)] public Quantity<Count> VetoThreshold { get; init; } = new(4);
 
         /// <summary>Mean time until the guardians recognise a malicious proposal (assumed, not calibrated).</summary>
-        [Bounds(1, 31_536_000), Chance("slower guardians", Worse.Higher)]
+        [Bounds(1, 31_536_000), Uncertain("slower guardians", AdverseDirection.Higher)]
         public Quantity<Second> NoticeTime { get; init; } = new(86_400);
 
         /// <summary>
         /// Number of sequential stages in recognising a malicious proposal, such as seeing it, understanding it and
         /// agreeing to act.
         /// </summary>
-        [Bounds(1, 4, Whole = true)] public Quantity<Count> NoticeStages { get; init; } = new(1);
+        [Bounds(1, 4, IsInteger = true)] public Quantity<Count> NoticeStages { get; init; } = new(1);
 
         /// <summary>
         /// Time from the start until the guardians' mandate ends (Compound: six months, unless renewed).
@@ -119,7 +119,7 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
         [Bounds(0, 315_360_000)] public Quantity<Second> GuardianTerm { get; init; } = new(315_360_000);
 
         /// <summary>Availability of the guardians.</summary>
-        public AttendanceParameters Attendance { get; init; } = new() { Availability = new(0.6) };
+        public SignerAvailabilityParameters Attendance { get; init; } = new() { Availability = new(0.6) };
 
         public IEnumerable<(string Parameter, string Message)> Check() => Guardians > 0 && VetoThreshold > Guardians
             ? [("vetoThreshold", $"vetoThreshold is {VetoThreshold.Value}, but there are {Guardians.Value} guardians")]
@@ -127,7 +127,7 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
     }
 
     /// <summary>Availability of the guardians.</summary>
-    public Attendance Attendance { get; } = new(p.Guardians, p.VetoThreshold, p.Attendance);
+    public SignerAvailability SignerAvailability { get; } = new(p.Guardians, p.VetoThreshold, p.Attendance);
 
     /// <summary>Tokens with which an attacker votes.</summary>
     public Lane<Token> AttackVotes { get; } = Lane.Inbox<Token>();
@@ -155,9 +155,9 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
         Lane.Output<Token>(Math.Max(p.Quorum, p.HonestVotes * CreateDelegates(p).Quantile(0.9)));
 
     /// <summary>Probability that enough of the active delegates vote in time to reach the quorum.</summary>
-    [Called("probability that a vote reaches its quorum")] [Bounds(0, 1)]
+    [DisplayName("probability that a vote reaches its quorum")] [Bounds(0, 1)]
     public Lane<Fraction> QuorumChance { get; } = Lane.Output<Fraction>(
-        CreateDelegates(p).AtLeast(Math.Min(p.Quorum / Math.Max(p.HonestVotes, 1), 1)), Over.Final);
+        CreateDelegates(p).AtLeast(Math.Min(p.Quorum / Math.Max(p.HonestVotes, 1), 1)), Aggregation.Final);
 
     /// <summary>1 if tokens held only at the moment of the proposal can vote.</summary>
     public Lane<Fraction> CountsAtOnce { get; } = Lane.Output<Fraction>(p.VotingDelay > 0 ? 0 : 1);
@@ -165,28 +165,28 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
     /// <summary>
     /// Time from a proposal to its execution, for any decision. It is ten years if turnout cannot reach the quorum.
     /// </summary>
-    [Bounds(0)] public Lane<Second> DecisionTime { get; } = Lane.Output<Second>(0, Over.Final);
+    [Bounds(0)] public Lane<Second> DecisionTime { get; } = Lane.Output<Second>(0, Aggregation.Final);
 
     /// <summary>Time from a proposal that passes its first vote to its execution.</summary>
     public Lane<Second> ExecutionDelay { get; } = Lane.Output<Second>(p.VotingDelay + p.VotingPeriod + p.Timelock);
 
     /// <summary>Probability that a malicious proposal made now is executed before the guardians stop it.</summary>
-    [Called("probability that a malicious proposal goes unnoticed")]
-    [Bounds(0, 1)] public Lane<Fraction> PassChance { get; } = Lane.Output<Fraction>(0, Over.Max);
+    [DisplayName("probability that a malicious proposal goes unnoticed")]
+    [Bounds(0, 1)] public Lane<Fraction> PassChance { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>Value that a malicious proposal can still steal.</summary>
     [Bounds(0)] public Lane<Usd> Prize { get; } = Lane.Output<Usd>(Math.Max(p.Treasury - p.ExitLimit * p.Timelock, 0));
 
     /// <summary>Value stolen through malicious proposals.</summary>
-    [Called("value lost to a captured vote")] [Harm] [Bounds(0)]
-    public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Over.Final);
+    [DisplayName("value lost to a captured vote")] [Loss] [Bounds(0)]
+    public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>1 once a malicious proposal has been executed.</summary>
-    [Called("a captured vote", IsEvent = true)] [Bounds(0, 1)]
-    public Lane<Fraction> IsCaptured { get; } = Lane.Output<Fraction>(0, Over.Final);
+    [DisplayName("a captured vote", IsEvent = true)] [Bounds(0, 1)]
+    public Lane<Fraction> IsCaptured { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Number of malicious proposals vetoed by the guardians.</summary>
-    [Bounds(0)] public Lane<Count> Vetoes { get; } = Lane.Output<Count>(0, Over.Total);
+    [Bounds(0)] public Lane<Count> Vetoes { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     protected override void Start(in Tick tick, int i)
     {
@@ -198,8 +198,8 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
             answered += Vec.Where(tick.PathUniform(DelegateDraw + j, i) < _votingProbability, _weights[j]);
         }
 
-        Against[i] = turnout * (answered / Delegates.All);
-        Attendance.Start(tick, i, AttendanceDraw, ClockDraw);
+        Against[i] = turnout * (answered / DelegateTurnout.TotalWeight);
+        SignerAvailability.Start(tick, i, AttendanceDraw, ClockDraw);
         var useful = (p.VotingDelay + p.VotingPeriod) / Vec.Max(QuorumChance[i], 1e-9) + p.Timelock;
         DecisionTime[i] = Vec.Min(Vec.Select(turnout >= p.Quorum, useful, TenYears), TenYears);
         PassChance[i] = PassProbabilityAt(0);
@@ -207,7 +207,7 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
 
     protected override void Step(in Tick tick, int i)
     {
-        Attendance.Step(tick, i);
+        SignerAvailability.Step(tick, i);
         PassChance[i] = PassProbabilityAt(tick.Start);
         Vetoes[i] = 0;
         var begins = (AttackVotes[i] > 0) & (IsPending[i] <= 0) & (Prize[i] > 0);
@@ -229,13 +229,13 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
 
         // A veto must come before execution, even if both fall within one long tick.
         var isDone = Age[i] >= _executionDelay;
-        var seen = Notice[i] + Attendance.Signing[i] <= Vec.Min(Age[i], _executionDelay);
-        var vetoed = pending & seen & Attendance.HasQuorum(i) & IsGuarded(tick.Start);
+        var seen = Notice[i] + SignerAvailability.TimeToQuorum[i] <= Vec.Min(Age[i], _executionDelay);
+        var vetoed = pending & seen & SignerAvailability.HasQuorum(i) & IsGuarded(tick.Start);
         var passes = (Counted[i] >= p.Quorum) & (Counted[i] > Against[i]);
         var fails = pending & !vetoed & !passes & (Age[i] >= p.VotingDelay + p.VotingPeriod);
         var captured = pending & !vetoed & passes & isDone;
-        Vetoes[i] = vetoed.AsOne();
-        IsPending[i] = (pending & !vetoed & !fails & !captured).AsOne();
+        Vetoes[i] = vetoed.ToIndicator();
+        IsPending[i] = (pending & !vetoed & !fails & !captured).ToIndicator();
         Stolen[i] += Vec.Where(captured, Prize[i]);
         Prize[i] = Vec.Where(!captured, Prize[i]);
         IsCaptured[i] = Vec.Select(captured, 1, IsCaptured[i]);
@@ -271,13 +271,13 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
 
         var recoveryRate = 1 / p.Attendance.OutageTime;
         var failureRate = (1 - p.Attendance.Availability) / p.Attendance.Availability / p.Attendance.OutageTime;
-        return Math.Max(BirthDeath.MeanTime((int)p.Guardians, (int)p.VetoThreshold, recoveryRate, failureRate), 1);
+        return Math.Max(BirthDeath.MeanFirstPassageTime((int)p.Guardians, (int)p.VetoThreshold, recoveryRate, failureRate), 1);
     }
 
     /// <summary>Returns the probability that a delegate votes in time.</summary>
     private static double VotingProbability(Parameters p) =>
         p.AnswerTime > 0 ? -LaneMath.Expm1(-(p.VotingDelay + p.VotingPeriod) / p.AnswerTime) : 1;
 
-    private static Delegates CreateDelegates(Parameters p) =>
+    private static DelegateTurnout CreateDelegates(Parameters p) =>
         new(Zipf.Shares((int)p.Delegates, p.DelegateSkew), VotingProbability(p));
 }

@@ -55,7 +55,7 @@ public enum ToxicRule
 public sealed class CdpLending(CdpLending.Parameters p) : Component
 {
     /// <summary>Defaults are Aave v3, WETH against a stablecoin.</summary>
-    public sealed record Parameters : IChecked
+    public sealed record Parameters : IConstrainedParameters
     {
         /// <summary>
         /// Share of the collateral value that debt may reach before liquidation (Aave v3 WETH: 82.5 to 83 %). Borrowers
@@ -145,7 +145,7 @@ public sealed class CdpLending(CdpLending.Parameters p) : Component
     public Depositors Depositors { get; } = new(p.Depositors);
 
     /// <summary>The protocol's share of bonuses, in collateral.</summary>
-    [Holds("base")] public Lane<Token> Treasury { get; } = Lane.State<Token>();
+    [Balance("base")] public Lane<Token> Treasury { get; } = Lane.State<Token>();
 
     /// <summary>Remaining grace period after a chain halt or a pause.</summary>
     public Lane<Second> Grace { get; } = Lane.State<Second>();
@@ -158,20 +158,20 @@ public sealed class CdpLending(CdpLending.Parameters p) : Component
 
     protected override void Step(in Tick tick, int i)
     {
-        Depositors.Move(tick, Loans, 0, i);
+        Depositors.ProcessFlows(tick, Loans, 0, i);
         var isUp = Loans.Liquidators.Keepers.IsOpen(i);
         Grace[i] = Vec.Select(isUp, Vec.Max(Grace[i] - tick.Seconds, 0), p.SentinelGrace);
         if (Loans.Begin(tick, i))
         {
-            var (context, position) = (Loans.Open(tick, i), default(Position));
-            var (depth, capital) = (Loans.Liquidators.Depth(i), Loans.Liquidators.CapitalLeft(i));
-            while (Loans.Next(ref position, ref context, i))
+            var (context, position) = (Loans.BeginLiquidations(tick, i), default(Position));
+            var (depth, capital) = (Loans.Liquidators.GetExpectedReserves(i), Loans.Liquidators.CapitalLeft(i));
+            while (Loans.MoveToNextLiquidatable(ref position, ref context, i))
             {
                 Liquidate(ref context, ref position, ref capital, depth, i);
             }
 
             Treasury[i] += context.Seized - context.Sold;
-            Loans.Book(context, i);
+            Loans.EndLiquidations(context, i);
         }
 
         Loans.End(tick, 0, i);
@@ -181,11 +181,11 @@ public sealed class CdpLending(CdpLending.Parameters p) : Component
     /// Liquidates as much of a position as the protocol's rules, profitability, capital and block space allow.
     /// </summary>
     private void Liquidate(
-        ref Desk context, ref Position position, ref Vec capital, (Vec Base, Vec Quote) depth, int i)
+        ref LiquidationContext context, ref Position position, ref Vec capital, (Vec Base, Vec Quote) depth, int i)
     {
         var value = position.Collateral * context.Price;
         var isDeep = value * p.LiquidationThreshold <= p.FullCloseHealth * position.Debt;
-        var allowed = position.Under & context.CanAct & (isDeep | (Grace[i] <= 0));
+        var allowed = position.IsLiquidatable & context.CanAct & (isDeep | (Grace[i] <= 0));
         Vec bonus = 1 + p.LiquidationBonus;
         if (p.ToxicStop == ToxicRule.DynamicBonus)
         {
@@ -198,7 +198,7 @@ public sealed class CdpLending(CdpLending.Parameters p) : Component
 
         var closeFactor = Vec.Select(isDeep, p.CloseFactorFull, p.CloseFactor);
         var (maxRepayment, maxSeizure, exhausts) =
-            FixedSpread.Largest(position.Collateral, context.Price, position.Debt, closeFactor, bonus);
+            FixedSpread.ComputeMaxLiquidation(position.Collateral, context.Price, position.Debt, closeFactor, bonus);
 
         // Keepers liquidate only what is profitable and fits their capital and the block space.
         var keeperShare = 1 - p.ProtocolFee * (1 - 1 / bonus);
@@ -207,7 +207,7 @@ public sealed class CdpLending(CdpLending.Parameters p) : Component
         var sellable = FixedSpread.SellableAtProfit(context.Price, bonus * keeperShare / costPerDollar, depth.Base,
             depth.Quote, 1 - Loans.Liquidators.Sales.Fee[i]);
         var byProfit = (sellable - context.Sold) / (maxSeizure * keeperShare);
-        var byBlockSpace = context.Slots * position.Size / position.Debt;
+        var byBlockSpace = context.RemainingBlockCapacity * position.Size / position.Debt;
         var maxShare = Vec.Min(byProfit, Vec.Min(capital / maxRepayment, byBlockSpace));
         var liquidatedShare = Vec.Where(allowed, Vec.Clamp(maxShare, 0, 1));
 
@@ -216,13 +216,13 @@ public sealed class CdpLending(CdpLending.Parameters p) : Component
         var debtRepaid = liquidatedShare * maxRepayment;
         var collateralSeized = liquidatedShare * maxSeizure;
         var badDebt = Vec.Where(exhausts, liquidatedShare * (position.Debt - maxRepayment));
-        context.Late += Vec.Where(position.Under, maxRepayment - debtRepaid);
+        context.Late += Vec.Where(position.IsLiquidatable, maxRepayment - debtRepaid);
         context.Sold += collateralSeized * keeperShare;
         context.Seized += collateralSeized;
         context.Repaid += debtRepaid;
         context.BadDebt += badDebt;
         capital = Vec.Max(capital - debtRepaid, 0);
-        context.Count(liquidatedShare * position.Debt / position.Size);
+        context.RecordLiquidations(liquidatedShare * position.Debt / position.Size);
         position.Collateral = Vec.Select(isFullyClosed, 0, Vec.Max(position.Collateral - collateralSeized, 0));
         position.Debt = Vec.Select(isFullyClosed, 0, Vec.Max(position.Debt - debtRepaid - badDebt, 0));
     }

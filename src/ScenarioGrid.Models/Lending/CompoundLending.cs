@@ -37,7 +37,7 @@ namespace ScenarioGrid.Models.Lending;
 public sealed class CompoundLending(CompoundLending.Parameters p) : Component
 {
     /// <summary>Defaults are Compound v3 USDC on mainnet with WETH.</summary>
-    public sealed record Parameters : IChecked
+    public sealed record Parameters : IConstrainedParameters
     {
         /// <summary>Share of the collateral value that a new loan may reach (WETH 82.5 %, WBTC 70 %, COMP 65 %, UNI
         /// 75 %, LINK 79 %).</summary>
@@ -106,16 +106,16 @@ public sealed class CompoundLending(CompoundLending.Parameters p) : Component
     public Depositors Depositors { get; } = new(p.Depositors);
 
     /// <summary>Collateral seized and not sold yet.</summary>
-    [Holds("base")] [Bounds(0)] public Lane<Token> Inventory { get; } = Lane.Output<Token>(0, Over.Max);
+    [Balance("base")] [Bounds(0)] public Lane<Token> Inventory { get; } = Lane.Output<Token>(0, Aggregation.Max);
 
     /// <summary>Cost basis of the seized collateral: absorbed debt plus credits to the accounts.</summary>
     public Lane<Usd> InventoryCost { get; } = Lane.State<Usd>();
 
     /// <summary>Cumulative proceeds from store front sales.</summary>
-    [Bounds(0)] public Lane<Usd> Recovered { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> Recovered { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Cumulative collateral value in excess of debt that was credited to absorbed accounts.</summary>
-    [Bounds(0)] public Lane<Usd> Credited { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> Credited { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     protected override void Start(in Tick tick, int i)
     {
@@ -125,7 +125,7 @@ public sealed class CompoundLending(CompoundLending.Parameters p) : Component
 
     protected override void Step(in Tick tick, int i)
     {
-        Depositors.Move(tick, Loans, InventoryLoss(i), i);
+        Depositors.ProcessFlows(tick, Loans, InventoryLoss(i), i);
         if (Loans.Begin(tick, i))
         {
             Absorb(tick, i);
@@ -143,17 +143,17 @@ public sealed class CompoundLending(CompoundLending.Parameters p) : Component
     /// </summary>
     private void Absorb(in Tick tick, int i)
     {
-        var (context, position, credits) = (Loans.Open(tick, i), default(Position), Vec.Zero);
-        while (Loans.Next(ref position, ref context, i))
+        var (context, position, credits) = (Loans.BeginLiquidations(tick, i), default(Position), Vec.Zero);
+        while (Loans.MoveToNextLiquidatable(ref position, ref context, i))
         {
             var oracleValue = position.Collateral * context.Price;
 
             // The keeper's margin on buying one position from the store front must pay for the gas.
             var marginPerToken = context.MarketPrice - AskPrice(context.Price, p.LiquidationFactor, p.StoreFront);
             var discount = position.Collateral / position.Debt * position.Size * marginPerToken;
-            var allowed = position.Under & context.CanAct & (discount >= context.GasCost);
-            var share = Vec.Where(allowed, context.Room(position));
-            var (closedDebt, seized) = context.TakeOut(ref position, share);
+            var allowed = position.IsLiquidatable & context.CanAct & (discount >= context.GasCost);
+            var share = Vec.Where(allowed, context.ShareWithinBlockCapacity(position));
+            var (closedDebt, seized) = context.Seize(ref position, share);
             var lost = Vec.Max(closedDebt - seized * context.MarketPrice, 0);
             context.Absorbed += closedDebt - lost;
             context.BadDebt += lost;
@@ -163,9 +163,9 @@ public sealed class CompoundLending(CompoundLending.Parameters p) : Component
         Inventory[i] += context.Seized;
         InventoryCost[i] += context.Absorbed + credits;
         Loans.LoanPool.Deposits[i] += credits;
-        Credited[i] += credits * Loans.Worth(i);
-        Loans.BonusPaid[i] -= credits * Loans.Worth(i);
-        Loans.Book(context, i);
+        Credited[i] += credits * Loans.DebtUnitPrice(i);
+        Loans.BonusPaid[i] -= credits * Loans.DebtUnitPrice(i);
+        Loans.EndLiquidations(context, i);
     }
 
     /// <summary>Sells seized collateral to keepers that can resell it at a profit.</summary>
@@ -174,14 +174,14 @@ public sealed class CompoundLending(CompoundLending.Parameters p) : Component
         var (keepers, pool) = (Loans.Liquidators, Loans.LoanPool);
         var reserves = pool.Waterfall.Fund[i] + pool.Reserve[i] - InventoryCost[i];
         var open = (Inventory[i] > 0) & Loans.IsOpen(i) & (keepers.Sales.IsUp[i] > 0.5)
-            & (reserves * Loans.Worth(i) < p.TargetReserves);
+            & (reserves * Loans.DebtUnitPrice(i) < p.TargetReserves);
         if (open.None)
         {
             return;
         }
 
-        open &= tick.Uniform(Loans.OwnDraw, i) < keepers.Chance(tick, i);
-        var (x, y) = keepers.Depth(i);
+        open &= tick.Uniform(Loans.FirstProtocolDraw, i) < keepers.ActionProbability(tick, i);
+        var (x, y) = keepers.GetExpectedReserves(i);
         Vec gamma = 1 - keepers.Sales.Fee[i], sold = keepers.Sales.Order[i];
         var ask = AskPrice(Loans.Price(i), p.LiquidationFactor, p.StoreFront);
         var outlay = ask * (1 + p.Loans.Liquidators.FlashFee);
@@ -189,7 +189,7 @@ public sealed class CompoundLending(CompoundLending.Parameters p) : Component
         var sellable = FixedSpread.SellableAtProfit(breakEven, 1, x, y, gamma) - sold;
         var capital = Vec.Max(p.Loans.Liquidators.KeeperCapital / keepers.DebtCost(i) - keepers.InFlight[i], 0) / ask;
         var tokens = Vec.Max(Vec.Min(Vec.Min(sellable, capital), Inventory[i]), 0);
-        var profit = ConstantProduct.Out(sold + tokens, x, y, gamma) - ConstantProduct.Out(sold, x, y, gamma)
+        var profit = ConstantProduct.AmountOut(sold + tokens, x, y, gamma) - ConstantProduct.AmountOut(sold, x, y, gamma)
             - tokens * outlay;
         tokens = Vec.Where(open & (profit > keepers.GasCost(i)), tokens);
         var isTraded = tokens > 0;
@@ -197,14 +197,14 @@ public sealed class CompoundLending(CompoundLending.Parameters p) : Component
         var cost = Vec.Where(isTraded, InventoryCost[i] * (tokens / Inventory[i]));
         Inventory[i] -= tokens;
         InventoryCost[i] -= cost;
-        Recovered[i] += paid * Loans.Worth(i);
-        Loans.Resell(tokens, tokens, paid, tokens * outlay + Vec.Where(isTraded, keepers.GasCost(i)), i);
+        Recovered[i] += paid * Loans.DebtUnitPrice(i);
+        Loans.RecordKeeperPurchase(tokens, tokens, paid, tokens * outlay + Vec.Where(isTraded, keepers.GasCost(i)), i);
         pool.Reserve[i] += Vec.Max(paid - cost, 0);
-        Loans.Lose(Vec.Max(cost - paid, 0), i);
+        Loans.RealiseLoss(Vec.Max(cost - paid, 0), i);
 
         // Absorption counted the whole cost as repaid. A sale below the market price leaves a part of it unpaid.
-        var repayableAtMarket = Vec.Min(cost * Loans.Worth(i), tokens * Loans.MarketPrice(i));
-        Loans.BonusPaid[i] += Vec.Max(repayableAtMarket - paid * Loans.Worth(i), 0);
+        var repayableAtMarket = Vec.Min(cost * Loans.DebtUnitPrice(i), tokens * Loans.MarketPrice(i));
+        Loans.BonusPaid[i] += Vec.Max(repayableAtMarket - paid * Loans.DebtUnitPrice(i), 0);
     }
 
     /// <summary>Returns the price that the protocol asks for seized collateral.</summary>

@@ -45,7 +45,7 @@ namespace ScenarioGrid.Models.Lending;
 [Component("liquity-lending", Family.Lending)]
 public sealed class LiquityLending(LiquityLending.Parameters p) : Component
 {
-    private const int CoinDraw = Loans.OwnDraw, RedeemDraw = Loans.OwnDraw + 1;
+    private const int CoinDraw = Loans.FirstProtocolDraw, RedeemDraw = Loans.FirstProtocolDraw + 1;
 
     /// <summary>Natural logarithm of the base rate's decay factor per minute, for a half-life of 12 hours.</summary>
     private static readonly double LogDecay = LaneMath.Log(0.999037758833783);
@@ -53,7 +53,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
     private double _coinPersistence, _coinDeviation, _baseRateDecay, _refillShare;
 
     /// <summary>Defaults are Liquity v1.</summary>
-    public sealed record Parameters : IChecked
+    public sealed record Parameters : IConstrainedParameters
     {
         /// <summary>Collateral ratio below which a position is liquidated (110 %).</summary>
         [Bounds(1.001, 10)] public Quantity<Number> MinimumRatio { get; init; } = new(1.1);
@@ -132,60 +132,60 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
     public readonly record struct PoolState(Vec Coins, Vec Product, Vec Sum);
 
     /// <summary>The stability pool's remaining capacity and running totals for the liquidations of one tick.</summary>
-    private struct Relief
+    private struct StabilityPoolTotals
     {
         /// <summary>Coins in the pool, total debt before liquidations, and the debt of one ordinary position.</summary>
-        public Vec Coins, Debt, Last;
+        public Vec Coins, Debt, PositionSize;
 
         /// <summary>
         /// Coins burned, collateral received by the pool, the pool's loss, debt to redistribute, and collateral left to
         /// owners.
         /// </summary>
-        public Vec Burned, Tokens, Lost, Spread, Claimed;
+        public Vec Burned, Tokens, Lost, Redistributed, Claimed;
     }
 
     public Loans Loans { get; } = new(p.Loans, p.Rules);
 
     /// <summary>Collateral of written-off debt for which no position remained to take it over.</summary>
-    [Holds("base")] public Lane<Token> Treasury { get; } = Lane.State<Token>();
+    [Balance("base")] public Lane<Token> Treasury { get; } = Lane.State<Token>();
 
     /// <summary>Factor by which redistribution has increased the size of each position.</summary>
     public Lane<Number> PositionGrowth { get; } = Lane.State<Number>(1);
 
     /// <summary>Shift added to the stablecoin's log price, for example to model a run.</summary>
-    public Lane<Number> LogShift { get; } = Lane.Dial<Number>(0);
+    public Lane<Number> LogShift { get; } = Lane.StressInput<Number>(0);
 
     /// <summary>Log price of the stablecoin, excluding the shift.</summary>
     public Lane<Number> CoinLog { get; } = Lane.State<Number>();
 
     /// <summary>Price of the stablecoin.</summary>
-    [Bounds(0)] public Lane<UsdPerToken> CoinPrice { get; } = Lane.Output<UsdPerToken>(1, Over.Min);
+    [Bounds(0)] public Lane<UsdPerToken> CoinPrice { get; } = Lane.Output<UsdPerToken>(1, Aggregation.Min);
 
     /// <summary>Coins in the stability pool.</summary>
-    [Reserve] [Holds("usd")] [Bounds(0)] public Lane<Usd> PoolCoins { get; } = Lane.Output<Usd>(0, Over.Min);
+    [Reserve] [Balance("usd")] [Bounds(0)] public Lane<Usd> PoolCoins { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
     /// <summary>Remaining share of an initial deposit in the stability pool.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> PoolProduct { get; } = Lane.Output<Fraction>(1, Over.Final);
+    [Bounds(0, 1)] public Lane<Fraction> PoolProduct { get; } = Lane.Output<Fraction>(1, Aggregation.Final);
 
     /// <summary>Collateral gained per coin initially deposited in the stability pool.</summary>
-    [Bounds(0)] public Lane<Token> PoolSum { get; } = Lane.Output<Token>(0, Over.Final);
+    [Bounds(0)] public Lane<Token> PoolSum { get; } = Lane.Output<Token>(0, Aggregation.Final);
 
     /// <summary>Base rate of the redemption fee.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> BaseRate { get; } = Lane.Output<Fraction>(0, Over.Max);
+    [Bounds(0, 1)] public Lane<Fraction> BaseRate { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>Debt redeemed.</summary>
-    [Bounds(0)] public Lane<Usd> Redeemed { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> Redeemed { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Cumulative fees on new loans. They are added to the debt but not paid out to borrowers.</summary>
-    [Bounds(0)] public Lane<Usd> BorrowingFees { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> BorrowingFees { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
     /// Cumulative debt redistributed to other positions instead of being offset by the stability pool.
     /// </summary>
-    [Bounds(0)] public Lane<Usd> Redistributed { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> Redistributed { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>1 while the system is in recovery mode.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> RecoveryMode { get; } = Lane.Output<Fraction>(0, Over.Mean);
+    [Bounds(0, 1)] public Lane<Fraction> RecoveryMode { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     protected override void Start(in Tick tick, int i)
     {
@@ -194,13 +194,13 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         PoolCoins[i] = p.PoolShare * p.Loans.Borrowers.Debt;
     }
 
-    protected override void Begin(in Tick tick)
+    protected override void BeginTick(in Tick tick)
     {
         double reversion = p.CoinReversion;
         var variance = reversion > 0 ? -LaneMath.Expm1(-2 * reversion * tick.Years) / (2 * reversion) : tick.Years;
         _coinPersistence = LaneMath.Exp(-reversion * tick.Years);
         _coinDeviation = p.CoinVolatility * Math.Sqrt(variance);
-        _baseRateDecay = DecayOf(tick.Seconds);
+        _baseRateDecay = ComputeDecayFactor(tick.Seconds);
         _refillShare = -LaneMath.Expm1(-p.PoolRefill * tick.Years);
     }
 
@@ -215,12 +215,12 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         CoinLog[i] = CoinLog[i] * _coinPersistence + tick.Normal(CoinDraw, i) * _coinDeviation;
         CoinPrice[i] = LaneMath.Exp(CoinLog[i] + LogShift[i]);
         BaseRate[i] *= _baseRateDecay;
-        var (supply, _) = System(i);
+        var (supply, _) = GetSystemTotals(i);
         var deposited = Vec.Where(Loans.Liquidators.Keepers.IsOpen(i),
             Vec.Max(p.PoolShare * supply - PoolCoins[i], 0) * _refillShare);
         PoolCoins[i] += deposited;
         Loans.LoanPool.UsdIn[i] += deposited;
-        RecoveryMode[i] = InRecovery(i).AsOne();
+        RecoveryMode[i] = InRecovery(i).ToIndicator();
         Redeem(tick, supply, i);
         Loans.LoanFee[i] = LoanFee(i);
         Loans.End(tick, 0, i);
@@ -230,11 +230,11 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         Vec.Where(RecoveryMode[i] < 0.5, FeeAt(BaseRate[i], p.FeeFloor, p.BorrowingFeeMax));
 
     /// <summary>Returns the total debt and the value of all collateral at the oracle price.</summary>
-    private (Vec Debt, Vec Value) System(int i) => (Loans.AllDebt(i), Loans.AllCollateral(i) * Loans.OraclePrice[i]);
+    private (Vec Debt, Vec Value) GetSystemTotals(int i) => (Loans.TotalDebt(i), Loans.TotalCollateral(i) * Loans.OraclePrice[i]);
 
     private Mask InRecovery(int i)
     {
-        var (debt, value) = System(i);
+        var (debt, value) = GetSystemTotals(i);
         return (value < debt * p.CriticalRatio) & (debt > 0);
     }
 
@@ -243,14 +243,14 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
     /// </summary>
     private void Liquidate(in Tick tick, int i)
     {
-        var (context, position) = (Loans.Open(tick, i), default(Position));
-        var (debt, value) = System(i);
+        var (context, position) = (Loans.BeginLiquidations(tick, i), default(Position));
+        var (debt, value) = GetSystemTotals(i);
         var last = p.Loans.Borrowers.PositionSize * PositionGrowth[i];
-        var pool = new Relief { Coins = PoolCoins[i], Debt = debt, Last = last };
-        context.Ratio = Vec.Where(InRecovery(i), Vec.Min(value / debt, p.CriticalRatio));
-        var marketRatio = Loans.AllCollateral(i) * context.MarketPrice / debt;
-        context.RatioAtMarket = Vec.Where(marketRatio < p.CriticalRatio, marketRatio);
-        while (Loans.Next(ref position, ref context, i))
+        var pool = new StabilityPoolTotals { Coins = PoolCoins[i], Debt = debt, PositionSize = last };
+        context.RecoveryRatio = Vec.Where(InRecovery(i), Vec.Min(value / debt, p.CriticalRatio));
+        var marketRatio = Loans.TotalCollateral(i) * context.MarketPrice / debt;
+        context.RecoveryRatioAtMarket = Vec.Where(marketRatio < p.CriticalRatio, marketRatio);
+        while (Loans.MoveToNextLiquidatable(ref position, ref context, i))
         {
             position.Size *= position.Number > 1 ? PositionGrowth[i] : 1;
             Liquidate(ref context, ref pool, ref position);
@@ -267,16 +267,16 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
 
         // Collateral that owners can claim is not a loss. Insolvent positions do not offset other owners' losses.
         Loans.BonusPaid[i] += context.Uncovered - pool.Claimed * context.MarketPrice;
-        if ((pool.Spread > 0).Any)
+        if ((pool.Redistributed > 0).Any)
         {
             var tokens = Vec.Max(context.Seized - context.Sold - pool.Tokens - pool.Claimed, 0);
-            Spread(ref context, pool.Spread, tokens, i);
+            Redistribute(ref context, pool.Redistributed, tokens, i);
         }
 
-        Loans.Book(context, i);
+        Loans.EndLiquidations(context, i);
     }
 
-    private void Liquidate(ref Desk context, ref Relief pool, ref Position position)
+    private void Liquidate(ref LiquidationContext context, ref StabilityPoolTotals pool, ref Position position)
     {
         var value = position.Collateral * context.Price;
         var isBelowMinimum = value * (1 / p.MinimumRatio) < position.Debt;
@@ -284,14 +284,14 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         var reward = p.GasCompensation + collateralPerPosition * p.GasShare;
 
         // Positions are indivisible, so a remaining debt of less than 1.5 positions counts as the last position.
-        var remainingDebt = pool.Debt - pool.Burned - pool.Spread;
-        var allowed = position.Under & context.CanAct & (reward >= context.GasCost) & (remainingDebt > 1.5 * pool.Last);
-        var share = Vec.Where(allowed, Vec.Min(context.Room(position), (remainingDebt - pool.Last) / position.Debt));
+        var remainingDebt = pool.Debt - pool.Burned - pool.Redistributed;
+        var allowed = position.IsLiquidatable & context.CanAct & (reward >= context.GasCost) & (remainingDebt > 1.5 * pool.PositionSize);
+        var share = Vec.Where(allowed, Vec.Min(context.ShareWithinBlockCapacity(position), (remainingDebt - pool.PositionSize) / position.Debt));
 
         // Positions above the minimum ratio are liquidated only to the extent that the pool can offset them.
         share = Vec.Select(isBelowMinimum, share, Vec.Where(share > 0, Vec.Min(share, pool.Coins / position.Debt)));
-        var bypassesPool = (context.Ratio > 0) & (value <= position.Debt);
-        var (closedDebt, seized) = context.TakeOut(ref position, share);
+        var bypassesPool = (context.RecoveryRatio > 0) & (value <= position.Debt);
+        var (closedDebt, seized) = context.Seize(ref position, share);
         var forKeeper = seized * p.GasShare;
         var burned = Vec.Where(!bypassesPool, Vec.Min(closedDebt, pool.Coins));
         var surplus = Vec.Max(seized - forKeeper - closedDebt * p.MinimumRatio / context.Price, 0);
@@ -304,16 +304,16 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         pool.Burned += burned;
         pool.Tokens += toPool;
         pool.Claimed += claim;
-        pool.Spread += closedDebt - burned;
+        pool.Redistributed += closedDebt - burned;
     }
 
     /// <summary>
     /// Redistributes debt and collateral to the remaining positions in proportion to their collateral.
     /// </summary>
-    private void Spread(ref Desk context, Vec debt, Vec tokens, int i)
+    private void Redistribute(ref LiquidationContext context, Vec debt, Vec tokens, int i)
     {
         var others = Loans.Borrowers;
-        var (collateral, owed, index) = (Vec.Zero, Vec.Zero, others.Index[i]);
+        var (collateral, owed, index) = (Vec.Zero, Vec.Zero, others.DebtIndex[i]);
         for (var row = 0; row < others.Rows; row++)
         {
             collateral += others.CohortCollateral[row, i];
@@ -362,20 +362,20 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         }
 
         // Per share of the supply redeemed, the fee rises by 1/beta and the coin's price by redemptionImpact.
-        open &= tick.Uniform(RedeemDraw, i) < keepers.Chance(tick, i);
+        open &= tick.Uniform(RedeemDraw, i) < keepers.ActionProbability(tick, i);
         var rise = proceedsPerCoin / p.Beta + p.RedemptionImpact;
         var wanted = Vec.Where(open, Vec.Min(Vec.Min(gap / rise, 1) * supply, keepers.CapitalLeft(i)));
         var profit = wanted * (gap - 0.5 * rise * wanted / supply);
-        var (debt, tokens) = TakeLowest(Vec.Where(profit > keepers.GasCost(i), wanted), i);
+        var (debt, tokens) = RedeemFromLowestRatios(Vec.Where(profit > keepers.GasCost(i), wanted), i);
         var redeemedShare = Vec.Where(debt > 0, debt / supply);
-        var raised = Raised(BaseRate[i], redeemedShare, p.Beta);
+        var raised = RaiseBaseRate(BaseRate[i], redeemedShare, p.Beta);
 
         // The total stands for many small redemptions, so it pays the mean of the fee before and after. The fee is paid
         // in collateral to stakers, who do not sell it.
         var fee = FeeAt(0.5 * (BaseRate[i] + raised), p.FeeFloor, 1);
         var cost = debt * CoinPrice[i] * (1 + p.Loans.Liquidators.FlashFee)
             + Vec.Where(debt > 0, keepers.GasCost(i));
-        Loans.Resell(tokens, tokens * (1 - fee), debt, cost, i);
+        Loans.RecordKeeperPurchase(tokens, tokens * (1 - fee), debt, cost, i);
         Loans.BonusPaid[i] += Vec.Max(tokens * marketPrice - debt, 0);
         Redeemed[i] = debt;
         BaseRate[i] = raised;
@@ -385,10 +385,10 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
     /// <summary>
     /// Removes debt and an equal value of collateral from the non-liquidatable positions with the lowest ratios.
     /// </summary>
-    private (Vec Debt, Vec Tokens) TakeLowest(Vec wanted, int i)
+    private (Vec Debt, Vec Tokens) RedeemFromLowestRatios(Vec wanted, int i)
     {
         var owners = Loans.Borrowers;
-        Vec price = Loans.OraclePrice[i], index = owners.Index[i], left = wanted, tokens = 0;
+        Vec price = Loans.OraclePrice[i], index = owners.DebtIndex[i], left = wanted, tokens = 0;
         for (var row = 0; row < owners.Rows && (left > 0).Any; row++)
         {
             ref Vec collateral = ref owners.CohortCollateral[row, i], scaled = ref owners.CohortDebt[row, i];
@@ -404,7 +404,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         owners.Collateral[i] = Vec.Max(owners.Collateral[i] - tokens, 0);
         owners.BorrowersDebt[i] = Vec.Max(owners.BorrowersDebt[i] - (wanted - left), 0);
         owners.Sort(i);
-        owners.Aim(i);
+        owners.UpdateTriggerPrices(i);
         return (wanted - left, tokens);
     }
 
@@ -421,10 +421,10 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
     }
 
     /// <summary>Returns the factor by which the base rate decays over the given time.</summary>
-    public static double DecayOf(double seconds) => LaneMath.Exp(LogDecay * (seconds / 60));
+    public static double ComputeDecayFactor(double seconds) => LaneMath.Exp(LogDecay * (seconds / 60));
 
     /// <summary>Returns the base rate after a share of the supply is redeemed.</summary>
-    public static Vec Raised(Vec baseRate, Vec share, double beta) => Vec.Min(baseRate + share / beta, 1);
+    public static Vec RaiseBaseRate(Vec baseRate, Vec share, double beta) => Vec.Min(baseRate + share / beta, 1);
 
     /// <summary>Returns the fee rate of a redemption or a loan at a base rate.</summary>
     public static Vec FeeAt(Vec baseRate, double floor, double cap) => Vec.Min(baseRate + floor, cap);

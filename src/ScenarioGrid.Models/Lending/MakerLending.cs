@@ -27,7 +27,7 @@ namespace ScenarioGrid.Models.Lending;
 public sealed class MakerLending(MakerLending.Parameters p) : Component
 {
     /// <summary>Defaults are ETH-A of LIQ-2.0.</summary>
-    public sealed record Parameters : IChecked
+    public sealed record Parameters : IConstrainedParameters
     {
         /// <summary>Collateral ratio below which a vault is liquidated (ETH-A: 150 %).</summary>
         [Bounds(1.001, 10)] public Quantity<Number> LiquidationRatio { get; init; } = new(1.5);
@@ -52,7 +52,7 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component
         public Loans.Parameters Loans { get; init; } = new()
         {
             Borrowers = new() { RatioHigh = new(8) },
-            Liquidators = new() { GasPolicy = KeeperGas.Static },
+            Liquidators = new() { GasPolicy = KeeperGasPolicy.Static },
             LoanPool = new() { InsuranceStart = new(500_000), UtilisationStart = new(0.8), MintCapacity = new(300e6) },
         };
 
@@ -68,15 +68,15 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component
     public Auctions Auctions { get; } = new(p.Auctions, p.Loans.Liquidators);
 
     /// <summary>Cumulative proceeds of auctions.</summary>
-    [Bounds(0)] public Lane<Usd> Recovered { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> Recovered { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Cumulative penalties collected: auction proceeds in excess of the debt.</summary>
-    [Bounds(0)] public Lane<Usd> Surplus { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> Surplus { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
     /// Cumulative collateral returned to vault owners after auctions raised the debt and the penalty.
     /// </summary>
-    [Bounds(0)] public Lane<Token> Returned { get; } = Lane.Output<Token>(0, Over.Final);
+    [Bounds(0)] public Lane<Token> Returned { get; } = Lane.Output<Token>(0, Aggregation.Final);
 
     protected override void Start(in Tick tick, int i) => Loans.Start(tick, i);
 
@@ -84,23 +84,23 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component
     {
         if (Loans.Begin(tick, i))
         {
-            Bark(tick, i);
+            LiquidateVaults(tick, i);
         }
 
         if ((Auctions.AuctionCollateral[i] > 0).Any)
         {
-            Auctions.Proceed(tick, Loans, out var sale, i);
+            Auctions.Advance(tick, Loans, out var sale, i);
             var cost = sale.Paid * (1 + p.Loans.Liquidators.FlashFee) + sale.Gas;
-            Loans.Resell(sale.Taken + sale.Back, sale.Taken, sale.Paid, cost, i);
+            Loans.RecordKeeperPurchase(sale.Taken + sale.Returned, sale.Taken, sale.Paid, cost, i);
 
             // Proceeds above the debt are the penalty, which the owner loses too.
             var debtRepaid = sale.Paid - sale.Surplus;
             Loans.BonusPaid[i] += sale.Taken * Loans.MarketPrice(i) - debtRepaid;
             Loans.LoanPool.Reserve[i] += sale.Surplus;
             Recovered[i] += sale.Paid;
-            Returned[i] += sale.Back;
+            Returned[i] += sale.Returned;
             Surplus[i] += sale.Surplus;
-            Loans.Lose(sale.Lost, i);
+            Loans.RealiseLoss(sale.Lost, i);
         }
 
         if (tick.IsLast)
@@ -114,20 +114,20 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component
     /// <summary>
     /// Seizes unsafe vaults and starts their auctions (Maker's bark), up to the limit on open auctions.
     /// </summary>
-    private void Bark(in Tick tick, int i)
+    private void LiquidateVaults(in Tick tick, int i)
     {
-        var (context, vault, tabs) = (Loans.Open(tick, i), default(Position), Auctions.InAuction[i]);
-        while (Loans.Next(ref vault, ref context, i))
+        var (context, vault, tabs) = (Loans.BeginLiquidations(tick, i), default(Position), Auctions.InAuction[i]);
+        while (Loans.MoveToNextLiquidatable(ref vault, ref context, i))
         {
             var room = Vec.Max(p.Hole - tabs, 0) / (vault.Debt * (1 + p.Penalty));
-            var share = Vec.Where(vault.Under & context.CanAct, Vec.Min(context.Room(vault), room));
-            var (closedDebt, _) = context.TakeOut(ref vault, share);
+            var share = Vec.Where(vault.IsLiquidatable & context.CanAct, Vec.Min(context.ShareWithinBlockCapacity(vault), room));
+            var (closedDebt, _) = context.Seize(ref vault, share);
             context.Absorbed += closedDebt;
             tabs += closedDebt * (1 + p.Penalty);
         }
 
         Loans.BonusPaid[i] -= context.Seized * context.MarketPrice - context.Absorbed;
-        Auctions.Put(Loans, context, p.Penalty, i);
-        Loans.Book(context, i);
+        Auctions.StartAuctions(Loans, context, p.Penalty, i);
+        Loans.EndLiquidations(context, i);
     }
 }

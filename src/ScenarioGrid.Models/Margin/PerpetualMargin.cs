@@ -60,7 +60,7 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
     private double _reactionProbability;
 
     /// <summary>Margin mode, which determines how much of a trader's money backs a position.</summary>
-    public enum Account
+    public enum MarginMode
     {
         /// <summary>Only the margin allocated to the position. The trader can add more after a margin call.</summary>
         Isolated,
@@ -73,10 +73,10 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
     public sealed record Parameters
     {
         /// <summary>Margin mode, which determines how much of a trader's money backs a position.</summary>
-        public Account Architecture { get; init; }
+        public MarginMode Architecture { get; init; }
 
         /// <summary>Number of cohorts of identical positions on each side.</summary>
-        [Bounds(2, 32, Whole = true)] public Quantity<Count> Cohorts { get; init; } = new(16);
+        [Bounds(2, 32, IsInteger = true)] public Quantity<Count> Cohorts { get; init; } = new(16);
 
         /// <summary>Initial value of all long positions, which equals that of all short positions.</summary>
         [Bounds(1e3, 1e12)] public Quantity<Usd> OpenInterest { get; init; } = new(500e6);
@@ -173,11 +173,11 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
     public Accounts Accounts { get; } = new((int)p.Cohorts);
 
     /// <summary>Sell orders that close long positions.</summary>
-    [Loop(nameof(Liquidated), nameof(Waterfall.BadDebt))]
+    [FeedbackLoop(nameof(Liquidated), nameof(Waterfall.BadDebt))]
     public Orders<Token> Sales { get; } = new("router");
 
     /// <summary>Buy orders that close short positions.</summary>
-    [Loop(nameof(Liquidated), nameof(Waterfall.BadDebt))]
+    [FeedbackLoop(nameof(Liquidated), nameof(Waterfall.BadDebt))]
     public Orders<Usd> Purchases { get; } = new("router");
 
     public PriceCheck PriceCheck { get; } = new(p.PriceCheck);
@@ -186,7 +186,7 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
         new(2 * (int)p.Cohorts, p.InitialMargin * p.MaintenanceFraction * p.CallLevel, p.InitialMargin);
 
     /// <summary>Share of the insurance fund that is permanently lost to an external event, such as theft.</summary>
-    public Lane<Fraction> ReserveLoss { get; } = Lane.Dial<Fraction>(0);
+    public Lane<Fraction> ReserveLoss { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Share of the fund lost to external events before this tick.</summary>
     public Lane<Fraction> ReserveLost { get; } = Lane.State<Fraction>();
@@ -195,35 +195,35 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
     public Lane<Token> InFlight { get; } = Lane.State<Token>();
 
     /// <summary>Gas paid for liquidations plus the fund's external losses in this tick.</summary>
-    [Leaves("usd")] public Lane<Usd> Gone { get; } = Lane.State<Usd>();
+    [Outflow("usd")] public Lane<Usd> Outflow { get; } = Lane.State<Usd>();
 
     /// <summary>Margin that traders have posted so far, per dollar of initial positions.</summary>
-    [Bounds(0)] public Lane<Fraction> MarginPerNotional { get; } = Lane.Output<Fraction>(0, Over.Final);
+    [Bounds(0)] public Lane<Fraction> MarginPerNotional { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>
     /// Total capital per dollar of initial positions: traders' margin plus the initial insurance fund and backstop
     /// vault.
     /// </summary>
-    [Bounds(0)] public Lane<Fraction> CapitalPerNotional { get; } = Lane.Output<Fraction>(0, Over.Final);
+    [Bounds(0)] public Lane<Fraction> CapitalPerNotional { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Value of long and short positions liquidated on the venue, at their fill prices.</summary>
-    [Harm(IsLost = false)] [Bounds(0)] public Lane<Usd> Liquidated { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Loss(CountsAsLoss = false)] [Bounds(0)] public Lane<Usd> Liquidated { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Market value of positions below their maintenance margin that were not closed in the tick.</summary>
-    [Bounds(0)] public Lane<Usd> LateLiquidations { get; } = Lane.Output<Usd>(0, Over.Max);
+    [Bounds(0)] public Lane<Usd> LateLiquidations { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Balance of the insurance fund.</summary>
-    [Reserve] [Holds("usd")] [Bounds(0)] public Lane<Usd> InsuranceFund { get; } = Lane.Output<Usd>(0, Over.Min);
+    [Reserve] [Balance("usd")] [Bounds(0)] public Lane<Usd> InsuranceFund { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
     /// <summary>Time during which the insurance fund holds at most 1 % of its initial balance.</summary>
-    [Bounds(0)] public Lane<Second> FundEmptyTime { get; } = Lane.Output<Second>(0, Over.Total);
+    [Bounds(0)] public Lane<Second> FundEmptyTime { get; } = Lane.Output<Second>(0, Aggregation.Total);
 
     /// <summary>Funding rate that longs pay shorts.</summary>
-    public Lane<PerYear> FundingRate { get; } = Lane.Output<PerYear>(0, Over.Mean);
+    public Lane<PerYear> FundingRate { get; } = Lane.Output<PerYear>(0, Aggregation.Mean);
 
     protected override void Start(in Tick tick, int i)
     {
-        var (isCross, margins) = (p.Architecture == Account.Cross, 0.0);
+        var (isCross, margins) = (p.Architecture == MarginMode.Cross, 0.0);
         for (var row = 0; row < 2 * _cohorts; row++)
         {
             var z = Gaussian.Inverse((_cohorts - row % _cohorts - 0.5) / _cohorts);
@@ -241,13 +241,13 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
         MarginPerNotional[i] = margins / p.OpenInterest;
     }
 
-    protected override void Begin(in Tick tick) =>
+    protected override void BeginTick(in Tick tick) =>
         _reactionProbability = p.ReactionDelay > 0 ? -LaneMath.Expm1(-tick.Seconds / p.ReactionDelay) : 1;
 
     protected override void Step(in Tick tick, int i)
     {
         Keepers.GasUsed[i] = Sales.Order[i] = Purchases.Order[i] = Liquidated[i] =
-            LateLiquidations[i] = Accounts.AdlNotional[i] = Gone[i] = 0;
+            LateLiquidations[i] = Accounts.AdlNotional[i] = Outflow[i] = 0;
         PriceCheck.Update(tick, i);
         Accounts.ForcedClosures.Reset(i);
         Settle(i);
@@ -263,16 +263,16 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
         var taken = Vec.Where(level > ReserveLost[i],
             InsuranceFund[i] * ((level - ReserveLost[i]) / (1 - ReserveLost[i])));
         InsuranceFund[i] -= taken;
-        Gone[i] += taken;
+        Outflow[i] += taken;
         ReserveLost[i] = level;
 
-        MarginCalls.Answer(tick, Accounts, Keepers.IsOpen(i), _reactionProbability, i);
+        MarginCalls.MeetCalls(tick, Accounts, Keepers.IsOpen(i), _reactionProbability, i);
         if (Accounts.HasLiquidatable(_maintenance, i).Any)
         {
             Liquidate(tick, i);
         }
 
-        Accounts.Survey(_maintenance, p.OpenInterest, i);
+        Accounts.PublishMeasures(_maintenance, p.OpenInterest, i);
         MarginPerNotional[i] += MarginCalls.MarginAdded[i] * (0.5 / p.OpenInterest);
         CapitalPerNotional[i] = MarginPerNotional[i] + (p.InsuranceStart + p.BackstopStart) * (0.5 / p.OpenInterest);
         if (tick.IsLast)
@@ -312,7 +312,7 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
         }
 
         InFlight[i] = pending;
-        Accounts.Bear(loss, ref InsuranceFund[i], i);
+        Accounts.AllocateLoss(loss, ref InsuranceFund[i], i);
     }
 
     /// <summary>Transfers positions to takers at a fill price and returns the loss in excess of their margin.</summary>
@@ -323,13 +323,13 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
         Vec closed = share * size, fill = closed * price;
         var bankruptcy = -(share * (Accounts.CohortBalance[row, i] - size * funding));
         var delta = PerpetualLiquidation.InsuranceDelta(fill, bankruptcy, p.LiquidationFee);
-        Accounts.HandOver(row, closed, fill - closed * funding, delta, i);
+        Accounts.TransferToTakers(row, closed, fill - closed * funding, delta, i);
         Liquidated[i] += Vec.Abs(fill);
 
         var fee = Vec.Max(delta, 0);
         var gas = Vec.Min(fee, Vec.Abs(fill) * (1 / p.PositionSize) * Keepers.Cost(i));
         InsuranceFund[i] += fee - gas;
-        Gone[i] += gas;
+        Outflow[i] += gas;
         return Vec.Max(-delta, 0);
     }
 
@@ -342,7 +342,7 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
         var blocks = Keepers.Blocks[i];
         var acts = PriceCheck.IsAccepted(i) & Keepers.IsOpen(i) & (Sales.IsUp[i] > 0.5)
             & (Keepers.Cost(i) <= p.LiquidationFee * p.PositionSize)
-            & (tick.Uniform(KeeperDraw, i) < Keepers.Reacting(tick.Seconds, i) * Keepers.Included(blocks, i));
+            & (tick.Uniform(KeeperDraw, i) < Keepers.ReactionProbability(tick.Seconds, i) * Keepers.InclusionProbability(blocks, i));
         var share = 1 - LaneMath.Pow(1 - p.ClosePerBlock, blocks);
 
         // Estimate the money in the fund and the vault that pending orders will not need.
@@ -356,9 +356,9 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
         free = Vec.Max(free, 0);
         Sales.Order[i] = CloseSide(0, acts, share, ref free, i);
         var wanted = CloseSide(_cohorts, acts, share, ref free, i);
-        var quote = Purchases.Pool(i, DepthPoint);
+        var quote = Purchases.EquivalentReserve(i, DepthPoint);
         Purchases.Order[i] = Vec.Where(wanted > 0,
-            ConstantProduct.In(wanted, quote, quote / Sales.Spot[i], 1 - Sales.Fee[i]));
+            ConstantProduct.AmountIn(wanted, quote, quote / Sales.Spot[i], 1 - Sales.Fee[i]));
         Keepers.GasUsed[i] = (Sales.Order[i] + wanted) * Accounts.MarketPrice(i)
             * (p.Keepers.LiquidationGas / p.PositionSize);
     }
@@ -392,10 +392,10 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
 
             var limit = PerpetualLiquidation.FillablePrice(
                 size, size * price, maintenance, equity, maintenance, spread: p.FillSpread);
-            var capacity = RoomUntil(limit, isSale: first == 0, i) - orders;
+            var capacity = CapacityUntilPrice(limit, isSale: first == 0, i) - orders;
             var ordered = Vec.Where(isLiquidatable, Vec.Max(Vec.Min(wanted - adlSizes[k], capacity), 0));
             Accounts.Ordered[first + k, i] = ordered;
-            Accounts.NoteOrder(first + k, ordered + adlSizes[k] > 0, _maintenance, i);
+            Accounts.RecordOrder(first + k, ordered + adlSizes[k] > 0, _maintenance, i);
             orders += ordered;
             var lateTokens = Vec.Max(held - waiting - ordered - adlSizes[k], 0);
             LateLiquidations[i] += Vec.Where(isLiquidatable, lateTokens * Accounts.MarketPrice(i));
@@ -409,12 +409,12 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
     /// <summary>
     /// Returns the tokens that can be sold or bought on the venue before its price reaches the limit.
     /// </summary>
-    private Vec RoomUntil(Vec limit, bool isSale, int i)
+    private Vec CapacityUntilPrice(Vec limit, bool isSale, int i)
     {
         var spot = Sales.Spot[i];
         var root = Vec.Sqrt(spot / Vec.Max(limit, MinLimitRatio * spot));
         return isSale
-            ? Sales.Pool(i, DepthPoint) * (root - 1) / (1 - Sales.Fee[i])
-            : Purchases.Pool(i, DepthPoint) / spot * (1 - root);
+            ? Sales.EquivalentReserve(i, DepthPoint) * (root - 1) / (1 - Sales.Fee[i])
+            : Purchases.EquivalentReserve(i, DepthPoint) / spot * (1 - root);
     }
 }

@@ -101,10 +101,10 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
     public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", fallback: 1);
 
     /// <summary>Pause flag. At 0.5 or above, no position can be opened or closed.</summary>
-    public Lane<Fraction> Halted { get; } = Lane.Dial<Fraction>(0);
+    public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Multiplier applied to the open interest cap.</summary>
-    [Scales("openInterestCap")] public Lane<Number> CapMultiple { get; } = Lane.Dial<Number>(1);
+    [Scales("openInterestCap")] public Lane<Number> CapMultiple { get; } = Lane.StressInput<Number>(1);
 
     /// <summary>Profit that attackers claim on positions that settle at a manipulated price.</summary>
     public Lane<Usd> AttackGain { get; } = Lane.Inbox<Usd>();
@@ -119,13 +119,13 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
     public Lane<Number> Trend { get; } = Lane.State<Number>();
 
     /// <summary>Market price in the previous tick.</summary>
-    public Lane<UsdPerToken> PriceLast { get; } = Lane.State<UsdPerToken>(1);
+    public Lane<UsdPerToken> PreviousPrice { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Capital of the liquidity pool.</summary>
-    [Reserve] [Holds("usd")] [Bounds(0)] public Lane<Usd> Pool { get; } = Lane.Output<Usd>(0, Over.Min);
+    [Reserve] [Balance("usd")] [Bounds(0)] public Lane<Usd> Pool { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
     /// <summary>Net amount that traders paid to the pool in this tick.</summary>
-    [Enters("usd")] public Lane<Usd> Earned { get; } = Lane.State<Usd>();
+    [Inflow("usd")] public Lane<Usd> Earned { get; } = Lane.State<Usd>();
 
     /// <summary>
     /// Maximum open interest per side. A single trader can hold this much after the others have closed.
@@ -136,37 +136,37 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
     [Bounds(0, 0.05)] public Lane<Fraction> Fee { get; } = Lane.Output<Fraction>(p.TradeFee);
 
     /// <summary>Market value of the larger side.</summary>
-    [Bounds(0)] public Lane<Usd> OpenInterest { get; } = Lane.Output<Usd>(0, Over.Mean);
+    [Bounds(0)] public Lane<Usd> OpenInterest { get; } = Lane.Output<Usd>(0, Aggregation.Mean);
 
     /// <summary>
     /// Share of the initial pool that is lost if all positions close at the market price. It is at most 1, and a
     /// negative value is a gain.
     /// </summary>
-    [Called("liquidity providers' loss")]
-    public Lane<Fraction> ProviderLoss { get; } = Lane.Output<Fraction>(0, Over.Final);
+    [DisplayName("liquidity providers' loss")]
+    public Lane<Fraction> ProviderLoss { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Value of the positions that traders requested to open.</summary>
-    [Bounds(0)] public Lane<Usd> Asked { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> Asked { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Share of the requested volume that was rejected because of the caps.</summary>
-    [Called("share of trades rejected")] [MeanOver(nameof(Asked))]
-    [Bounds(0, 1)] public Lane<Fraction> RefusedShare { get; } = Lane.Output<Fraction>(0, Over.Mean);
+    [DisplayName("share of trades rejected")] [MeanOver(nameof(Asked))]
+    [Bounds(0, 1)] public Lane<Fraction> RefusedShare { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Fees that the pool earned.</summary>
-    [Bounds(0)] public Lane<Usd> Fees { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> Fees { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Value that the pool paid to traders who manipulated the price.</summary>
-    [Harm] [Called("value taken by manipulation")]
-    [Bounds(0)] public Lane<Usd> Manipulated { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Loss] [DisplayName("value taken by manipulation")]
+    [Bounds(0)] public Lane<Usd> Manipulated { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
     /// Value that the pool paid to latency arbitrageurs, who saw the market price before the oracle did.
     /// </summary>
-    [Harm] [Called("loss to latency arbitrage")]
-    [Bounds(0)] public Lane<Usd> Sniped { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Loss] [DisplayName("loss to latency arbitrage")]
+    [Bounds(0)] public Lane<Usd> Sniped { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Profits that the pool could not pay.</summary>
-    [Harm] [Bounds(0)] public Lane<Usd> Unpaid { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Loss] [Bounds(0)] public Lane<Usd> Unpaid { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Unpaid profits divided by the sum of the initial pool and the unpaid profits.</summary>
     [Bounds(0, 1)] public Lane<Fraction> Haircut { get; } = Lane.Output<Fraction>();
@@ -174,11 +174,11 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
     protected override void Start(in Tick tick, int i)
     {
         Pool[i] = p.Pool;
-        PriceLast[i] = Valuation.MarketPrice(OraclePrice[i], i);
-        Room[i] = Most(i);
+        PreviousPrice[i] = Valuation.MarketPrice(OraclePrice[i], i);
+        Room[i] = MaxOpenInterest(i);
     }
 
-    protected override void Begin(in Tick tick)
+    protected override void BeginTick(in Tick tick)
     {
         _closedShare = -LaneMath.Expm1(-tick.Seconds / p.HoldingTime);
         _trendDecay = LaneMath.Exp(-tick.Seconds / 86_400);
@@ -188,8 +188,8 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
     {
         var price = OraclePrice[i];
         var marketPrice = Valuation.MarketPrice(price, i);
-        Trend[i] = Trend[i] * _trendDecay + LaneMath.Log(marketPrice / PriceLast[i]);
-        PriceLast[i] = marketPrice;
+        Trend[i] = Trend[i] * _trendDecay + LaneMath.Log(marketPrice / PreviousPrice[i]);
+        PreviousPrice[i] = marketPrice;
         PriceCheck.Update(tick, i);
         ForcedClosures.Reset(i);
         var isOpen = PriceCheck.IsAccepted(i) & (ChainIsUp[i] > 0.5) & (Halted[i] < 0.5);
@@ -201,12 +201,12 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
         Vec paid = 0, rejected = 0;
         for (var side = Long; side <= Short; side++)
         {
-            var isWiped = isOpen & (GainOf(i, side, price) <= Entry[side, i] / -p.Leverage);
-            var marketEquity = GainOf(i, side, marketPrice) + Entry[side, i] / p.Leverage;
+            var isWiped = isOpen & (UncappedProfit(i, side, price) <= Entry[side, i] / -p.Leverage);
+            var marketEquity = UncappedProfit(i, side, marketPrice) + Entry[side, i] / p.Leverage;
             ForcedClosures.Record(Vec.Where(isWiped, Size[side, i] * marketPrice), marketEquity, marketEquity > 0, i);
             paid += Close(i, side, price, Vec.Select(isWiped, 1, Vec.Where(isOpen, _closedShare)));
             var requested = Asked[i] * (side == Long ? longs : 1 - longs);
-            var opened = Vec.Min(requested, RoomOf(i, side));
+            var opened = Vec.Min(requested, RemainingCapacity(i, side));
             rejected += requested - opened;
             Size[side, i] += opened / price;
             Entry[side, i] += opened;
@@ -214,7 +214,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
         }
 
         var arbitrageMargin = Vec.Abs(marketPrice / price - 1) - 2 * p.TradeFee;
-        var arbitrageVolume = Vec.Min(p.InformedVolume * tick.Seconds, Most(i));
+        var arbitrageVolume = Vec.Min(p.InformedVolume * tick.Seconds, MaxOpenInterest(i));
         var arbitrageProfit = Vec.Where(isOpen, arbitrageVolume * Vec.Max(arbitrageMargin, 0));
         RefusedShare[i] = Vec.Where(Asked[i] > 0, Vec.Min(rejected / Asked[i], 1));
         Settle(i, paid, arbitrageProfit);
@@ -224,21 +224,21 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
     /// <summary>Closes a share of one side and returns the traders' profit, which the pool must pay.</summary>
     private Vec Close(int i, int side, Vec price, Vec share)
     {
-        var profit = share * ProfitOf(i, side, price);
+        var profit = share * CappedProfit(i, side, price);
         Fees[i] += share * Size[side, i] * price * p.TradeFee;
         Size[side, i] -= share * Size[side, i];
         Entry[side, i] -= share * Entry[side, i];
         return profit;
     }
 
-    private Vec GainOf(int i, int side, Vec price)
+    private Vec UncappedProfit(int i, int side, Vec price)
     {
         var gain = Size[side, i] * price - Entry[side, i];
         return side == Long ? gain : -gain;
     }
 
-    private Vec ProfitOf(int i, int side, Vec price) =>
-        Vec.Max(GainOf(i, side, price), Entry[side, i] / -p.Leverage);
+    private Vec CappedProfit(int i, int side, Vec price) =>
+        Vec.Max(UncappedProfit(i, side, price), Entry[side, i] / -p.Leverage);
 
     /// <summary>Pays the profits of a tick as far as the pool can, and records what was paid.</summary>
     private void Settle(int i, Vec traderProfit, Vec arbitrageProfit)
@@ -259,15 +259,15 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
     {
         Vec longs = Size[Long, i] * price, shorts = Size[Short, i] * price;
         OpenInterest[i] = Vec.Max(longs, shorts);
-        Room[i] = Most(i);
+        Room[i] = MaxOpenInterest(i);
         Haircut[i] = Unpaid[i] / (Unpaid[i] + p.Pool);
-        var equity = Pool[i] - ProfitOf(i, Long, price) - ProfitOf(i, Short, price);
+        var equity = Pool[i] - CappedProfit(i, Long, price) - CappedProfit(i, Short, price);
         ProviderLoss[i] = 1 - Vec.Max(equity, 0) / p.Pool;
     }
 
-    private Vec Most(int i) => Vec.Min(p.OpenInterestCap * CapMultiple[i], p.ReserveFactor * Pool[i]);
+    private Vec MaxOpenInterest(int i) => Vec.Min(p.OpenInterestCap * CapMultiple[i], p.ReserveFactor * Pool[i]);
 
-    private Vec RoomOf(int i, int side)
+    private Vec RemainingCapacity(int i, int side)
     {
         var underCap = p.OpenInterestCap * CapMultiple[i] - Entry[side, i];
         var underReserve = p.ReserveFactor * Pool[i] - Size[side, i] * OraclePrice[i];

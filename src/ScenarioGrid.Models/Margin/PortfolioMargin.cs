@@ -103,11 +103,11 @@ public sealed class PortfolioMargin : Component
     public OptionAccounts OptionAccounts { get; }
 
     /// <summary>Sell orders with which market makers and liquidators hedge.</summary>
-    [Loop(nameof(Liquidated), nameof(Waterfall.BadDebt))]
+    [FeedbackLoop(nameof(Liquidated), nameof(Waterfall.BadDebt))]
     public Orders<Token> Sales { get; } = new("router");
 
     /// <summary>Buy orders with which market makers and liquidators hedge.</summary>
-    [Loop(nameof(Liquidated), nameof(Waterfall.BadDebt))]
+    [FeedbackLoop(nameof(Liquidated), nameof(Waterfall.BadDebt))]
     public Orders<Usd> Purchases { get; } = new("router");
 
     public PriceCheck PriceCheck { get; }
@@ -118,33 +118,33 @@ public sealed class PortfolioMargin : Component
     public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", fallback: 1);
 
     /// <summary>Pause flag. At 0.5 or above, liquidations stop and market makers cannot trade.</summary>
-    public Lane<Fraction> Halted { get; } = Lane.Dial<Fraction>(0);
+    public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Maintenance margin of each account at its full size, before any liquidation.</summary>
     public Lane<Usd> Maintenance { get; }
 
     /// <summary>Initial equity of the market makers.</summary>
-    public Lane<Usd> MakersStart { get; } = Lane.State<Usd>(1);
+    public Lane<Usd> InitialMakerEquity { get; } = Lane.State<Usd>(1);
 
     /// <summary>Initial collateral plus insurance fund, per dollar of open interest.</summary>
-    [Bounds(0)] public Lane<Fraction> CapitalPerNotional { get; } = Lane.Output<Fraction>(0, Over.Final);
+    [Bounds(0)] public Lane<Fraction> CapitalPerNotional { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Notional value of the positions taken over by liquidators.</summary>
-    [Harm(IsLost = false)] [Bounds(0)] public Lane<Usd> Liquidated { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Loss(CountsAsLoss = false)] [Bounds(0)] public Lane<Usd> Liquidated { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Share of the market makers' positions taken over by liquidators.</summary>
-    [Called("share of makers closed")]
-    [Bounds(0, 1)] public Lane<Fraction> MakersClosed { get; } = Lane.Output<Fraction>(0, Over.Final);
+    [DisplayName("share of makers closed")]
+    [Bounds(0, 1)] public Lane<Fraction> MakersClosed { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Share of their initial equity that market makers have lost. A negative value is a profit.</summary>
-    [Called("loss of makers")]
-    public Lane<Fraction> MakersLoss { get; } = Lane.Output<Fraction>(0, Over.Final);
+    [DisplayName("loss of makers")]
+    public Lane<Fraction> MakersLoss { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Uninsured bad debt as a share of the initial collateral plus insurance fund.</summary>
     [Bounds(0, 1)] public Lane<Fraction> Haircut { get; } = Lane.Output<Fraction>();
 
     /// <summary>Net value bought or sold as a hedge.</summary>
-    [Bounds(0)] public Lane<Usd> HedgeFlow { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> HedgeFlow { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     protected override void Start(in Tick tick, int i)
     {
@@ -162,15 +162,15 @@ public sealed class PortfolioMargin : Component
             makers += a < _levels ? collateral[a] : 0;
         }
 
-        MakersStart[i] = Vec.Max(makers, 1);
+        InitialMakerEquity[i] = Vec.Max(makers, 1);
         CapitalPerNotional[i] = capital / _p.Traders.OpenInterest;
     }
 
-    protected override void Begin(in Tick tick)
+    protected override void BeginTick(in Tick tick)
     {
         Book.Begin(tick);
-        _isMarginUpdateDue = tick.Ends(_p.RiskInterval);
-        _isHedgeDue = tick.Ends(_p.MakerInterval);
+        _isMarginUpdateDue = tick.CompletesInterval(_p.RiskInterval);
+        _isHedgeDue = tick.CompletesInterval(_p.MakerInterval);
         _writeOffEquity = tick.IsLast ? 0 : double.NegativeInfinity;
         Margin.Begin(Book);
     }
@@ -184,7 +184,7 @@ public sealed class PortfolioMargin : Component
         OptionAccounts.Mark(i, Book);
         if (_isMarginUpdateDue)
         {
-            Ask(i, stackalloc Vec[Maintenance.Rows]);
+            UpdateMargins(i, stackalloc Vec[Maintenance.Rows]);
         }
 
         var isOpen = PriceCheck.IsAccepted(i) & (ChainIsUp[i] > 0.5) & (Halted[i] < 0.5) & (Sales.IsUp[i] > 0.5);
@@ -193,7 +193,7 @@ public sealed class PortfolioMargin : Component
         Sales.Send(i, -flow);
         Purchases.Send(i, flow * Purchases.Spot[i]);
         HedgeFlow[i] = Vec.Abs(flow) * OptionAccounts.MarketPrice(i);
-        OptionAccounts.Report(i);
+        OptionAccounts.PublishFund(i);
         var lost = OptionAccounts.Waterfall.BadDebt[i] - OptionAccounts.Waterfall.InsuranceDraw[i];
         Haircut[i] = Vec.Clamp(lost / (CapitalPerNotional[i] * _p.Traders.OpenInterest), 0, 1);
         var makers = Vec.Zero;
@@ -202,7 +202,7 @@ public sealed class PortfolioMargin : Component
             makers += OptionAccounts.MarketEquity(i, a);
         }
 
-        MakersLoss[i] = 1 - makers / MakersStart[i];
+        MakersLoss[i] = 1 - makers / InitialMakerEquity[i];
     }
 
     /// <summary>
@@ -218,7 +218,7 @@ public sealed class PortfolioMargin : Component
 
         Span<Vec> cashMargin = stackalloc Vec[collateral.Length];
         Span<Vec> initial = stackalloc Vec[collateral.Length];
-        Ask(i, cashMargin);
+        UpdateMargins(i, cashMargin);
         cashMargin.CopyTo(initial);
 
         // Token collateral changes the margin that it must cover, so the amount is found by fixed-point iteration.
@@ -235,13 +235,13 @@ public sealed class PortfolioMargin : Component
 
             if (dependsOnCollateral)
             {
-                Ask(i, initial);
+                UpdateMargins(i, initial);
             }
         }
     }
 
     /// <summary>Computes the initial and the maintenance margin of every account before any liquidation.</summary>
-    private void Ask(int i, Span<Vec> initial)
+    private void UpdateMargins(int i, Span<Vec> initial)
     {
         Span<Vec> maintenance = stackalloc Vec[initial.Length];
         ComputeMargins(i, OptionAccounts.OraclePrice[i], initial, maintenance);
@@ -263,14 +263,14 @@ public sealed class PortfolioMargin : Component
             perpetuals[k] = OptionAccounts.Perpetuals[k, i];
         }
 
-        var unit = OptionAccounts.Unit[i];
+        var unit = OptionAccounts.TokensPerInitialDollar[i];
         Span<Vec> tokens = stackalloc Vec[initial.Length];
         for (var a = 0; a < tokens.Length; a++)
         {
             tokens[a] = OptionAccounts.Tokens[a, i] / unit;
         }
 
-        Margin.Ask(Book, i, price, new MarginPositions(_traders.Options, perpetuals, tokens), initial, maintenance);
+        Margin.ComputeMargins(Book, i, price, new MarginPositions(_traders.Options, perpetuals, tokens), initial, maintenance);
         for (var a = 0; a < initial.Length; a++)
         {
             initial[a] *= unit;
@@ -299,15 +299,15 @@ public sealed class PortfolioMargin : Component
 
         ref var hedge = ref OptionAccounts.Perpetuals[_traders.Hedger, i];
         var change = Vec.Where(isOpen, -OptionAccounts.OptionDelta[0, i] - hedge);
-        var bought = change * OptionAccounts.Unit[i] * remainingShare;
-        var cost = CostOf(i, bought);
+        var bought = change * OptionAccounts.TokensPerInitialDollar[i] * remainingShare;
+        var cost = TradingCostRate(i, bought);
         hedge += change;
         for (var a = first; a < first + _levels; a++)
         {
-            var tokens = change * OptionAccounts.Unit[i] * OptionAccounts.Share[a, i];
+            var tokens = change * OptionAccounts.TokensPerInitialDollar[i] * OptionAccounts.Share[a, i];
             var paid = (tokens + Vec.Abs(tokens) * cost) * OptionAccounts.MarketPrice(i);
             OptionAccounts.Balance[a, i] -= paid;
-            OptionAccounts.Outside[i] += paid;
+            OptionAccounts.CounterpartyBalance[i] += paid;
         }
 
         return bought;
@@ -316,10 +316,10 @@ public sealed class PortfolioMargin : Component
     /// <summary>
     /// Returns the cost of a trade on the venues as a share of the price: the fee plus the average price impact.
     /// </summary>
-    private Vec CostOf(int i, Vec tokens)
+    private Vec TradingCostRate(int i, Vec tokens)
     {
         var size = Vec.Abs(tokens);
-        return Sales.Fee[i] + Vec.Where(size > 0, size / (Sales.Pool(i, DepthPoint) + size));
+        return Sales.Fee[i] + Vec.Where(size > 0, size / (Sales.EquivalentReserve(i, DepthPoint) + size));
     }
 
     /// <summary>Transfers a share of every account below its maintenance margin to liquidators.</summary>
@@ -333,7 +333,7 @@ public sealed class PortfolioMargin : Component
         {
             var (equity, kind, share) = (OptionAccounts.Equity(i, a), a / _levels, OptionAccounts.Share[a, i]);
             var needed = share * Maintenance[a, i];
-            var taken = Margin.Takes(i, equity, needed, _p.Discount * needed, share * _traders.Size(kind));
+            var taken = Margin.GetLiquidationShare(i, equity, needed, _p.Discount * needed, share * _traders.Size(kind));
             var isWrittenOff = OptionAccounts.MarketEquity(i, a) < _writeOffEquity;
             slices[a] = Vec.Select(isWrittenOff, 1, Vec.Where(isOpen & (share > 1e-6), pace * taken));
             isLiquidating |= (slices[a] > 0).Any;
@@ -348,7 +348,7 @@ public sealed class PortfolioMargin : Component
 
         Span<Vec> marketMaintenance = stackalloc Vec[Maintenance.Rows];
         ComputeMarketMaintenance(i, marketMaintenance);
-        var cost = CostOf(i, flow) * OptionAccounts.MarketPrice(i);
+        var cost = TradingCostRate(i, flow) * OptionAccounts.MarketPrice(i);
         var loss = Vec.Zero;
         for (var a = 0; a < slices.Length; a++)
         {
@@ -358,7 +358,7 @@ public sealed class PortfolioMargin : Component
             }
         }
 
-        return (loss > 0).Any ? flow + OptionAccounts.Bear(i, loss, Liquidated[i]) : flow;
+        return (loss > 0).Any ? flow + OptionAccounts.AllocateLoss(i, loss, Liquidated[i]) : flow;
     }
 
     /// <summary>
@@ -374,13 +374,13 @@ public sealed class PortfolioMargin : Component
         var valueToBidder = marketEquity - discount - Vec.Abs(OptionAccounts.Delta(i, account)) * cost;
         var bid = slice * Vec.Min(valueToBidder, openingPrice);
 
-        var marketValue = slice * share * _traders.Size(kind) * OptionAccounts.Unit[i] * OptionAccounts.MarketPrice(i);
+        var marketValue = slice * share * _traders.Size(kind) * OptionAccounts.TokensPerInitialDollar[i] * OptionAccounts.MarketPrice(i);
         var isHealthyAtMarket = marketEquity >= share * marketMaintenance;
         ForcedClosures.Record(marketValue, slice * marketEquity - Vec.Max(bid, 0), isHealthyAtMarket, i);
 
         var transferred = slice * OptionAccounts.Balance[account, i];
         OptionAccounts.Balance[account, i] += Vec.Max(bid, 0) - transferred;
-        OptionAccounts.Outside[i] += transferred - bid;
+        OptionAccounts.CounterpartyBalance[i] += transferred - bid;
         Liquidated[i] += slice * share * _traders.Size(kind);
         MakersClosed[i] = Vec.Min(MakersClosed[i] + (kind == 0 ? slice * share / _levels : 0), 1);
         OptionAccounts.Share[account, i] -= slice * share;

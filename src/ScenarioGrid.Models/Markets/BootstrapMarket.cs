@@ -87,7 +87,7 @@ public sealed class BootstrapMarket(BootstrapMarket.Parameters p) : Market(new(p
 
     protected override void Start(in Tick tick, int i) => MarketPrice.Start(i, RecordedBars.Risk);
 
-    protected override void Begin(in Tick tick)
+    protected override void BeginTick(in Tick tick)
     {
         MarketPrice.Begin(tick, RecordedBars.Risk);
         RecordedBars.Begin(tick, 0);
@@ -101,12 +101,12 @@ public sealed class BootstrapMarket(BootstrapMarket.Parameters p) : Market(new(p
 
     protected override void Step(in Tick tick, int i)
     {
-        for (var number = 0; number < RecordedBars.Due; number++)
+        for (var number = 0; number < RecordedBars.BarsDue; number++)
         {
-            RecordedBars.Enter(tick, i, number, NextBar(tick, i, RecordedBars.Bar[i], number));
+            RecordedBars.StartBar(tick, i, number, NextBar(tick, i, RecordedBars.Bar[i], number));
         }
 
-        var (x, v, z) = MarketPrice.Before(tick, i);
+        var (x, v, z) = MarketPrice.BeginStep(tick, i);
         MarketPrice.Publish(tick, i, x - v * (_mean + v * _convexity) + RecordedBars.Move(i, v, z), z);
         MarketPrice.VarianceNow[i] = MarketPrice.Variance[i];
     }
@@ -128,6 +128,6 @@ public sealed class BootstrapMarket(BootstrapMarket.Parameters p) : Market(new(p
         return p.Match >= 1
             ? anyBar
             : Vec.Select(bar < 0, anyBar,
-                Series.Order.After(Vec.Max(bar, 0), uniform, (int)(0.5 * p.Match * count)));
+                Series.VolatilityRanking.DrawNextBar(Vec.Max(bar, 0), uniform, (int)(0.5 * p.Match * count)));
     }
 }

@@ -25,7 +25,7 @@ namespace ScenarioGrid.Models.Markets;
 [Component("gbm-market", Family.Markets)]
 public sealed class GbmMarket(GbmMarket.Parameters p) : Market(new(p.Market))
 {
-    private readonly OwnRisk _risk = new(p.Volatility * p.Volatility, p.Volatility * p.Volatility / 2);
+    private readonly ProcessRisk _risk = new(p.Volatility * p.Volatility, p.Volatility * p.Volatility / 2);
 
     private double _deviation;
 
@@ -42,7 +42,7 @@ public sealed class GbmMarket(GbmMarket.Parameters p) : Market(new(p.Market))
 
     protected override void Start(in Tick tick, int i) => MarketPrice.Start(i, _risk);
 
-    protected override void Begin(in Tick tick)
+    protected override void BeginTick(in Tick tick)
     {
         MarketPrice.Begin(tick, _risk);
         _deviation = p.Volatility * Math.Sqrt(tick.Years);
@@ -50,7 +50,7 @@ public sealed class GbmMarket(GbmMarket.Parameters p) : Market(new(p.Market))
 
     protected override void Step(in Tick tick, int i)
     {
-        var (x, v, z) = MarketPrice.Before(tick, i);
+        var (x, v, z) = MarketPrice.BeginStep(tick, i);
         MarketPrice.Publish(tick, i, x + v * _deviation * z, z);
     }
 }

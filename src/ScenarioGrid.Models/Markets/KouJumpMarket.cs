@@ -34,7 +34,7 @@ public sealed class KouJumpMarket(KouJumpMarket.Parameters p) : Market(new(p.Mar
     private const int JumpStreams = 1000;
     private const double Tiny = 1e-300;
 
-    private readonly OwnRisk _risk = ComputeRisk(p);
+    private readonly ProcessRisk _risk = ComputeRisk(p);
 
     private double _deviation, _count;
 
@@ -68,7 +68,7 @@ public sealed class KouJumpMarket(KouJumpMarket.Parameters p) : Market(new(p.Mar
 
     protected override void Start(in Tick tick, int i) => MarketPrice.Start(i, _risk);
 
-    protected override void Begin(in Tick tick)
+    protected override void BeginTick(in Tick tick)
     {
         MarketPrice.Begin(tick, _risk);
         (_deviation, _count) = (p.Volatility * Math.Sqrt(tick.Years), p.JumpIntensity * tick.Years);
@@ -76,8 +76,8 @@ public sealed class KouJumpMarket(KouJumpMarket.Parameters p) : Market(new(p.Mar
 
     protected override void Step(in Tick tick, int i)
     {
-        var (x, v, z) = MarketPrice.Before(tick, i);
-        var n = _count > 0 ? NormalJumps.Together(tick, i, _count * v * v) : 0;
+        var (x, v, z) = MarketPrice.BeginStep(tick, i);
+        var n = _count > 0 ? NormalJumps.DrawSharedCount(tick, i, _count * v * v) : 0;
         Vec jumps = 0;
         for (var jump = 0; (n > jump).Any; jump++)
         {
@@ -98,7 +98,7 @@ public sealed class KouJumpMarket(KouJumpMarket.Parameters p) : Market(new(p.Mar
         return Vec.Select(isDown, 1 / p.DownRate, -1 / p.UpRate) * LaneMath.Log(Vec.Max(tail, Tiny));
     }
 
-    private static OwnRisk ComputeRisk(Parameters p)
+    private static ProcessRisk ComputeRisk(Parameters p)
     {
         double q = 1 - p.UpShare, up = 1 / p.UpRate, down = 1 / p.DownRate, diffusion = p.Volatility * p.Volatility;
         return new(diffusion + 2 * p.JumpIntensity * (p.UpShare * up * up + q * down * down),

@@ -27,7 +27,7 @@ namespace ScenarioGrid.Models.Markets;
 public sealed class MertonJumpMarket(MertonJumpMarket.Parameters p) : Market(new(p.Market))
 {
     private readonly NormalJumps _jumps = new(p.JumpMean, p.JumpVolatility);
-    private readonly OwnRisk _risk = ComputeRisk(p, new(p.JumpMean, p.JumpVolatility));
+    private readonly ProcessRisk _risk = ComputeRisk(p, new(p.JumpMean, p.JumpVolatility));
 
     private double _deviation, _count;
 
@@ -62,7 +62,7 @@ public sealed class MertonJumpMarket(MertonJumpMarket.Parameters p) : Market(new
 
     protected override void Start(in Tick tick, int i) => MarketPrice.Start(i, _risk);
 
-    protected override void Begin(in Tick tick)
+    protected override void BeginTick(in Tick tick)
     {
         MarketPrice.Begin(tick, _risk);
         (_deviation, _count) = (p.Volatility * Math.Sqrt(tick.Years), p.JumpIntensity * tick.Years);
@@ -70,12 +70,12 @@ public sealed class MertonJumpMarket(MertonJumpMarket.Parameters p) : Market(new
 
     protected override void Step(in Tick tick, int i)
     {
-        var (x, v, z) = MarketPrice.Before(tick, i);
-        var n = _count > 0 ? NormalJumps.Together(tick, i, _count * v * v) : 0;
-        MarketPrice.Publish(tick, i, x + _jumps.Return(v * _deviation, n, z), z);
+        var (x, v, z) = MarketPrice.BeginStep(tick, i);
+        var n = _count > 0 ? NormalJumps.DrawSharedCount(tick, i, _count * v * v) : 0;
+        MarketPrice.Publish(tick, i, x + _jumps.LogReturn(v * _deviation, n, z), z);
     }
 
-    private static OwnRisk ComputeRisk(Parameters p, NormalJumps jumps) => new(
+    private static ProcessRisk ComputeRisk(Parameters p, NormalJumps jumps) => new(
         p.Volatility * p.Volatility + p.JumpIntensity * jumps.Variance,
         p.Volatility * p.Volatility / 2 + p.JumpIntensity * jumps.Growth);
 }

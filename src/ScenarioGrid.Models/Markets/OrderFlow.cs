@@ -52,11 +52,11 @@ public sealed class OrderFlow(OrderFlow.Parameters p) : Component
         [Bounds(0, 10)] public Quantity<Number> Panic { get; init; } = new(0.5);
 
         /// <summary>Parameters of the traders' order sizes and arrival times.</summary>
-        public UserParameters Users { get; init; } = new();
+        public NoiseTraderParameters Users { get; init; } = new();
     }
 
     /// <summary>The noise traders that send the orders.</summary>
-    public Users Users { get; } = new(p.Users);
+    public NoiseTraders Users { get; } = new(p.Users);
 
     /// <summary>Market price.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price");
@@ -91,29 +91,29 @@ public sealed class OrderFlow(OrderFlow.Parameters p) : Component
     /// <summary>
     /// Market prices one and two ticks ago. The fills that the router reports now belong to orders sent two ticks ago.
     /// </summary>
-    public Lane<UsdPerToken> PricesBefore { get; } = Lane.State<UsdPerToken>(rows: 2);
+    public Lane<UsdPerToken> PreviousPrices { get; } = Lane.State<UsdPerToken>(rows: 2);
 
     /// <summary>Value of the orders that the traders send.</summary>
-    [Bounds(0)] public Lane<Usd> Wanted { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> Wanted { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Value of the orders that were filled.</summary>
-    [Bounds(0)] public Lane<Usd> Traded { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> Traded { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>
     /// Execution cost of the trades relative to the market price, from fees, slippage and stale venue prices. It is
     /// negative if stale prices favoured the traders.
     /// </summary>
-    public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Over.Total);
+    public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
-    protected override void Start(in Tick tick, int i) => PricesBefore[0, i] = PricesBefore[1, i] = MarketPrice[i];
+    protected override void Start(in Tick tick, int i) => PreviousPrices[0, i] = PreviousPrices[1, i] = MarketPrice[i];
 
-    protected override void Begin(in Tick tick) => Users.Begin(tick, 0.5 * p.Liquidity, 0.5 * p.Volume * tick.Seconds);
+    protected override void BeginTick(in Tick tick) => Users.Begin(tick, 0.5 * p.Liquidity, 0.5 * p.Volume * tick.Seconds);
 
     protected override void Step(in Tick tick, int i)
     {
         Settle(i);
         var imbalance = Vec.Clamp(p.Lean + p.Panic * Drawdown[i], -1.0, 1);
-        var trades = Users.Ask(tick, i, !default(Mask), MarketVolatility[i], out var bought, out var sold, imbalance);
+        var trades = Users.DrawOrders(tick, i, !default(Mask), MarketVolatility[i], out var bought, out var sold, imbalance);
         GasUsed[i] = trades * p.TradeGas;
         Buy[i] = bought;
         Sell[i] = sold / MarketPrice[i];
@@ -123,8 +123,8 @@ public sealed class OrderFlow(OrderFlow.Parameters p) : Component
     /// <summary>Records the volume and cost of the fills of earlier orders.</summary>
     private void Settle(int i)
     {
-        var price = PricesBefore[1, i];
-        (PricesBefore[1, i], PricesBefore[0, i]) = (PricesBefore[0, i], MarketPrice[i]);
+        var price = PreviousPrices[1, i];
+        (PreviousPrices[1, i], PreviousPrices[0, i]) = (PreviousPrices[0, i], MarketPrice[i]);
         Vec soldValue = SoldBase[i] * price, spent = SpentQuote[i];
         Traded[i] = soldValue + spent;
         Cost[i] = soldValue - Proceeds[i] + spent - BoughtBase[i] * price;

@@ -5,7 +5,7 @@ using ScenarioGrid.Models.Parts.Prices;
 namespace ScenarioGrid.Models.Markets;
 
 /// <summary>The type of backing of a pegged token.</summary>
-public enum PegSupport
+public enum PegBackingType
 {
     /// <summary>A reserve that redeems tokens at par until it is empty.</summary>
     Reserve,
@@ -126,7 +126,7 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
         [Bounds(0, 1)] public Quantity<Fraction> BridgedShare { get; init; } = new(1);
 
         /// <summary>Type of backing of the token.</summary>
-        public PegSupport Support { get; init; } = PegSupport.Reserve;
+        public PegBackingType Support { get; init; } = PegBackingType.Reserve;
 
         /// <summary>Initial price of the seigniorage token. The default is LUNA on 7 May 2022 (unverified).</summary>
         [Bounds(1e-9, 1e9)] public Quantity<UsdPerToken> SisterPriceStart { get; init; } = new(77);
@@ -169,64 +169,64 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     public Lane<Fraction> BridgeBacking { get; } = Lane.Input<Fraction>("bridge.knownBacking", fallback: 1);
 
     /// <summary>Share of the initial reserve that is lost or inaccessible.</summary>
-    public Lane<Fraction> ReserveLoss { get; } = Lane.Dial<Fraction>(0);
+    public Lane<Fraction> ReserveLoss { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Tokens that exiting holders sell in this tick.</summary>
-    public Lane<Token> Sell { get; } = Lane.Push<Token>("venue.sell", Over.Total);
+    public Lane<Token> Sell { get; } = Lane.Push<Token>("venue.sell", Aggregation.Total);
 
     /// <summary>Tokens whose holders have not requested redemption.</summary>
-    [Holds("base")] public Lane<Token> Holders { get; } = Lane.State<Token>(p.Supply);
+    [Balance("base")] public Lane<Token> Holders { get; } = Lane.State<Token>(p.Supply);
 
     /// <summary>Tokens waiting for redemption.</summary>
-    [Holds("base")] [Bounds(0)] public Lane<Token> Queue { get; } = Lane.Output<Token>(0, Over.Max);
+    [Balance("base")] [Bounds(0)] public Lane<Token> Queue { get; } = Lane.Output<Token>(0, Aggregation.Max);
 
     /// <summary>Tokens redeemed in the tick.</summary>
-    [Leaves("base")] [Bounds(0)] public Lane<Token> Redeemed { get; } = Lane.Output<Token>(0, Over.Total);
+    [Outflow("base")] [Bounds(0)] public Lane<Token> Redeemed { get; } = Lane.Output<Token>(0, Aggregation.Total);
 
     /// <summary>Tokens outstanding, those in the queue included.</summary>
-    [Bounds(0)] public Lane<Token> Supply { get; } = Lane.Output<Token>(0, Over.Final);
+    [Bounds(0)] public Lane<Token> Supply { get; } = Lane.Output<Token>(0, Aggregation.Final);
 
     /// <summary>Reserve in tokens at par.</summary>
     public Lane<Token> Reserve { get; } = Lane.State<Token>(p.Supply * p.ReserveRatio);
 
     /// <summary>Price of the underlying at the start.</summary>
-    public Lane<UsdPerToken> UnderlyingStart { get; } = Lane.State<UsdPerToken>();
+    public Lane<UsdPerToken> InitialUnderlyingPrice { get; } = Lane.State<UsdPerToken>();
 
     /// <summary>Log of the ratio of par to its initial value, in the previous tick.</summary>
     public Lane<Number> LogPar { get; } = Lane.State<Number>();
 
     /// <summary>Price divided by par. Its minimum measures the depth of a depeg.</summary>
-    [Bounds(0)] public Lane<Number> PegRatio { get; } = Lane.Output<Number>(1, Over.Min);
+    [Bounds(0)] public Lane<Number> PegRatio { get; } = Lane.Output<Number>(1, Aggregation.Min);
 
     /// <summary>Share of the outstanding tokens that is waiting for redemption.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> Run { get; } = Lane.Output<Fraction>(0, Over.Max);
+    [Bounds(0, 1)] public Lane<Fraction> Run { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>Backing per outstanding token, as a share of par; at most 1.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> Backing { get; } = Lane.Output<Fraction>(1, Over.Min);
+    [Bounds(0, 1)] public Lane<Fraction> Backing { get; } = Lane.Output<Fraction>(1, Aggregation.Min);
 
     /// <summary>Time during which the discount to par exceeds the run threshold.</summary>
-    [Bounds(0)] public Lane<Second> DepegTime { get; } = Lane.Output<Second>(0, Over.Total);
+    [Bounds(0)] public Lane<Second> DepegTime { get; } = Lane.Output<Second>(0, Aggregation.Total);
 
     /// <summary>Price of the seigniorage token. With reserve backing, it stays at its initial value.</summary>
-    [Bounds(0)] public Lane<UsdPerToken> SisterPrice { get; } = Lane.Output<UsdPerToken>(0, Over.Final);
+    [Bounds(0)] public Lane<UsdPerToken> SisterPrice { get; } = Lane.Output<UsdPerToken>(0, Aggregation.Final);
 
     /// <summary>Outstanding supply of the seigniorage token.</summary>
-    [Holds("sister")] [Bounds(0)] public Lane<Token> SisterSupply { get; } = Lane.Output<Token>(0, Over.Final);
+    [Balance("sister")] [Bounds(0)] public Lane<Token> SisterSupply { get; } = Lane.Output<Token>(0, Aggregation.Final);
 
     /// <summary>Seigniorage tokens minted in this tick.</summary>
-    [Enters("sister")] public Lane<Token> Minted { get; } = Lane.State<Token>();
+    [Inflow("sister")] public Lane<Token> Minted { get; } = Lane.State<Token>();
 
-    private OwnRisk Risk => new(p.PegVolatility * p.PegVolatility + p.JumpIntensity * _jumps.Variance);
+    private ProcessRisk Risk => new(p.PegVolatility * p.PegVolatility + p.JumpIntensity * _jumps.Variance);
 
     protected override void Start(in Tick tick, int i)
     {
         MarketPrice.Start(i, Risk);
         (Supply[i], SisterPrice[i], SisterSupply[i]) = (p.Supply, p.SisterPriceStart, p.SisterSupplyStart);
-        (UnderlyingStart[i], PegRatio[i]) = (UnderlyingPrice[i], p.Market.Spot / p.Par);
-        Backing[i] = ComputeBacking(i, p.Par * UnderlyingPrice[i] / UnderlyingStart[i]);
+        (InitialUnderlyingPrice[i], PegRatio[i]) = (UnderlyingPrice[i], p.Market.Spot / p.Par);
+        Backing[i] = ComputeBacking(i, p.Par * UnderlyingPrice[i] / InitialUnderlyingPrice[i]);
     }
 
-    protected override void Begin(in Tick tick)
+    protected override void BeginTick(in Tick tick)
     {
         MarketPrice.Begin(tick, Risk);
         (_years, _sqrtYears) = (tick.Years, Math.Sqrt(tick.Years));
@@ -234,14 +234,14 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
 
     protected override void Step(in Tick tick, int i)
     {
-        var par = p.Par * UnderlyingPrice[i] / UnderlyingStart[i];
+        var par = p.Par * UnderlyingPrice[i] / InitialUnderlyingPrice[i];
         var pressure = ProcessExits(tick, i, par);
         var reversion = p.PegReversion * _years * (1 - Run[i]);
         var reverted = -LaneMath.Expm1(-reversion);
 
         // For tiny a, the quotient (1 - exp(-2a))/(2a) loses precision, so use its approximation 1 - a.
         var varianceShare = Vec.Select(reversion < 1e-8, 1 - reversion, reverted * (2 - reverted) / (2 * reversion));
-        var (x, v, z) = MarketPrice.Before(tick, i);
+        var (x, v, z) = MarketPrice.BeginStep(tick, i);
         x += pressure;
         var gap = LaneMath.Log(Vec.Max(Backing[i], MinValue)) - (x + _logStart - LogPar[i]);
         x += gap * reverted + v * (p.PegVolatility * _sqrtYears) * Vec.Sqrt(varianceShare) * z;
@@ -264,7 +264,7 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
         var sold = Sell[i] = p.SellShare * exiting;
         var requested = Queue[i] + (exiting - sold);
         var paid = Redeemed[i] = Redeem(tick, i, Vec.Min(requested, p.RedemptionCapacity * _years * p.Supply), par);
-        var logPar = LaneMath.Log(UnderlyingPrice[i] / UnderlyingStart[i]);
+        var logPar = LaneMath.Log(UnderlyingPrice[i] / InitialUnderlyingPrice[i]);
         var pressure = logPar - LogPar[i] - p.RunImpact * sold / Vec.Max(Supply[i], 1e-9);
         Holders[i] -= exiting - sold;
         Queue[i] = Vec.Max(requested - paid, 0);
@@ -277,7 +277,7 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     /// <summary>Pays redemptions as far as the backing allows, and returns the number of tokens redeemed.</summary>
     private Vec Redeem(in Tick tick, int i, Vec due, Vec par)
     {
-        if (p.Support == PegSupport.Reserve)
+        if (p.Support == PegBackingType.Reserve)
         {
             var paid = Vec.Min(due, AvailableReserve(i));
             Reserve[i] = Vec.Max(Reserve[i] - paid, 0);
@@ -286,8 +286,8 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
 
         var marketCap = SisterPrice[i] * SisterSupply[i] / par;
         var canMint = marketCap > MinMintingBacking * Supply[i];
-        var absorbed = Vec.Where(canMint, Vec.Min(due, MintSpiral.Most / p.SisterImpact * marketCap));
-        var fall = MintSpiral.LogFall(Vec.Where(canMint, p.SisterImpact * absorbed / marketCap));
+        var absorbed = Vec.Where(canMint, Vec.Min(due, MintSpiral.MaxPressure / p.SisterImpact * marketCap));
+        var fall = MintSpiral.LogPriceChange(Vec.Where(canMint, p.SisterImpact * absorbed / marketCap));
         var salePrice = SisterPrice[i] * LaneMath.Exp(fall);
         var deviation = p.SisterVolatility * _sqrtYears;
         var move = LaneMath.Exp(deviation * tick.Normal(SeigniorageDraw, i) - 0.5 * deviation * deviation);
@@ -309,7 +309,7 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
 
     private Vec ComputeBacking(int i, Vec par)
     {
-        var support = p.Support == PegSupport.Reserve ? AvailableReserve(i) : SisterPrice[i] * SisterSupply[i] / par;
+        var support = p.Support == PegBackingType.Reserve ? AvailableReserve(i) : SisterPrice[i] * SisterSupply[i] / par;
         return Vec.Min(support / Vec.Max(Supply[i], 1e-9), 1)
             * (1 - p.BridgedShare * (1 - Vec.Clamp(BridgeBacking[i], 0, 1)));
     }

@@ -51,7 +51,7 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Marke
     private readonly double[] _stationary = new double[States], _transition = new double[States * States];
     private readonly NormalJumps _jumps = new(p.JumpMean, p.JumpVolatility);
 
-    private OwnRisk _risk;
+    private ProcessRisk _risk;
     private double _years, _sqrtYears, _growth;
 
     public sealed record Parameters
@@ -150,8 +150,8 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Marke
     /// Indicator that is 1 in the turbulent regime. Its mean is the share of time spent in that regime.
     /// </summary>
     [Bounds(0, 1)]
-    [Called("share of time in the turbulent regime")]
-    public Lane<Fraction> IsWild { get; } = Lane.Output<Fraction>(0, Over.Mean);
+    [DisplayName("share of time in the turbulent regime")]
+    public Lane<Fraction> IsWild { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     protected override void Start(in Tick tick, int i)
     {
@@ -161,7 +161,7 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Marke
         SetRegime(i, u, _stationary[0], _stationary[0] + _stationary[1]);
     }
 
-    protected override void Begin(in Tick tick)
+    protected override void BeginTick(in Tick tick)
     {
         Prepare(tick);
         MarketPrice.Begin(tick, _risk);
@@ -173,13 +173,13 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Marke
         var u = p.IsShared ? tick.SharedUniform(SharedState, i) : tick.Uniform(StateDraw, i);
         SetRegime(i, u, ByRegime(i, t[0], t[3], t[6]), ByRegime(i, t[0] + t[1], t[3] + t[4], t[6] + t[7]));
         var stress = ByRegime(i, p.CalmStress, p.BusyStress, p.WildStress);
-        var (x, v, z) = MarketPrice.Before(
+        var (x, v, z) = MarketPrice.BeginStep(
             tick, i, 1 - (1 - Vec.Clamp(MarketPrice.CorrelationStress[i], 0, 1)) * (1 - stress));
         var deviation = v * (ByRegime(i, p.CalmVolatility, p.BusyVolatility, p.WildVolatility) * _sqrtYears);
         var count = v * v * (ByRegime(i, p.CalmJumpIntensity, p.BusyJumpIntensity, p.WildJumpIntensity) * _years);
-        var n = (count > 0).Any ? NormalJumps.Together(tick, i, count) : 0;
+        var n = (count > 0).Any ? NormalJumps.DrawSharedCount(tick, i, count) : 0;
         MarketPrice.Publish(
-            tick, i, x + _jumps.Return(deviation, n, z) - 0.5 * deviation * deviation - count * _growth, z);
+            tick, i, x + _jumps.LogReturn(deviation, n, z) - 0.5 * deviation * deviation - count * _growth, z);
     }
 
     /// <summary>
@@ -188,8 +188,8 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Marke
     /// </summary>
     private void SetRegime(int i, Vec u, Vec first, Vec second)
     {
-        State[i] = (u > first).AsOne() + (u > second).AsOne();
-        IsWild[i] = (State[i] >= 1.5).AsOne();
+        State[i] = (u > first).ToIndicator() + (u > second).ToIndicator();
+        IsWild[i] = (State[i] >= 1.5).ToIndicator();
         MarketPrice.LiquidityScale[i] = ByRegime(i, p.CalmLiquidity, p.BusyLiquidity, p.WildLiquidity);
         MarketPrice.DemandScale[i] = ByRegime(i, p.CalmDemand, p.BusyDemand, p.WildDemand);
         var volatility = ByRegime(i, p.CalmVolatility, p.BusyVolatility, p.WildVolatility);
@@ -212,8 +212,8 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Marke
         }
 
         (_years, _sqrtYears, _growth) = (tick.Years, Math.Sqrt(tick.Years), _jumps.Growth);
-        Generator.Transition(_rates, States, _years, _transition);
-        Generator.Stationary(_rates, States, _stationary);
+        MarkovGenerator.Transition(_rates, States, _years, _transition);
+        MarkovGenerator.Stationary(_rates, States, _stationary);
         var calm = (double)p.CalmVolatility;
         var elevated = (double)p.BusyVolatility;
         var turbulent = (double)p.WildVolatility;
@@ -222,7 +222,7 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Marke
 
         // The variance reverts to its mean at roughly the mean rate at which regimes end.
         var exitRate = Mean(_rates[1] + _rates[2], _rates[3] + _rates[5], _rates[6] + _rates[7]);
-        _risk = new(variance, Return: exitRate);
+        _risk = new(variance, MeanReversion: exitRate);
     }
 
     private double Mean(double calm, double elevated, double turbulent) =>

@@ -37,7 +37,7 @@ public sealed class ReplayMarket(ReplayMarket.Parameters p) : Market(new(p.Marke
     private const double Ended = -1e9;
 
     /// <summary>The bar at which a replay starts.</summary>
-    public enum Place
+    public enum StartPosition
     {
         /// <summary>At the first bar, on every path.</summary>
         First,
@@ -61,7 +61,7 @@ public sealed class ReplayMarket(ReplayMarket.Parameters p) : Market(new(p.Marke
         [Bounds(0, 315_360_000)] public Quantity<Second> Begin { get; init; } = new(0);
 
         /// <summary>Bar at which the replay starts: the first one or a random one.</summary>
-        public Place StartAt { get; init; } = Place.First;
+        public StartPosition StartAt { get; init; } = StartPosition.First;
     }
 
     /// <summary>The historical bars and each path's position in them.</summary>
@@ -78,13 +78,13 @@ public sealed class ReplayMarket(ReplayMarket.Parameters p) : Market(new(p.Marke
     {
         MarketPrice.Start(i, RecordedBars.Risk);
         var needed = Math.Ceiling(Math.Max(0, tick.Count * tick.Seconds - p.Begin) / Series.BarSeconds);
-        var startCount = p.StartAt == Place.Random ? Math.Max(1, Series.Count - needed + 1) : 1;
+        var startCount = p.StartAt == StartPosition.Random ? Math.Max(1, Series.Count - needed + 1) : 1;
 
         // Store the starting bar b as -1 - b. A negative index keeps the price constant until NextBar decodes it.
         RecordedBars.Bar[i] = -1.0 - Vec.Floor(tick.SharedUniform(StartDraw, i) * startCount);
     }
 
-    protected override void Begin(in Tick tick)
+    protected override void BeginTick(in Tick tick)
     {
         MarketPrice.Begin(tick, RecordedBars.Risk);
         RecordedBars.Begin(tick, p.Begin);
@@ -92,12 +92,12 @@ public sealed class ReplayMarket(ReplayMarket.Parameters p) : Market(new(p.Marke
 
     protected override void Step(in Tick tick, int i)
     {
-        for (var number = 0; number < RecordedBars.Due; number++)
+        for (var number = 0; number < RecordedBars.BarsDue; number++)
         {
-            RecordedBars.Enter(tick, i, number, NextBar(tick, i, RecordedBars.Bar[i], number));
+            RecordedBars.StartBar(tick, i, number, NextBar(tick, i, RecordedBars.Bar[i], number));
         }
 
-        var (x, v, z) = MarketPrice.Before(tick, i);
+        var (x, v, z) = MarketPrice.BeginStep(tick, i);
         MarketPrice.Publish(tick, i, x + RecordedBars.Move(i, v, z), z);
         MarketPrice.VarianceNow[i] = MarketPrice.Variance[i];
     }

@@ -46,7 +46,7 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
         Calls,
     }
 
-    public sealed record Parameters : IChecked
+    public sealed record Parameters : IConstrainedParameters
     {
         /// <summary>Types of option that the vault sells.</summary>
         public Side Sells { get; init; }
@@ -84,7 +84,7 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
         [Bounds(0, 0.5)] public Quantity<Fraction> Spread { get; init; } = new(0.03);
 
         /// <summary>Probability that an auction fails to attract competitive bids.</summary>
-        [Bounds(0, 1), Chance("auctions that fail more often", Worse.Higher)]
+        [Bounds(0, 1), Uncertain("auctions that fail more often", AdverseDirection.Higher)]
         public Quantity<Fraction> FaultShare { get; init; } = new(0.02);
 
         /// <summary>Best bid in a failed auction, as a share of the market price.</summary>
@@ -144,29 +144,29 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
     [Bounds(0)] public Lane<Usd> Vega { get; } = Lane.Output<Usd>();
 
     /// <summary>Change in the vault's dollar delta per 100 % price move, divided by its equity.</summary>
-    [Bounds(0)] public Lane<Number> Gamma { get; } = Lane.Output<Number>(0, Over.Max);
+    [Bounds(0)] public Lane<Number> Gamma { get; } = Lane.Output<Number>(0, Aggregation.Max);
 
     /// <summary>Time decay (theta) earned on the options sold.</summary>
-    [Called("decay of the options sold")]
-    [Bounds(0)] public Lane<Usd> Decay { get; } = Lane.Output<Usd>(0, Over.Total);
+    [DisplayName("decay of the options sold")]
+    [Bounds(0)] public Lane<Usd> Decay { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Performance measures of the vault.</summary>
     public Performance Performance { get; } = new(p.Capital);
 
     /// <summary>Premium received from option buyers.</summary>
-    [Bounds(0)] public Lane<Usd> Premium { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> Premium { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Market value of the options sold, less the auction proceeds.</summary>
-    [Harm] [Called("loss from auction discounts")]
-    [Bounds(0)] public Lane<Usd> GivenAway { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Loss] [DisplayName("loss from auction discounts")]
+    [Bounds(0)] public Lane<Usd> GivenAway { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Number of auctions in which nothing was sold.</summary>
-    [Called("auctions without a sale")]
-    [Bounds(0)] public Lane<Count> Unsold { get; } = Lane.Output<Count>(0, Over.Total);
+    [DisplayName("auctions without a sale")]
+    [Bounds(0)] public Lane<Count> Unsold { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <summary>1 once the vault's equity has fallen below the maintenance margin.</summary>
-    [Called("ruin of the vault", IsEvent = true)]
-    [Bounds(0, 1)] public Lane<Fraction> IsRuined { get; } = Lane.Output<Fraction>(0, Over.Final);
+    [DisplayName("ruin of the vault", IsEvent = true)]
+    [Bounds(0, 1)] public Lane<Fraction> IsRuined { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     protected override void Start(in Tick tick, int i)
     {
@@ -175,11 +175,11 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
         Performance.Start(i);
         Book.Open(tick, i, MarketPrice(i));
         var all = Vec.Zero <= 0;
-        Auction(i, all, all);
+        RunAuction(i, all, all);
         Publish(tick, i);
     }
 
-    protected override void Begin(in Tick tick) => Book.Begin(tick);
+    protected override void BeginTick(in Tick tick) => Book.Begin(tick);
 
     protected override void Step(in Tick tick, int i)
     {
@@ -200,7 +200,7 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
             BuyBack(i, Size[i], isBoughtBack ? p.Spread : 0);
             Book.List(i, 0, marketPrice);
             Book.Value(i, 0, marketPrice);
-            Auction(i, isOpen, tick.Uniform(AuctionFailureDraw, i) >= p.FaultShare);
+            RunAuction(i, isOpen, tick.Uniform(AuctionFailureDraw, i) >= p.FaultShare);
         }
 
         Book.Value(i, 0, OraclePrice[i]);
@@ -208,7 +208,7 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
         Book.Value(i, 0, marketPrice);
         Publish(tick, i);
         var isRuined = tick.IsLast ? isMarginBreached | IsBelowMargin(i, marketPrice) : isMarginBreached;
-        IsRuined[i] = Vec.Max(IsRuined[i], isRuined.AsOne());
+        IsRuined[i] = Vec.Max(IsRuined[i], isRuined.ToIndicator());
         var excessShare = Vec.Where(Gamma[i] > p.GammaLimit, 1 - p.GammaLimit / Gamma[i]);
         var bought = Vec.Where(isOpen, Size[i] * Vec.Select(isMarginBreached, 1, excessShare));
         if ((bought > 0).Any)
@@ -225,17 +225,17 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
     /// </summary>
     private Mask IsBelowMargin(int i, Vec price)
     {
-        var equity = Cash[i] - Size[i] * Pair(i, Book.Mark);
+        var equity = Cash[i] - Size[i] * SumOverLegs(i, Book.Mark);
         var margin = p.MaintenanceMargin * (_sold[0] + _sold[1]) * Size[i] * price;
         return (Size[i] > 0) & (equity < margin);
     }
 
     /// <summary>Sums a per-contract quantity over the option types that the vault sells.</summary>
-    private Vec Pair(int i, Lane perContract) => _sold[0] * perContract[0, i] + _sold[1] * perContract[1, i];
+    private Vec SumOverLegs(int i, Lane perContract) => _sold[0] * perContract[0, i] + _sold[1] * perContract[1, i];
 
     private void BuyBack(int i, Vec size, double spread)
     {
-        Cash[i] -= size * Pair(i, Book.Mark) * (1 + spread);
+        Cash[i] -= size * SumOverLegs(i, Book.Mark) * (1 + spread);
         Size[i] = Vec.Max(Size[i] - size, 0);
     }
 
@@ -243,30 +243,30 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
     /// Sells as many options as the leverage allows, unless the bid is below the reserve price. If trading is closed at
     /// the roll, the old options still settle, but nothing is sold until the next roll.
     /// </summary>
-    private void Auction(int i, Mask isOpen, Mask isCompetitive)
+    private void RunAuction(int i, Mask isOpen, Mask isCompetitive)
     {
         var bid = Vec.Select(isCompetitive, 1 - p.Spread, Math.Min(p.LowBid, 1 - p.Spread));
         var offered = Vec.Where((IsRuined[i] < 0.5) & (Cash[i] > 0), p.Leverage * Cash[i] / MarketPrice(i));
         var isSold = isOpen & (bid >= p.ReservePrice);
         Size[i] = Vec.Where(isSold, offered);
-        var marketValue = Size[i] * Pair(i, Book.Mark);
+        var marketValue = Size[i] * SumOverLegs(i, Book.Mark);
         Premium[i] += marketValue * bid;
         GivenAway[i] += marketValue * (1 - bid);
-        Unsold[i] += Vec.Where(offered > 0, (!isSold).AsOne());
+        Unsold[i] += Vec.Where(offered > 0, (!isSold).ToIndicator());
         Cash[i] += marketValue * bid;
     }
 
     private void Publish(in Tick tick, int i)
     {
-        Delta[i] = Size[i] * Pair(i, Book.Delta);
-        Performance.Follow(i, Cash[i] - Size[i] * Pair(i, Book.Mark));
-        var (years, theta) = (Book.Years(0), Vec.Zero);
+        Delta[i] = Size[i] * SumOverLegs(i, Book.Delta);
+        Performance.Update(i, Cash[i] - Size[i] * SumOverLegs(i, Book.Mark));
+        var (years, theta) = (Book.YearsToExpiry(0), Vec.Zero);
         var price = MarketPrice(i);
         Bend[i] = Vega[i] = 0;
         for (var c = 0; c < _sold.Length; c++)
         {
-            var greeks = OptionGreeks.Of(price, Book.Strike[c, i], years,
-                Book.Deviation[c, i] / Math.Sqrt(years), 0, 0, Book.Sign(c));
+            var greeks = OptionGreeks.Compute(price, Book.Strike[c, i], years,
+                Book.StdDev[c, i] / Math.Sqrt(years), 0, 0, Book.CallPutSign(c));
             Bend[i] += _sold[c] * greeks.Gamma * price;
             Vega[i] += Size[i] * _sold[c] * greeks.Vega;
             theta += _sold[c] * greeks.Theta;

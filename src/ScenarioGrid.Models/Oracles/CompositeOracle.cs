@@ -66,7 +66,7 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
         /// <summary>
         /// Minimum number of live sources for a median. If there are fewer sources than this, all must be live.
         /// </summary>
-        [Bounds(1, 16, Whole = true)] public Quantity<Count> SourcesMin { get; init; } = new(2);
+        [Bounds(1, 16, IsInteger = true)] public Quantity<Count> SourcesMin { get; init; } = new(2);
 
         /// <summary>Price age above which a source counts as frozen. The default is Liquity's 14,400 s.</summary>
         [Bounds(1, 2_592_000)] public Quantity<Second> FreezeAge { get; init; } = new(14_400);
@@ -114,28 +114,28 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
     [Bounds(0, 4)] public Lane<Count> Status { get; } = Lane.Output<Count>();
 
     /// <summary>1 while the second source is in use. As a measure, the share of time.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> UsesFallback { get; } = Lane.Output<Fraction>(0, Over.Mean);
+    [Bounds(0, 1)] public Lane<Fraction> UsesFallback { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Latest price of the first source.</summary>
-    public Lane<UsdPerToken> LastFirst { get; } = Lane.State<UsdPerToken>(1);
+    public Lane<UsdPerToken> LatestPrimaryPrice { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Previous distinct price of the first source.</summary>
-    public Lane<UsdPerToken> PreviousFirst { get; } = Lane.State<UsdPerToken>(1);
+    public Lane<UsdPerToken> PreviousPrimaryPrice { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Time since the last chain outage or halt ended.</summary>
-    public Lane<Second> SinceUp { get; } = Lane.State<Second>();
+    public Lane<Second> TimeSinceOutage { get; } = Lane.State<Second>();
 
     protected override void Start(in Tick tick, int i)
     {
-        SinceUp[i] = p.GracePeriod;
-        LastFirst[i] = PreviousFirst[i] = SourcePrice[0][i];
+        TimeSinceOutage[i] = p.GracePeriod;
+        LatestPrimaryPrice[i] = PreviousPrimaryPrice[i] = SourcePrice[0][i];
         OracleAnswer.Price[i] = p.Rule == Rule.Median ? Median(i, all: true).Price : SourcePrice[0][i];
     }
 
     protected override void Step(in Tick tick, int i)
     {
         var up = (ChainIsUp[i] >= 0.5) & OracleAnswer.IsOpen(i);
-        SinceUp[i] = Vec.Where(up, SinceUp[i] + tick.Seconds);
+        TimeSinceOutage[i] = Vec.Where(up, TimeSinceOutage[i] + tick.Seconds);
         var selection = p.Rule switch
         {
             Rule.Median => Median(i, all: false),
@@ -143,15 +143,15 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
             _ => FetchLiquityPrice(i, up),
         };
         var updates = up & selection.IsUsable;
-        var fresh = updates & (SinceUp[i] >= p.GracePeriod);
-        UsesFallback[i] = (updates & selection.IsSecond).AsOne();
+        var fresh = updates & (TimeSinceOutage[i] >= p.GracePeriod);
+        UsesFallback[i] = (updates & selection.IsSecond).ToIndicator();
         var hasPrice = p.Rule == Rule.Liquity ? AllPaths : selection.IsUsable;
         var status = new OracleStatus
         {
             Updates = updates,
             IsFresh = fresh,
             IsFrozen = up & !fresh,
-            Reverts = !hasPrice | (SinceUp[i] < p.GracePeriod),
+            Reverts = !hasPrice | (TimeSinceOutage[i] < p.GracePeriod),
         };
         OracleAnswer.Publish(tick, i, selection.Price, selection.Age, status, ReferencePrice(i));
     }
@@ -184,7 +184,7 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
         for (var source = 0; source < prices.Length; source++)
         {
             var isIncluded = all ? AllPaths : IsLive(source, i);
-            live += isIncluded.AsOne();
+            live += isIncluded.ToIndicator();
             oldest = Vec.Max(oldest, Vec.Where(isIncluded, SourceAge[source][i]));
             var carried = Vec.Select(isIncluded, SourcePrice[source][i], SortLast);
             for (var k = 0; k < source; k++)
@@ -253,11 +253,11 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
     /// </summary>
     private Mask Jumped(int i, Vec first, Mask up)
     {
-        var isNew = up & !Vec.Equal(first, LastFirst[i]);
-        var previous = Vec.Select(isNew, LastFirst[i], PreviousFirst[i]);
-        PreviousFirst[i] = previous;
-        LastFirst[i] = Vec.Select(isNew, first, LastFirst[i]);
-        return Vec.Min(LastFirst[i], previous) < (1 - p.BreakLimit) * Vec.Max(LastFirst[i], previous);
+        var isNew = up & !Vec.Equal(first, LatestPrimaryPrice[i]);
+        var previous = Vec.Select(isNew, LatestPrimaryPrice[i], PreviousPrimaryPrice[i]);
+        PreviousPrimaryPrice[i] = previous;
+        LatestPrimaryPrice[i] = Vec.Select(isNew, first, LatestPrimaryPrice[i]);
+        return Vec.Min(LatestPrimaryPrice[i], previous) < (1 - p.BreakLimit) * Vec.Max(LatestPrimaryPrice[i], previous);
     }
 
     /// <summary>

@@ -92,22 +92,22 @@ public sealed class DiscountOracle(DiscountOracle.Parameters p) : Component
     public Lane<Second> TimeLeft { get; } = Lane.Input<Second>("market.timeLeft");
 
     /// <summary>Initial redemption value of the token.</summary>
-    public Lane<UsdPerToken> FaceStart { get; } = Lane.State<UsdPerToken>(1);
+    public Lane<UsdPerToken> InitialFaceValue { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Age of the price from which the yield was set.</summary>
     public Lane<Second> YieldAge { get; } = Lane.State<Second>();
 
     /// <summary>Yield used for discounting.</summary>
-    [Bounds(0)] public Lane<PerYear> Yield { get; } = Lane.Output<PerYear>(0, Over.Max);
+    [Bounds(0)] public Lane<PerYear> Yield { get; } = Lane.Output<PerYear>(0, Aggregation.Max);
 
     protected override void Start(in Tick tick, int i)
     {
-        FaceStart[i] = FaceValue[i];
+        InitialFaceValue[i] = FaceValue[i];
         Yield[i] = ImpliedYield(i);
         OracleAnswer.Price[i] = Price(i);
     }
 
-    protected override void Begin(in Tick tick) => _isUpdate = tick.Ends(p.UpdateInterval);
+    protected override void BeginTick(in Tick tick) => _isUpdate = tick.CompletesInterval(p.UpdateInterval);
 
     protected override void Step(in Tick tick, int i)
     {
@@ -128,14 +128,14 @@ public sealed class DiscountOracle(DiscountOracle.Parameters p) : Component
 
     private Vec ImpliedYield(int i)
     {
-        var years = (TimeLeft[i] + 0.5 * FeedWindow[i]) / Tick.YearSeconds;
+        var years = (TimeLeft[i] + 0.5 * FeedWindow[i]) / Tick.SecondsPerYear;
         return Vec.Clamp(-LaneMath.Log(FeedPrice[i] / FaceValue[i]) / Vec.Max(years, MinYears), 0, p.YieldLimit);
     }
 
     private Vec Price(int i)
     {
-        var discount = Yield[i] * TimeLeft[i] / Tick.YearSeconds;
-        var face = p.IsPegged ? FaceStart[i] : FaceValue[i];
+        var discount = Yield[i] * TimeLeft[i] / Tick.SecondsPerYear;
+        var face = p.IsPegged ? InitialFaceValue[i] : FaceValue[i];
         return face * (p.Discount == Rule.Linear ? Vec.Max(1 - discount, 0.01) : LaneMath.Exp(-discount));
     }
 }

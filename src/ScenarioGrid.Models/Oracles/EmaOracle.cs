@@ -44,7 +44,7 @@ public sealed class EmaOracle(EmaOracle.Parameters p) : Component
     public sealed record Parameters
     {
         /// <summary>Rules by which the pool records its price.</summary>
-        public PoolRecordParameters Record { get; init; } = new();
+        public PoolObservationParameters Record { get; init; } = new();
 
         /// <summary>Definition of a false price.</summary>
         public OracleAnswerParameters Answer { get; init; } = new();
@@ -57,7 +57,7 @@ public sealed class EmaOracle(EmaOracle.Parameters p) : Component
     }
 
     /// <summary>Price observations of the pool.</summary>
-    public PoolRecord PoolRecord { get; } = new(p.Record);
+    public PoolObservations PoolObservations { get; } = new(p.Record);
 
     /// <summary>Published price and its status.</summary>
     public OracleAnswer OracleAnswer { get; } = new(p.Answer);
@@ -68,40 +68,40 @@ public sealed class EmaOracle(EmaOracle.Parameters p) : Component
     protected override void Start(in Tick tick, int i)
     {
         var averaging = p.Mean == Average.Geometric ? Averaging.ExponentialGeometric : Averaging.ExponentialArithmetic;
-        PoolRecord.Start(i, p.HalfLife / Ln2, averaging, MoveLimit(tick));
-        OracleAnswer.Price[i] = PoolRecord.VenueSpot[i];
+        PoolObservations.Start(i, p.HalfLife / Ln2, averaging, MoveLimit(tick));
+        OracleAnswer.Price[i] = PoolObservations.VenueSpot[i];
     }
 
-    protected override void Begin(in Tick tick)
+    protected override void BeginTick(in Tick tick)
     {
-        PoolRecord.Begin(tick);
+        PoolObservations.Begin(tick);
         _limit = MoveLimit(tick);
         _weight = -LaneMath.Expm1(-Ln2 * tick.Seconds / p.HalfLife);
     }
 
     protected override void Step(in Tick tick, int i)
     {
-        var touched = PoolRecord.Touch(tick, i);
-        var observed = LaneMath.Log(PoolRecord.VenueSpot[i] / PoolRecord.SpotStart[i]);
-        var z = PoolRecord.Record(i, observed, touched, _limit);
+        var touched = PoolObservations.Touch(tick, i);
+        var observed = LaneMath.Log(PoolObservations.VenueSpot[i] / PoolObservations.InitialSpot[i]);
+        var z = PoolObservations.Record(i, observed, touched, _limit);
         var f = p.Mean == Average.Geometric ? z : LaneMath.Expm1(z);
         Mean[i] += _weight * (f - Mean[i]);
-        var mean = PoolRecord.SpotStart[i] * (p.Mean == Average.Geometric ? LaneMath.Exp(Mean[i]) : 1 + Mean[i]);
-        var isOpen = PoolRecord.IsOpen(i);
-        var isNear = PoolRecord.IsNear(i, mean);
+        var mean = PoolObservations.InitialSpot[i] * (p.Mean == Average.Geometric ? LaneMath.Exp(Mean[i]) : 1 + Mean[i]);
+        var isOpen = PoolObservations.IsOpen(i);
+        var isNear = PoolObservations.IsWithinDeviationLimit(i, mean);
         var status = new OracleStatus
         {
             Updates = isOpen & isNear,
-            IsFresh = isOpen & isNear & PoolRecord.IsRecent(i),
+            IsFresh = isOpen & isNear & PoolObservations.IsRecent(i),
             IsFrozen = isOpen & !isNear,
             Reverts = !isNear,
         };
-        OracleAnswer.Publish(tick, i, mean, PoolRecord.Untouched[i], status, PoolRecord.Fair(i));
+        OracleAnswer.Publish(tick, i, mean, PoolObservations.TimeSinceTouch[i], status, PoolObservations.ReferencePrice(i));
     }
 
     /// <summary>
     /// Returns the largest move of the recorded log price in a tick. It is infinite without truncation.
     /// </summary>
     private double MoveLimit(in Tick tick) =>
-        p.Record.Truncation * PoolRecord.LogTick * Math.Max(1, tick.Seconds / 12);
+        p.Record.Truncation * PoolObservations.LogTick * Math.Max(1, tick.Seconds / 12);
 }

@@ -55,7 +55,7 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
         /// <summary>
         /// Cost of running one watcher. The default is 30,000 USD per year (assumed, not calibrated).
         /// </summary>
-        [Bounds(0, 1)] public Quantity<UsdPerSecond> WatcherCost { get; init; } = new(30_000 / Tick.YearSeconds);
+        [Bounds(0, 1)] public Quantity<UsdPerSecond> WatcherCost { get; init; } = new(30_000 / Tick.SecondsPerYear);
 
         /// <summary>
         /// Age above which the price counts as stale in staleTime and in service levels (assumed). It does not stop any
@@ -83,15 +83,15 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
     public Lane<UsdPerToken> Asserted { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Time for which the current assertion has gone undisputed.</summary>
-    public Lane<Second> Standing { get; } = Lane.State<Second>();
+    public Lane<Second> AssertionAge { get; } = Lane.State<Second>();
 
     /// <summary>1 once a false price has been accepted.</summary>
-    [Called("an undisputed false price", IsEvent = true)]
-    [Bounds(0, 1)] public Lane<Fraction> FalseAccepted { get; } = Lane.Output<Fraction>(0, Over.Final);
+    [DisplayName("an undisputed false price", IsEvent = true)]
+    [Bounds(0, 1)] public Lane<Fraction> FalseAccepted { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Value that a false price would let an attacker extract from the lenders.</summary>
-    [Called("value at stake")] [Bounds(0)]
-    public Lane<Usd> Tvl { get; } = Lane.Output<Usd>(0, Over.Max);
+    [DisplayName("value at stake")] [Bounds(0)]
+    public Lane<Usd> Tvl { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Time from an assertion until its price is published.</summary>
     public Lane<Second> FinalityDelay { get; } = Lane.Output<Second>(p.Disputes.Window);
@@ -100,18 +100,18 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
     /// Value that could be extracted from lenders when false prices were accepted. The actual loss is recorded at the
     /// lenders.
     /// </summary>
-    [Called("value exposed by false prices")] [Bounds(0)]
-    public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Over.Final);
+    [DisplayName("value exposed by false prices")] [Bounds(0)]
+    public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Number of disputed assertions.</summary>
-    [Bounds(0)] public Lane<Count> Disputed { get; } = Lane.Output<Count>(0, Over.Total);
+    [Bounds(0)] public Lane<Count> Disputed { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <summary>Cost of running the watchers.</summary>
-    [Bounds(0)] public Lane<Usd> WatchingCost { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> WatchingCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     protected override void Start(in Tick tick, int i) => OracleAnswer.Price[i] = Asserted[i] = MarketPrice[i];
 
-    protected override void Begin(in Tick tick) => Disputes.Begin(tick);
+    protected override void BeginTick(in Tick tick) => Disputes.Begin(tick);
 
     protected override void Step(in Tick tick, int i)
     {
@@ -127,22 +127,22 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
         Disputes.Open(tick, i, draws.Uniform0, Tvl[i], 0);
         Asserted[i] = Vec.Select(Disputes.FalseClaims[i] > 0, MarketPrice[i] * p.FalseMultiple, Asserted[i]);
         var isFalse = Disputes.ClaimIsLive[i] > 0;
-        Disputes.Grief(i, draws.Uniform1, running);
-        var falseClaimSettles = Disputes.Play(tick, i, up);
+        Disputes.StepGriefing(i, draws.Uniform1, running);
+        var falseClaimSettles = Disputes.SimulateDispute(tick, i, up);
         Disputes.Publish(i);
 
         var disputed = (Disputes.IsGriefed[i] > 0) | (isFalse & !falseClaimSettles & (Disputes.ClaimIsLive[i] <= 0));
-        Standing[i] += Vec.Where(!isFalse, running);
-        var settles = falseClaimSettles | (!isFalse & !disputed & (Standing[i] >= p.Disputes.Window));
+        AssertionAge[i] += Vec.Where(!isFalse, running);
+        var settles = falseClaimSettles | (!isFalse & !disputed & (AssertionAge[i] >= p.Disputes.Window));
         var status = new OracleStatus { Updates = settles, IsFresh = up & (OracleAnswer.Age[i] <= p.StaleAge) };
         OracleAnswer.Publish(tick, i, Asserted[i], p.Disputes.Window, status, MarketPrice[i]);
         FalseAccepted[i] = Vec.Select(falseClaimSettles, 1, FalseAccepted[i]);
         Stolen[i] += Vec.Where(falseClaimSettles, Tvl[i]);
-        Disputed[i] = disputed.AsOne();
+        Disputed[i] = disputed.ToIndicator();
         WatchingCost[i] = p.Disputes.Watchers * p.WatcherCost * tick.Seconds;
 
         // The next proposer asserts the current market price.
         Asserted[i] = Vec.Select(settles | disputed, MarketPrice[i], Asserted[i]);
-        Standing[i] = Vec.Where(!(settles | disputed), Standing[i]);
+        AssertionAge[i] = Vec.Where(!(settles | disputed), AssertionAge[i]);
     }
 }

@@ -45,17 +45,17 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     /// <summary>Sentinel that sorts the votes of offline nodes to the end.</summary>
     private const double SortLast = 1e9;
 
-    private readonly int[] _order = SortingNetwork.Of((int)p.Nodes);
+    private readonly int[] _order = SortingNetwork.CreateComparisons((int)p.Nodes);
     private double _refreshProbability, _failureProbability, _recoveryProbability, _staleAge;
     private bool _isOsmUpdate;
 
-    public sealed record Parameters : IChecked
+    public sealed record Parameters : IConstrainedParameters
     {
         /// <summary>Definition of a false price.</summary>
         public OracleAnswerParameters Answer { get; init; } = new();
 
         /// <summary>Number of nodes. The default is 31, as for Chainlink ETH/USD.</summary>
-        [Bounds(1, MaxNodes, Whole = true)] public Quantity<Count> Nodes { get; init; } = new(31);
+        [Bounds(1, MaxNodes, IsInteger = true)] public Quantity<Count> Nodes { get; init; } = new(31);
 
         /// <summary>
         /// Share of the nodes that must be up to produce a report. The default is 2/3, as in Chainlink's offchain
@@ -79,7 +79,7 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         [Bounds(1, 2_592_000)] public Quantity<Second> NodeOutage { get; init; } = new(3600);
 
         /// <summary>Number of nodes that an attacker controls.</summary>
-        [Bounds(0, MaxNodes, Whole = true)] public Quantity<Count> ByzantineNodes { get; init; } = new(0);
+        [Bounds(0, MaxNodes, IsInteger = true)] public Quantity<Count> ByzantineNodes { get; init; } = new(0);
 
         /// <summary>Offset of the Byzantine nodes' votes from the log market price.</summary>
         [Bounds(-5, 5)] public Quantity<Number> ByzantineShift { get; init; } = new(0.5);
@@ -158,7 +158,7 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     public OracleAnswer OracleAnswer { get; } = new(p.Answer);
 
     /// <summary>Gas cost of a push.</summary>
-    public GasBill GasBill { get; } = new();
+    public GasCost GasCost { get; } = new();
 
     /// <summary>Market price.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price");
@@ -170,7 +170,7 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     public Lane<Second> ChainDelay { get; } = Lane.Input<Second>("chain.delay", fallback: 0);
 
     /// <summary>Log of the price that each node last observed, relative to the initial price.</summary>
-    public Lane<Number> Seen { get; } = Lane.State<Number>(rows: (int)p.Nodes);
+    public Lane<Number> ObservedLogPrice { get; } = Lane.State<Number>(rows: (int)p.Nodes);
 
     /// <summary>Persistent bias of each node.</summary>
     public Lane<Number> Bias { get; } = Lane.State<Number>(rows: (int)p.Nodes);
@@ -179,72 +179,72 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     public Lane<Fraction> NodeIsUp { get; } = Lane.State<Fraction>(1, (int)p.Nodes);
 
     /// <summary>Initial market price.</summary>
-    public Lane<UsdPerToken> PriceStart { get; } = Lane.State<UsdPerToken>(1);
+    public Lane<UsdPerToken> InitialPrice { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Last report sent.</summary>
     public Lane<UsdPerToken> Sent { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Time since the last report was sent.</summary>
-    public Lane<Second> SinceSent { get; } = Lane.State<Second>();
+    public Lane<Second> TimeSinceSent { get; } = Lane.State<Second>();
 
     /// <summary>1 while a report is awaiting inclusion.</summary>
     public Lane<Fraction> InFlight { get; } = Lane.State<Fraction>();
 
     /// <summary>Time remaining until the pending report is included.</summary>
-    public Lane<Second> Left { get; } = Lane.State<Second>();
+    public Lane<Second> TimeToInclusion { get; } = Lane.State<Second>();
 
     /// <summary>Last report included on the chain.</summary>
-    public Lane<UsdPerToken> Landed { get; } = Lane.State<UsdPerToken>(1);
+    public Lane<UsdPerToken> IncludedPrice { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Age of the last included report.</summary>
-    public Lane<Second> LandedAge { get; } = Lane.State<Second>();
+    public Lane<Second> IncludedAge { get; } = Lane.State<Second>();
 
     /// <summary>Current price of the security module.</summary>
-    public Lane<UsdPerToken> Shown { get; } = Lane.State<UsdPerToken>(1);
+    public Lane<UsdPerToken> OsmPrice { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Next price of the security module.</summary>
-    public Lane<UsdPerToken> Next { get; } = Lane.State<UsdPerToken>(1);
+    public Lane<UsdPerToken> OsmNextPrice { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Age of the security module's current price.</summary>
-    public Lane<Second> ShownAge { get; } = Lane.State<Second>();
+    public Lane<Second> OsmAge { get; } = Lane.State<Second>();
 
     /// <summary>Age of the security module's next price.</summary>
-    public Lane<Second> NextAge { get; } = Lane.State<Second>();
+    public Lane<Second> OsmNextAge { get; } = Lane.State<Second>();
 
     /// <summary>1 while an update of the security module is due.</summary>
-    public Lane<Fraction> IsDue { get; } = Lane.State<Fraction>();
+    public Lane<Fraction> IsOsmUpdateDue { get; } = Lane.State<Fraction>();
 
     /// <summary>Time since the last chain outage or halt ended.</summary>
-    public Lane<Second> SinceUp { get; } = Lane.State<Second>();
+    public Lane<Second> TimeSinceOutage { get; } = Lane.State<Second>();
 
     /// <summary>Number of pushes included on the chain.</summary>
-    [Bounds(0)] public Lane<Count> Pushes { get; } = Lane.Output<Count>(0, Over.Total);
+    [Bounds(0)] public Lane<Count> Pushes { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <summary>Gas paid for pushes.</summary>
-    [Bounds(0)] public Lane<Usd> PushCost { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> PushCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>1 while too few nodes are up to produce a report. As a measure, the share of time.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> WithoutQuorum { get; } = Lane.Output<Fraction>(0, Over.Mean);
+    [Bounds(0, 1)] public Lane<Fraction> WithoutQuorum { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     protected override void Start(in Tick tick, int i)
     {
-        PriceStart[i] = Sent[i] = Landed[i] = Shown[i] = Next[i] = OracleAnswer.Price[i] = MarketPrice[i];
-        SinceUp[i] = p.GracePeriod;
+        InitialPrice[i] = Sent[i] = IncludedPrice[i] = OsmPrice[i] = OsmNextPrice[i] = OracleAnswer.Price[i] = MarketPrice[i];
+        TimeSinceOutage[i] = p.GracePeriod;
         for (var j = 0; j < Bias.Rows; j++)
         {
             Bias[j, i] = p.NodeBias * Gaussian.Inverse(tick.PathUniform(BiasDraw + j, i));
-            NodeIsUp[j, i] = (tick.PathUniform(UpDraw + j, i) < p.NodeAvailability).AsOne();
+            NodeIsUp[j, i] = (tick.PathUniform(UpDraw + j, i) < p.NodeAvailability).ToIndicator();
         }
     }
 
-    protected override void Begin(in Tick tick)
+    protected override void BeginTick(in Tick tick)
     {
         _refreshProbability = p.NodeDelay > 0 ? -LaneMath.Expm1(-tick.Seconds / p.NodeDelay) : 1;
 
         // With availability a, the recovery rate 1/outage and the failure rate (1 - a)/(a outage) sum to 1/(a outage).
         var mixed = -LaneMath.Expm1(-tick.Seconds / (p.NodeAvailability * p.NodeOutage));
         (_failureProbability, _recoveryProbability) = ((1 - p.NodeAvailability) * mixed, p.NodeAvailability * mixed);
-        _isOsmUpdate = p.OsmDelay > 0 && tick.Ends(p.OsmDelay);
+        _isOsmUpdate = p.OsmDelay > 0 && tick.CompletesInterval(p.OsmDelay);
 
         // A tick longer than the heartbeat contains pushes that are not simulated, so allow one extra tick of age.
         _staleAge = p.StaleAge + (tick.Seconds > p.Heartbeat ? tick.Seconds : 0);
@@ -254,9 +254,9 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     {
         var report = Report(tick, i, out var voters);
         Hosting.Pay(i);
-        report = Hosting.Tell(i, report);
+        report = Hosting.GetReportedPrice(i, report);
         var hasQuorum = Hosting.Agrees(i) & (voters >= Math.Ceiling(p.Quorum * p.Nodes - 1e-9)) & (voters > 0);
-        WithoutQuorum[i] = (!hasQuorum).AsOne();
+        WithoutQuorum[i] = (!hasQuorum).ToIndicator();
         var isOpen = OracleAnswer.IsOpen(i);
         var isUp = isOpen & (ChainIsUp[i] >= 0.5);
         Push(tick, i, report, hasQuorum & isOpen, isUp);
@@ -268,7 +268,7 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     private Vec Report(in Tick tick, int i, out Vec voters)
     {
         Span<Vec> votes = stackalloc Vec[(int)p.Nodes];
-        var start = PriceStart[i];
+        var start = InitialPrice[i];
         var fair = LaneMath.Log(MarketPrice[i] / start);
         voters = 0;
         for (var j = 0; j < votes.Length; j++)
@@ -281,12 +281,12 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
             }
 
             var words = tick.Words(j, i);
-            var observed = Vec.Select(words.Coarse2 < _refreshProbability, fair, Seen[j, i]);
-            Seen[j, i] = observed;
+            var observed = Vec.Select(words.Coarse2 < _refreshProbability, fair, ObservedLogPrice[j, i]);
+            ObservedLogPrice[j, i] = observed;
             var upProbability = Vec.Select(NodeIsUp[j, i] > 0.5, 1.0 - _failureProbability, _recoveryProbability);
             var isUp = upProbability > words.Coarse3;
-            NodeIsUp[j, i] = isUp.AsOne();
-            voters += isUp.AsOne();
+            NodeIsUp[j, i] = isUp.ToIndicator();
+            voters += isUp.ToIndicator();
             var noise = p.NodeNoise > 0
                 ? p.NodeNoise * Gaussian.Inverse(words.Uniform0)
                 : 0;
@@ -310,48 +310,48 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     {
         if (!p.GasPriceMax.IsNone)
         {
-            canInclude &= GasBill.GasPrice[i] <= p.GasPriceMax;
+            canInclude &= GasCost.GasPrice[i] <= p.GasPriceMax;
         }
 
-        var since = SinceSent[i] + tick.Seconds;
+        var since = TimeSinceSent[i] + tick.Seconds;
         var inFlight = InFlight[i] > 0.5;
         var moved = (report > Sent[i] * (1 + p.Deviation)) | (report < Sent[i] * (1 - p.Deviation));
         var sends = canSend & !inFlight & (moved | (since >= p.Heartbeat));
         var wait = p.Latency + p.CongestionShare * ChainDelay[i];
-        var remaining = Vec.Select(sends, wait, Left[i] - Vec.Where(canInclude, tick.Seconds));
+        var remaining = Vec.Select(sends, wait, TimeToInclusion[i] - Vec.Where(canInclude, tick.Seconds));
         var value = Vec.Select(sends, report, Sent[i]);
         since = Vec.Select(sends, 0, since);
         inFlight |= sends;
         var isIncluded = inFlight & canInclude & (remaining <= 0);
         Sent[i] = value;
-        SinceSent[i] = since;
-        Left[i] = Vec.Max(remaining, 0);
-        InFlight[i] = (inFlight & !isIncluded).AsOne();
-        Landed[i] = Vec.Select(isIncluded, value, Landed[i]);
-        LandedAge[i] = Vec.Select(isIncluded, since, LandedAge[i] + tick.Seconds);
-        Pushes[i] = isIncluded.AsOne();
-        PushCost[i] = Vec.Where(isIncluded, GasBill.Of(i, p.PushGas));
+        TimeSinceSent[i] = since;
+        TimeToInclusion[i] = Vec.Max(remaining, 0);
+        InFlight[i] = (inFlight & !isIncluded).ToIndicator();
+        IncludedPrice[i] = Vec.Select(isIncluded, value, IncludedPrice[i]);
+        IncludedAge[i] = Vec.Select(isIncluded, since, IncludedAge[i] + tick.Seconds);
+        Pushes[i] = isIncluded.ToIndicator();
+        PushCost[i] = Vec.Where(isIncluded, GasCost.Compute(i, p.PushGas));
     }
 
     private void PublishAnswer(in Tick tick, int i, Mask up)
     {
-        var (answer, age) = (Landed[i], LandedAge[i]);
+        var (answer, age) = (IncludedPrice[i], IncludedAge[i]);
         if (p.OsmDelay > 0)
         {
-            var due = _isOsmUpdate ? new Vec(1.0) : IsDue[i];
+            var due = _isOsmUpdate ? new Vec(1.0) : IsOsmUpdateDue[i];
             var osmUpdates = (due > 0.5) & up;
-            Shown[i] = Vec.Select(osmUpdates, Next[i], Shown[i]);
-            Next[i] = Vec.Select(osmUpdates, answer, Next[i]);
-            IsDue[i] = Vec.Select(osmUpdates, 0, due);
-            ShownAge[i] = Vec.Select(osmUpdates, NextAge[i], ShownAge[i]) + tick.Seconds;
-            NextAge[i] = Vec.Select(osmUpdates, age, NextAge[i] + tick.Seconds);
-            (answer, age) = (Shown[i], ShownAge[i]);
+            OsmPrice[i] = Vec.Select(osmUpdates, OsmNextPrice[i], OsmPrice[i]);
+            OsmNextPrice[i] = Vec.Select(osmUpdates, answer, OsmNextPrice[i]);
+            IsOsmUpdateDue[i] = Vec.Select(osmUpdates, 0, due);
+            OsmAge[i] = Vec.Select(osmUpdates, OsmNextAge[i], OsmAge[i]) + tick.Seconds;
+            OsmNextAge[i] = Vec.Select(osmUpdates, age, OsmNextAge[i] + tick.Seconds);
+            (answer, age) = (OsmPrice[i], OsmAge[i]);
         }
 
-        var running = Vec.Where(up, SinceUp[i] + tick.Seconds);
-        SinceUp[i] = running;
+        var running = Vec.Where(up, TimeSinceOutage[i] + tick.Seconds);
+        TimeSinceOutage[i] = running;
         var inGrace = up & (running < p.GracePeriod);
-        var fresh = up & !inGrace & (LandedAge[i] <= _staleAge);
+        var fresh = up & !inGrace & (IncludedAge[i] <= _staleAge);
         var status = new OracleStatus
         {
             Updates = up,

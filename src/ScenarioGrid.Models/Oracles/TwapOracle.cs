@@ -58,10 +58,10 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
         Median,
     }
 
-    public sealed record Parameters : IChecked
+    public sealed record Parameters : IConstrainedParameters
     {
         /// <summary>Rules by which the pool records its price.</summary>
-        public PoolRecordParameters Record { get; init; } = new();
+        public PoolObservationParameters Record { get; init; } = new();
 
         /// <summary>Definition of a false price.</summary>
         public OracleAnswerParameters Answer { get; init; } = new();
@@ -88,7 +88,7 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
         /// Number of observations that the pool stores, one for each block in which it is touched. The maximum in
         /// Uniswap v3 is 65,535.
         /// </summary>
-        [Bounds(1, 65_535, Whole = true)] public Quantity<Count> Cardinality { get; init; } = new(65_535);
+        [Bounds(1, 65_535, IsInteger = true)] public Quantity<Count> Cardinality { get; init; } = new(65_535);
 
         /// <summary>
         /// Relative change of the average in one tick above which the oracle reverts. Liquity's feed uses 50 %. Use
@@ -125,7 +125,7 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
     }
 
     /// <summary>Price observations of the pool.</summary>
-    public PoolRecord PoolRecord { get; } = new(p.Record);
+    public PoolObservations PoolObservations { get; } = new(p.Record);
 
     /// <summary>Published price and its status.</summary>
     public OracleAnswer OracleAnswer { get; } = new(p.Answer);
@@ -134,7 +134,7 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
     /// Price accumulator at each sampling time, relative to the start. For a median, it holds the recorded prices
     /// instead.
     /// </summary>
-    public Ring<Number> Observed { get; } = new(p.Mean == Average.Median ? SampleCount(p) : RowCount(p));
+    public RingBuffer<Number> Observed { get; } = new(p.Mean == Average.Median ? SampleCount(p) : RowCount(p));
 
     /// <summary>Sampled prices in ascending order, for the median.</summary>
     public Lane<Number> Sorted { get; } = Lane.State<Number>(rows: p.Mean == Average.Median ? SampleCount(p) : 1);
@@ -142,7 +142,7 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
     /// <summary>
     /// Cumulative number of touched blocks at each sampling time. It is stored only if the cardinality can be exceeded.
     /// </summary>
-    public Ring<Number> Touched { get; } = new(CountsTouches(p) ? RowCount(p) : 1);
+    public RingBuffer<Number> Touched { get; } = new(CountsTouches(p) ? RowCount(p) : 1);
 
     /// <summary>Number of touched blocks so far.</summary>
     public Lane<Count> Touches { get; } = Lane.State<Count>();
@@ -154,24 +154,24 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
     public Lane<UsdPerToken> LastMean { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Price tick of the initial spot price.</summary>
-    public Lane<Number> TickStart { get; } = Lane.State<Number>();
+    public Lane<Number> InitialPriceTick { get; } = Lane.State<Number>();
 
     protected override void Start(in Tick tick, int i)
     {
-        var limit = PoolRecord.LimitOf(tick);
-        PoolRecord.Start(i, p.Window, GetAveraging(p), (p.WholeTicks ? Math.Floor(limit) : limit) * PoolRecord.LogTick);
-        OracleAnswer.Price[i] = LastMean[i] = PoolRecord.VenueSpot[i];
-        TickStart[i] = p.WholeTicks ? Vec.Floor(LaneMath.Log(PoolRecord.SpotStart[i]) / PoolRecord.LogTick) : 0;
+        var limit = PoolObservations.MaxMoveInPriceTicks(tick);
+        PoolObservations.Start(i, p.Window, GetAveraging(p), (p.WholeTicks ? Math.Floor(limit) : limit) * PoolObservations.LogTick);
+        OracleAnswer.Price[i] = LastMean[i] = PoolObservations.VenueSpot[i];
+        InitialPriceTick[i] = p.WholeTicks ? Vec.Floor(LaneMath.Log(PoolObservations.InitialSpot[i]) / PoolObservations.LogTick) : 0;
     }
 
-    protected override void Begin(in Tick tick)
+    protected override void BeginTick(in Tick tick)
     {
-        PoolRecord.Begin(tick);
+        PoolObservations.Begin(tick);
         _limit = p.WholeTicks
-            ? Math.Floor(PoolRecord.LimitOf(tick))
-            : p.Record.Truncation * PoolRecord.LogTick * Math.Max(1, tick.Seconds / 12);
-        var rate = PoolRecord.TouchRate(tick);
-        _touches = rate * tick.Seconds / Math.Max(PoolRecord.TouchChance(tick.Seconds), 1e-300) / tick.Seconds;
+            ? Math.Floor(PoolObservations.MaxMoveInPriceTicks(tick))
+            : p.Record.Truncation * PoolObservations.LogTick * Math.Max(1, tick.Seconds / 12);
+        var rate = PoolObservations.TouchRate(tick);
+        _touches = rate * tick.Seconds / Math.Max(PoolObservations.TouchProbability(tick.Seconds), 1e-300) / tick.Seconds;
 
         // Find the sampling times that fall in this tick, and the two that bracket the start of the window.
         var now = (tick.Index + 1) * tick.Seconds;
@@ -199,27 +199,27 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
 
         var breakFactor = 1 + p.BreakLimit;
         var passesGuards = (mean <= LastMean[i] * breakFactor) & (mean >= LastMean[i] * (2 - breakFactor))
-            & PoolRecord.IsNear(i, mean);
+            & PoolObservations.IsWithinDeviationLimit(i, mean);
         LastMean[i] = mean;
-        var isOpen = PoolRecord.IsOpen(i);
+        var isOpen = PoolObservations.IsOpen(i);
         var isValid = coversWindow & passesGuards;
         var status = new OracleStatus
         {
             Updates = isOpen & isValid,
-            IsFresh = isOpen & isValid & PoolRecord.IsRecent(i),
+            IsFresh = isOpen & isValid & PoolObservations.IsRecent(i),
             IsFrozen = isOpen & coversWindow & !passesGuards,
             Reverts = !isValid,
         };
-        OracleAnswer.Publish(tick, i, mean, PoolRecord.Untouched[i], status, PoolRecord.Fair(i));
+        OracleAnswer.Publish(tick, i, mean, PoolObservations.TimeSinceTouch[i], status, PoolObservations.ReferencePrice(i));
     }
 
     private void Record(in Tick tick, int i)
     {
-        var touched = PoolRecord.Touch(tick, i);
+        var touched = PoolObservations.Touch(tick, i);
         var observed = p.WholeTicks
-            ? Vec.Floor(LaneMath.Log(PoolRecord.VenueSpot[i]) / PoolRecord.LogTick) - TickStart[i]
-            : LaneMath.Log(PoolRecord.VenueSpot[i] / PoolRecord.SpotStart[i]);
-        var z = PoolRecord.Record(i, observed, touched, _limit);
+            ? Vec.Floor(LaneMath.Log(PoolObservations.VenueSpot[i]) / PoolObservations.LogTick) - InitialPriceTick[i]
+            : LaneMath.Log(PoolObservations.VenueSpot[i] / PoolObservations.InitialSpot[i]);
+        var z = PoolObservations.Record(i, observed, touched, _limit);
         if (Touched.Count > 1)
         {
             Accumulate(tick, i, Touched, ref Touches[i], Vec.Where(touched, _touches));
@@ -235,9 +235,9 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
     }
 
     /// <summary>Adds one tick to an accumulator and stores its value at each sampling time in the tick.</summary>
-    private void Accumulate(in Tick tick, int i, Ring<Number> ring, ref Vec sum, Vec perSecond)
+    private void Accumulate(in Tick tick, int i, RingBuffer<Number> ring, ref Vec sum, Vec perSecond)
     {
-        for (var age = 0; age < ring.Opened; age++)
+        for (var age = 0; age < ring.OpenedCount; age++)
         {
             ring[age, i] = sum + perSecond * ((_lastSample - age) * _cadence - tick.Start);
         }
@@ -251,7 +251,7 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
     private void UpdateSortedSamples(int i, Vec z)
     {
         var rows = Sorted.Rows;
-        for (var age = Observed.Opened - 1; age >= 0; age--)
+        for (var age = Observed.OpenedCount - 1; age >= 0; age--)
         {
             ref var sample = ref Observed[age, i];
             var old = sample;
@@ -288,17 +288,17 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
         if (p.WholeTicks)
         {
             // The tolerance keeps rounding errors in the elapsed time from pushing an integer mean down a tick.
-            return LaneMath.Exp((TickStart[i] + Vec.Floor(f + 1e-9)) * PoolRecord.LogTick);
+            return LaneMath.Exp((InitialPriceTick[i] + Vec.Floor(f + 1e-9)) * PoolObservations.LogTick);
         }
 
-        return PoolRecord.SpotStart[i] * (p.Mean == Average.Arithmetic ? 1 + f : LaneMath.Exp(f));
+        return PoolObservations.InitialSpot[i] * (p.Mean == Average.Arithmetic ? 1 + f : LaneMath.Exp(f));
     }
 
     /// <summary>
     /// Returns an accumulator's value at the start of the window, interpolated linearly between samples. It is 0 before
     /// the start of the scenario.
     /// </summary>
-    private Vec AtWindowStart(Ring<Number> ring, int i) =>
+    private Vec AtWindowStart(RingBuffer<Number> ring, int i) =>
         _windowStart > 0 ? ring[_age, i] + _share * (ring[_age - 1, i] - ring[_age, i]) : 0;
 
     /// <summary>Returns the ring buffer size that covers the window, with one extra sample before it.</summary>

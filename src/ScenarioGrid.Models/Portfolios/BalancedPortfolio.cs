@@ -78,7 +78,7 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
     }
 
     /// <summary>Holdings and rebalancing trades.</summary>
-    [Loop(nameof(Rebalancer.Sold), nameof(Performance.Lost))]
+    [FeedbackLoop(nameof(Rebalancer.Sold), nameof(Performance.Lost))]
     public Rebalancer Rebalancer { get; } = new(p.Rebalancing);
 
     /// <summary>Performance measures of the portfolio.</summary>
@@ -92,13 +92,13 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
     public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>("oracle.price");
 
     /// <summary>Market price in the previous tick.</summary>
-    public Lane<UsdPerToken> PriceLast { get; } = Lane.State<UsdPerToken>(1);
+    public Lane<UsdPerToken> PreviousPrice { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Estimate of the token's annual variance.</summary>
     public Lane<PerYear> Variance { get; } = Lane.State<PerYear>();
 
     /// <summary>Sum of squared differences between the portfolio's returns and the target's returns.</summary>
-    public Lane<Number> Missed { get; } = Lane.State<Number>();
+    public Lane<Number> SquaredTrackingError { get; } = Lane.State<Number>();
 
     /// <summary>Target weight of the token.</summary>
     public Lane<Number> Target { get; } = Lane.State<Number>();
@@ -107,15 +107,15 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
     public Lane<Fraction> IsActive { get; } = Lane.State<Fraction>(1);
 
     /// <summary>Value of the tokens divided by the value of the portfolio, until the portfolio is liquidated.</summary>
-    [Called("token weight in the portfolio")] [MeanOver(nameof(IsActive))]
-    [Bounds(0, 100)] public Lane<Number> Held { get; } = Lane.Output<Number>(0, Over.Mean);
+    [DisplayName("token weight in the portfolio")] [MeanOver(nameof(IsActive))]
+    [Bounds(0, 100)] public Lane<Number> Held { get; } = Lane.Output<Number>(0, Aggregation.Mean);
 
     /// <summary>Annualised standard deviation of the portfolio's returns relative to the target's returns.</summary>
-    [Bounds(0)] public Lane<Volatility> TrackingError { get; } = Lane.Output<Volatility>(0, Over.Final);
+    [Bounds(0)] public Lane<Volatility> TrackingError { get; } = Lane.Output<Volatility>(0, Aggregation.Final);
 
     /// <summary>1 once lenders have liquidated the portfolio.</summary>
-    [Called("liquidation of the portfolio", IsEvent = true)]
-    [Bounds(0, 1)] public Lane<Fraction> IsLiquidated { get; } = Lane.Output<Fraction>(0, Over.Final);
+    [DisplayName("liquidation of the portfolio", IsEvent = true)]
+    [Bounds(0, 1)] public Lane<Fraction> IsLiquidated { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Long-run annual variance of the market, used as the initial estimate.</summary>
     public Lane<PerYear> MarketVariance { get; } = Lane.Input<PerYear>("market.varianceLater", fallback: 0.64);
@@ -123,14 +123,14 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
     protected override void Start(in Tick tick, int i)
     {
         Variance[i] = MarketVariance[i];
-        PriceLast[i] = Valuation.MarketPrice(OraclePrice[i], i);
+        PreviousPrice[i] = Valuation.MarketPrice(OraclePrice[i], i);
         Performance.Start(i);
-        var target = Target[i] = TargetOf(i);
-        Rebalancer.Tokens[i] = target * p.Value / PriceLast[i];
+        var target = Target[i] = ComputeTargetWeight(i);
+        Rebalancer.Tokens[i] = target * p.Value / PreviousPrice[i];
         Rebalancer.Cash[i] = (1 - target) * p.Value;
     }
 
-    protected override void Begin(in Tick tick)
+    protected override void BeginTick(in Tick tick)
     {
         Rebalancer.Begin(tick);
         _varianceDecay = LaneMath.Exp(-LaneMath.Log(2) * tick.Seconds / p.Lookback);
@@ -144,22 +144,22 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
         cash = Rebalancer.Cash[i] -= Vec.Max(-cash, 0) * (p.BorrowRate * tick.Years);
 
         var price = Valuation.MarketPrice(OraclePrice[i], i);
-        var logReturn = LaneMath.Log(price / PriceLast[i]);
-        PriceLast[i] = price;
+        var logReturn = LaneMath.Log(price / PreviousPrice[i]);
+        PreviousPrice[i] = price;
         Variance[i] = _varianceDecay * Variance[i] + (1 - _varianceDecay) / tick.Years * logReturn * logReturn;
         Vec before = Performance.Worth[i], value = cash + tokens * price;
-        Performance.Follow(i, value);
-        IsActive[i] = ((value > 0) & (IsLiquidated[i] < 0.5)).AsOne();
+        Performance.Update(i, value);
+        IsActive[i] = ((value > 0) & (IsLiquidated[i] < 0.5)).ToIndicator();
         Held[i] = Vec.Where(value > 0, Vec.Clamp(tokens * price / value, 0, 100));
         var activeReturn = value / before - 1 - Target[i] * LaneMath.Expm1(logReturn);
-        Missed[i] += Vec.Where(value > 0, activeReturn * activeReturn);
-        TrackingError[i] = Vec.Sqrt(Missed[i] / ((tick.Index + 1) * tick.Years));
+        SquaredTrackingError[i] += Vec.Where(value > 0, activeReturn * activeReturn);
+        TrackingError[i] = Vec.Sqrt(SquaredTrackingError[i] / ((tick.Index + 1) * tick.Years));
 
-        Target[i] = TargetOf(i);
+        Target[i] = ComputeTargetWeight(i);
         Trade(i, price);
     }
 
-    private Vec TargetOf(int i)
+    private Vec ComputeTargetWeight(int i)
     {
         if (!p.VolatilityGoal.IsNone)
         {
@@ -174,14 +174,14 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
 
     private void Trade(int i, Vec price)
     {
-        Vec value = Performance.Worth[i], target = Target[i], held = Rebalancer.Expected(i, price);
+        Vec value = Performance.Worth[i], target = Target[i], held = Rebalancer.TokensAfterOpenOrders(i, price);
         var equityAtOracle = Rebalancer.Cash[i] + Rebalancer.Tokens[i] * OraclePrice[i];
         var isBelowMargin = equityAtOracle < p.MaintenanceMargin * held * OraclePrice[i];
         var mustLiquidate = (IsLiquidated[i] > 0.5) | (PriceCheck.IsAccepted(i) & isBelowMargin);
-        IsLiquidated[i] = mustLiquidate.AsOne();
+        IsLiquidated[i] = mustLiquidate.ToIndicator();
 
         var size = Vec.Max(value, 1e-9) / price;
-        var due = Rebalancer.Due(i, target * size - held, size, target * (1 - target));
+        var due = Rebalancer.TradeSize(i, target * size - held, size, target * (1 - target));
         Rebalancer.Trade(i, Vec.Select(mustLiquidate, -held, due), price);
     }
 }

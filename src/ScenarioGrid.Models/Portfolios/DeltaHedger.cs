@@ -40,34 +40,34 @@ public sealed class DeltaHedger(DeltaHedger.Parameters p) : Component
     /// <summary>
     /// Gamma per option in the book, multiplied by the price: the change in delta per 100 % price move.
     /// </summary>
-    public Lane<Number> BookBend { get; } = Lane.Input<Number>("book.bend");
+    public Lane<Number> BookRelativeGamma { get; } = Lane.Input<Number>("book.bend");
 
     /// <summary>Hedging profit in this tick.</summary>
-    public Lane<Usd> Profit { get; } = Lane.Push<Usd>("book.hedgeProfit", Over.Total);
+    public Lane<Usd> Profit { get; } = Lane.Push<Usd>("book.hedgeProfit", Aggregation.Total);
 
     /// <summary>Value of the hedger's cash and tokens in the previous tick.</summary>
-    public Lane<Usd> Worth { get; } = Lane.State<Usd>();
+    public Lane<Usd> PreviousValue { get; } = Lane.State<Usd>();
 
     /// <summary>1 while the book has positions.</summary>
     public Lane<Fraction> HasPositions { get; } = Lane.State<Fraction>();
 
     /// <summary>Unhedged delta as a share of the book's size, while the book has positions.</summary>
     [MeanOver(nameof(HasPositions))]
-    [Bounds(0)] public Lane<Fraction> OpenShare { get; } = Lane.Output<Fraction>(0, Over.Mean);
+    [Bounds(0)] public Lane<Fraction> OpenShare { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
-    protected override void Begin(in Tick tick) => Rebalancer.Begin(tick);
+    protected override void BeginTick(in Tick tick) => Rebalancer.Begin(tick);
 
     protected override void Step(in Tick tick, int i)
     {
         Rebalancer.Settle(i);
         var price = Rebalancer.Sales.Spot[i];
-        var gap = BookDelta[i] - Rebalancer.Expected(i, price);
-        HasPositions[i] = (BookSize[i] > 0).AsOne();
+        var gap = BookDelta[i] - Rebalancer.TokensAfterOpenOrders(i, price);
+        HasPositions[i] = (BookSize[i] > 0).ToIndicator();
         OpenShare[i] = Vec.Where(BookSize[i] > 0, Vec.Min(Vec.Abs(gap) / BookSize[i], 10));
-        Rebalancer.Trade(i, Rebalancer.Due(i, gap, BookSize[i], BookBend[i]), price);
+        Rebalancer.Trade(i, Rebalancer.TradeSize(i, gap, BookSize[i], BookRelativeGamma[i]), price);
 
         var value = Rebalancer.Cash[i] + Rebalancer.Tokens[i] * price;
-        Profit[i] = value - Worth[i];
-        Worth[i] = value;
+        Profit[i] = value - PreviousValue[i];
+        PreviousValue[i] = value;
     }
 }

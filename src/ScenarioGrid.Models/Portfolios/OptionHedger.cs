@@ -34,7 +34,7 @@ public sealed class OptionHedger : Component
     {
         _p = p;
         Rebalancer = new(p.Rebalancing);
-        Held = Lane.StateLike<Token>(Mark);
+        Held = Lane.StateTable<Token>(Mark);
     }
 
     public sealed record Parameters
@@ -79,7 +79,7 @@ public sealed class OptionHedger : Component
     /// <summary>
     /// Gamma per option in the book, multiplied by the price: the change in delta per 100 % price move.
     /// </summary>
-    public Lane<Number> BookBend { get; } = Lane.Input<Number>("book.bend");
+    public Lane<Number> BookRelativeGamma { get; } = Lane.Input<Number>("book.bend");
 
     /// <summary>Loss on the book per unit increase in volatility.</summary>
     public Lane<Usd> BookVega { get; } = Lane.Input<Usd>("book.vega");
@@ -94,7 +94,7 @@ public sealed class OptionHedger : Component
     public Lane<Number> ContractDelta { get; } = Lane.InputTable<Number>("desk.delta");
 
     /// <summary>Gamma of each contract multiplied by the price: the change in delta per 100 % price move.</summary>
-    public Lane<Number> ContractBend { get; } = Lane.InputTable<Number>("desk.bend");
+    public Lane<Number> ContractRelativeGamma { get; } = Lane.InputTable<Number>("desk.bend");
 
     /// <summary>Vega of each contract: the change in value per unit of volatility.</summary>
     public Lane<UsdPerToken> ContractVega { get; } = Lane.InputTable<UsdPerToken>("desk.vega");
@@ -106,10 +106,10 @@ public sealed class OptionHedger : Component
     public Lane<Token> Offered { get; } = Lane.InputTable<Token>("desk.offered");
 
     /// <summary>1 for a contract that has just expired.</summary>
-    public Lane<Fraction> HasEnded { get; } = Lane.InputTable<Fraction>("desk.hasEnded");
+    public Lane<Fraction> HasExpired { get; } = Lane.InputTable<Fraction>("desk.hasEnded");
 
     /// <summary>Settlement value of each contract at its latest expiry.</summary>
-    public Lane<UsdPerToken> Paid { get; } = Lane.InputTable<UsdPerToken>("desk.paid");
+    public Lane<UsdPerToken> SettlementValue { get; } = Lane.InputTable<UsdPerToken>("desk.paid");
 
     /// <summary>Implied volatility at the money, 30 days from expiry.</summary>
     public Lane<Volatility> Volatility { get; } = Lane.Input<Volatility>("desk/surface.monthVolatility");
@@ -118,41 +118,41 @@ public sealed class OptionHedger : Component
     public Lane<Token> Order { get; } = Lane.PushTable<Token>("desk.orders");
 
     /// <summary>Profit on the hedger's options and tokens in this tick.</summary>
-    public Lane<Usd> Profit { get; } = Lane.Push<Usd>("book.hedgeProfit", Over.Total);
+    public Lane<Usd> Profit { get; } = Lane.Push<Usd>("book.hedgeProfit", Aggregation.Total);
 
     /// <summary>Position in each contract.</summary>
     public Lane<Token> Held { get; }
 
     /// <summary>Value of the hedger's cash, tokens and options in the previous tick.</summary>
-    public Lane<Usd> Worth { get; } = Lane.State<Usd>();
+    public Lane<Usd> PreviousValue { get; } = Lane.State<Usd>();
 
     /// <summary>1 while the book has gamma.</summary>
     public Lane<Fraction> HasGamma { get; } = Lane.State<Fraction>();
 
     /// <summary>Unhedged share of the book's gamma, while the book has gamma.</summary>
-    [Called("unhedged gamma")] [MeanOver(nameof(HasGamma))]
-    [Bounds(0)] public Lane<Fraction> OpenGamma { get; } = Lane.Output<Fraction>(0, Over.Mean);
+    [DisplayName("unhedged gamma")] [MeanOver(nameof(HasGamma))]
+    [Bounds(0)] public Lane<Fraction> OpenGamma { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Spreads, fees and gas paid on option trades.</summary>
-    [Called("cost of trading options")]
-    [Bounds(0)] public Lane<Usd> OptionCost { get; } = Lane.Output<Usd>(0, Over.Total);
+    [DisplayName("cost of trading options")]
+    [Bounds(0)] public Lane<Usd> OptionCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
-    protected override void Begin(in Tick tick)
+    protected override void BeginTick(in Tick tick)
     {
         Rebalancer.Begin(tick);
-        _isDue = tick.Index == 0 || tick.Ends(_p.OptionInterval);
+        _isDue = tick.Index == 0 || tick.CompletesInterval(_p.OptionInterval);
     }
 
     protected override void Step(in Tick tick, int i)
     {
         Rebalancer.Settle(i);
-        Vec gamma = BookSize[i] * BookBend[i], offset = 0, vega = 0;
+        Vec gamma = BookSize[i] * BookRelativeGamma[i], offset = 0, vega = 0;
         for (var c = 0; c < Held.Rows; c++)
         {
-            Rebalancer.Cash[i] += HasEnded[c, i] * Held[c, i] * Paid[c, i];
-            Held[c, i] *= 1 - HasEnded[c, i];
+            Rebalancer.Cash[i] += HasExpired[c, i] * Held[c, i] * SettlementValue[c, i];
+            Held[c, i] *= 1 - HasExpired[c, i];
             Order[c, i] = 0;
-            offset += Held[c, i] * ContractBend[c, i];
+            offset += Held[c, i] * ContractRelativeGamma[c, i];
             vega += Held[c, i] * ContractVega[c, i];
         }
 
@@ -168,17 +168,17 @@ public sealed class OptionHedger : Component
         {
             value += Held[c, i] * Mark[c, i];
             delta -= Held[c, i] * ContractDelta[c, i];
-            netGamma -= Held[c, i] * ContractBend[c, i];
+            netGamma -= Held[c, i] * ContractRelativeGamma[c, i];
         }
 
-        var gap = delta - Rebalancer.Expected(i, price);
+        var gap = delta - Rebalancer.TokensAfterOpenOrders(i, price);
         var gammaPerOption = Vec.Abs(netGamma) / Vec.Max(BookSize[i], 1e-9);
-        Rebalancer.Trade(i, Rebalancer.Due(i, gap, BookSize[i], gammaPerOption), price);
-        HasGamma[i] = (gamma > 0).AsOne();
+        Rebalancer.Trade(i, Rebalancer.TradeSize(i, gap, BookSize[i], gammaPerOption), price);
+        HasGamma[i] = (gamma > 0).ToIndicator();
         OpenGamma[i] = Vec.Where(gamma > 0, Vec.Min(Vec.Abs(netGamma) / gamma, 10));
         value += Rebalancer.Cash[i] + Rebalancer.Tokens[i] * price;
-        Profit[i] = value - Worth[i];
-        Worth[i] = value;
+        Profit[i] = value - PreviousValue[i];
+        PreviousValue[i] = value;
     }
 
     /// <summary>Buys the options that offset a gamma and a vega at the lowest cost.</summary>
@@ -190,7 +190,7 @@ public sealed class OptionHedger : Component
         {
             for (var b = a; b < Held.Rows; b++)
             {
-                var (one, other) = b == a ? (gamma / ContractBend[a, i], 0) : Solve(i, a, b, gamma, vega);
+                var (one, other) = b == a ? (gamma / ContractRelativeGamma[a, i], 0) : Solve(i, a, b, gamma, vega);
                 var netVega = vega - one * ContractVega[a, i] - other * ContractVega[b, i];
                 var cost = Vec.Abs(one) * Cost[a, i] + Vec.Abs(other) * Cost[b, i] + vegaPenalty * Vec.Abs(netVega);
                 var isBest = IsAllowed(i, a, one) & IsAllowed(i, b, other) & (cost < minCost);
@@ -209,7 +209,7 @@ public sealed class OptionHedger : Component
             share = Vec.Select(wanted > Offered[c, i], Vec.Min(share, Offered[c, i] / wanted), share);
         }
 
-        var gas = Rebalancer.GasBill.Of(i, _p.OptionGas);
+        var gas = Rebalancer.GasCost.Compute(i, _p.OptionGas);
         for (var c = 0; c < Held.Rows; c++)
         {
             var order = Order[c, i] *= share;
@@ -232,9 +232,9 @@ public sealed class OptionHedger : Component
     /// </summary>
     private (Vec One, Vec Other) Solve(int i, int a, int b, Vec gamma, Vec vega)
     {
-        Vec ab = ContractBend[a, i] * ContractVega[b, i], ba = ContractBend[b, i] * ContractVega[a, i];
+        Vec ab = ContractRelativeGamma[a, i] * ContractVega[b, i], ba = ContractRelativeGamma[b, i] * ContractVega[a, i];
         var scale = 1 / Vec.Where(Vec.Abs(ab - ba) > SingularityTolerance * (ab + ba), ab - ba);
-        return ((gamma * ContractVega[b, i] - vega * ContractBend[b, i]) * scale,
-            (vega * ContractBend[a, i] - gamma * ContractVega[a, i]) * scale);
+        return ((gamma * ContractVega[b, i] - vega * ContractRelativeGamma[b, i]) * scale,
+            (vega * ContractRelativeGamma[a, i] - gamma * ContractVega[a, i]) * scale);
     }
 }

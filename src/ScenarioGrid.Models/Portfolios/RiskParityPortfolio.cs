@@ -24,10 +24,10 @@ namespace ScenarioGrid.Models.Portfolios;
 /// portfolios" (2010); covariance: RiskMetrics, "Technical document" (1996).</para>
 /// </remarks>
 [Component("risk-parity-portfolio", Family.Portfolios)]
-[Most("venues", MaxTokens)]
+[MaxCount("venues", MaxTokens)]
 public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Component
 {
-    private const int MaxTokens = RiskBudget.TokensMax;
+    private const int MaxTokens = RiskBudget.MaxTokens;
     private const double MinVariance = 1e-8;
 
     private double _updateWeight;
@@ -92,7 +92,7 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
     public Lane<Token> Tokens { get; } = Lane.State<Token>(rows: MaxTokens);
 
     /// <summary>Prices in the previous tick.</summary>
-    public Lane<UsdPerToken> PricesLast { get; } = Lane.State<UsdPerToken>(1, MaxTokens);
+    public Lane<UsdPerToken> PreviousPrices { get; } = Lane.State<UsdPerToken>(1, MaxTokens);
 
     /// <summary>Annual covariance matrix in row-major order.</summary>
     public Lane<PerYear> Covariances { get; } = Lane.State<PerYear>(rows: MaxTokens * MaxTokens);
@@ -104,18 +104,18 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
     public Lane<Usd> Cash { get; } = Lane.State<Usd>();
 
     /// <summary>Share of the portfolio held in tokens.</summary>
-    [Called("share of the portfolio in tokens")]
-    [Bounds(0, 1.000001)] public Lane<Fraction> Exposure { get; } = Lane.Output<Fraction>(0, Over.Mean);
+    [DisplayName("share of the portfolio in tokens")]
+    [Bounds(0, 1.000001)] public Lane<Fraction> Exposure { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>
     /// Largest share of the portfolio's variance contributed by one token, based on the estimated covariances.
     /// </summary>
-    [Called("largest risk contribution of one token")]
-    [Bounds(0)] public Lane<Fraction> LargestRisk { get; } = Lane.Output<Fraction>(0, Over.Mean);
+    [DisplayName("largest risk contribution of one token")]
+    [Bounds(0)] public Lane<Fraction> LargestRisk { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Cost of trades relative to the market price, including fees.</summary>
-    [Called("cost of rebalancing")]
-    public Lane<Usd> TradingCost { get; } = Lane.Output<Usd>(0, Over.Total);
+    [DisplayName("cost of rebalancing")]
+    public Lane<Usd> TradingCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     protected override void Start(in Tick tick, int i)
     {
@@ -129,32 +129,32 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
         }
 
         Performance.Start(i);
-        Aim(i, covariance);
+        UpdateTargets(i, covariance);
         Cash[i] = p.Value;
         for (var a = 0; a < n; a++)
         {
-            PricesLast[a, i] = Prices[a][i];
+            PreviousPrices[a, i] = Prices[a][i];
             Tokens[a, i] = Targets[a, i] * p.Value / Prices[a][i];
             Cash[i] -= Targets[a, i] * p.Value;
         }
     }
 
-    protected override void Begin(in Tick tick)
+    protected override void BeginTick(in Tick tick)
     {
         _updateWeight = -LaneMath.Expm1(-LaneMath.Log(2) * tick.Seconds / p.Lookback);
-        _sells = tick.Ends(p.Interval);
-        _buys = Math.Floor(tick.Start / p.Interval) > Math.Floor(tick.StartBefore / p.Interval);
+        _sells = tick.CompletesInterval(p.Interval);
+        _buys = Math.Floor(tick.Start / p.Interval) > Math.Floor(tick.PreviousStart / p.Interval);
     }
 
     protected override void Step(in Tick tick, int i)
     {
         Span<Vec> covariance = stackalloc Vec[Prices.Count * Prices.Count];
         Settle(i);
-        Learn(tick, i, covariance);
-        Weigh(i, covariance);
+        UpdateCovariances(tick, i, covariance);
+        PublishMeasures(i, covariance);
         if (_sells)
         {
-            Aim(i, covariance);
+            UpdateTargets(i, covariance);
         }
 
         Trade(i);
@@ -168,18 +168,18 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
             var ((sold, proceeds), (spent, bought)) = (Sales.Filled(a, i), Purchases.Filled(a, i));
             Tokens[a, i] += bought - sold;
             Cash[i] += proceeds - spent;
-            TradingCost[i] += (sold - bought) * PricesLast[a, i] + (spent - proceeds);
+            TradingCost[i] += (sold - bought) * PreviousPrices[a, i] + (spent - proceeds);
         }
     }
 
-    private void Learn(in Tick tick, int i, Span<Vec> covariance)
+    private void UpdateCovariances(in Tick tick, int i, Span<Vec> covariance)
     {
         var n = Prices.Count;
         Span<Vec> moves = stackalloc Vec[n];
         for (var a = 0; a < n; a++)
         {
-            moves[a] = LaneMath.Log(Prices[a][i] / PricesLast[a, i]);
-            PricesLast[a, i] = Prices[a][i];
+            moves[a] = LaneMath.Log(Prices[a][i] / PreviousPrices[a, i]);
+            PreviousPrices[a, i] = Prices[a][i];
         }
 
         for (var k = 0; k < n * n; k++)
@@ -190,7 +190,7 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
     }
 
     /// <summary>Publishes the portfolio's value, its exposure and its largest risk contribution.</summary>
-    private void Weigh(int i, ReadOnlySpan<Vec> covariance)
+    private void PublishMeasures(int i, ReadOnlySpan<Vec> covariance)
     {
         Span<Vec> held = stackalloc Vec[Prices.Count];
         var invested = Vec.Zero;
@@ -200,13 +200,13 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
             invested += held[a];
         }
 
-        Performance.Follow(i, Cash[i] + invested);
+        Performance.Update(i, Cash[i] + invested);
         Exposure[i] = invested / Performance.Worth[i];
-        LargestRisk[i] = RiskBudget.LargestPart(covariance, held);
+        LargestRisk[i] = RiskBudget.MaxRiskContribution(covariance, held);
     }
 
     /// <summary>Computes the target weight of each token.</summary>
-    private void Aim(int i, ReadOnlySpan<Vec> covariance)
+    private void UpdateTargets(int i, ReadOnlySpan<Vec> covariance)
     {
         var n = Prices.Count;
         Span<Vec> weights = stackalloc Vec[n];
@@ -222,7 +222,7 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
             RiskBudget.Solve(covariance, budgets, weights);
         }
 
-        var sum = Among.Total(weights);
+        var sum = VecReduce.Sum(weights);
         var exposure = p.VolatilityGoal.IsNone
             ? 1 : Vec.Min(p.VolatilityGoal * sum / RiskBudget.Volatility(covariance, weights), 1);
         for (var a = 0; a < n; a++)

@@ -20,8 +20,8 @@ namespace ScenarioGrid.Models.Portfolios;
 [Component("tail-reserve", Family.Portfolios)]
 public sealed class TailReserve(TailReserve.Parameters p) : Component
 {
-    private readonly double _multiple = new JumpTail(p.Period / Tick.YearSeconds, p.Volatility, p.JumpIntensity,
-        new NormalJumps(p.JumpMean, p.JumpVolatility)).Multiple(p.WorstShare);
+    private readonly double _multiple = new JumpTail(p.Period / Tick.SecondsPerYear, p.Volatility, p.JumpIntensity,
+        new NormalJumps(p.JumpMean, p.JumpVolatility)).ShortfallRatio(p.WorstShare);
 
     private readonly double _normalShortfall = Gaussian.Density(Gaussian.Inverse(p.WorstShare))[0] / p.WorstShare;
 
@@ -60,41 +60,41 @@ public sealed class TailReserve(TailReserve.Parameters p) : Component
     public Lane<PerYear> MarketVariance { get; } = Lane.Input<PerYear>("market.varianceNow");
 
     /// <summary>Price at the start of the period.</summary>
-    public Lane<UsdPerToken> Opening { get; } = Lane.State<UsdPerToken>(1);
+    public Lane<UsdPerToken> OpeningPrice { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Money set aside.</summary>
-    [Bounds(0)] public Lane<Usd> Reserve { get; } = Lane.Output<Usd>(0, Over.Mean);
+    [Bounds(0)] public Lane<Usd> Reserve { get; } = Lane.Output<Usd>(0, Aggregation.Mean);
 
     /// <summary>Expected shortfall with jumps, divided by the expected shortfall of a lognormal price.</summary>
-    [Called("expected shortfall relative to lognormal")]
-    [Bounds(0)] public Lane<Number> TailMultiple { get; } = Lane.Output<Number>(1, Over.Final);
+    [DisplayName("expected shortfall relative to lognormal")]
+    [Bounds(0)] public Lane<Number> TailMultiple { get; } = Lane.Output<Number>(1, Aggregation.Final);
 
     /// <summary>Number of periods in which the loss exceeded the reserve.</summary>
-    [Bounds(0)] public Lane<Count> Breaches { get; } = Lane.Output<Count>(0, Over.Total);
+    [Bounds(0)] public Lane<Count> Breaches { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <summary>Losses in excess of the reserve.</summary>
-    [Harm] [Bounds(0)] public Lane<Usd> Uncovered { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Loss] [Bounds(0)] public Lane<Usd> Uncovered { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
-    protected override void Start(in Tick tick, int i) => Open(i);
+    protected override void Start(in Tick tick, int i) => StartPeriod(i);
 
-    protected override void Begin(in Tick tick) => _ends = tick.Ends(p.Period);
+    protected override void BeginTick(in Tick tick) => _ends = tick.CompletesInterval(p.Period);
 
     protected override void Step(in Tick tick, int i)
     {
         Breaches[i] = Uncovered[i] = 0;
         if (_ends)
         {
-            var excessLoss = p.Position * (1 - MarketPrice[i] / Opening[i]) - Reserve[i];
-            Breaches[i] = (excessLoss > 0).AsOne();
+            var excessLoss = p.Position * (1 - MarketPrice[i] / OpeningPrice[i]) - Reserve[i];
+            Breaches[i] = (excessLoss > 0).ToIndicator();
             Uncovered[i] = Vec.Max(excessLoss, 0);
-            Open(i);
+            StartPeriod(i);
         }
     }
 
-    private void Open(int i)
+    private void StartPeriod(int i)
     {
-        var variance = MarketVariance[i] * (p.Period / Tick.YearSeconds);
-        Opening[i] = MarketPrice[i];
+        var variance = MarketVariance[i] * (p.Period / Tick.SecondsPerYear);
+        OpeningPrice[i] = MarketPrice[i];
         Reserve[i] = -p.Position * LaneMath.Expm1(-(Vec.Sqrt(variance) * _normalShortfall + 0.5 * variance));
         TailMultiple[i] = _multiple;
     }

@@ -21,14 +21,14 @@ namespace ScenarioGrid.Models.Portfolios;
 [Component("treasury", Family.Portfolios)]
 public sealed class Treasury(Treasury.Parameters p) : Component
 {
-    private const double Month = Tick.YearSeconds / 12;
+    private const double Month = Tick.SecondsPerYear / 12;
 
     private double _due, _share;
 
     public sealed record Parameters
     {
         /// <summary>Rate of operating expenses.</summary>
-        [Bounds(0, 1e6)] public Quantity<UsdPerSecond> Expenses { get; init; } = new(17e6 / Tick.YearSeconds);
+        [Bounds(0, 1e6)] public Quantity<UsdPerSecond> Expenses { get; init; } = new(17e6 / Tick.SecondsPerYear);
 
         /// <summary>Initial dollar holdings.</summary>
         [Bounds(0, 1e12)] public Quantity<Usd> Dollars { get; init; } = new(0);
@@ -53,81 +53,81 @@ public sealed class Treasury(Treasury.Parameters p) : Component
     public Orders<Token> EtherSales { get; } = new("router");
 
     /// <summary>Sales of native tokens.</summary>
-    public Orders<Token> OwnSales { get; } = new("ownRouter");
+    public Orders<Token> NativeSales { get; } = new("ownRouter");
 
     /// <summary>Time that sale proceeds need to cross the bridge.</summary>
     public Lane<Second> BridgeDelay { get; } = Lane.Input<Second>("bridge.delay", fallback: 0);
 
     /// <summary>Pause flag. At 0.5 or above, the treasury sells nothing.</summary>
-    public Lane<Fraction> Halted { get; } = Lane.Dial<Fraction>(0);
+    public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Dollars held.</summary>
-    [Reserve] [Bounds(0)] public Lane<Usd> Cash { get; } = Lane.Output<Usd>(0, Over.Min);
+    [Reserve] [Bounds(0)] public Lane<Usd> Cash { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
     /// <summary>Sale proceeds in transit.</summary>
-    public Lane<Usd> Underway { get; } = Lane.State<Usd>();
+    public Lane<Usd> InTransit { get; } = Lane.State<Usd>();
 
     /// <summary>Ether held.</summary>
     public Lane<Token> EtherHeld { get; } = Lane.State<Token>();
 
     /// <summary>Native tokens held.</summary>
-    public Lane<Token> OwnHeld { get; } = Lane.State<Token>();
+    public Lane<Token> NativeHeld { get; } = Lane.State<Token>();
 
     /// <summary>Initial number of native tokens.</summary>
-    public Lane<Token> OwnStart { get; } = Lane.State<Token>();
+    public Lane<Token> InitialNativeTokens { get; } = Lane.State<Token>();
 
     /// <summary>Expenses that are due but unpaid.</summary>
-    [Harm] [Called("expenses not paid")]
-    [Bounds(0)] public Lane<Usd> Unpaid { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Loss] [DisplayName("expenses not paid")]
+    [Bounds(0)] public Lane<Usd> Unpaid { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>1 once dollars and ether were not enough to pay the expenses due.</summary>
-    [Called("treasury out of dollars and ether", IsEvent = true)]
-    [Bounds(0, 1)] public Lane<Fraction> IsBroke { get; } = Lane.Output<Fraction>(0, Over.Final);
+    [DisplayName("treasury out of dollars and ether", IsEvent = true)]
+    [Bounds(0, 1)] public Lane<Fraction> IsBroke { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Time until dollars and ether run out, or the length of the run if they do not.</summary>
-    [Called("time that dollars and ether last")]
-    [Bounds(0)] public Lane<Second> Lasted { get; } = Lane.Output<Second>(0, Over.Final);
+    [DisplayName("time that dollars and ether last")]
+    [Bounds(0)] public Lane<Second> Lasted { get; } = Lane.Output<Second>(0, Aggregation.Final);
 
     /// <summary>Fees and price impact paid on sales.</summary>
-    [Called("cost of selling")]
-    [Bounds(0)] public Lane<Usd> SaleCost { get; } = Lane.Output<Usd>(0, Over.Total);
+    [DisplayName("cost of selling")]
+    [Bounds(0)] public Lane<Usd> SaleCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Value of dollars, ether and native tokens at the venues' prices.</summary>
-    [Bounds(0)] public Lane<Usd> Worth { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> Worth { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Value of dollars and ether, excluding native tokens.</summary>
-    [Bounds(0)] public Lane<Usd> HardWorth { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> HardWorth { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     protected override void Start(in Tick tick, int i)
     {
-        (Cash[i], Underway[i]) = (p.Dollars, 0);
+        (Cash[i], InTransit[i]) = (p.Dollars, 0);
         EtherHeld[i] = p.Ether / Vec.Max(EtherSales.Spot[i], 1e-12);
-        OwnStart[i] = OwnHeld[i] = p.OwnTokens / Vec.Max(OwnSales.Spot[i], 1e-12);
+        InitialNativeTokens[i] = NativeHeld[i] = p.OwnTokens / Vec.Max(NativeSales.Spot[i], 1e-12);
     }
 
-    protected override void Begin(in Tick tick)
+    protected override void BeginTick(in Tick tick)
     {
-        _due = tick.Ends(Month) ? p.Expenses * Math.Max(Month, tick.Seconds) : 0;
+        _due = tick.CompletesInterval(Month) ? p.Expenses * Math.Max(Month, tick.Seconds) : 0;
         _share = p.SaleShare * Math.Clamp((p.SaleTime - tick.Start) / tick.Seconds, 0, 1) * tick.Seconds / p.SaleTime;
     }
 
     protected override void Step(in Tick tick, int i)
     {
         var (ether, etherProceeds, _) = EtherSales.Settle(i);
-        var (native, nativeProceeds, _) = OwnSales.Settle(i);
+        var (native, nativeProceeds, _) = NativeSales.Settle(i);
         EtherHeld[i] = Vec.Max(EtherHeld[i] - ether, 0);
-        OwnHeld[i] = Vec.Max(OwnHeld[i] - native, 0);
-        Underway[i] += etherProceeds + nativeProceeds;
-        var arrived = Underway[i]
+        NativeHeld[i] = Vec.Max(NativeHeld[i] - native, 0);
+        InTransit[i] += etherProceeds + nativeProceeds;
+        var arrived = InTransit[i]
             * Vec.Select(BridgeDelay[i] > 0, -LaneMath.Expm1(-tick.Seconds / BridgeDelay[i]), 1);
-        Underway[i] -= arrived;
+        InTransit[i] -= arrived;
         Cash[i] += arrived;
 
         Pay(i);
         Lasted[i] += (1 - IsBroke[i]) * tick.Seconds;
         Sell(i);
-        HardWorth[i] = Cash[i] + Underway[i] + EtherHeld[i] * EtherSales.Spot[i];
-        Worth[i] = HardWorth[i] + OwnHeld[i] * OwnSales.Spot[i];
+        HardWorth[i] = Cash[i] + InTransit[i] + EtherHeld[i] * EtherSales.Spot[i];
+        Worth[i] = HardWorth[i] + NativeHeld[i] * NativeSales.Spot[i];
     }
 
     /// <summary>Pays expenses from cash. Any unpaid amount is carried forward until sale proceeds arrive.</summary>
@@ -137,24 +137,24 @@ public sealed class Treasury(Treasury.Parameters p) : Component
         var paid = Vec.Min(owed, Cash[i]);
         Cash[i] -= paid;
         Unpaid[i] = owed - paid;
-        var isShort = Unpaid[i] > Underway[i] + EtherHeld[i] * EtherSales.Spot[i] + 1;
-        IsBroke[i] = Vec.Max(IsBroke[i], isShort.AsOne());
+        var isShort = Unpaid[i] > InTransit[i] + EtherHeld[i] * EtherSales.Spot[i] + 1;
+        IsBroke[i] = Vec.Max(IsBroke[i], isShort.ToIndicator());
     }
 
     private void Sell(int i)
     {
         var isOpen = Halted[i] < 0.5;
-        var expectedCash = Cash[i] + Underway[i] + EtherSales.Open[i] * EtherSales.Spot[i];
+        var expectedCash = Cash[i] + InTransit[i] + EtherSales.Open[i] * EtherSales.Spot[i];
         var buffer = p.Expenses * p.Runway;
         var shortfall = Unpaid[i] + Vec.Where(expectedCash - Unpaid[i] < 0.5 * buffer, buffer) - expectedCash;
         EtherSales.Send(i, Vec.Where(isOpen & (shortfall > 0),
             Vec.Min(shortfall / Vec.Max(EtherSales.Spot[i], 1e-12), EtherHeld[i] - EtherSales.Open[i])));
 
         // In addition to the planned sale, native tokens are sold to pay expenses that nothing else covers.
-        var left = OwnHeld[i] - OwnSales.Open[i];
-        var forced = Vec.Where(IsBroke[i] > 0.5, Unpaid[i] / Vec.Max(OwnSales.Spot[i], 1e-12) - OwnSales.Open[i]);
-        OwnSales.Send(i, Vec.Where(isOpen, Vec.Min(_share * OwnStart[i] + Vec.Max(forced, 0), left)));
-        SaleCost[i] = EtherSales.Order[i] * EtherSales.Spot[i] * EtherSales.Cost(i)
-            + OwnSales.Order[i] * OwnSales.Spot[i] * OwnSales.Cost(i);
+        var left = NativeHeld[i] - NativeSales.Open[i];
+        var forced = Vec.Where(IsBroke[i] > 0.5, Unpaid[i] / Vec.Max(NativeSales.Spot[i], 1e-12) - NativeSales.Open[i]);
+        NativeSales.Send(i, Vec.Where(isOpen, Vec.Min(_share * InitialNativeTokens[i] + Vec.Max(forced, 0), left)));
+        SaleCost[i] = EtherSales.Order[i] * EtherSales.Spot[i] * EtherSales.RelativeCost(i)
+            + NativeSales.Order[i] * NativeSales.Spot[i] * NativeSales.RelativeCost(i);
     }
 }

@@ -43,7 +43,7 @@ public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
         public SequencerParameters Sequencer { get; init; } = new();
 
         /// <summary>Locked value and withdrawals.</summary>
-        public ExitParameters Exits { get; init; } = new();
+        public WithdrawalParameters Exits { get; init; } = new();
 
         /// <summary>
         /// Delay between the resolution of a claim and the release of funds (302,400 s in the OP Stack).
@@ -61,56 +61,56 @@ public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
     public Disputes Disputes { get; } = new(p.Disputes, p.Exits.CapitalCost);
 
     /// <summary>Locked value and withdrawals.</summary>
-    public Exits Exits { get; } = new(p.Exits, p.Disputes.Window + p.Airgap);
+    public Withdrawals Withdrawals { get; } = new(p.Exits, p.Disputes.Window + p.Airgap);
 
     /// <summary>Optional validity proofs for claims, and the council that can upgrade the contracts.</summary>
-    public Trust Trust { get; } = new();
+    public RollupTrustAssumptions RollupTrustAssumptions { get; } = new();
 
     protected override void Start(in Tick tick, int i)
     {
-        Trust.Start(i);
-        Sequencer.Host.FinalityDelay[i] = p.Disputes.Window;
+        RollupTrustAssumptions.Start(i);
+        Sequencer.ChainPorts.FinalityDelay[i] = p.Disputes.Window;
     }
 
-    protected override void Begin(in Tick tick)
+    protected override void BeginTick(in Tick tick)
     {
         Sequencer.Begin(tick);
         Disputes.Begin(tick);
-        Exits.Begin(tick, p.Disputes.FraudRate * Disputes.Odds);
+        Withdrawals.Begin(tick, p.Disputes.FraudRate * Disputes.EstimatedFraudProbability);
     }
 
     protected override void Step(in Tick tick, int i)
     {
-        Exits.Open(i);
+        Withdrawals.Open(i);
         var draws = tick.Words(0, i);
         var chainUp = Sequencer.Step(tick, i, draws.Uniform0);
-        var captured = Trust.Step(tick, i, Sequencer.Executed(i, tick.Seconds));
+        var captured = RollupTrustAssumptions.Step(tick, i, Sequencer.Executed(i, tick.Seconds));
 
-        var total = Exits.Total(i);
-        Disputes.Open(tick, i, draws.Uniform1, total, Trust.Forgery[i]);
-        var upgradeLoss = Exits.Lose(i, captured, total);
-        Disputes.Grief(i, tick.Words(1, i).Uniform1, tick.Seconds * Sequencer.ChainIsUp[i]);
-        var claimLoss = Exits.Lose(i, EscapesFreeze(tick, i, Disputes.Play(tick, i, chainUp)), Disputes.Claim[i]);
+        var total = Withdrawals.Total(i);
+        Disputes.Open(tick, i, draws.Uniform1, total, RollupTrustAssumptions.DeployedForgeryCost[i]);
+        var upgradeLoss = Withdrawals.RealiseLoss(i, captured, total);
+        Disputes.StepGriefing(i, tick.Words(1, i).Uniform1, tick.Seconds * Sequencer.ChainIsUp[i]);
+        var claimLoss = Withdrawals.RealiseLoss(i, EscapesFreeze(tick, i, Disputes.SimulateDispute(tick, i, chainUp)), Disputes.Claim[i]);
 
         var forced = Sequencer.ForcedWait(i);
-        var interval = Vec.Max(p.PostInterval, Trust.ProvingTime[i]);
+        var interval = Vec.Max(p.PostInterval, RollupTrustAssumptions.ProvingTime[i]);
         var held = (Disputes.IsDisputed[i] > 0) | (Disputes.IsGriefed[i] > 0);
-        Exits.Step(tick, i, chainUp, forced <= 0, interval, held);
+        Withdrawals.Step(tick, i, chainUp, forced <= 0, interval, held);
         Publish(tick, i, interval, forced);
-        Trust.ExpectedLoss[i] += Vec.Where(Trust.IsCapturedByAttack(i), upgradeLoss)
-            + Vec.Where(Disputes.IsOutsideOdds[i] > 0, claimLoss);
+        RollupTrustAssumptions.ExpectedLoss[i] += Vec.Where(RollupTrustAssumptions.IsCapturedByAttack(i), upgradeLoss)
+            + Vec.Where(Disputes.IsOutsideFraudProbability[i] > 0, claimLoss);
     }
 
     private void Publish(in Tick tick, int i, Vec interval, Vec forced)
     {
         Disputes.Publish(i);
-        var nextRoot = Vec.Max(interval - Exits.RootAge[i], 0);
-        Sequencer.Host.FinalityDelay[i] =
-            Vec.Max(nextRoot, forced) + Sequencer.ChainFinality[i] + p.Disputes.Window + Exits.Paused[i];
-        Exits.Publish(tick, i, Sequencer.Host.FinalityDelay[i] + p.Airgap);
-        var value = Exits.Total(i);
-        Trust.Publish(tick, i, value, p.Disputes.FraudRate, Disputes.Tempted(value, Trust.Forgery[i]),
-            ProbabilityNotFrozen(i) * (Disputes.Odds * p.Disputes.ClaimShare));
+        var nextRoot = Vec.Max(interval - Withdrawals.RootAge[i], 0);
+        Sequencer.ChainPorts.FinalityDelay[i] =
+            Vec.Max(nextRoot, forced) + Sequencer.ChainFinality[i] + p.Disputes.Window + Withdrawals.Paused[i];
+        Withdrawals.Publish(tick, i, Sequencer.ChainPorts.FinalityDelay[i] + p.Airgap);
+        var value = Withdrawals.Total(i);
+        RollupTrustAssumptions.Publish(tick, i, value, p.Disputes.FraudRate, Disputes.AttackerShare(value, RollupTrustAssumptions.DeployedForgeryCost[i]),
+            ProbabilityNotFrozen(i) * (Disputes.EstimatedFraudProbability * p.Disputes.ClaimShare));
     }
 
     /// <summary>
@@ -119,5 +119,5 @@ public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
     private Mask EscapesFreeze(in Tick tick, int i, Mask won) =>
         won.None ? won : won & (tick.Uniform(FreezeDraw, i) <= ProbabilityNotFrozen(i));
 
-    private Vec ProbabilityNotFrozen(int i) => Trust.Unfrozen(i, p.Disputes.Window + p.Airgap);
+    private Vec ProbabilityNotFrozen(int i) => RollupTrustAssumptions.ProbabilityNotFrozen(i, p.Disputes.Window + p.Airgap);
 }

@@ -10,7 +10,7 @@ namespace ScenarioGrid.Models.Rollups;
 /// <remarks>
 /// <para>
 /// The equations apply per path and tick of h seconds. For fraudulent blocks and freezes, see
-/// <see cref="Forgeries"/>.
+/// <see cref="ForgedProofs"/>.
 /// </para>
 /// <code>
 /// roots       as often as the prover has a proof, while the chain is up and (sequencer up or inclusion forced)
@@ -30,7 +30,7 @@ namespace ScenarioGrid.Models.Rollups;
 /// </para>
 /// </remarks>
 [Component("validity-rollup", Family.Rollups)]
-[Needs("prover")]
+[RequiresAnySlot("prover")]
 public sealed class ValidityRollup(ValidityRollup.Parameters p) : Component
 {
     private const int TickDraw = 0;
@@ -41,7 +41,7 @@ public sealed class ValidityRollup(ValidityRollup.Parameters p) : Component
         public SequencerParameters Sequencer { get; init; } = new();
 
         /// <summary>Locked value and withdrawals.</summary>
-        public ExitParameters Exits { get; init; } = new();
+        public WithdrawalParameters Exits { get; init; } = new();
 
         /// <summary>Forged proofs, and the delay during which they can be frozen.</summary>
         public ForgeryParameters Forgeries { get; init; } = new();
@@ -51,47 +51,47 @@ public sealed class ValidityRollup(ValidityRollup.Parameters p) : Component
     public Sequencer Sequencer { get; } = new(p.Sequencer);
 
     /// <summary>Locked value and withdrawals.</summary>
-    public Exits Exits { get; } = new(p.Exits, p.Forgeries.ExecutionDelay);
+    public Withdrawals Withdrawals { get; } = new(p.Exits, p.Forgeries.ExecutionDelay);
 
     /// <summary>Forged proofs, and the council that can freeze them.</summary>
-    public Forgeries Forgeries { get; } = new(p.Forgeries);
+    public ForgedProofs ForgedProofs { get; } = new(p.Forgeries);
 
     /// <summary>Longest time from a transaction's inclusion to its finality.</summary>
-    [Called("longest time to settle")]
-    [Bounds(0)] public Lane<Second> SettlementMax { get; } = Lane.Output<Second>(0, Over.Max);
+    [DisplayName("longest time to settle")]
+    [Bounds(0)] public Lane<Second> SettlementMax { get; } = Lane.Output<Second>(0, Aggregation.Max);
 
     protected override void Start(in Tick tick, int i)
     {
-        Forgeries.Start(i);
-        Sequencer.Host.FinalityDelay[i] = SettlementMax[i] =
-            Forgeries.Trust.ProvingTime[i] + Sequencer.ChainFinality[i];
+        ForgedProofs.Start(i);
+        Sequencer.ChainPorts.FinalityDelay[i] = SettlementMax[i] =
+            ForgedProofs.RollupTrustAssumptions.ProvingTime[i] + Sequencer.ChainFinality[i];
     }
 
-    protected override void Begin(in Tick tick)
+    protected override void BeginTick(in Tick tick)
     {
         Sequencer.Begin(tick);
-        Exits.Begin(tick, 0);
-        Forgeries.Begin(tick);
+        Withdrawals.Begin(tick, 0);
+        ForgedProofs.Begin(tick);
     }
 
     protected override void Step(in Tick tick, int i)
     {
-        Exits.Open(i);
+        Withdrawals.Open(i);
         var draws = tick.Words(TickDraw, i);
         var chainUp = Sequencer.Step(tick, i, draws.Uniform0);
 
-        var captured = Forgeries.Trust.Step(tick, i, Sequencer.Executed(i, tick.Seconds));
-        Vec total = Exits.Total(i), running = Vec.Where(chainUp, tick.Seconds);
-        Exits.Lose(i, Forgeries.Step(tick, i, draws.Uniform1, running, total), p.Forgeries.ClaimShare * total);
-        var upgradeLoss = Exits.Lose(i, captured, Exits.Total(i));
-        Forgeries.Trust.ExpectedLoss[i] += Vec.Where(Forgeries.Trust.IsCapturedByAttack(i), upgradeLoss);
+        var captured = ForgedProofs.RollupTrustAssumptions.Step(tick, i, Sequencer.Executed(i, tick.Seconds));
+        Vec total = Withdrawals.Total(i), running = Vec.Where(chainUp, tick.Seconds);
+        Withdrawals.RealiseLoss(i, ForgedProofs.Step(tick, i, draws.Uniform1, running, total), p.Forgeries.ClaimShare * total);
+        var upgradeLoss = Withdrawals.RealiseLoss(i, captured, Withdrawals.Total(i));
+        ForgedProofs.RollupTrustAssumptions.ExpectedLoss[i] += Vec.Where(ForgedProofs.RollupTrustAssumptions.IsCapturedByAttack(i), upgradeLoss);
 
         var forced = Sequencer.ForcedWait(i);
-        var interval = Vec.Max(Forgeries.Trust.ProvingTime[i], 1);
-        Exits.Step(tick, i, chainUp, forced <= 0, interval, Forgeries.IsFrozen[i] > 0);
-        var stopped = Vec.Where(!chainUp | (Forgeries.IsFrozen[i] > 0), Exits.Paused[i]);
+        var interval = Vec.Max(ForgedProofs.RollupTrustAssumptions.ProvingTime[i], 1);
+        Withdrawals.Step(tick, i, chainUp, forced <= 0, interval, ForgedProofs.IsFrozen[i] > 0);
+        var stopped = Vec.Where(!chainUp | (ForgedProofs.IsFrozen[i] > 0), Withdrawals.Paused[i]);
         var finality = Sequencer.ChainFinality[i];
-        Sequencer.Host.FinalityDelay[i] = SettlementMax[i] = interval + finality + stopped;
-        Exits.Publish(tick, i, forced + interval + finality + p.Forgeries.ExecutionDelay + Exits.Paused[i]);
+        Sequencer.ChainPorts.FinalityDelay[i] = SettlementMax[i] = interval + finality + stopped;
+        Withdrawals.Publish(tick, i, forced + interval + finality + p.Forgeries.ExecutionDelay + Withdrawals.Paused[i]);
     }
 }

@@ -65,7 +65,7 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
     public Orders<Usd> SecondPurchases { get; } = new("second");
 
     /// <summary>Price of the intermediate coin.</summary>
-    public Lane<UsdPerToken> MiddlePrice { get; } = Lane.Input<UsdPerToken>("first/quoteMarket.price");
+    public Lane<UsdPerToken> IntermediatePrice { get; } = Lane.Input<UsdPerToken>("first/quoteMarket.price");
 
     /// <summary>Volume of the second venue.</summary>
     public Lane<Usd> SecondVolume { get; } = Lane.Input<Usd>("second.volume");
@@ -95,8 +95,8 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
     [Bounds(0, 1)] public Lane<Fraction> Fee { get; } = Lane.Output<Fraction>();
 
     /// <summary>1 while both venues trade.</summary>
-    [Called("share of time open")]
-    [Bounds(0, 1)] public Lane<Fraction> IsUp { get; } = Lane.Output<Fraction>(0, Over.Mean);
+    [DisplayName("share of time open")]
+    [Bounds(0, 1)] public Lane<Fraction> IsUp { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Always 1, because the route's depth is given by its ladder.</summary>
     public Lane<Number> Curve { get; } = Lane.Output<Number>(1);
@@ -105,12 +105,12 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
     public Lane<Count> Latency { get; } = Lane.Output<Count>(1);
 
     /// <summary>Base that can be sold, net of fees, before the price reaches each point of the depth ladder.</summary>
-    [Bounds(0)] public Lane<Token> SellDepths { get; } = Lane.Output<Token>(rows: LiquidityLadder.Points);
+    [Bounds(0)] public Lane<Token> SellDepths { get; } = Lane.Output<Token>(rows: LiquidityLadder.ExtendedBins);
 
     /// <summary>
     /// Dollars that can be spent, net of fees, before the price reaches each point of the depth ladder.
     /// </summary>
-    [Bounds(0)] public Lane<Usd> BuyDepths { get; } = Lane.Output<Usd>(rows: LiquidityLadder.Points);
+    [Bounds(0)] public Lane<Usd> BuyDepths { get; } = Lane.Output<Usd>(rows: LiquidityLadder.ExtendedBins);
 
     /// <summary>Average price of this tick's sales, or the marginal price after fees if there were none.</summary>
     public Lane<UsdPerToken> AverageSellPrice { get; } = Lane.Output<UsdPerToken>();
@@ -130,76 +130,76 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
     [Bounds(0, 1)] public Lane<Fraction> BuyFill { get; } = Lane.Output<Fraction>();
 
     /// <summary>Base sold by orders in this tick.</summary>
-    [Enters("base")] [Bounds(0)] public Lane<Token> SoldBase { get; } = Lane.Output<Token>();
+    [Inflow("base")] [Bounds(0)] public Lane<Token> SoldBase { get; } = Lane.Output<Token>();
 
     /// <summary>Dollars paid out to sell orders in this tick.</summary>
-    [Leaves("usd")] [Bounds(0)] public Lane<Usd> Proceeds { get; } = Lane.Output<Usd>();
+    [Outflow("usd")] [Bounds(0)] public Lane<Usd> Proceeds { get; } = Lane.Output<Usd>();
 
     /// <summary>Dollars spent by orders in this tick.</summary>
-    [Enters("usd")] [Bounds(0)] public Lane<Usd> SpentQuote { get; } = Lane.Output<Usd>();
+    [Inflow("usd")] [Bounds(0)] public Lane<Usd> SpentQuote { get; } = Lane.Output<Usd>();
 
     /// <summary>Base paid out to buy orders in this tick.</summary>
-    [Leaves("base")] [Bounds(0)] public Lane<Token> BoughtBase { get; } = Lane.Output<Token>();
+    [Outflow("base")] [Bounds(0)] public Lane<Token> BoughtBase { get; } = Lane.Output<Token>();
 
     /// <summary>Largest execution shortfall relative to the pre-trade spot price, including fees.</summary>
-    [Bounds(0, 1)] [OnlyWith(nameof(SoldBase))] [OnlyWith(nameof(SpentQuote))]
-    public Lane<Fraction> Slippage { get; } = Lane.Output<Fraction>(0, Over.Max);
+    [Bounds(0, 1)] [DefinedWhen(nameof(SoldBase))] [DefinedWhen(nameof(SpentQuote))]
+    public Lane<Fraction> Slippage { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>
     /// Largest share of the second venue's volume in one tick that came from this route. It indicates how strongly
     /// stress in the base spills over into the intermediate coin.
     /// </summary>
-    [Bounds(0, 1)] [OnlyWith(nameof(SecondVolume))]
-    public Lane<Fraction> HubShare { get; } = Lane.Output<Fraction>(0, Over.Max);
+    [Bounds(0, 1)] [DefinedWhen(nameof(SecondVolume))]
+    public Lane<Fraction> HubShare { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>
     /// Profit of the solver: its margin plus the venues' output in excess of the quotes. A negative value is a loss.
     /// </summary>
-    public Lane<Usd> Result { get; } = Lane.Output<Usd>(0, Over.Final);
+    public Lane<Usd> Result { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
     /// The solver's base inventory, including amounts in flight to a venue. A negative value is a short position.
     /// </summary>
-    [Holds("base")] public Lane<Token> Coins { get; } = Lane.State<Token>();
+    [Balance("base")] public Lane<Token> BaseInventory { get; } = Lane.State<Token>();
 
     /// <summary>The solver's inventory of the intermediate coin.</summary>
-    [Holds("middle")] public Lane<Token> Middle { get; } = Lane.State<Token>();
+    [Balance("middle")] public Lane<Token> IntermediateInventory { get; } = Lane.State<Token>();
 
     /// <summary>The solver's dollar balance.</summary>
-    [Holds("usd")] public Lane<Usd> Cash { get; } = Lane.State<Usd>();
+    [Balance("usd")] public Lane<Usd> Cash { get; } = Lane.State<Usd>();
 
     /// <summary>Base that the solver received from the first venue.</summary>
-    [Enters("base")] public Lane<Token> CoinsIn { get; } = Lane.State<Token>();
+    [Inflow("base")] public Lane<Token> BaseIn { get; } = Lane.State<Token>();
 
     /// <summary>Base that the solver paid to the first venue.</summary>
-    [Leaves("base")] public Lane<Token> CoinsOut { get; } = Lane.State<Token>();
+    [Outflow("base")] public Lane<Token> BaseOut { get; } = Lane.State<Token>();
 
     /// <summary>Intermediate coin that the solver received from either venue.</summary>
-    [Enters("middle")] public Lane<Token> MiddleIn { get; } = Lane.State<Token>();
+    [Inflow("middle")] public Lane<Token> IntermediateIn { get; } = Lane.State<Token>();
 
     /// <summary>Intermediate coin that the solver paid to either venue.</summary>
-    [Leaves("middle")] public Lane<Token> MiddleOut { get; } = Lane.State<Token>();
+    [Outflow("middle")] public Lane<Token> IntermediateOut { get; } = Lane.State<Token>();
 
     /// <summary>Dollars that the solver received from the second venue.</summary>
-    [Enters("usd")] public Lane<Usd> CashIn { get; } = Lane.State<Usd>();
+    [Inflow("usd")] public Lane<Usd> CashIn { get; } = Lane.State<Usd>();
 
     /// <summary>Dollars that the solver paid to the second venue.</summary>
-    [Leaves("usd")] public Lane<Usd> CashOut { get; } = Lane.State<Usd>();
+    [Outflow("usd")] public Lane<Usd> CashOut { get; } = Lane.State<Usd>();
 
     /// <summary>Base position that the solver closes in this tick.</summary>
-    public Lane<Token> SpareCoins { get; } = Lane.State<Token>();
+    public Lane<Token> BaseToClose { get; } = Lane.State<Token>();
 
     /// <summary>Position in the intermediate coin that the solver closes in this tick.</summary>
-    public Lane<Token> SpareMiddle { get; } = Lane.State<Token>();
+    public Lane<Token> IntermediateToClose { get; } = Lane.State<Token>();
 
     /// <summary>Price of the intermediate coin at which the first venue last valued its quote.</summary>
-    public Lane<UsdPerToken> MiddlePriceLast { get; } = Lane.State<UsdPerToken>(1);
+    public Lane<UsdPerToken> PreviousIntermediatePrice { get; } = Lane.State<UsdPerToken>(1);
 
     protected override void Start(in Tick tick, int i)
     {
         // Venues start later, at the price of their market.
         Spot[i] = AverageSellPrice[i] = AverageBuyPrice[i] = MarketPrice[i];
-        MiddlePriceLast[i] = MiddlePrice[i];
+        PreviousIntermediatePrice[i] = IntermediatePrice[i];
     }
 
     [SkipLocalsInit]
@@ -210,27 +210,27 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
         var first = new VenueLadders(FirstSales, FirstPurchases, i, memory[..VenueLadders.MemorySize]);
         var second = new VenueLadders(SecondSales, SecondPurchases, i, memory[VenueLadders.MemorySize..]);
         ExecutePurchases(i, first, second, ExecuteSales(i, first, second));
-        MiddlePriceLast[i] = MiddlePrice[i];
+        PreviousIntermediatePrice[i] = IntermediatePrice[i];
     }
 
     /// <summary>Records the fills of the previous tick's legs and determines the solver's open positions.</summary>
     /// <returns>The paths on which the venues filled all legs.</returns>
     private Mask Settle(int i)
     {
-        Vec rate = 1 / MiddlePriceLast[i], price = MiddlePrice[i], market = MarketPrice[i];
+        Vec rate = 1 / PreviousIntermediatePrice[i], price = IntermediatePrice[i], market = MarketPrice[i];
         var (sold, receivedValue) = FirstSales.Filled(i, FirstSales.Order[i]);
         var (spent, bought) = FirstPurchases.Filled(i, FirstPurchases.Order[i]);
         var (middleSold, proceeds) = SecondSales.Filled(i, SecondSales.Order[i]);
         var (paid, middleBought) = SecondPurchases.Filled(i, SecondPurchases.Order[i]);
-        (CoinsIn[i], CoinsOut[i], CashIn[i], CashOut[i]) = (bought, sold, proceeds, paid);
-        MiddleIn[i] = receivedValue * rate + middleBought;
-        MiddleOut[i] = spent * rate + middleSold;
-        Coins[i] += bought - sold;
-        Middle[i] += MiddleIn[i] - MiddleOut[i];
+        (BaseIn[i], BaseOut[i], CashIn[i], CashOut[i]) = (bought, sold, proceeds, paid);
+        IntermediateIn[i] = receivedValue * rate + middleBought;
+        IntermediateOut[i] = spent * rate + middleSold;
+        BaseInventory[i] += bought - sold;
+        IntermediateInventory[i] += IntermediateIn[i] - IntermediateOut[i];
         Cash[i] += proceeds - paid;
-        Vec coinValue = Coins[i] * market, middleValue = Middle[i] * price, volume = SecondVolume[i];
-        SpareCoins[i] = Vec.Where(Vec.Abs(coinValue) > Dust, Coins[i]);
-        SpareMiddle[i] = Vec.Where(Vec.Abs(middleValue) > Dust, Middle[i]);
+        Vec coinValue = BaseInventory[i] * market, middleValue = IntermediateInventory[i] * price, volume = SecondVolume[i];
+        BaseToClose[i] = Vec.Where(Vec.Abs(coinValue) > Dust, BaseInventory[i]);
+        IntermediateToClose[i] = Vec.Where(Vec.Abs(middleValue) > Dust, IntermediateInventory[i]);
         Result[i] = Cash[i] + coinValue + middleValue;
         HubShare[i] = Vec.Where(volume > 0, Vec.Clamp((proceeds + paid) / volume, 0, 1));
         var unfilled = (FirstSales.Order[i] - sold) * market + (FirstPurchases.Order[i] - spent)
@@ -244,9 +244,9 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
 
     private void PublishQuote(int i, Mask legsFilled)
     {
-        Spot[i] = FirstSales.Spot[i] * SecondSales.Spot[i] / MiddlePriceLast[i];
+        Spot[i] = FirstSales.Spot[i] * SecondSales.Spot[i] / PreviousIntermediatePrice[i];
         Fee[i] = 1 - (1 - p.Margin) * (1 - FirstSales.Fee[i]) * (1 - SecondSales.Fee[i]);
-        IsUp[i] = (IsOpen(i) & legsFilled).AsOne();
+        IsUp[i] = (IsOpen(i) & legsFilled).ToIndicator();
         ReserveBase[i] = FirstSales.Reserve[i];
         ReserveQuote[i] = SecondPurchases.Reserve[i];
     }
@@ -255,7 +255,7 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
     {
         var isOpen = IsOpen(i);
         Vec order = Vec.Where(IsUp[i] >= 0.5, Sell[i]);
-        Vec spot = Spot[i], rate = 1 / MiddlePriceLast[i];
+        Vec spot = Spot[i], rate = 1 / PreviousIntermediatePrice[i];
         Vec firstGamma = 1 - FirstSales.Fee[i], secondGamma = 1 - SecondSales.Fee[i], afterMargin = 1 - p.Margin;
         PublishDepths(true, i, first.Sells, second.Sells, rate * secondGamma, afterMargin * secondGamma);
         var legs = default(SaleLegs);
@@ -266,17 +266,17 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
             var (net, value) = FillWithinLimit(first.Sells, order * firstGamma, maxOutput);
             order = Vec.Select(net < order * firstGamma, net / firstGamma, order);
             intermediate = value * rate;
-            legs = new SaleLegs(net, value, intermediate * secondGamma, second.Sells.Out(intermediate * secondGamma));
+            legs = new SaleLegs(net, value, intermediate * secondGamma, second.Sells.AmountOut(intermediate * secondGamma));
         }
 
         var paid = legs.Dollars * afterMargin;
-        FirstSales.Order[i] = order + Vec.Where(isOpen, Vec.Max(SpareCoins[i], 0));
-        SecondSales.Order[i] = intermediate + Vec.Where(isOpen, Vec.Max(SpareMiddle[i], 0));
+        FirstSales.Order[i] = order + Vec.Where(isOpen, Vec.Max(BaseToClose[i], 0));
+        SecondSales.Order[i] = intermediate + Vec.Where(isOpen, Vec.Max(IntermediateToClose[i], 0));
         SoldBase[i] = order;
         Proceeds[i] = paid;
         SellFill[i] = OrderFill.Share(order, Sell[i]);
         AverageSellPrice[i] = Vec.Select(order > 0, paid / order, spot * (1 - Fee[i]));
-        Coins[i] += order;
+        BaseInventory[i] += order;
         Cash[i] -= paid;
         return legs;
     }
@@ -284,7 +284,7 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
     private void ExecutePurchases(int i, in VenueLadders first, in VenueLadders second, in SaleLegs sale)
     {
         var isOpen = IsOpen(i);
-        Vec order = Vec.Where(IsUp[i] >= 0.5, Buy[i]), spot = Spot[i], rate = MiddlePriceLast[i];
+        Vec order = Vec.Where(IsUp[i] >= 0.5, Buy[i]), spot = Spot[i], rate = PreviousIntermediatePrice[i];
         Vec firstGamma = 1 - FirstSales.Fee[i], secondGamma = 1 - SecondSales.Fee[i], afterMargin = 1 - p.Margin;
         PublishDepths(false, i, second.Buys, first.Buys, rate * firstGamma, afterMargin * firstGamma);
         Vec intermediate = 0, paid = 0;
@@ -306,15 +306,15 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
         }
 
         // The first venue values its quote at the current price of the intermediate coin.
-        var owed = Vec.Where(isOpen, Vec.Max(-SpareCoins[i], 0)) * FirstSales.Spot[i] / firstGamma;
-        FirstPurchases.Order[i] = (intermediate + owed) * (MiddlePrice[i] / rate);
-        var intermediateOwed = Vec.Where(isOpen, Vec.Max(-SpareMiddle[i], 0));
+        var owed = Vec.Where(isOpen, Vec.Max(-BaseToClose[i], 0)) * FirstSales.Spot[i] / firstGamma;
+        FirstPurchases.Order[i] = (intermediate + owed) * (IntermediatePrice[i] / rate);
+        var intermediateOwed = Vec.Where(isOpen, Vec.Max(-IntermediateToClose[i], 0));
         SecondPurchases.Order[i] = order + intermediateOwed * SecondSales.Spot[i] / secondGamma;
         SpentQuote[i] = order;
         BoughtBase[i] = paid;
         BuyFill[i] = OrderFill.Share(order, Buy[i]);
         AverageBuyPrice[i] = Vec.Select(paid > 0, order / paid, spot / (1 - Fee[i]));
-        Coins[i] -= paid;
+        BaseInventory[i] -= paid;
         Cash[i] += order;
         Slippage[i] = Vec.Max(
             OrderFill.Shortfall(SoldBase[i] * spot, Proceeds[i]), OrderFill.Shortfall(order, paid * spot));
@@ -324,7 +324,7 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
     private static (Vec Net, Vec Output) FillWithinLimit(in LiquidityLadder ladder, Vec input, Vec maxOutput)
     {
         var net = Vec.Min(input, ladder.Capacity);
-        var output = ladder.Out(net);
+        var output = ladder.AmountOut(net);
         var isOver = output > maxOutput;
         return isOver.None
             ? (net, output)
@@ -335,7 +335,7 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
     private void PublishDepths(
         bool isSell, int i, in LiquidityLadder from, in LiquidityLadder to, Vec exchange, Vec net)
     {
-        Span<Vec> inputs = stackalloc Vec[LiquidityLadder.Points];
+        Span<Vec> inputs = stackalloc Vec[LiquidityLadder.ExtendedBins];
         var roots = isSell ? LiquidityLadder.SellRoots : LiquidityLadder.BuyRoots;
         LadderRoute.InputsUntil(from, to, exchange, roots, inputs);
         Lane depths = isSell ? SellDepths : BuyDepths;
@@ -352,14 +352,14 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
     private readonly ref struct VenueLadders(Orders<Token> sales, Orders<Usd> purchases, int i, Span<Vec> memory)
     {
         /// <summary>Number of vectors of scratch memory needed for both ladders.</summary>
-        public const int MemorySize = 2 * LiquidityLadder.LongMemorySize;
+        public const int MemorySize = 2 * LiquidityLadder.ExtendedMemorySize;
 
         private const double SmallTradeShare = 1e-9;
 
-        public LiquidityLadder Sells { get; } = sales.Ladder(i, memory[..LiquidityLadder.LongMemorySize]);
+        public LiquidityLadder Sells { get; } = sales.Ladder(i, memory[..LiquidityLadder.ExtendedMemorySize]);
 
         public LiquidityLadder Buys { get; } =
-            purchases.Ladder(i, memory[LiquidityLadder.LongMemorySize..]);
+            purchases.Ladder(i, memory[LiquidityLadder.ExtendedMemorySize..]);
 
         /// <summary>
         /// Returns the coins that a net value buys after earlier sales of <paramref name="sold"/> coins for
@@ -380,7 +380,7 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
                 returned = Vec.Select(isSmall, linearEstimate, ladderAmount);
             }
 
-            return Vec.Where(reversed > 0, returned) + Buys.Out(value - reversed);
+            return Vec.Where(reversed > 0, returned) + Buys.AmountOut(value - reversed);
         }
 
         /// <summary>
@@ -390,7 +390,7 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
         public Vec CostAfterSale(Vec sold, Vec paid, Vec coins)
         {
             var reversed = Vec.Min(coins, sold);
-            return paid - Sells.Out(sold - reversed) + LadderRoute.InputFor(Buys, coins - reversed);
+            return paid - Sells.AmountOut(sold - reversed) + LadderRoute.InputFor(Buys, coins - reversed);
         }
     }
 }

@@ -43,10 +43,10 @@ public sealed class OnChainPricer(OnChainPricer.Parameters p) : Component
         public OnChainLibrary Library { get; init; } = OnChainLibrary.LyraUtils;
 
         /// <summary>Maximum number of option positions in one account.</summary>
-        [Bounds(1, 1000, Whole = true)] public Quantity<Count> Positions { get; init; } = new(40);
+        [Bounds(1, 1000, IsInteger = true)] public Quantity<Count> Positions { get; init; } = new(40);
 
         /// <summary>Number of scenarios in the margin calculation. The default is that of Derive.</summary>
-        [Bounds(1, 1000, Whole = true)] public Quantity<Count> Scenarios { get; init; } = new(33);
+        [Bounds(1, 1000, IsInteger = true)] public Quantity<Count> Scenarios { get; init; } = new(33);
 
         /// <summary>Gas to read and transfer one position. The default assumes four storage slots.</summary>
         [Bounds(0, 1e7)] public Quantity<Gas> PositionGas { get; init; } = new(20_000);
@@ -58,7 +58,7 @@ public sealed class OnChainPricer(OnChainPricer.Parameters p) : Component
         [Bounds(1, 1e9)] public Quantity<Usd> PositionValue { get; init; } = new(25_000);
 
         /// <summary>Number of option positions that a market maker holds (assumed, not calibrated).</summary>
-        [Bounds(1, 10_000, Whole = true)] public Quantity<Count> MakerPositions { get; init; } = new(120);
+        [Bounds(1, 10_000, IsInteger = true)] public Quantity<Count> MakerPositions { get; init; } = new(120);
     }
 
     /// <summary>Keepers that liquidate accounts.</summary>
@@ -68,19 +68,19 @@ public sealed class OnChainPricer(OnChainPricer.Parameters p) : Component
     public Lane<Usd> Liquidated { get; } = Lane.Input<Usd>("exchange.liquidated", fallback: 0);
 
     /// <summary>Gas needed to liquidate one account.</summary>
-    [Bounds(0)] public Lane<Gas> AccountGas { get; } = Lane.Output<Gas>(0, Over.Final);
+    [Bounds(0)] public Lane<Gas> AccountGas { get; } = Lane.Output<Gas>(0, Aggregation.Final);
 
     /// <summary>Worst-case pricing error of an account, with all prices wrong in the same direction.</summary>
-    [Bounds(0)] public Lane<Usd> PriceError { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> PriceError { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Gas cost of one liquidation.</summary>
-    [Bounds(0)] public Lane<Usd> LiquidationCost { get; } = Lane.Output<Usd>(0, Over.Max);
+    [Bounds(0)] public Lane<Usd> LiquidationCost { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>1 if the liquidation of an account fits within the transaction gas limit, otherwise 0.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> Fits { get; } = Lane.Output<Fraction>(1, Over.Final);
+    [Bounds(0, 1)] public Lane<Fraction> Fits { get; } = Lane.Output<Fraction>(1, Aggregation.Final);
 
     /// <summary>Share of liquidations that are included on chain within a tick.</summary>
-    [Reserve] [Bounds(0, 1)] public Lane<Fraction> Reach { get; } = Lane.Output<Fraction>(1, Over.Min);
+    [Reserve] [Bounds(0, 1)] public Lane<Fraction> Reach { get; } = Lane.Output<Fraction>(1, Aggregation.Min);
 
     /// <summary>Cost of gas and pricing error to the liquidator, as a share of the account's notional value.</summary>
     [Bounds(0)] public Lane<Fraction> CostShare { get; } = Lane.Output<Fraction>();
@@ -89,9 +89,9 @@ public sealed class OnChainPricer(OnChainPricer.Parameters p) : Component
     /// Margin of a market maker's book split across several accounts, as a multiple of its margin in a single account.
     /// </summary>
     [Bounds(1, 100)] public Lane<Number> SplitCost { get; } =
-        Lane.Output<Number>(Math.Sqrt(Math.Max(p.MakerPositions / Math.Max(p.Positions, 1), 1)), Over.Final);
+        Lane.Output<Number>(Math.Sqrt(Math.Max(p.MakerPositions / Math.Max(p.Positions, 1), 1)), Aggregation.Final);
 
-    protected override void Begin(in Tick tick) => _error = OnChainBlack76.WorstError(p.Library) * _accountValue;
+    protected override void BeginTick(in Tick tick) => _error = OnChainBlack76.MaxError(p.Library) * _accountValue;
 
     protected override void Step(in Tick tick, int i)
     {
@@ -99,9 +99,9 @@ public sealed class OnChainPricer(OnChainPricer.Parameters p) : Component
         AccountGas[i] = _accountGas;
         PriceError[i] = _error;
         Fits[i] = headroom > 0 ? 1 : 0;
-        Reach[i] = Vec.Where(Keepers.IsOpen(i), Keepers.Reacting(tick.Seconds, i)
-            * Keepers.Included(Keepers.Blocks[i] * Math.Max(headroom, 0), i));
-        LiquidationCost[i] = Keepers.GasBill.Of(i, _accountGas);
+        Reach[i] = Vec.Where(Keepers.IsOpen(i), Keepers.ReactionProbability(tick.Seconds, i)
+            * Keepers.InclusionProbability(Keepers.Blocks[i] * Math.Max(headroom, 0), i));
+        LiquidationCost[i] = Keepers.GasBill.Compute(i, _accountGas);
         CostShare[i] = (LiquidationCost[i] + _error) / _accountValue;
         Keepers.GasUsed[i] = Liquidated[i] / _accountValue * _accountGas;
     }

@@ -63,13 +63,13 @@ public sealed class ServicePool : Component
         AdmissionGate = new(p.Admission, p.Serving.ExemptShare);
         RetryQueue = new(p.Retry);
         ServerFleet = new(p.Fleet);
-        Dispatcher = new(p.Dispatch, ServerFleet);
-        RequestQueues = new(p.Serving, p.Retry, ServerFleet, Dispatcher, AdmissionGate, RetryQueue);
-        QueueShares = new(p.Serving, p.Retry, p.Dispatch, ServerFleet, AdmissionGate, RetryQueue);
+        LoadBalancer = new(p.Dispatch, ServerFleet);
+        RequestQueues = new(p.Serving, p.Retry, ServerFleet, LoadBalancer, AdmissionGate, RetryQueue);
+        MeanFieldQueues = new(p.Serving, p.Retry, p.Dispatch, ServerFleet, AdmissionGate, RetryQueue);
     }
 
     /// <summary>The method used to simulate the queues.</summary>
-    public enum Detail
+    public enum QueueModel
     {
         /// <summary>
         /// Simulates individual requests up to 128 service phases per server and tick, and uses the mean-field model
@@ -98,7 +98,7 @@ public sealed class ServicePool : Component
         [Bounds(0.0001, 0.2)] public Quantity<Fraction> TailShare { get; init; } = new(0.01);
 
         /// <summary>Method used to simulate the queues.</summary>
-        public Detail Resolution { get; init; } = Detail.Auto;
+        public QueueModel Resolution { get; init; } = QueueModel.Auto;
 
         public ServingParameters Serving { get; init; } = new();
 
@@ -110,7 +110,7 @@ public sealed class ServicePool : Component
 
         public ServerFleetParameters Fleet { get; init; } = new();
 
-        public DispatcherParameters Dispatch { get; init; } = new();
+        public LoadBalancerParameters Dispatch { get; init; } = new();
     }
 
     public Traffic Traffic { get; }
@@ -121,11 +121,11 @@ public sealed class ServicePool : Component
 
     public ServerFleet ServerFleet { get; }
 
-    public Dispatcher Dispatcher { get; }
+    public LoadBalancer LoadBalancer { get; }
 
     public RequestQueues RequestQueues { get; }
 
-    public QueueShares QueueShares { get; }
+    public MeanFieldQueues MeanFieldQueues { get; }
 
     /// <summary>1 while the chain that completes the requests is producing blocks.</summary>
     public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", 1);
@@ -134,146 +134,146 @@ public sealed class ServicePool : Component
     /// Recovery state. Row 0 is the time since the last shock, and is negative before the first. Row 1 is 1 once the
     /// pool has recovered.
     /// </summary>
-    public Lane<Number> Since { get; } = Lane.State<Number>(-1, 2);
+    public Lane<Number> RecoveryState { get; } = Lane.State<Number>(-1, 2);
 
     /// <summary>Number of servers that are in use and working.</summary>
     public Lane<Count> Capacity { get; } = Lane.State<Count>();
 
     /// <summary>Number of attempts in the tick that were neither rejected nor lost.</summary>
-    public Lane<Count> Answers { get; } = Lane.State<Count>();
+    public Lane<Count> Answered { get; } = Lane.State<Count>();
 
     /// <summary>Number of critical attempts in the tick.</summary>
-    public Lane<Count> CriticalTries { get; } = Lane.State<Count>();
+    public Lane<Count> CriticalAttempts { get; } = Lane.State<Count>();
 
     /// <summary>Number of critical attempts in the tick that were neither rejected nor lost.</summary>
-    public Lane<Count> CriticalAnswers { get; } = Lane.State<Count>();
+    public Lane<Count> CriticalAnswered { get; } = Lane.State<Count>();
 
     /// <summary>Number of requests that are queued or in service.</summary>
-    [Holds("requests")] [Bounds(0)] public Lane<Count> Waiting { get; } = Lane.Output<Count>(0, Over.Max);
+    [Balance("requests")] [Bounds(0)] public Lane<Count> Waiting { get; } = Lane.Output<Count>(0, Aggregation.Max);
 
     /// <summary>Number of attempts in the tick, including retries.</summary>
-    [Enters("requests")] [Bounds(0)] public Lane<Count> Tries { get; } = Lane.Output<Count>(0, Over.Total);
+    [Inflow("requests")] [Bounds(0)] public Lane<Count> Tries { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <summary>Number of attempts completed in the tick, including those whose clients had timed out.</summary>
-    [Leaves("requests")] [Bounds(0)] public Lane<Count> Served { get; } = Lane.Output<Count>(0, Over.Total);
+    [Outflow("requests")] [Bounds(0)] public Lane<Count> Served { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <summary>
     /// Number of attempts in the tick that were rejected by the rate limit, the throttle, the circuit breaker or a full
     /// queue.
     /// </summary>
-    [Leaves("requests")] [Bounds(0)] public Lane<Count> Rejected { get; } = Lane.Output<Count>(0, Over.Total);
+    [Outflow("requests")] [Bounds(0)] public Lane<Count> Rejected { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <summary>
     /// Number of attempts in the tick that were lost at failed servers. They were in flight at the failure, or were
     /// sent before it was detected.
     /// </summary>
-    [Leaves("requests")] [Bounds(0)] public Lane<Count> LostInFlight { get; } = Lane.Output<Count>(0, Over.Total);
+    [Outflow("requests")] [Bounds(0)] public Lane<Count> LostInFlight { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <summary>Number of retries in the tick.</summary>
-    [Bounds(0)] public Lane<Count> Retries { get; } = Lane.Output<Count>(0, Over.Total);
+    [Bounds(0)] public Lane<Count> Retries { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <summary>Attempts per second, including retries.</summary>
-    [Bounds(0)] public Lane<PerSecond> Arrivals { get; } = Lane.Output<PerSecond>(0, Over.Mean);
+    [Bounds(0)] public Lane<PerSecond> Arrivals { get; } = Lane.Output<PerSecond>(0, Aggregation.Mean);
 
     /// <summary>Utilisation of the servers in use, as a share of their capacity.</summary>
     [Bounds(0, 1)] [MeanOver(nameof(Capacity))]
-    public Lane<Fraction> Utilisation { get; } = Lane.Output<Fraction>(0, Over.Mean);
+    public Lane<Fraction> Utilisation { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Median latency of a request, including the network round trip.</summary>
-    [Bounds(0)] [MeanOver(nameof(Answers))] [Called("median request latency")]
-    public Lane<Second> P50 { get; } = Lane.Output<Second>(0, Over.Mean);
+    [Bounds(0)] [MeanOver(nameof(Answered))] [DisplayName("median request latency")]
+    public Lane<Second> P50 { get; } = Lane.Output<Second>(0, Aggregation.Mean);
 
     /// <summary>
     /// 99th percentile of request latency, including the network round trip. The parameter tailShare selects a
     /// different percentile.
     /// </summary>
-    [Bounds(0)] [MeanOver(nameof(Answers))] [Called("tail latency of requests")]
-    public Lane<Second> P99 { get; } = Lane.Output<Second>(0, Over.Mean);
+    [Bounds(0)] [MeanOver(nameof(Answered))] [DisplayName("tail latency of requests")]
+    public Lane<Second> P99 { get; } = Lane.Output<Second>(0, Aggregation.Mean);
 
     /// <summary>
     /// 99th percentile of the latency of critical requests. The parameter tailShare selects a different percentile.
     /// </summary>
-    [Bounds(0)] [MeanOver(nameof(CriticalAnswers))]
-    [Called("tail latency of critical requests")]
-    public Lane<Second> CriticalP99 { get; } = Lane.Output<Second>(0, Over.Mean);
+    [Bounds(0)] [MeanOver(nameof(CriticalAnswered))]
+    [DisplayName("tail latency of critical requests")]
+    public Lane<Second> CriticalP99 { get; } = Lane.Output<Second>(0, Aggregation.Mean);
 
     /// <summary>Highest value of criticalP99, the tail latency of critical requests, in any tick.</summary>
-    [Bounds(0)] [Called("peak tail latency of critical requests")]
-    [OnlyWith(nameof(CriticalAnswers))] public Lane<Second> CriticalP99Max { get; } = Lane.Output<Second>(0, Over.Max);
+    [Bounds(0)] [DisplayName("peak tail latency of critical requests")]
+    [DefinedWhen(nameof(CriticalAnswered))] public Lane<Second> CriticalP99Max { get; } = Lane.Output<Second>(0, Aggregation.Max);
 
     /// <summary>Mean latency of the critical requests that are answered.</summary>
-    [Bounds(0, MaxDelay)] [MeanOver(nameof(CriticalAnswers))]
-    public Lane<Second> CriticalDelay { get; } = Lane.Output<Second>(0, Over.Mean);
+    [Bounds(0, MaxDelay)] [MeanOver(nameof(CriticalAnswered))]
+    public Lane<Second> CriticalDelay { get; } = Lane.Output<Second>(0, Aggregation.Mean);
 
     /// <summary>Share of critical attempts that are rejected or lost.</summary>
-    [Bounds(0, 1)] [MeanOver(nameof(CriticalTries))]
-    public Lane<Fraction> CriticalRejectShare { get; } = Lane.Output<Fraction>(0, Over.Mean);
+    [Bounds(0, 1)] [MeanOver(nameof(CriticalAttempts))]
+    public Lane<Fraction> CriticalRejectShare { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Share of attempts that are rejected.</summary>
     [Bounds(0, 1)] [MeanOver(nameof(Tries))]
-    public Lane<Fraction> RejectShare { get; } = Lane.Output<Fraction>(0, Over.Mean);
+    public Lane<Fraction> RejectShare { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Share of attempts that time out, because the answer is late or never arrives.</summary>
     [Bounds(0, 1)] [MeanOver(nameof(Tries))]
-    public Lane<Fraction> TimeoutShare { get; } = Lane.Output<Fraction>(0, Over.Mean);
+    public Lane<Fraction> TimeoutShare { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>
     /// Expected time to complete a critical request, including failed attempts before the first success. It is capped
     /// at one day.
     /// </summary>
-    [Bounds(0, MaxDelay)] [MeanOver(nameof(CriticalTries))]
-    public Lane<Second> Delay { get; } = Lane.Output<Second>(0, Over.Mean);
+    [Bounds(0, MaxDelay)] [MeanOver(nameof(CriticalAttempts))]
+    public Lane<Second> Delay { get; } = Lane.Output<Second>(0, Aggregation.Mean);
 
     /// <summary>1 while at least one server in rotation is working and the chain is up.</summary>
-    [Bounds(0, 1)] [Called("share of time open")]
-    public Lane<Fraction> IsUp { get; } = Lane.Output<Fraction>(1, Over.Mean);
+    [Bounds(0, 1)] [DisplayName("share of time open")]
+    public Lane<Fraction> IsUp { get; } = Lane.Output<Fraction>(1, Aggregation.Mean);
 
     /// <summary>Share of attempts that are answered before the timeout.</summary>
     [Bounds(0, 1)] [MeanOver(nameof(Tries))]
-    public Lane<Fraction> Availability { get; } = Lane.Output<Fraction>(1, Over.Mean);
+    public Lane<Fraction> Availability { get; } = Lane.Output<Fraction>(1, Aggregation.Mean);
 
     /// <summary>
     /// Requests sent to the busiest server during the counting window, as a multiple of the mean over the servers in
     /// use.
     /// </summary>
-    [Bounds(0)] public Lane<Number> Fairness { get; } = Lane.Output<Number>(1, Over.Mean);
+    [Bounds(0)] public Lane<Number> Fairness { get; } = Lane.Output<Number>(1, Aggregation.Mean);
 
     /// <summary>
     /// Standard deviation of the queue lengths, relative to that of independent queues with the same mean. Values above
     /// 1 indicate herding.
     /// </summary>
-    [Bounds(0)] public Lane<Number> HerdIndex { get; } = Lane.Output<Number>(0, Over.Mean);
+    [Bounds(0)] public Lane<Number> HerdIndex { get; } = Lane.Output<Number>(0, Aggregation.Mean);
 
     /// <summary>
     /// Time from the end of the last shock until failures are at most 1 % of attempts and retries at most 10 % of new
     /// requests.
     /// </summary>
-    [Bounds(0)] public Lane<Second> RecoveryTime { get; } = Lane.Output<Second>(0, Over.Max);
+    [Bounds(0)] public Lane<Second> RecoveryTime { get; } = Lane.Output<Second>(0, Aggregation.Max);
 
     /// <summary>
     /// Loop gain of retries, which is the number of retries that one extra attempt causes by delaying other attempts.
     /// </summary>
-    [Bounds(0)] public Lane<Number> RetryGain { get; } = Lane.Output<Number>(0, Over.Max);
+    [Bounds(0)] public Lane<Number> RetryGain { get; } = Lane.Output<Number>(0, Aggregation.Max);
 
     /// <summary>
     /// 1 during a metastable failure, in which retries still exceed 10 % of new requests ten minutes or more after the
     /// last shock.
     /// </summary>
-    [Bounds(0, 1)] public Lane<Fraction> Metastable { get; } = Lane.Output<Fraction>(0, Over.Mean);
+    [Bounds(0, 1)] public Lane<Fraction> Metastable { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>
     /// Time needed to clear queued requests and pending retries at the current load. It is capped at one day.
     /// </summary>
-    [Bounds(0, MaxDelay)] public Lane<Second> DrainTime { get; } = Lane.Output<Second>(0, Over.Max);
+    [Bounds(0, MaxDelay)] public Lane<Second> DrainTime { get; } = Lane.Output<Second>(0, Aggregation.Max);
 
     /// <summary>Number of requests in the tick that were served by a compromised server.</summary>
-    [Bounds(0)] public Lane<Count> Tainted { get; } = Lane.Output<Count>(0, Over.Total);
+    [Bounds(0)] public Lane<Count> Tainted { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <summary>
     /// Mean price move while a critical request is in progress, which is the expected loss on a stale quote.
     /// </summary>
-    [Bounds(0)] [MeanOver(nameof(CriticalTries))]
-    public Lane<Fraction> StaleLoss { get; } = Lane.Output<Fraction>(0, Over.Mean);
+    [Bounds(0)] [MeanOver(nameof(CriticalAttempts))]
+    public Lane<Fraction> StaleLoss { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     protected override void Start(in Tick tick, int i)
     {
@@ -284,17 +284,17 @@ public sealed class ServicePool : Component
             Math.Min(1 / _p.Serving.ServiceRate + _p.Dispatch.LocalTrip, MaxDelay);
     }
 
-    protected override void Begin(in Tick tick)
+    protected override void BeginTick(in Tick tick)
     {
-        var services = RequestQueues.ServicesOf(tick);
-        _isExact = ServerFleet.Size <= 1 && _p.Resolution switch
+        var services = RequestQueues.ServicePhasesPerTick(tick);
+        _isExact = ServerFleet.RackSize <= 1 && _p.Resolution switch
         {
-            Detail.Exact => services <= ServicesPerStep * MaxSteps,
-            Detail.Auto => services <= 128,
+            QueueModel.Exact => services <= ServicesPerStep * MaxSteps,
+            QueueModel.Auto => services <= 128,
             _ => false,
         };
         double delay = _p.Dispatch.ReportDelay;
-        var reports = delay > 0 && _p.Dispatch.Policy is Dispatch.PowerOfD or Dispatch.LeastOutstanding
+        var reports = delay > 0 && _p.Dispatch.Policy is LoadBalancingPolicy.PowerOfD or LoadBalancingPolicy.LeastOutstanding
             ? tick.Seconds / Math.Max(delay, tick.Seconds / MaxSteps) : 1;
         var limits = _p.Retry.Retries > 0 ? StepsPerTimeout * tick.Seconds / _p.Retry.Timeout : 1;
         var finest = Math.Max(Math.Max(services / ServicesPerStep, reports), limits);
@@ -305,23 +305,23 @@ public sealed class ServicePool : Component
 
     protected override void Step(in Tick tick, int i)
     {
-        var flow = new ServiceFlow { Rate = Traffic.Next(tick, i, BurstDraw), Utilisation = Utilisation[i] };
+        var flow = new ServiceFlow { Rate = Traffic.NextRate(tick, i, BurstDraw), Utilisation = Utilisation[i] };
         ApplyFailures(tick, i, ref flow);
         ServerFleet.Scale(tick, i, Utilisation[i]);
         var isUp = ChainIsUp[i] > 0.5;
         if (_isExact)
         {
-            Waiting[i] = RequestQueues.Follow(tick, i, isUp, ref flow);
+            Waiting[i] = RequestQueues.Simulate(tick, i, isUp, ref flow);
         }
         else
         {
-            QueueShares.Relax(tick, i, isUp.AsOne(), ref Waiting[i], ref flow);
+            MeanFieldQueues.Simulate(tick, i, isUp.ToIndicator(), ref Waiting[i], ref flow);
         }
 
         RecordCounts(tick, i, flow);
         RecordLatencies(i, flow);
         TrackRecovery(tick, i, isUp, flow);
-        IsUp[i] = ((flow.Capacity > 0) & isUp).AsOne();
+        IsUp[i] = ((flow.Capacity > 0) & isUp).ToIndicator();
     }
 
     /// <summary>
@@ -333,18 +333,18 @@ public sealed class ServicePool : Component
         Vec lost = 0, failures = 0;
         for (var row = 0; row < ServerFleet.Speeds.Length; row++)
         {
-            var fails = ServerFleet.Change(tick, i, row, out var repaired);
-            failures += fails.AsOne();
-            var detected = ServerFleet.Notice(tick, i, row);
+            var fails = ServerFleet.UpdateStatus(tick, i, row, out var repaired);
+            failures += fails.ToIndicator();
+            var detected = ServerFleet.RunHealthChecks(tick, i, row);
             if ((fails | repaired | detected).Any)
             {
-                lost += RequestQueues.Empty(i, row, fails, repaired, detected);
+                lost += RequestQueues.ClearServer(i, row, fails, repaired, detected);
             }
         }
 
         if (!_isExact && (failures > 0).Any)
         {
-            var before = Vec.Max(ServerFleet.Working(i, tick.Seconds, out _, out _) + failures, 1);
+            var before = Vec.Max(ServerFleet.CountWorkingRacks(i, tick.Seconds, out _, out _) + failures, 1);
             lost = Waiting[i] * Vec.Min(failures / before, 1);
             Waiting[i] -= lost;
         }
@@ -352,47 +352,47 @@ public sealed class ServicePool : Component
         flow.Lost = flow.Failed = lost;
         if (_p.Retry.RetriesInFlight)
         {
-            RetryQueue.Add(i, 0, lost, _isExact ? RequestQueues.SlotOf(tick) : null);
+            RetryQueue.Add(i, 0, lost, _isExact ? RequestQueues.GetSlot(tick) : null);
         }
     }
 
     private void RecordCounts(in Tick tick, int i, in ServiceFlow flow)
     {
-        (Tries[i], Served[i], Rejected[i], LostInFlight[i]) = (flow.Tries, flow.Served, flow.Rejected, flow.Lost);
-        (Capacity[i], Answers[i]) = (flow.Capacity, Vec.Max(flow.Tries - flow.Rejected - flow.Lost, 0));
-        (Retries[i], Tainted[i], Utilisation[i]) = (flow.Again, flow.Tainted, flow.Busy);
-        (Fairness[i], HerdIndex[i]) = (flow.Fairness, flow.Herd);
-        Arrivals[i] = flow.Tries * (1 / tick.Seconds);
-        var perAttempt = 1 / Vec.Max(flow.Tries, 1e-9);
+        (Tries[i], Served[i], Rejected[i], LostInFlight[i]) = (flow.Attempts, flow.Served, flow.Rejected, flow.Lost);
+        (Capacity[i], Answered[i]) = (flow.Capacity, Vec.Max(flow.Attempts - flow.Rejected - flow.Lost, 0));
+        (Retries[i], Tainted[i], Utilisation[i]) = (flow.Retries, flow.Compromised, flow.Busy);
+        (Fairness[i], HerdIndex[i]) = (flow.LoadImbalance, flow.HerdIndex);
+        Arrivals[i] = flow.Attempts * (1 / tick.Seconds);
+        var perAttempt = 1 / Vec.Max(flow.Attempts, 1e-9);
         RejectShare[i] = Vec.Min(flow.Rejected * perAttempt, 1);
         TimeoutShare[i] = Vec.Min(flow.Late * perAttempt, 1);
         Availability[i] = 1 - Vec.Min(flow.Failed * perAttempt, 1);
 
         // Once the retry budget is exhausted, an extra failure causes no further retry.
-        var gain = RetryQueue.Gain(flow.Rate / Vec.Max(flow.Capacity, 1), TimeoutShare[i]);
+        var gain = RetryQueue.LoopGain(flow.Rate / Vec.Max(flow.Capacity, 1), TimeoutShare[i]);
         RetryGain[i] = Vec.Where(RetryQueue.Budget[i] >= 1, gain);
     }
 
     /// <summary>Updates the latency measures. They keep their previous values in a tick without requests.</summary>
     private void RecordLatencies(int i, in ServiceFlow flow)
     {
-        var any = flow.Times.Count > 0;
-        P50[i] = Vec.Select(any, flow.Times.Quantile(0), P50[i]);
-        P99[i] = Vec.Select(any, flow.Times.Hedged(_tailZ, _hedgeZ), P99[i]);
-        any = flow.CriticalTimes.Count > 0;
+        var any = flow.Latency.Count > 0;
+        P50[i] = Vec.Select(any, flow.Latency.Quantile(0), P50[i]);
+        P99[i] = Vec.Select(any, flow.Latency.HedgedQuantile(_tailZ, _hedgeZ), P99[i]);
+        any = flow.CriticalLatency.Count > 0;
         CriticalP99[i] = CriticalP99Max[i] =
-            Vec.Select(any, flow.CriticalTimes.Hedged(_tailZ, _hedgeZ), CriticalP99[i]);
-        CriticalDelay[i] = Vec.Select(any, Vec.Min(flow.CriticalTimes.Mean, MaxDelay), CriticalDelay[i]);
-        CriticalTries[i] = flow.CriticalTries;
-        CriticalAnswers[i] = Vec.Max(flow.CriticalTries - flow.CriticalUnanswered, 0);
-        var attempts = Vec.Max(flow.CriticalTries, 1e-9);
-        var hasCritical = flow.CriticalTries > 0;
+            Vec.Select(any, flow.CriticalLatency.HedgedQuantile(_tailZ, _hedgeZ), CriticalP99[i]);
+        CriticalDelay[i] = Vec.Select(any, Vec.Min(flow.CriticalLatency.Mean, MaxDelay), CriticalDelay[i]);
+        CriticalAttempts[i] = flow.CriticalAttempts;
+        CriticalAnswered[i] = Vec.Max(flow.CriticalAttempts - flow.CriticalUnanswered, 0);
+        var attempts = Vec.Max(flow.CriticalAttempts, 1e-9);
+        var hasCritical = flow.CriticalAttempts > 0;
         CriticalRejectShare[i] =
             Vec.Select(hasCritical, Vec.Clamp(flow.CriticalUnanswered / attempts, 0, 1), CriticalRejectShare[i]);
 
         // Each failed attempt costs one timeout and one backoff before the next attempt.
         var fails = Vec.Clamp(flow.CriticalFailed / attempts, 0, 1 - 1e-5);
-        var failing = fails / (1 - fails) * RetryQueue.PauseOf(0);
+        var failing = fails / (1 - fails) * RetryQueue.GetRetryDelay(0);
         Delay[i] = Vec.Select(hasCritical, Vec.Min(CriticalDelay[i] + failing, MaxDelay), Delay[i]);
         StaleLoss[i] = StaleQuote.MeanMove(Vec.Max(Traffic.MarketVolatility[i], 0), Delay[i]);
     }
@@ -400,19 +400,19 @@ public sealed class ServicePool : Component
     /// <summary>Updates the measures of recovery from the last shock and of self-sustaining retries.</summary>
     private void TrackRecovery(in Tick tick, int i, Mask isUp, in ServiceFlow flow)
     {
-        ref Vec since = ref Since[0, i], isRecovered = ref Since[1, i];
+        ref Vec since = ref RecoveryState[0, i], isRecovered = ref RecoveryState[1, i];
         var isShocked = (Traffic.LoadMultiple[i] > 1.0 + 1e-9) | (ServerFleet.ServersDown[i] > 0)
             | (ChainIsUp[i] < 0.5);
         var wasShocked = isShocked | (since >= 0);
-        var hasRetries = flow.Again > flow.Fresh * MaxRetryShare;
+        var hasRetries = flow.Retries > flow.NewRequests * MaxRetryShare;
         since = Vec.Where(!isShocked, Vec.Select(wasShocked, since + tick.Seconds, since));
         isRecovered = Vec.Where(!isShocked, isRecovered);
         RecoveryTime[i] = Vec.Select(wasShocked & (isRecovered < 0.5), since, Vec.Where(wasShocked, RecoveryTime[i]));
         var isHealthy = !hasRetries & (Availability[i] >= 1 - RecoveredFailureShare);
         isRecovered = Vec.Select(wasShocked & !isShocked & isHealthy, 1, isRecovered);
-        Metastable[i] = (wasShocked & (since >= MetastableAfterSeconds) & hasRetries).AsOne();
+        Metastable[i] = (wasShocked & (since >= MetastableAfterSeconds) & hasRetries).ToIndicator();
         var backlog = RetryQueue.Backlog(i, Waiting[i]);
-        var slack = Vec.Where(isUp, flow.Capacity * _p.Serving.Rate) - flow.Rate;
+        var slack = Vec.Where(isUp, flow.Capacity * _p.Serving.EffectiveRate) - flow.Rate;
         DrainTime[i] = Vec.Where(backlog > 0,
             Vec.Select(slack > 0, Vec.Min(backlog / Vec.Max(slack, 1e-9), MaxDelay), MaxDelay));
     }

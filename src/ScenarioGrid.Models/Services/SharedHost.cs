@@ -33,14 +33,14 @@ public sealed class SharedHost(SharedHost.Parameters p) : Component
     public sealed record Parameters
     {
         /// <summary>Outages per year.</summary>
-        [Bounds(0, 10_000), Chance("more outages", Worse.Higher)]
+        [Bounds(0, 10_000), Uncertain("more outages", AdverseDirection.Higher)]
         public Quantity<PerYear> OutageRate { get; init; } = new(1);
 
         /// <summary>Mean length of an outage.</summary>
         [Bounds(1, 31_536_000)] public Quantity<Second> OutageTime { get; init; } = new(28_800);
 
         /// <summary>Number of times per year that an attacker compromises the host (assumed, not calibrated).</summary>
-        [Bounds(0, 10_000), Chance("more takeovers", Worse.Higher)]
+        [Bounds(0, 10_000), Uncertain("more takeovers", AdverseDirection.Higher)]
         public Quantity<PerYear> TakeoverRate { get; init; } = new(0.02);
 
         /// <summary>Mean time until a compromise is detected and ended (assumed, not calibrated).</summary>
@@ -56,34 +56,34 @@ public sealed class SharedHost(SharedHost.Parameters p) : Component
         /// Fee that each dependent system pays for the host. The default is 100,000 USD a year (assumed, not
         /// calibrated).
         /// </summary>
-        [Bounds(0, 100)] public Quantity<UsdPerSecond> Fee { get; init; } = new(1e5 / Tick.YearSeconds);
+        [Bounds(0, 100)] public Quantity<UsdPerSecond> Fee { get; init; } = new(1e5 / Tick.SecondsPerYear);
     }
 
     /// <summary>Clock for the starts and ends of outages and compromises.</summary>
     public HazardClock Clock { get; } = new();
 
     /// <summary>Stress input that takes the host down while it is at least 0.5.</summary>
-    public Lane<Fraction> Halted { get; } = Lane.Dial<Fraction>(0);
+    public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Stress input that compromises the host while it is at least 0.5.</summary>
-    public Lane<Fraction> Overtaken { get; } = Lane.Dial<Fraction>(0);
+    public Lane<Fraction> Overtaken { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>1 during a random outage, as opposed to one caused by a shock.</summary>
-    public Lane<Fraction> IsOut { get; } = Lane.State<Fraction>();
+    public Lane<Fraction> IsInOutage { get; } = Lane.State<Fraction>();
 
     /// <summary>1 during a random compromise, as opposed to one caused by a shock.</summary>
-    public Lane<Fraction> IsTaken { get; } = Lane.State<Fraction>();
+    public Lane<Fraction> IsRandomlyCompromised { get; } = Lane.State<Fraction>();
 
     /// <summary>Random identifier that distinguishes this host from other hosts.</summary>
     public Lane<Number> Mark { get; } = Lane.Output<Number>();
 
     /// <summary>1 while the host is up.</summary>
-    [Called("share of time up")] [Bounds(0, 1)]
-    public Lane<Fraction> IsUp { get; } = Lane.Output<Fraction>(1, Over.Mean);
+    [DisplayName("share of time up")] [Bounds(0, 1)]
+    public Lane<Fraction> IsUp { get; } = Lane.Output<Fraction>(1, Aggregation.Mean);
 
     /// <summary>1 while the host reports false data.</summary>
-    [Called("share of time with false data")] [Bounds(0, 1)]
-    public Lane<Fraction> IsFalse { get; } = Lane.Output<Fraction>(0, Over.Mean);
+    [DisplayName("share of time with false data")] [Bounds(0, 1)]
+    public Lane<Fraction> IsFalse { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>1 while the host is up and compromised by a shock of the scenario.</summary>
     [Bounds(0, 1)] public Lane<Fraction> IsAttacked { get; } = Lane.Output<Fraction>();
@@ -96,7 +96,7 @@ public sealed class SharedHost(SharedHost.Parameters p) : Component
 
     /// <summary>Expected share of time in which the host reports false data.</summary>
     [Bounds(0, 1)] public Lane<Fraction> FalseShare { get; } =
-        Lane.Output<Fraction>(p.TakeoverRate * p.NoticeTime / (Tick.YearSeconds + p.TakeoverRate * p.NoticeTime));
+        Lane.Output<Fraction>(p.TakeoverRate * p.NoticeTime / (Tick.SecondsPerYear + p.TakeoverRate * p.NoticeTime));
 
     /// <summary>Fee that each dependent system pays in one tick.</summary>
     public Lane<Usd> Price { get; } = Lane.Output<Usd>();
@@ -113,23 +113,23 @@ public sealed class SharedHost(SharedHost.Parameters p) : Component
         for (var draw = 0; draw < MaxEvents; draw++)
         {
             // The host is in exactly one of three states: healthy, down or compromised.
-            var recoveryRate = IsOut[i] * (Tick.YearSeconds / p.OutageTime)
-                + IsTaken[i] * (Tick.YearSeconds / p.NoticeTime);
+            var recoveryRate = IsInOutage[i] * (Tick.SecondsPerYear / p.OutageTime)
+                + IsRandomlyCompromised[i] * (Tick.SecondsPerYear / p.NoticeTime);
             var isHealthy = recoveryRate <= 0;
             var hazard = Vec.Select(isHealthy, p.OutageRate + p.TakeoverRate, recoveryRate);
-            var fires = Clock.Next(tick, i, draw, hazard, ref remaining, out var selector);
+            var fires = Clock.NextEvent(tick, i, draw, hazard, ref remaining, out var selector);
             if (fires.None)
             {
                 break;
             }
 
             var isOutage = selector * hazard < p.OutageRate;
-            IsOut[i] = Vec.Select(fires, (isHealthy & isOutage).AsOne(), IsOut[i]);
-            IsTaken[i] = Vec.Select(fires, (isHealthy & !isOutage).AsOne(), IsTaken[i]);
+            IsInOutage[i] = Vec.Select(fires, (isHealthy & isOutage).ToIndicator(), IsInOutage[i]);
+            IsRandomlyCompromised[i] = Vec.Select(fires, (isHealthy & !isOutage).ToIndicator(), IsRandomlyCompromised[i]);
         }
 
-        IsUp[i] = ((IsOut[i] <= 0) & (Halted[i] < 0.5)).AsOne();
-        IsFalse[i] = ((IsTaken[i] > 0) | (Overtaken[i] >= 0.5)).AsOne() * IsUp[i];
+        IsUp[i] = ((IsInOutage[i] <= 0) & (Halted[i] < 0.5)).ToIndicator();
+        IsFalse[i] = ((IsRandomlyCompromised[i] > 0) | (Overtaken[i] >= 0.5)).ToIndicator() * IsUp[i];
         IsAttacked[i] = Vec.Where(Overtaken[i] >= 0.5, IsUp[i]);
         PriceError[i] = IsFalse[i] * p.PriceError;
         Price[i] = p.Fee * tick.Seconds;

@@ -24,5 +24,5 @@ public sealed class BridgeRun(BridgeRun.Parameters p) : Shock
         [Bounds(0, 31_536_000)] public Quantity<Second> For { get; init; } = new(86_400);
     }
 
-    public override double At(double seconds, double severity) => Decay.Rush(seconds, severity, _log, 0, p.For);
+    public override double ValueAt(double seconds, double severity) => Decay.Surge(seconds, severity, _log, 0, p.For);
 }

@@ -21,5 +21,5 @@ public sealed class ChainHalt(ChainHalt.Parameters p) : Shock
         [Bounds(0, 31_536_000)] public Quantity<Second> For { get; init; } = new(17_160);
     }
 
-    public override double At(double seconds, double severity) => seconds < severity * p.For ? 1 : 0;
+    public override double ValueAt(double seconds, double severity) => seconds < severity * p.For ? 1 : 0;
 }

@@ -22,5 +22,5 @@ public sealed class ChainReorganisation(ChainReorganisation.Parameters p) : Shoc
         [Bounds(1, 100_000)] public Quantity<Block> Blocks { get; init; } = new(24);
     }
 
-    public override double At(double seconds, double severity) => severity * p.Blocks;
+    public override double ValueAt(double seconds, double severity) => severity * p.Blocks;
 }

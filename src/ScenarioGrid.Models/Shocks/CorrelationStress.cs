@@ -27,6 +27,6 @@ public sealed class CorrelationStress(CorrelationStress.Parameters p) : Shock
         [Bounds(0, 31_536_000)] public Quantity<Second> For { get; init; } = new(259_200);
     }
 
-    public override double At(double seconds, double severity) =>
-        Decay.Share(seconds, severity, p.Weight, p.For);
+    public override double ValueAt(double seconds, double severity) =>
+        Decay.TemporaryShare(seconds, severity, p.Weight, p.For);
 }

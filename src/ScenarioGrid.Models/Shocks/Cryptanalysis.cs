@@ -27,5 +27,5 @@ public sealed class Cryptanalysis(Cryptanalysis.Parameters p) : Shock
         [Bounds(0, 31_536_000)] public Quantity<Second> For { get; init; } = new(86_400);
     }
 
-    public override double At(double seconds, double severity) => seconds < p.For ? severity * p.Bits : 0;
+    public override double ValueAt(double seconds, double severity) => seconds < p.For ? severity * p.Bits : 0;
 }

@@ -35,6 +35,6 @@ public sealed class GasDemand(GasDemand.Parameters p) : Shock
         [Bounds(0, 31_536_000)] public Quantity<Second> Ramp { get; init; } = new(3600);
     }
 
-    public override double At(double seconds, double severity) =>
-        Decay.Rush(seconds, severity, _log, p.Ramp, p.For);
+    public override double ValueAt(double seconds, double severity) =>
+        Decay.Surge(seconds, severity, _log, p.Ramp, p.For);
 }

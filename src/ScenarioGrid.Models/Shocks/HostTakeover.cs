@@ -17,5 +17,5 @@ public sealed class HostTakeover(HostTakeover.Parameters p) : Shock
         [Bounds(0, 31_536_000)] public Quantity<Second> For { get; init; } = new(7200);
     }
 
-    public override double At(double seconds, double severity) => seconds < severity * p.For ? 1 : 0;
+    public override double ValueAt(double seconds, double severity) => seconds < severity * p.For ? 1 : 0;
 }

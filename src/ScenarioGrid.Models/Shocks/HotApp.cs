@@ -34,6 +34,6 @@ public sealed class HotApp(HotApp.Parameters p) : Shock
         [Bounds(0, 31_536_000)] public Quantity<Second> Ramp { get; init; } = new(300);
     }
 
-    public override double At(double seconds, double severity) =>
-        Decay.Rush(seconds, severity, _log, p.Ramp, p.For);
+    public override double ValueAt(double seconds, double severity) =>
+        Decay.Surge(seconds, severity, _log, p.Ramp, p.For);
 }

@@ -35,10 +35,10 @@ public sealed class LiquidityFlight(LiquidityFlight.Parameters p) : Shock
         [Bounds(0, 315_360_000)] public Quantity<Second> Recovery { get; init; } = new(10_713_600);
     }
 
-    public override double At(double seconds, double severity)
+    public override double ValueAt(double seconds, double severity)
     {
-        var withdrawn = 1 - Decay.Left(seconds, p.HalfLife);
-        var remaining = Decay.Held(seconds - p.For, p.Recovery);
+        var withdrawn = 1 - Decay.Remaining(seconds, p.HalfLife);
+        var remaining = Decay.RemainingOrPermanent(seconds - p.For, p.Recovery);
         return LaneMath.Exp(severity * _log * withdrawn * remaining);
     }
 }

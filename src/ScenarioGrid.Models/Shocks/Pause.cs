@@ -19,5 +19,5 @@ public sealed class Pause(Pause.Parameters p) : Shock
         [Bounds(0, 31_536_000)] public Quantity<Second> For { get; init; } = new(14_400);
     }
 
-    public override double At(double seconds, double severity) => seconds < severity * p.For ? 1 : 0;
+    public override double ValueAt(double seconds, double severity) => seconds < severity * p.For ? 1 : 0;
 }

@@ -32,10 +32,10 @@ public sealed class PriceJump(PriceJump.Parameters p) : Shock
         [Bounds(0, 315_360_000)] public Quantity<Second> Recovery { get; init; } = new(86_400);
     }
 
-    public override double At(double seconds, double severity)
+    public override double ValueAt(double seconds, double severity)
     {
         var fall = p.Fall.Value;
-        var progress = seconds < fall ? Decay.Ramp(seconds, fall) : Decay.Held(seconds - fall, p.Recovery);
+        var progress = seconds < fall ? Decay.Ramp(seconds, fall) : Decay.RemainingOrPermanent(seconds - fall, p.Recovery);
         return severity * _log * progress;
     }
 }

@@ -31,7 +31,7 @@ public sealed class PricePath(PricePath.Parameters p) : Shock
 {
     private readonly (double Seconds, double Log)[] _points = CrisisPaths.Points(p.Shape, p.Asset);
 
-    public sealed record Parameters : IChecked
+    public sealed record Parameters : IConstrainedParameters
     {
         /// <summary>Historical crisis to replay.</summary>
         public CrisisShape Shape { get; init; }
@@ -53,12 +53,12 @@ public sealed class PricePath(PricePath.Parameters p) : Shock
         }
     }
 
-    public override double At(double seconds, double severity)
+    public override double ValueAt(double seconds, double severity)
     {
         var end = _points[^1];
         if (seconds >= end.Seconds)
         {
-            return severity * end.Log * Decay.Held(seconds - end.Seconds, p.ReleaseHalfLife);
+            return severity * end.Log * Decay.RemainingOrPermanent(seconds - end.Seconds, p.ReleaseHalfLife);
         }
 
         var next = 1;

@@ -28,6 +28,6 @@ public sealed class RateJump(RateJump.Parameters p) : Shock
         [Bounds(0, 315_360_000)] public Quantity<Second> HalfLife { get; init; } = new(1_209_600);
     }
 
-    public override double At(double seconds, double severity) => severity * p.Rise
-        * (seconds < p.Climb ? Decay.Ramp(seconds, p.Climb) : Decay.Held(seconds - p.Climb, p.HalfLife));
+    public override double ValueAt(double seconds, double severity) => severity * p.Rise
+        * (seconds < p.Climb ? Decay.Ramp(seconds, p.Climb) : Decay.RemainingOrPermanent(seconds - p.Climb, p.HalfLife));
 }

@@ -24,6 +24,6 @@ public sealed class ReserveLoss(ReserveLoss.Parameters p) : Shock
         [Bounds(0, 31_536_000)] public Quantity<Second> For { get; init; } = new(216_000);
     }
 
-    public override double At(double seconds, double severity) =>
-        Decay.Share(seconds, severity, p.Fraction, p.For);
+    public override double ValueAt(double seconds, double severity) =>
+        Decay.TemporaryShare(seconds, severity, p.Fraction, p.For);
 }

@@ -29,6 +29,6 @@ public sealed class ServerOutage(ServerOutage.Parameters p) : Shock
         [Bounds(0, 31_536_000)] public Quantity<Second> For { get; init; } = new(2700);
     }
 
-    public override double At(double seconds, double severity) =>
-        Decay.Share(seconds, severity, p.Fraction, p.For);
+    public override double ValueAt(double seconds, double severity) =>
+        Decay.TemporaryShare(seconds, severity, p.Fraction, p.For);
 }

@@ -26,5 +26,5 @@ public sealed class ValidatorsOffline(ValidatorsOffline.Parameters p) : Shock
         [Bounds(0, 31_536_000)] public Quantity<Second> For { get; init; } = new(3600);
     }
 
-    public override double At(double seconds, double severity) => Decay.Share(seconds, severity, p.Share, p.For);
+    public override double ValueAt(double seconds, double severity) => Decay.TemporaryShare(seconds, severity, p.Share, p.For);
 }

@@ -34,6 +34,6 @@ public sealed class VolatilityShock(VolatilityShock.Parameters p) : Shock
         [Bounds(0, 31_536_000)] public Quantity<Second> HalfLife { get; init; } = new(16_000);
     }
 
-    public override double At(double seconds, double severity) =>
-        LaneMath.Exp(severity * _log * Decay.Left(seconds - p.For, p.HalfLife));
+    public override double ValueAt(double seconds, double severity) =>
+        LaneMath.Exp(severity * _log * Decay.Remaining(seconds - p.For, p.HalfLife));
 }

@@ -39,6 +39,6 @@ public sealed class WhipsawShock(WhipsawShock.Parameters p) : Shock
         [Bounds(0, 31_536_000)] public Quantity<Second> HalfLife { get; init; } = new(16_000);
     }
 
-    public override double At(double seconds, double severity) =>
-        severity * p.Volatility * Decay.Left(seconds - p.For, p.HalfLife);
+    public override double ValueAt(double seconds, double severity) =>
+        severity * p.Volatility * Decay.Remaining(seconds - p.For, p.HalfLife);
 }

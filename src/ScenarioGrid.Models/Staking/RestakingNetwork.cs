@@ -34,21 +34,21 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
 
     private double _faultProbability;
 
-    public sealed record Parameters : IChecked
+    public sealed record Parameters : IConstrainedParameters
     {
         /// <summary>Share of all stake that secures services too (EigenLayer in 2024: about a tenth of staked
         /// ether).</summary>
         [Bounds(0, 1)] public Quantity<Fraction> RestakedShare { get; init; } = new(0.1);
 
         /// <summary>Number of operators, each with the same stake.</summary>
-        [Bounds(1, RestakingGraph.OperatorsMost, Whole = true)]
+        [Bounds(1, RestakingGraph.MaxOperators, IsInteger = true)]
         public Quantity<Count> Operators { get; init; } = new(10);
 
         /// <summary>Number of services, each with the same value.</summary>
-        [Bounds(1, 12, Whole = true)] public Quantity<Count> Services { get; init; } = new(5);
+        [Bounds(1, 12, IsInteger = true)] public Quantity<Count> Services { get; init; } = new(5);
 
         /// <summary>Number of operators per service (assumed, not calibrated).</summary>
-        [Bounds(1, RestakingGraph.OperatorsMost, Whole = true)]
+        [Bounds(1, RestakingGraph.MaxOperators, IsInteger = true)]
         public Quantity<Count> Breadth { get; init; } = new(4);
 
         /// <summary>Share of a service's stake needed to attack it.</summary>
@@ -70,7 +70,7 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
         /// <summary>
         /// Attacks per year when they are clearly profitable (assumed to be the same as for a chain).
         /// </summary>
-        [Bounds(0, 1000), Chance("more attackers", Worse.Higher)]
+        [Bounds(0, 1000), Uncertain("more attackers", AdverseDirection.Higher)]
         public Quantity<PerYear> AttackRate { get; init; } = new(0.1);
 
         public IEnumerable<(string Parameter, string Message)> Check() => Breadth > Operators
@@ -91,39 +91,39 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
     public Lane<Fraction> Burned { get; } = Lane.Push<Fraction>("stake.burned");
 
     /// <summary>Share of the services' value that has not been stolen.</summary>
-    public Lane<Fraction> Left { get; } = Lane.State<Fraction>(1);
+    public Lane<Fraction> RemainingShare { get; } = Lane.State<Fraction>(1);
 
     /// <summary>Value secured by restaked stake.</summary>
-    [Called("value of restaked services")]
-    [Bounds(0)] public Lane<Usd> Value { get; } = Lane.Output<Usd>(0, Over.Final);
+    [DisplayName("value of restaked services")]
+    [Bounds(0)] public Lane<Usd> Value { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Yield that restaking adds, averaged over all stake.</summary>
-    public Lane<PerYear> Reward { get; } = Lane.Output<PerYear>(0, Over.Mean);
+    public Lane<PerYear> Reward { get; } = Lane.Output<PerYear>(0, Aggregation.Mean);
 
     /// <summary>
     /// Excess of the stake at risk over the gain from an attack, relative to that gain. An attack is profitable below
     /// 0.
     /// </summary>
-    [Reserve] [Called("buffer of restaking")]
-    public Lane<Number> Buffer { get; } = Lane.Output<Number>(0, Over.Min);
+    [Reserve] [DisplayName("buffer of restaking")]
+    public Lane<Number> Buffer { get; } = Lane.Output<Number>(0, Aggregation.Min);
 
     /// <summary>Upper bound on the share of restaked stake that is lost after one operator's fault.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> LossBound { get; } = Lane.Output<Fraction>(0, Over.Max);
+    [Bounds(0, 1)] public Lane<Fraction> LossBound { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>
     /// Expected loss from attacks and initial faults, minus the services' payments. Restaking is worthwhile if it is
     /// negative.
     /// </summary>
-    [Called("net loss from restaking")]
-    public Lane<Usd> NetLoss { get; } = Lane.Output<Usd>(0, Over.Total);
+    [DisplayName("net loss from restaking")]
+    public Lane<Usd> NetLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Value that attacks have taken after a fault.</summary>
-    [Harm] [Called("value taken in cascades")]
-    [Bounds(0)] public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Loss] [DisplayName("value taken in cascades")]
+    [Bounds(0)] public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     protected override void Start(in Tick tick, int i) => Publish(i, years: 0, stolen: 0);
 
-    protected override void Begin(in Tick tick) =>
+    protected override void BeginTick(in Tick tick) =>
         _faultProbability = -LaneMath.Expm1(-p.OperatorFaults * p.Operators * tick.Years);
 
     protected override void Step(in Tick tick, int i)
@@ -140,7 +140,7 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
     private Vec RunCascade(int i, Mask faults, Vec slashed)
     {
         Span<double> stake = stackalloc double[Vec.Width], value = stackalloc double[Vec.Width];
-        Vec isFaulty = faults.AsOne(), ratio = Value[i] / Vec.Max(Restaked(i), 1e-9);
+        Vec isFaulty = faults.ToIndicator(), ratio = Value[i] / Vec.Max(Restaked(i), 1e-9);
         for (var path = 0; path < Vec.Width; path++)
         {
             (stake[path], value[path]) =
@@ -150,19 +150,19 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
         var taken = Vec.Load(value, 0);
         Burned[i] = Vec.Load(stake, 0) * p.RestakedShare;
         Stolen[i] += taken * Value[i];
-        Left[i] = Vec.Max(Left[i] * (1 - taken), 0);
+        RemainingShare[i] = Vec.Max(RemainingShare[i] * (1 - taken), 0);
         return taken * Value[i];
     }
 
     private void Publish(int i, double years, Vec stolen)
     {
         var restaked = Restaked(i);
-        Value[i] = p.Value * Left[i];
+        Value[i] = p.Value * RemainingShare[i];
         Reward[i] = Value[i] * p.Payment / Vec.Max(Staked[i] * Price[i], 1);
-        var cover = Vec.Min(_graph.Cheapest * restaked / Vec.Max(Value[i], 1e-9), 1e6);
+        var cover = Vec.Min(_graph.MinAttackCostRatio * restaked / Vec.Max(Value[i], 1e-9), 1e6);
         Buffer[i] = cover - 1;
-        LossBound[i] = Vec.Where(Value[i] > 0, RestakingGraph.Bound(Buffer[i], 1 / p.Operators));
-        ExpectedTheft.Count(i, Value[i], Temptation.Share(cover, 1) * p.AttackRate, years, stolen);
+        LossBound[i] = Vec.Where(Value[i] > 0, RestakingGraph.CascadeLossBound(Buffer[i], 1 / p.Operators));
+        ExpectedTheft.Accumulate(i, Value[i], LogitAttackChoice.Share(cover, 1) * p.AttackRate, years, stolen);
         NetLoss[i] = ExpectedTheft.ExpectedLoss[i]
             + (restaked * p.OperatorFaults - Value[i] * p.Payment) * years;
     }

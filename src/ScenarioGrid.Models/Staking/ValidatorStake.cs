@@ -96,7 +96,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
         /// Annual exit rate of holders per unit of price drawdown. A value of 4 gives 0.65 % a day at a drawdown of 60
         /// % (assumed, not calibrated).
         /// </summary>
-        [Bounds(0, 10_000), Chance("faster runs", Worse.Higher)]
+        [Bounds(0, 10_000), Uncertain("faster runs", AdverseDirection.Higher)]
         public Quantity<PerYear> Flight { get; init; } = new(4);
 
         /// <summary>
@@ -133,7 +133,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
         /// Attacks per year when they are clearly profitable. A third of the validators must collude, which has not yet
         /// happened on a large chain (assumed, not calibrated).
         /// </summary>
-        [Bounds(0, 1000), Chance("more attackers", Worse.Higher)]
+        [Bounds(0, 1000), Uncertain("more attackers", AdverseDirection.Higher)]
         public Quantity<PerYear> AttackRate { get; init; } = new(0.1);
     }
 
@@ -162,7 +162,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     public Lane<Fraction> StalledChains { get; } = Lane.Inbox<Fraction>();
 
     /// <summary>Share of the stake that is offline.</summary>
-    public Lane<Fraction> Offline { get; } = Lane.Dial<Fraction>(0);
+    public Lane<Fraction> Offline { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Log ratio of the price to its level without sales of unstaked tokens.</summary>
     public Lane<Number> Pressure { get; } = Lane.Push<Number>("market.logShift");
@@ -186,69 +186,69 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     public Lane<Fraction> IsIntact { get; } = Lane.State<Fraction>(1);
 
     /// <summary>Staked tokens.</summary>
-    [Called("staked tokens")]
-    [Bounds(0)] public Lane<Token> Staked { get; } = Lane.Output<Token>(0, Over.Final);
+    [DisplayName("staked tokens")]
+    [Bounds(0)] public Lane<Token> Staked { get; } = Lane.Output<Token>(0, Aggregation.Final);
 
     /// <summary>Staked tokens in the exit queue.</summary>
-    [Bounds(0)] public Lane<Token> Leaving { get; } = Lane.Output<Token>(0, Over.Max);
+    [Bounds(0)] public Lane<Token> Leaving { get; } = Lane.Output<Token>(0, Aggregation.Max);
 
     /// <summary>Time needed to unstake for an exit requested now.</summary>
-    [Called("time to unstake")]
-    [Bounds(0)] public Lane<Second> ExitDelay { get; } = Lane.Output<Second>(0, Over.Mean);
+    [DisplayName("time to unstake")]
+    [Bounds(0)] public Lane<Second> ExitDelay { get; } = Lane.Output<Second>(0, Aggregation.Mean);
 
     /// <summary>Discount of a claim on staked tokens relative to liquid tokens.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> Discount { get; } = Lane.Output<Fraction>(0, Over.Max);
+    [Bounds(0, 1)] public Lane<Fraction> Discount { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>Yield per year.</summary>
-    public Lane<PerYear> Yield { get; } = Lane.Output<PerYear>(0, Over.Mean);
+    public Lane<PerYear> Yield { get; } = Lane.Output<PerYear>(0, Aggregation.Mean);
 
     /// <summary>Share of the stake that votes.</summary>
-    [Reserve] [Bounds(0, 1)] public Lane<Fraction> Participation { get; } = Lane.Output<Fraction>(1, Over.Min);
+    [Reserve] [Bounds(0, 1)] public Lane<Fraction> Participation { get; } = Lane.Output<Fraction>(1, Aggregation.Min);
 
     /// <summary>
     /// Slashing loss of a third of the stake if it corrupts the chain. It is constant after a corruption.
     /// </summary>
-    [Called("cost of corrupting the chain")]
-    [Bounds(0)] public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Over.Min);
+    [DisplayName("cost of corrupting the chain")]
+    [Bounds(0)] public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
     /// <summary>Value that a corrupt third of the stake could steal.</summary>
-    [Bounds(0)] public Lane<Usd> AtStake { get; } = Lane.Output<Usd>(0, Over.Max);
+    [Bounds(0)] public Lane<Usd> AtStake { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>
     /// Price below which the stake no longer covers the secured value. It is constant after a corruption.
     /// </summary>
-    [Called("price below which stake is insufficient")]
-    [Bounds(0)] public Lane<UsdPerToken> CoverPrice { get; } = Lane.Output<UsdPerToken>(0, Over.Max);
+    [DisplayName("price below which stake is insufficient")]
+    [Bounds(0)] public Lane<UsdPerToken> CoverPrice { get; } = Lane.Output<UsdPerToken>(0, Aggregation.Max);
 
     /// <summary>1 while the cost of corruption is below the value at risk, and after a corruption.</summary>
-    [Called("share of time uncovered")]
-    [Bounds(0, 1)] public Lane<Fraction> IsUncovered { get; } = Lane.Output<Fraction>(0, Over.Mean);
+    [DisplayName("share of time uncovered")]
+    [Bounds(0, 1)] public Lane<Fraction> IsUncovered { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Random attacks per year by a third of the stake, while the chain is intact.</summary>
-    [Called("expected attacks by validators a year")] [MeanOver(nameof(IsIntact))]
-    [Bounds(0)] public Lane<PerYear> CorruptionRate { get; } = Lane.Output<PerYear>(0, Over.Mean);
+    [DisplayName("expected attacks by validators a year")] [MeanOver(nameof(IsIntact))]
+    [Bounds(0)] public Lane<PerYear> CorruptionRate { get; } = Lane.Output<PerYear>(0, Aggregation.Mean);
 
     /// <summary>Expected honest stake lost to faults.</summary>
-    [Bounds(0)] public Lane<Usd> ExpectedFaults { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> ExpectedFaults { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Honest stake lost to faults.</summary>
-    [Harm] [Called("honest stake slashed")]
-    [Bounds(0)] public Lane<Usd> Slashed { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Loss] [DisplayName("honest stake slashed")]
+    [Bounds(0)] public Lane<Usd> Slashed { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Value of the stake that the inactivity leak burned.</summary>
-    [Harm] [Called("stake lost to the inactivity leak")]
-    [Bounds(0)] public Lane<Usd> Leaked { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Loss] [DisplayName("stake lost to the inactivity leak")]
+    [Bounds(0)] public Lane<Usd> Leaked { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Value stolen by corrupting the chain.</summary>
-    [Harm] [Called("value taken by corrupt validators")]
-    [Bounds(0)] public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Loss] [DisplayName("value taken by corrupt validators")]
+    [Bounds(0)] public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>1 once the chain has been corrupted. It secures no value after that.</summary>
-    [Called("a corrupted chain", IsEvent = true)]
-    [Bounds(0, 1)] public Lane<Fraction> IsCorrupted { get; } = Lane.Output<Fraction>(0, Over.Final);
+    [DisplayName("a corrupted chain", IsEvent = true)]
+    [Bounds(0, 1)] public Lane<Fraction> IsCorrupted { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Yield that holders require at a stable price.</summary>
-    private double HurdleYield => p.RequiredYield + p.DiscountRate * (p.UnbondingTime / Tick.YearSeconds)
+    private double HurdleYield => p.RequiredYield + p.DiscountRate * (p.UnbondingTime / Tick.SecondsPerYear)
         + p.FaultRate * _faultLoss;
 
     protected override void Start(in Tick tick, int i)
@@ -259,7 +259,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
         Publish(i, years: 0, stolen: 0);
     }
 
-    protected override void Begin(in Tick tick)
+    protected override void BeginTick(in Tick tick)
     {
         _averageWeight = -LaneMath.Expm1(-tick.Seconds / AveragingTime);
         _release = p.UnbondingTime > 0 ? -LaneMath.Expm1(-tick.Seconds / p.UnbondingTime) : 1;
@@ -291,7 +291,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
         var corrupts = (Bribed[i] >= 0.5) & (IsCorrupted[i] <= 0);
         var stolen = Vec.Where(corrupts, AtStake[i]);
         Stolen[i] += stolen;
-        IsCorrupted[i] = Vec.Max(IsCorrupted[i], corrupts.AsOne());
+        IsCorrupted[i] = Vec.Max(IsCorrupted[i], corrupts.ToIndicator());
         IsIntact[i] = 1 - IsCorrupted[i];
         var lost = faulty + Burned[i] + Vec.Where(corrupts, Vec.Min(Cost[i] / (Staked[i] * MarketPrice[i]), 1));
         Slashed[i] = faulty * Staked[i] * MarketPrice[i];
@@ -329,22 +329,22 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
 
     private void Publish(int i, double years, Vec stolen)
     {
-        Yield[i] = YieldOf(Staked[i], p.Issuance, p.Fees);
-        ExitDelay[i] = p.UnbondingTime + Leaving[i] / Staked[i] * (Tick.YearSeconds / p.ExitLimit);
-        Discount[i] = -LaneMath.Expm1(ExitDelay[i] * (-p.DiscountRate / Tick.YearSeconds));
+        Yield[i] = ComputeYield(Staked[i], p.Issuance, p.Fees);
+        ExitDelay[i] = p.UnbondingTime + Leaving[i] / Staked[i] * (Tick.SecondsPerYear / p.ExitLimit);
+        Discount[i] = -LaneMath.Expm1(ExitDelay[i] * (-p.DiscountRate / Tick.SecondsPerYear));
         var perDollar = Staked[i] * CostOfCorruption(CorruptingShare, _caught, p.SlashedShare);
         var isIntact = IsCorrupted[i] <= 0;
         Cost[i] = Vec.Select(isIntact, perDollar * MarketPrice[i], Cost[i]);
         var secured = p.SecuredValue + RollupValue[i] + ServiceValue[i];
         AtStake[i] = Vec.Where(isIntact, secured);
         CoverPrice[i] = Vec.Select(isIntact, Vec.Min(secured / Vec.Max(perDollar, 1e-6), 1e12), CoverPrice[i]);
-        IsUncovered[i] = (!isIntact | (Cost[i] < secured)).AsOne();
-        CorruptionRate[i] = Vec.Where(isIntact, p.AttackRate * Temptation.Share(Cost[i], secured));
-        ExpectedTheft.Count(i, AtStake[i], CorruptionRate[i], years, stolen);
+        IsUncovered[i] = (!isIntact | (Cost[i] < secured)).ToIndicator();
+        CorruptionRate[i] = Vec.Where(isIntact, p.AttackRate * LogitAttackChoice.Share(Cost[i], secured));
+        ExpectedTheft.Accumulate(i, AtStake[i], CorruptionRate[i], years, stolen);
     }
 
     /// <summary>Returns the annual yield for the given total stake.</summary>
-    public static Vec YieldOf(Vec stake, double issuance, double fees) => issuance / Vec.Sqrt(stake) + fees / stake;
+    public static Vec ComputeYield(Vec stake, double issuance, double fees) => issuance / Vec.Sqrt(stake) + fees / stake;
 
     /// <summary>Returns the total stake at which the given yield is earned.</summary>
     public static Vec StakeAt(Vec yield, double issuance, double fees)

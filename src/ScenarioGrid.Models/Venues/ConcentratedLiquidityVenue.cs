@@ -46,9 +46,9 @@ public sealed class ConcentratedLiquidityVenue : Venue
     private readonly double _baseAtAnchor, _quoteAtAnchor, _depthAtAnchor, _initialQuote, _recentreRatio;
 
     public ConcentratedLiquidityVenue(Parameters p)
-        : base(new Exchange(isLadder: true, p.ArbitrageLag))
+        : base(new VenuePorts(isLadder: true, p.ArbitrageLag))
     {
-        LiquidityPool = new LiquidityPool(p, Exchange, PoolReport);
+        LiquidityPool = new LiquidityPool(p, Ports, PoolReport);
         _p = p;
         _grid = CreateGrid(p);
         _recentreRatio = LaneMath.Exp(p.RecentreAt);
@@ -59,7 +59,7 @@ public sealed class ConcentratedLiquidityVenue : Venue
     }
 
     /// <summary>The distribution of the concentrated liquidity around the anchor price.</summary>
-    public enum Form
+    public enum LiquidityShape
     {
         /// <summary>The same depth at all prices of the range.</summary>
         Uniform,
@@ -73,7 +73,7 @@ public sealed class ConcentratedLiquidityVenue : Venue
         public Parameters() => Turnover = new(365);
 
         /// <summary>Distribution of the concentrated liquidity around the anchor price.</summary>
-        public Form Shape { get; init; } = Form.Uniform;
+        public LiquidityShape Shape { get; init; } = LiquidityShape.Uniform;
 
         /// <summary>
         /// Half-width of the uniform range, or standard deviation of the bell shape, in log price (assumed, not
@@ -85,7 +85,7 @@ public sealed class ConcentratedLiquidityVenue : Venue
         [Bounds(0, 1)] public Quantity<Fraction> TailShare { get; init; } = new(0.1);
 
         /// <summary>Number of bins into which the range is divided.</summary>
-        [Bounds(2, 128, Whole = true)] public Quantity<Count> Bins { get; init; } = new(32);
+        [Bounds(2, 128, IsInteger = true)] public Quantity<Count> Bins { get; init; } = new(32);
 
         /// <summary>
         /// Log distance between the market price and the anchor at which providers recentre their ranges. Use none to
@@ -112,28 +112,28 @@ public sealed class ConcentratedLiquidityVenue : Venue
     public PoolReport PoolReport { get; } = new();
 
     /// <summary>Share of time in which the price is at an end of the liquidity and one reserve is exhausted.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> Exhausted { get; } = Lane.Output<Fraction>(0, Over.Mean);
+    [Bounds(0, 1)] public Lane<Fraction> Exhausted { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>
     /// Liquidity at the current price divided by liquidity at the anchor, averaged over time. It is 0 at an end of the
     /// liquidity.
     /// </summary>
-    [Bounds(0, 1)] public Lane<Fraction> InRange { get; } = Lane.Output<Fraction>(1, Over.Mean);
+    [Bounds(0, 1)] public Lane<Fraction> InRange { get; } = Lane.Output<Fraction>(1, Aggregation.Mean);
 
     /// <summary>Cost to the providers of recentring their ranges.</summary>
-    [Bounds(0)] public Lane<Usd> RecentreSpent { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> RecentreSpent { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Number of times that providers recentred their ranges.</summary>
-    [Bounds(0, 1)] public Lane<Count> Recentred { get; } = Lane.Output<Count>(0, Over.Total);
+    [Bounds(0, 1)] public Lane<Count> Recentred { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <summary>Net base that providers bought to recentre their ranges.</summary>
-    [Enters("base")] public Lane<Token> RecentredBase { get; } = Lane.State<Token>();
+    [Inflow("base")] public Lane<Token> RecentredBase { get; } = Lane.State<Token>();
 
     /// <summary>Net quote that providers received when recentring their ranges.</summary>
-    [Enters("usd")] public Lane<Usd> RecentredQuote { get; } = Lane.State<Usd>();
+    [Inflow("usd")] public Lane<Usd> RecentredQuote { get; } = Lane.State<Usd>();
 
     /// <summary>Square root of the ratio of the price to the anchor.</summary>
-    public Lane<Number> Root { get; } = Lane.State<Number>(1);
+    public Lane<Number> SqrtPriceRatio { get; } = Lane.State<Number>(1);
 
     /// <summary>Value of the current liquidity if the price were at the anchor.</summary>
     public Lane<Usd> Scale { get; } = Lane.State<Usd>(1);
@@ -142,32 +142,32 @@ public sealed class ConcentratedLiquidityVenue : Venue
     public Lane<UsdPerToken> Anchor { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Market price in the previous tick, towards which arbitrageurs have moved the pool.</summary>
-    public Lane<UsdPerToken> MarketBefore { get; } = Lane.State<UsdPerToken>(1);
+    public Lane<UsdPerToken> PreviousMarketPrice { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Initial value of the buy-and-hold portfolio that is the benchmark for impermanent loss.</summary>
     public Lane<Usd> HoldScale { get; } = Lane.State<Usd>(1);
 
     /// <summary>Initial market price.</summary>
-    public Lane<UsdPerToken> PriceStart { get; } = Lane.State<UsdPerToken>(1);
+    public Lane<UsdPerToken> InitialPrice { get; } = Lane.State<UsdPerToken>(1);
 
     protected override void Start(in Tick tick, int i)
     {
-        var price = Exchange.MarketPrice[i];
+        var price = Ports.MarketPrice[i];
         Scale[i] = HoldScale[i] = _p.Liquidity;
-        Anchor[i] = PriceStart[i] = MarketBefore[i] = price;
-        Exchange.ReserveBase[i] = _baseAtAnchor * _p.Liquidity / price;
-        Exchange.ReserveQuote[i] = _quoteAtAnchor * _p.Liquidity;
+        Anchor[i] = InitialPrice[i] = PreviousMarketPrice[i] = price;
+        Ports.ReserveBase[i] = _baseAtAnchor * _p.Liquidity / price;
+        Ports.ReserveQuote[i] = _quoteAtAnchor * _p.Liquidity;
         LiquidityPool.Start(i, new ConcentratedCurve(this, i));
     }
 
-    protected override void Begin(in Tick tick) => LiquidityPool.Begin(tick, _initialQuote);
+    protected override void BeginTick(in Tick tick) => LiquidityPool.Begin(tick, _initialQuote);
 
     protected override void Step(in Tick tick, int i)
     {
         if (!_p.RecentreAt.IsNone)
         {
             Recentre(i);
-            MarketBefore[i] = Exchange.MarketPrice[i];
+            PreviousMarketPrice[i] = Ports.MarketPrice[i];
         }
 
         LiquidityPool.Step(tick, i, new ConcentratedCurve(this, i));
@@ -179,21 +179,21 @@ public sealed class ConcentratedLiquidityVenue : Venue
     /// </summary>
     private void Recentre(int i)
     {
-        ref Vec baseAmount = ref Exchange.ReserveBase[i], quote = ref Exchange.ReserveQuote[i];
-        Vec price = MarketBefore[i], value = baseAmount * price + quote;
+        ref Vec baseAmount = ref Ports.ReserveBase[i], quote = ref Ports.ReserveQuote[i];
+        Vec price = PreviousMarketPrice[i], value = baseAmount * price + quote;
         var exchanged = Vec.Abs(_baseAtAnchor * value - baseAmount * price);
-        var cost = _p.RecentreCost * exchanged + LiquidityPool.GasBill.Of(i, _p.RecentreGas);
+        var cost = _p.RecentreCost * exchanged + LiquidityPool.GasCost.Compute(i, _p.RecentreGas);
         var isTooFar = (price > _recentreRatio * Anchor[i]) | (price * _recentreRatio < Anchor[i]);
-        var acts = isTooFar & (cost < 0.5 * value) & Exchange.IsOpen(i) & LiquidityPool.Breaker.IsOpen(i);
+        var acts = isTooFar & (cost < 0.5 * value) & Ports.IsOpen(i) & LiquidityPool.CircuitBreaker.AllowsTrading(i);
         var remaining = value - cost;
         Vec baseNew = Vec.Select(acts, _baseAtAnchor * remaining / price, baseAmount);
         Vec quoteNew = Vec.Select(acts, _quoteAtAnchor * remaining, quote);
         (RecentredBase[i], RecentredQuote[i]) = (baseNew - baseAmount, quoteNew - quote);
         (baseAmount, quote) = (baseNew, quoteNew);
-        Root[i] = Vec.Select(acts, 1, Root[i]);
+        SqrtPriceRatio[i] = Vec.Select(acts, 1, SqrtPriceRatio[i]);
         Scale[i] = Vec.Select(acts, remaining, Scale[i]);
         Anchor[i] = Vec.Select(acts, price, Anchor[i]);
-        Recentred[i] = acts.AsOne();
+        Recentred[i] = acts.ToIndicator();
         RecentreSpent[i] = Vec.Where(acts, cost);
     }
 
@@ -201,7 +201,7 @@ public sealed class ConcentratedLiquidityVenue : Venue
     private static LiquidityGrid CreateGrid(Parameters p)
     {
         var bins = (int)p.Bins;
-        var end = p.Shape == Form.Bell ? BellEnd * p.Range : p.Range;
+        var end = p.Shape == LiquidityShape.Bell ? BellEnd * p.Range : p.Range;
         double[] edges = new double[bins + 3], shape = new double[bins + 2], all = new double[bins + 2];
         (edges[0], edges[^1]) = (LaneMath.Exp(-0.5 * TailEnd), LaneMath.Exp(0.5 * TailEnd));
         Array.Fill(all, 1);
@@ -212,7 +212,7 @@ public sealed class ConcentratedLiquidityVenue : Venue
             var scaled = (j * width - end + 0.5 * width) / p.Range;
             if (j < bins)
             {
-                shape[j + 1] = p.Shape == Form.Bell ? LaneMath.Exp(-0.5 * scaled * scaled) : 1;
+                shape[j + 1] = p.Shape == LiquidityShape.Bell ? LaneMath.Exp(-0.5 * scaled * scaled) : 1;
             }
         }
 
@@ -230,7 +230,7 @@ public sealed class ConcentratedLiquidityVenue : Venue
     {
         private readonly LiquidityGrid _grid = venue._grid;
         private readonly Vec _anchor = venue.Anchor[i];
-        private Vec _root = venue.Root[i], _scale = venue.Scale[i], _hold = venue.HoldScale[i], _rootAfter;
+        private Vec _root = venue.SqrtPriceRatio[i], _scale = venue.Scale[i], _hold = venue.HoldScale[i], _rootAfter;
 
         public static bool KeepsFees => false;
 
@@ -238,9 +238,9 @@ public sealed class ConcentratedLiquidityVenue : Venue
 
         public Vec Gamma { get; set; }
 
-        public Vec Base { get; private set; } = venue.Exchange.ReserveBase[i];
+        public Vec Base { get; private set; } = venue.Ports.ReserveBase[i];
 
-        public Vec Quote { get; private set; } = venue.Exchange.ReserveQuote[i];
+        public Vec Quote { get; private set; } = venue.Ports.ReserveQuote[i];
 
         public readonly Vec Spot => _root * _root * _anchor;
 
@@ -249,9 +249,9 @@ public sealed class ConcentratedLiquidityVenue : Venue
 
         private readonly Mask IsInside => (_root > _grid.Low) & (_root < _grid.High);
 
-        public readonly Vec Coins(Vec value) => value / Spot;
+        public readonly Vec ToBase(Vec value) => value / Spot;
 
-        public readonly Vec Depth() => InRange() * _scale / venue._p.Liquidity;
+        public readonly Vec RelativeDepth() => InRange() * _scale / venue._p.Liquidity;
 
         public readonly Vec LossRate(Vec sigma)
         {
@@ -266,12 +266,12 @@ public sealed class ConcentratedLiquidityVenue : Venue
         }
 
         public readonly Vec SellLimit(double share) => share >= 1
-            ? Vec.Max(_grid.BaseMax - Base / Unit, 0) * Unit / Gamma
-            : _grid.Take(isBase: false, _root, share * _grid.QuoteAt(_root)).Taken * Unit / Gamma;
+            ? Vec.Max(_grid.MaxBase - Base / Unit, 0) * Unit / Gamma
+            : _grid.SwapExactOutput(isBase: false, _root, share * _grid.QuoteAt(_root)).Taken * Unit / Gamma;
 
         public readonly Vec BuyLimit(double share) => share >= 1
-            ? Vec.Max(_grid.QuoteMax - Quote / _scale, 0) * _scale / Gamma
-            : _grid.Take(isBase: true, _root, share * _grid.BaseAt(_root)).Taken * _scale / Gamma;
+            ? Vec.Max(_grid.MaxQuote - Quote / _scale, 0) * _scale / Gamma
+            : _grid.SwapExactOutput(isBase: true, _root, share * _grid.BaseAt(_root)).Taken * _scale / Gamma;
 
         public (Vec Out, Vec Fee) Sell(Vec sold)
         {
@@ -294,22 +294,22 @@ public sealed class ConcentratedLiquidityVenue : Venue
             return (bought, (1 - Gamma) * spent);
         }
 
-        public readonly void Add(Vec baseFee, Vec quoteFee)
+        public readonly void AddFees(Vec baseFee, Vec quoteFee)
         {
             // Fees do not enter the reserves.
         }
 
-        public readonly Mask IsOutside(Vec fair) => Arbitrage.Pays(Spot, Gamma, fair);
+        public readonly Mask IsOutsideFeeBand(Vec fair) => Arbitrage.IsProfitable(Spot, Gamma, fair);
 
         public Arbitrage ArbitrageTo(Vec fair)
         {
             var isUp = Gamma * fair > Spot;
-            var swap = _grid.To(_root, Vec.Sqrt(Vec.Select(isUp, Gamma * fair, fair / Gamma) / _anchor));
+            var swap = _grid.SwapToPrice(_root, Vec.Sqrt(Vec.Select(isUp, Gamma * fair, fair / Gamma) / _anchor));
             _rootAfter = swap.Root;
             Vec quoteIn = Vec.Where(isUp, swap.Taken * _scale / Gamma), baseOut = Vec.Where(isUp, swap.Out * Unit);
             Vec baseIn = Vec.Where(!isUp, swap.Taken * Unit / Gamma), quoteOut = Vec.Where(!isUp, swap.Out * _scale);
             (baseOut, quoteOut) = (Vec.Min(baseOut, Base), Vec.Min(quoteOut, Quote));
-            return Arbitrage.At(fair, quoteIn, baseOut, baseIn, quoteOut);
+            return Arbitrage.Create(fair, quoteIn, baseOut, baseIn, quoteOut);
         }
 
         public Vec Apply(in Arbitrage trade, Mask acts, Vec fair)
@@ -322,13 +322,13 @@ public sealed class ConcentratedLiquidityVenue : Venue
 
         public readonly void Publish(int i, Vec market)
         {
-            venue.Root[i] = _root;
+            venue.SqrtPriceRatio[i] = _root;
             venue.Scale[i] = _scale;
             venue.HoldScale[i] = _hold;
             venue.LiquidityPool.Tvl[i] = Base * Spot + Quote;
-            venue.Exhausted[i] = (!IsInside).AsOne();
+            venue.Exhausted[i] = (!IsInside).ToIndicator();
             venue.InRange[i] = InRange();
-            var held = _hold * (venue._baseAtAnchor * market / venue.PriceStart[i] + venue._quoteAtAnchor);
+            var held = _hold * (venue._baseAtAnchor * market / venue.InitialPrice[i] + venue._quoteAtAnchor);
             venue.LiquidityPool.ImpermanentLoss[i] = Vec.Clamp((Base * market + Quote) / held - 1, -1.0, 0);
             PublishLadder(i);
         }
@@ -336,13 +336,13 @@ public sealed class ConcentratedLiquidityVenue : Venue
         private readonly void PublishLadder(int i)
         {
             Vec baseAmount = _grid.BaseAt(_root), quote = _grid.QuoteAt(_root);
-            for (var point = 0; point < LiquidityLadder.Points; point++)
+            for (var point = 0; point < LiquidityLadder.ExtendedBins; point++)
             {
                 var down = Vec.Max(_root * Math.Sqrt(LiquidityLadder.SellPrices[point]), _grid.Low);
                 var up = Vec.Min(_root * Math.Sqrt(LiquidityLadder.BuyPrices[point]), _grid.High);
-                venue.Exchange.SellDepths[point, i] = Vec.Max(_grid.BaseAt(down) - baseAmount, 0) * Unit;
-                venue.Exchange.BuyDepths[point, i] = Vec.Max(_grid.QuoteAt(up) - quote, 0) * _scale;
-                if (point == LiquidityLadder.Percent)
+                venue.Ports.SellDepths[point, i] = Vec.Max(_grid.BaseAt(down) - baseAmount, 0) * Unit;
+                venue.Ports.BuyDepths[point, i] = Vec.Max(_grid.QuoteAt(up) - quote, 0) * _scale;
+                if (point == LiquidityLadder.OnePercentIndex)
                 {
                     venue.PoolReport.Depth100[i] = Vec.Max(quote - _grid.QuoteAt(down), 0) * _scale;
                 }

@@ -17,10 +17,10 @@ public sealed class ConstantProductVenue : Venue
     private readonly double _initialQuote;
 
     public ConstantProductVenue(Parameters p)
-        : base(new Exchange(isLadder: false, p.ArbitrageLag))
+        : base(new VenuePorts(isLadder: false, p.ArbitrageLag))
     {
         _initialQuote = 0.5 * p.Liquidity;
-        LiquidityPool = new LiquidityPool(p, Exchange);
+        LiquidityPool = new LiquidityPool(p, Ports);
     }
 
     /// <inheritdoc cref="PoolParameters"/>
@@ -30,26 +30,26 @@ public sealed class ConstantProductVenue : Venue
     public LiquidityPool LiquidityPool { get; }
 
     /// <summary>Quote that sellers can receive before the spot price falls by 100 bps, minimum over time.</summary>
-    [Reserve] public Lane<Usd> Depth { get; } = Lane.Output<Usd>(0, Over.Min);
+    [Reserve] public Lane<Usd> Depth { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
     /// <summary>Initial spot price.</summary>
-    public Lane<UsdPerToken> SpotStart { get; } = Lane.State<UsdPerToken>(1);
+    public Lane<UsdPerToken> InitialSpot { get; } = Lane.State<UsdPerToken>(1);
 
     protected override void Start(in Tick tick, int i)
     {
-        SpotStart[i] = Exchange.MarketPrice[i];
-        Exchange.ReserveBase[i] = _initialQuote / SpotStart[i];
-        Exchange.ReserveQuote[i] = _initialQuote;
+        InitialSpot[i] = Ports.MarketPrice[i];
+        Ports.ReserveBase[i] = _initialQuote / InitialSpot[i];
+        Ports.ReserveQuote[i] = _initialQuote;
         LiquidityPool.Start(i, new ConstantProductCurve(this, i));
     }
 
-    protected override void Begin(in Tick tick) => LiquidityPool.Begin(tick, _initialQuote);
+    protected override void BeginTick(in Tick tick) => LiquidityPool.Begin(tick, _initialQuote);
 
     protected override void Step(in Tick tick, int i) => LiquidityPool.Step(tick, i, new ConstantProductCurve(this, i));
 
     private struct ConstantProductCurve(ConstantProductVenue venue, int i) : IPoolCurve
     {
-        private Reserves _reserves = new(venue.Exchange.ReserveBase[i], venue.Exchange.ReserveQuote[i]);
+        private Reserves _reserves = new(venue.Ports.ReserveBase[i], venue.Ports.ReserveQuote[i]);
 
         public Vec Gamma { get; set; }
 
@@ -59,9 +59,9 @@ public sealed class ConstantProductVenue : Venue
 
         public readonly Vec Spot => Quote / Base;
 
-        public readonly Vec Coins(Vec value) => value * Base / Quote;
+        public readonly Vec ToBase(Vec value) => value * Base / Quote;
 
-        public readonly Vec Depth() => Quote / venue._initialQuote;
+        public readonly Vec RelativeDepth() => Quote / venue._initialQuote;
 
         public readonly Vec LossRate(Vec sigma) => 0.125 * sigma * sigma;
 
@@ -75,21 +75,21 @@ public sealed class ConstantProductVenue : Venue
         public (Vec Out, Vec Fee) Sell(Vec sold)
         {
             var fee = (1 - Gamma) * sold * Spot;
-            var amountOut = ConstantProduct.Out(sold, Base, Quote, Gamma);
+            var amountOut = ConstantProduct.AmountOut(sold, Base, Quote, Gamma);
             (_reserves.Base, _reserves.Quote) = (Base + sold, RemainingReserve(Quote, amountOut, Base, sold));
             return (amountOut, fee);
         }
 
         public (Vec Out, Vec Fee) Buy(Vec spent)
         {
-            var bought = ConstantProduct.Out(spent, Quote, Base, Gamma);
+            var bought = ConstantProduct.AmountOut(spent, Quote, Base, Gamma);
             (_reserves.Base, _reserves.Quote) = (RemainingReserve(Base, bought, Quote, spent), Quote + spent);
             return (bought, (1 - Gamma) * spent);
         }
 
-        public void Add(Vec baseFee, Vec quoteFee) => _reserves.Add(baseFee, quoteFee);
+        public void AddFees(Vec baseFee, Vec quoteFee) => _reserves.Add(baseFee, quoteFee);
 
-        public readonly Mask IsOutside(Vec fair)
+        public readonly Mask IsOutsideFeeBand(Vec fair)
         {
             Vec baseValue = fair * Base, quoteValue = Quote;
             return (Gamma * baseValue > quoteValue) | (baseValue < Gamma * quoteValue);
@@ -104,7 +104,7 @@ public sealed class ConstantProductVenue : Venue
             venue.LiquidityPool.Tvl[i] = 2 * Quote;
             venue.Depth[i] = Quote * ConstantProduct.SellDepth(1);
             venue.LiquidityPool.ImpermanentLoss[i] = Vec.Min(
-                ConstantProduct.ImpermanentLoss(Quote / Base / venue.SpotStart[i]), 0);
+                ConstantProduct.ImpermanentLoss(Quote / Base / venue.InitialSpot[i]), 0);
         }
 
         /// <summary>

@@ -41,15 +41,15 @@ public sealed class HybridVenue : Venue
     private readonly Parameters _p;
 
     public HybridVenue(Parameters p)
-        : base(new Exchange(isLadder: true))
+        : base(new VenuePorts(isLadder: true))
     {
         _p = p;
         var depth = ConstantProduct.BuyDepth(0.5 * p.AmmCapital * p.Liquidity * p.Concentration);
-        OrderBook = new OrderBook(p, Exchange, 1 - p.AmmCapital, depth);
+        OrderBook = new OrderBook(p, Ports, 1 - p.AmmCapital, depth);
     }
 
     /// <summary>The recipient of the profit from trades between the book and the pool.</summary>
-    public enum Gain
+    public enum UncrossBeneficiary
     {
         /// <summary>The protocol, which passes it on to the pool's providers.</summary>
         Protocol,
@@ -87,7 +87,7 @@ public sealed class HybridVenue : Venue
         public Quoting AmmQuoting { get; init; } = Quoting.Curve;
 
         /// <summary>Number of orders that the pool posts on each side (assumed, not calibrated).</summary>
-        [Bounds(1, 1000, Whole = true)] public Quantity<Count> AmmOrders { get; init; } = new(32);
+        [Bounds(1, 1000, IsInteger = true)] public Quantity<Count> AmmOrders { get; init; } = new(32);
 
         /// <summary>
         /// Relative price spacing of the pool's posted orders. The default is 10 bps (assumed, not calibrated).
@@ -110,7 +110,7 @@ public sealed class HybridVenue : Venue
         [Bounds(0, 1e7)] public Quantity<Gas> ArbitrageGas { get; init; } = new(120_000);
 
         /// <summary>Recipient of the profit from trades between the book and the pool.</summary>
-        public Gain UncrossGain { get; init; } = Gain.Protocol;
+        public UncrossBeneficiary UncrossGain { get; init; } = UncrossBeneficiary.Protocol;
 
         /// <inheritdoc/>
         public override IEnumerable<(string Parameter, string Message)> Check()
@@ -131,7 +131,7 @@ public sealed class HybridVenue : Venue
     public OrderBook OrderBook { get; }
 
     /// <summary>Gas cost of arbitrage trades.</summary>
-    public GasBill GasBill { get; } = new();
+    public GasCost GasCost { get; } = new();
 
     /// <summary>Base reserve of the pool.</summary>
     [Bounds(0)] public Lane<Token> PoolBase { get; } = Lane.Output<Token>();
@@ -140,36 +140,36 @@ public sealed class HybridVenue : Venue
     [Bounds(0)] public Lane<Usd> PoolQuote { get; } = Lane.Output<Usd>();
 
     /// <summary>Share of the takers' cumulative matched volume that the pool filled.</summary>
-    [Called("share filled by the pool")]
-    [Bounds(0, 1)] [OnlyWith(nameof(Filled))] [OnlyWith(nameof(Filled), Row = 1)]
-    public Lane<Fraction> AmmShare { get; } = Lane.Output<Fraction>(0, Over.Final);
+    [DisplayName("share filled by the pool")]
+    [Bounds(0, 1)] [DefinedWhen(nameof(Filled))] [DefinedWhen(nameof(Filled), Row = 1)]
+    public Lane<Fraction> AmmShare { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Loss of the pool to arbitrage and uncrossing, before fees, at the market price.</summary>
-    [Called("loss of the pool to arbitrage")]
-    public Lane<Usd> AmmLvr { get; } = Lane.Output<Usd>(0, Over.Total);
+    [DisplayName("loss of the pool to arbitrage")]
+    public Lane<Usd> AmmLvr { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Fees of the pool's providers, and their gain from uncrossing.</summary>
-    [Called("fees of the pool")]
-    public Lane<Usd> AmmFees { get; } = Lane.Output<Usd>(0, Over.Total);
+    [DisplayName("fees of the pool")]
+    public Lane<Usd> AmmFees { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Fees of the pool's providers less their loss to arbitrage.</summary>
-    [Called("profit of the pool")]
-    public Lane<Usd> AmmProfit { get; } = Lane.Output<Usd>(0, Over.Total);
+    [DisplayName("profit of the pool")]
+    public Lane<Usd> AmmProfit { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Profit from trades between the book and the pool, regardless of its recipient.</summary>
-    public Lane<Usd> UncrossProfit { get; } = Lane.Output<Usd>(0, Over.Total);
+    public Lane<Usd> UncrossProfit { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Cumulative volume filled by the pool (row 0) and by the book (row 1).</summary>
     public Lane<Usd> Filled { get; } = Lane.State<Usd>(0, 2);
 
     /// <summary>Virtual base reserve that concentration adds.</summary>
-    public Lane<Token> BaseAdded { get; } = Lane.State<Token>();
+    public Lane<Token> VirtualBase { get; } = Lane.State<Token>();
 
     /// <summary>Virtual quote reserve that concentration adds.</summary>
-    public Lane<Usd> QuoteAdded { get; } = Lane.State<Usd>();
+    public Lane<Usd> VirtualQuote { get; } = Lane.State<Usd>();
 
     /// <summary>Liquidity multiplier that has been applied to the pool so far.</summary>
-    public Lane<Number> Multiple { get; } = Lane.State<Number>(1);
+    public Lane<Number> AppliedMultiple { get; } = Lane.State<Number>(1);
 
     /// <summary>Base reserve of the curve at which the pool's orders were placed.</summary>
     public Lane<Token> PlacedBase { get; } = Lane.State<Token>();
@@ -186,9 +186,9 @@ public sealed class HybridVenue : Venue
     protected override void Start(in Tick tick, int i)
     {
         PoolQuote[i] = 0.5 * _p.AmmCapital * _p.Liquidity;
-        PoolBase[i] = PoolQuote[i] / Exchange.MarketPrice[i];
-        BaseAdded[i] = (_p.Concentration - 1) * PoolBase[i];
-        QuoteAdded[i] = (_p.Concentration - 1) * PoolQuote[i];
+        PoolBase[i] = PoolQuote[i] / Ports.MarketPrice[i];
+        VirtualBase[i] = (_p.Concentration - 1) * PoolBase[i];
+        VirtualQuote[i] = (_p.Concentration - 1) * PoolQuote[i];
         PlacedBase[i] = 0;
         OrderBook.Start(i);
         OpenPool(tick, i);
@@ -196,13 +196,13 @@ public sealed class HybridVenue : Venue
         ClosePool(i);
     }
 
-    protected override void Begin(in Tick tick) => OrderBook.Begin(tick);
+    protected override void BeginTick(in Tick tick) => OrderBook.Begin(tick);
 
     protected override void Step(in Tick tick, int i)
     {
         OrderBook.Open(i);
         OpenPool(tick, i);
-        if (!OrderBook.Pool.IsThere)
+        if (!OrderBook.Pool.Exists)
         {
             OrderBook.Trade(tick, i);
         }
@@ -225,21 +225,21 @@ public sealed class HybridVenue : Venue
         ref var pool = ref OrderBook.Pool;
         pool = new BookPool
         {
-            IsThere = _p.AmmCapital > 0, Base = PoolBase[i], Quote = PoolQuote[i], BaseAdded = BaseAdded[i],
-            QuoteAdded = QuoteAdded[i], Gamma = 1 - _p.AmmFee, PerGamma = 1 / (1 - _p.AmmFee),
+            Exists = _p.AmmCapital > 0, Base = PoolBase[i], Quote = PoolQuote[i], VirtualBase = VirtualBase[i],
+            VirtualQuote = VirtualQuote[i], Gamma = 1 - _p.AmmFee, InverseGamma = 1 / (1 - _p.AmmFee),
         };
-        if (!pool.IsThere || _p.AmmQuoting == Quoting.Curve)
+        if (!pool.Exists || _p.AmmQuoting == Quoting.Curve)
         {
             return;
         }
 
         (pool.PlacedBase, pool.PlacedQuote) = (PlacedBase[i], PlacedQuote[i]);
-        (pool.BidAt, pool.AskAt) = (BidReserve[i], AskReserve[i]);
-        (pool.Spacing, pool.Count, pool.IsPrompt) = (_p.AmmSpacing, _p.AmmOrders, _p.AmmRefresh == 0);
+        (pool.BidReserve, pool.AskReserve) = (BidReserve[i], AskReserve[i]);
+        (pool.Spacing, pool.OrdersPerSide, pool.RefreshesAfterEveryTrade) = (_p.AmmSpacing, _p.AmmOrders, _p.AmmRefresh == 0);
         var isFirst = pool.PlacedBase <= 0;
         var isDue = _p.AmmRefresh <= tick.Seconds
-            || Math.Floor(tick.Start / _p.AmmRefresh) != Math.Floor(tick.StartBefore / _p.AmmRefresh);
-        pool.Place(isDue ? OrderBook.IsUp | isFirst : isFirst);
+            || Math.Floor(tick.Start / _p.AmmRefresh) != Math.Floor(tick.PreviousStart / _p.AmmRefresh);
+        pool.PlaceOrders(isDue ? OrderBook.IsUp | isFirst : isFirst);
     }
 
     /// <summary>Scales the pool's reserves when the liquidity multiplier changes.</summary>
@@ -250,23 +250,23 @@ public sealed class HybridVenue : Venue
             return;
         }
 
-        var targetMultiple = Vec.Select(OrderBook.IsUp, Exchange.LiquidityWanted(i), Multiple[i]);
-        var isSame = Vec.Equal(targetMultiple, Multiple[i]);
+        var targetMultiple = Vec.Select(OrderBook.IsUp, Ports.TargetLiquidityMultiple(i), AppliedMultiple[i]);
+        var isSame = Vec.Equal(targetMultiple, AppliedMultiple[i]);
         if (isSame.All)
         {
             return;
         }
 
         ref var pool = ref OrderBook.Pool;
-        var factor = Vec.Select(isSame, 1, LaneMath.Pow(targetMultiple / Multiple[i], _p.AmmFlight));
+        var factor = Vec.Select(isSame, 1, LaneMath.Pow(targetMultiple / AppliedMultiple[i], _p.AmmFlight));
         OrderBook.Flows.AddBase(pool.Base * factor - pool.Base);
         OrderBook.Flows.AddQuote(pool.Quote * factor - pool.Quote);
         pool.Base *= factor;
         pool.Quote *= factor;
-        pool.BaseAdded *= factor;
-        pool.QuoteAdded *= factor;
-        (BaseAdded[i], QuoteAdded[i], Multiple[i]) = (pool.BaseAdded, pool.QuoteAdded, targetMultiple);
-        pool.Place(!isSame);
+        pool.VirtualBase *= factor;
+        pool.VirtualQuote *= factor;
+        (VirtualBase[i], VirtualQuote[i], AppliedMultiple[i]) = (pool.VirtualBase, pool.VirtualQuote, targetMultiple);
+        pool.PlaceOrders(!isSame);
     }
 
     /// <summary>
@@ -276,7 +276,7 @@ public sealed class HybridVenue : Venue
     private void Arbitrage(int i)
     {
         ref var pool = ref OrderBook.Pool;
-        var fair = Exchange.MarketPrice[i];
+        var fair = Ports.MarketPrice[i];
         var (bid, ask) = pool.Prices();
         var outside = OrderBook.IsUp & ((bid > fair) | (ask < fair));
         if (outside.None)
@@ -284,23 +284,23 @@ public sealed class HybridVenue : Venue
             return;
         }
 
-        Vec bidAt = pool.At(isBaseIn: true), askAt = pool.At(isBaseIn: false);
-        var baseNet = Vec.Max(pool.Target(isBaseIn: true, fair) - bidAt, 0);
-        var quoteNet = Vec.Max(pool.Target(isBaseIn: false, fair) - askAt, 0);
+        Vec bidAt = pool.InputReserve(isBaseIn: true), askAt = pool.InputReserve(isBaseIn: false);
+        var baseNet = Vec.Max(pool.InputReserveAtPrice(isBaseIn: true, fair) - bidAt, 0);
+        var quoteNet = Vec.Max(pool.InputReserveAtPrice(isBaseIn: false, fair) - askAt, 0);
         var quoteOut = Vec.Min(pool.Output(isBaseIn: true, baseNet), pool.Quote);
         var baseOut = Vec.Min(pool.Output(isBaseIn: false, quoteNet), pool.Base);
         var loss = (baseOut - baseNet) * fair + (quoteOut - quoteNet);
-        var fee = (baseNet * fair + quoteNet) * (pool.PerGamma - 1);
-        var acts = outside & (loss - fee > GasBill.Of(i, _p.ArbitrageGas));
-        var newBase = pool.After(isBase: true, ref baseOut, pool.Y + quoteNet) + baseNet;
-        var newQuote = pool.After(isBase: false, ref quoteOut, pool.X + baseNet) + quoteNet;
+        var fee = (baseNet * fair + quoteNet) * (pool.InverseGamma - 1);
+        var acts = outside & (loss - fee > GasCost.Compute(i, _p.ArbitrageGas));
+        var newBase = pool.ReserveAfterPayout(isBase: true, ref baseOut, pool.Y + quoteNet) + baseNet;
+        var newQuote = pool.ReserveAfterPayout(isBase: false, ref quoteOut, pool.X + baseNet) + quoteNet;
         pool.Base = Vec.Select(acts, newBase, pool.Base);
         pool.Quote = Vec.Select(acts, newQuote, pool.Quote);
         pool.Fees += Vec.Where(acts, fee);
         pool.Loss += Vec.Where(acts, loss);
-        pool.Fill(isBaseIn: true, bidAt + Vec.Where(acts, baseNet));
-        pool.Fill(isBaseIn: false, askAt + Vec.Where(acts, quoteNet));
-        pool.Renew(OrderBook.IsUp);
+        pool.RecordFill(isBaseIn: true, bidAt + Vec.Where(acts, baseNet));
+        pool.RecordFill(isBaseIn: false, askAt + Vec.Where(acts, quoteNet));
+        pool.RefreshAfterTrade(OrderBook.IsUp);
         ref var flows = ref OrderBook.Flows;
         flows.BaseIn += Vec.Where(acts, baseNet);
         flows.BaseOut += Vec.Where(acts, baseOut);
@@ -311,10 +311,10 @@ public sealed class HybridVenue : Venue
     private void ClosePool(int i)
     {
         ref readonly var pool = ref OrderBook.Pool;
-        if (pool.IsPosted)
+        if (pool.PostsOrders)
         {
             (PlacedBase[i], PlacedQuote[i]) = (pool.PlacedBase, pool.PlacedQuote);
-            (BidReserve[i], AskReserve[i]) = (pool.BidAt, pool.AskAt);
+            (BidReserve[i], AskReserve[i]) = (pool.BidReserve, pool.AskReserve);
         }
 
         (PoolBase[i], PoolQuote[i]) = (pool.Base, pool.Quote);
@@ -324,7 +324,7 @@ public sealed class HybridVenue : Venue
         AmmShare[i] = Vec.Where(all > 0, Filled[0, i] / all);
         UncrossProfit[i] = pool.UncrossProfit;
         AmmLvr[i] = pool.Loss;
-        AmmFees[i] = _p.UncrossGain == Gain.Protocol ? pool.Fees + pool.UncrossProfit : pool.Fees;
+        AmmFees[i] = _p.UncrossGain == UncrossBeneficiary.Protocol ? pool.Fees + pool.UncrossProfit : pool.Fees;
         AmmProfit[i] = AmmFees[i] - pool.Loss;
     }
 }

@@ -22,7 +22,7 @@ namespace ScenarioGrid.Models.Venues;
 public sealed class OrderBookVenue : Venue
 {
     public OrderBookVenue(Parameters p)
-        : base(new Exchange(isLadder: true)) => OrderBook = new OrderBook(p, Exchange, capital: 1);
+        : base(new VenuePorts(isLadder: true)) => OrderBook = new OrderBook(p, Ports, capital: 1);
 
     /// <summary>Parameters of the book.</summary>
     public sealed record Parameters : BookParameters;
@@ -36,7 +36,7 @@ public sealed class OrderBookVenue : Venue
         OrderBook.Publish(tick, i);
     }
 
-    protected override void Begin(in Tick tick) => OrderBook.Begin(tick);
+    protected override void BeginTick(in Tick tick) => OrderBook.Begin(tick);
 
     protected override void Step(in Tick tick, int i)
     {

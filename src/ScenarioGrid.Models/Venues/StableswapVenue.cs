@@ -44,9 +44,9 @@ public sealed class StableswapVenue : Venue
     private double _emaDecay;
 
     public StableswapVenue(Parameters p)
-        : base(new Exchange(isLadder: true, p.ArbitrageLag))
+        : base(new VenuePorts(isLadder: true, p.ArbitrageLag))
     {
-        LiquidityPool = new LiquidityPool(p, Exchange, PoolReport);
+        LiquidityPool = new LiquidityPool(p, Ports, PoolReport);
         (_coins, _initialValue) = ((int)p.Coins, p.Liquidity);
         (_ann, _peg, _halfLife) = (_coins * p.Amplification, p.Peg, p.EmaHalfLife);
         var up = BalancesAt(1 + ConstantProduct.DepthMove).Others[0] - (_coins - 1.0) / _coins;
@@ -68,7 +68,7 @@ public sealed class StableswapVenue : Venue
         /// Number of coins in the pool: the base coin, plus healthy coins that trade at par with each other. The stETH
         /// pool has 2 and 3pool has 3.
         /// </summary>
-        [Bounds(2, 8, Whole = true)] public Quantity<Count> Coins { get; init; } = new(2);
+        [Bounds(2, 8, IsInteger = true)] public Quantity<Count> Coins { get; init; } = new(2);
 
         /// <summary>
         /// Price of the base coin in quote coins when the pool is balanced. Use 0 for the ratio of the initial market
@@ -100,28 +100,28 @@ public sealed class StableswapVenue : Venue
     [Bounds(0)] public Lane<UsdPerToken> Ema { get; } = Lane.Output<UsdPerToken>(1);
 
     /// <summary>The invariant D, which is the pool's value if all coins were at par.</summary>
-    [Bounds(0)] public Lane<Usd> Invariant { get; } = Lane.Output<Usd>(1, Over.Final);
+    [Bounds(0)] public Lane<Usd> Invariant { get; } = Lane.Output<Usd>(1, Aggregation.Final);
 
     /// <summary>
     /// Largest share of the base coin in the pool, valued at par. A share above 1/n (one half in a two-coin pool)
     /// indicates selling pressure on the base coin.
     /// </summary>
-    [Bounds(0, 1)] public Lane<Fraction> Imbalance { get; } = Lane.Output<Fraction>(0, Over.Max);
+    [Bounds(0, 1)] public Lane<Fraction> Imbalance { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>
     /// Loop gain of a depeg: the price fall, as a share of the peg, per unit rise in the base coin's share of the pool.
     /// At 1 or above, sales move the price by more than they shift the pool's balance.
     /// </summary>
-    [Bounds(0)] public Lane<Number> DepegGain { get; } = Lane.Output<Number>(0, Over.Max);
+    [Bounds(0)] public Lane<Number> DepegGain { get; } = Lane.Output<Number>(0, Aggregation.Max);
 
     /// <summary>Gain or loss on the quote reserve from changes in the quote coin's price.</summary>
-    [Enters("usd")] public Lane<Usd> Revalued { get; } = Lane.State<Usd>();
+    [Inflow("usd")] public Lane<Usd> Revalued { get; } = Lane.State<Usd>();
 
     /// <summary>Price of the base coin in quote coins when the pool is balanced.</summary>
     public Lane<Number> PegRatio { get; } = Lane.State<Number>(1);
 
     /// <summary>Price of the quote coin at which the reserves are currently valued.</summary>
-    public Lane<UsdPerToken> QuotePriceLast { get; } = Lane.State<UsdPerToken>(1);
+    public Lane<UsdPerToken> PreviousQuotePrice { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Log of the moving average, in quote coins.</summary>
     public Lane<Number> LogEma { get; } = Lane.State<Number>();
@@ -130,21 +130,21 @@ public sealed class StableswapVenue : Venue
     public Lane<Number> LogSpot { get; } = Lane.State<Number>();
 
     /// <summary>Initial base reserve at par, divided by the invariant.</summary>
-    public Lane<Number> BaseStart { get; } = Lane.State<Number>(0.5);
+    public Lane<Number> InitialBaseShare { get; } = Lane.State<Number>(0.5);
 
     /// <summary>Initial quote reserve, divided by the invariant.</summary>
-    public Lane<Number> ShareStart { get; } = Lane.State<Number>(0.5);
+    public Lane<Number> InitialQuoteShare { get; } = Lane.State<Number>(0.5);
 
     protected override void Start(in Tick tick, int i)
     {
-        Vec market = Exchange.MarketPrice[i], ratio = market / QuotePrice[i];
+        Vec market = Ports.MarketPrice[i], ratio = market / QuotePrice[i];
         PegRatio[i] = _peg > 0 ? _peg : ratio;
         var par = PegRatio[i] * QuotePrice[i];
-        (BaseStart[i], ShareStart[i]) = BalancesAt(market / par);
-        Invariant[i] = _initialValue / (BaseStart[i] * market / par + ShareStart[i]);
-        Exchange.ReserveBase[i] = BaseStart[i] * Invariant[i] / par;
-        Exchange.ReserveQuote[i] = ShareStart[i] * Invariant[i];
-        QuotePriceLast[i] = QuotePrice[i];
+        (InitialBaseShare[i], InitialQuoteShare[i]) = BalancesAt(market / par);
+        Invariant[i] = _initialValue / (InitialBaseShare[i] * market / par + InitialQuoteShare[i]);
+        Ports.ReserveBase[i] = InitialBaseShare[i] * Invariant[i] / par;
+        Ports.ReserveQuote[i] = InitialQuoteShare[i] * Invariant[i];
+        PreviousQuotePrice[i] = QuotePrice[i];
         LogSpot[i] = LogEma[i] = LaneMath.Log(ratio);
         Ema[i] = market;
         if (_coins == 2)
@@ -157,7 +157,7 @@ public sealed class StableswapVenue : Venue
         }
     }
 
-    protected override void Begin(in Tick tick)
+    protected override void BeginTick(in Tick tick)
     {
         LiquidityPool.Begin(tick, _initialQuote);
         _emaDecay = LaneMath.Exp(-LaneMath.Log(2) * tick.Seconds / _halfLife);
@@ -176,19 +176,19 @@ public sealed class StableswapVenue : Venue
         }
 
         LogEma[i] = _emaDecay * LogEma[i] + (1 - _emaDecay) * LogSpot[i];
-        LogSpot[i] = LaneMath.Log(Exchange.Spot[i] / QuotePrice[i]);
+        LogSpot[i] = LaneMath.Log(Ports.Spot[i] / QuotePrice[i]);
         Ema[i] = LaneMath.Exp(LogEma[i]) * QuotePrice[i];
     }
 
     /// <summary>Revalues the quote reserve at the quote coin's new price.</summary>
     private void Revalue(int i)
     {
-        var factor = QuotePrice[i] / QuotePriceLast[i];
-        var now = Exchange.ReserveQuote[i] * factor;
-        Revalued[i] = now - Exchange.ReserveQuote[i];
-        Exchange.ReserveQuote[i] = now;
+        var factor = QuotePrice[i] / PreviousQuotePrice[i];
+        var now = Ports.ReserveQuote[i] * factor;
+        Revalued[i] = now - Ports.ReserveQuote[i];
+        Ports.ReserveQuote[i] = now;
         Invariant[i] *= factor;
-        QuotePriceLast[i] = QuotePrice[i];
+        PreviousQuotePrice[i] = QuotePrice[i];
     }
 
     /// <summary>
@@ -198,28 +198,28 @@ public sealed class StableswapVenue : Venue
     {
         Vec ratio = 1;
         return _coins == 2
-            ? StablePair.Of(_ann, _coins).At(price, ref ratio)
-            : StableBasket.Of(_ann, _coins).At(price, ref ratio);
+            ? StablePair.Create(_ann, _coins).BalancesAtPrice(price, ref ratio)
+            : StableBasket.Create(_ann, _coins).BalancesAtPrice(price, ref ratio);
     }
 
     private struct StableswapCurve<TCurve>(StableswapVenue venue, int i) : IPoolCurve
         where TCurve : struct, IStableCurve<TCurve>
     {
-        private readonly TCurve _curve = TCurve.Of(venue._ann, venue._coins);
+        private readonly TCurve _curve = TCurve.Create(venue._ann, venue._coins);
         private readonly Vec _par = venue.PegRatio[i] * venue.QuotePrice[i];
         private Vec _d = venue.Invariant[i];
 
         public Vec Gamma { get; set; }
 
-        public Vec Base { get; private set; } = venue.Exchange.ReserveBase[i];
+        public Vec Base { get; private set; } = venue.Ports.ReserveBase[i];
 
-        public Vec Quote { get; private set; } = venue.Exchange.ReserveQuote[i];
+        public Vec Quote { get; private set; } = venue.Ports.ReserveQuote[i];
 
         public readonly Vec Spot => _par * _curve.Price(Base * _par, Quote, _d);
 
-        public readonly Vec Coins(Vec value) => value / Spot;
+        public readonly Vec ToBase(Vec value) => value / Spot;
 
-        public readonly Vec Depth() => (Base * Spot + Quote) / venue._initialValue;
+        public readonly Vec RelativeDepth() => (Base * Spot + Quote) / venue._initialValue;
 
         public readonly Vec LossRate(Vec sigma)
         {
@@ -231,11 +231,11 @@ public sealed class StableswapVenue : Venue
 
         public readonly Vec SellLimit(double share) => share >= 1
             ? double.PositiveInfinity
-            : Vec.Max(_curve.First(Quote * (1 - share), _d) / _par - Base, 0);
+            : Vec.Max(_curve.FirstBalance(Quote * (1 - share), _d) / _par - Base, 0);
 
         public readonly Vec BuyLimit(double share) => share >= 1
             ? double.PositiveInfinity
-            : Vec.Max(_curve.Others(Base * (_par * (1 - share)), _d) - Quote, 0);
+            : Vec.Max(_curve.OtherBalances(Base * (_par * (1 - share)), _d) - Quote, 0);
 
         public (Vec Out, Vec Fee) Sell(Vec sold)
         {
@@ -260,26 +260,26 @@ public sealed class StableswapVenue : Venue
             return (gross - fee, fee * spot);
         }
 
-        public void Add(Vec baseFee, Vec quoteFee)
+        public void AddFees(Vec baseFee, Vec quoteFee)
         {
             Base += baseFee;
             Quote += quoteFee;
             UpdateInvariant((baseFee + quoteFee) > 0);
         }
 
-        public readonly Mask IsOutside(Vec fair) => Arbitrage.Pays(Spot, Gamma, fair);
+        public readonly Mask IsOutsideFeeBand(Vec fair) => Arbitrage.IsProfitable(Spot, Gamma, fair);
 
         public readonly Arbitrage ArbitrageTo(Vec fair)
         {
             var isUp = Gamma * fair > Spot;
             Vec ratio = 1;
-            var (first, second) = _curve.At(Vec.Select(isUp, Gamma * fair, fair / Gamma) / _par, ref ratio);
+            var (first, second) = _curve.BalancesAtPrice(Vec.Select(isUp, Gamma * fair, fair / Gamma) / _par, ref ratio);
             Vec baseChange = first * _d / _par - Base, quoteChange = second * _d - Quote;
             var quoteIn = Vec.Where(isUp, Vec.Max(quoteChange, 0));
             var baseIn = Vec.Where(!isUp, Vec.Max(baseChange, 0));
             var baseOut = Vec.Where(isUp, Vec.Max(-baseChange, 0) * Gamma);
             var quoteOut = Vec.Where(!isUp, Vec.Max(-quoteChange, 0) * Gamma);
-            return Arbitrage.At(fair, quoteIn, baseOut, baseIn, quoteOut);
+            return Arbitrage.Create(fair, quoteIn, baseOut, baseIn, quoteOut);
         }
 
         public Vec Apply(in Arbitrage trade, Mask acts, Vec fair)
@@ -294,20 +294,20 @@ public sealed class StableswapVenue : Venue
         {
             Vec held = Base * _par, x = held / _d, y = Quote / _d, price = _curve.Price(x, y, 1);
             var value = price * x + y;
-            var hold = price * venue.BaseStart[i] + venue.ShareStart[i];
+            var hold = price * venue.InitialBaseShare[i] + venue.InitialQuoteShare[i];
             venue.Invariant[i] = _d;
             venue.LiquidityPool.Tvl[i] = value * _d;
             venue.LiquidityPool.ImpermanentLoss[i] = Vec.Clamp(value / hold - 1, -1.0, 0);
             venue.Imbalance[i] = held / (held + Quote);
             venue.DepegGain[i] = _curve.PricePerShare(x, y, price);
             Vec ratio = 1, ratioUp = 1;
-            for (var point = 0; point < LiquidityLadder.Points; point++)
+            for (var point = 0; point < LiquidityLadder.ExtendedBins; point++)
             {
-                var (baseBelow, quoteBelow) = _curve.At(price * LiquidityLadder.SellPrices[point], ref ratio);
-                var (_, up) = _curve.At(price * LiquidityLadder.BuyPrices[point], ref ratioUp);
-                venue.Exchange.SellDepths[point, i] = Vec.Max(baseBelow - x, 0) * _d / _par;
-                venue.Exchange.BuyDepths[point, i] = Vec.Max(up - y, 0) * _d;
-                if (point == LiquidityLadder.Percent)
+                var (baseBelow, quoteBelow) = _curve.BalancesAtPrice(price * LiquidityLadder.SellPrices[point], ref ratio);
+                var (_, up) = _curve.BalancesAtPrice(price * LiquidityLadder.BuyPrices[point], ref ratioUp);
+                venue.Ports.SellDepths[point, i] = Vec.Max(baseBelow - x, 0) * _d / _par;
+                venue.Ports.BuyDepths[point, i] = Vec.Max(up - y, 0) * _d;
+                if (point == LiquidityLadder.OnePercentIndex)
                 {
                     venue.PoolReport.Depth100[i] = Vec.Max(y - quoteBelow, 0) * _d;
                 }

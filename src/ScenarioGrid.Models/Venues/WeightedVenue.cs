@@ -28,15 +28,15 @@ public sealed class WeightedVenue : Venue
     private readonly double[] _sellDepths, _buyDepths;
 
     public WeightedVenue(Parameters p)
-        : base(new Exchange(isLadder: true, p.ArbitrageLag))
+        : base(new VenuePorts(isLadder: true, p.ArbitrageLag))
     {
-        LiquidityPool = new LiquidityPool(p, Exchange, PoolReport);
+        LiquidityPool = new LiquidityPool(p, Ports, PoolReport);
         (_weight, _initialValue) = (p.WeightBase, p.Liquidity);
         _power = _weight / (1 - _weight);
         _sellDepths = RelativeDepths(_weight - 1, LiquidityLadder.SellPrices);
         _buyDepths = RelativeDepths(_weight, LiquidityLadder.BuyPrices);
         _depthShare = -LaneMath.Expm1(_weight * LaneMath.Log1p(-ConstantProduct.DepthMove));
-        var depth = (1 - _weight) * p.Liquidity * _buyDepths[LiquidityLadder.Percent];
+        var depth = (1 - _weight) * p.Liquidity * _buyDepths[LiquidityLadder.OnePercentIndex];
         _initialQuote = depth / ConstantProduct.BuyDepth(1);
 
         static double[] RelativeDepths(double power, ReadOnlySpan<double> prices) =>
@@ -57,17 +57,17 @@ public sealed class WeightedVenue : Venue
     public PoolReport PoolReport { get; } = new();
 
     /// <summary>Initial spot price.</summary>
-    public Lane<UsdPerToken> SpotStart { get; } = Lane.State<UsdPerToken>(1);
+    public Lane<UsdPerToken> InitialSpot { get; } = Lane.State<UsdPerToken>(1);
 
     protected override void Start(in Tick tick, int i)
     {
-        SpotStart[i] = Exchange.MarketPrice[i];
-        Exchange.ReserveBase[i] = _weight * _initialValue / SpotStart[i];
-        Exchange.ReserveQuote[i] = (1 - _weight) * _initialValue;
+        InitialSpot[i] = Ports.MarketPrice[i];
+        Ports.ReserveBase[i] = _weight * _initialValue / InitialSpot[i];
+        Ports.ReserveQuote[i] = (1 - _weight) * _initialValue;
         LiquidityPool.Start(i, new WeightedCurve(this, i));
     }
 
-    protected override void Begin(in Tick tick) => LiquidityPool.Begin(tick, _initialQuote);
+    protected override void BeginTick(in Tick tick) => LiquidityPool.Begin(tick, _initialQuote);
 
     protected override void Step(in Tick tick, int i) => LiquidityPool.Step(tick, i, new WeightedCurve(this, i));
 
@@ -78,9 +78,9 @@ public sealed class WeightedVenue : Venue
         /// </summary>
         private const double MinReserveShare = 1e-12;
 
-        private readonly Vec _minBase = MinReserveShare * venue._weight * venue._initialValue / venue.SpotStart[i];
+        private readonly Vec _minBase = MinReserveShare * venue._weight * venue._initialValue / venue.InitialSpot[i];
         private readonly double _minQuote = MinReserveShare * ((1 - venue._weight) * venue._initialValue);
-        private Reserves _reserves = new(venue.Exchange.ReserveBase[i], venue.Exchange.ReserveQuote[i]);
+        private Reserves _reserves = new(venue.Ports.ReserveBase[i], venue.Ports.ReserveQuote[i]);
 
         public Vec Gamma { get; set; }
 
@@ -90,25 +90,25 @@ public sealed class WeightedVenue : Venue
 
         public readonly Vec Spot => WeightedPool.Spot(Base, Quote, venue._weight);
 
-        public readonly Vec Coins(Vec value) => value / Spot;
+        public readonly Vec ToBase(Vec value) => value / Spot;
 
-        public readonly Vec Depth() => Quote / ((1 - venue._weight) * venue._initialValue);
+        public readonly Vec RelativeDepth() => Quote / ((1 - venue._weight) * venue._initialValue);
 
         public readonly Vec LossRate(Vec sigma) => WeightedPool.LossRate(sigma, venue._weight);
 
         public void Scale(Vec factor) => _reserves.Scale(factor);
 
         public readonly Vec SellLimit(double share) =>
-            WeightedPool.In(share * Quote, Base, Quote, venue._power, Gamma);
+            WeightedPool.AmountIn(share * Quote, Base, Quote, venue._power, Gamma);
 
         public readonly Vec BuyLimit(double share) =>
-            WeightedPool.In(share * Base, Quote, Base, 1 / venue._power, Gamma);
+            WeightedPool.AmountIn(share * Base, Quote, Base, 1 / venue._power, Gamma);
 
         public (Vec Out, Vec Fee) Sell(Vec sold)
         {
             var fee = (1 - Gamma) * sold * Spot;
             var maxOut = Vec.Max(Quote - _minQuote, 0);
-            var quoteOut = Vec.Min(WeightedPool.Out(sold, Base, Quote, venue._power, Gamma), maxOut);
+            var quoteOut = Vec.Min(WeightedPool.AmountOut(sold, Base, Quote, venue._power, Gamma), maxOut);
 
             // The minimum would be lost in rounding when subtracted from a large reserve, so it is enforced separately.
             (_reserves.Base, _reserves.Quote) = (Base + sold, Vec.Max(Quote - quoteOut, Vec.Min(Quote, _minQuote)));
@@ -118,14 +118,14 @@ public sealed class WeightedVenue : Venue
         public (Vec Out, Vec Fee) Buy(Vec spent)
         {
             var maxOut = Vec.Max(Base - _minBase, 0);
-            var bought = Vec.Min(WeightedPool.Out(spent, Quote, Base, 1 / venue._power, Gamma), maxOut);
+            var bought = Vec.Min(WeightedPool.AmountOut(spent, Quote, Base, 1 / venue._power, Gamma), maxOut);
             (_reserves.Base, _reserves.Quote) = (Vec.Max(Base - bought, Vec.Min(Base, _minBase)), Quote + spent);
             return (bought, (1 - Gamma) * spent);
         }
 
-        public void Add(Vec baseFee, Vec quoteFee) => _reserves.Add(baseFee, quoteFee);
+        public void AddFees(Vec baseFee, Vec quoteFee) => _reserves.Add(baseFee, quoteFee);
 
-        public readonly Mask IsOutside(Vec fair) => Arbitrage.Pays(Spot, Gamma, fair);
+        public readonly Mask IsOutsideFeeBand(Vec fair) => Arbitrage.IsProfitable(Spot, Gamma, fair);
 
         public readonly Arbitrage ArbitrageTo(Vec fair) =>
             WeightedPool.ArbitrageTo(Base, Quote, venue._weight, Gamma, fair);
@@ -136,12 +136,12 @@ public sealed class WeightedVenue : Venue
         {
             venue.LiquidityPool.Tvl[i] = Quote / (1 - venue._weight);
             venue.PoolReport.Depth100[i] = Quote * venue._depthShare;
-            var loss = WeightedPool.ImpermanentLoss(Spot / venue.SpotStart[i], venue._weight);
+            var loss = WeightedPool.ImpermanentLoss(Spot / venue.InitialSpot[i], venue._weight);
             venue.LiquidityPool.ImpermanentLoss[i] = Vec.Min(loss, 0);
-            for (var point = 0; point < LiquidityLadder.Points; point++)
+            for (var point = 0; point < LiquidityLadder.ExtendedBins; point++)
             {
-                venue.Exchange.SellDepths[point, i] = Base * venue._sellDepths[point];
-                venue.Exchange.BuyDepths[point, i] = Quote * venue._buyDepths[point];
+                venue.Ports.SellDepths[point, i] = Base * venue._sellDepths[point];
+                venue.Ports.BuyDepths[point, i] = Quote * venue._buyDepths[point];
             }
         }
     }

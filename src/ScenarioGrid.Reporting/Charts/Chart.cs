@@ -10,7 +10,7 @@ public sealed record Picker(string Name, IReadOnlyList<string> Choices, int Pick
 /// <remarks>
 /// <para>
 /// What plain data cannot say is a marker, an object with one key that starts with "$": <c>$color</c> names a colour of
-/// the theme, <c>$number</c> writes numbers shortly, <c>$cells</c> stands for rows of the <see cref="CellTable"/>,
+/// the theme, <c>$number</c> writes numbers shortly, <c>$cells</c> stands for rows of the <see cref="ChartData"/>,
 /// <c>$tooltip</c> and <c>$render</c> name functions of report.js. Text of a user is always a string, never an object,
 /// so it can never be taken for a marker.
 /// </para>

@@ -6,13 +6,13 @@ namespace ScenarioGrid.Reporting.Charts;
 /// <param name="Cells">The cells drawn.</param>
 /// <param name="Standings">Words for standings 0, 1 and 2.</param>
 /// <param name="Charts">The charts that this outcome has.</param>
-public sealed record ChartSet(CellTable Cells, IReadOnlyList<string> Standings, IReadOnlyList<Chart> Charts)
+public sealed record ChartSet(ChartData Cells, IReadOnlyList<string> Standings, IReadOnlyList<Chart> Charts)
 {
     /// <summary>Builds them all.</summary>
     public static ChartSet Of(ReportData data)
     {
         ArgumentNullException.ThrowIfNull(data);
-        var cells = CellTable.Of(data);
+        var cells = ChartData.Of(data);
         Chart?[] charts =
         [
             VerdictChart.Of(data, cells),

@@ -40,7 +40,7 @@ public static class FanChart
         return new Chart
         {
             Id = $"fan-{position}",
-            Title = $"{(isChosen ? Wording.Capital(data.ChoiceName) : "For comparison")}: cell {cell}",
+            Title = $"{(isChosen ? RecommendationText.Capital(data.ChoiceName) : "For comparison")}: cell {cell}",
             About = $"{data.Settings(data.Outcome.Grid.Settings(cell))}. Quantiles over the paths at each time: median,"
                 + " and the bands that hold the middle 50, 90 and 98 % of the paths.",
             Option = Base(data, time, horizon),
@@ -51,7 +51,7 @@ public static class FanChart
             Head = [$"time ({time.Name})", "1 %", "99 %", "5 %", "95 %", "25 %", "75 %", "median"],
             Notes =
             [
-                .. Onsets(data).Select(o => $"{o.Number} {o.Name} at {Spoken.Time(o.Seconds)}"),
+                .. Onsets(data).Select(o => $"{o.Number} {o.Name} at {QuantityFormatter.Time(o.Seconds)}"),
                 .. still.Count == 0 ? Array.Empty<string>()
                     : [$"unchanged: {string.Join(", ", still.Select(s => $"{Words(data, s)} {Still(data, s)}"))}"],
             ],
@@ -65,7 +65,7 @@ public static class FanChart
 
     private static string Words(ReportData data, CellSeries series) =>
         data.Campaign.IndexOfMeasure(series.Measure) is >= 0 and var measure
-            ? MeasureWords.Of(data.Campaign, measure) : series.Measure;
+            ? MeasureLabels.Get(data.Campaign, measure) : series.Measure;
 
     private static object Base(ReportData data, DisplayUnit time, double horizon)
     {

@@ -8,7 +8,7 @@ public static class ParallelChart
     private const int AxisWidth = 128, NameLength = 20;
 
     /// <summary>The chart; null with fewer than two cells or two columns.</summary>
-    public static Chart? Of(ReportData data, CellTable cells)
+    public static Chart? Of(ReportData data, ChartData cells)
     {
         ArgumentNullException.ThrowIfNull(data);
         ArgumentNullException.ThrowIfNull(cells);
@@ -18,7 +18,7 @@ public static class ParallelChart
             return null;
         }
 
-        var axes = cells.Settings.Select((s, i) => Axis(cells, CellTable.SettingAt + i, s.Name, s.Unit, s.Labels, true))
+        var axes = cells.Settings.Select((s, i) => Axis(cells, ChartData.SettingAt + i, s.Name, s.Unit, s.Labels, true))
             .Concat(cells.Objectives.Select((o, i) => Axis(cells, cells.ObjectiveAt(i), o.Name, o.Unit, null, false)));
         return new Chart
         {
@@ -52,7 +52,7 @@ public static class ParallelChart
     }
 
     private static Dictionary<string, object?> Axis(
-        CellTable cells, int column, string name, string unit, IReadOnlyList<string>? labels, bool isSetting)
+        ChartData cells, int column, string name, string unit, IReadOnlyList<string>? labels, bool isSetting)
     {
         var axis = labels is null ? Parts.ValueAxis(null) : Parts.CategoryAxis(null, labels);
         axis["dim"] = column;

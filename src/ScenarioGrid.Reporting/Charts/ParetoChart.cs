@@ -12,7 +12,7 @@ public static class ParetoChart
     private const double LogRatio = 100;
 
     /// <summary>The chart; null with fewer than two cells or two objectives.</summary>
-    public static Chart? Of(ReportData data, CellTable cells)
+    public static Chart? Of(ReportData data, ChartData cells)
     {
         ArgumentNullException.ThrowIfNull(data);
         ArgumentNullException.ThrowIfNull(cells);
@@ -76,7 +76,7 @@ public static class ParetoChart
         }.Where(s => s is not null).ToArray(),
     };
 
-    private static object Patch(ReportData data, CellTable cells, int x, int y, bool withCrosses)
+    private static object Patch(ReportData data, ChartData cells, int x, int y, bool withCrosses)
     {
         object Points() => new { encode = new { x = cells.ObjectiveAt(x), y = cells.ObjectiveAt(y) } };
         object Cross() => new
@@ -95,7 +95,7 @@ public static class ParetoChart
 
     /// <summary>Logarithmic where every estimate is positive and the largest is a hundred times the smallest; what an
     /// interval has below the axis is cut off.</summary>
-    private static object Axis(ReportData data, CellTable cells, int objective)
+    private static object Axis(ReportData data, ChartData cells, int objective)
     {
         var at = cells.ObjectiveAt(objective);
         double[] values = [.. cells.Rows.Select(r => r[at]).OfType<double>().DefaultIfEmpty(0)];

@@ -20,17 +20,17 @@ public static class PathChart
     ];
 
     /// <summary>What a page embeds for it.</summary>
-    public static ChartSet Of(PathFilm film)
+    public static ChartSet Of(PathSeries film)
     {
         ArgumentNullException.ThrowIfNull(film);
-        return new ChartSet(new CellTable([], [], [], null), [], [Draw(film)]);
+        return new ChartSet(new ChartData([], [], [], null), [], [Draw(film)]);
     }
 
     /// <summary>Lines of the story that have a time, numbered as the page numbers them.</summary>
-    internal static IReadOnlyList<Onset> Events(PathFilm film) => [.. film.Story.Where(s => s.Seconds is not null)
+    internal static IReadOnlyList<Onset> Events(PathSeries film) => [.. film.Story.Where(s => s.Seconds is not null)
         .Select((s, i) => new Onset(i + 1, s.Text, s.Seconds!.Value))];
 
-    private static Chart Draw(PathFilm film)
+    private static Chart Draw(PathSeries film)
     {
         var time = DisplayUnit.Of(Second.Info, [film.Horizon]);
         var price = film.MainPrice;
@@ -72,11 +72,11 @@ public static class PathChart
         };
     }
 
-    private static List<(string Name, IReadOnlyList<double> Values)> Losses(PathFilm film)
+    private static List<(string Name, IReadOnlyList<double> Values)> Losses(PathSeries film)
     {
         var named = film.Losses.Count > NamedMost + 1 ? NamedMost : film.Losses.Count;
         var lines = film.Losses.Take(named)
-            .Select(l => ($"{l.Port.Words}, {film.System[l.Instance].Name}", l.Values)).ToList();
+            .Select(l => ($"{l.Port.DisplayName}, {film.System[l.Instance].Name}", l.Values)).ToList();
         if (named < film.Losses.Count || named == 0)
         {
             lines.Add((named == 0 ? "nothing lost" : $"{film.Losses.Count - named} others",
@@ -86,7 +86,7 @@ public static class PathChart
         return lines;
     }
 
-    private static object Line(PathFilm film, DisplayUnit time, string name, IReadOnlyList<double> values,
+    private static object Line(PathSeries film, DisplayUnit time, string name, IReadOnlyList<double> values,
         DisplayUnit unit, int grid, (string Color, string Line) style, bool isMarked) => new
     {
         type = "line",
@@ -114,7 +114,7 @@ public static class PathChart
         pageIconInactiveColor = Parts.Color("line"),
     };
 
-    private static Dictionary<string, object?> Time(PathFilm film, DisplayUnit time, int grid)
+    private static Dictionary<string, object?> Time(PathSeries film, DisplayUnit time, int grid)
     {
         var axis = Parts.ValueAxis(grid == 0 ? null : $"time ({time.Name})", scale: false, isLower: true);
         axis["gridIndex"] = grid;

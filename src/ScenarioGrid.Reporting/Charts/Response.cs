@@ -14,12 +14,12 @@ internal sealed record Response(int Measure, string Statistic, string Name, Unit
         return
         [
             .. campaign.Objectives.Select(o => (o.Measure, o.Statistic))
-                .Concat(campaign.Thresholds.Select(t => (t.Measure, t.Statistic)))
+                .Concat(campaign.Limits.Select(t => (t.Measure, t.Statistic)))
                 .Concat(campaign.Measures.Select((_, m) => (Measure: m, Statistic: campaign.Statistics[0])))
                 .Distinct()
                 .Select(r => new Response(
-                    r.Measure, r.Statistic, MeasureWords.Of(campaign, r.Measure, r.Statistic),
-                    data.Campaign.UnitOf(r.Measure, r.Statistic))),
+                    r.Measure, r.Statistic, MeasureLabels.Get(campaign, r.Measure, r.Statistic),
+                    data.Campaign.GetUnit(r.Measure, r.Statistic))),
         ];
     }
 }

@@ -8,7 +8,7 @@ namespace ScenarioGrid.Reporting.Charts;
 public static class ResponseChart
 {
     /// <summary>The chart; null where a heat map is drawn or nothing is swept.</summary>
-    public static Chart? Of(ReportData data, CellTable cells)
+    public static Chart? Of(ReportData data, ChartData cells)
     {
         ArgumentNullException.ThrowIfNull(data);
         ArgumentNullException.ThrowIfNull(cells);
@@ -108,7 +108,7 @@ public static class ResponseChart
         };
     }
 
-    private static Chart Points(ReportData data, CellTable cells)
+    private static Chart Points(ReportData data, ChartData cells)
     {
         var names = data.Outcome.Grid.SweptAxes.Select(a => Parts.Short(a.Name)).ToList();
         var isSingle = names.Count == 1;
@@ -176,13 +176,13 @@ public static class ResponseChart
         },
     };
 
-    private static object PointPatch(ReportData data, CellTable cells, int x, int y, int objective)
+    private static object PointPatch(ReportData data, ChartData cells, int x, int y, int objective)
     {
         var column = cells.ObjectiveAt(objective);
         double[] values = [.. cells.Rows.Select(r => r[column] ?? double.NaN).Where(double.IsFinite).DefaultIfEmpty(0)];
         var (low, high) = (values.Min(), values.Max());
         var unit = data.ObjectiveUnits[objective];
-        var encode = new { x = CellTable.SettingAt + x, y = y < 0 ? column : CellTable.SettingAt + y };
+        var encode = new { x = ChartData.SettingAt + x, y = y < 0 ? column : ChartData.SettingAt + y };
         return new
         {
             xAxis = Axis(cells.Settings[x], true),

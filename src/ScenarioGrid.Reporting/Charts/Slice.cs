@@ -20,7 +20,7 @@ internal sealed class Slice(ReportData data)
     public IEnumerable<(long Cell, string Name)> Named(params int[] axes) => data.Named
         .Where(c => c.IsSwept && Enumerable.Range(0, data.Axes.Count).Except(axes)
             .All(a => data.Outcome.Grid.Level(c.Index, a) == Level(a)))
-        .Select(c => (c.Index, data.Campaign.NameOf(c.Index)!));
+        .Select(c => (c.Index, data.Campaign.GetCellName(c.Index)!));
 
     /// <summary>Levels of an axis that are drawn, the level of the centre among them.</summary>
     public int[] Levels(int axis)

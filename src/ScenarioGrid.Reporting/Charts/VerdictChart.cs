@@ -14,11 +14,11 @@ public static class VerdictChart
 
     /// <summary>The chart; null without thresholds or with one design only. Where every setting has many levels, all
     /// designs are one bar.</summary>
-    public static Chart? Of(ReportData data, CellTable cells)
+    public static Chart? Of(ReportData data, ChartData cells)
     {
         ArgumentNullException.ThrowIfNull(data);
         ArgumentNullException.ThrowIfNull(cells);
-        if (data.Campaign.Thresholds.Count == 0 || data.Cells.Count < 2)
+        if (data.Campaign.Limits.Count == 0 || data.Cells.Count < 2)
         {
             return null;
         }
@@ -72,7 +72,7 @@ public static class VerdictChart
 
     /// <summary>Cells that have a bar of their own.</summary>
     private static IEnumerable<(string Name, Verdict Verdict)> Named(ReportData data) =>
-        data.Named.Take(NamedMax).Select(c => (data.Campaign.NameOf(c.Index)!, c.Verdict));
+        data.Named.Take(NamedMax).Select(c => (data.Campaign.GetCellName(c.Index)!, c.Verdict));
 
     private static object Patch(ReportData data, int axis, IReadOnlyList<string> levels)
     {

@@ -29,7 +29,7 @@ public static class CampaignComparison
             said[axis.Name] = "varied: " + Levels(axis);
         }
 
-        foreach (var axis in campaign.Worlds.IsAsked ? campaign.Worlds.Axes : [])
+        foreach (var axis in campaign.StressCases.IsUserDefined ? campaign.StressCases.Axes : [])
         {
             said[$"{axis.Name} in other worlds"] = Levels(axis);
         }
@@ -39,10 +39,10 @@ public static class CampaignComparison
             said[$"objective {objective.Axis}"] = objective.Text(campaign);
         }
 
-        foreach (var limits in campaign.Thresholds.GroupBy(t => $"{campaign.Measures[t.Measure].Name}.{t.Statistic}"))
+        foreach (var limits in campaign.Limits.GroupBy(t => $"{campaign.Measures[t.Measure].Name}.{t.Statistic}"))
         {
             said[$"threshold of {limits.Key}"] = string.Join(", ", limits.Select(
-                l => $"{l.Sign} {DisplayUnit.Text(l.Limit, campaign.UnitOf(l.Measure, l.Statistic))}"));
+                l => $"{l.Sign} {DisplayUnit.Text(l.Limit, campaign.GetUnit(l.Measure, l.Statistic))}"));
         }
 
         return said;

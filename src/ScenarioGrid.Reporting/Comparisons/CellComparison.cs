@@ -16,7 +16,7 @@ namespace ScenarioGrid.Reporting.Comparisons;
 /// <param name="Limits">How much may change, and whether it did.</param>
 public sealed record CellComparison(
     IReadOnlyList<(string Name, string? From, string? To)> Settings, IReadOnlyList<ComparedMeasure> Measures,
-    IReadOnlyList<ThresholdVerdict> Limits)
+    IReadOnlyList<LimitVerdict> Limits)
 {
     /// <summary>What the limits come to: undecided where none is surely broken, but one may be.</summary>
     public Verdict Verdict => Limits.Any(l => l.Verdict == Verdict.Fail) ? Verdict.Fail
@@ -46,7 +46,7 @@ public sealed record CellComparison(
             measures.First(m => (m.Measure, m.Statistic) == (l.Measure, l.Statistic))))]);
     }
 
-    private static IEnumerable<(string Measure, string Statistic)> Judged(Campaign campaign) => campaign.Judged()
+    private static IEnumerable<(string Measure, string Statistic)> Judged(Campaign campaign) => campaign.CriterionStatistics()
         .Select(j => (campaign.Measures[j.Measure].Name, campaign.Statistics[j.Statistic]));
 }
 
@@ -75,15 +75,15 @@ public sealed record ComparedMeasure(
 
         // Only the same seed gives the paths of both cells the same shocks.
         var isPaired = from.Campaign.Seed == to.Campaign.Seed;
-        var difference = SharedNoise.Difference(
+        var difference = BatchResiduals.Difference(
             b.Estimate, isPaired ? b.Noise : null, a.Estimate, isPaired ? a.Noise : null);
-        var highest = to.Campaign.HighestOf(to.Campaign.IndexOfMeasure(measure), statistic);
-        Change? change = !new Difference(b.Estimate, a.Estimate, difference, highest).Matters
+        var highest = to.Campaign.GetUpperBound(to.Campaign.IndexOfMeasure(measure), statistic);
+        Change? change = !new Difference(b.Estimate, a.Estimate, difference, highest).IsMaterial
             ? Analysis.Selection.Change.WithinNoise
             : IsLowerBetter(to.Campaign, measure, statistic) is not { } isLower ? null
             : difference.Value < 0 == isLower ? Analysis.Selection.Change.Better : Analysis.Selection.Change.Worse;
         return new ComparedMeasure(measure, statistic,
-            MeasureWords.Of(to.Campaign, to.Campaign.IndexOfMeasure(measure), statistic), b.Unit,
+            MeasureLabels.Get(to.Campaign, to.Campaign.IndexOfMeasure(measure), statistic), b.Unit,
             a.Estimate, b.Estimate, difference, change);
     }
 
@@ -113,7 +113,7 @@ public sealed record ComparedMeasure(
     {
         var position = campaign.IndexOfMeasure(measure);
         return campaign.Objectives.Where(o => o.Measure == position && o.Statistic == statistic)
-            .Select(o => (bool?)!o.Maximise).Concat(campaign.Thresholds
+            .Select(o => (bool?)!o.Maximise).Concat(campaign.Limits
                 .Where(t => t.Measure == position).Select(t => (bool?)(t.Sign[0] == '<'))).FirstOrDefault();
     }
 }
@@ -134,7 +134,7 @@ public sealed record ChangeLimit(
     /// <param name="text">As written.</param>
     /// <param name="campaign">Knows measures and units.</param>
     /// <param name="problems">Takes what is wrong.</param>
-    public static ChangeLimit? Read(string text, Campaign campaign, Problems problems)
+    public static ChangeLimit? Read(string text, Campaign campaign, DiagnosticBag problems)
     {
         ArgumentNullException.ThrowIfNull(text);
         ArgumentNullException.ThrowIfNull(campaign);
@@ -143,7 +143,7 @@ public sealed record ChangeLimit(
         var dot = words.Length == 3 ? words[0].LastIndexOf('.') : -1;
         if (dot < 0 || words[1] is not (">" or "<") || words[2][0] is not ('+' or '-'))
         {
-            problems.Add("--fail-if", 1, 1, "EXPRESSION", $"{Problem.Quote(text)}: {Form}");
+            problems.Add("--fail-if", 1, 1, "EXPRESSION", $"{Diagnostic.Quote(text)}: {Form}");
             return null;
         }
 
@@ -153,24 +153,24 @@ public sealed record ChangeLimit(
         {
             string[] known = [.. campaign.Measures.SelectMany(m => campaign.Statistics.Select(s => $"{m.Name}.{s}"))];
             problems.Add("--fail-if", 1, 1, "UNKNOWN_MEASURE",
-                $"the run has no {Problem.Quote(words[0])}{Suggestion.Text(words[0], known)}");
+                $"the run has no {Diagnostic.Quote(words[0])}{Suggestion.Text(words[0], known)}");
             return null;
         }
 
         // A percentage is a share of what was: 75 % that may fall by 4 % may fall to 72 %.
         var isShare = words[2].EndsWith('%');
         var amount = new SpecScalar(null, "", "--fail-if", 1, 1, words[2][1..].Trim(), true, 0);
-        var unit = isShare ? Fraction.Info : campaign.UnitOf(position, statistic);
-        return new ValueReader(problems).Quantity(amount, "the change", unit, out _) is { } most
+        var unit = isShare ? Fraction.Info : campaign.GetUnit(position, statistic);
+        return new ValueReader(problems).ReadQuantity(amount, "the change", unit, out _) is { } most
             ? new ChangeLimit(measure, statistic, words[1] == ">", words[2][0] == '-' ? -most : most, isShare, text)
             : null;
     }
 
     /// <summary>Holds a change against the limit, with its noise: surely too much fails.</summary>
-    public ThresholdVerdict Judge(ComparedMeasure compared)
+    public LimitVerdict Judge(ComparedMeasure compared)
     {
         ArgumentNullException.ThrowIfNull(compared);
-        return ThresholdVerdict.Of(Text, compared.Difference,
+        return LimitVerdict.Evaluate(Text, compared.Difference,
             IsRise ? Comparison.LessOrEqual : Comparison.GreaterOrEqual,
             IsShare ? Most * Math.Abs(compared.From.Value) : Most);
     }

@@ -20,7 +20,7 @@ public sealed record ComparedCell(Campaign Campaign, CellGrid Grid, CellResult R
     public static long? Recommended(RunFolder folder)
     {
         ArgumentNullException.ThrowIfNull(folder);
-        return Frontier.Choice(folder.Campaign, folder.Grid, folder.Results).Recommendation?.Cell.Index
+        return Frontier.Recommend(folder.Campaign, folder.Grid, folder.Results).Recommendation?.Cell.Index
             ?? (folder.Grid.Count == 1 ? 0 : null);
     }
 
@@ -74,10 +74,10 @@ public sealed record ComparedCell(Campaign Campaign, CellGrid Grid, CellResult R
     public (Estimate Estimate, float[]? Noise, UnitInfo Unit)? Find(string measure, string statistic)
     {
         var (m, s) = (Campaign.IndexOfMeasure(measure), Campaign.Statistics.ToList().IndexOf(statistic));
-        var judged = Campaign.Judged().ToList().IndexOf((m, s));
+        var judged = Campaign.CriterionStatistics().ToList().IndexOf((m, s));
         return m < 0 || s < 0 ? null
             : (Result.At(m, s, Campaign.Statistics.Count),
-                judged < 0 ? null : Result.Noise.ElementAtOrDefault(judged), Campaign.UnitOf(m, statistic));
+                judged < 0 ? null : Result.Residuals.ElementAtOrDefault(judged), Campaign.GetUnit(m, statistic));
     }
 
     private static void Add(
@@ -89,7 +89,7 @@ public sealed record ComparedCell(Campaign Campaign, CellGrid Grid, CellResult R
             settings[$"{name}.{parameter.Name}"] = ReportData.ParameterText(parameter, value);
         }
 
-        foreach (var (i, field) in StressTime.FieldsOf(kind).Index())
+        foreach (var (i, field) in StressTime.GetFields(kind).Index())
         {
             if (time is not null)
             {

@@ -36,10 +36,10 @@ public sealed class CsvReport : ReportFormat
         var campaign = data.Campaign;
         var numbers = campaign.Measures.SelectMany((m, i) => campaign.Statistics.SelectMany(s =>
         {
-            var unit = data.Campaign.UnitOf(i, s).Symbol;
+            var unit = data.Campaign.GetUnit(i, s).Symbol;
             return new[] { "", ".ciLow", ".ciHigh" }.Select(end => Named($"{m.Name}.{s}{end}", unit));
         }));
-        return [.. first, .. axes, .. numbers, .. campaign.Thresholds.Select(t => t.Text), "runStatus", "error"];
+        return [.. first, .. axes, .. numbers, .. campaign.Limits.Select(t => t.Text), "runStatus", "error"];
     }
 
     private static IEnumerable<string> Fields(ReportData data, CellResult result)
@@ -52,15 +52,15 @@ public sealed class CsvReport : ReportFormat
             result.Error is null ? "measured" : "failed",
             data.IsOnFrontier(result.Cell) ? "1" : "0",
             cell is null ? "" : Number(data.Membership(result.Cell)),
-            data.Campaign.NameOf(result.Cell) ?? "",
+            data.Campaign.GetCellName(result.Cell) ?? "",
             .. data.Outcome.Grid.Settings(result.Cell)
                 .Select((v, i) => data.Axes[i].Unit is null || !double.IsFinite(v) ? data.Label(i, v) : Number(v)),
             .. result.Error is null
                 ? result.Estimates.SelectMany(e => new[] { Number(e.Value), Number(e.Low), Number(e.High) })
                 : Enumerable.Repeat("", count * 3),
             .. cell is null
-                ? Enumerable.Repeat("", data.Campaign.Thresholds.Count)
-                : cell.Thresholds.Select(t => t.Verdict.ToString().ToLowerInvariant()),
+                ? Enumerable.Repeat("", data.Campaign.Limits.Count)
+                : cell.Limits.Select(t => t.Verdict.ToString().ToLowerInvariant()),
             data.Assessment.Status.ToCode(),
             result.Error ?? "",
         ];

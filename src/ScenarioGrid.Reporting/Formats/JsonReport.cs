@@ -55,7 +55,7 @@ public sealed class JsonReport : ReportFormat
     {
         ["schemaVersion"] = SchemaVersion,
         ["campaign"] = data.Campaign.Name,
-        ["about"] = data.Campaign.About,
+        ["about"] = data.Campaign.Description,
         ["seed"] = data.Campaign.Seed,
         ["paths"] = data.Campaign.Paths,
         ["tickSeconds"] = data.Campaign.TickSeconds,
@@ -69,19 +69,19 @@ public sealed class JsonReport : ReportFormat
         {
             ["axis"] = o.Axis,
             ["expression"] = o.Text(data.Campaign),
-            ["unit"] = data.Campaign.UnitOf(o.Measure, o.Statistic).Symbol,
+            ["unit"] = data.Campaign.GetUnit(o.Measure, o.Statistic).Symbol,
         })),
-        ["thresholds"] = List(data.Campaign.Thresholds.Select(t => new JsonObject
+        ["thresholds"] = List(data.Campaign.Limits.Select(t => new JsonObject
         {
             ["expression"] = t.Text, ["limit"] = Number(t.Limit),
-            ["unit"] = data.Campaign.UnitOf(t.Measure, t.Statistic).Symbol,
+            ["unit"] = data.Campaign.GetUnit(t.Measure, t.Statistic).Symbol,
         })),
         ["recommendation"] = data.Recommendation is { } choice ? Choice(data, choice) : null,
         ["loops"] = List(data.Outcome.Loops.Select(Loop)),
     };
 
     /// <summary>What forced sales add in a cell: everything beside the same with these sales moving no price.</summary>
-    private static JsonObject Loop(CellLoop loop) => new()
+    private static JsonObject Loop(FeedbackAttribution loop) => new()
     {
         ["cell"] = loop.Cell,
         ["instance"] = loop.Instance,
@@ -96,7 +96,7 @@ public sealed class JsonReport : ReportFormat
     private static JsonObject Choice(ReportData data, Recommendation choice) => new()
     {
         ["cell"] = choice.Cell.Index,
-        ["name"] = data.Campaign.NameOf(choice.Cell.Index),
+        ["name"] = data.Campaign.GetCellName(choice.Cell.Index),
         ["passes"] = choice.Passes,
         ["rule"] = JsonNamingPolicy.CamelCase.ConvertName(choice.Rule.ToString()),
         ["settings"] = data.Settings(choice.Cell.Settings),
@@ -114,7 +114,7 @@ public sealed class JsonReport : ReportFormat
         var node = new JsonObject
         {
             ["cell"] = result.Cell,
-            ["name"] = data.Campaign.NameOf(result.Cell),
+            ["name"] = data.Campaign.GetCellName(result.Cell),
             ["parameters"] = new JsonObject(data.Axes.Select((a, i) =>
                 KeyValuePair.Create<string, JsonNode?>(a.Name, Setting(data, a, i, settings[i])))),
         };
@@ -125,7 +125,7 @@ public sealed class JsonReport : ReportFormat
         }
 
         node["objectives"] = List(cell.Objectives.Select(Estimated));
-        node["thresholds"] = List(cell.Thresholds
+        node["thresholds"] = List(cell.Limits
             .Select(t => JsonValue.Create(t.Verdict.ToString().ToLowerInvariant())));
         node["passes"] = cell.Passes;
         node["onFrontier"] = data.IsOnFrontier(result.Cell);

@@ -17,13 +17,13 @@ public sealed class MarkdownReport : ReportFormat
         var data = new ReportData(outcome);
         using var writer = new StreamWriter(to, new UTF8Encoding(false), leaveOpen: true) { NewLine = "\n" };
         writer.WriteLine($"## {Plain(data.Campaign.Name)}\n");
-        if (data.Campaign.About.Length > 0)
+        if (data.Campaign.Description.Length > 0)
         {
-            writer.WriteLine($"{Plain(data.Campaign.About)}\n");
+            writer.WriteLine($"{Plain(data.Campaign.Description)}\n");
         }
 
-        writer.WriteLine($"**{Plain(Verdicts.Line(data))}**\n");
-        writer.WriteLine($"{Plain(string.Join(' ', FirstSentences.Of(data)))}\n");
+        writer.WriteLine($"**{Plain(VerdictText.Line(data))}**\n");
+        writer.WriteLine($"{Plain(string.Join(' ', ExecutiveSummary.Of(data)))}\n");
         WriteThresholds(data, writer);
         writer.Write(outcome.Service is { } service ? $"{Plain(ServiceText.Describe(service))}\n\n" : "");
         WriteSpirals(data, writer);
@@ -38,7 +38,7 @@ public sealed class MarkdownReport : ReportFormat
 
     private static void WriteThresholds(ReportData data, StreamWriter writer)
     {
-        if (data.Judged is null || data.Campaign.Thresholds.Count == 0)
+        if (data.Judged is null || data.Campaign.Limits.Count == 0)
         {
             return;
         }
@@ -47,7 +47,7 @@ public sealed class MarkdownReport : ReportFormat
         {
             var head = cell.Index == data.Judged.Index ? "threshold" : "threshold (today's settings)";
             writer.WriteLine($"| {head} | value | 95 % interval | verdict |\n|---|--:|--:|---|");
-            foreach (var line in Verdicts.Thresholds(data, cell))
+            foreach (var line in VerdictText.Thresholds(data, cell))
             {
                 WriteRow([line.Text, line.Value, line.Interval, ReportData.Words(line.Verdict)], writer);
             }
@@ -58,16 +58,16 @@ public sealed class MarkdownReport : ReportFormat
 
     private static void WriteSpirals(ReportData data, StreamWriter writer)
     {
-        var sentences = Spirals.Sentences(data).ToList();
+        var sentences = FeedbackText.Sentences(data).ToList();
         if (sentences.Count == 0)
         {
             return;
         }
 
         writer.WriteLine($"{Plain(string.Join(' ', sentences))}\n");
-        WriteRow(Spirals.Head, writer);
+        WriteRow(FeedbackText.Head, writer);
         writer.WriteLine("|---|---|--:|--:|--:|--:|--:|");
-        foreach (var (_, texts) in Spirals.Rows(data))
+        foreach (var (_, texts) in FeedbackText.Rows(data))
         {
             WriteRow(texts, writer);
         }

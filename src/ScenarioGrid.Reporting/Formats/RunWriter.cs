@@ -19,12 +19,12 @@ public static class RunWriter
         {
             Directory.CreateDirectory(Path.Combine(folder.FullPath, "series"));
             AtomicFile.Write(Path.Combine(folder.FullPath, "series", "part-0.parquet"),
-                s => WriteSeries(s, outcome.Series).GetAwaiter().GetResult());
+                s => WriteSeriesAsync(s, outcome.Series).GetAwaiter().GetResult());
         }
 
         if (outcome.Loops.Count > 0)
         {
-            LoopTable.Write(folder, outcome.Loops);
+            FeedbackTable.Write(folder, outcome.Loops);
         }
 
         AtomicFile.Write(Path.Combine(folder.FullPath, "checks.json"), s => WriteChecks(s, outcome));
@@ -34,7 +34,7 @@ public static class RunWriter
         }
     }
 
-    private static Task WriteSeries(Stream to, IReadOnlyList<CellSeries> series)
+    private static Task WriteSeriesAsync(Stream to, IReadOnlyList<CellSeries> series)
     {
         var rows = series.SelectMany(s => s.Seconds.Select((t, i) =>
             (s.Cell, s.Measure, t, Values: s.Quantiles.Select(q => q[i]).ToArray()))).ToList();
@@ -43,7 +43,7 @@ public static class RunWriter
             new DataField<long>("cell"), new DataField<string>("measure"), new DataField<double>("seconds"),
             .. CellSeries.Levels.Select(q => new DataField<double>(FormattableString.Invariant($"p{q * 100:0}"))),
         ];
-        return SealedParquet.Write(to, fields, async group =>
+        return ChecksummedParquet.WriteAsync(to, fields, async group =>
         {
             await group.WriteAsync<long>(fields[0], rows.Select(r => r.Cell).ToArray());
             await group.WriteAsync(fields[1], [.. rows.Select(r => r.Measure)]);

@@ -7,11 +7,11 @@ namespace ScenarioGrid.Reporting.Formatting;
 public static class CellValues
 {
     /// <summary>A limit that is not set.</summary>
-    public static Shown None { get; } = new(Kernel.Units.Quantity.NoneText, Kernel.Units.Quantity.NoneText);
+    public static FormattedValue None { get; } = new(Kernel.Units.Quantity.NoneText, Kernel.Units.Quantity.NoneText);
 
     /// <summary>A setting: in base units for programs, as it was written for people; choices and switches by
     /// name.</summary>
-    public static Shown Setting(Axis axis, double value)
+    public static FormattedValue Setting(Axis axis, double value)
     {
         if (value is Kernel.Units.Quantity.None)
         {
@@ -20,14 +20,14 @@ public static class CellValues
 
         if (axis is not { Unit: null, Setting: { } parameter })
         {
-            return new Shown(value, axis.Label(value));
+            return new FormattedValue(value, axis.Label(value));
         }
 
         return parameter.Choices is { } choices
-            ? new Shown(choices[(int)value], choices[(int)value])
-            : new Shown(value != 0, value != 0 ? "true" : "false");
+            ? new FormattedValue(choices[(int)value], choices[(int)value])
+            : new FormattedValue(value != 0, value != 0 ? "true" : "false");
     }
 
     /// <summary>A quantity: in base units for programs, in the unit that suits it for people.</summary>
-    public static Shown Quantity(double value, UnitInfo unit) => new(value, DisplayUnit.Text(value, unit));
+    public static FormattedValue Quantity(double value, UnitInfo unit) => new(value, DisplayUnit.Text(value, unit));
 }

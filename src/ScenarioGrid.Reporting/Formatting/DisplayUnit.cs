@@ -28,7 +28,7 @@ public readonly record struct DisplayUnit(double Factor, string Name)
             return largest == 0 ? new(1, "s") : Durations.FirstOrDefault(d => largest >= 2 * d.Factor, Durations[^1]);
         }
 
-        if (unit.Fits(Fraction.Info))
+        if (unit.IsCompatibleWith(Fraction.Info))
         {
             return largest is > 0 and < 0.001 ? new(1e-4, "bps") : new(0.01, "%");
         }
@@ -63,7 +63,7 @@ public readonly record struct DisplayUnit(double Factor, string Name)
     }
 
     /// <summary>True for a share so small that nobody reads it as a percentage.</summary>
-    internal static bool IsOdds(double value, UnitInfo unit) => unit.Fits(Fraction.Info) && value is > 0 and < 1e-5;
+    internal static bool IsOdds(double value, UnitInfo unit) => unit.IsCompatibleWith(Fraction.Info) && value is > 0 and < 1e-5;
 
     /// <summary>"1 in 2.7M".</summary>
     internal static string OneIn(double odds) =>
@@ -73,7 +73,7 @@ public readonly record struct DisplayUnit(double Factor, string Name)
     public static string Difference(double value, UnitInfo unit)
     {
         var text = Text(value, unit);
-        return unit.Fits(Fraction.Info) && text.EndsWith(" %", StringComparison.Ordinal)
+        return unit.IsCompatibleWith(Fraction.Info) && text.EndsWith(" %", StringComparison.Ordinal)
             ? $"{text[..^2]} points" : text;
     }
 
@@ -81,8 +81,8 @@ public readonly record struct DisplayUnit(double Factor, string Name)
 
     /// <summary>Percent for what grows or varies, times for what turns aggregation: nobody says 78,000 % a year.</summary>
     private static UnitSuffix RateSuffix(UnitInfo? unit, double largest) => unit is null ? default
-        : unit.Accepted.FirstOrDefault(
-            a => largest >= 10 && a.Suffix == "/yr", unit.Accepted.FirstOrDefault(a => a.Suffix.StartsWith('%')));
+        : unit.Suffixes.FirstOrDefault(
+            a => largest >= 10 && a.Suffix == "/yr", unit.Suffixes.FirstOrDefault(a => a.Suffix.StartsWith('%')));
 
     private static double Round(double value) =>
         double.Parse(value.ToString("G6", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);

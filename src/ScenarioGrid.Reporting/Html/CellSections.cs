@@ -61,12 +61,12 @@ internal static class CellSections
         });
 
     /// <summary>Settings, objectives with intervals, and verdicts of some cells.</summary>
-    public static void CellTable(ReportData data, Html html, IEnumerable<MeasuredCell> cells, bool isFocusable)
+    public static void CellTable(ReportData data, Html html, IEnumerable<EvaluatedCell> cells, bool isFocusable)
     {
         var campaign = data.Campaign;
         var settings = data.Axes.Select(a => a.Name).ToArray();
         string[] objectives = [.. data.ObjectiveWords];
-        string[] thresholds = campaign.Thresholds.Count == 0 ? [] : ["thresholds"];
+        string[] thresholds = campaign.Limits.Count == 0 ? [] : ["thresholds"];
         var first = 2 + settings.Length;
         string[] membership = campaign.Objectives.Count == 0 ? [] : ["on the frontier"];
         html.Table(
@@ -85,28 +85,28 @@ internal static class CellSections
     private static Markup Estimated(ReportData data, Estimate estimate, int objective)
     {
         var spec = data.Campaign.Objectives[objective];
-        var interval = ReportData.Interval(estimate, data.Campaign.UnitOf(spec.Measure, spec.Statistic));
+        var interval = ReportData.Interval(estimate, data.Campaign.GetUnit(spec.Measure, spec.Statistic));
         return new Markup(
             $"{Html.Encode(data.ObjectiveText(objective, estimate.Value))}<small>{Html.Encode(interval)}</small>");
     }
 
-    private static Markup Verdict(MeasuredCell cell)
+    private static Markup Verdict(EvaluatedCell cell)
     {
-        var passed = cell.Thresholds.Count(t => t.Verdict == Engine.Statistics.Verdict.Pass);
+        var passed = cell.Limits.Count(t => t.Verdict == Engine.Statistics.Verdict.Pass);
         var verdict = cell.Verdict;
         var words = cell.Passes
             ? ReportData.Words(verdict)
-            : passed == cell.Thresholds.Length ? $"{ReportData.Words(verdict)[0]} in other worlds"
-            : FormattableString.Invariant($"{ReportData.Words(verdict)[0]} {passed} of {cell.Thresholds.Length} pass");
+            : passed == cell.Limits.Length ? $"{ReportData.Words(verdict)[0]} in other worlds"
+            : FormattableString.Invariant($"{ReportData.Words(verdict)[0]} {passed} of {cell.Limits.Length} pass");
         return PageSections.Badge(words, verdict.ToString().ToLowerInvariant());
     }
 
-    private static (string Rule, IReadOnlyList<MeasuredCell>) Ranked(ReportData data)
+    private static (string Rule, IReadOnlyList<EvaluatedCell>) Ranked(ReportData data)
     {
-        if (data.Campaign.Thresholds.Count > 0)
+        if (data.Campaign.Limits.Count > 0)
         {
-            var missing = data.Cells.Where(c => !c.Passes).OrderByDescending(c => c.Thresholds.Sum(t => t.ValueMiss))
-                .ThenByDescending(c => c.Thresholds.Sum(t => t.BoundMiss)).ThenBy(c => c.Index).ToList();
+            var missing = data.Cells.Where(c => !c.Passes).OrderByDescending(c => c.Limits.Sum(t => t.EstimateViolation))
+                .ThenByDescending(c => c.Limits.Sum(t => t.BoundViolation)).ThenBy(c => c.Index).ToList();
             return (missing.Count == 0 ? "\u2713 Every cell keeps its thresholds."
                 : "The cells that miss their thresholds by most, relative to the limits.", missing);
         }

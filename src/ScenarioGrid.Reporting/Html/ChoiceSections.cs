@@ -98,13 +98,13 @@ public static class ChoiceSections
 
     private static Row Other(ReportData data, RunnerUp other, Recommendation choice) => new(
     [
-        other.Cell.Index, PageSections.Badge(data.Campaign.NameOf(other.Cell.Index)
+        other.Cell.Index, PageSections.Badge(data.Campaign.GetCellName(other.Cell.Index)
             ?? $"runner-up {choice.RunnersUp.ToList().FindIndex(r => r.Cell == other.Cell) + 1}", "plain"),
         .. Settings(data, other.Cell),
         .. other.Cell.Means.Select((e, i) => (object)Changed(data, e, other.Changes[i], i)),
     ], PageSections.CellRow(other.Cell.Index, true));
 
-    private static IEnumerable<object> Settings(ReportData data, MeasuredCell cell) =>
+    private static IEnumerable<object> Settings(ReportData data, EvaluatedCell cell) =>
         cell.Settings.Select((v, i) => (object)data.Label(i, v));
 
     /// <summary>An objective of another cell, and how it differs from the choice.</summary>

@@ -21,13 +21,13 @@ internal static class DefinitionSections
             html.Add($"a statistic makes one number of all paths.</p>");
             html.Table(["statistic", "in words", "definition"], data.Campaign.Statistics.Select(StatisticCatalog.Find)
                 .OfType<Statistic>()
-                .Select(s => new Row([PageSections.Code(s.Name), s.Words("\u2026"), s.Definition])));
+                .Select(s => new Row([PageSections.Code(s.Name), s.GetLabel("\u2026"), s.Definition])));
             html.Add($"<h4>Measures</h4>");
             html.Table(["in words", "measure", "unit", "over time", "meaning"], data.Campaign.Measures.Select((m, i) =>
                 new Row(
                 [
-                    m.Port.Words, PageSections.Code(m.Name), UnitName(m.Port.Unit), OverTime(m.Port),
-                    m.IsSum ? $"{FormatSum(data.Campaign, m)}, path by path." : Documents.Summary(m.Port),
+                    m.Port.DisplayName, PageSections.Code(m.Name), UnitName(m.Port.Unit), OverTime(m.Port),
+                    m.IsSum ? $"{FormatSum(data.Campaign, m)}, path by path." : XmlDocs.Summary(m.Port),
                 ], FormattableString.Invariant($" id=\"measure-{i}\""))));
         });
 
@@ -46,10 +46,10 @@ internal static class DefinitionSections
                 "Intervals are 95 %, two-sided, for sampling error only: they do not cover an error of the model.",
                 "An instance sees this tick's outputs of earlier stages and last tick's outputs of its own and later"
                     + " stages.",
-                data.Cells.Count <= Frontier.MembershipCellsMax
+                data.Cells.Count <= Frontier.MaxMembershipCells
                     ? "Probability of being on the frontier: share of draws of all estimates from their standard errors"
                         + " in which no cell dominates."
-                    : string.Create(CultureInfo.InvariantCulture, $"Above {Frontier.MembershipCellsMax:N0}")
+                    : string.Create(CultureInfo.InvariantCulture, $"Above {Frontier.MaxMembershipCells:N0}")
                         + " cells no probability of being on the frontier is drawn: a cell is on it (100 %) or not"
                         + " (0 %).",
                 data.Campaign.Sweep.Design == Design.Saltelli
@@ -57,7 +57,7 @@ internal static class DefinitionSections
                         + " interactions and 95 % intervals."
                     : !data.Outcome.Grid.IsFullGrid
                     ? "The design is sampled: effects are estimated from bins, and interactions are not separated."
-                    : data.Frontier.Failed.Any(f => f.Cell < data.Outcome.Grid.Swept)
+                    : data.Frontier.Failed.Any(f => f.Cell < data.Outcome.Grid.SweptCount)
                     ? "Some cells of the grid failed: effects are estimated from its levels, and interactions are not"
                         + " separated."
                     : "Effects divide the variance over the cells of the full grid exactly, each cell with equal"
@@ -103,8 +103,8 @@ internal static class DefinitionSections
 
     private static void Model(ComponentKind kind, Html html)
     {
-        html.Add($"<details><summary>{kind.Name}</summary><p>{Documents.Summary(kind.Type)}</p>");
-        PageSections.Prose(Documents.Remarks(kind), html);
+        html.Add($"<details><summary>{kind.Name}</summary><p>{XmlDocs.Summary(kind.Type)}</p>");
+        PageSections.Prose(XmlDocs.Remarks(kind), html);
         html.Add($"</details>");
     }
 
@@ -112,13 +112,13 @@ internal static class DefinitionSections
     private static string UnitName(UnitInfo unit) =>
         unit.Symbol.Length > 0 ? unit.Symbol : unit.Name[(unit.Name.IndexOf(' ', StringComparison.Ordinal) + 1)..];
 
-    private static string OverTime(PortInfo port) => (port.MayLackData ? "where it happened, " : "") + port.Over switch
+    private static string OverTime(PortInfo port) => (port.CanBeUndefined ? "where it happened, " : "") + port.Aggregation switch
     {
-        Over.Final => "value at the end",
-        Over.Mean => $"mean over {port.MeanOver ?? "time"}",
-        Over.Max => "largest of any tick",
-        Over.Min => "smallest of any tick",
-        Over.Total => "sum over the ticks",
+        Aggregation.Final => "value at the end",
+        Aggregation.Mean => $"mean over {port.MeanOver ?? "time"}",
+        Aggregation.Max => "largest of any tick",
+        Aggregation.Min => "smallest of any tick",
+        Aggregation.Total => "sum over the ticks",
         _ => "",
     };
 
@@ -126,7 +126,7 @@ internal static class DefinitionSections
     private static string FormatSum(Campaign campaign, MeasureSpec sum)
     {
         var measures = sum.Terms.Zip(sum.Factors, (term, factor) => FormatTerm(factor, campaign.Measures[term].Name));
-        var parameters = sum.Priced.Select(priced =>
+        var parameters = sum.PricedParameters.Select(priced =>
         {
             var instance = campaign.Instances[priced.Instance];
             return FormatTerm(priced.Price, $"{instance.Name}.{instance.Kind.Parameters[priced.Parameter].Name}");

@@ -54,9 +54,9 @@ public sealed class HtmlReport : ReportFormat
         var count = data.Outcome.Grid.Count;
         var horizon = DisplayUnit.Text(campaign.Ticks * campaign.TickSeconds, Second.Info);
         html.Add($"<header><div><h1>{campaign.Name}</h1>");
-        if (campaign.About.Length > 0)
+        if (campaign.Description.Length > 0)
         {
-            html.Add($"<p>{campaign.About}</p>");
+            html.Add($"<p>{campaign.Description}</p>");
         }
 
         html.Add($"<p class=\"facts\">{count:N0} cell{(count == 1 ? "" : "s")} \u00d7 {campaign.PathsText} paths");

@@ -31,14 +31,14 @@ internal static class LedgerSections
             html.Add($"<p>{Sentence(data, all)}</p>");
             const string Sure = "95 % confidence interval";
             html.Table([$"cost in {Horizon(data)}, on average", "today", data.ChoiceName, "difference", Sure],
-                all.Lines.Select(l => new Row([Wording.Capital(l.Cause), Money(l.From), Money(l.To),
+                all.Lines.Select(l => new Row([RecommendationText.Capital(l.Cause), Money(l.From), Money(l.To),
                     Signed(l.More.Value), Interval(l.More)])), 1, 2, 3, 4);
             if (alone.Count > 0)
             {
                 html.Add($"<h4>Each change alone, everything else as today</h4>");
                 html.Table(["change", "net benefit", Sure], alone.Select(l => new Row(
                 [
-                    FirstSentences.Differences(data, data.Cell(l.To)!, data.Cell(l.From)!),
+                    ExecutiveSummary.Differences(data, data.Cell(l.To)!, data.Cell(l.From)!),
                     Signed(l.NetBenefit.Value), Interval(l.NetBenefit),
                 ])), 1, 2);
             }
@@ -47,25 +47,25 @@ internal static class LedgerSections
 
     /// <summary>"Against today's settings it costs 188k USD more in 90 days on average and avoids 17.5M USD: it pays
     /// even where such losses are 90 times rarer."</summary>
-    internal static string Sentence(ReportData data, CellLedger change)
+    internal static string Sentence(ReportData data, CostBenefit change)
     {
         var (net, dearer, cheaper) = (change.NetBenefit, change.Dearer, change.Cheaper);
         var isSure = net.Low > 0 || net.High < 0;
-        var told = $"Against today's settings it costs {Spoken.Text(dearer, Usd.Info)} more in {Horizon(data)} on "
-            + $"average and avoids {Spoken.Text(cheaper, Usd.Info)}" + (isSure ? "" : ", which may be chance");
+        var told = $"Against today's settings it costs {QuantityFormatter.Text(dearer, Usd.Info)} more in {Horizon(data)} on "
+            + $"average and avoids {QuantityFormatter.Text(cheaper, Usd.Info)}" + (isSure ? "" : ", which may be chance");
         var rarer = dearer > 0 && cheaper > 2 * dearer ? ": it pays even where such losses are "
             + $"{QuantityFormat.Number(QuantityFormat.Rounded(cheaper / dearer, 2))} times rarer" : "";
-        var years = data.Campaign.Ticks * data.Campaign.TickSeconds / Tick.YearSeconds;
-        var once = PresentValue.Of(Interest, Enumerable.Repeat(net.Value / years, Years));
+        var years = data.Campaign.Ticks * data.Campaign.TickSeconds / Tick.SecondsPerYear;
+        var once = PresentValue.Compute(Interest, Enumerable.Repeat(net.Value / years, Years));
 
         // A crisis of some days does not come every week: only a run as long as a year says what a year brings.
         return $"{told}{rarer}." + (isSure && net.Value > 0 && years >= LongRun
-            ? $" Who pays for it once may pay up to {Spoken.Text(once, Usd.Info)}: so much are {Years} such years "
-                + $"worth at {Spoken.Text(Interest, Fraction.Info)}." : "");
+            ? $" Who pays for it once may pay up to {QuantityFormatter.Text(once, Usd.Info)}: so much are {Years} such years "
+                + $"worth at {QuantityFormatter.Text(Interest, Fraction.Info)}." : "");
     }
 
     private static string Horizon(ReportData data) =>
-        Spoken.Time(data.Campaign.Ticks * data.Campaign.TickSeconds);
+        QuantityFormatter.Time(data.Campaign.Ticks * data.Campaign.TickSeconds);
 
     private static string Money(double value) => DisplayUnit.Text(value, Usd.Info);
 

@@ -52,7 +52,7 @@ public static class PageSections
     }
 
     /// <summary>Paragraphs, and equations in their lines; a long line scrolls by itself.</summary>
-    public static void Prose(IEnumerable<Passage> passages, Html html)
+    public static void Prose(IEnumerable<DocParagraph> passages, Html html)
     {
         foreach (var passage in passages)
         {
@@ -76,7 +76,7 @@ public static class PageSections
 
     /// <summary>The plain name of a statistic of a measure, which leads to its definition.</summary>
     public static Markup Measure(ReportData data, int measure, string statistic) => new(FormattableString.Invariant(
-        $"<a href=\"#measure-{measure}\">{Html.Encode(MeasureWords.Of(data.Campaign, measure, statistic))}</a>"));
+        $"<a href=\"#measure-{measure}\">{Html.Encode(MeasureLabels.Get(data.Campaign, measure, statistic))}</a>"));
 
     /// <summary>A dotted name in code type, which may break after its dots.</summary>
     public static Markup Code(string text) =>

@@ -8,7 +8,7 @@ internal static class SpiralSections
 {
     public static void Spiral(ReportData data, ChartSet charts, Html html)
     {
-        var sentences = Spirals.Sentences(data).ToList();
+        var sentences = FeedbackText.Sentences(data).ToList();
         if (sentences.Count == 0)
         {
             return;
@@ -24,8 +24,8 @@ internal static class SpiralSections
             html.Add($"<p class=\"note\">Each design was run once more on the same random numbers, with forced sales");
             html.Add($"filled but moving no price. All amounts are means over the paths. Bad debt can be less where");
             html.Add($"sales move the price, as positions may then be closed earlier in a fall.</p>");
-            html.Table(Spirals.Head,
-                Spirals.Rows(data).Select(r => new Row([.. r.Texts], PageSections.CellRow(r.Cell))), 2, 3, 4, 5, 6);
+            html.Table(FeedbackText.Head,
+                FeedbackText.Rows(data).Select(r => new Row([.. r.Texts], PageSections.CellRow(r.Cell))), 2, 3, 4, 5, 6);
         });
     }
 }

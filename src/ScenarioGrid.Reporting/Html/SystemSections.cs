@@ -41,11 +41,11 @@ internal static class SystemSections
     /// <summary>Packages, and the settings of today where they are no cell of the sweep.</summary>
     private static void Together(ReportData data, Html html)
     {
-        if (data.Campaign.Sweep.Packages.Count + data.Campaign.Sweep.Beside.Count > 0)
+        if (data.Campaign.Sweep.Presets.Count + data.Campaign.Sweep.ExtraCells.Count > 0)
         {
             html.Add($"<h4>Set together</h4>");
             html.Table(["cell", "name", .. data.Axes.Select(a => a.Name)], data.Named.Select(c => new Row(
-                [c.Index, data.Campaign.NameOf(c.Index)!, .. c.Settings.Select((v, i) => (object)data.Label(i, v))],
+                [c.Index, data.Campaign.GetCellName(c.Index)!, .. c.Settings.Select((v, i) => (object)data.Label(i, v))],
                 PageSections.CellRow(c.Index))), 0);
         }
     }
@@ -83,7 +83,7 @@ internal static class SystemSections
         foreach (var spec in campaign.Crises)
         {
             var crisis = CrisisLibrary.Find(spec.Crisis)!;
-            html.Add($"<p class=\"note\">{spec.Name}: {crisis.About} Source: {crisis.Source}</p>");
+            html.Add($"<p class=\"note\">{spec.Name}: {crisis.Description} Source: {crisis.Source}</p>");
         }
     }
 
@@ -92,17 +92,17 @@ internal static class SystemSections
 
     private static Row Varied(ReportData data, Axis axis, int position)
     {
-        var (from, to) = axis.Listed is { } listed ? (listed[0], listed[^1]) : (axis.From, axis.To);
+        var (from, to) = axis.ListedLevels is { } listed ? (listed[0], listed[^1]) : (axis.From, axis.To);
         var design = data.Outcome.Grid.IsFullGrid
-            ? (axis.Listed is null ? (axis.Scale == AxisScale.Log ? "logarithmic range" : "range") : "list")
+            ? (axis.ListedLevels is null ? (axis.Scale == AxisScale.Log ? "logarithmic range" : "range") : "list")
             : data.Campaign.Sweep.Design == Design.LatinHypercube ? "Latin hypercube" : "Sobol points";
-        var meaning = axis.Setting?.Property is { } property ? Documents.Summary(property)
+        var meaning = axis.Setting?.Property is { } property ? XmlDocs.Summary(property)
             : axis.Target == AxisTarget.Slot ? $"Who is the {axis.Field} of {axis.Owner}."
             : "Field of the stress calendar.";
         return new Row(
         [
             PageSections.Code(axis.Name), data.Label(position, from), data.Label(position, to),
-            data.Outcome.Grid.IsFullGrid ? axis.Levels : $"{data.Outcome.Grid.Swept} points", design, meaning,
+            data.Outcome.Grid.IsFullGrid ? axis.Levels : $"{data.Outcome.Grid.SweptCount} points", design, meaning,
         ]);
     }
 
@@ -111,7 +111,7 @@ internal static class SystemSections
         var kind = instance.Kind;
         html.Add($"<details><summary>{instance.Name}");
         html.Add($"<span class=\"note\">({kind.Name}, {kind.Parameters.Count} parameters)</span></summary>");
-        html.Add($"<p>{Documents.Summary(kind.Type)}</p>");
+        html.Add($"<p>{XmlDocs.Summary(kind.Type)}</p>");
         if (instance.Slots.Count > 0)
         {
             var slots = instance.Slots.OrderBy(s => s.Key, StringComparer.Ordinal)
@@ -127,7 +127,7 @@ internal static class SystemSections
                 IsSwept(data, instance.Name, i, p)
                     ? PageSections.Badge("swept", "plain")
                     : ReportData.ParameterText(p, instance.Values[i]),
-                Allowed(p), Documents.Summary(p.Property),
+                Allowed(p), XmlDocs.Summary(p.Property),
             ])), 1);
         }
 
@@ -135,8 +135,8 @@ internal static class SystemSections
     }
 
     private static bool IsSwept(ReportData data, string owner, int index, ParameterInfo parameter) =>
-        data.Outcome.Grid.SweptAxes.Any(a => a.Target is not (AxisTarget.Calendar or AxisTarget.Slot)
-            && (a.Target == AxisTarget.Occupant ? a.Setting!.Property == parameter.Property
+        data.Outcome.Grid.SweptAxes.Any(a => a.Target is not (AxisTarget.Schedule or AxisTarget.Slot)
+            && (a.Target == AxisTarget.SlotParameter ? a.Setting!.Property == parameter.Property
                 : a.Owner == owner && a.Parameter == index));
 
     private static string Allowed(ParameterInfo parameter) =>

@@ -41,7 +41,7 @@ internal static class TradeOffSections
             string[] told = [.. steps.Select(s => Rate(data, s, a, choice!.Cell.Settings[a])).OfType<string>()];
             if (told.Length > 0)
             {
-                yield return $"{Wording.Capital(FirstSentences.AxisWords(data.Axes[a]))}: {string.Join("; ", told)}.";
+                yield return $"{RecommendationText.Capital(ExecutiveSummary.AxisWords(data.Axes[a]))}: {string.Join("; ", told)}.";
             }
         }
     }
@@ -54,11 +54,11 @@ internal static class TradeOffSections
         var (unit, apart) = (data.Axes[axis].Unit, step.Neighbour!.Settings[axis] - from);
         return unit is null || !double.IsFinite(apart) || step.Changes.All(c => c.Change == Change.WithinNoise) ? null
             : $"{Amount(Math.Abs(apart), unit, data.Axes[axis].Suffix)} {(apart > 0 ? "more" : "less")} brings "
-                + Wording.List(step.Changes.Index().Where(c => c.Item.Change != Change.WithinNoise).Select(c =>
+                + RecommendationText.List(step.Changes.Index().Where(c => c.Item.Change != Change.WithinNoise).Select(c =>
                 {
                     var (objective, by) = (data.Campaign.Objectives[c.Index], c.Item.Difference.Value);
                     return $"{data.ObjectiveWords[c.Index]} {(by < 0 ? "\u2212" : "+")}" + Amount(
-                        Math.Abs(by), data.Campaign.UnitOf(objective.Measure, objective.Statistic), default);
+                        Math.Abs(by), data.Campaign.GetUnit(objective.Measure, objective.Statistic), default);
                 }));
     }
 
@@ -66,7 +66,7 @@ internal static class TradeOffSections
     private static string Amount(double value, UnitInfo unit, UnitSuffix suffix)
     {
         var rounded = QuantityFormat.Rounded(value, 2);
-        return unit.Fits(Fraction.Info) || suffix.Suffix is null or "" ? DisplayUnit.Difference(rounded, unit)
+        return unit.IsCompatibleWith(Fraction.Info) || suffix.Suffix is null or "" ? DisplayUnit.Difference(rounded, unit)
             : QuantityFormat.Text(rounded, unit, suffix);
     }
 
@@ -78,15 +78,15 @@ internal static class TradeOffSections
             return [];
         }
 
-        var offs = Analysis.Selection.TradeOffs.Of(data.Campaign, data.Frontier);
+        var offs = Analysis.Selection.TradeOffs.Compute(data.Campaign, data.Frontier);
         var told = offs.WithoutLimit.Select(o => (o.Cell,
-                Why: $"Without the limit {data.Campaign.Thresholds[o.Threshold].Text} another would be chosen."))
-            .Concat(offs.CountingTwice.Select(o => (o.Cell,
+                Why: $"Without the limit {data.Campaign.Limits[o.Threshold].Text} another would be chosen."))
+            .Concat(offs.WithDoubleWeight.Select(o => (o.Cell,
                 Why: $"If {data.ObjectiveWords[o.Objective]} counted twice, another would be chosen.")));
         if (offs.Regret is { } regret)
         {
-            var where = regret.World is { } world
-                ? $"with {FirstSentences.World(data, world)}" : "in the scenario as written";
+            var where = regret.StressCase is { } world
+                ? $"with {ExecutiveSummary.World(data, world)}" : "in the scenario as written";
             told = told.Append((regret.Best, $"It is furthest behind {where}, where another is best."));
         }
 

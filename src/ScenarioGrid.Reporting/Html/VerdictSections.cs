@@ -13,8 +13,8 @@ internal static class VerdictSections
     {
         var kind = data.Assessment.Status switch { RunStatus.Pass => " pass", RunStatus.Fail => " fail", _ => "" };
         html.Add($"<section id=\"verdict\" class=\"verdict{kind}\">");
-        html.Add($"<h2>{Verdicts.Line(data)}</h2>");
-        foreach (var sentence in FirstSentences.Of(data))
+        html.Add($"<h2>{VerdictText.Line(data)}</h2>");
+        foreach (var sentence in ExecutiveSummary.Of(data))
         {
             html.Add($"<p>{sentence}</p>");
         }
@@ -25,11 +25,11 @@ internal static class VerdictSections
             foreach (var (objective, i) in data.Campaign.Objectives.Select((o, i) => (o, i)))
             {
                 var estimate = choice.Cell.Means[i]; // what the sentences above speak of
-                var unit = data.Campaign.UnitOf(objective.Measure, objective.Statistic);
+                var unit = data.Campaign.GetUnit(objective.Measure, objective.Statistic);
                 html.Add($"<div class=\"tile\"><span>{objective.Axis}</span>");
-                html.Add($"<b>{Spoken.Text(estimate.Value, unit)}</b>");
+                html.Add($"<b>{QuantityFormatter.Text(estimate.Value, unit)}</b>");
                 html.Add($"<span>{PageSections.Measure(data, objective.Measure, objective.Statistic)}</span>");
-                var worlds = data.Campaign.Worlds.IsAsked ? "over all worlds, " : "";
+                var worlds = data.Campaign.StressCases.IsUserDefined ? "over all worlds, " : "";
                 html.Add($"<span>{worlds}95 %: {ReportData.Interval(estimate, unit)}</span></div>");
             }
 
@@ -53,7 +53,7 @@ internal static class VerdictSections
 
     public static void Thresholds(ReportData data, ChartSet charts, Html html)
     {
-        if (data.Judged is null || data.Campaign.Thresholds.Count == 0)
+        if (data.Judged is null || data.Campaign.Limits.Count == 0)
         {
             return;
         }
@@ -67,7 +67,7 @@ internal static class VerdictSections
                 WriteLimitTable(data, cell, html);
             }
 
-            var limits = data.CellsWithLimitTables.SelectMany(cell => cell.Thresholds);
+            var limits = data.CellsWithLimitTables.SelectMany(cell => cell.Limits);
             if (limits.Any(limit => limit.Verdict == Engine.Statistics.Verdict.Undecided))
             {
                 html.Add($"<p class=\"note\">Undecided means that the interval contains the limit, so that");
@@ -76,10 +76,10 @@ internal static class VerdictSections
         });
     }
 
-    private static void WriteLimitTable(ReportData data, MeasuredCell cell, Html html)
+    private static void WriteLimitTable(ReportData data, EvaluatedCell cell, Html html)
     {
         html.Add($"<p class=\"note\">In {cell.Title}: {data.Settings(cell.Settings)}.</p>");
-        var rows = Verdicts.Thresholds(data, cell).Zip(data.Campaign.Thresholds, (line, limit) =>
+        var rows = VerdictText.Thresholds(data, cell).Zip(data.Campaign.Limits, (line, limit) =>
         {
             var name = new Markup(PageSections.Measure(data, limit.Measure, limit.Statistic).Text
                 + $"<small>{PageSections.Code(line.Text).Text}</small>");

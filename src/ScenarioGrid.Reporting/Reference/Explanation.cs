@@ -10,19 +10,19 @@ namespace ScenarioGrid.Reporting.Reference;
 /// <param name="Facts">Named facts: unit, bounds, default.</param>
 /// <param name="Tables">Tables of its parts: parameters, slots, ports.</param>
 public sealed record Explanation(
-    string Subject, string What, string Summary, IReadOnlyList<Passage> Remarks, IReadOnlyList<Fact> Facts,
+    string Subject, string What, string Summary, IReadOnlyList<DocParagraph> Remarks, IReadOnlyList<Fact> Facts,
     IReadOnlyList<FactTable> Tables);
 
 /// <summary>A named fact with its value for programs and its words for people.</summary>
-public sealed record Fact(string Name, Shown Value)
+public sealed record Fact(string Name, FormattedValue Value)
 {
-    public static Fact Of(string name, string text) => new(name, new Shown(text, text));
+    public static Fact Of(string name, string text) => new(name, new FormattedValue(text, text));
 }
 
 /// <summary>A table of facts.</summary>
-public sealed record FactTable(string Name, IReadOnlyList<string> Columns, IReadOnlyList<IReadOnlyList<Shown>> Rows)
+public sealed record FactTable(string Name, IReadOnlyList<string> Columns, IReadOnlyList<IReadOnlyList<FormattedValue>> Rows)
 {
     /// <summary>A table of plain texts.</summary>
     public static FactTable Of(string name, IReadOnlyList<string> columns, IEnumerable<IReadOnlyList<string>> rows) =>
-        new(name, columns, [.. rows.Select(r => (IReadOnlyList<Shown>)[.. r.Select(t => new Shown(t, t))])]);
+        new(name, columns, [.. rows.Select(r => (IReadOnlyList<FormattedValue>)[.. r.Select(t => new FormattedValue(t, t))])]);
 }

@@ -19,7 +19,7 @@ public sealed class Glossary(ComponentCatalog catalog)
     /// <summary>Everything that can be asked for by one word.</summary>
     public IEnumerable<string> Names => catalog.Components.Keys.Concat(catalog.Shocks.Keys)
         .Concat(CrisisLibrary.All.Select(c => c.Name)).Concat(StatisticCatalog.Names)
-        .Concat(Units.Select(NameOf)).Concat(Units.SelectMany(u => u.Accepted.Select(a => a.Suffix)))
+        .Concat(Units.Select(NameOf)).Concat(Units.SelectMany(u => u.Suffixes.Select(a => a.Suffix)))
         .Distinct().Order(StringComparer.Ordinal);
 
     /// <summary>The page of a name; null when nothing has it.</summary>
@@ -34,7 +34,7 @@ public sealed class Glossary(ComponentCatalog catalog)
         return OwnerOf(name) is { } owner ? KindPages.Part(owner, name[(owner.Name.Length + 1)..])
             : CrisisLibrary.Find(name) is { } crisis ? KindPages.Crisis(crisis)
             : StatisticCatalog.Find(name) is { } statistic ? Page(statistic)
-            : Units.FirstOrDefault(u => NameOf(u) == name || u.Accepted.Any(a => a.Suffix == name)) is { } unit
+            : Units.FirstOrDefault(u => NameOf(u) == name || u.Suffixes.Any(a => a.Suffix == name)) is { } unit
                 ? Page(unit)
             : Told(name);
     }
@@ -57,17 +57,17 @@ public sealed class Glossary(ComponentCatalog catalog)
     private Explanation? Told(string name)
     {
         var words = name.EndsWith(')') ? name[..Math.Max(0, name.LastIndexOf(" (", StringComparison.Ordinal))] : name;
-        var told = StatisticCatalog.Told(words);
+        var told = StatisticCatalog.ParseLabel(words);
         var measure = told?.Measure ?? words;
         var ports = catalog.Components.Values.OrderBy(k => k.Name, StringComparer.Ordinal)
-            .SelectMany(k => k.Ports.Where(p => p.Over != Over.None
-                && p.Words.Equals(measure, StringComparison.OrdinalIgnoreCase)).Select(p => (Kind: k, Port: p)))
+            .SelectMany(k => k.Ports.Where(p => p.Aggregation != Aggregation.None
+                && p.DisplayName.Equals(measure, StringComparison.OrdinalIgnoreCase)).Select(p => (Kind: k, Port: p)))
             .ToList();
         return ports.Count == 0 ? null : new Explanation(words, told is null ? "measure" : "statistic of a measure",
             told?.Statistic.Definition ?? "", [], told is { } t
                 ? [Fact.Of("write", $"INSTANCE.{ports[0].Port.Name}.{t.Statistic.Name}")] : [],
             [FactTable.Of("measures", ["name", "meaning"], ports.Select(p => (IReadOnlyList<string>)
-                [$"{p.Kind.Name}.{p.Port.Name}", Sentence(Documents.Summary(p.Port))]))]);
+                [$"{p.Kind.Name}.{p.Port.Name}", Sentence(XmlDocs.Summary(p.Port))]))]);
     }
 
     /// <summary>The list of everything there is.</summary>
@@ -80,15 +80,15 @@ public sealed class Glossary(ComponentCatalog catalog)
         return new Explanation("scenariogrid", "what campaigns are made of", "", [], [],
         [
             FactTable.Of("kinds", ["family", "name", "meaning"], components.Select(k => (IReadOnlyList<string>)
-                [k.Family.ToString(), k.Name, Sentence(Documents.Summary(k.Type))])),
+                [k.Family.ToString(), k.Name, Sentence(XmlDocs.Summary(k.Type))])),
             Kinds("attacks", attacks),
             Kinds("shocks", catalog.Shocks.Values.OrderBy(k => k.Name, StringComparer.Ordinal)),
             FactTable.Of("crises", ["name", "meaning"], CrisisLibrary.All.Select(c => (IReadOnlyList<string>)
-                [c.Name, Sentence(c.About)])),
+                [c.Name, Sentence(c.Description)])),
             FactTable.Of("statistics", ["name", "meaning"], StatisticCatalog.Names.Select(n => (IReadOnlyList<string>)
                 [n, StatisticCatalog.Find(n)!.Definition])),
             FactTable.Of("units", ["name", "accepted", "example"], Units.Select(u => (IReadOnlyList<string>)
-                [NameOf(u), string.Join(", ", u.Accepted.Select(a => a.Suffix)), u.Example])),
+                [NameOf(u), string.Join(", ", u.Suffixes.Select(a => a.Suffix)), u.Example])),
             FactTable.Of("formats", ["name", "file"],
                 ReportFormats.All.Select(f => (IReadOnlyList<string>)[f.Key, f.Value.FileName])),
             FactTable.Of("skipped", ["class"], catalog.Skipped.Select(s => (IReadOnlyList<string>)[s])),
@@ -97,7 +97,7 @@ public sealed class Glossary(ComponentCatalog catalog)
 
     private static FactTable Kinds(string name, IEnumerable<ComponentKind> kinds) => FactTable.Of(
         name, ["name", "meaning"],
-            kinds.Select(k => (IReadOnlyList<string>)[k.Name, Sentence(Documents.Summary(k.Type))]));
+            kinds.Select(k => (IReadOnlyList<string>)[k.Name, Sentence(XmlDocs.Summary(k.Type))]));
 
     /// <summary>"duration" of "a duration".</summary>
     private static string NameOf(UnitInfo unit) => unit.Name[(unit.Name.IndexOf(' ', StringComparison.Ordinal) + 1)..];
@@ -105,15 +105,15 @@ public sealed class Glossary(ComponentCatalog catalog)
     private static string Sentence(string text) => text.ReplaceLineEndings(" ").Split(". ")[0].TrimEnd('.');
 
     private static Explanation Page(Statistic statistic) => new(statistic.Name, "statistic", statistic.Definition,
-        Documents.Remarks(statistic.GetType()), [Fact.Of("interval", "95 % confidence")], []);
+        XmlDocs.Remarks(statistic.GetType()), [Fact.Of("interval", "95 % confidence")], []);
 
     private static Explanation Page(UnitInfo unit) =>
         new(NameOf(unit), "unit", $"{unit.Name}, such as {unit.Example}.", [],
         [Fact.Of("base", unit.Symbol.Length > 0 ? unit.Symbol : "1"),
-            Fact.Of("bare", unit.Bare ? "a number without suffix is accepted" : "a suffix is needed")],
-        [new FactTable("accepted", ["suffix", "factor"], [.. unit.Accepted.Select(a => (IReadOnlyList<Shown>)
-            [new Shown(a.Suffix, a.Suffix),
-                new Shown(a.Factor, a.Factor.ToString("R", CultureInfo.InvariantCulture))])])]);
+            Fact.Of("bare", unit.AllowsNoSuffix ? "a number without suffix is accepted" : "a suffix is needed")],
+        [new FactTable("accepted", ["suffix", "factor"], [.. unit.Suffixes.Select(a => (IReadOnlyList<FormattedValue>)
+            [new FormattedValue(a.Suffix, a.Suffix),
+                new FormattedValue(a.Factor, a.Factor.ToString("R", CultureInfo.InvariantCulture))])])]);
 
     /// <summary>The kind before the dot.</summary>
     private ComponentKind? OwnerOf(string name) =>
@@ -127,10 +127,10 @@ public sealed class Glossary(ComponentCatalog catalog)
     {
         var dot = name.IndexOf('.', StringComparison.Ordinal);
         var typed = dot > 0 ? name[..dot] : name;
-        var measures = catalog.Components.Values.SelectMany(k => k.Ports).Where(p => p.Over != Over.None)
-            .Select(p => p.Words).Distinct();
+        var measures = catalog.Components.Values.SelectMany(k => k.Ports).Where(p => p.Aggregation != Aggregation.None)
+            .Select(p => p.DisplayName).Distinct();
         if (name.Contains(' ', StringComparison.Ordinal)
-            && Suggestion.Text(StatisticCatalog.Told(name)?.Measure ?? name, measures) is { Length: > 0 } words)
+            && Suggestion.Text(StatisticCatalog.ParseLabel(name)?.Measure ?? name, measures) is { Length: > 0 } words)
         {
             return words;
         }

@@ -16,16 +16,16 @@ public static class KindPages
 
     /// <summary>A component, attack or shock.</summary>
     public static Explanation Kind(ComponentKind kind) => new(
-        kind.Name, WhatOf(kind), Documents.Summary(kind.Type), Documents.Remarks(kind), FactsOf(kind),
+        kind.Name, WhatOf(kind), XmlDocs.Summary(kind.Type), XmlDocs.Remarks(kind), FactsOf(kind),
             TablesOf(kind));
 
     /// <summary>A crisis of the library.</summary>
     public static Explanation Crisis(Crisis crisis) => new(
-        crisis.Name, "crisis", crisis.About, [], [Fact.Of("source", crisis.Source), Fact.Of("number", crisis.Id),
+        crisis.Name, "crisis", crisis.Description, [], [Fact.Of("source", crisis.Source), Fact.Of("number", crisis.Id),
             Fact.Of("calendar", $"{string.Join(", ", StressTime.Fields)}; after, with")],
         [
-            FactTable.Of("roles", ["name", "who"], crisis.Roles.Select(r => (IReadOnlyList<string>)[r.Name, r.What])),
-            FactTable.Of("parts", ["what", "settings"], crisis.Parts.Select(p => p.Entry).Select(e =>
+            FactTable.Of("roles", ["name", "who"], crisis.Roles.Select(r => (IReadOnlyList<string>)[r.Name, r.Description])),
+            FactTable.Of("parts", ["what", "settings"], crisis.Events.Select(p => p.Entry).Select(e =>
                 (IReadOnlyList<string>)[Setting(e, e.Entries.First(x => x.Key is "shock" or "attack")),
                     string.Join(", ", e.Entries.Where(x => x.Key is not ("shock" or "attack"))
                         .Select(x => $"{x.Key} {Setting(e, x)}"))])),
@@ -34,7 +34,7 @@ public static class KindPages
     /// <summary>A part of a kind by its name, or null when it has none of that name.</summary>
     public static Explanation? Part(ComponentKind kind, string name) =>
         kind.IndexOf(name) is >= 0 and var index ? Parameter(kind, kind.Parameters[index])
-        : kind.Port(name) is { } port ? Port(kind, port)
+        : kind.FindPort(name) is { } port ? Port(kind, port)
         : kind.Slots.FirstOrDefault(s => s.Name == name) is { } slot ? Slot(kind, slot)
         : null;
 
@@ -50,22 +50,22 @@ public static class KindPages
     {
         if (kind.Shock is { } shock)
         {
-            return [Fact.Of("strikes", $"the instance named by {shock.Slot}"), Fact.Of("dial", shock.Dial),
+            return [Fact.Of("strikes", $"the instance named by {shock.Slot}"), Fact.Of("dial", shock.StressInput),
                 Fact.Of("calendar", "at (onset), severity (1 as published, 0 none), jitter (later by a share of it), "
                     + "scale (2 is half as fast); after, with")];
         }
 
         var facts = new List<Fact> { Fact.Of("stage", kind.Stage.ToString()) };
-        if (kind.Parameters.Any(p => p.Chance is not null))
+        if (kind.Parameters.Any(p => p.Uncertainty is not null))
         {
-            facts.Add(Fact.Of("chance", string.Join(", ", kind.Parameters.Where(p => p.Chance is not null)
-                .Select(p => $"{p.Name} ({p.Chance!.World})"))));
+            facts.Add(Fact.Of("chance", string.Join(", ", kind.Parameters.Where(p => p.Uncertainty is not null)
+                .Select(p => $"{p.Name} ({p.Uncertainty!.StressCase})"))));
         }
 
         if (kind.IsAttack)
         {
             facts.Add(Fact.Of("calendar", "at (onset), severity (1 as published, 0 none; multiplies "
-                + $"{string.Join(", ", kind.Parameters.Where(p => p.IsMeans).Select(p => p.Name))}); after, with"));
+                + $"{string.Join(", ", kind.Parameters.Where(p => p.IsAttackResource).Select(p => p.Name))}); after, with"));
         }
 
         return facts;
@@ -77,46 +77,46 @@ public static class KindPages
         FactTable.Of("slots", ["name", "takes", "needed", "reads"], kind.Slots.Select(s => (IReadOnlyList<string>)
             [s.Name, s.IsList ? "names" : "a name", Needed(kind, s),
                 string.Join(", ", s.Ports.Select(p => p.Name))])),
-        Ports("measures", kind, p => p.Over != Over.None),
-        Ports("dials", kind, p => p.Kind == LaneKind.Dial),
+        Ports("measures", kind, p => p.Aggregation != Aggregation.None),
+        Ports("dials", kind, p => p.Kind == LaneKind.StressInput),
         Cases(kind),
-        Ports("ports", kind, p => p.Over == Over.None && p.Kind is not (LaneKind.Dial or LaneKind.State)),
+        Ports("ports", kind, p => p.Aggregation == Aggregation.None && p.Kind is not (LaneKind.StressInput or LaneKind.State)),
     ];
 
     private static string Needed(ComponentKind kind, SlotInfo slot) => slot.Required ? "yes"
-        : kind.Needs.FirstOrDefault(n => n.Contains(slot.Name)) is { } one ? string.Join(" or ", one) : "no";
+        : kind.RequiredSlotGroups.FirstOrDefault(n => n.Contains(slot.Name)) is { } one ? string.Join(" or ", one) : "no";
 
     private static FactTable Cases(ComponentKind kind) => new("reference cases",
         ["id", "case", "expected", "reproduced", "allowed error", "error", "source"],
-        [.. ReferenceTables.Of(kind).Select(c => (IReadOnlyList<Shown>)
+        [.. ReferenceTables.Of(kind).Select(c => (IReadOnlyList<FormattedValue>)
             [Words(c.Id), Short(c.Case), Short(string.Join(" ", c.Expected.Select(Number))),
-                Words(c.IsThroughOracle ? "through a test oracle" : "directly"), Words(Number(c.Tolerance)),
+                Words(c.UsesTestOracle ? "through a test oracle" : "directly"), Words(Number(c.Tolerance)),
                 Words(ErrorText(c)), Words(c.Source)])]);
 
     private static string ErrorText(ReferenceCase row) => row switch
     {
         { Error: null } => "not checked here",
-        { IsThroughOracle: true } => $"{Number(row.Error.Value)} (oracle)",
+        { UsesTestOracle: true } => $"{Number(row.Error.Value)} (oracle)",
         _ => Number(row.Error.Value),
     };
 
     /// <summary>All of it for programs, and so much for people that the table keeps its width.</summary>
-    private static Shown Short(string text) => new(text, text.Length > 60 ? text[..59] + "…" : text);
+    private static FormattedValue Short(string text) => new(text, text.Length > 60 ? text[..59] + "…" : text);
 
     private static string Number(double value) => value.ToString("R", CultureInfo.InvariantCulture);
 
     private static FactTable Ports(string name, ComponentKind kind, Func<PortInfo, bool> belongs) => FactTable.Of(
         name, ["name", "role", "unit", "meaning"], kind.Ports.Where(belongs).Select(p => (IReadOnlyList<string>)
-            [p.Name, RoleOf(p), Symbol(p.Unit), FirstLine(Documents.Summary(p))]));
+            [p.Name, RoleOf(p), Symbol(p.Unit), FirstLine(XmlDocs.Summary(p))]));
 
-    private static IReadOnlyList<Shown> ParameterRow(ParameterInfo parameter) =>
+    private static IReadOnlyList<FormattedValue> ParameterRow(ParameterInfo parameter) =>
     [
         Words(parameter.Name),
         Value(parameter, parameter.Default),
         parameter.Unit is null ? Words("") : Value(parameter, parameter.Low),
         parameter.Unit is null ? Words("") : Value(parameter, parameter.High),
         Words(TypeOf(parameter)),
-        Words(Flow(Documents.Summary(parameter.Property))),
+        Words(Flow(XmlDocs.Summary(parameter.Property))),
     ];
 
     private static Explanation Parameter(ComponentKind kind, ParameterInfo parameter)
@@ -128,17 +128,17 @@ public static class KindPages
             facts.Add(new Fact("low", Value(parameter, parameter.Low)));
             facts.Add(new Fact("high", Value(parameter, parameter.High)));
             facts.Add(Fact.Of("write", $"{unit.Name} such as {unit.Example}"
-                + (parameter.Whole ? ", whole numbers only" : "") + (parameter.AllowsNone ? ", or none" : "")));
+                + (parameter.IsInteger ? ", whole numbers only" : "") + (parameter.AllowsNone ? ", or none" : "")));
         }
 
-        if (parameter.Chance is { } chance)
+        if (parameter.Uncertainty is { } chance)
         {
-            var way = chance.Worse == Worse.Higher ? "times" : "divided by";
-            facts.Add(Fact.Of("chance", $"{chance.World}: tried {way} 1.5 too, where a campaign has no across"));
+            var way = chance.Direction == AdverseDirection.Higher ? "times" : "divided by";
+            facts.Add(Fact.Of("chance", $"{chance.StressCase}: tried {way} 1.5 too, where a campaign has no across"));
         }
 
-        return new Explanation($"{kind.Name}.{parameter.Name}", "parameter", Documents.Summary(parameter.Property),
-            Documents.Remarks(parameter.Property), facts, []);
+        return new Explanation($"{kind.Name}.{parameter.Name}", "parameter", XmlDocs.Summary(parameter.Property),
+            XmlDocs.Remarks(parameter.Property), facts, []);
     }
 
     private static Explanation Port(ComponentKind kind, PortInfo port)
@@ -150,18 +150,18 @@ public static class KindPages
             facts.Add(Fact.Of(port.Kind == LaneKind.Push ? "writes" : "reads", route.ToString()));
         }
 
-        if (port.Absent is { } absent)
+        if (port.Fallback is { } absent)
         {
             facts.Add(new Fact("otherwise", CellValues.Quantity(absent, port.Unit)));
         }
 
-        return new Explanation($"{kind.Name}.{port.Name}", port.Over == Over.None ? "port" : "measure",
-            Documents.Summary(port), Documents.Remarks(port.Property), facts, []);
+        return new Explanation($"{kind.Name}.{port.Name}", port.Aggregation == Aggregation.None ? "port" : "measure",
+            XmlDocs.Summary(port), XmlDocs.Remarks(port.Property), facts, []);
     }
 
     private static Explanation Slot(ComponentKind kind, SlotInfo slot) => new(
         $"{kind.Name}.{slot.Name}", "slot",
-        $"Names {(slot.IsList ? "one or more instances" : "an instance")} that {kind.AName} is coupled to"
+        $"Names {(slot.IsList ? "one or more instances" : "an instance")} that {kind.NameWithArticle} is coupled to"
         + (slot.Required ? "." : "; may be left out."), [], [], [Ports("ports", kind, slot.Ports.Contains)]);
 
     private static string Setting(SpecMap map, SpecEntry entry) => entry.Value is SpecScalar scalar
@@ -170,31 +170,31 @@ public static class KindPages
 
     private static string RoleOf(PortInfo port) => port.Kind.ToString().ToLowerInvariant()
         + (port is { Kind: LaneKind.Output, IsList: true } ? $" for each of {port.Route!.Slots[0]}" : "")
-        + port.Over switch
+        + port.Aggregation switch
     {
-        Over.None => port.IsTable ? $", as many rows as {port.Route!.Slots[0]} has"
+        Aggregation.None => port.IsTable ? $", as many rows as {port.Route!.Slots[0]} has"
             : port.Rows > 1 ? $", {port.Rows} rows" : "",
-        Over.Final => ", its value at the end",
-        Over.Mean => $", its mean over {port.MeanOver ?? "time"}",
-        Over.Max => ", its largest value",
-        Over.Min => ", its smallest value",
+        Aggregation.Final => ", its value at the end",
+        Aggregation.Mean => $", its mean over {port.MeanOver ?? "time"}",
+        Aggregation.Max => ", its largest value",
+        Aggregation.Min => ", its smallest value",
         _ => ", its sum over time",
-    } + (port.MayLackData ? "; no data where it did not happen" : "");
+    } + (port.CanBeUndefined ? "; no data where it did not happen" : "");
 
     private static string TypeOf(ParameterInfo parameter) =>
         parameter.Choices is { } choices ? "one of " + string.Join(", ", choices)
         : parameter.IsSwitch ? "true or false"
         : Symbol(parameter.Unit!) is { Length: > 0 } symbol ? symbol : parameter.Unit!.Name;
 
-    private static Shown Value(ParameterInfo parameter, double value) => parameter switch
+    private static FormattedValue Value(ParameterInfo parameter, double value) => parameter switch
     {
         { Choices: { } choices } => Words(choices[(int)value]),
-        { IsSwitch: true } => new Shown(value != 0, value != 0 ? "true" : "false"),
+        { IsSwitch: true } => new FormattedValue(value != 0, value != 0 ? "true" : "false"),
         _ when value is Quantity.None => CellValues.None,
         _ => CellValues.Quantity(value, parameter.Unit!),
     };
 
-    private static Shown Words(string text) => new(text, text);
+    private static FormattedValue Words(string text) => new(text, text);
 
     private static string Symbol(UnitInfo unit) => unit.Symbol;
 

@@ -24,7 +24,7 @@ public static class MarkdownPages
             .Append(page.Subject == "scenariogrid" ? "" : $" {page.Subject}").Append("`)\n");
         Paragraph(text, Escape(page.Summary));
         Paragraph(text, string.Concat(page.Facts.Select(f => $"- {f.Name}: {Escape(f.Value.Text)}\n")));
-        Paragraph(text, page.Remarks.Count > 0 ? $"```text\n{Passage.Join(page.Remarks)}\n```" : "");
+        Paragraph(text, page.Remarks.Count > 0 ? $"```text\n{DocParagraph.Join(page.Remarks)}\n```" : "");
         foreach (var table in page.Tables.Where(t => t.Rows.Count > 0))
         {
             text.Append($"\n## {table.Name}\n\n| {string.Join(" | ", table.Columns)} |\n")

@@ -24,7 +24,7 @@ internal static class BlockedAttackText
         }
 
         var today = finding.GetFigure("currentSuccessRate") is > 0 and var share
-            ? $" Today it succeeds on {Spoken.Text(share, Fraction.Info)} of the paths."
+            ? $" Today it succeeds on {QuantityFormatter.Text(share, Fraction.Info)} of the paths."
             : "";
         return $"{subject} never began: {reason}.{today}";
     }
@@ -63,7 +63,7 @@ internal static class BlockedAttackText
         var stakes = $"it would cost {FormatCost(finding)} and bring {FormatGain(finding)}";
         var holdTime = attack.Kind.IndexOf("holdTime") is >= 0 and var parameter ? attack.Values[parameter] : 0;
         return holdTime > 0
-            ? $"{stakes} with the price pushed for {Spoken.Time(holdTime)}; "
+            ? $"{stakes} with the price pushed for {QuantityFormatter.Time(holdTime)}; "
                 + $"another {attack.Name}.holdTime may cost less"
             : stakes;
     }
@@ -81,7 +81,7 @@ internal static class BlockedAttackText
     private static string FormatGain(Finding finding) => FormatDollars(finding.Figures["potentialGain"]);
 
     private static string FormatDollars(double value) =>
-        value is > 0 and < 0.01 ? "less than a cent" : Spoken.Text(value, Usd.Info);
+        value is > 0 and < 0.01 ? "less than a cent" : QuantityFormatter.Text(value, Usd.Info);
 
     /// <summary>Follows a chain of slot names and returns the name of the last instance. If an instance has no slot of
     /// the given name, its first slot is used.</summary>

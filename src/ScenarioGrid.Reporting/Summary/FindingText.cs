@@ -51,15 +51,15 @@ public static class FindingText
     {
         var recommendation = data.Recommendation!;
         var neighbour = recommendation.Reasons.First(step => step.Neighbour?.Index == finding.Cell).Neighbour!;
-        return $"Go no further: with {FirstSentences.Differences(data, neighbour, recommendation.Cell)}, "
-            + $"{FirstSentences.Missed(data.Campaign, neighbour.Thresholds)}.";
+        return $"Go no further: with {ExecutiveSummary.Differences(data, neighbour, recommendation.Cell)}, "
+            + $"{ExecutiveSummary.Missed(data.Campaign, neighbour.Limits)}.";
     }
 
     private static string DescribeBlindSpot(Campaign campaign, Finding finding)
     {
-        var direction = campaign.Rare!.Falls ? "fall" : "rise";
-        var probability = Spoken.Text(finding.Figures["probability"], Fraction.Info);
-        return $"The probabilities cover a gradual {direction} of {MeasureWords.Of(campaign, campaign.Rare.Measure)}. "
+        var direction = campaign.RareEvent!.Falls ? "fall" : "rise";
+        var probability = QuantityFormatter.Text(finding.Figures["probability"], Fraction.Info);
+        return $"The probabilities cover a gradual {direction} of {MeasureLabels.Get(campaign, campaign.RareEvent.Measure)}. "
             + $"An event that occurs in one jump can be missed if its probability is below {probability}.";
     }
 
@@ -69,27 +69,27 @@ public static class FindingText
         var named = terms.Take(MaxTermsNamed)
             .Select(term => $"{term.Subject} adds {FormatMean(term, sum.Port.Unit)}")
             .ToList();
-        if (terms.Count > MaxTermsNamed || sum.Priced.Count > 0)
+        if (terms.Count > MaxTermsNamed || sum.PricedParameters.Count > 0)
         {
             named.Add("other terms the rest");
         }
 
-        return $"To {sum.Port.Words}, on average in the base case, {Wording.List(named)}.";
+        return $"To {sum.Port.DisplayName}, on average in the base case, {RecommendationText.List(named)}.";
     }
 
     private static string FormatMean(Finding finding, UnitInfo unit)
     {
-        var mean = Spoken.Text(finding.Figures["mean"], unit);
-        var currentMean = finding.GetFigure("currentMean") is { } value ? Spoken.Text(value, unit) : mean;
+        var mean = QuantityFormatter.Text(finding.Figures["mean"], unit);
+        var currentMean = finding.GetFigure("currentMean") is { } value ? QuantityFormatter.Text(value, unit) : mean;
         return currentMean == mean ? mean : $"{mean} (today {currentMean})";
     }
 
     private static string DescribePause(Finding finding) =>
         $"The pause by {finding.Subject} outlasts the scenario on "
-        + $"{Spoken.Text(finding.Figures["share"], Fraction.Info)} of the paths, so losses after it are not counted.";
+        + $"{QuantityFormatter.Text(finding.Figures["share"], Fraction.Info)} of the paths, so losses after it are not counted.";
 
     private static string DescribeDecision(Finding finding) =>
-        $"A decision by {finding.Subject} takes {Spoken.Text(finding.Figures["decisionTime"], Second.Info)}, which is "
+        $"A decision by {finding.Subject} takes {QuantityFormatter.Text(finding.Figures["decisionTime"], Second.Info)}, which is "
         + "longer than the scenario, so its effect is not simulated.";
 
     private static string DescribeMissingShocks(IReadOnlyList<Finding> findings)
@@ -99,18 +99,18 @@ public static class FindingText
             var shock = group.Key == FindingCode.NoChainHalt ? "a halt of" : "a withdrawal of liquidity from";
             return $"{shock} {FormatNames([.. group])}";
         });
-        return $"Not simulated: {Wording.List(shocks)}.";
+        return $"Not simulated: {RecommendationText.List(shocks)}.";
     }
 
     private static string FormatNames(List<string> names)
     {
         if (names.Count <= MaxInstancesNamed)
         {
-            return Wording.List(names);
+            return RecommendationText.List(names);
         }
 
         var shown = names[..(MaxInstancesNamed - 1)];
-        return Wording.List([.. shown, FormattableString.Invariant($"{names.Count - shown.Count} more")]);
+        return RecommendationText.List([.. shown, FormattableString.Invariant($"{names.Count - shown.Count} more")]);
     }
 
     private static string DescribeBoundaries(ReportData data, IReadOnlyList<Finding> findings)
@@ -119,8 +119,8 @@ public static class FindingText
         {
             var axis = data.Axes.First(axis => axis.Name == finding.Subject);
             var side = finding.Code == FindingCode.OptimumAtLowestValue ? "below" : "above";
-            return $"{FirstSentences.AxisWords(axis)} {side} {FirstSentences.Value(axis, finding.Figures["value"])}";
+            return $"{ExecutiveSummary.AxisWords(axis)} {side} {ExecutiveSummary.Value(axis, finding.Figures["value"])}";
         });
-        return $"A better choice may lie beyond what was tried: {Wording.List(boundaries)}.";
+        return $"A better choice may lie beyond what was tried: {RecommendationText.List(boundaries)}.";
     }
 }

@@ -27,10 +27,10 @@ public sealed class ReportData
 
         _context = new AssessmentContext(outcome.Campaign, outcome.Grid, outcome.Frontier, outcome.Results);
         ObjectiveUnits = [.. Campaign.Objectives.Select((o, i) => DisplayUnit.Of(
-            Campaign.UnitOf(o.Measure, o.Statistic), Cells.Select(c => c.Objectives[i].Value)))];
-        ObjectiveWords = [.. Frontier.Objectives.Select(o => o.Words)];
-        Named = [.. new[] { Campaign.Current ?? -1 }.Concat(Campaign.Sweep.Packages.Select(p => p.Cell)).Distinct()
-            .Select(Cell).OfType<MeasuredCell>()];
+            Campaign.GetUnit(o.Measure, o.Statistic), Cells.Select(c => c.Objectives[i].Value)))];
+        ObjectiveWords = [.. Frontier.Objectives.Select(o => o.Label)];
+        Named = [.. new[] { Campaign.Current ?? -1 }.Concat(Campaign.Sweep.Presets.Select(p => p.Cell)).Distinct()
+            .Select(Cell).OfType<EvaluatedCell>()];
     }
 
     public RunOutcome Outcome { get; }
@@ -43,17 +43,17 @@ public sealed class ReportData
 
     public IReadOnlyList<Axis> Axes => Outcome.Grid.Axes;
 
-    public IReadOnlyList<MeasuredCell> Cells => Frontier.Cells;
+    public IReadOnlyList<EvaluatedCell> Cells => Frontier.Cells;
 
     /// <summary>Results by cell number.</summary>
     public IReadOnlyDictionary<long, CellResult> Results => _context.Results;
 
     /// <inheritdoc cref="AssessmentContext.Reported"/>
-    public MeasuredCell? Judged => _context.Reported;
+    public EvaluatedCell? Judged => _context.Reported;
 
     /// <summary>The cells whose limits are tabulated: the current configuration if it does not pass, because it then
     /// decides the status, and the reported configuration.</summary>
-    public IEnumerable<MeasuredCell> CellsWithLimitTables =>
+    public IEnumerable<EvaluatedCell> CellsWithLimitTables =>
         _context.CurrentAndReported.Where(cell => !cell.Passes || cell.Index == Judged!.Index);
 
     /// <summary>The verdict of the run and its findings.</summary>
@@ -61,12 +61,12 @@ public sealed class ReportData
         field ??= RunAssessor.Assess(_context, isFinished: !Outcome.IsGrowing, Outcome.Doubtful);
 
     /// <summary>Cells that have a name: the settings of today, then packages.</summary>
-    public IReadOnlyList<MeasuredCell> Named { get; }
+    public IReadOnlyList<EvaluatedCell> Named { get; }
 
     /// <summary>"today", "packages", or both.</summary>
     public string NamedWords => string.Join(" and ", new[]
     {
-        Campaign.Current is null ? null : "today", Campaign.Sweep.Packages.Count == 0 ? null : "packages",
+        Campaign.Current is null ? null : "today", Campaign.Sweep.Presets.Count == 0 ? null : "packages",
     }.OfType<string>());
 
     /// <summary>Unit in which each objective is drawn.</summary>
@@ -85,15 +85,15 @@ public sealed class ReportData
     public double Membership(long cell) =>
         _rowOf.TryGetValue(cell, out var row) ? Frontier.MembershipProbability[row] : 0;
 
-    public MeasuredCell? Cell(long number) => _rowOf.TryGetValue(number, out var row) ? Cells[row] : null;
+    public EvaluatedCell? Cell(long number) => _rowOf.TryGetValue(number, out var row) ? Cells[row] : null;
 
     /// <summary>The settings of today and packages against the choice, but for the one that is chosen.</summary>
     public IEnumerable<RunnerUp> Others => Recommendation is { } choice
         ? Named.Where(c => c.Index != choice.Cell.Index).Select(c => Against(choice.Cell, c)) : [];
 
     /// <summary>What another cell would change.</summary>
-    public RunnerUp Against(MeasuredCell choice, MeasuredCell other) =>
-        new Wording([.. Axes.Select(a => a.Name)], Frontier.Objectives, Label, ObjectiveText)
+    public RunnerUp Against(EvaluatedCell choice, EvaluatedCell other) =>
+        new RecommendationText([.. Axes.Select(a => a.Name)], Frontier.Objectives, Label, ObjectiveText)
             .RunnerUp(other, choice);
 
     /// <summary>What the cell of the recommendation is called.</summary>
@@ -108,7 +108,7 @@ public sealed class ReportData
         (Recommendation is null ? "measured"
         : Recommendation.Cell.Index == cell ? ChoiceName
         : IsOnFrontier(cell) ? "frontier" : "dominated")
-        + (Campaign.NameOf(cell) is { } name ? $", {name}" : "");
+        + (Campaign.GetCellName(cell) is { } name ? $", {name}" : "");
 
     /// <summary>A statistic of a measure in a cell; null when the cell failed.</summary>
     public Estimate? EstimateOf(long cell, int measure, string statistic) =>
@@ -122,7 +122,7 @@ public sealed class ReportData
     public string DescribeEffectiveSampleSize(string statistic, Estimate estimate)
     {
         var size = estimate.Value * (1 - estimate.Value) / (estimate.StandardError * estimate.StandardError);
-        return Campaign.Rare is not null && statistic == "prob" && size > estimate.Paths
+        return Campaign.RareEvent is not null && statistic == "prob" && size > estimate.Paths
             ? $"; effective sample size {QuantityFormat.Text(QuantityFormat.Rounded(size, 2), Count.Info)}"
             : "";
     }
@@ -153,12 +153,12 @@ public sealed class ReportData
 
     /// <summary>"1.2M USD" of an objective.</summary>
     public string ObjectiveText(int objective, double value) => DisplayUnit.Text(
-        value, Campaign.UnitOf(Campaign.Objectives[objective].Measure, Campaign.Objectives[objective].Statistic));
+        value, Campaign.GetUnit(Campaign.Objectives[objective].Measure, Campaign.Objectives[objective].Statistic));
 
     /// <summary>"0.9 to 1.2M USD", how far two cells are apart on an objective; percentages differ by points.</summary>
     public string DifferenceText(int objective, Estimate difference)
     {
-        var unit = Campaign.UnitOf(Campaign.Objectives[objective].Measure, Campaign.Objectives[objective].Statistic);
+        var unit = Campaign.GetUnit(Campaign.Objectives[objective].Measure, Campaign.Objectives[objective].Statistic);
         var (low, high) = (Math.Abs(difference.Low), Math.Abs(difference.High));
         return Range(
             DisplayUnit.Difference(Math.Min(low, high), unit), DisplayUnit.Difference(Math.Max(low, high), unit));

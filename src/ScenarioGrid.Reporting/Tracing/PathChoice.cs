@@ -54,9 +54,9 @@ public sealed record PathChoice(int Path, string Why = "", string? Note = null)
         try
         {
             return Ranked(plan.Campaign, text,
-                known ?? PathTrace.Values(plan, cell, most)[plan.Campaign.Objectives[0].Measure]);
+                known ?? PathTrace.ComputeValues(plan, cell, most)[plan.Campaign.Objectives[0].Measure]);
         }
-        catch (ScenarioFault fault)
+        catch (ScenarioFaultException fault)
         {
             return new PathChoice(fault.Path, ": the cell fails on it", string.Create(CultureInfo.InvariantCulture,
                 $"cell {cell} fails on path {fault.Path}, which is traced"));
@@ -72,7 +72,7 @@ public sealed record PathChoice(int Path, string Why = "", string? Note = null)
             .ThenBy(p => objective.Maximise ? values[p] : -values[p])];
         var path = worstFirst[text == Worst ? 0 : Math.Max(0, values.Count(v => !double.IsNaN(v)) - 1) / 2];
         var measure = campaign.Measures[objective.Measure].Name;
-        var words = MeasureWords.Of(campaign, objective.Measure)
+        var words = MeasureLabels.Get(campaign, objective.Measure)
             + (values.Length < campaign.Paths
                 ? $" (only a part of the {campaign.Paths} paths; trace looks at all)" : "");
         return new PathChoice(

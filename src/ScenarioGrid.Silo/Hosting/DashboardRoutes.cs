@@ -18,7 +18,7 @@ internal static class DashboardRoutes
     public static void MapDashboard(this IEndpointRouteBuilder app)
     {
         IEndpointConventionBuilder pages = app.MapOrleansDashboard(HttpSettings.DashboardPath).RequireAuthorization(Callers.Operator)
-            .WithMetadata(new PageMark()).ExcludeFromDescription();
+            .WithMetadata(new BrowserPageMetadata()).ExcludeFromDescription();
         pages.Add(endpoint =>
         {
             var answer = endpoint.RequestDelegate!;

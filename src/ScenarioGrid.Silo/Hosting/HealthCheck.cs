@@ -10,7 +10,7 @@ public static class HealthCheck
 
     /// <summary>Asks once.</summary>
     /// <returns>0 when the address answers 200, else 1.</returns>
-    public static async Task<int> Ask(string address)
+    public static async Task<int> AskAsync(string address)
     {
         if (!Uri.TryCreate(address, UriKind.Absolute, out var uri) || uri.Scheme is not ("http" or "https"))
         {

@@ -30,7 +30,7 @@ public static class HealthRoutes
 
     /// <remarks>A stuck worker is given up after a window's time; a silo silent for twice as long hangs.</remarks>
     private static IResult Live(ISiloHealth health, SiloSettings settings) => Answer(
-        (health.SinceRound > BeatMax, $"no heartbeat for {health.SinceRound.TotalSeconds:0} s"),
+        (health.SinceHeartbeatAttempt > BeatMax, $"no heartbeat for {health.SinceHeartbeatAttempt.TotalSeconds:0} s"),
         (health.SinceProgress > 2 * settings.WindowMost,
             $"no finished window for {health.SinceProgress.TotalSeconds:0} s"));
 

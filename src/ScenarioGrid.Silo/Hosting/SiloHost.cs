@@ -59,9 +59,9 @@ public static class SiloHost
         builder.Logging.AddLines(Console.Error);
         builder.Services.Configure<HostOptions>(o => o.ShutdownTimeout = ShutdownTime);
         builder.Services.TryAddSingleton(TimeProvider.System);
-        builder.Services.AddSingleton<SiloEnd>();
-        var door = new RedisDoor(options);
-        builder.Services.AddSingleton<ILedgerStore>(
+        builder.Services.AddSingleton<SiloShutdown>();
+        var door = new RedisAuthProbe(options);
+        builder.Services.AddSingleton<IJobStore>(
             new RedisStore(redis, $"sg:{settings.ServiceId}:{settings.ClusterId}:", door));
         builder.Services.AddSingleton(settings.Limits);
         builder.Services.AddSingleton(settings);
@@ -70,12 +70,12 @@ public static class SiloHost
         builder.Services.AddHostedService<WarmUpService>();
         builder.UseOrleans(silo => Orleans(silo, settings, options).AddScenarioGrid(
             catalog, settings.Workers, settings.WindowMost));
-        builder.Services.AddHostedService(s => ActivatorUtilities.CreateInstance<MembershipWatch>(
-            s, (Func<Exception, Task<bool>>)door.IsClosed));
-        builder.Services.AddHostedService<PeerWatch>();
-        builder.Services.AddHostedService<DrainWatch>();
-        builder.Services.AddHostedService(s => ActivatorUtilities.CreateInstance<SafetyWatch>(s, redis));
-        builder.Services.AddSingleton<IFatalErrorHandler, FatalEnd>();
+        builder.Services.AddHostedService(s => ActivatorUtilities.CreateInstance<MembershipMonitor>(
+            s, (Func<Exception, Task<bool>>)door.IsClosedAsync));
+        builder.Services.AddHostedService<PeerMonitor>();
+        builder.Services.AddHostedService<DrainMonitor>();
+        builder.Services.AddHostedService(s => ActivatorUtilities.CreateInstance<RedisSafetyMonitor>(s, redis));
+        builder.Services.AddSingleton<IFatalErrorHandler, FatalErrorHandler>();
         builder.Services.AddSingleton<StoreProbe>();
         builder.Services.AddHostedService(services => services.GetRequiredService<StoreProbe>());
         Telemetry(builder.Services, settings);

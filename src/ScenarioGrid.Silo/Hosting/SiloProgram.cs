@@ -27,7 +27,7 @@ public static class SiloProgram
     /// <param name="args">Settings as flags, or one of the other modes.</param>
     /// <param name="catalog">The kinds that instances may have.</param>
     /// <returns>One of <see cref="SiloExit"/>.</returns>
-    public static async Task<int> Run(string[] args, ComponentCatalog catalog)
+    public static async Task<int> RunAsync(string[] args, ComponentCatalog catalog)
     {
         if (args is ["--help" or "-h"])
         {
@@ -37,7 +37,7 @@ public static class SiloProgram
 
         if (args is ["--health", var address])
         {
-            return await HealthCheck.Ask(address);
+            return await HealthCheck.AskAsync(address);
         }
 
         var isShow = args.Contains("--show-config");
@@ -53,7 +53,7 @@ public static class SiloProgram
             }
 
             PortCheck.Demand(settings);
-            return await Start(settings, catalog);
+            return await StartAsync(settings, catalog);
         }
         catch (SettingException e)
         {
@@ -62,10 +62,10 @@ public static class SiloProgram
         }
     }
 
-    private static async Task<int> Start(SiloSettings settings, ComponentCatalog catalog)
+    private static async Task<int> StartAsync(SiloSettings settings, ComponentCatalog catalog)
     {
         var options = settings.CreateRedisOptions();
-        var redis = await RedisWait.Connect(options, TimeProvider.System, Console.Error.WriteLine);
+        var redis = await RedisStartupWait.ConnectAsync(options, TimeProvider.System, Console.Error.WriteLine);
         if (redis is null)
         {
             return SiloExit.StoreDown;
@@ -73,7 +73,7 @@ public static class SiloProgram
 
         try
         {
-            if (!settings.RedisUnsafe && await RedisSafety.Problem(redis) is { } problem)
+            if (!settings.RedisUnsafe && await RedisSafety.ProblemAsync(redis) is { } problem)
             {
                 await redis.DisposeAsync();
                 throw new SettingException($"{problem}, or accept the loss: {Setting.RedisUnsafe.Key} "
@@ -104,11 +104,11 @@ public static class SiloProgram
             return SiloExit.LostMembership;
         }
 
-        var end = host.Services.GetRequiredService<SiloEnd>();
-        host.Services.GetRequiredService<ILogger<SiloEnd>>().LogInformation(
+        var end = host.Services.GetRequiredService<SiloShutdown>();
+        host.Services.GetRequiredService<ILogger<SiloShutdown>>().LogInformation(
             "silo {Silo} of cluster {Cluster} works on {Workers} threads; store {Store}; http {Http}",
             settings, settings.ClusterId, settings.Workers,
-            RedisOptions.Address(redis), HttpFront.Address(host) ?? "none");
+            RedisOptions.Address(redis), HttpApi.Address(host) ?? "none");
         await host.WaitForShutdownAsync();
         return end.Code;
     }

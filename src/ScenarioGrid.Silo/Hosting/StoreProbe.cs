@@ -4,7 +4,7 @@ using ScenarioGrid.Grains.JobStore;
 namespace ScenarioGrid.Silo.Hosting;
 
 /// <summary>Asks the store for its clock every few seconds, so that a health probe need not wait for it.</summary>
-public sealed class StoreProbe(ILedgerStore store, TimeProvider time) : BackgroundService
+public sealed class StoreProbe(IJobStore store, TimeProvider time) : BackgroundService
 {
     private static readonly TimeSpan Every = TimeSpan.FromSeconds(3);
 
@@ -15,11 +15,11 @@ public sealed class StoreProbe(ILedgerStore store, TimeProvider time) : Backgrou
         Volatile.Read(ref _answered) is var at && at == long.MinValue ? TimeSpan.MaxValue : time.GetElapsedTime(at);
 
     /// <summary>Asks once.</summary>
-    public async Task Ask()
+    public async Task AskAsync()
     {
         try
         {
-            await store.Now().WaitAsync(Every, time);
+            await store.GetTimeAsync().WaitAsync(Every, time);
             Volatile.Write(ref _answered, time.GetTimestamp());
         }
         catch (Exception)
@@ -33,7 +33,7 @@ public sealed class StoreProbe(ILedgerStore store, TimeProvider time) : Backgrou
         using var timer = new PeriodicTimer(Every, time);
         do
         {
-            await Ask();
+            await AskAsync();
         }
         while (await timer.WaitForNextTickAsync(stoppingToken));
     }

@@ -41,7 +41,7 @@ public sealed class RetentionState
 
 /// <inheritdoc cref="IRetentionGrain"/>
 public sealed class RetentionGrain(
-    [PersistentState("retention")] IPersistentState<RetentionState> state, CampaignLedger campaigns, ILedgerStore store,
+    [PersistentState("retention")] IPersistentState<RetentionState> state, CampaignRepository campaigns, IJobStore store,
     ILogger<RetentionGrain> log) : Grain, IRetentionGrain
 {
     private const string Reminder = "sweep";
@@ -76,13 +76,13 @@ public sealed class RetentionGrain(
             return state.State.Forgotten;
         }
 
-        var now = await store.Now();
+        var now = await store.GetTimeAsync();
         var forgotten = 0;
-        foreach (var old in (await campaigns.List(isActive: false)).Where(c =>
+        foreach (var old in (await campaigns.ListAsync(isActive: false)).Where(c =>
             c.State is CampaignState.Completed or CampaignState.Cancelled
             && now - c.EndedMs > state.State.Time.TotalMilliseconds))
         {
-            await campaigns.Remove(old.Id);
+            await campaigns.RemoveAsync(old.Id);
             forgotten++;
             log.LogInformation("campaign {Campaign} ended more than {Days} days ago and is forgotten",
                 old.Id, state.State.Time.TotalDays);

@@ -75,7 +75,7 @@ public sealed class SettingSource
 
     private static Dictionary<Setting, string> FileValues(string file)
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         var bytes = Bytes(file);
         if (bytes.All(b => b is (byte)' ' or (byte)'\n' or (byte)'\r'))
         {
@@ -97,7 +97,7 @@ public sealed class SettingSource
                     ? scalar.Text
                     : throw new SettingException($"{file}:{entry.Line}: {entry.Key} must be a value");
             }
-            else if (Suggestion.For(entry.Key, Setting.All.Select(s => s.Key)) is { } near)
+            else if (Suggestion.FindNearest(entry.Key, Setting.All.Select(s => s.Key)) is { } near)
             {
                 // Other programs may keep theirs in the same file, so a key that resembles none of ours is no mistake.
                 throw new SettingException($"{file}:{entry.Line}: {entry.Key} is no setting (did you mean '{near}'?)");

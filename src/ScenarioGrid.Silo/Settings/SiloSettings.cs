@@ -92,7 +92,7 @@ public sealed record SiloSettings
             Limits = new AdmissionLimits(
                 Number(source, Setting.CampaignsPerOwner, 1, 1_000_000),
                 Number(source, Setting.CellsWaiting, 1, int.MaxValue),
-                CheckedShare: Number(source, Setting.CheckedPercent, 0, 100) / 100.0)
+                VerifiedShare: Number(source, Setting.CheckedPercent, 0, 100) / 100.0)
             {
                 TableBytesPerOwner = (long)Number(source, Setting.TableMegabytesPerOwner, 0, 1_000_000) << 20,
             },
@@ -132,7 +132,7 @@ public sealed record SiloSettings
     private static string Name(SettingSource source, Setting setting)
     {
         var text = source.Text(setting) ?? "";
-        return PlainName.Is(text) ? text : throw source.Wrong(setting, $"'{text}' is no name: {PlainName.Rule}");
+        return SafeName.IsValid(text) ? text : throw source.Wrong(setting, $"'{text}' is no name: {SafeName.Rule}");
     }
 
     private static DnsEndPoint RedisOf(SettingSource source)

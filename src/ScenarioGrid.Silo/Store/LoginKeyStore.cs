@@ -6,7 +6,7 @@ namespace ScenarioGrid.Silo.Store;
 
 /// <summary>Keeps the key that signs login cookies in the job store, so that all silos share it.</summary>
 /// <param name="store">The job store.</param>
-public sealed class LoginKeyStore(ILedgerStore store) : ILoginKeyStore
+public sealed class LoginKeyStore(IJobStore store) : ILoginKeyStore
 {
     private const int KeyBytes = 32;
 
@@ -15,7 +15,7 @@ public sealed class LoginKeyStore(ILedgerStore store) : ILoginKeyStore
     {
         while (true)
         {
-            var record = (await store.Read(LedgerKeys.LoginKey))[0];
+            var record = (await store.ReadAsync(StoreKeys.LoginKey))[0];
             if (record.Value is { } key)
             {
                 return key;
@@ -23,7 +23,7 @@ public sealed class LoginKeyStore(ILedgerStore store) : ILoginKeyStore
 
             // If several silos race, one write succeeds and all of them read that key.
             var newKey = RandomNumberGenerator.GetBytes(KeyBytes);
-            await store.Apply(new StoreChange(LedgerKeys.LoginKey, record.Version, newKey));
+            await store.ApplyAsync(new StoreChange(StoreKeys.LoginKey, record.Version, newKey));
         }
     }
 }

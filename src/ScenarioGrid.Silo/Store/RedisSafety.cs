@@ -10,11 +10,11 @@ public static class RedisSafety
     /// <summary>What is wrong with the settings of Redis and how to mend it, in one line; null for nothing.</summary>
     /// <remarks>A service that hides a setting is believed.</remarks>
     /// <exception cref="RedisException">Redis does not answer.</exception>
-    public static async Task<string?> Problem(IConnectionMultiplexer redis)
+    public static async Task<string?> ProblemAsync(IConnectionMultiplexer redis)
     {
         var server = redis.GetServers()[0];
         var says = (await server.InfoRawAsync() ?? "").Split('\n', StringSplitOptions.TrimEntries);
-        var sync = await Sync(server);
+        var sync = await SyncAsync(server);
         var problem = FindProblem(says, sync);
         return problem is null ? null : $"Redis at {RedisOptions.Address(redis)}: {problem}";
     }
@@ -46,7 +46,7 @@ public static class RedisSafety
     private static string? Of(string[] lines, string name) =>
         lines.FirstOrDefault(l => l.StartsWith(name + ":", StringComparison.Ordinal))?[(name.Length + 1)..];
 
-    private static async Task<string?> Sync(IServer server)
+    private static async Task<string?> SyncAsync(IServer server)
     {
         try
         {

@@ -19,20 +19,20 @@ namespace ScenarioGrid.Silo.Store;
 /// </para>
 /// <para>Entries that a list has forgotten are left out: reading starts at the oldest kept one.</para>
 /// </remarks>
-public sealed class RedisStore : ILedgerStore, IAsyncDisposable
+public sealed class RedisStore : IJobStore, IAsyncDisposable
 {
     private const string BeatsKey = "beats", EpochKey = "epoch";
 
     private readonly IConnectionMultiplexer redis;
     private readonly IDatabase keys;
     private readonly string address;
-    private readonly RedisDoor door;
+    private readonly RedisAuthProbe door;
 
     /// <summary>A store over a connection that it owns from now on.</summary>
     /// <param name="redis">The connection, made with <see cref="RedisOptions"/>.</param>
     /// <param name="prefix">What every key begins with, such as <c>sg:cluster:</c>.</param>
     /// <param name="door">Tells a refusal from a Redis that is down.</param>
-    public RedisStore(IConnectionMultiplexer redis, string prefix, RedisDoor door)
+    public RedisStore(IConnectionMultiplexer redis, string prefix, RedisAuthProbe door)
     {
         ArgumentException.ThrowIfNullOrEmpty(prefix);
         (this.redis, this.door) = (redis, door);
@@ -43,11 +43,11 @@ public sealed class RedisStore : ILedgerStore, IAsyncDisposable
     /// <summary>Opens a store; does not fail when Redis is not there yet, as the first operation will.</summary>
     /// <param name="options">Where Redis is, from <see cref="RedisOptions.Parse"/>.</param>
     /// <param name="prefix">What every key begins with, such as <c>sg:cluster:</c>.</param>
-    public static async Task<RedisStore> Open(ConfigurationOptions options, string prefix) =>
-        new(await ConnectionMultiplexer.ConnectAsync(options), prefix, new RedisDoor(options));
+    public static async Task<RedisStore> OpenAsync(ConfigurationOptions options, string prefix) =>
+        new(await ConnectionMultiplexer.ConnectAsync(options), prefix, new RedisAuthProbe(options));
 
     /// <inheritdoc/>
-    public async Task<StoreRecord[]> Read(params string[] keys)
+    public async Task<StoreRecord[]> ReadAsync(params string[] keys)
     {
         if (keys.Length == 0)
         {
@@ -55,16 +55,16 @@ public sealed class RedisStore : ILedgerStore, IAsyncDisposable
         }
 
         var names = Array.ConvertAll(keys, k => (RedisKey)k);
-        return Array.ConvertAll(await Ask(db => db.StringGetAsync(names)), Record);
+        return Array.ConvertAll(await AskAsync(db => db.StringGetAsync(names)), Record);
     }
 
     /// <inheritdoc/>
-    public async Task<bool> Apply(StoreChange change)
+    public async Task<bool> ApplyAsync(StoreChange change)
     {
         var names = new RedisKey[1 + change.Effects.Length];
         var values = new RedisValue[3 * names.Length];
         names[0] = change.Key;
-        Set(values, 0, change.Expected, change.Value is null ? 0 : 1, change.Value ?? RedisValue.EmptyString);
+        Set(values, 0, change.ExpectedVersion, change.Value is null ? 0 : 1, change.Value ?? RedisValue.EmptyString);
         for (var i = 1; i < names.Length; i++)
         {
             var effect = change.Effects[i - 1];
@@ -72,43 +72,43 @@ public sealed class RedisStore : ILedgerStore, IAsyncDisposable
             Say(effect, values, 3 * i);
         }
 
-        return (bool)await Run(RedisScripts.Apply, names, values);
+        return (bool)await RunAsync(RedisScripts.Apply, names, values);
     }
 
     /// <inheritdoc/>
-    public async Task<long> Take(string counter, long limit, string set, StoreEffect.Require? require = null) =>
+    public async Task<long> TakeNextAsync(string counter, long limit, string set, StoreEffect.Require? require = null) =>
         (long)await (require is null
-            ? Run(RedisScripts.Take, [counter, set], [limit])
-            : Run(RedisScripts.Take, [counter, set, require.Key], [limit, require.Value]));
+            ? RunAsync(RedisScripts.Take, [counter, set], [limit])
+            : RunAsync(RedisScripts.Take, [counter, set, require.Key], [limit, require.Value]));
 
     /// <inheritdoc/>
-    public async Task<Dictionary<string, long>> Counters(string key) =>
-        (await Ask(db => db.HashGetAllAsync(key))).ToDictionary(e => (string)e.Name!, e => (long)e.Value);
+    public async Task<Dictionary<string, long>> GetCountersAsync(string key) =>
+        (await AskAsync(db => db.HashGetAllAsync(key))).ToDictionary(e => (string)e.Name!, e => (long)e.Value);
 
     /// <inheritdoc/>
-    public async Task<string[]> Members(string key) =>
-        Array.ConvertAll(await Ask(db => db.SetMembersAsync(key)), m => (string)m!);
+    public async Task<string[]> GetMembersAsync(string key) =>
+        Array.ConvertAll(await AskAsync(db => db.SetMembersAsync(key)), m => (string)m!);
 
     /// <inheritdoc/>
-    public async Task<StoreEntries> Entries(string key, long from, int maxCount)
+    public async Task<StoreEntries> GetEntriesAsync(string key, long from, int maxCount)
     {
-        var answer = await Run(RedisScripts.Entries, [key], [Math.Max(0, from), maxCount]);
+        var answer = await RunAsync(RedisScripts.Entries, [key], [Math.Max(0, from), maxCount]);
         return new((byte[][])answer[1]!, (long)answer[0]);
     }
 
     /// <inheritdoc/>
-    public async Task<(long? LastMs, long NowMs)> Beat(string silo, byte[] payload)
+    public async Task<(long? LastMs, long NowMs)> WriteHeartbeatAsync(string silo, byte[] payload)
     {
-        var answer = (RedisValue[])(await Run(RedisScripts.Beat, [BeatsKey], [silo, payload]))!;
+        var answer = (RedisValue[])(await RunAsync(RedisScripts.Beat, [BeatsKey], [silo, payload]))!;
         return (answer[1].IsNull ? null : (long)answer[1], (long)answer[0]);
     }
 
     /// <inheritdoc/>
-    public async Task<StoreBeat[]> Beats()
+    public async Task<HeartbeatRecord[]> GetHeartbeatsAsync()
     {
-        var answer = await Run(RedisScripts.Beats, [BeatsKey], []);
+        var answer = await RunAsync(RedisScripts.Beats, [BeatsKey], []);
         var (now, said) = ((long)answer[0], (RedisValue[])answer[1]!);
-        var beats = new StoreBeat[said.Length / 2];
+        var beats = new HeartbeatRecord[said.Length / 2];
         for (var i = 0; i < beats.Length; i++)
         {
             var (at, says) = Split(said[2 * i + 1], RedisScripts.TimeDigits);
@@ -119,25 +119,25 @@ public sealed class RedisStore : ILedgerStore, IAsyncDisposable
     }
 
     /// <inheritdoc/>
-    public async Task Forget(string silo) => await Ask(db => db.HashDeleteAsync(BeatsKey, silo));
+    public async Task RemoveHeartbeatAsync(string silo) => await AskAsync(db => db.HashDeleteAsync(BeatsKey, silo));
 
     /// <inheritdoc/>
-    public async Task<string?> Epoch(string? proposed) => proposed is null
-        ? await Ask(db => db.StringGetAsync(EpochKey))
-        : (string?)await Run(RedisScripts.Epoch, [EpochKey], [proposed]);
+    public async Task<string?> GetOrSetEpochAsync(string? proposed) => proposed is null
+        ? await AskAsync(db => db.StringGetAsync(EpochKey))
+        : (string?)await RunAsync(RedisScripts.Epoch, [EpochKey], [proposed]);
 
     /// <inheritdoc/>
-    public async Task<long> Now()
+    public async Task<long> GetTimeAsync()
     {
         // Not as a bare command: the client then no longer knows its database, and sends SELECT before the next one.
-        var time = (RedisValue[])(await Run(RedisScripts.Now, [], []))!;
+        var time = (RedisValue[])(await RunAsync(RedisScripts.Now, [], []))!;
         return (long)time[0] * 1000 + (long)time[1] / 1000;
     }
 
     /// <inheritdoc/>
-    public async Task<StoreMemory> Memory()
+    public async Task<StoreMemory> GetMemoryUsageAsync()
     {
-        var memory = (long[])(await Run(RedisScripts.Memory, [], []))!;
+        var memory = (long[])(await RunAsync(RedisScripts.Memory, [], []))!;
         return new(memory[0], memory[1]);
     }
 
@@ -146,10 +146,10 @@ public sealed class RedisStore : ILedgerStore, IAsyncDisposable
 
     /// <summary>Runs a script by its hash; the client loads it when Redis does not know it, as after a restart.
     /// </summary>
-    private Task<RedisResult> Run(string script, RedisKey[] names, RedisValue[] values) =>
-        Ask(db => db.ScriptEvaluateAsync(script, names, values));
+    private Task<RedisResult> RunAsync(string script, RedisKey[] names, RedisValue[] values) =>
+        AskAsync(db => db.ScriptEvaluateAsync(script, names, values));
 
-    private async Task<T> Ask<T>(Func<IDatabase, Task<T>> question)
+    private async Task<T> AskAsync<T>(Func<IDatabase, Task<T>> question)
     {
         var asked = Stopwatch.GetTimestamp();
         try
@@ -160,7 +160,7 @@ public sealed class RedisStore : ILedgerStore, IAsyncDisposable
         }
         catch (Exception e) when (RedisFault.Is(e))
         {
-            throw RedisFault.Named(e, address, await door.IsClosed(e).ConfigureAwait(false));
+            throw RedisFault.Named(e, address, await door.IsClosedAsync(e).ConfigureAwait(false));
         }
     }
 
@@ -195,7 +195,7 @@ public sealed class RedisStore : ILedgerStore, IAsyncDisposable
             StoreEffect.Add add => ("add", add.Counter, add.By),
             StoreEffect.Include include => ("include", include.Member, RedisValue.EmptyString),
             StoreEffect.Exclude exclude => ("exclude", exclude.Member, RedisValue.EmptyString),
-            StoreEffect.Append append => ("append", append.Entry, append.Most),
+            StoreEffect.Append append => ("append", append.Entry, append.MaxLength),
             _ => throw new ArgumentException(
                 $"A store knows no effect {effect.GetType().Name}.", nameof(effect)),
         };

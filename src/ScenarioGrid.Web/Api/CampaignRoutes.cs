@@ -22,85 +22,85 @@ public static class CampaignRoutes
     public static void MapCampaigns(this IEndpointRouteBuilder app)
     {
         var seen = app.MapGroup(Path).RequireAuthorization(Callers.Viewer).WithTags("campaigns");
-        seen.MapGet("", List).Produces<CampaignListDocument>().Refuses().WithName("listCampaigns")
+        seen.MapGet("", ListAsync).Produces<CampaignListDocument>().Refuses().WithName("listCampaigns")
             .WithSummary("The campaigns that the caller may see, newest first.");
-        seen.MapGet("{id}", Status).Produces<CampaignDocument>().Refuses(404, 410).WithName("showCampaign")
+        seen.MapGet("{id}", StatusAsync).Produces<CampaignDocument>().Refuses(404, 410).WithName("showCampaign")
             .WithSummary("How far a campaign is.");
-        seen.MapGet("{id}/campaign.yaml", Text).Produces<string>(200, Yaml).Refuses(404).WithName("campaignText")
+        seen.MapGet("{id}/campaign.yaml", TextAsync).Produces<string>(200, Yaml).Refuses(404).WithName("campaignText")
             .WithSummary("The text that was submitted.");
-        seen.MapGet("{id}/submission", Submission).Produces<SubmissionDocument>().Refuses(404)
+        seen.MapGet("{id}/submission", SubmissionAsync).Produces<SubmissionDocument>().Refuses(404)
             .WithName("campaignSubmission").WithSummary("All that was submitted: text, block size, priority.");
-        seen.MapGet("{id}/log", Log).Produces<LogDocument>().Refuses(404).WithName("campaignLog")
+        seen.MapGet("{id}/log", LogAsync).Produces<LogDocument>().Refuses(404).WithName("campaignLog")
             .WithSummary("What happened to a campaign, from a position on.");
 
         var changed = app.MapGroup(Path).RequireAuthorization(Callers.Submitter).WithTags("campaigns");
-        changed.MapPost("", Submit).Produces<SubmitDocument>(202).Refuses(400, 409, 413, 429).WithName("submitCampaign")
+        changed.MapPost("", SubmitAsync).Produces<SubmitDocument>(202).Refuses(400, 409, 413, 429).WithName("submitCampaign")
             .WithSummary("Accepts a campaign: its text is the body. Answered only after it is stored.")
             .RequireRateLimiting(RequestLimits.Submit).TakesYaml("campaign");
-        changed.MapPost("{id}/cancel", Cancel).Produces<CampaignDocument>().Refuses(404).WithName("cancelCampaign")
+        changed.MapPost("{id}/cancel", CancelAsync).Produces<CampaignDocument>().Refuses(404).WithName("cancelCampaign")
             .WithSummary("Ends a running campaign; finished cells stay readable.");
-        changed.MapPost("{id}/retry", Retry).Produces<CampaignDocument>().Refuses(404, 409).WithName("retryCampaign")
+        changed.MapPost("{id}/retry", RetryAsync).Produces<CampaignDocument>().Refuses(404, 409).WithName("retryCampaign")
             .WithSummary("Runs the failed cells of an ended campaign again.");
-        changed.MapDelete("{id}", Remove).Produces(204).Refuses(404, 409).WithName("removeCampaign")
+        changed.MapDelete("{id}", RemoveAsync).Produces(204).Refuses(404, 409).WithName("removeCampaign")
             .WithSummary("Forgets an ended campaign and its results.");
     }
 
-    private static async Task<IResult> List(HttpContext http, ICampaignFront front)
+    private static async Task<IResult> ListAsync(HttpContext http, ICampaignService front)
     {
-        var all = await front.List(http.Caller()).WaitAsync(http.RequestAborted);
+        var all = await front.ListAsync(http.Caller()).WaitAsync(http.RequestAborted);
         return Results.Ok(new CampaignListDocument([.. all.Select(CampaignDocument.Of)]));
     }
 
-    private static async Task<IResult> Status(string id, HttpContext http, ICampaignFront front) =>
-        Results.Ok(CampaignDocument.Of(await front.Status(id, http.Caller()).WaitAsync(http.RequestAborted)));
+    private static async Task<IResult> StatusAsync(string id, HttpContext http, ICampaignService front) =>
+        Results.Ok(CampaignDocument.Of(await front.GetStatusAsync(id, http.Caller()).WaitAsync(http.RequestAborted)));
 
-    private static async Task<IResult> Text(string id, HttpContext http, ICampaignFront front)
+    private static async Task<IResult> TextAsync(string id, HttpContext http, ICampaignService front)
     {
-        var submission = await front.Submission(id, http.Caller()).WaitAsync(http.RequestAborted);
+        var submission = await front.GetSubmissionAsync(id, http.Caller()).WaitAsync(http.RequestAborted);
         return Results.Text(submission.Text, Yaml, Encoding.UTF8);
     }
 
-    private static async Task<IResult> Submission(string id, HttpContext http, ICampaignFront front) => Results.Ok(
-        SubmissionDocument.Of(await front.Submission(id, http.Caller()).WaitAsync(http.RequestAborted)));
+    private static async Task<IResult> SubmissionAsync(string id, HttpContext http, ICampaignService front) => Results.Ok(
+        SubmissionDocument.Of(await front.GetSubmissionAsync(id, http.Caller()).WaitAsync(http.RequestAborted)));
 
-    private static async Task<IResult> Log(string id, HttpContext http, ICampaignFront front, long from = 0)
+    private static async Task<IResult> LogAsync(string id, HttpContext http, ICampaignService front, long from = 0)
     {
-        var page = await front.Log(id, Math.Max(0, from), http.Caller()).WaitAsync(http.RequestAborted);
+        var page = await front.GetLogAsync(id, Math.Max(0, from), http.Caller()).WaitAsync(http.RequestAborted);
         return Results.Ok(LogDocument.Of(page));
     }
 
-    private static async Task<IResult> Submit(
-        HttpContext http, ICampaignFront front, AuditLog audit, int blockPaths = ScenarioPlan.DefaultBlockPaths,
+    private static async Task<IResult> SubmitAsync(
+        HttpContext http, ICampaignService front, AuditLog audit, int blockPaths = ScenarioPlan.DefaultBlockPaths,
         string priority = "normal", string? id = null, bool spread = false)
     {
-        var body = await Body(http);
+        var body = await BodyAsync(http);
         var submission = new CampaignSubmission(Decode(body), blockPaths, spread, PriorityOf(priority), id);
-        var submitted = front.Submit(submission, http.Caller());
-        await audit.Submitted(http, body, submitted);
+        var submitted = front.SubmitAsync(submission, http.Caller());
+        await audit.SubmittedAsync(http, body, submitted);
         var answer = await submitted;
         return Results.Accepted(
             $"{Path}/{answer.Campaign}", new SubmitDocument(answer.Campaign, answer.IsNew, answer.Cells));
     }
 
-    private static async Task<IResult> Cancel(
-        string id, HttpContext http, ICampaignFront front, AuditLog audit, string reason = "")
+    private static async Task<IResult> CancelAsync(
+        string id, HttpContext http, ICampaignService front, AuditLog audit, string reason = "")
     {
         ValidateReason(reason);
-        var status = front.Cancel(id, reason, http.Caller());
-        await audit.Changed(http, "cancel", id, status);
+        var status = front.CancelAsync(id, reason, http.Caller());
+        await audit.ChangedAsync(http, "cancel", id, status);
         return Results.Ok(CampaignDocument.Of(await status));
     }
 
-    private static async Task<IResult> Retry(string id, HttpContext http, ICampaignFront front, AuditLog audit)
+    private static async Task<IResult> RetryAsync(string id, HttpContext http, ICampaignService front, AuditLog audit)
     {
-        var status = front.Retry(id, http.Caller());
-        await audit.Changed(http, "retry", id, status);
+        var status = front.RetryAsync(id, http.Caller());
+        await audit.ChangedAsync(http, "retry", id, status);
         return Results.Ok(CampaignDocument.Of(await status));
     }
 
-    private static async Task<IResult> Remove(string id, HttpContext http, ICampaignFront front, AuditLog audit)
+    private static async Task<IResult> RemoveAsync(string id, HttpContext http, ICampaignService front, AuditLog audit)
     {
-        await audit.Changed(http, "remove", id, front.Remove(id, http.Caller()));
+        await audit.ChangedAsync(http, "remove", id, front.RemoveAsync(id, http.Caller()));
         return Results.NoContent();
     }
 
@@ -114,7 +114,7 @@ public static class CampaignRoutes
     }
 
     /// <summary>The bytes of a request's body.</summary>
-    internal static async Task<byte[]> Body(HttpContext http)
+    internal static async Task<byte[]> BodyAsync(HttpContext http)
     {
         using var buffer = new MemoryStream();
         await http.Request.Body.CopyToAsync(buffer, http.RequestAborted);

@@ -29,27 +29,27 @@ public static class CheckRoutes
             .WithSummary("Cancels a running model check.");
     }
 
-    private static async Task<IResult> ListAsync(HttpContext http, ICampaignFront front) =>
-        Results.Ok(new CheckListDocument(await front.ListChecks(http.Caller()).WaitAsync(http.RequestAborted)));
+    private static async Task<IResult> ListAsync(HttpContext http, ICampaignService front) =>
+        Results.Ok(new CheckListDocument(await front.ListChecksAsync(http.Caller()).WaitAsync(http.RequestAborted)));
 
-    private static async Task<IResult> PollAsync(string id, HttpContext http, ICampaignFront front) =>
-        Results.Ok(new CheckDocument(await front.PollCheck(id, http.Caller()).WaitAsync(http.RequestAborted)));
+    private static async Task<IResult> PollAsync(string id, HttpContext http, ICampaignService front) =>
+        Results.Ok(new CheckDocument(await front.PollCheckAsync(id, http.Caller()).WaitAsync(http.RequestAborted)));
 
     private static async Task<IResult> SubmitAsync(
-        HttpContext http, ICampaignFront front, AuditLog audit, [FromQuery] string[] set, long states = long.MaxValue)
+        HttpContext http, ICampaignService front, AuditLog audit, [FromQuery] string[] set, long states = long.MaxValue)
     {
-        var body = await CampaignRoutes.Body(http);
-        var submitted = front.SubmitCheck(new CheckQuestion(CampaignRoutes.Decode(body), set, states), http.Caller());
+        var body = await CampaignRoutes.BodyAsync(http);
+        var submitted = front.SubmitCheckAsync(new CheckRequest(CampaignRoutes.Decode(body), set, states), http.Caller());
         await audit.CheckSubmittedAsync(http, body, submitted);
         var job = await submitted;
         return Results.Accepted($"{Path}/{job.Id}", new CheckDocument(job));
     }
 
     private static async Task<IResult> CancelAsync(
-        string id, HttpContext http, ICampaignFront front, AuditLog audit, string reason = "")
+        string id, HttpContext http, ICampaignService front, AuditLog audit, string reason = "")
     {
         CampaignRoutes.ValidateReason(reason);
-        var cancelled = front.CancelCheck(id, reason, http.Caller());
+        var cancelled = front.CancelCheckAsync(id, reason, http.Caller());
         await audit.CheckCancelledAsync(http, id, cancelled);
         return Results.Ok(new CheckDocument(await cancelled));
     }

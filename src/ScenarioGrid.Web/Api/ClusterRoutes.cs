@@ -14,18 +14,18 @@ public static class ClusterRoutes
     public static void MapCluster(this IEndpointRouteBuilder app)
     {
         var group = app.MapGroup(Path).RequireAuthorization(Callers.Operator).WithTags("cluster");
-        group.MapGet("", Cluster).Produces<ClusterDocument>().Refuses().WithName("cluster")
+        group.MapGet("", ClusterAsync).Produces<ClusterDocument>().Refuses().WithName("cluster")
             .WithSummary("The silos, their work and what waits.");
-        group.MapPost("silos/{id}/drain", Drain).Produces(202).Refuses(404).WithName("drainSilo")
+        group.MapPost("silos/{id}/drain", DrainAsync).Produces(202).Refuses(404).WithName("drainSilo")
             .WithSummary("Asks a silo to finish what it computes, take no more and end.");
     }
 
-    private static async Task<IResult> Cluster(HttpContext http, ICampaignFront front) =>
-        Results.Ok(ClusterDocument.Of(await front.Cluster(http.Caller()).WaitAsync(http.RequestAborted)));
+    private static async Task<IResult> ClusterAsync(HttpContext http, ICampaignService front) =>
+        Results.Ok(ClusterDocument.Of(await front.GetClusterStatusAsync(http.Caller()).WaitAsync(http.RequestAborted)));
 
-    private static async Task<IResult> Drain(string id, HttpContext http, ICampaignFront front, AuditLog audit)
+    private static async Task<IResult> DrainAsync(string id, HttpContext http, ICampaignService front, AuditLog audit)
     {
-        await audit.Drained(http, id, front.Drain(id, http.Caller()));
+        await audit.DrainedAsync(http, id, front.DrainAsync(id, http.Caller()));
         return Results.Accepted();
     }
 }

@@ -23,16 +23,16 @@ public static class EventRoutes
     private static readonly TimeSpan PingEvery = TimeSpan.FromSeconds(15);
 
     public static void MapEvents(this IEndpointRouteBuilder app) =>
-        app.MapGet($"{CampaignRoutes.Path}/{{id}}/events", Events).RequireAuthorization(Callers.Viewer)
+        app.MapGet($"{CampaignRoutes.Path}/{{id}}/events", EventsAsync).RequireAuthorization(Callers.Viewer)
             .Produces<CampaignDocument>(200, "text/event-stream").Refuses(404, 429)
             .WithTags("campaigns").WithName("campaignEvents")
             .WithSummary("Progress as server-sent events, until the final state.").DisableRequestTimeout();
 
-    private static async Task<IResult> Events(
-        string id, HttpContext http, ICampaignFront front, StreamLimit limit, Access access,
+    private static async Task<IResult> EventsAsync(
+        string id, HttpContext http, ICampaignService front, StreamLimit limit, Access access,
         TimeProvider time, IHostApplicationLifetime lifetime)
     {
-        var first = await front.Status(id, http.Caller()).WaitAsync(http.RequestAborted);
+        var first = await front.GetStatusAsync(id, http.Caller()).WaitAsync(http.RequestAborted);
         var (caller, token) = (http.Caller(), http.TokenIdOf()!);
         if (limit.Open(token) is not { } stream)
         {
@@ -42,22 +42,22 @@ public static class EventRoutes
         http.Response.RegisterForDispose(stream);
         var source = new Source(
             front, id, caller, () => access.StillLetsIn(caller, token), time, lifetime.ApplicationStopping);
-        return TypedResults.ServerSentEvents(source.Read(first, http.RequestAborted));
+        return TypedResults.ServerSentEvents(source.ReadAsync(first, http.RequestAborted));
     }
 
     private sealed record Source(
-        ICampaignFront Front, string Campaign, Caller Caller, Func<bool> IsLetIn, TimeProvider Time,
+        ICampaignService Front, string Campaign, Caller Caller, Func<bool> IsLetIn, TimeProvider Time,
         CancellationToken Stopping)
     {
-        public async IAsyncEnumerable<SseItem<string>> Read(
+        public async IAsyncEnumerable<SseItem<string>> ReadAsync(
             CampaignStatus first, [EnumeratorCancellation] CancellationToken aborted)
         {
             using var ended = CancellationTokenSource.CreateLinkedTokenSource(aborted, Stopping);
             var (said, isLast) = Say(first);
             yield return said;
-            for (var quietSince = Time.GetTimestamp(); !isLast && await Pause(ended.Token);)
+            for (var quietSince = Time.GetTimestamp(); !isLast && await PauseAsync(ended.Token);)
             {
-                (var next, isLast) = await Look(ended.Token);
+                (var next, isLast) = await LookAsync(ended.Token);
                 if (next.EventType != said.EventType || next.Data != said.Data)
                 {
                     yield return said = next;
@@ -72,13 +72,13 @@ public static class EventRoutes
         }
 
         /// <returns>False when the stream is to end.</returns>
-        private async Task<bool> Pause(CancellationToken ended)
+        private async Task<bool> PauseAsync(CancellationToken ended)
         {
             await Task.Delay(Every, Time, ended).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             return !ended.IsCancellationRequested;
         }
 
-        private async Task<(SseItem<string> Item, bool IsLast)> Look(CancellationToken ended)
+        private async Task<(SseItem<string> Item, bool IsLast)> LookAsync(CancellationToken ended)
         {
             try
             {
@@ -87,7 +87,7 @@ public static class EventRoutes
                     throw new GridException(ErrorCodes.Unauthenticated, "the token has expired or was revoked");
                 }
 
-                return Say(await Front.Status(Campaign, Caller).WaitAsync(ended));
+                return Say(await Front.GetStatusAsync(Campaign, Caller).WaitAsync(ended));
             }
             catch (Exception e)
             {

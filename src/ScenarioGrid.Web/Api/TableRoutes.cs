@@ -23,10 +23,10 @@ public static class TableRoutes
     }
 
     private static async Task<IResult> UploadAsync(
-        string hash, HttpContext http, ICampaignFront front, AuditLog audit, int length = 0, int offset = 0)
+        string hash, HttpContext http, ICampaignService front, AuditLog audit, int length = 0, int offset = 0)
     {
-        var chunk = new TableChunk(hash, length, offset, await CampaignRoutes.Body(http));
-        var stored = front.WriteTable(chunk, http.Caller());
+        var chunk = new TableChunk(hash, length, offset, await CampaignRoutes.BodyAsync(http));
+        var stored = front.WriteTableAsync(chunk, http.Caller());
         if (chunk.Bytes.Length > 0 && offset == 0)
         {
             await audit.UploadStartedAsync(http, chunk, stored);
@@ -36,9 +36,9 @@ public static class TableRoutes
     }
 
     private static async Task<IResult> DownloadAsync(
-        string hash, HttpContext http, ICampaignFront front, int offset = 0, string? campaign = null)
+        string hash, HttpContext http, ICampaignService front, int offset = 0, string? campaign = null)
     {
-        var chunk = await front.ReadTable(hash, offset, campaign, http.Caller()).WaitAsync(http.RequestAborted);
+        var chunk = await front.ReadTableAsync(hash, offset, campaign, http.Caller()).WaitAsync(http.RequestAborted);
         return Results.Ok(new TableChunkDocument(chunk.Length, chunk.Bytes));
     }
 }

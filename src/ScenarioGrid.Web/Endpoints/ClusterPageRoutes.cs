@@ -16,9 +16,9 @@ internal static class ClusterPageRoutes
         "Only an operator sees the cluster. Whoever has its tokens file makes a token for one with: "
         + "scenariogrid token new --name NAME --role operator";
 
-    public static void MapClusterPage(this IEndpointRouteBuilder app, RunBoard board)
+    public static void MapClusterPage(this IEndpointRouteBuilder app, RunCache board)
     {
-        var watch = new ClusterWatch(board);
+        var watch = new ClusterMonitor(board);
         app.MapGet(ClusterPage.Address, async (HttpContext http) =>
         {
             if (!board.Source.IsCluster)
@@ -30,7 +30,7 @@ internal static class ClusterPageRoutes
             {
                 return http.Caller().Role < Role.Operator
                     ? throw new GridException("FORBIDDEN", Forbidden)
-                    : http.Page(await Page(http, board, await watch.Now(http.Caller()).WaitAsync(http.RequestAborted)));
+                    : http.Page(await PageAsync(http, board, await watch.NowAsync(http.Caller()).WaitAsync(http.RequestAborted)));
             }
             catch (Exception e) when (!http.RequestAborted.IsCancellationRequested && !GridFault.Of(e).IsInternal)
             {
@@ -43,17 +43,17 @@ internal static class ClusterPageRoutes
 
     /// <summary>True when there is a cluster, and the caller may see it.</summary>
     public static bool SeesCluster(this HttpContext http) =>
-        http.GetEndpoint()?.Metadata.GetMetadata<RunBoard>() is { Source.IsCluster: true }
+        http.GetEndpoint()?.Metadata.GetMetadata<RunCache>() is { Source.IsCluster: true }
         && http.Caller().Role >= Role.Operator;
 
-    private static async Task<string> Page(HttpContext http, RunBoard board, ClusterStatus cluster)
+    private static async Task<string> PageAsync(HttpContext http, RunCache board, ClusterStatus cluster)
     {
-        var runs = await board.Now(http.Caller(), http.RequestAborted);
+        var runs = await board.NowAsync(http.Caller(), http.RequestAborted);
         var workers = cluster.Silos.Where(s => s.State != "silent").SelectMany(s => s.Slots)
-            .Where(s => s != ClusterWatch.Idle).CountBy(s => s.Split(' ')[0]).ToDictionary();
+            .Where(s => s != ClusterMonitor.Idle).CountBy(s => s.Split(' ')[0]).ToDictionary();
         return ClusterPage.Of(
             [.. cluster.Silos.Select(s => new SiloLine(
-                s.Silo, s.Host, s.State, s.Engine, s.Slots.Count(w => w != ClusterWatch.Idle), s.Slots.Length,
+                s.Silo, s.Host, s.State, s.Engine, s.Slots.Count(w => w != ClusterMonitor.Idle), s.Slots.Length,
                 s.PathTicksPerSecond, s.Cells, s.SilentMs / 1000.0,
                 Math.Max(0, cluster.StoreMs - s.StartedMs) / 1000.0))],
             cluster.CellsWaiting,

@@ -16,7 +16,7 @@ namespace ScenarioGrid.Web.Endpoints;
 /// <param name="catalog">The kinds that campaigns may use.</param>
 /// <param name="address">Its address.</param>
 /// <param name="time">Clock.</param>
-public sealed class ClusterRuns(ICampaignFront front, ComponentCatalog catalog, string address, TimeProvider time)
+public sealed class ClusterRuns(ICampaignService front, ComponentCatalog catalog, string address, TimeProvider time)
     : IRunSource
 {
     private const int MaxCachedRuns = 16;
@@ -24,7 +24,7 @@ public sealed class ClusterRuns(ICampaignFront front, ComponentCatalog catalog, 
     private readonly Lock _lock = new();
 
     /// <summary>The cached runs, least recently used first. A cached run is never modified.</summary>
-    private readonly List<(SeenRun Seen, RunFolder Run)> _cache = [];
+    private readonly List<(RunSnapshot Seen, RunFolder Run)> _cache = [];
 
     private EditedTables? _edited;
 
@@ -36,15 +36,15 @@ public sealed class ClusterRuns(ICampaignFront front, ComponentCatalog catalog, 
 
     public bool IsCluster => true;
 
-    public async Task<IReadOnlyList<SeenRun>> All(
-        IReadOnlyList<SeenRun> known, Caller caller, CancellationToken stop) =>
-        [.. (await front.List(caller).WaitAsync(stop)).Select(Seen)];
+    public async Task<IReadOnlyList<RunSnapshot>> AllAsync(
+        IReadOnlyList<RunSnapshot> known, Caller caller, CancellationToken stop) =>
+        [.. (await front.ListAsync(caller).WaitAsync(stop)).Select(Seen)];
 
-    public async Task<RunFolder> Open(string id, Caller caller, CancellationToken stop)
+    public async Task<RunFolder> OpenAsync(string id, Caller caller, CancellationToken stop)
     {
-        var status = await front.Status(id, caller).WaitAsync(stop);
+        var status = await front.GetStatusAsync(id, caller).WaitAsync(stop);
         var seen = Seen(status);
-        (SeenRun? Seen, RunFolder? Run) cached;
+        (RunSnapshot? Seen, RunFolder? Run) cached;
         lock (_lock)
         {
             cached = _cache.Find(entry => entry.Seen.Key == seen.Key);
@@ -61,8 +61,8 @@ public sealed class ClusterRuns(ICampaignFront front, ComponentCatalog catalog, 
         return run;
     }
 
-    public Task<SubmitAnswer> Start(string text, Caller caller) =>
-        new CampaignClient(front, caller).Submit(new CampaignSubmission(text, ScenarioPlan.DefaultBlockPaths));
+    public Task<SubmitResponse> StartAsync(string text, Caller caller) =>
+        new CampaignClient(front, caller).SubmitAsync(new CampaignSubmission(text, ScenarioPlan.DefaultBlockPaths));
 
     public async Task<TableSet> FindTablesAsync(IReadOnlyList<string> hashes, Caller caller)
     {
@@ -89,14 +89,14 @@ public sealed class ClusterRuns(ICampaignFront front, ComponentCatalog catalog, 
         }
     }
 
-    public Task Cancel(string id, Caller caller) => front.Cancel(id, "ended from its page", caller);
+    public Task CancelAsync(string id, Caller caller) => front.CancelAsync(id, "ended from its page", caller);
 
-    public async Task<ClusterStatus?> Cluster(Caller caller) => await front.Cluster(caller);
+    public async Task<ClusterStatus?> ClusterAsync(Caller caller) => await front.GetClusterStatusAsync(caller);
 
     private static long EstimateBytes(RunFolder run) =>
         run.ResultBytes + run.Campaign.Tables.All.Sum(table => (long)table.Bytes.Length) * Table.MaxMemoryFactor;
 
-    private void AddToCache(SeenRun seen, RunFolder run)
+    private void AddToCache(RunSnapshot seen, RunFolder run)
     {
         lock (_lock)
         {
@@ -109,7 +109,7 @@ public sealed class ClusterRuns(ICampaignFront front, ComponentCatalog catalog, 
         }
     }
 
-    private SeenRun Seen(CampaignStatus status)
+    private RunSnapshot Seen(CampaignStatus status)
     {
         var begun = DateTimeOffset.FromUnixTimeMilliseconds(status.SubmittedMs).UtcDateTime;
         var state = status.State is CampaignState.Running or CampaignState.Auditing ? "running"
@@ -117,13 +117,13 @@ public sealed class ClusterRuns(ICampaignFront front, ComponentCatalog catalog, 
         var left = state == "running" && status.Done > 0
             ? (status.Cells - status.Done) * (time.GetUtcNow().UtcDateTime - begun).TotalSeconds / status.Done
             : (double?)null;
-        var line = new RunLine(status.Campaign, status.Campaign, state, status.Cells, status.Done, null,
+        var line = new RunListItem(status.Campaign, status.Campaign, state, status.Cells, status.Done, null,
             begun.ToString("O", CultureInfo.InvariantCulture), VerdictOf(status) + FailuresOf(status))
         {
             Owner = status.Owner, Status = status.Status, Doubtful = status.Doubtful,
             SecondsLeft = left is { } seconds ? Math.Round(seconds) : null,
         };
-        return new SeenRun(line, FormattableString.Invariant(
+        return new RunSnapshot(line, FormattableString.Invariant(
             $"{state}-{status.Done}-{status.Failed}-{status.Doubtful}-{status.ResultHash}"));
     }
 
@@ -132,7 +132,7 @@ public sealed class ClusterRuns(ICampaignFront front, ComponentCatalog catalog, 
 
     private static string VerdictOf(CampaignStatus status) => status.Reason is { Length: > 0 } reason
         ? reason
-        : RunLine.Describe(status.Status, status.State == CampaignState.Completed, status.Doubtful);
+        : RunListItem.Describe(status.Status, status.State == CampaignState.Completed, status.Doubtful);
 
     private sealed record EditedTables(string Owner, TableSet Tables);
 }

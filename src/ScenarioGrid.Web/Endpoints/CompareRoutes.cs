@@ -11,7 +11,7 @@ namespace ScenarioGrid.Web.Endpoints;
 internal static class CompareRoutes
 {
     /// <summary>Maps it.</summary>
-    public static void MapCompare(this IEndpointRouteBuilder app, RunBoard board) =>
+    public static void MapCompare(this IEndpointRouteBuilder app, RunCache board) =>
         app.MapGet("/compare", async (HttpContext http, string? a, string? b, string[]? run) =>
         {
             // The list of campaigns sends what is ticked, newest first; the older run is the one that is known.
@@ -26,8 +26,8 @@ internal static class CompareRoutes
                     $"Tick two runs in the list to compare them; {run?.Length ?? 0} were ticked."));
             }
 
-            var runs = await board.Now(http.Caller(), http.RequestAborted);
-            SeenRun?[] chosen = [.. new[] { a, b }.Select(id => runs.All.FirstOrDefault(r => r.Line.Id == id))];
+            var runs = await board.NowAsync(http.Caller(), http.RequestAborted);
+            RunSnapshot?[] chosen = [.. new[] { a, b }.Select(id => runs.All.FirstOrDefault(r => r.Line.Id == id))];
             if (chosen.Index().FirstOrDefault(r => r.Item?.Line.HasReport != true, (-1, null)) is (>= 0, _) missing)
             {
                 return http.Page(ComparePage.Nothing(
@@ -36,7 +36,7 @@ internal static class CompareRoutes
 
             try
             {
-                var (first, second) = (await Read(board, chosen[0]!, http), await Read(board, chosen[1]!, http));
+                var (first, second) = (await ReadAsync(board, chosen[0]!, http), await ReadAsync(board, chosen[1]!, http));
                 return http.Page(ComparePage.Of(first, second));
             }
             catch (RunFolderException e)
@@ -45,6 +45,6 @@ internal static class CompareRoutes
             }
         });
 
-    private static Task<ComparedRun> Read(RunBoard board, SeenRun run, HttpContext http) =>
-        board.Once(run, "compared", http.Caller(), ComparedRun.Of, http.RequestAborted);
+    private static Task<ComparedRun> ReadAsync(RunCache board, RunSnapshot run, HttpContext http) =>
+        board.OnceAsync(run, "compared", http.Caller(), ComparedRun.Of, http.RequestAborted);
 }

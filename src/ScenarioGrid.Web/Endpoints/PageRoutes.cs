@@ -14,7 +14,7 @@ using ScenarioGrid.Web.Security;
 namespace ScenarioGrid.Web.Endpoints;
 
 /// <summary>On routes that people visit: who is not let in is asked to log in.</summary>
-public sealed record PageMark;
+public sealed record BrowserPageMetadata;
 
 /// <summary>The pages for people: campaigns, and each with its report as it grows.</summary>
 public static class PageRoutes
@@ -28,9 +28,9 @@ public static class PageRoutes
     /// <summary>Maps all pages.</summary>
     /// <param name="app">Where to.</param>
     /// <param name="board">What they show.</param>
-    public static void MapPages(this IEndpointRouteBuilder app, RunBoard board)
+    public static void MapPages(this IEndpointRouteBuilder app, RunCache board)
     {
-        app = app.MapGroup("").WithMetadata(board).AddEndpointFilter(Say);
+        app = app.MapGroup("").WithMetadata(board).AddEndpointFilter(SayAsync);
         foreach (var file in PageFiles.All.Values)
         {
             app.MapGet($"/{file.Name}", (HttpContext http) =>
@@ -42,7 +42,7 @@ public static class PageRoutes
 
         app.MapGet("/", async (HttpContext http, string? text, string? state) =>
         {
-            var runs = await board.Now(http.Caller(), http.RequestAborted);
+            var runs = await board.NowAsync(http.Caller(), http.RequestAborted);
             return http.Page(board.Page(Viewed(http), runs.Revision, () => RunPages.All(
                 [.. runs.All.Select(r => r.Line)], text ?? "", state ?? "", runs.Revision, board.NowUtc)));
         });
@@ -55,8 +55,8 @@ public static class PageRoutes
         app.MapPost("/runs/{id}/cancel", async (HttpContext http, string id) =>
         {
             http.MustChange();
-            var ended = board.Source.Cancel(id, http.Caller());
-            await (http.RequestServices.GetService<AuditLog>()?.Changed(http, "cancel", id, ended) ?? ended);
+            var ended = board.Source.CancelAsync(id, http.Caller());
+            await (http.RequestServices.GetService<AuditLog>()?.ChangedAsync(http, "cancel", id, ended) ?? ended);
             return Results.Redirect($"/runs/{Uri.EscapeDataString(id)}");
         });
         app.MapRun(board, "/report", async (http, run, _) =>
@@ -68,7 +68,7 @@ public static class PageRoutes
 
             http.Response.Headers.ContentSecurityPolicy = ReportPolicy;
             return Results.Bytes(
-                await board.ReportOf(run, http.Caller(), http.RequestAborted), "text/html; charset=utf-8");
+                await board.ReportOfAsync(run, http.Caller(), http.RequestAborted), "text/html; charset=utf-8");
         });
         app.MapPaths(board);
         app.MapExplore(board);
@@ -82,7 +82,7 @@ public static class PageRoutes
 
             http.Response.RegisterForDispose(stream);
             return TypedResults.ServerSentEvents(
-                Changes(board, http, after, life.ApplicationStopping, http.RequestAborted));
+                ChangesAsync(board, http, after, life.ApplicationStopping, http.RequestAborted));
         }).DisableRequestTimeout();
     }
 
@@ -92,18 +92,18 @@ public static class PageRoutes
     /// <param name="path">What follows the run in the address.</param>
     /// <param name="answer">Answers with the run, and which change of the runs this is.</param>
     public static void MapRun(
-        this IEndpointRouteBuilder app, RunBoard board, string path,
-        Func<HttpContext, SeenRun, long, Task<IResult>> answer) =>
+        this IEndpointRouteBuilder app, RunCache board, string path,
+        Func<HttpContext, RunSnapshot, long, Task<IResult>> answer) =>
         app.MapGet($"/runs/{{id}}{path}", async (HttpContext http, string id) =>
         {
-            return await board.Find(http, id) is { } run
-                ? await answer(http, run, (await board.Now(http.Caller(), http.RequestAborted)).Revision)
+            return await board.FindAsync(http, id) is { } run
+                ? await answer(http, run, (await board.NowAsync(http.Caller(), http.RequestAborted)).Revision)
                 : Nothing(http, id);
         });
 
     /// <summary>The run of that id, if the caller may see it.</summary>
-    public static async Task<SeenRun?> Find(this RunBoard board, HttpContext http, string id) =>
-        await board.Find(id, http.Caller(), http.RequestAborted);
+    public static async Task<RunSnapshot?> FindAsync(this RunCache board, HttpContext http, string id) =>
+        await board.FindAsync(id, http.Caller(), http.RequestAborted);
 
     /// <summary>A page of ours, with the policy that it needs.</summary>
     public static IResult Page(this HttpContext http, string html)
@@ -131,7 +131,7 @@ public static class PageRoutes
         $"{http.Caller()} {http.Request.Path}{http.Request.QueryString}";
 
     /// <summary>Tells people in a sentence what keeps them from a page.</summary>
-    internal static async ValueTask<object?> Say(EndpointFilterInvocationContext call, EndpointFilterDelegate next)
+    internal static async ValueTask<object?> SayAsync(EndpointFilterInvocationContext call, EndpointFilterDelegate next)
     {
         try
         {
@@ -171,15 +171,15 @@ public static class PageRoutes
     }
 
     /// <summary>One event per change of any run.</summary>
-    private static async IAsyncEnumerable<SseItem<string>> Changes(
-        RunBoard board, HttpContext http, long after, CancellationToken stopping,
+    private static async IAsyncEnumerable<SseItem<string>> ChangesAsync(
+        RunCache board, HttpContext http, long after, CancellationToken stopping,
         [EnumeratorCancellation] CancellationToken aborted)
     {
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(stopping, aborted);
         var (caller, token, access) = (http.Caller(), http.TokenIdOf()!, http.RequestServices.GetService<Access>());
         while (!ended.IsCancellationRequested && access?.StillLetsIn(caller, token) != false)
         {
-            if ((await board.Now(caller, ended.Token)).Revision is var now && now != after)
+            if ((await board.NowAsync(caller, ended.Token)).Revision is var now && now != after)
             {
                 after = now;
                 yield return new SseItem<string>("", "changed");

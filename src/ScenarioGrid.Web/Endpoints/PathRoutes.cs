@@ -11,25 +11,25 @@ namespace ScenarioGrid.Web.Endpoints;
 internal static class PathRoutes
 {
     /// <summary>Maps them.</summary>
-    public static void MapPaths(this IEndpointRouteBuilder app, RunBoard board)
+    public static void MapPaths(this IEndpointRouteBuilder app, RunCache board)
     {
-        app.MapRun(board, PathPage.Address, (http, run, _) => Film(board, http, run, PathPage.Of));
-        app.MapRun(board, SystemPage.Address, (http, run, _) => Film(board, http, run, SystemPage.Of));
+        app.MapRun(board, PathPage.Address, (http, run, _) => FilmAsync(board, http, run, PathPage.Of));
+        app.MapRun(board, SystemPage.Address, (http, run, _) => FilmAsync(board, http, run, SystemPage.Of));
     }
 
     /// <summary>One replay serves both pages and all who look.</summary>
-    private static async Task<IResult> Film(
-        RunBoard board, HttpContext http, SeenRun run, Func<string, RunDesigns, long, string, PathFilm?, string> page)
+    private static async Task<IResult> FilmAsync(
+        RunCache board, HttpContext http, RunSnapshot run, Func<string, RunDesigns, long, string, PathSeries?, string> page)
     {
         var (caller, stop) = (http.Caller(), http.RequestAborted);
-        var designs = await board.Once(run, "designs of paths", caller, RunDesigns.Of, stop);
+        var designs = await board.OnceAsync(run, "designs of paths", caller, RunDesigns.Of, stop);
         var (cellText, pathText) = ((string?)http.Request.Query["cell"], (string?)http.Request.Query["path"]);
         var cell = string.IsNullOrEmpty(cellText) ? designs.First
             : long.TryParse(cellText, NumberStyles.None, CultureInfo.InvariantCulture, out var asked) ? asked : -1;
         var path = string.IsNullOrEmpty(pathText) ? designs.FirstPath : pathText;
         var film = cell < 0 || cell >= designs.Grid.Count || !PathChoice.IsThere(designs.Campaign, path) ? null
-            : await board.Once(run, FormattableString.Invariant($"path {cell} {path}"), caller,
-                folder => PathFilm.Of(folder, cell, path), stop);
+            : await board.OnceAsync(run, FormattableString.Invariant($"path {cell} {path}"), caller,
+                folder => PathSeries.Of(folder, cell, path), stop);
         return http.Page(page(run.Line.Id, designs, cell, path, film));
     }
 }

@@ -28,24 +28,24 @@ public sealed class FolderRuns(string root, ComponentCatalog catalog, Func<RunFo
 
     public bool IsCluster => false;
 
-    public async Task<IReadOnlyList<SeenRun>> All(
-        IReadOnlyList<SeenRun> known, Caller caller, CancellationToken stop)
+    public async Task<IReadOnlyList<RunSnapshot>> AllAsync(
+        IReadOnlyList<RunSnapshot> known, Caller caller, CancellationToken stop)
     {
         var old = known.ToDictionary(r => r.Line.Id);
-        var all = new List<SeenRun>();
+        var all = new List<RunSnapshot>();
         foreach (var id in RunFolder.ListIds(root))
         {
             var path = Path.Combine(root, id);
             var version = VersionOf(path);
             all.Add(old.TryGetValue(id, out var same) && same.Version == version ? same
-                : new SeenRun(await RunLine.Read(path, catalog, DateTime.UtcNow), version));
+                : new RunSnapshot(await RunListItem.ReadAsync(path, catalog, DateTime.UtcNow), version));
         }
 
         return all;
     }
 
-    public Task<RunFolder> Open(string id, Caller caller, CancellationToken stop) =>
-        RunFolder.Open(Path.Combine(root, id), catalog);
+    public Task<RunFolder> OpenAsync(string id, Caller caller, CancellationToken stop) =>
+        RunFolder.OpenAsync(Path.Combine(root, id), catalog);
 
     public Task<TableSet> FindTablesAsync(IReadOnlyList<string> hashes, Caller caller)
     {
@@ -61,26 +61,26 @@ public sealed class FolderRuns(string root, ComponentCatalog catalog, Func<RunFo
         }
     }
 
-    public async Task<SubmitAnswer> Start(string text, Caller caller)
+    public async Task<SubmitResponse> StartAsync(string text, Caller caller)
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         var tables = await FindTablesAsync(TableReferences.Find(text), caller);
         var bytes = Encoding.UTF8.GetBytes(text);
         var campaign = CampaignFile.Read("campaign", bytes, catalog, problems, tables)
             ?? throw new GridException("INVALID", problems.Sorted()[0].ToString());
-        var memory = WorkerMemory.ShareOf(Environment.ProcessorCount);
-        if (WorkerMemory.Problem(new ScenarioPlan(campaign), memory) is { } problem)
+        var memory = WorkerMemory.GetBudget(Environment.ProcessorCount);
+        if (WorkerMemory.CheckBudget(new ScenarioPlan(campaign), memory) is { } problem)
         {
             throw new GridException("INVALID", problem);
         }
 
         var folder = RunFolder.Create(root, null, campaign, ScenarioPlan.DefaultBlockPaths, DateTime.UtcNow);
         var stop = CancellationTokenSource.CreateLinkedTokenSource(_stop.Token);
-        _begun[folder.Id] = (stop, Task.Run(() => Compute(folder, stop.Token)));
-        return new SubmitAnswer(folder.Id, true, folder.Grid.Count);
+        _begun[folder.Id] = (stop, Task.Run(() => ComputeAsync(folder, stop.Token)));
+        return new SubmitResponse(folder.Id, true, folder.Grid.Count);
     }
 
-    public async Task Cancel(string id, Caller caller)
+    public async Task CancelAsync(string id, Caller caller)
     {
         if (!_begun.TryGetValue(id, out var run))
         {
@@ -91,7 +91,7 @@ public sealed class FolderRuns(string root, ComponentCatalog catalog, Func<RunFo
         await run.Ended;
     }
 
-    public Task<ClusterStatus?> Cluster(Caller caller) => Task.FromResult<ClusterStatus?>(null);
+    public Task<ClusterStatus?> ClusterAsync(Caller caller) => Task.FromResult<ClusterStatus?>(null);
 
     /// <summary>Breaks off what this process computes; results are kept.</summary>
     public async ValueTask DisposeAsync()
@@ -102,12 +102,12 @@ public sealed class FolderRuns(string root, ComponentCatalog catalog, Func<RunFo
         _turn.Dispose();
     }
 
-    private async Task Compute(RunFolder folder, CancellationToken stop)
+    private async Task ComputeAsync(RunFolder folder, CancellationToken stop)
     {
         using var held = folder;
         try
         {
-            if (!await HasTurn(stop))
+            if (!await HasTurnAsync(stop))
             {
                 folder.End("interrupted", 0);
                 return;
@@ -133,7 +133,7 @@ public sealed class FolderRuns(string root, ComponentCatalog catalog, Func<RunFo
     }
 
     /// <summary>Waits for the runs before; false when this one is ended first.</summary>
-    private async Task<bool> HasTurn(CancellationToken stop)
+    private async Task<bool> HasTurnAsync(CancellationToken stop)
     {
         try
         {

@@ -16,13 +16,13 @@ public static class PageServer
     private static readonly TimeSpan ShutdownTime = TimeSpan.FromSeconds(2);
 
     /// <summary>A campaign file as a form sends it.</summary>
-    private const int BodyBytesMax = 4 * SpecText.BytesMax;
+    private const int BodyBytesMax = 4 * SpecText.MaxBytes;
 
     /// <summary>A server that is ready to start.</summary>
     /// <param name="board">The runs.</param>
     /// <param name="port">Port on the loopback address; 0 for a free one.</param>
     /// <param name="access">Decides which requests are served.</param>
-    public static WebApplication Build(RunBoard board, int port, PageAccess access)
+    public static WebApplication Build(RunCache board, int port, PageAccess access)
     {
         var builder = WebApplication.CreateEmptyBuilder(new());
         builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel =>

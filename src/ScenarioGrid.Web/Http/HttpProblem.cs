@@ -50,7 +50,7 @@ public static class HttpProblem
     /// <param name="code">Code; it decides the status.</param>
     /// <param name="detail">What is wrong.</param>
     /// <param name="wait">When to ask again.</param>
-    public static Task Write(HttpContext context, string code, string detail, TimeSpan? wait = null)
+    public static Task WriteAsync(HttpContext context, string code, string detail, TimeSpan? wait = null)
     {
         var status = StatusOf(code);
         context.Response.StatusCode = status;

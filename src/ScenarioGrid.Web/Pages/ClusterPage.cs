@@ -28,7 +28,7 @@ public static class ClusterPage
     /// <param name="running">Campaigns that run, and how many workers each has now.</param>
     /// <param name="links">Further pages for operators: address and what it is.</param>
     public static string Of(
-        IReadOnlyList<SiloLine> silos, long waiting, IReadOnlyList<(RunLine Run, int Workers)> running,
+        IReadOnlyList<SiloLine> silos, long waiting, IReadOnlyList<(RunListItem Run, int Workers)> running,
         IReadOnlyList<(string Address, string Text)> links)
     {
         ArgumentNullException.ThrowIfNull(silos);
@@ -84,7 +84,7 @@ public static class ClusterPage
     private static void Tile(Html html, string value, string name) =>
         html.Add($"<div class=\"tile\"><b>{value}</b><span>{name}</span></div>");
 
-    private static void Queue(IReadOnlyList<(RunLine Run, int Workers)> running, int busy, Html html)
+    private static void Queue(IReadOnlyList<(RunListItem Run, int Workers)> running, int busy, Html html)
     {
         if (running.Count == 0)
         {

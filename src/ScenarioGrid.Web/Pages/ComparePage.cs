@@ -58,7 +58,7 @@ public static class ComparePage
 
         html.Cards(["setting", a.Run, b.Run], names.Select(axis => new Row(
         [
-            Wording.Capital(DesignNumbers.Words(axis)), Value(a, axis), Value(b, axis),
+            RecommendationText.Capital(DesignNumbers.Words(axis)), Value(a, axis), Value(b, axis),
         ])));
     }
 
@@ -68,14 +68,14 @@ public static class ComparePage
         var cell = run.Cell!;
         if (cell.Grid.Axes.Index().FirstOrDefault(x => x.Item.Name == axis.Name) is { Item: { } own } varied)
         {
-            return FirstSentences.Value(own, cell.Grid.Settings(cell.Result.Cell)[varied.Index]);
+            return ExecutiveSummary.Value(own, cell.Grid.Settings(cell.Result.Cell)[varied.Index]);
         }
 
         var instance = run.Campaign.Instances.FirstOrDefault(i => i.Name == axis.Owner);
         var place = instance?.Kind.Parameters.Index().Where(p => p.Item.Name == axis.Field)
             .Select(p => p.Index).DefaultIfEmpty(-1).First() ?? -1;
         return place >= 0 && axis is { Target: AxisTarget.Instance, Unit: not null }
-            ? FirstSentences.Value(axis, instance!.Values[place])
+            ? ExecutiveSummary.Value(axis, instance!.Values[place])
             : cell.Settings().GetValueOrDefault(axis.Name, "has none");
     }
 
@@ -92,16 +92,16 @@ public static class ComparePage
         html.Add($"interval. Better and worse are said of {b.Run}.</p>");
         html.Cards(["measure", a.Run, b.Run, "difference"], comparison.Measures.Select(m => new Row(
         [
-            Wording.Capital(m.Words), Outcome(a, m, m.From), Outcome(b, m, m.To), Difference(m),
+            RecommendationText.Capital(m.Words), Outcome(a, m, m.From), Outcome(b, m, m.To), Difference(m),
         ])));
     }
 
     private static Markup Outcome(ComparedRun run, ComparedMeasure measure, Estimate estimate)
     {
-        var limits = run.Campaign.Thresholds.Index().Where(t => t.Item.Statistic == measure.Statistic
+        var limits = run.Campaign.Limits.Index().Where(t => t.Item.Statistic == measure.Statistic
             && run.Campaign.Measures[t.Item.Measure].Name == measure.Measure).Select(t =>
                 $"<small>limit {Html.Encode($"{t.Item.Sign} {DisplayUnit.Text(t.Item.Limit, measure.Unit)}")} "
-                + $"{PageSections.Badge(run.Choice!.Thresholds[t.Index].Verdict).Text}</small>");
+                + $"{PageSections.Badge(run.Choice!.Limits[t.Index].Verdict).Text}</small>");
         return new Markup($"<b>{Html.Encode(DisplayUnit.Text(estimate.Value, measure.Unit))}</b>"
             + $"<small>{Html.Encode(ReportData.Interval(estimate, measure.Unit))}</small>{string.Concat(limits)}");
     }

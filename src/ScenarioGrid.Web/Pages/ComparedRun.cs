@@ -16,7 +16,7 @@ public sealed record ComparedRun(string Run, string Sentence, ComparedCell? Cell
     public required Campaign Campaign { get; init; }
 
     /// <summary>The cell with what its thresholds came to.</summary>
-    internal MeasuredCell? Choice { get; private init; }
+    internal EvaluatedCell? Choice { get; private init; }
 
     /// <summary>Reads it.</summary>
     /// <exception cref="RunFolderException">The run is damaged.</exception>
@@ -24,10 +24,10 @@ public sealed record ComparedRun(string Run, string Sentence, ComparedCell? Cell
     {
         ArgumentNullException.ThrowIfNull(folder);
         var results = folder.Results;
-        var data = DesignBook.DataOf(folder, results);
+        var data = ExplorerModel.DataOf(folder, results);
         var number = data.Recommendation?.Cell.Index ?? (folder.Grid.Count == 1 ? 0 : null);
         var result = results.FirstOrDefault(r => r.Cell == number && r.Error is null);
-        return new ComparedRun(folder.Id, FirstSentences.First(data),
+        return new ComparedRun(folder.Id, ExecutiveSummary.First(data),
             result is null ? null : new ComparedCell(folder.Campaign, folder.Grid, result))
         {
             Campaign = folder.Campaign,

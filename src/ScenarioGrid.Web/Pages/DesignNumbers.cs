@@ -47,10 +47,10 @@ internal sealed record DesignNumbers(
     IReadOnlyList<DesignWorld> Worlds, bool AreAsked, double Share, IReadOnlyDictionary<long, string> Names,
     long? Choice, long? Nearest)
 {
-    public static DesignNumbers Of(DesignBook book)
+    public static DesignNumbers Of(ExplorerModel book)
     {
         var (data, campaign) = (book.Data, book.Data.Campaign);
-        var judged = campaign.Judged().ToList();
+        var judged = campaign.CriterionStatistics().ToList();
         var columns = judged.Index()
             .Where(j => j.Index < campaign.Objectives.Count || judged.IndexOf(j.Item) == j.Index)
             .Select(j => Judge(book, j.Item.Measure, campaign.Statistics[j.Item.Statistic], j.Index)).ToList();
@@ -62,20 +62,20 @@ internal sealed record DesignNumbers(
             [.. Enumerable.Range(0, book.Means)
                 .Where(m => !judged.Any(j => j.Measure == m && campaign.Statistics[j.Statistic] == "mean"))
                 .Select(m => new OtherMeasure(
-                    m, campaign.Measures[m].Name + ".mean", MeasureWords.Of(campaign, m, "mean")))
+                    m, campaign.Measures[m].Name + ".mean", MeasureLabels.Get(campaign, m, "mean")))
                 .OrderBy(m => m.Name, StringComparer.Ordinal)],
-            string.Concat(data.Cells.Select(c => Letter(c.Thresholds))), campaign.Thresholds.Count,
-            Met(data), campaign.Worlds.IsAsked, campaign.Worlds.Share,
-            data.Named.ToDictionary(c => c.Index, c => campaign.NameOf(c.Index)!),
+            string.Concat(data.Cells.Select(c => Letter(c.Limits))), campaign.Limits.Count,
+            Met(data), campaign.StressCases.IsUserDefined, campaign.StressCases.MinPassShare,
+            data.Named.ToDictionary(c => c.Index, c => campaign.GetCellName(c.Index)!),
             passes ? choice : null, passes ? null : choice);
     }
 
     private static DesignColumn Setting(ReportData data, int axis)
     {
-        var (info, column) = (data.Axes[axis], CellTable.Column.Of(data, axis, data.Cells));
+        var (info, column) = (data.Axes[axis], ChartData.Column.Of(data, axis, data.Cells));
 
         // Shares are told as they were written: who wrote 30 bps does not look for 0.3 %.
-        return column.Info.Labels is null && info.Suffix.Suffix.Length > 0 && info.Unit!.Fits(Fraction.Info)
+        return column.Info.Labels is null && info.Suffix.Suffix.Length > 0 && info.Unit!.IsCompatibleWith(Fraction.Info)
             && new DisplayUnit(info.Suffix.Factor, info.Suffix.Suffix) is var unit
             ? new DesignColumn(info.Name, Words(info), unit.Name, null, null, [],
                 [.. data.Cells.Select(c => unit.Show(c.Settings[axis]))])
@@ -84,48 +84,48 @@ internal sealed record DesignNumbers(
     }
 
     /// <summary>"window of twap".</summary>
-    internal static string Words(Axis axis) => FirstSentences.AxisWords(axis)["the ".Length..];
+    internal static string Words(Axis axis) => ExecutiveSummary.AxisWords(axis)["the ".Length..];
 
-    private static DesignColumn Judge(DesignBook book, int measure, string statistic, int position)
+    private static DesignColumn Judge(ExplorerModel book, int measure, string statistic, int position)
     {
         var campaign = book.Data.Campaign;
         var values = book.Data.Cells.Select(c => book.Judged(c.Index)[position].Value).ToArray();
         var unit = position < campaign.Objectives.Count ? book.Data.ObjectiveUnits[position]
-            : DisplayUnit.Of(campaign.UnitOf(measure, statistic), values);
-        var limits = campaign.Thresholds.Where(t => t.Measure == measure && t.Statistic == statistic).ToList();
+            : DisplayUnit.Of(campaign.GetUnit(measure, statistic), values);
+        var limits = campaign.Limits.Where(t => t.Measure == measure && t.Statistic == statistic).ToList();
         var isHighBetter = position < campaign.Objectives.Count
             ? campaign.Objectives[position].Maximise : limits[0].Sign[0] == '>';
         return new DesignColumn(
-            $"{campaign.Measures[measure].Name}.{statistic}", MeasureWords.Of(campaign, measure, statistic), unit.Name,
+            $"{campaign.Measures[measure].Name}.{statistic}", MeasureLabels.Get(campaign, measure, statistic), unit.Name,
             null, isHighBetter ? "high" : "low", [.. limits.Select(l => unit.Show(l.Limit))],
             [.. values.Select(unit.Show)]);
     }
 
     private static List<DesignWorld> Met(ReportData data)
     {
-        var places = data.Cells.Index().SelectMany(c => c.Item.Worlds.Select(w => (w.Name, c.Index, World: w)))
+        var places = data.Cells.Index().SelectMany(c => c.Item.StressCases.Select(w => (w.Name, c.Index, World: w)))
             .ToLookup(w => w.Name);
         var worlds = new List<DesignWorld>();
-        foreach (var (number, world) in data.Campaign.Worlds.All.Index().Where(w => places.Contains(w.Item.Name)))
+        foreach (var (number, world) in data.Campaign.StressCases.All.Index().Where(w => places.Contains(w.Item.Name)))
         {
             var holds = new string('-', data.Cells.Count).ToCharArray();
             var values = data.ObjectiveUnits.Select(_ => new double?[data.Cells.Count]).ToArray();
             foreach (var (_, place, met) in places[world.Name])
             {
-                holds[place] = met.IsDoubtful ? 'u' : met.Holds ? 'p' : 'f';
+                holds[place] = met.IsInconclusive ? 'u' : met.IsAccepted ? 'p' : 'f';
                 foreach (var (o, unit) in data.ObjectiveUnits.Index())
                 {
                     values[o][place] = unit.Show(met.Objectives[o].Value);
                 }
             }
 
-            worlds.Add(new DesignWorld(number, FirstSentences.World(data, world.Name), new string(holds), values));
+            worlds.Add(new DesignWorld(number, ExecutiveSummary.World(data, world.Name), new string(holds), values));
         }
 
         return worlds;
     }
 
-    private static char Letter(ThresholdVerdict[] thresholds) =>
+    private static char Letter(LimitVerdict[] thresholds) =>
         Array.TrueForAll(thresholds, t => t.Verdict == Verdict.Pass) ? 'p'
         : Array.Exists(thresholds, t => t.Verdict == Verdict.Fail) ? 'f' : 'u';
 }

@@ -11,11 +11,11 @@ namespace ScenarioGrid.Web.Pages;
 /// <summary>One design in full: its settings, what it comes to, and what other designs would change.</summary>
 internal static class DesignSection
 {
-    public static string Of(DesignBook book, MeasuredCell cell)
+    public static string Of(ExplorerModel book, EvaluatedCell cell)
     {
         var data = book.Data;
         var html = new Html();
-        var where = data.Campaign.Worlds.IsAsked ? " in the scenario as written" : "";
+        var where = data.Campaign.StressCases.IsUserDefined ? " in the scenario as written" : "";
         html.Section("design", $"Design {cell.Index}", () =>
         {
             html.Add($"<p>{Standing(data, cell)} {Verdict(data, cell)}</p>");
@@ -33,20 +33,20 @@ internal static class DesignSection
     }
 
     /// <summary>What sets it apart: a name, or that the report recommends it.</summary>
-    private static Markup Standing(ReportData data, MeasuredCell cell) =>
+    private static Markup Standing(ReportData data, EvaluatedCell cell) =>
         data.Recommendation?.Cell.Index == cell.Index ? PageSections.Standing(data, cell.Index)
         : cell.Name is { } name ? PageSections.Badge(name, "plain") : new Markup("");
 
-    private static Markup Verdict(ReportData data, MeasuredCell cell) => data.Campaign.Thresholds.Count == 0
+    private static Markup Verdict(ReportData data, EvaluatedCell cell) => data.Campaign.Limits.Count == 0
         ? new Markup("") : new Markup(PageSections.Badge(cell.Verdict).Text + Html.Encode(Worlds(data, cell)));
 
     /// <summary>"Holds in 3 of 5 worse worlds; breaks first with ...".</summary>
-    private static string Worlds(ReportData data, MeasuredCell cell) => cell.Worlds.Count == 0 ? ""
-        : $" It holds in {Wording.HeldIn(cell, data.Campaign.Worlds.IsAsked ? "other" : "worse")}"
-            + (cell.Worlds.FirstOrDefault(w => w.Breaks) is { } first
-                ? $", and breaks first with {FirstSentences.World(data, first.Name)}." : ".");
+    private static string Worlds(ReportData data, EvaluatedCell cell) => cell.StressCases.Count == 0 ? ""
+        : $" It holds in {RecommendationText.HeldIn(cell, data.Campaign.StressCases.IsUserDefined ? "other" : "worse")}"
+            + (cell.StressCases.FirstOrDefault(w => w.Fails) is { } first
+                ? $", and breaks first with {ExecutiveSummary.World(data, first.Name)}." : ".");
 
-    private static void Settings(ReportData data, MeasuredCell cell, Html html)
+    private static void Settings(ReportData data, EvaluatedCell cell, Html html)
     {
         var today = data.Campaign.Current is { } current && current != cell.Index ? data.Cell(current) : null;
         if (data.Axes.Count == 0)
@@ -58,7 +58,7 @@ internal static class DesignSection
         string[] head = ["setting", "value", .. today is null ? [] : new[] { "today" }];
         html.Table(head, data.Axes.Select((axis, a) => new Row(
         [
-            Wording.Capital(DesignNumbers.Words(axis)), Bold(data.Label(a, cell.Settings[a])),
+            RecommendationText.Capital(DesignNumbers.Words(axis)), Bold(data.Label(a, cell.Settings[a])),
             .. today is null ? [] : new object[]
             {
                 today.Settings[a] == cell.Settings[a] ? "the same" : data.Label(a, today.Settings[a]),
@@ -66,32 +66,32 @@ internal static class DesignSection
         ])));
     }
 
-    private static void Outcomes(DesignBook book, MeasuredCell cell, Html html)
+    private static void Outcomes(ExplorerModel book, EvaluatedCell cell, Html html)
     {
         var (data, campaign, judged) = (book.Data, book.Data.Campaign, book.Judged(cell.Index));
         var rows = campaign.Objectives.Select((o, i) => Outcome(data, o.Measure, o.Statistic, judged[i],
             $"goal: {(o.Maximise ? "high" : "low")}")).ToList();
-        rows.AddRange(campaign.Thresholds.Select((t, i) => Outcome(
+        rows.AddRange(campaign.Limits.Select((t, i) => Outcome(
             data, t.Measure, t.Statistic, judged[campaign.Objectives.Count + i],
             new Markup(Html.Encode(
-                    $"{t.Sign} {DisplayUnit.Text(t.Limit, campaign.UnitOf(t.Measure, t.Statistic))} ")
-                + PageSections.Badge(cell.Thresholds[i].Verdict).Text))));
+                    $"{t.Sign} {DisplayUnit.Text(t.Limit, campaign.GetUnit(t.Measure, t.Statistic))} ")
+                + PageSections.Badge(cell.Limits[i].Verdict).Text))));
         html.Table(["measure", "value", "goal or limit"], rows);
     }
 
     private static Row Outcome(ReportData data, int measure, string statistic, Estimate estimate, object rule)
     {
-        var unit = data.Campaign.UnitOf(measure, statistic);
+        var unit = data.Campaign.GetUnit(measure, statistic);
         var interval = Html.Encode(ReportData.Interval(estimate, unit));
         return new Row(
         [
-            Wording.Capital(MeasureWords.Of(data.Campaign, measure, statistic)),
+            RecommendationText.Capital(MeasureLabels.Get(data.Campaign, measure, statistic)),
             new Markup($"{Bold(DisplayUnit.Text(estimate.Value, unit)).Text}<small>{interval}</small>"), rule,
         ]);
     }
 
     /// <summary>What taking this design would change for who has one of those with a name.</summary>
-    private static void Named(ReportData data, MeasuredCell cell, Html html)
+    private static void Named(ReportData data, EvaluatedCell cell, Html html)
     {
         var others = data.Named.Concat(data.Recommendation is { } choice ? [choice.Cell] : [])
             .DistinctBy(c => c.Index).Where(c => c.Index != cell.Index).ToList();
@@ -101,7 +101,7 @@ internal static class DesignSection
         }
 
         html.Add($"<h3>What this design changes</h3>");
-        if (data.Campaign.Worlds.IsAsked)
+        if (data.Campaign.StressCases.IsUserDefined)
         {
             html.Add($"<p class=\"note\">Goals here and below are the mean over the scenario as written and the other");
             html.Add($"worlds, as in the report.</p>");
@@ -109,12 +109,12 @@ internal static class DesignSection
 
         html.Cards(["against", "it sets", .. data.ObjectiveWords], others.Select(other => new Row(
         [
-            Link(data.Campaign.NameOf(other.Index) ?? data.ChoiceName, other.Index),
-            FirstSentences.Differences(data, cell, other), .. Changes(data, other, cell),
+            Link(data.Campaign.GetCellName(other.Index) ?? data.ChoiceName, other.Index),
+            ExecutiveSummary.Differences(data, cell, other), .. Changes(data, other, cell),
         ])));
     }
 
-    private static void Steps(DesignBook book, MeasuredCell cell, Html html)
+    private static void Steps(ExplorerModel book, EvaluatedCell cell, Html html)
     {
         var (data, near) = (book.Data, book.Neighbours(cell).ToList());
         html.Add($"<h3>One step away</h3>");
@@ -124,15 +124,15 @@ internal static class DesignSection
             return;
         }
 
-        string[] limits = data.Campaign.Thresholds.Count == 0 ? [] : ["limits"];
+        string[] limits = data.Campaign.Limits.Count == 0 ? [] : ["limits"];
         html.Cards(["design", "sets", .. data.ObjectiveWords, .. limits], near.Select(other => new Row(
         [
-            Link($"{other.Index}", other.Index), FirstSentences.Differences(data, other, cell),
+            Link($"{other.Index}", other.Index), ExecutiveSummary.Differences(data, other, cell),
             .. Changes(data, cell, other), .. limits.Select(_ => (object)PageSections.Badge(other.Verdict)),
         ])));
     }
 
-    private static IEnumerable<object> Changes(ReportData data, MeasuredCell from, MeasuredCell to) =>
+    private static IEnumerable<object> Changes(ReportData data, EvaluatedCell from, EvaluatedCell to) =>
         data.Against(from, to).Changes.Select((c, i) => (object)ChoiceSections.Changed(data, to.Means[i], c, i));
 
     private static Markup Bold(string text) => new($"<b>{Html.Encode(text)}</b>");

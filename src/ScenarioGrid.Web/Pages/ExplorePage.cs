@@ -10,7 +10,7 @@ public static class ExplorePage
     /// <param name="run">The run.</param>
     /// <param name="version">Which results are there; null when there are none to show.</param>
     /// <param name="revision">Which change of the runs this is.</param>
-    public static string Of(RunLine run, string? version, long revision)
+    public static string Of(RunListItem run, string? version, long revision)
     {
         ArgumentNullException.ThrowIfNull(run);
         if (version is null)

@@ -16,7 +16,7 @@ public static class PathPage
     /// <param name="cell">The cell that was asked for.</param>
     /// <param name="path">The path that was asked for.</param>
     /// <param name="film">What happened on it; null where there is no such path.</param>
-    public static string Of(string run, RunDesigns designs, long cell, string path, PathFilm? film)
+    public static string Of(string run, RunDesigns designs, long cell, string path, PathSeries? film)
     {
         ArgumentNullException.ThrowIfNull(designs);
         var html = PageFrame.BeginPath(run, Address, cell, path, film is null ? [] : ["echarts.js", "report.js"]);
@@ -40,7 +40,7 @@ public static class PathPage
         return html.End();
     }
 
-    private static void Story(Html html, PathFilm film)
+    private static void Story(Html html, PathSeries film)
     {
         html.Add($"<ol class=\"story\">");
         foreach (var line in film.Story.Where(s => s.Seconds is not null))

@@ -57,12 +57,12 @@ internal static class PathPicker
                 + (PathChoice.IsRanked(designs.Campaign) ? ", worst or median." : ".");
 
     /// <summary>"Design 12 (today), path 3: the worst of 64 by bad debt", and its settings below.</summary>
-    public static void Title(Html html, RunDesigns designs, PathFilm film)
+    public static void Title(Html html, RunDesigns designs, PathSeries film)
     {
         string?[] names =
         [
             designs.Recommendation is { } choice && choice.Cell.Index == film.Cell ? ReportData.NameOf(choice) : null,
-            designs.Campaign.NameOf(film.Cell),
+            designs.Campaign.GetCellName(film.Cell),
         ];
         var name = string.Join(", ", names.OfType<string>());
         html.Add($"<h2>Design {film.Cell}{(name.Length > 0 ? $" ({name})" : "")},");
@@ -74,9 +74,9 @@ internal static class PathPicker
                 (a, i) => $"{a.Name} {a.Label(settings[i])}"))}</p>");
         }
 
-        if (designs.Campaign.Rare is not null)
+        if (designs.Campaign.RareEvent is not null)
         {
-            html.Add($"<p class=\"note\">{Wording.Capital(PathChoice.NotLed)}.</p>");
+            html.Add($"<p class=\"note\">{RecommendationText.Capital(PathChoice.NotLed)}.</p>");
         }
     }
 }

@@ -75,9 +75,9 @@ internal sealed partial class ReferenceEntryPage(ReferenceIndex index)
         var owner = page.Subject.Split('.')[0];
         return group is not null
             ? new($"<a href=\"{ReferencePage.Address}#{ReferencePage.Id(group)}\">"
-                + $"{Html.Encode(Wording.Capital(page.What))}</a>")
-            : index.Names.Contains(owner) ? new($"{Html.Encode(Wording.Capital(page.What))} of {Link(owner)}")
-            : new(Html.Encode(Wording.Capital(page.What)));
+                + $"{Html.Encode(RecommendationText.Capital(page.What))}</a>")
+            : index.Names.Contains(owner) ? new($"{Html.Encode(RecommendationText.Capital(page.What))} of {Link(owner)}")
+            : new(Html.Encode(RecommendationText.Capital(page.What)));
     }
 
     private void Facts(Explanation page, Html html)
@@ -99,8 +99,8 @@ internal sealed partial class ReferenceEntryPage(ReferenceIndex index)
     {
         var catalog = index.Catalog;
         var (about, others) = catalog.Components.TryGetValue(name, out var kind)
-            ? ("Can be named by", Couplings.Users(catalog, kind))
-            : catalog.Shocks.TryGetValue(name, out var shock) ? ("Can strike", Couplings.Struck(catalog, shock))
+            ? ("Can be named by", SlotCompatibility.Users(catalog, kind))
+            : catalog.Shocks.TryGetValue(name, out var shock) ? ("Can strike", SlotCompatibility.Struck(catalog, shock))
             : ("", []);
         if (others.Count > 0)
         {
@@ -119,7 +119,7 @@ internal sealed partial class ReferenceEntryPage(ReferenceIndex index)
 
     private void Table(Explanation page, FactTable table, HashSet<string> ids, Html html)
     {
-        var (title, about, isOpen) = Tables.GetValueOrDefault(table.Name, (Wording.Capital(table.Name), "", true));
+        var (title, about, isOpen) = Tables.GetValueOrDefault(table.Name, (RecommendationText.Capital(table.Name), "", true));
         var slots = table.Name == "slots" ? index.Catalog.Components[page.Subject].Slots : [];
         string[] more = slots.Count > 0 ? ["kinds"] : [];
         html.Section(ReferencePage.Id(title), title, () =>
@@ -136,10 +136,10 @@ internal sealed partial class ReferenceEntryPage(ReferenceIndex index)
     }
 
     private Markup Kinds(SlotInfo slot) =>
-        List(Couplings.Fitting(index.Catalog, slot), ReferencePage.AddressOf);
+        List(SlotCompatibility.Fitting(index.Catalog, slot), ReferencePage.AddressOf);
 
     /// <summary>All of a text, also what a terminal has no room for.</summary>
-    private Markup Cell(Shown shown, string subject, bool isKind)
+    private Markup Cell(FormattedValue shown, string subject, bool isKind)
     {
         var text = shown.Value as string ?? shown.Text;
         return isKind ? Link(text) : Linked(text, subject);

@@ -53,7 +53,7 @@ internal sealed class ReferenceIndex
             new Entry(r[0].Text, r[1].Text.Length > 0 ? $"Written with {r[1].Text}" : "A plain number", r[2].Text, [],
                 true))]);
         yield return ("Words of a campaign file",
-            [.. FileWords.All.Select(w => new Entry(w.Name, w.Meaning.TrimEnd('.'), w.Example, [], false))]);
+            [.. CampaignKeywords.All.Select(w => new Entry(w.Name, w.Meaning.TrimEnd('.'), w.Example, [], false))]);
     }
 
     private Entry Kind(string name, string meaning)
@@ -62,7 +62,7 @@ internal sealed class ReferenceIndex
         return new Entry(name, meaning, "",
         [
             .. kind.Parameters.Select(p => new Part(p.Name, p.Name)),
-            .. kind.Ports.Where(p => p.Over != Over.None).Select(p => new Part(p.Name, p.Words)),
+            .. kind.Ports.Where(p => p.Aggregation != Aggregation.None).Select(p => new Part(p.Name, p.DisplayName)),
         ], true);
     }
 

@@ -19,9 +19,9 @@ public static class RunPages
     /// <param name="revision">Which change of the runs this is; the page asks for later ones.</param>
     /// <param name="nowUtc">Now.</param>
     public static string All(
-        IReadOnlyList<RunLine> runs, string text, string state, long revision, DateTime nowUtc)
+        IReadOnlyList<RunListItem> runs, string text, string state, long revision, DateTime nowUtc)
     {
-        RunLine[] shown = [.. runs
+        RunListItem[] shown = [.. runs
             .Where(r => (r.Id + ' ' + r.Campaign).Contains(text, StringComparison.OrdinalIgnoreCase)
                 && (state.Length == 0 || r.State == state))
             .OrderByDescending(r => r.StartedUtc, StringComparer.Ordinal).ThenBy(r => r.Id, StringComparer.Ordinal)];
@@ -69,7 +69,7 @@ public static class RunPages
     /// <param name="revision">Which change of the runs this is.</param>
     /// <param name="nowUtc">Now.</param>
     /// <param name="mayCancel">True for those who may end it.</param>
-    public static string One(RunLine run, string? report, long revision, DateTime nowUtc, bool mayCancel)
+    public static string One(RunListItem run, string? report, long revision, DateTime nowUtc, bool mayCancel)
     {
         ArgumentNullException.ThrowIfNull(run);
         var html = PageFrame.BeginRun(run.Id, "", run.State == "running" ? revision : null);
@@ -97,10 +97,10 @@ public static class RunPages
         .Add($"<p><a href=\"/\">All campaigns</a></p></section></main>").End();
 
     /// <summary>Why a run has no report, or not a whole one.</summary>
-    internal static string Missing(RunLine run) => run switch
+    internal static string Missing(RunListItem run) => run switch
     {
         { State: "broken" } => run.Verdict,
-        { Doubtful: > 0 } => $"Do not act on it: {Verdicts.DescribeDispute(run.Doubtful)}. "
+        { Doubtful: > 0 } => $"Do not act on it: {VerdictText.DescribeDispute(run.Doubtful)}. "
             + $"Start a third silo, then: scenariogrid retry {run.Id}",
         { Cells: > RunFolder.KeptCellsMost } => "It is too large for a report; ask it with: "
             + $"scenariogrid query {run.Id} \"select ...\"",
@@ -112,24 +112,24 @@ public static class RunPages
     };
 
     /// <summary>A box to choose a run for the comparison; none where it has no results.</summary>
-    private static string Chosen(RunLine run) => !run.HasReport ? ""
+    private static string Chosen(RunListItem run) => !run.HasReport ? ""
         : $"<input type=\"checkbox\" form=\"compare\" name=\"run\" value=\"{Html.Encode(run.Id)}\" "
             + $"aria-label=\"Compare {Html.Encode(run.Id)}\" />";
 
-    private static Markup State(RunLine run) => new(
+    private static Markup State(RunListItem run) => new(
         $"<span class=\"badge {run.State switch { "running" => "choice", "completed" => "plain", _ => "fail" }}\">"
         + $"{Html.Encode(run.State)}</span>");
 
-    internal static Markup Progress(RunLine run) => new(run.Cells is null ? "" : FormattableString.Invariant(
+    internal static Markup Progress(RunListItem run) => new(run.Cells is null ? "" : FormattableString.Invariant(
         $"<progress value=\"{run.Done}\" max=\"{run.Cells}\" aria-label=\"Cells\"></progress>")
         + FormattableString.Invariant($"{run.Done:N0} of {run.Cells:N0}"));
 
-    private static string Begun(RunLine run, DateTime nowUtc) =>
+    private static string Begun(RunListItem run, DateTime nowUtc) =>
         Ago(run, nowUtc) is { Length: > 0 } ago ? $"cells, begun {ago}." : "";
 
-    private static string Ago(RunLine run, DateTime nowUtc) =>
-        RunLine.Age(run.StartedUtc, nowUtc) is { } seconds ? Time(seconds) + " ago" : "";
+    private static string Ago(RunListItem run, DateTime nowUtc) =>
+        RunListItem.Age(run.StartedUtc, nowUtc) is { } seconds ? Time(seconds) + " ago" : "";
 
     internal static string Time(double? seconds) =>
-        seconds is { } time ? Spoken.Text(Math.Round(time), Second.Info) : "";
+        seconds is { } time ? QuantityFormatter.Text(Math.Round(time), Second.Info) : "";
 }

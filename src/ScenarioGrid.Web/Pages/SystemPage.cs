@@ -26,7 +26,7 @@ public static class SystemPage
     ];
 
     /// <summary>The page; see <see cref="PathPage.Of"/>.</summary>
-    public static string Of(string run, RunDesigns designs, long cell, string path, PathFilm? film)
+    public static string Of(string run, RunDesigns designs, long cell, string path, PathSeries? film)
     {
         ArgumentNullException.ThrowIfNull(designs);
         var html = PageFrame.BeginPath(run, Address, cell, path, film is null ? [] : ["system.js"]);
@@ -54,7 +54,7 @@ public static class SystemPage
         return html.End();
     }
 
-    private static void Player(Html html, PathFilm film)
+    private static void Player(Html html, PathSeries film)
     {
         var last = Math.Max(0, film.Seconds.Count - 1);
         html.Add($"<div class=\"player\"><button type=\"button\" id=\"play\">Play</button>");
@@ -63,7 +63,7 @@ public static class SystemPage
         html.Add($"{(film.Clocks is [.., var end] ? end : "")}</output></div><p id=\"event\" class=\"note\"></p>");
     }
 
-    private static void Map(Html html, Campaign campaign, PathFilm film, SystemParts parts)
+    private static void Map(Html html, Campaign campaign, PathSeries film, SystemParts parts)
     {
         html.Add($"<div class=\"system\"><div id=\"edges\"></div>");
         foreach (var (name, here) in Placed(campaign))

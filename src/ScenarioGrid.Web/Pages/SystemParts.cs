@@ -17,12 +17,12 @@ internal sealed class SystemParts
     /// <summary>Things that are named of those that go between two parts.</summary>
     private const int WordsMost = 5;
 
-    private readonly PathFilm _film;
+    private readonly PathSeries _film;
     private readonly double[] _lost;
     private readonly IReadOnlyList<double> _shown;
     private readonly double _all;
 
-    private SystemParts(PathFilm film)
+    private SystemParts(PathSeries film)
     {
         _film = film;
         _lost = [.. film.System.Select((_, i) => film.Losses.Where(l => l.Instance == i).Sum(l => l.Last))];
@@ -32,7 +32,7 @@ internal sealed class SystemParts
             .Select(g => new Wire(g.Key.From, g.Key.To, string.Join("; ", g.Select(w => w.Text).Distinct())))];
     }
 
-    public static SystemParts Of(PathFilm film) => new(film);
+    public static SystemParts Of(PathSeries film) => new(film);
 
     /// <summary>Who names whom, and why.</summary>
     public IReadOnlyList<Wire> Wires { get; }
@@ -89,20 +89,20 @@ internal sealed class SystemParts
         _all > 0 && _shown[part] > 0 ? $"{Money(_shown[part])}, {Share(part)}" : "nothing";
 
     public string LossText(int part) => _lost[part] > 0
-        ? string.Join(", ", _film.Losses.Where(l => l.Instance == part).Select(l => $"{l.Port.Words} {Money(l.Last)}"))
+        ? string.Join(", ", _film.Losses.Where(l => l.Instance == part).Select(l => $"{l.Port.DisplayName} {Money(l.Last)}"))
         : "nothing";
 
     public string States(int part) => string.Join(", ", _film.States.Where(s => s.Instance == part)
-        .Select(s => $"{s.Words} {Spoken.Text(s.Spans.Sum(p => p.Until - p.From), Second.Info)}"));
+        .Select(s => $"{s.Words} {QuantityFormatter.Text(s.Spans.Sum(p => p.Until - p.From), Second.Info)}"));
 
     /// <summary>Whom it names: "ethereum and eth".</summary>
     public string Reads(int part) =>
-        Wording.List(Wires.Where(w => w.To == part).Select(w => _film.System[w.From].Name));
+        RecommendationText.List(Wires.Where(w => w.To == part).Select(w => _film.System[w.From].Name));
 
     /// <summary>What it is, what it reads, and what it lost, in sentences.</summary>
     public string About(int part) => string.Join(" ", new[]
     {
-        Documents.Summary(_film.System[part].Kind.Type),
+        XmlDocs.Summary(_film.System[part].Kind.Type),
         Reads(part) is { Length: > 0 } others ? $"Rests on {others}." : "",
         _shown[part] > 0 ? $"{Share(part)} of all money lost is lost here: {Money(_shown[part])}"
             + (_film.MeanLosses is null ? "." : " on the mean of all paths.") : "",
@@ -112,7 +112,7 @@ internal sealed class SystemParts
     private string Share(int part) =>
         _shown[part] < 0.01 * _all ? "under 1 %" : $"{Math.Round(100 * _shown[part] / _all)} %";
 
-    private static string Money(double usd) => Spoken.Text(usd, Usd.Info);
+    private static string Money(double usd) => QuantityFormatter.Text(usd, Usd.Info);
 
     /// <summary>A wire for each slot that names another instance: what it reads there, and what it moves.</summary>
     private IEnumerable<Wire> WiresOf(int part)
@@ -132,8 +132,8 @@ internal sealed class SystemParts
         string Words(LaneKind kind)
         {
             string[] all = [.. ports.Where(p => p.Kind == kind && p.Route!.Slots.Count == 1)
-                .Select(p => other.Kind.Port(p.Route!.Port)?.Words).OfType<string>().Distinct()];
-            return Wording.List(all.Length <= WordsMost + 1 ? all
+                .Select(p => other.Kind.FindPort(p.Route!.Port)?.DisplayName).OfType<string>().Distinct()];
+            return RecommendationText.List(all.Length <= WordsMost + 1 ? all
                 : all.Take(WordsMost).Append($"{all.Length - WordsMost} more"));
         }
 

@@ -19,13 +19,13 @@ public sealed class AuditLog(ILoggerFactory loggers)
     /// <param name="context">The request.</param>
     /// <param name="spec">The bytes of its text; their hash is logged.</param>
     /// <param name="answer">What the grid will answer.</param>
-    public Task Submitted(HttpContext context, byte[] spec, Task<SubmitAnswer> answer) => Made(context, answer, by =>
+    public Task SubmittedAsync(HttpContext context, byte[] spec, Task<SubmitResponse> answer) => MadeAsync(context, answer, by =>
         _log.LogInformation(
             "submit campaign={Campaign} spec={Hash} by={Name} token={Token} from={Address}",
             answer.Result.Campaign, Convert.ToHexStringLower(SHA256.HashData(spec)), by.Name, by.Token, by.Address));
 
     /// <summary>A campaign is cancelled, retried or removed.</summary>
-    public Task Changed(HttpContext context, string what, string campaign, Task change) => Made(context, change, by =>
+    public Task ChangedAsync(HttpContext context, string what, string campaign, Task change) => MadeAsync(context, change, by =>
         _log.LogInformation(
             "{What} campaign={Campaign} by={Name} token={Token} from={Address}",
             what, campaign, by.Name, by.Token, by.Address));
@@ -35,23 +35,23 @@ public sealed class AuditLog(ILoggerFactory loggers)
     /// <param name="model">The bytes of the model file; their hash is logged.</param>
     /// <param name="answer">The grid's pending answer.</param>
     public Task CheckSubmittedAsync(HttpContext context, byte[] model, Task<CheckJob> answer) =>
-        Made(context, answer, by => _log.LogInformation(
+        MadeAsync(context, answer, by => _log.LogInformation(
             "submit check={Check} spec={Hash} by={Name} token={Token} from={Address}",
             answer.Result.Id, Convert.ToHexStringLower(SHA256.HashData(model)), by.Name, by.Token, by.Address));
 
     /// <summary>Logs the cancellation of a model check once it is stored.</summary>
     public Task CheckCancelledAsync(HttpContext context, string check, Task change) =>
-        Made(context, change, by => _log.LogInformation(
+        MadeAsync(context, change, by => _log.LogInformation(
             "cancel check={Check} by={Name} token={Token} from={Address}", check, by.Name, by.Token, by.Address));
 
     /// <summary>Logs the first chunk of a table once it is stored.</summary>
-    public Task UploadStartedAsync(HttpContext context, TableChunk chunk, Task change) => Made(context, change, by =>
+    public Task UploadStartedAsync(HttpContext context, TableChunk chunk, Task change) => MadeAsync(context, change, by =>
         _log.LogInformation(
             "upload table={Hash} bytes={Length} by={Name} token={Token} from={Address}",
             chunk.Hash, chunk.Length, by.Name, by.Token, by.Address));
 
     /// <summary>A silo is asked to end.</summary>
-    public Task Drained(HttpContext context, string silo, Task change) => Made(context, change, by =>
+    public Task DrainedAsync(HttpContext context, string silo, Task change) => MadeAsync(context, change, by =>
         _log.LogInformation(
             "drain silo={Silo} by={Name} token={Token} from={Address}", silo, by.Name, by.Token, by.Address));
 
@@ -64,7 +64,7 @@ public sealed class AuditLog(ILoggerFactory loggers)
             context.Request.Method, context.Request.Path.Value, by.Name, by.Token, by.Address, why);
     }
 
-    private static Task Made(HttpContext context, Task change, Action<By> write)
+    private static Task MadeAsync(HttpContext context, Task change, Action<By> write)
     {
         var by = By.Of(context);
         return Write().WaitAsync(context.RequestAborted);

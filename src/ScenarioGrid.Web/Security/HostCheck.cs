@@ -18,13 +18,13 @@ public static class HostCheck
     {
         if (!IsOurs(context.Request.Host, http))
         {
-            return HttpProblem.Write(context, "HOST", "this silo does not answer to that host name (setting hosts)");
+            return HttpProblem.WriteAsync(context, "HOST", "this silo does not answer to that host name (setting hosts)");
         }
 
         var origins = context.Request.Headers.Origin;
         return origins.Count == 0 || (origins.Count == 1 && IsOwn(origins[0], context.Request.Host))
             ? next(context)
-            : HttpProblem.Write(context, "ORIGIN", "requests from pages of another origin are refused");
+            : HttpProblem.WriteAsync(context, "ORIGIN", "requests from pages of another origin are refused");
     });
 
     private static bool IsOurs(HostString host, HttpSettings http)

@@ -27,8 +27,8 @@ internal static class LoginRoutes
 
     public static void MapLogin(this IEndpointRouteBuilder routes)
     {
-        var app = routes.MapGroup("").AllowAnonymous().WithMetadata(new PageMark()).ExcludeFromDescription()
-            .AddEndpointFilter(PageRoutes.Say);
+        var app = routes.MapGroup("").AllowAnonymous().WithMetadata(new BrowserPageMetadata()).ExcludeFromDescription()
+            .AddEndpointFilter(PageRoutes.SayAsync);
         app.MapGet(Path, (HttpContext http) => http.Page(
             LoginPage.Of("", http.Request.Cookies.ContainsKey(Cookie))));
         app.MapPost(Path, async (

@@ -30,7 +30,7 @@ public static class RequestLimits
         options.OnRejected = async (rejected, _) =>
         {
             var wait = rejected.Lease.TryGetMetadata(MetadataName.RetryAfter, out var after) ? after : DefaultWait;
-            await HttpProblem.Write(
+            await HttpProblem.WriteAsync(
                 rejected.HttpContext, ErrorCodes.RateLimited, "this token asks more often than it may", wait);
         };
     }

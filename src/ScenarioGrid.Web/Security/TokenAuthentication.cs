@@ -65,7 +65,7 @@ public sealed class TokenAuthentication(
     /// bits is hopeless anyway, and behind a proxy everybody has the same address.</remarks>
     protected override async Task HandleChallengeAsync(AuthenticationProperties properties)
     {
-        if (Context.GetEndpoint()?.Metadata.GetMetadata<PageMark>() is not null)
+        if (Context.GetEndpoint()?.Metadata.GetMetadata<BrowserPageMetadata>() is not null)
         {
             if ((await HandleAuthenticateOnceAsync()).Failure is not null
                 && failures.Count(Context.Connection.RemoteIpAddress) is null)
@@ -79,20 +79,20 @@ public sealed class TokenAuthentication(
 
         if (failures.Count(Context.Connection.RemoteIpAddress) is { } wait)
         {
-            await HttpProblem.Write(Context, ErrorCodes.RateLimited, "too many refused tokens", wait);
+            await HttpProblem.WriteAsync(Context, ErrorCodes.RateLimited, "too many refused tokens", wait);
             return;
         }
 
         var reason = Request.Headers.Authorization.Count == 0 ? "no token" : "no such token, or its time is over";
         audit.Denied(Context, reason);
         Response.Headers.WWWAuthenticate = "Bearer";
-        await HttpProblem.Write(Context, ErrorCodes.Unauthenticated, $"{reason}; send Authorization: Bearer sg_...");
+        await HttpProblem.WriteAsync(Context, ErrorCodes.Unauthenticated, $"{reason}; send Authorization: Bearer sg_...");
     }
 
     protected override async Task HandleForbiddenAsync(AuthenticationProperties properties)
     {
         audit.Denied(Context, "its role may not");
-        await HttpProblem.Write(Context, "FORBIDDEN", $"{Context.Caller().Role} may not {Request.Method} this");
+        await HttpProblem.WriteAsync(Context, "FORBIDDEN", $"{Context.Caller().Role} may not {Request.Method} this");
     }
 
     private AuthenticateResult Ticket(Caller caller, string tokenId) => AuthenticateResult.Success(

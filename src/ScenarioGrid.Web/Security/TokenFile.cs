@@ -59,9 +59,9 @@ public sealed class TokenFile
     /// <exception cref="ArgumentException">The name has other characters or lengths.</exception>
     public static (string Token, string Line) NewLine(string name, Role role, DateTimeOffset expiry)
     {
-        if (!PlainName.Is(name))
+        if (!SafeName.IsValid(name))
         {
-            throw new ArgumentException($"'{name}' is no name: {PlainName.Rule}", nameof(name));
+            throw new ArgumentException($"'{name}' is no name: {SafeName.Rule}", nameof(name));
         }
 
         var token = Prefix + Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(TokenBytes));
@@ -181,7 +181,7 @@ public sealed class TokenFile
     }
 
     private static TokenEntry? Entry(string[] words) =>
-        words.Length == 4 && PlainName.Is(words[0])
+        words.Length == 4 && SafeName.IsValid(words[0])
         && Enum.GetValues<Role>().Where(r => RoleName(r) == words[1]).Cast<Role?>().FirstOrDefault() is { } role
         && words[2].Length == 2 * SHA256.HashSizeInBytes && words[2].All(char.IsAsciiHexDigit)
         && DateTimeOffset.TryParseExact(

@@ -26,9 +26,9 @@ public sealed class BrokenOffRunTests(SmallRun unbroken) : IDisposable
         Assert.Equal(137, (await RunUntilSignalAsync("KILL")).Exit);
 
         Assert.Equal("running", State);
-        var listed = (await ConsoleRun.Of("list", "--runs", _folder.Path)).Expect(Exit.Ok);
+        var listed = (await ConsoleRun.Of("list", "--runs", _folder.Path)).Expect(ExitCode.Ok);
         Assert.Contains("killed", listed.Out, StringComparison.Ordinal);
-        var resumed = (await ConsoleRun.Of("resume", Id, "--runs", _folder.Path)).Expect(Exit.Ok);
+        var resumed = (await ConsoleRun.Of("resume", Id, "--runs", _folder.Path)).Expect(ExitCode.Ok);
         Assert.Matches(@"done: 12 cells x 64 paths x 240 ticks, \d+ workers, \d+ cells known", resumed.ErrorLines[0]);
         Assert.Equal(ResumeCommandTests.Files(unbroken.Run), ResumeCommandTests.Files(_folder[Id]));
     }
@@ -36,12 +36,12 @@ public sealed class BrokenOffRunTests(SmallRun unbroken) : IDisposable
     [Fact]
     public async Task Ctrl_C_keeps_the_results_and_prints_how_to_resume()
     {
-        var ended = (await RunUntilSignalAsync("INT")).Expect(Exit.Interrupted);
+        var ended = (await RunUntilSignalAsync("INT")).Expect(ExitCode.Interrupted);
 
         Assert.Matches(
             @"^interrupted with [1-9]\d* of 12 cells; go on with: scenariogrid resume done$", ended.ErrorLines[^1]);
         Assert.Equal("interrupted", State);
-        var shown = (await ConsoleRun.Of("show", Id, "--runs", _folder.Path)).Expect(Exit.Ok);
+        var shown = (await ConsoleRun.Of("show", Id, "--runs", _folder.Path)).Expect(ExitCode.Ok);
 
         // The signal arrives before or after the last cell. Both notes end with the command that resumes.
         Assert.Contains("with: scenariogrid resume done", shown.Error, StringComparison.Ordinal);
@@ -49,7 +49,7 @@ public sealed class BrokenOffRunTests(SmallRun unbroken) : IDisposable
 
     private async Task<Ended> RunUntilSignalAsync(string signal)
     {
-        using (var model = await RunFolder.Open(unbroken.Run, BuiltInComponents.Catalog))
+        using (var model = await RunFolder.OpenAsync(unbroken.Run, BuiltInComponents.Catalog))
         {
             RunFolder.Create(_folder.Path, Id, model.Campaign, model.Manifest.BlockPaths, DateTime.UtcNow).Dispose();
         }

@@ -7,10 +7,10 @@ namespace ScenarioGrid.Cli.Tests.Commands;
 public class CheckCommandTests
 {
     [Theory]
-    [InlineData("x <= 1", "", Exit.Usage, "has no 'replay' section")]
-    [InlineData("x = 0", "", Exit.Usage, "has no 'replay' section")]
-    [InlineData("x = 0", "replay: {actions: {}, campaign: {}}", Exit.Usage, "step")]
-    [InlineData("x = 0", "replay: {step: 1h, actions: {}, campaign: {}}", Exit.Threshold, "was not written")]
+    [InlineData("x <= 1", "", ExitCode.Usage, "has no 'replay' section")]
+    [InlineData("x = 0", "", ExitCode.Usage, "has no 'replay' section")]
+    [InlineData("x = 0", "replay: {actions: {}, campaign: {}}", ExitCode.Usage, "step")]
+    [InlineData("x = 0", "replay: {step: 1h, actions: {}, campaign: {}}", ExitCode.Threshold, "was not written")]
     public async Task An_impossible_replay_is_rejected_before_the_search_or_leaves_the_verdict_visible(
         string invariant, string replay, int exit, string message)
     {
@@ -30,13 +30,13 @@ public class CheckCommandTests
         var ended = (await ConsoleRun.Of("check", folder["model.yaml"], "--replay", folder["out.yaml"])).Expect(exit);
 
         Assert.Contains(message, ended.Error, StringComparison.Ordinal);
-        Assert.Equal(exit == Exit.Usage ? null : "Verdict: fail", ended.OutLines.LastOrDefault());
+        Assert.Equal(exit == ExitCode.Usage ? null : "Verdict: fail", ended.OutLines.LastOrDefault());
         Assert.False(File.Exists(folder["out.yaml"]));
     }
 
     [Theory]
-    [InlineData("lending", "G=1", Exit.Threshold)]
-    [InlineData("bridge", "C=2", Exit.Ok)]
+    [InlineData("lending", "G=1", ExitCode.Threshold)]
+    [InlineData("bridge", "C=2", ExitCode.Ok)]
     public async Task A_cluster_is_asked_until_it_has_looked_and_the_answer_is_the_same(
         string model, string constant, int exit)
     {
@@ -50,12 +50,12 @@ public class CheckCommandTests
     }
 
     [Theory]
-    [InlineData("overflow", "", Exit.Threshold, "fail", "capped: BROKEN in 11")]
-    [InlineData("rounding-18-decimals", "", Exit.Threshold, "fail", "worth: BROKEN in 2")]
-    [InlineData("rounding-18-decimals", "UP=1", Exit.Ok, "pass", "worth: holds in 0")]
-    [InlineData("index-write", "", Exit.Threshold, "fail", "untouched: not proven in 0, index: BROKEN in 3")]
+    [InlineData("overflow", "", ExitCode.Threshold, "fail", "capped: BROKEN in 11")]
+    [InlineData("rounding-18-decimals", "", ExitCode.Threshold, "fail", "worth: BROKEN in 2")]
+    [InlineData("rounding-18-decimals", "UP=1", ExitCode.Ok, "pass", "worth: holds in 0")]
+    [InlineData("index-write", "", ExitCode.Threshold, "fail", "untouched: not proven in 0, index: BROKEN in 3")]
     [InlineData(
-        "vacuous", "", Exit.Undecided, "not-tested",
+        "vacuous", "", ExitCode.Undecided, "not-tested",
         "served: not tested in 0, ask: not tested in 0, pay: not tested in 0")]
     public async Task A_case_has_the_same_result_locally_and_over_HTTP_in_both_formats(
         string name, string constant, int exit, string verdict, string rules)
@@ -84,13 +84,13 @@ public class CheckCommandTests
     [InlineData("index-read", "debt[3] does not exist")]
     public async Task An_invalid_case_is_rejected_with_one_message(string name, string reason)
     {
-        var ended = (await ConsoleRun.Of("check", CasePath(name))).Expect(Exit.Usage);
+        var ended = (await ConsoleRun.Of("check", CasePath(name))).Expect(ExitCode.Usage);
 
         Assert.Contains(reason, Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task An_endless_device_is_rejected() => (await ConsoleRun.Of("check", "/dev/zero")).Expect(Exit.Usage);
+    public async Task An_endless_device_is_rejected() => (await ConsoleRun.Of("check", "/dev/zero")).Expect(ExitCode.Usage);
 
     [Fact]
     public async Task A_sweep_shows_the_findings_of_each_combination_and_exits_with_the_worst_verdict()
@@ -104,7 +104,7 @@ public class CheckCommandTests
             invariants: {small: x <= 1}
             """);
 
-        var rows = (await ConsoleRun.Of("check", folder["sweep.yaml"])).Expect(Exit.Threshold).OutLines[^4..^1];
+        var rows = (await ConsoleRun.Of("check", folder["sweep.yaml"])).Expect(ExitCode.Threshold).OutLines[^4..^1];
 
         Assert.Contains("error range", rows[0], StringComparison.Ordinal);
         Assert.Contains("holds", rows[1], StringComparison.Ordinal);

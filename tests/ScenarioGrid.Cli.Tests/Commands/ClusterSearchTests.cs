@@ -54,7 +54,7 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
     {
         _afterRound = (campaign, _) => campaign.Status = campaign.Status with { Engine = OtherEngine };
 
-        (await BalanceAsync()).Expect(Exit.Ok);
+        (await BalanceAsync()).Expect(ExitCode.Ok);
 
         var manifest = RunManifest.Read(Path.Combine(_runs["found"], "manifest.json"));
         Assert.Equal((OtherEngine, $"cluster {_cluster.Address}"), (manifest.Engine, manifest.Machine));
@@ -66,19 +66,19 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task A_disputed_round_stops_the_search_and_is_kept_until_the_dispute_is_resolved()
     {
-        _afterRound = (campaign, _) => campaign.Status.Counts[Counter.Doubtful] = 2;
+        _afterRound = (campaign, _) => campaign.Status.Counts[CounterNames.Disputed] = 2;
 
-        var disputed = (await BalanceAsync()).Expect(Exit.Failed);
+        var disputed = (await BalanceAsync()).Expect(ExitCode.Failed);
 
         Assert.StartsWith("DISPUTED", disputed.ErrorLines[^1], StringComparison.Ordinal);
         Assert.Empty(disputed.Out);
         Assert.False(Directory.Exists(_runs["found"]));
         var (id, evidence) = Assert.Single(Front.Campaigns);
         Assert.Equal(2, RunManifest.Read(Path.Combine(RoundsPath, id, "manifest.json")).Doubtful);
-        (await BalanceAsync()).Expect(Exit.Failed);
+        (await BalanceAsync()).Expect(ExitCode.Failed);
 
-        evidence.Status.Counts[Counter.Doubtful] = 0;
-        (await BalanceAsync()).Expect(Exit.Ok);
+        evidence.Status.Counts[CounterNames.Disputed] = 0;
+        (await BalanceAsync()).Expect(ExitCode.Ok);
         Assert.Empty(Front.Campaigns);
     }
 
@@ -87,7 +87,7 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
     {
         _afterRound = (campaign, _) => campaign.Complete(Corrupt(Compute(campaign.Submission)));
 
-        var ended = (await BalanceAsync()).Expect(Exit.Failed);
+        var ended = (await BalanceAsync()).Expect(ExitCode.Failed);
 
         Assert.StartsWith(CampaignClient.ResultsDiffer, ended.ErrorLines[^1], StringComparison.Ordinal);
         Assert.False(Directory.Exists(_runs["found"]));
@@ -96,7 +96,7 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task A_search_is_repeated_when_the_final_audit_corrects_an_earlier_round()
     {
-        var expected = (await BreakAsync()).Expect(Exit.Ok);
+        var expected = (await BreakAsync()).Expect(ExitCode.Ok);
         _rounds = 0;
         _afterRound = (campaign, round) =>
         {
@@ -106,7 +106,7 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
             }
         };
 
-        var corrected = (await BreakAsync()).Expect(Exit.Ok);
+        var corrected = (await BreakAsync()).Expect(ExitCode.Ok);
 
         Assert.Equal(expected.Out, corrected.Out);
         Assert.Empty(Front.Campaigns);
@@ -118,12 +118,12 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
         _afterRound = (campaign, round) =>
             campaign.Status = campaign.Status with { Engine = round == 1 ? ClusterVersion.Compute(BuiltInComponents.Catalog) : OtherEngine };
 
-        var stopped = (await BreakAsync()).Expect(Exit.Failed);
+        var stopped = (await BreakAsync()).Expect(ExitCode.Failed);
 
         Assert.StartsWith("ENGINE_CHANGED", stopped.ErrorLines[^1], StringComparison.Ordinal);
         Assert.Empty(Front.Campaigns);
         Assert.Empty(Directory.GetDirectories(_runs.Path));
-        using var json = JsonDocument.Parse((await BreakAsync()).Expect(Exit.Ok).Out);
+        using var json = JsonDocument.Parse((await BreakAsync()).Expect(ExitCode.Ok).Out);
         Assert.Equal(OtherEngine, json.RootElement.GetProperty("engine").GetString());
     }
 
@@ -133,19 +133,19 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
     public async Task An_aborted_search_removes_its_rounds_and_reuses_them_unless_a_silo_turns_out_faulty(
         int conflicts, int repeatedRounds)
     {
-        var expected = (await BreakAsync()).Expect(Exit.Ok);
+        var expected = (await BreakAsync()).Expect(ExitCode.Ok);
         var allRounds = _rounds;
         _rounds = 0;
-        Front.Before = call => call == nameof(Front.Submit) && _rounds == 1
+        Front.Before = call => call == nameof(Front.SubmitAsync) && _rounds == 1
             ? throw new GridException("BUSY", "the quota is used up")
             : Task.CompletedTask;
 
-        (await BreakAsync()).Expect(Exit.Busy);
+        (await BreakAsync()).Expect(ExitCode.Busy);
         Assert.Empty(Front.Campaigns);
 
         Front.Before = _ => Task.CompletedTask;
-        _afterRound = (campaign, _) => campaign.Status.Counts[Counter.Conflicts] = conflicts;
-        Assert.Equal(expected.Out, (await BreakAsync()).Expect(Exit.Ok).Out);
+        _afterRound = (campaign, _) => campaign.Status.Counts[CounterNames.Conflicts] = conflicts;
+        Assert.Equal(expected.Out, (await BreakAsync()).Expect(ExitCode.Ok).Out);
         Assert.Equal(allRounds + repeatedRounds, _rounds);
     }
 
@@ -154,15 +154,15 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
     {
         using var stop = new CancellationTokenSource();
         Front.Accepts = FakeCampaign.Running;
-        Front.Before = call => call == nameof(Front.Results) ? stop.CancelAsync() : Task.CompletedTask;
+        Front.Before = call => call == nameof(Front.GetResultsAsync) ? stop.CancelAsync() : Task.CompletedTask;
         string[] arguments = [SmallRun.File, "--cluster", _cluster.Address, "--runs", _runs.Path];
         var configuration = new System.CommandLine.InvocationConfiguration { ProcessTerminationTimeout = null };
 
         var ended = await ConsoleRun.Of(
             () => BalanceCommand.Create().Parse(arguments).InvokeAsync(configuration, stop.Token));
 
-        ended.Expect(Exit.Interrupted);
-        Assert.Contains(nameof(Front.Cancel), Front.Calls);
+        ended.Expect(ExitCode.Interrupted);
+        Assert.Contains(nameof(Front.CancelAsync), Front.Calls);
         Assert.Empty(Front.Campaigns);
     }
 
@@ -185,15 +185,15 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
         Front.Retried = campaign =>
             Replace(campaign, campaign == failing ? Fail(campaign) : Compute(campaign.Submission));
 
-        var ended = (await BreakAsync()).Expect(Exit.Failed);
+        var ended = (await BreakAsync()).Expect(ExitCode.Failed);
 
         Assert.Contains("NOT_FINITE", ended.Out + ended.Error, StringComparison.Ordinal);
     }
 
     [Theory]
-    [InlineData(0.001, 0.002, "pass", Exit.Ok)]
-    [InlineData(0.001, 0.02, "undecided", Exit.Undecided)]
-    [InlineData(0.02, 0.03, "fail", Exit.Threshold)]
+    [InlineData(0.001, 0.002, "pass", ExitCode.Ok)]
+    [InlineData(0.001, 0.02, "undecided", ExitCode.Undecided)]
+    [InlineData(0.02, 0.03, "fail", ExitCode.Threshold)]
     public async Task Break_has_the_verdict_of_its_base_case(double low, double high, string status, int exit)
     {
         void SetEstimates(FakeCampaign campaign) => Replace(
@@ -209,10 +209,10 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
     private static IReadOnlyList<CellResult> Compute(CampaignSubmission submission)
     {
         var text = Encoding.UTF8.GetBytes(submission.Text);
-        var campaign = CampaignFile.Read("round", text, BuiltInComponents.Catalog, new Problems())!;
+        var campaign = CampaignFile.Read("round", text, BuiltInComponents.Catalog, new DiagnosticBag())!;
         var plan = new ScenarioPlan(campaign, submission.BlockPaths);
         var cells = Enumerable.Range(0, (int)plan.Cells.Count).Select(cell => (long)cell);
-        var runner = new CellRunner(plan, ScenarioFactory.Instances(plan), cells);
+        var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), cells);
         while (!runner.IsDone)
         {
             runner.Advance(long.MaxValue / 2);

@@ -8,7 +8,7 @@ public class CompareCommandTests(SmallRun run)
     [Fact]
     public async Task It_shows_only_what_is_set_differently_and_what_that_changes()
     {
-        var lines = (await Of("done:0", "done:3", "-o", "csv")).Expect(Exit.Ok).OutLines;
+        var lines = (await Of("done:0", "done:3", "-o", "csv")).Expect(ExitCode.Ok).OutLines;
         Assert.Equal("setting,pool.fee,5 bps,60 bps,,,,", lines[1]);
         Assert.StartsWith("measure,twap.lag.p95,", lines[2], StringComparison.Ordinal);
         Assert.EndsWith(",too few paths", lines[2], StringComparison.Ordinal);
@@ -17,12 +17,12 @@ public class CompareCommandTests(SmallRun run)
     }
 
     [Theory]
-    [InlineData("done:0", "done:8", "twap.lag.mean > +5 %", Exit.Threshold)]
-    [InlineData("done:8", "done:0", "twap.lag.mean > +5 %", Exit.Ok)]
-    [InlineData("done:8", "done:0", "twap.lag.mean < -1 %", Exit.Threshold)]
-    [InlineData("done:0", "done:8", "twap.lag.p95 > +5 %", Exit.Undecided)]
-    [InlineData("done", "done", "twap.lag.p95 > +0 %", Exit.Ok)]
-    [InlineData("done:0", "done:8", "pool.volume.mean > +0 USD", Exit.Ok)]
+    [InlineData("done:0", "done:8", "twap.lag.mean > +5 %", ExitCode.Threshold)]
+    [InlineData("done:8", "done:0", "twap.lag.mean > +5 %", ExitCode.Ok)]
+    [InlineData("done:8", "done:0", "twap.lag.mean < -1 %", ExitCode.Threshold)]
+    [InlineData("done:0", "done:8", "twap.lag.p95 > +5 %", ExitCode.Undecided)]
+    [InlineData("done", "done", "twap.lag.p95 > +0 %", ExitCode.Ok)]
+    [InlineData("done:0", "done:8", "pool.volume.mean > +0 USD", ExitCode.Ok)]
     public async Task A_change_that_is_too_much_ends_with_99(string from, string to, string limit, int exit) =>
         Assert.Contains(limit, (await Of(from, to, "--fail-if", limit)).Expect(exit).Out, StringComparison.Ordinal);
 
@@ -31,8 +31,8 @@ public class CompareCommandTests(SmallRun run)
     {
         using var folder = new TempFolder();
         (await ConsoleRun.Of("run", SmallRun.File, "--runs", folder.Path, "--id", "again", "--workers", "1"))
-            .Expect(Exit.Ok);
-        var ended = (await Of("done:3", Path.Combine(folder.Path, "again") + ":3")).Expect(Exit.Ok);
+            .Expect(ExitCode.Ok);
+        var ended = (await Of("done:3", Path.Combine(folder.Path, "again") + ":3")).Expect(ExitCode.Ok);
         Assert.StartsWith("Both have the same settings.", ended.Out, StringComparison.Ordinal);
         Assert.Equal(2, ended.OutLines.Count(l => l.EndsWith("same", StringComparison.Ordinal)));
     }
@@ -42,7 +42,7 @@ public class CompareCommandTests(SmallRun run)
     [InlineData("done:best", "done", "write its number, current or recommended")]
     [InlineData("done:current", "done", "add current: to its campaign")]
     public async Task A_cell_that_is_none_is_told(string from, string to, string text) =>
-        Assert.Contains(text, Assert.Single((await Of(from, to)).Expect(Exit.Usage).ErrorLines),
+        Assert.Contains(text, Assert.Single((await Of(from, to)).Expect(ExitCode.Usage).ErrorLines),
             StringComparison.Ordinal);
 
     [Theory]
@@ -50,7 +50,7 @@ public class CompareCommandTests(SmallRun run)
     [InlineData("twap.lga.p95 > +5 %", "(did you mean 'twap.lag.p95'?)")]
     [InlineData("twap.lag.p95 > +5 USD", "the change needs")]
     public async Task A_limit_that_cannot_be_read_says_how_to_write_it(string limit, string text) =>
-        Assert.Contains(text, (await Of("done", "done", "--fail-if", limit)).Expect(Exit.Usage).Error,
+        Assert.Contains(text, (await Of("done", "done", "--fail-if", limit)).Expect(ExitCode.Usage).Error,
             StringComparison.Ordinal);
 
     [Fact]
@@ -63,12 +63,12 @@ public class CompareCommandTests(SmallRun run)
             paths: 8
             scenario: {horizon: 1h, tick: 10m, instances: {btc: {kind: gbm-market}}}
             """);
-        (await ConsoleRun.Of("run", folder["other.yaml"], "--runs", folder.Path, "--id", "other")).Expect(Exit.Ok);
+        (await ConsoleRun.Of("run", folder["other.yaml"], "--runs", folder.Path, "--id", "other")).Expect(ExitCode.Ok);
         var other = folder["other"] + ":0";
 
         foreach (var (from, to) in new[] { ("done:0", other), (other, "done:0") })
         {
-            var ended = (await Of(from, to, "--fail-if", "btc.price.mean > +5 %")).Expect(Exit.Usage);
+            var ended = (await Of(from, to, "--fail-if", "btc.price.mean > +5 %")).Expect(ExitCode.Usage);
             Assert.Contains("UNKNOWN_MEASURE", Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
         }
     }

@@ -32,7 +32,7 @@ public class LargeCampaignTests
         using var folder = new TempFolder();
         await File.WriteAllTextAsync(folder["big.yaml"], text);
         var campaign = CampaignFile.Read(
-            "big", Encoding.UTF8.GetBytes(text), BuiltInComponents.Catalog, new Problems())!;
+            "big", Encoding.UTF8.GetBytes(text), BuiltInComponents.Catalog, new DiagnosticBag())!;
         var grid = new CellGrid(campaign.Sweep, campaign.Seed);
         var estimates = campaign.Measures.Count * campaign.Statistics.Count;
         await using var cluster = await FakeCluster.Start();
@@ -45,8 +45,8 @@ public class LargeCampaignTests
         cluster.Front.Accepts = s =>
         {
             var made = FakeCampaign.Running(s);
-            made.Entries = shard => [PackedResults.Pack([.. Enumerable.Range(0, Shard.CellsOf(shard, grid.Count))
-                .Select(i => ResultOf(Shard.First(shard) + i, estimates).ToBytes())])];
+            made.Entries = shard => [PackedResults.Pack([.. Enumerable.Range(0, Shard.CountCells(shard, grid.Count))
+                .Select(i => ResultOf(Shard.FirstCell(shard) + i, estimates).ToBytes())])];
             made.Status = made.Status with
             {
                 State = CampaignState.Completed, Done = grid.Count, EndedMs = 61_000, ResultHash = hash.ToString(),
@@ -56,7 +56,7 @@ public class LargeCampaignTests
         using var child = Child.Start("submit", folder["big.yaml"], "--cluster", cluster.Address, "--runs",
             folder["runs"], "--id", "big");
         var peak = Peak(child);
-        var ended = (await child.End(TimeSpan.FromMinutes(30))).Expect(Exit.Ok);
+        var ended = (await child.End(TimeSpan.FromMinutes(30))).Expect(ExitCode.Ok);
 
         Assert.Contains($"big  {grid.Count}/{grid.Count} cells", ended.Out, StringComparison.Ordinal);
         Assert.Contains("best maximise eth.price.mean: ", ended.Out, StringComparison.Ordinal);
@@ -67,7 +67,7 @@ public class LargeCampaignTests
         var query = await ConsoleRun.Of(
             "query", "big", "--runs", folder["runs"], "select count(*) as n, max(eth_price_mean) as m from cells", "-o",
             "csv");
-        Assert.Equal(FormattableString.Invariant($"{grid.Count},{grid.Count - 1}"), query.Expect(Exit.Ok).OutLines[1]);
+        Assert.Equal(FormattableString.Invariant($"{grid.Count},{grid.Count - 1}"), query.Expect(ExitCode.Ok).OutLines[1]);
         Assert.InRange(await peak, 1, MemoryMegabytesMost);
     }
 

@@ -48,7 +48,7 @@ public class OutcomePrinterTests(SmallRun run)
 
     private async Task<RunOutcome> Outcome()
     {
-        using var folder = await RunFolder.Open(run.Run, BuiltInComponents.Catalog);
+        using var folder = await RunFolder.OpenAsync(run.Run, BuiltInComponents.Catalog);
         return Pipeline.Outcome(folder, withSeries: false);
     }
 

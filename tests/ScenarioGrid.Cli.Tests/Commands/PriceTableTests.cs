@@ -28,30 +28,30 @@ public sealed class PriceTableTests : IDisposable
     public async Task A_year_of_minute_bars_gives_the_same_results_locally_and_on_a_cluster()
     {
         WriteCampaign(MinutesPerYear);
-        await using var grid = await EmbeddedGrid.Start(BuiltInComponents.Catalog, workers: 1);
-        await using var cluster = await FakeCluster.StartForAsync(grid.Front);
+        await using var grid = await EmbeddedGrid.StartAsync(BuiltInComponents.Catalog, workers: 1);
+        await using var cluster = await FakeCluster.StartForAsync(grid.Service);
         string[] remote = ["--cluster", cluster.Address, "--runs", _folder["remote"]];
 
-        (await ConsoleRun.Of("run", Campaign, "--id", "year", "--runs", _folder["local"])).Expect(Exit.Ok);
+        (await ConsoleRun.Of("run", Campaign, "--id", "year", "--runs", _folder["local"])).Expect(ExitCode.Ok);
         File.Delete(_folder["eth.csv"]);
         File.Delete(_folder["btc.csv"]);
         (await ConsoleRun.Of(["submit", _folder["local/year/campaign.yaml"], "--id", "year", .. remote]))
-            .Expect(Exit.Ok);
+            .Expect(ExitCode.Ok);
 
         var local = RunManifest.Read(_folder["local/year/manifest.json"]);
         Assert.NotNull(local.ResultHash);
         Assert.Equal(local.ResultHash, RunManifest.Read(_folder["remote/year/manifest.json"]).ResultHash);
-        (await ConsoleRun.Of("verify", "year", "--runs", _folder["remote"])).Expect(Exit.Ok);
-        await AssertPagesAsync(new ClusterRuns(grid.Front, BuiltInComponents.Catalog, cluster.Address, TimeProvider.System), "year");
+        (await ConsoleRun.Of("verify", "year", "--runs", _folder["remote"])).Expect(ExitCode.Ok);
+        await AssertPagesAsync(new ClusterRuns(grid.Service, BuiltInComponents.Catalog, cluster.Address, TimeProvider.System), "year");
 
         var table = new FileInfo(Directory.GetFiles(_folder["remote/year/tables"])[0]);
         Assert.True(table.Length > 4 * TableChunk.MaxBytes);
-        foreach (var campaign in await grid.Front.List(Caller.Local))
+        foreach (var campaign in await grid.Service.ListAsync(Caller.Local))
         {
-            await new CampaignClient(grid.Front, Caller.Local).DiscardAsync(campaign.Campaign, "test");
+            await new CampaignClient(grid.Service, Caller.Local).DiscardAsync(campaign.Campaign, "test");
         }
 
-        await AssertNotStoredAsync(grid.Front, table.Name);
+        await AssertNotStoredAsync(grid.Service, table.Name);
     }
 
     [Fact]
@@ -59,20 +59,20 @@ public sealed class PriceTableTests : IDisposable
     {
         WriteCampaign(500);
         string[] run = ["small", "--runs", _folder["runs"]];
-        (await ConsoleRun.Of(["run", Campaign, "--id", .. run])).Expect(Exit.Ok);
+        (await ConsoleRun.Of(["run", Campaign, "--id", .. run])).Expect(ExitCode.Ok);
         File.Delete(_folder["eth.csv"]);
         File.Delete(_folder["btc.csv"]);
 
-        (await ConsoleRun.Of(["verify", .. run])).Expect(Exit.Ok);
-        (await ConsoleRun.Of(["trace", .. run, "--cell", "0"])).Expect(Exit.Ok);
-        (await ConsoleRun.Of(["report", .. run])).Expect(Exit.Ok);
-        (await ConsoleRun.Of(["resume", .. run, "--paths", "32"])).Expect(Exit.Ok);
+        (await ConsoleRun.Of(["verify", .. run])).Expect(ExitCode.Ok);
+        (await ConsoleRun.Of(["trace", .. run, "--cell", "0"])).Expect(ExitCode.Ok);
+        (await ConsoleRun.Of(["report", .. run])).Expect(ExitCode.Ok);
+        (await ConsoleRun.Of(["resume", .. run, "--paths", "32"])).Expect(ExitCode.Ok);
         await AssertPagesAsync(UiCommand.OpenFolder(_folder["runs"]), "small");
 
         var table = Directory.GetFiles(_folder["runs/small/tables"])[0];
         await File.AppendAllTextAsync(table, "x");
         var damaged = await ConsoleRun.Of(["verify", .. run]);
-        Assert.NotEqual(Exit.Ok, damaged.Exit);
+        Assert.NotEqual(ExitCode.Ok, damaged.Exit);
         Assert.Contains($"{table} is damaged", damaged.Error, StringComparison.Ordinal);
     }
 
@@ -80,16 +80,16 @@ public sealed class PriceTableTests : IDisposable
     public async Task A_search_on_a_cluster_uploads_its_tables_and_leaves_none_behind()
     {
         WriteCampaign(500);
-        await using var grid = await EmbeddedGrid.Start(BuiltInComponents.Catalog, workers: 1);
-        await using var cluster = await FakeCluster.StartForAsync(grid.Front);
+        await using var grid = await EmbeddedGrid.StartAsync(BuiltInComponents.Catalog, workers: 1);
+        await using var cluster = await FakeCluster.StartForAsync(grid.Service);
         string[] run = ["found", "--runs", _folder["runs"]];
 
-        (await ConsoleRun.Of(["balance", Campaign, "--cluster", cluster.Address, "--id", .. run])).Expect(Exit.Ok);
+        (await ConsoleRun.Of(["balance", Campaign, "--cluster", cluster.Address, "--id", .. run])).Expect(ExitCode.Ok);
 
-        (await ConsoleRun.Of(["verify", .. run])).Expect(Exit.Ok);
+        (await ConsoleRun.Of(["verify", .. run])).Expect(ExitCode.Ok);
         Assert.Contains("read from eth.csv", await File.ReadAllTextAsync(_folder["runs/found/campaign.yaml"]),
             StringComparison.Ordinal);
-        await AssertNotStoredAsync(grid.Front, Path.GetFileName(Directory.GetFiles(_folder["runs/found/tables"])[0]));
+        await AssertNotStoredAsync(grid.Service, Path.GetFileName(Directory.GetFiles(_folder["runs/found/tables"])[0]));
     }
 
     [Fact]
@@ -97,19 +97,19 @@ public sealed class PriceTableTests : IDisposable
     {
         WriteCampaign(500);
         string[] run = ["small", "--runs", _folder["runs"]];
-        (await ConsoleRun.Of(["run", Campaign, "--id", .. run])).Expect(Exit.Ok);
+        (await ConsoleRun.Of(["run", Campaign, "--id", .. run])).Expect(ExitCode.Ok);
         File.Delete(_folder["runs/small/report.html"]);
         File.CreateSymbolicLink(_folder["runs/small/report.html"], _folder["eth.csv"]);
 
         var ended = await ConsoleRun.Of(["show", .. run]);
 
-        Assert.NotEqual(Exit.Ok, ended.Exit);
+        Assert.NotEqual(ExitCode.Ok, ended.Exit);
         Assert.Contains("report.html is a symbolic link", ended.Error, StringComparison.Ordinal);
     }
 
-    private static async Task AssertNotStoredAsync(ICampaignFront front, string hash) => Assert.Equal(
+    private static async Task AssertNotStoredAsync(ICampaignService front, string hash) => Assert.Equal(
         ErrorCodes.TableMissing,
-        (await Assert.ThrowsAsync<GridException>(() => front.ReadTable(hash, 0, null, Caller.Local))).Code);
+        (await Assert.ThrowsAsync<GridException>(() => front.ReadTableAsync(hash, 0, null, Caller.Local))).Code);
 
     /// <summary>Opens the pages that run paths again, and checks and starts the campaign as the editor does.</summary>
     private static async Task AssertPagesAsync(IRunSource source, string id)
@@ -118,11 +118,11 @@ public sealed class PriceTableTests : IDisposable
         await site.Client.GetStringAsync($"/runs/{id}/report");
         await site.Client.GetStringAsync($"/runs/{id}{PathPage.Address}");
 
-        using var folder = await source.Open(id, Caller.Local, default);
+        using var folder = await source.OpenAsync(id, Caller.Local, default);
         Assert.Contains(Table.ReferencePrefix, folder.Campaign.Text, StringComparison.Ordinal);
         using var check = await site.Client.PostAsync("/try/check", new StringContent(folder.Campaign.Text));
         Assert.Contains("\"problems\":[]", await check.Content.ReadAsStringAsync(), StringComparison.Ordinal);
-        Assert.True((await source.Start(folder.Campaign.Text, Caller.Local)).IsNew);
+        Assert.True((await source.StartAsync(folder.Campaign.Text, Caller.Local)).IsNew);
     }
 
     private void WriteCampaign(int bars)

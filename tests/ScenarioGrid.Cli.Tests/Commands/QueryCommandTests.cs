@@ -10,19 +10,19 @@ public class QueryCommandTests(SmallRun run)
     public async Task Cells_and_series_are_tables()
     {
         var cells = (await Of(
-            Exit.Ok, "select twap_window, count(*) as n, max(twap_lag_p95) as lag from cells group by 1 order by 1",
+            ExitCode.Ok, "select twap_window, count(*) as n, max(twap_lag_p95) as lag from cells group by 1 order by 1",
             "-o", "csv")).OutLines;
         Assert.Equal("twap_window,n,lag", cells[0]);
         Assert.Equal(["60,4", "300,4", "1800,4"], cells.Skip(1).Select(r => r[..r.LastIndexOf(',')]));
 
         var series = (await Of(
-            Exit.Ok, "select measure, count(distinct cell) as cells from series group by 1 order by 1", "-o", "jsonl"))
+            ExitCode.Ok, "select measure, count(distinct cell) as cells from series group by 1 order by 1", "-o", "jsonl"))
             .OutLines;
         Assert.Contains("{\"measure\":\"twap.lag\",\"cells\":2}", series);
     }
 
     [Fact]
-    public async Task What_a_cell_came_to_is_made_of_its_paths() => Assert.Equal("12,64,True", (await Of(Exit.Ok,
+    public async Task What_a_cell_came_to_is_made_of_its_paths() => Assert.Equal("12,64,True", (await Of(ExitCode.Ok,
         "select count(*), min(n), max(abs(volume / pool_volume_mean - 1)) < 1e-12 from cells join (select cell, "
         + "count(*) as n, avg(pool_volume) as volume from paths group by 1) using (cell)", "-o", "csv")).OutLines[1],
         ignoreCase: true);
@@ -47,10 +47,10 @@ public class QueryCommandTests(SmallRun run)
             sweep: {twap.venue: [deep, thin], twap.mean: [geometric, arithmetic]}
             objectives: {speed: minimise twap.lag.mean}
             """);
-        (await ConsoleRun.Of("run", file, "--runs", folder.Path)).Expect(Exit.Ok);
+        (await ConsoleRun.Of("run", file, "--runs", folder.Path)).Expect(ExitCode.Ok);
         var asked = await ConsoleRun.Of("query", "named-01", "--runs", folder.Path, "-o", "csv",
             "select twap_mean from cells where twap_venue = 'thin' order by cell");
-        Assert.Equal(["twap_mean", "geometric", "arithmetic"], asked.Expect(Exit.Ok).OutLines);
+        Assert.Equal(["twap_mean", "geometric", "arithmetic"], asked.Expect(ExitCode.Ok).OutLines);
     }
 
     [Theory]
@@ -58,17 +58,17 @@ public class QueryCommandTests(SmallRun run)
     [InlineData("jsonl", """{"a":"Infinity","b":"-Infinity","c":null}""")]
     public async Task Infinite_values_differ_from_missing_ones(string format, string expected)
     {
-        var ended = await Of(Exit.Ok, "select 'inf'::double as a, '-inf'::float as b, null::double as c", "-o", format);
+        var ended = await Of(ExitCode.Ok, "select 'inf'::double as a, '-inf'::float as b, null::double as c", "-o", format);
         Assert.Equal(expected, ended.OutLines[^1]);
     }
 
     [Fact]
     public async Task Numbers_are_those_of_the_export()
     {
-        var export = (await ConsoleRun.Of("export", "done", "--runs", run.Root)).Expect(Exit.Ok).OutLines;
+        var export = (await ConsoleRun.Of("export", "done", "--runs", run.Root)).Expect(ExitCode.Ok).OutLines;
         var column = Array.IndexOf(export[0].Split(','), "pool_volume_mean");
         using var json = JsonDocument.Parse(
-            (await Of(Exit.Ok, "select pool_volume_mean from cells order by cell", "-o", "json")).Out);
+            (await Of(ExitCode.Ok, "select pool_volume_mean from cells order by cell", "-o", "json")).Out);
         Assert.Equal(export.Skip(1).Select(r => r.Split(',')[column]),
             json.RootElement.EnumerateArray().Select(r => r.GetProperty("pool_volume_mean").GetRawText()));
     }
@@ -88,7 +88,7 @@ public class QueryCommandTests(SmallRun run)
     [InlineData("")]
     public async Task What_is_no_select_over_the_run_is_refused(string sql)
     {
-        var ended = await Of(Exit.Usage, sql);
+        var ended = await Of(ExitCode.Usage, sql);
         Assert.StartsWith("QUERY: ", Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
         Assert.Empty(ended.Out);
     }
@@ -98,7 +98,7 @@ public class QueryCommandTests(SmallRun run)
     {
         var part = Path.Combine(run.Run, "cells", "part-0.parquet");
         var before = await File.ReadAllBytesAsync(part);
-        await Of(Exit.Usage, $"copy (select 1) to '{part}' (format parquet)");
+        await Of(ExitCode.Usage, $"copy (select 1) to '{part}' (format parquet)");
         Assert.Equal(before, await File.ReadAllBytesAsync(part));
     }
 
@@ -107,7 +107,7 @@ public class QueryCommandTests(SmallRun run)
     [InlineData("0.2s"), InlineData("0.001s")]
     public async Task A_query_without_an_end_is_ended_after_its_time(string time)
     {
-        var ended = await Of(Exit.TimedOut,
+        var ended = await Of(ExitCode.TimedOut,
             "select sum(a.range * b.range * c.range) from range(1000000) a, range(1000000) b, range(1000000) c",
             "--timeout", time);
         Assert.StartsWith(

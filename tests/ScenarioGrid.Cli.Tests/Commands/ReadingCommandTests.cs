@@ -18,7 +18,7 @@ public class ReadingCommandTests(SmallRun run)
 
     [Fact]
     public async Task The_path_of_a_run_folder_is_an_id_too() =>
-        Assert.Equal(run.Ended.Out, (await ConsoleRun.Of("show", run.Run)).Expect(Exit.Ok).Out);
+        Assert.Equal(run.Ended.Out, (await ConsoleRun.Of("show", run.Run)).Expect(ExitCode.Ok).Out);
 
     [Fact]
     public async Task List_shows_runs_and_broken_folders_with_their_reason()
@@ -26,7 +26,7 @@ public class ReadingCommandTests(SmallRun run)
         using var folder = new TempFolder();
         Directory.CreateDirectory(folder["broken"]);
         Directory.CreateSymbolicLink(folder["done"], run.Run);
-        var rows = (await ConsoleRun.Of("list", "--runs", folder.Path, "-o", "jsonl")).Expect(Exit.Ok).OutLines
+        var rows = (await ConsoleRun.Of("list", "--runs", folder.Path, "-o", "jsonl")).Expect(ExitCode.Ok).OutLines
             .Select(l => JsonDocument.Parse(l).RootElement).ToArray();
 
         Assert.Equal(["broken", "completed"], rows.Select(r => r.GetProperty("state").GetString()));
@@ -41,7 +41,7 @@ public class ReadingCommandTests(SmallRun run)
     [Fact]
     public async Task List_of_nothing_says_how_to_begin()
     {
-        var ended = (await ConsoleRun.Of("list", "--runs", "no-such-folder", "-o", "json")).Expect(Exit.Ok);
+        var ended = (await ConsoleRun.Of("list", "--runs", "no-such-folder", "-o", "json")).Expect(ExitCode.Ok);
         Assert.Equal("[]", ended.Out.Trim());
         Assert.Contains("begin one with", ended.Error, StringComparison.Ordinal);
     }
@@ -90,7 +90,7 @@ public class ReadingCommandTests(SmallRun run)
     [Fact]
     public async Task An_export_to_a_folder_that_is_not_there_ends_with_74() => Assert.Single(
         (await ConsoleRun.Of("export", "done", "--runs", run.Root, "--out", "/no/such/folder/x.csv"))
-            .Expect(Exit.CannotWrite).ErrorLines);
+            .Expect(ExitCode.CannotWrite).ErrorLines);
 
     [Theory]
     [InlineData("3 of 12 cells checked, 3 equal, 0 different")]
@@ -103,13 +103,13 @@ public class ReadingCommandTests(SmallRun run)
     [Fact]
     public async Task Verify_says_when_a_cell_is_not_there() => Assert.Equal("done has no result of cell 12",
         Assert.Single((await ConsoleRun.Of("verify", "done", "--runs", run.Root, "--cell", "12"))
-            .Expect(Exit.NotFound).ErrorLines));
+            .Expect(ExitCode.NotFound).ErrorLines));
 
     [Fact]
     public async Task Verify_finds_a_result_with_one_bit_changed()
     {
         using var copy = new TempFolder();
-        using (var source = await RunFolder.Open(run.Run, BuiltInComponents.Catalog))
+        using (var source = await RunFolder.OpenAsync(run.Run, BuiltInComponents.Catalog))
         using (var forged = RunFolder.Create(copy.Path, "forged", source.Campaign, 128, DateTime.UnixEpoch))
         {
             forged.Add([.. source.Results.Select(r => r.Cell != 4 ? r : r with
@@ -121,12 +121,12 @@ public class ReadingCommandTests(SmallRun run)
         }
 
         var ended = (await ConsoleRun.Of("verify", "forged", "--runs", copy.Path, "--cells", "all", "-o", "json"))
-            .Expect(Exit.Failed);
+            .Expect(ExitCode.Failed);
         using var json = JsonDocument.Parse(ended.Out);
         Assert.Equal([4], json.RootElement.GetProperty("different").EnumerateArray().Select(c => c.GetInt32()));
         Assert.Equal(11, json.RootElement.GetProperty("equal").GetInt32());
     }
 
     private async Task<Ended> Of(params string[] args) =>
-        (await ConsoleRun.Of([.. args, "--runs", run.Root])).Expect(Exit.Ok);
+        (await ConsoleRun.Of([.. args, "--runs", run.Root])).Expect(ExitCode.Ok);
 }

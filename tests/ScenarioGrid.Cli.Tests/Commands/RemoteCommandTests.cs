@@ -14,7 +14,7 @@ public class RemoteCommandTests(SmallRun run)
     public async Task Watch_tells_how_a_campaign_ended()
     {
         await using var cluster = await Finished();
-        var ended = (await Ask(cluster, "watch", "small-01")).Expect(Exit.Ok);
+        var ended = (await Ask(cluster, "watch", "small-01")).Expect(ExitCode.Ok);
         Assert.StartsWith("small-01 completed in 60 s: 12/12 cells, 0 failed, sha256 ", Assert.Single(ended.OutLines),
             StringComparison.Ordinal);
     }
@@ -38,7 +38,7 @@ public class RemoteCommandTests(SmallRun run)
 
             return Task.CompletedTask;
         };
-        var ended = (await Ask(cluster, "watch", "small-01")).Expect(Exit.Ok);
+        var ended = (await Ask(cluster, "watch", "small-01")).Expect(ExitCode.Ok);
         Assert.Equal("cells 6/12: 50 %  1 silo", ended.ErrorLines[0]);
         Assert.Single(ended.OutLines);
     }
@@ -53,7 +53,7 @@ public class RemoteCommandTests(SmallRun run)
         await child.Says("cells 0/12");
         child.Signal("INT");
         Assert.Contains("small-01 goes on; see it with: scenariogrid watch small-01",
-            (await child.End()).Expect(Exit.Interrupted).Error, StringComparison.Ordinal);
+            (await child.End()).Expect(ExitCode.Interrupted).Error, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -63,16 +63,16 @@ public class RemoteCommandTests(SmallRun run)
         await using var cluster = await Finished();
         cluster.Front.Campaigns["other"] = FakeCampaign.Completed(
             small.Submission with { Id = "other" }, small.WithFailed(2));
-        (await Ask(cluster, "wait", "small-01")).Expect(Exit.Ok);
-        var ended = (await Ask(cluster, "wait", "small-01", "oth", "--timeout", "1m")).Expect(Exit.Failed);
+        (await Ask(cluster, "wait", "small-01")).Expect(ExitCode.Ok);
+        var ended = (await Ask(cluster, "wait", "small-01", "oth", "--timeout", "1m")).Expect(ExitCode.Failed);
         Assert.Equal(2, ended.OutLines.Length);
         Assert.Contains("other completed in 60 s: 12/12 cells, 1 failed", ended.Out, StringComparison.Ordinal);
     }
 
     [Theory]
-    [InlineData(0, 0, RunStatus.Fail, Exit.Threshold)]
-    [InlineData(0, 2, RunStatus.Undecided, Exit.Undecided)]
-    [InlineData(3, 2, RunStatus.Pass, Exit.Ok)]
+    [InlineData(0, 0, RunStatus.Fail, ExitCode.Threshold)]
+    [InlineData(0, 2, RunStatus.Undecided, ExitCode.Undecided)]
+    [InlineData(3, 2, RunStatus.Pass, ExitCode.Ok)]
     public async Task Wait_and_watch_report_the_status_and_fetch_no_result(
         long passing, long undecided, RunStatus status, int exit)
     {
@@ -94,9 +94,9 @@ public class RemoteCommandTests(SmallRun run)
         var small = await SmallCampaign.Of(run);
         await using var cluster = await FakeCluster.Start();
         cluster.Front.Campaigns["small-01"] = FakeCampaign.Running(small.Submission);
-        var ended = (await Ask(cluster, "wait", "small-01", "--timeout", "0.2s")).Expect(Exit.TimedOut);
+        var ended = (await Ask(cluster, "wait", "small-01", "--timeout", "0.2s")).Expect(ExitCode.TimedOut);
         Assert.Equal("not ended within 0.2s; waiting changed nothing", Assert.Single(ended.ErrorLines));
-        (await Ask(cluster, "wait", "small-01", "--timeout", "soon")).Expect(Exit.Usage);
+        (await Ask(cluster, "wait", "small-01", "--timeout", "soon")).Expect(ExitCode.Usage);
     }
 
     [Fact]
@@ -118,7 +118,7 @@ public class RemoteCommandTests(SmallRun run)
         await cluster.Die();
         campaign.Bring(small.Results);
         campaign.Complete(small.Results);
-        Assert.Single((await waiting).Expect(Exit.Ok).OutLines);
+        Assert.Single((await waiting).Expect(ExitCode.Ok).OutLines);
     }
 
     [Fact]
@@ -126,8 +126,8 @@ public class RemoteCommandTests(SmallRun run)
     {
         await using var cluster = await Finished();
         string[] lines = ["1970-01-01T00:00:01.000Z  accepted", "1970-01-01T00:01:01.500Z  completed"];
-        Assert.Equal(lines, (await Ask(cluster, "logs", "small-01")).Expect(Exit.Ok).OutLines);
-        Assert.Equal(lines, (await Ask(cluster, "logs", "small-01", "--follow")).Expect(Exit.Ok).OutLines);
+        Assert.Equal(lines, (await Ask(cluster, "logs", "small-01")).Expect(ExitCode.Ok).OutLines);
+        Assert.Equal(lines, (await Ask(cluster, "logs", "small-01", "--follow")).Expect(ExitCode.Ok).OutLines);
     }
 
     [Fact]
@@ -136,7 +136,7 @@ public class RemoteCommandTests(SmallRun run)
         var small = await SmallCampaign.Of(run);
         await using var cluster = await FakeCluster.Start();
         cluster.Front.Campaigns["small-01"] = FakeCampaign.Running(small.Submission);
-        var ended = (await Ask(cluster, "cancel", "small-01", "--reason", "wrong seed & more")).Expect(Exit.Ok);
+        var ended = (await Ask(cluster, "cancel", "small-01", "--reason", "wrong seed & more")).Expect(ExitCode.Ok);
         Assert.Equal("small-01 cancelled: 0/12 cells, 0 failed: wrong seed & more; status: incomplete",
             Assert.Single(ended.OutLines));
     }
@@ -150,13 +150,13 @@ public class RemoteCommandTests(SmallRun run)
         cluster.Front.Campaigns["small-01"] = campaign;
         using var folder = new TempFolder();
         string[] show = ["show", "small-01", "--runs", folder.Path];
-        Assert.Contains("cell 8 failed", (await Ask(cluster, show)).Expect(Exit.Ok).Out, StringComparison.Ordinal);
+        Assert.Contains("cell 8 failed", (await Ask(cluster, show)).Expect(ExitCode.Ok).Out, StringComparison.Ordinal);
 
         Assert.Equal("small-01: 2 cells are computed again",
-            Assert.Single((await Ask(cluster, "retry", "small-01")).Expect(Exit.Ok).OutLines));
+            Assert.Single((await Ask(cluster, "retry", "small-01")).Expect(ExitCode.Ok).OutLines));
         campaign.Bring(small.Results.Where(r => r.Cell is 3 or 8));
         campaign.Complete(small.Results);
-        Assert.Equal(run.Ended.OutLines[1..], (await Ask(cluster, show)).Expect(Exit.Ok).OutLines[1..]);
+        Assert.Equal(run.Ended.OutLines[1..], (await Ask(cluster, show)).Expect(ExitCode.Ok).OutLines[1..]);
         var part = Path.Combine("cells", "part-0.parquet");
         Assert.Equal(
             await File.ReadAllBytesAsync(Path.Combine(run.Run, part)),
@@ -168,9 +168,9 @@ public class RemoteCommandTests(SmallRun run)
     {
         await using var cluster = await Finished();
         using var folder = new TempFolder();
-        (await Ask(cluster, "show", "small-01", "--runs", folder.Path)).Expect(Exit.Ok);
+        (await Ask(cluster, "show", "small-01", "--runs", folder.Path)).Expect(ExitCode.Ok);
         cluster.Front.Calls.Clear();
-        (await Ask(cluster, "export", "small-01", "--runs", folder.Path)).Expect(Exit.Ok);
+        (await Ask(cluster, "export", "small-01", "--runs", folder.Path)).Expect(ExitCode.Ok);
         Assert.DoesNotContain("Results", cluster.Front.Calls);
     }
 
@@ -184,8 +184,8 @@ public class RemoteCommandTests(SmallRun run)
     {
         await using var cluster = await Finished("done");
         using var folder = new TempFolder();
-        var here = (await ConsoleRun.Of([verb, "done", .. rest, "--runs", run.Root])).Expect(Exit.Ok);
-        var there = (await Ask(cluster, [verb, "done", .. rest, "--runs", folder.Path])).Expect(Exit.Ok);
+        var here = (await ConsoleRun.Of([verb, "done", .. rest, "--runs", run.Root])).Expect(ExitCode.Ok);
+        var there = (await Ask(cluster, [verb, "done", .. rest, "--runs", folder.Path])).Expect(ExitCode.Ok);
         Assert.Equal(here.Out, there.Out);
     }
 
@@ -193,7 +193,7 @@ public class RemoteCommandTests(SmallRun run)
     public async Task List_shows_the_campaigns_of_a_cluster()
     {
         await using var cluster = await Finished();
-        var ended = (await Ask(cluster, "list", "-o", "csv")).Expect(Exit.Ok);
+        var ended = (await Ask(cluster, "list", "-o", "csv")).Expect(ExitCode.Ok);
         Assert.Equal(["id,owner,state,cells,done,failed,priority,submitted,status",
             "small-01,ada,completed,12,12,0,normal,1970-01-01T00:00:01Z,no-limits"], ended.OutLines);
     }
@@ -204,10 +204,10 @@ public class RemoteCommandTests(SmallRun run)
         await using var cluster = await Finished();
         using (var child = Child.Shell($"$SG rm small-01 --cluster {cluster.Address} < /dev/null"))
         {
-            Assert.Contains("add --yes", (await child.End()).Expect(Exit.Usage).Error, StringComparison.Ordinal);
+            Assert.Contains("add --yes", (await child.End()).Expect(ExitCode.Usage).Error, StringComparison.Ordinal);
         }
 
-        (await Ask(cluster, "rm", "small-01", "--yes")).Expect(Exit.Ok);
+        (await Ask(cluster, "rm", "small-01", "--yes")).Expect(ExitCode.Ok);
         Assert.Empty(cluster.Front.Campaigns);
     }
 
@@ -217,12 +217,12 @@ public class RemoteCommandTests(SmallRun run)
         using var folder = new TempFolder();
         Directory.CreateDirectory(folder["thesis"]);
         await File.WriteAllTextAsync(Path.Combine(folder["thesis"], "chapter1.txt"), "years of work");
-        (await ConsoleRun.Of("rm", "thesis", "--runs", folder.Path, "--yes")).Expect(Exit.Usage);
+        (await ConsoleRun.Of("rm", "thesis", "--runs", folder.Path, "--yes")).Expect(ExitCode.Usage);
         Assert.True(Directory.Exists(folder["thesis"]));
 
         (await ConsoleRun.Of("run", SmallRun.File, "--runs", folder.Path, "--id", "few", "--cells", "twap.window=5m"))
-            .Expect(Exit.Ok);
-        (await ConsoleRun.Of("rm", "few", "--runs", folder.Path, "--yes")).Expect(Exit.Ok);
+            .Expect(ExitCode.Ok);
+        (await ConsoleRun.Of("rm", "few", "--runs", folder.Path, "--yes")).Expect(ExitCode.Ok);
         Assert.False(Directory.Exists(folder["few"]));
     }
 
@@ -230,11 +230,11 @@ public class RemoteCommandTests(SmallRun run)
     public async Task Cluster_status_shows_silos_and_what_waits()
     {
         await using var cluster = await Finished();
-        var table = (await Ask(cluster, "cluster", "status")).Expect(Exit.Ok);
+        var table = (await Ask(cluster, "cluster", "status")).Expect(ExitCode.Ok);
         Assert.Equal("1 of 2 silos work, 1 campaigns run, 42 cells wait; busiest over mean silo 1.00",
             table.OutLines[0]);
         Assert.Contains("2.0M", table.OutLines[2], StringComparison.Ordinal);
-        var document = (await Ask(cluster, "cluster", "status", "-o", "json")).Expect(Exit.Ok);
+        var document = (await Ask(cluster, "cluster", "status", "-o", "json")).Expect(ExitCode.Ok);
         using var json = JsonDocument.Parse(document.Out);
         Assert.Equal(42, json.RootElement.GetProperty("cellsWaiting").GetInt64());
         var silo = json.RootElement.GetProperty("silos")[1];
@@ -246,30 +246,30 @@ public class RemoteCommandTests(SmallRun run)
     public async Task Cluster_drain_ends_the_one_silo_that_is_named_and_returns_when_it_has_left()
     {
         await using var cluster = await Finished();
-        (await Ask(cluster, "cluster", "drain", "c")).Expect(Exit.NotFound);
+        (await Ask(cluster, "cluster", "drain", "c")).Expect(ExitCode.NotFound);
         Assert.Equal("'host' may be a or b",
-            Assert.Single((await Ask(cluster, "cluster", "drain", "host")).Expect(Exit.NotFound).ErrorLines));
+            Assert.Single((await Ask(cluster, "cluster", "drain", "host")).Expect(ExitCode.NotFound).ErrorLines));
         Assert.DoesNotContain("Drain", cluster.Front.Calls);
         Assert.Equal("b has left; 1 silos work",
-            Assert.Single((await Ask(cluster, "cluster", "drain", "host/b")).Expect(Exit.Ok).OutLines));
+            Assert.Single((await Ask(cluster, "cluster", "drain", "host/b")).Expect(ExitCode.Ok).OutLines));
     }
 
     [Fact]
     public async Task A_campaign_that_is_not_there_ends_with_4_and_a_suggestion()
     {
         await using var cluster = await Finished();
-        var ended = (await Ask(cluster, "watch", "smal-01")).Expect(Exit.NotFound);
+        var ended = (await Ask(cluster, "watch", "smal-01")).Expect(ExitCode.NotFound);
         Assert.Equal($"there is no campaign 'smal-01' at {cluster.Address} (did you mean 'small-01'?)",
             Assert.Single(ended.ErrorLines));
     }
 
     [Theory]
-    [InlineData("INVALID", Exit.Usage)]
-    [InlineData("CONFLICT", Exit.Usage)]
-    [InlineData("NOT_ENDED", Exit.Usage)]
-    [InlineData("FORBIDDEN", Exit.NotAllowed)]
-    [InlineData("BUSY", Exit.Busy)]
-    [InlineData("STORE_LOST", Exit.Failed)]
+    [InlineData("INVALID", ExitCode.Usage)]
+    [InlineData("CONFLICT", ExitCode.Usage)]
+    [InlineData("NOT_ENDED", ExitCode.Usage)]
+    [InlineData("FORBIDDEN", ExitCode.NotAllowed)]
+    [InlineData("BUSY", ExitCode.Busy)]
+    [InlineData("STORE_LOST", ExitCode.Failed)]
     public async Task A_refusal_has_its_exit_code_and_its_line(string code, int exit)
     {
         await using var cluster = await Finished();
@@ -289,7 +289,7 @@ public class RemoteCommandTests(SmallRun run)
         cluster.Front.Before = _ => refusals-- > 0
             ? throw new GridException("STORE_DOWN", "the store does not answer")
             : Task.CompletedTask;
-        (await Ask(cluster, "wait", "small-01")).Expect(Exit.Ok);
+        (await Ask(cluster, "wait", "small-01")).Expect(ExitCode.Ok);
         Assert.True(refusals < 0);
     }
 

@@ -17,7 +17,7 @@ public class RemoteTroubleTests(SmallRun run)
         campaign.Status = campaign.Status with { Reason = "no silo of engine 0 is up: cancel it" };
         cluster.Front.Campaigns["small-01"] = campaign;
         const string Told = "small-01: no silo of engine 0 is up: cancel it";
-        Assert.Single((await Ask(cluster, "list")).Expect(Exit.Ok).ErrorLines, Told);
+        Assert.Single((await Ask(cluster, "list")).Expect(ExitCode.Ok).ErrorLines, Told);
         using var folder = new TempFolder();
         Assert.Single((await Ask(cluster, "show", "small-01", "--runs", folder.Path)).ErrorLines, Told);
         var looks = 0;
@@ -30,7 +30,7 @@ public class RemoteTroubleTests(SmallRun run)
 
             return Task.CompletedTask;
         };
-        Assert.Single((await Ask(cluster, "wait", "small-01")).Expect(Exit.Failed).ErrorLines, Told);
+        Assert.Single((await Ask(cluster, "wait", "small-01")).Expect(ExitCode.Failed).ErrorLines, Told);
     }
 
     [Fact]
@@ -42,8 +42,8 @@ public class RemoteTroubleTests(SmallRun run)
         campaign.Bring(small.Results.Take(6));
         cluster.Front.Campaigns["small-01"] = campaign;
         using var folder = new TempFolder();
-        (await Ask(cluster, "show", "small-01", "--runs", folder.Path)).Expect(Exit.Ok);
-        var resumed = (await ConsoleRun.Of("resume", "small-01", "--runs", folder.Path)).Expect(Exit.Ok);
+        (await Ask(cluster, "show", "small-01", "--runs", folder.Path)).Expect(ExitCode.Ok);
+        var resumed = (await ConsoleRun.Of("resume", "small-01", "--runs", folder.Path)).Expect(ExitCode.Ok);
         Assert.StartsWith(
             $"small-01 was fetched from {cluster.Address}: what is missing is computed on this machine; ",
             resumed.ErrorLines[0], StringComparison.Ordinal);
@@ -61,12 +61,12 @@ public class RemoteTroubleTests(SmallRun run)
             .ToArray())];
         using var folder = new TempFolder();
         string[] show = ["show", "small-01", "--runs", folder.Path];
-        var ended = (await Ask(cluster, show)).Expect(Exit.Failed);
+        var ended = (await Ask(cluster, show)).Expect(ExitCode.Failed);
         Assert.Equal("", ended.Out);
         Assert.EndsWith($"recompute them with: scenariogrid retry small-01 --cluster {cluster.Address}",
             Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
         campaign.Entries = sound;
-        (await Ask(cluster, show)).Expect(Exit.Ok);
+        (await Ask(cluster, show)).Expect(ExitCode.Ok);
     }
 
     [Fact]
@@ -75,25 +75,25 @@ public class RemoteTroubleTests(SmallRun run)
         var small = await SmallCampaign.Of(run);
         await using var cluster = await FakeCluster.Start();
         var campaign = FakeCampaign.Completed(small.Submission, small.Results);
-        campaign.Status = campaign.Status with { Counts = new() { [Counter.Doubtful] = 2 } };
+        campaign.Status = campaign.Status with { Counts = new() { [CounterNames.Disputed] = 2 } };
         cluster.Front.Campaigns["small-01"] = campaign;
         const string Told = "small-01: IN DOUBT: silos disagree on 2 cells, named by: scenariogrid logs small-01; "
             + "have a third silo decide with: scenariogrid retry small-01";
         foreach (var verb in new[] { "wait", "watch" })
         {
-            var ended = (await Ask(cluster, verb, "small-01")).Expect(Exit.Failed);
+            var ended = (await Ask(cluster, verb, "small-01")).Expect(ExitCode.Failed);
             Assert.Contains(", 2 in doubt", Assert.Single(ended.OutLines), StringComparison.Ordinal);
             Assert.Equal(Told, Assert.Single(ended.ErrorLines));
         }
 
         using var folder = new TempFolder();
         string[] show = ["show", "small-01", "--runs", folder.Path];
-        Assert.Contains(Told, (await Ask(cluster, show)).Expect(Exit.Ok).ErrorLines);
-        Assert.Contains(Told, (await ConsoleRun.Of(show)).Expect(Exit.Ok).ErrorLines);
+        Assert.Contains(Told, (await Ask(cluster, show)).Expect(ExitCode.Ok).ErrorLines);
+        Assert.Contains(Told, (await ConsoleRun.Of(show)).Expect(ExitCode.Ok).ErrorLines);
         string Report() => File.ReadAllText(Path.Combine(folder.Path, "small-01", "report.html"));
         Assert.Contains("Set nothing by this run", Report(), StringComparison.Ordinal);
         campaign.Status = campaign.Status with { Counts = [] };
-        Assert.DoesNotContain(Told, (await Ask(cluster, show)).Expect(Exit.Ok).ErrorLines);
+        Assert.DoesNotContain(Told, (await Ask(cluster, show)).Expect(ExitCode.Ok).ErrorLines);
         Assert.DoesNotContain("Set nothing by this run", Report(), StringComparison.Ordinal);
     }
 
@@ -108,10 +108,10 @@ public class RemoteTroubleTests(SmallRun run)
         cluster.Front.Campaigns["small-01"] = campaign;
         using var folder = new TempFolder();
         string[] show = ["show", "small-01", "--runs", folder.Path];
-        (await Ask(cluster, show)).Expect(Exit.Ok);
+        (await Ask(cluster, show)).Expect(ExitCode.Ok);
         campaign.Bring(small.Results);
         campaign.Complete(small.Results);
-        Assert.Equal(run.Ended.OutLines[1..], (await Ask(cluster, show)).Expect(Exit.Ok).OutLines[1..]);
+        Assert.Equal(run.Ended.OutLines[1..], (await Ask(cluster, show)).Expect(ExitCode.Ok).OutLines[1..]);
     }
 
     [Fact]
@@ -122,14 +122,14 @@ public class RemoteTroubleTests(SmallRun run)
         cluster.Front.Campaigns["small-01"] = FakeCampaign.Completed(small.Submission, small.Results);
         using var folder = new TempFolder();
         string[] show = ["show", "small-01", "--runs", folder.Path];
-        var before = (await Ask(cluster, show)).Expect(Exit.Ok).Out;
+        var before = (await Ask(cluster, show)).Expect(ExitCode.Ok).Out;
         var part = Path.Combine(folder["small-01"], "cells", "part-0.parquet");
         var bytes = await File.ReadAllBytesAsync(part);
         bytes[bytes.Length / 2] ^= 1;
         await File.WriteAllBytesAsync(part, bytes);
         Assert.EndsWith($"fetch it again with: scenariogrid show small-01 --cluster {cluster.Address}",
-            Assert.Single((await ConsoleRun.Of(show)).Expect(Exit.NotFound).ErrorLines), StringComparison.Ordinal);
-        Assert.Equal(before, (await Ask(cluster, show)).Expect(Exit.Ok).Out);
+            Assert.Single((await ConsoleRun.Of(show)).Expect(ExitCode.NotFound).ErrorLines), StringComparison.Ordinal);
+        Assert.Equal(before, (await Ask(cluster, show)).Expect(ExitCode.Ok).Out);
     }
 
     private static Task<Ended> Ask(FakeCluster cluster, params string[] args) =>

@@ -16,7 +16,7 @@ public class ResumeCommandTests(SmallRun run)
     {
         using var copy = Copy();
         var before = Files(copy["done"]);
-        var ended = (await ConsoleRun.Of("resume", "done", "--runs", copy.Path)).Expect(Exit.Ok);
+        var ended = (await ConsoleRun.Of("resume", "done", "--runs", copy.Path)).Expect(ExitCode.Ok);
         Assert.Contains("0 cells in", ended.Error, StringComparison.Ordinal);
         Assert.Equal(before, Files(copy["done"]));
     }
@@ -27,13 +27,13 @@ public class ResumeCommandTests(SmallRun run)
         using var copy = Copy();
         File.Delete(Path.Combine(copy["done"], "paths", "part-3.parquet")); // what is lost or damaged is run again
         Flip(Path.Combine(copy["done"], "paths", "part-5.parquet"), 0.5);
-        (await ConsoleRun.Of("query", "done", "select cell from cells", "--runs", copy.Path)).Expect(Exit.Ok);
-        (await ConsoleRun.Of("resume", "done", "--paths", "100", "--runs", copy.Path)).Expect(Exit.Ok);
-        (await ConsoleRun.Of("run", SmallRun.File, "--paths", "100", "--runs", copy["new"])).Expect(Exit.Ok);
+        (await ConsoleRun.Of("query", "done", "select cell from cells", "--runs", copy.Path)).Expect(ExitCode.Ok);
+        (await ConsoleRun.Of("resume", "done", "--paths", "100", "--runs", copy.Path)).Expect(ExitCode.Ok);
+        (await ConsoleRun.Of("run", SmallRun.File, "--paths", "100", "--runs", copy["new"])).Expect(ExitCode.Ok);
         Assert.Equal(Files(Path.Combine(copy["new"], "small-01")), Files(copy["small-01"]));
 
         var line = Assert.Single((await ConsoleRun.Of("resume", "done", "--paths", "64", "--runs", copy.Path))
-            .Expect(Exit.Usage).ErrorLines);
+            .Expect(ExitCode.Usage).ErrorLines);
         Assert.Equal("--paths 64: done has 64 already; ask for more", line);
     }
 
@@ -41,9 +41,9 @@ public class ResumeCommandTests(SmallRun run)
     public async Task A_run_that_is_being_computed_is_left_alone()
     {
         using var copy = Copy();
-        using var held = await RunFolder.Open(copy["done"], BuiltInComponents.Catalog);
+        using var held = await RunFolder.OpenAsync(copy["done"], BuiltInComponents.Catalog);
         held.Resume(DateTime.UnixEpoch);
-        var ended = (await ConsoleRun.Of("resume", "done", "--runs", copy.Path)).Expect(Exit.NotFound);
+        var ended = (await ConsoleRun.Of("resume", "done", "--runs", copy.Path)).Expect(ExitCode.NotFound);
         Assert.Equal("done is being computed by another process right now", Assert.Single(ended.ErrorLines));
     }
 
@@ -61,7 +61,7 @@ public class ResumeCommandTests(SmallRun run)
         }
 
         var line = Assert.Single(
-            (await ConsoleRun.Of("show", "done", "--runs", copy.Path)).Expect(Exit.NotFound).ErrorLines);
+            (await ConsoleRun.Of("show", "done", "--runs", copy.Path)).Expect(ExitCode.NotFound).ErrorLines);
         Assert.Contains(path, line, StringComparison.Ordinal);
         Assert.Contains(why, line, StringComparison.Ordinal);
     }
@@ -71,7 +71,7 @@ public class ResumeCommandTests(SmallRun run)
     {
         using var copy = Copy();
         await File.AppendAllTextAsync(Path.Combine(copy["done"], "campaign.yaml"), new string(' ', 1 << 20));
-        var ended = (await ConsoleRun.Of("show", "done", "--runs", copy.Path)).Expect(Exit.NotFound);
+        var ended = (await ConsoleRun.Of("show", "done", "--runs", copy.Path)).Expect(ExitCode.NotFound);
         Assert.Contains("is larger than", Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
     }
 
@@ -89,8 +89,8 @@ public class ResumeCommandTests(SmallRun run)
 
         foreach (var command in commands)
         {
-            Assert.Empty((await ConsoleRun.Of([.. command, "--runs", run.Root])).Expect(Exit.Ok).ErrorLines);
-            Assert.Single((await ConsoleRun.Of([.. command, "--runs", copy.Path])).Expect(Exit.Ok).ErrorLines);
+            Assert.Empty((await ConsoleRun.Of([.. command, "--runs", run.Root])).Expect(ExitCode.Ok).ErrorLines);
+            Assert.Single((await ConsoleRun.Of([.. command, "--runs", copy.Path])).Expect(ExitCode.Ok).ErrorLines);
         }
     }
 
@@ -100,7 +100,7 @@ public class ResumeCommandTests(SmallRun run)
         using var copy = Copy();
         var before = Files(copy["done"]);
         File.Delete(Path.Combine(copy["done"], "cells", "part-0.parquet"));
-        (await ConsoleRun.Of("resume", "done", "--runs", copy.Path)).Expect(Exit.Ok);
+        (await ConsoleRun.Of("resume", "done", "--runs", copy.Path)).Expect(ExitCode.Ok);
         Assert.Equal(before, Files(copy["done"]));
     }
 
@@ -115,7 +115,7 @@ public class ResumeCommandTests(SmallRun run)
     {
         using var copy = Copy();
         Flip(Path.Combine(copy["done"], "cells", "part-0.parquet"), 0.4);
-        var ended = (await ConsoleRun.Of([verb, "done", .. rest, "--runs", copy.Path])).Expect(Exit.NotFound);
+        var ended = (await ConsoleRun.Of([verb, "done", .. rest, "--runs", copy.Path])).Expect(ExitCode.NotFound);
         Assert.Equal("", ended.Out);
         Assert.EndsWith("compute it again with: scenariogrid resume done", Assert.Single(ended.ErrorLines),
             StringComparison.Ordinal);
@@ -127,9 +127,9 @@ public class ResumeCommandTests(SmallRun run)
         using var copy = Copy();
         Flip(Path.Combine(copy["done"], "series", "part-0.parquet"), 0.4);
         string[] query = ["query", "done", "select * from series", "--runs", copy.Path];
-        Assert.Single((await ConsoleRun.Of(query)).Expect(Exit.NotFound).ErrorLines);
-        (await ConsoleRun.Of("resume", "done", "--runs", copy.Path)).Expect(Exit.Ok);
-        (await ConsoleRun.Of(query)).Expect(Exit.Ok);
+        Assert.Single((await ConsoleRun.Of(query)).Expect(ExitCode.NotFound).ErrorLines);
+        (await ConsoleRun.Of("resume", "done", "--runs", copy.Path)).Expect(ExitCode.Ok);
+        (await ConsoleRun.Of(query)).Expect(ExitCode.Ok);
     }
 
     [Theory]
@@ -142,7 +142,7 @@ public class ResumeCommandTests(SmallRun run)
         using var copy = Copy();
         var before = Files(copy["done"]);
         Flip(Path.Combine(copy["done"], "cells", "part-0.parquet"), where);
-        (await ConsoleRun.Of("resume", "done", "--runs", copy.Path)).Expect(Exit.Ok);
+        (await ConsoleRun.Of("resume", "done", "--runs", copy.Path)).Expect(ExitCode.Ok);
         Assert.Equal(before, Files(copy["done"]));
     }
 
@@ -156,10 +156,10 @@ public class ResumeCommandTests(SmallRun run)
         await File.WriteAllTextAsync(manifest, (await File.ReadAllTextAsync(manifest))
             .Replace(hash, new string('0', hash.Length), StringComparison.Ordinal));
         Assert.Contains("its results hash to", Assert.Single(
-            (await ConsoleRun.Of("show", "done", "--runs", copy.Path)).Expect(Exit.NotFound).ErrorLines),
+            (await ConsoleRun.Of("show", "done", "--runs", copy.Path)).Expect(ExitCode.NotFound).ErrorLines),
             StringComparison.Ordinal);
         Assert.Contains("12 cells in", (await ConsoleRun.Of("resume", "done", "--runs", copy.Path))
-            .Expect(Exit.Ok).Error, StringComparison.Ordinal);
+            .Expect(ExitCode.Ok).Error, StringComparison.Ordinal);
         Assert.Equal((hash, before), (RunManifest.Read(manifest).ResultHash, Files(copy["done"])));
     }
 
@@ -172,8 +172,8 @@ public class ResumeCommandTests(SmallRun run)
     }
 
     [Theory]
-    [InlineData("\"schema\": 1", "\"schema\": 2", Exit.NotFound, "schema 2 is newer than this version reads (1)")]
-    [InlineData("\"engine\": \"", "\"engine\": \"9.", Exit.Usage, "mixing would break reproducibility")]
+    [InlineData("\"schema\": 1", "\"schema\": 2", ExitCode.NotFound, "schema 2 is newer than this version reads (1)")]
+    [InlineData("\"engine\": \"", "\"engine\": \"9.", ExitCode.Usage, "mixing would break reproducibility")]
     public async Task A_run_of_a_newer_version_is_refused(string from, string to, int exit, string why)
     {
         using var copy = Copy();
@@ -192,14 +192,14 @@ public class ResumeCommandTests(SmallRun run)
         // larger files for its code pages unless told not to.
         using var child = Child.Shell("trap '' XFSZ; ulimit -f 100; export DOTNET_EnableWriteXorExecute=0; "
             + $"exec $SG run {SmallRun.File} --runs {folder.Path} --id full");
-        var ended = (await child.End()).Expect(Exit.CannotWrite);
+        var ended = (await child.End()).Expect(ExitCode.CannotWrite);
 
         Assert.Contains("then: scenariogrid resume full", ended.ErrorLines[^1], StringComparison.Ordinal);
         Assert.False(File.Exists(Path.Combine(folder["full"], "report.html")));
         Assert.Empty(Directory.GetFiles(folder["full"], "*.partial", SearchOption.AllDirectories));
         using (JsonDocument.Parse(await File.ReadAllBytesAsync(Path.Combine(folder["full"], "manifest.json"))))
         {
-            (await ConsoleRun.Of("resume", "full", "--runs", folder.Path)).Expect(Exit.Ok);
+            (await ConsoleRun.Of("resume", "full", "--runs", folder.Path)).Expect(ExitCode.Ok);
         }
 
         Assert.Equal(RunManifest.Read(Path.Combine(run.Run, "manifest.json")).ResultHash,

@@ -15,7 +15,7 @@ public class RunCommandTests(SmallRun run)
     public async Task A_folder_that_exists_is_not_overwritten()
     {
         var ended = (await ConsoleRun.Of("run", SmallRun.File, "--runs", run.Root, "--id", "done"))
-            .Expect(Exit.NotFound);
+            .Expect(ExitCode.NotFound);
         Assert.Contains("exists; resume it with 'scenariogrid resume done'", Assert.Single(ended.ErrorLines),
             StringComparison.Ordinal);
     }
@@ -26,7 +26,7 @@ public class RunCommandTests(SmallRun run)
     [InlineData("-x y")]
     [InlineData(".")]
     public async Task A_run_id_that_is_no_plain_name_is_refused(string id) => Assert.StartsWith("OUTPUT_NAME",
-        (await ConsoleRun.Of("run", SmallRun.File, "--runs", run.Root, $"--id={id}")).Expect(Exit.Usage).Error,
+        (await ConsoleRun.Of("run", SmallRun.File, "--runs", run.Root, $"--id={id}")).Expect(ExitCode.Usage).Error,
             StringComparison.Ordinal);
 
     [Fact]
@@ -34,13 +34,13 @@ public class RunCommandTests(SmallRun run)
     {
         using var folder = new TempFolder();
         string[] filters = ["--cells", "twap.window=1m,30m", "--cells", "pool.fee=60 bps"];
-        (await ConsoleRun.Of(["run", SmallRun.File, "--runs", folder.Path, "--id", "few", .. filters])).Expect(Exit.Ok);
+        (await ConsoleRun.Of(["run", SmallRun.File, "--runs", folder.Path, "--id", "few", .. filters])).Expect(ExitCode.Ok);
         Assert.Equal(2, RunManifest.Read(Path.Combine(folder["few"], "manifest.json")).Cells);
         Assert.Contains("twap.window: [1m, 30m]",
             await File.ReadAllTextAsync(Path.Combine(folder["few"], "campaign.yaml")), StringComparison.Ordinal);
 
-        var few = (await ConsoleRun.Of("export", "few", "--runs", folder.Path)).Expect(Exit.Ok).OutLines;
-        var all = (await ConsoleRun.Of("export", "done", "--runs", run.Root)).Expect(Exit.Ok).OutLines;
+        var few = (await ConsoleRun.Of("export", "few", "--runs", folder.Path)).Expect(ExitCode.Ok).OutLines;
+        var all = (await ConsoleRun.Of("export", "done", "--runs", run.Root)).Expect(ExitCode.Ok).OutLines;
         Assert.Equal(WithoutCell(all[4]), WithoutCell(few[1]));
         Assert.Equal(WithoutCell(all[12]), WithoutCell(few[2]));
     }
@@ -50,7 +50,7 @@ public class RunCommandTests(SmallRun run)
     [InlineData("twap.windw=5m", "'twap.windw' is not swept (did you mean 'twap.window'?)")]
     [InlineData("twap.window", "'twap.window' is invalid; write setting=level")]
     public async Task A_filter_that_fits_no_cell_is_refused(string filter, string why) => Assert.Contains(why,
-        (await ConsoleRun.Of("run", SmallRun.File, "--runs", run.Root, "--cells", filter)).Expect(Exit.Usage).Error,
+        (await ConsoleRun.Of("run", SmallRun.File, "--runs", run.Root, "--cells", filter)).Expect(ExitCode.Usage).Error,
             StringComparison.Ordinal);
 
     [Fact]
@@ -58,23 +58,23 @@ public class RunCommandTests(SmallRun run)
     {
         using var folder = new TempFolder();
         var file = Repository.Path("tests", "cases", "no-data.yaml");
-        var ended = (await ConsoleRun.Of("run", file, "--runs", folder.Path)).Expect(Exit.Undecided);
+        var ended = (await ConsoleRun.Of("run", file, "--runs", folder.Path)).Expect(ExitCode.Undecided);
         Assert.Equal(3, ended.OutLines.Count(l => l.Contains(" no data ", StringComparison.Ordinal)
             && l.EndsWith("? undecided", StringComparison.Ordinal)));
         Assert.Contains(ended.OutLines, l => l.StartsWith("book.volume ", StringComparison.Ordinal)
             && l.Contains(" 0 USD ", StringComparison.Ordinal));
-        var listed = (await ConsoleRun.Of("list", "--runs", folder.Path)).Expect(Exit.Ok);
+        var listed = (await ConsoleRun.Of("list", "--runs", folder.Path)).Expect(ExitCode.Ok);
         Assert.Contains("? Undecided", listed.Out, StringComparison.Ordinal);
         var report = await File.ReadAllTextAsync(Path.Combine(folder.Path, "nodata-01", "report.html"));
         Assert.Contains("there is no data for ", report, StringComparison.Ordinal);
-        (await ConsoleRun.Of("verify", Path.Combine(folder.Path, "nodata-01"))).Expect(Exit.Ok);
+        (await ConsoleRun.Of("verify", Path.Combine(folder.Path, "nodata-01"))).Expect(ExitCode.Ok);
     }
 
     [Fact]
     public async Task Too_few_paths_are_told_before_the_run()
     {
         var ended = (await ConsoleRun.Of("plan", SmallRun.File, "--paths", "64",
-            "--set", "thresholds=[eth.drawdown.prob < 1 %]")).Expect(Exit.Ok);
+            "--set", "thresholds=[eth.drawdown.prob < 1 %]")).Expect(ExitCode.Ok);
         Assert.Contains("set paths to 368 or more", ended.Error, StringComparison.Ordinal);
     }
 
@@ -83,7 +83,7 @@ public class RunCommandTests(SmallRun run)
     {
         using var folder = new TempFolder();
         (await ConsoleRun.Of("run", SmallRun.File, "--runs", folder.Path, "--cells", "twap.window=5m",
-            "--set", "thresholds=[pool.volume.mean > 1B USD]")).Expect(Exit.Threshold);
+            "--set", "thresholds=[pool.volume.mean > 1B USD]")).Expect(ExitCode.Threshold);
     }
 
     [Fact]
@@ -91,14 +91,14 @@ public class RunCommandTests(SmallRun run)
     {
         using var folder = new TempFolder();
         var ended = (await ConsoleRun.Of("run", SmallRun.File, "--runs", folder.Path, "--cells", "twap.window=5m",
-            "--set", "objectives={}", "--set", "thresholds=[pool.volume.mean > 1B USD]")).Expect(Exit.Threshold);
+            "--set", "objectives={}", "--set", "thresholds=[pool.volume.mean > 1B USD]")).Expect(ExitCode.Threshold);
         var line = ended.OutLines.Single(l => l.Contains("pool.volume.mean > 1B", StringComparison.Ordinal));
         Assert.Contains("FAIL", line, StringComparison.Ordinal);
     }
 
     [Theory]
-    [InlineData("1m", Exit.Ok)]
-    [InlineData("30m", Exit.Threshold)]
+    [InlineData("1m", ExitCode.Ok)]
+    [InlineData("30m", ExitCode.Threshold)]
     public async Task The_settings_of_today_decide_the_exit_code_where_they_are_named(string window, int exit)
     {
         using var folder = new TempFolder();

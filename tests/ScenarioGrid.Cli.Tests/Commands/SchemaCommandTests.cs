@@ -10,7 +10,7 @@ namespace ScenarioGrid.Cli.Tests.Commands;
 
 public class SchemaCommandTests
 {
-    private static readonly JsonObject s_schema = (JsonObject)JsonNode.Parse(Documents.CreateSchema(BuiltInComponents.Catalog))!;
+    private static readonly JsonObject s_schema = (JsonObject)JsonNode.Parse(XmlDocs.CreateSchema(BuiltInComponents.Catalog))!;
 
     public static TheoryData<string> Good => [.. ExampleCampaigns.Names];
 
@@ -53,13 +53,13 @@ public class SchemaCommandTests
     public async Task The_schema_beside_the_examples_is_the_one_of_this_version()
     {
         var kept = await File.ReadAllTextAsync(Repository.Path("examples", "scenariogrid.schema.json"));
-        var made = (await ConsoleRun.Of("schema")).Expect(Exit.Ok).Out;
+        var made = (await ConsoleRun.Of("schema")).Expect(ExitCode.Ok).Out;
         Assert.True(kept.ReplaceLineEndings() == made.ReplaceLineEndings(),
             "write it anew: scenariogrid schema > examples/scenariogrid.schema.json");
     }
 
     private static IReadOnlyList<string> Faults(byte[] yaml) =>
-        MiniSchema.Faults(s_schema, Json(SpecReader.Read("f", yaml, new Problems())!));
+        MiniSchema.Faults(s_schema, Json(SpecReader.Read("f", yaml, new DiagnosticBag())!));
 
     /// <summary>The tree as an editor sees it: plain numbers and truth values are such, all else is text.</summary>
     private static JsonNode? Json(SpecNode node) => node switch
@@ -68,7 +68,7 @@ public class SchemaCommandTests
         SpecList list => new JsonArray([.. list.Items.Select(Json)]),
         SpecScalar { IsPlain: true, Text: "true" or "false" } flag => JsonValue.Create(flag.Text == "true"),
         SpecScalar { IsPlain: true } number
-            when NumberText.Real("", number.Text) is { Fault: null, Value: var value } => JsonValue.Create(value),
+            when NumberText.ParseReal("", number.Text) is { Error: null, Value: var value } => JsonValue.Create(value),
         _ => JsonValue.Create(((SpecScalar)node).Text),
     };
 }

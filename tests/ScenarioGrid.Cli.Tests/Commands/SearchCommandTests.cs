@@ -14,13 +14,13 @@ public class SearchCommandTests(SmallRun run)
         using var folder = new TempFolder();
 
         var ended = (await ConsoleRun.Of("balance", SmallRun.File, "--runs", folder.Path, "--id", "found"))
-            .Expect(Exit.Ok);
+            .Expect(ExitCode.Ok);
 
         Assert.Contains("the whole grid: 12 cells", ended.Error, StringComparison.Ordinal);
         Assert.Equal([folder["found"]], Directory.GetDirectories(folder.Path));
         Assert.Contains("only: [", await File.ReadAllTextAsync(Path.Combine(folder["found"], "campaign.yaml")),
             StringComparison.Ordinal);
-        (await ConsoleRun.Of("verify", "found", "--runs", folder.Path)).Expect(Exit.Ok);
+        (await ConsoleRun.Of("verify", "found", "--runs", folder.Path)).Expect(ExitCode.Ok);
 
         // A grid so small is searched whole, and every cell has the bits that it has in a run.
         var (found, all) = (await Choice(folder.Path, "found"), await Choice(run.Root, "done"));
@@ -36,7 +36,7 @@ public class SearchCommandTests(SmallRun run)
             + "across: {eth.volatility: [150 %/yr]}\nthresholds: [twap.lag.mean < 1 %]\n");
 
         var ended = (await ConsoleRun.Of("break", file, "--cell", "11", "--runs", folder.Path, "-o", "json"))
-            .Expect(Exit.Ok);
+            .Expect(ExitCode.Ok);
 
         using var json = JsonDocument.Parse(ended.Out);
         Assert.StartsWith("The settings of cell 11 break with the volatility of eth at ",
@@ -53,14 +53,14 @@ public class SearchCommandTests(SmallRun run)
         using var folder = new TempFolder();
 
         var ended = (await ConsoleRun.Of(["break", SmallRun.File, "--runs", folder.Path, .. options]))
-            .Expect(Exit.Usage);
+            .Expect(ExitCode.Usage);
 
         Assert.StartsWith(why, Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
     }
 
     private static async Task<string> Choice(string runs, string id)
     {
-        using var folder = await CommonOptions.Open(runs, id);
+        using var folder = await CommonOptions.OpenAsync(runs, id);
         var outcome = Pipeline.Outcome(folder, withSeries: false);
         var choice = outcome.Frontier.Recommendation!.Cell;
         return $"{string.Join(' ', choice.Settings)}: {string.Join(' ', choice.Objectives)}";

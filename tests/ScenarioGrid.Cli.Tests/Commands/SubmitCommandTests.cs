@@ -14,7 +14,7 @@ public class SubmitCommandTests(SmallRun run)
     public async Task Submit_without_waiting_prints_the_id_alone()
     {
         await using var cluster = await FakeCluster.Start();
-        var ended = (await Submit(cluster, "--no-wait", "--priority", "high", "--block", "128")).Expect(Exit.Ok);
+        var ended = (await Submit(cluster, "--no-wait", "--priority", "high", "--block", "128")).Expect(ExitCode.Ok);
         Assert.Equal(["small-01"], ended.OutLines);
         Assert.StartsWith("small-01: 12 cells x 64 paths x 240 ticks", ended.Error, StringComparison.Ordinal);
         var submission = cluster.Front["small-01"].Submission;
@@ -27,7 +27,7 @@ public class SubmitCommandTests(SmallRun run)
     {
         await using var cluster = await FakeCluster.Start();
         await Submit(cluster, "--no-wait", "--id", "mine");
-        var ended = (await Submit(cluster, "--no-wait", "--id", "mine", "-o", "json")).Expect(Exit.Ok);
+        var ended = (await Submit(cluster, "--no-wait", "--id", "mine", "-o", "json")).Expect(ExitCode.Ok);
         using var json = JsonDocument.Parse(ended.Out);
         Assert.Equal("mine", json.RootElement.GetProperty("campaign").GetString());
         Assert.False(json.RootElement.GetProperty("isNew").GetBoolean());
@@ -41,7 +41,7 @@ public class SubmitCommandTests(SmallRun run)
         await using var cluster = await FakeCluster.Start();
         cluster.Front.Accepts = s => FakeCampaign.Completed(s, small.Results);
         using var folder = new TempFolder();
-        var ended = (await Submit(cluster, "--runs", folder.Path)).Expect(Exit.Ok);
+        var ended = (await Submit(cluster, "--runs", folder.Path)).Expect(ExitCode.Ok);
 
         Assert.Equal("small-01", ended.OutLines[0]);
         Assert.Equal(run.Ended.OutLines[1..], ended.OutLines[2..]);
@@ -62,7 +62,7 @@ public class SubmitCommandTests(SmallRun run)
         await using var cluster = await FakeCluster.Start();
         cluster.Front.Accepts = s => FakeCampaign.Completed(s, small.WithFailed(3));
         using var folder = new TempFolder();
-        var ended = (await Submit(cluster, "--runs", folder.Path)).Expect(Exit.Failed);
+        var ended = (await Submit(cluster, "--runs", folder.Path)).Expect(ExitCode.Failed);
         Assert.Contains("cell 3 failed: NOT_FINITE: a test says so", ended.Out, StringComparison.Ordinal);
         Assert.Contains("; replay: scenariogrid trace small-01 --cell 3", ended.Out, StringComparison.Ordinal);
     }
@@ -75,7 +75,7 @@ public class SubmitCommandTests(SmallRun run)
         cluster.Front.Accepts = s => FakeCampaign.Completed(s, small.Results);
         using var folder = new TempFolder();
         (await Submit(cluster, "--runs", folder.Path, "--set", "thresholds=[pool.volume.mean > 1B USD]"))
-            .Expect(Exit.Threshold);
+            .Expect(ExitCode.Threshold);
     }
 
     [Fact]
@@ -91,7 +91,7 @@ public class SubmitCommandTests(SmallRun run)
             return campaign;
         };
         using var folder = new TempFolder();
-        var ended = (await Submit(cluster, "--runs", folder.Path)).Expect(Exit.Failed);
+        var ended = (await Submit(cluster, "--runs", folder.Path)).Expect(ExitCode.Failed);
         Assert.Contains("small-01  5/12 cells", ended.Out, StringComparison.Ordinal);
         Assert.Contains("small-01 cancelled: 5/12 cells, 0 failed: enough", ended.Error, StringComparison.Ordinal);
     }
@@ -104,7 +104,7 @@ public class SubmitCommandTests(SmallRun run)
         using var child = Child.Start("submit", SmallRun.File, "--cluster", cluster.Address, "--runs", folder.Path);
         await child.Says("cells 0/12");
         child.Signal("INT");
-        var ended = (await child.End()).Expect(Exit.Interrupted);
+        var ended = (await child.End()).Expect(ExitCode.Interrupted);
         Assert.Equal(["small-01"], ended.OutLines);
         Assert.Contains("small-01 goes on without being watched; see it with: scenariogrid watch small-01",
             ended.Error, StringComparison.Ordinal);
@@ -129,7 +129,7 @@ public class SubmitCommandTests(SmallRun run)
         cluster.Front["small-01"].Bring(small.Results.Skip(7));
         cluster.Front["small-01"].Complete(small.Results);
         var shown = (await ConsoleRun.Of("show", "small-01", "-c", cluster.Address, "--runs", folder.Path))
-            .Expect(Exit.Ok);
+            .Expect(ExitCode.Ok);
         Assert.Equal(run.Ended.OutLines[1..], shown.OutLines[1..]);
         AssertSameCells(run.Run, folder["small-01"]);
         Assert.False(Directory.Exists(Path.Combine(folder["small-01"], "journal")));
@@ -146,12 +146,12 @@ public class SubmitCommandTests(SmallRun run)
             "trap '' XFSZ; ulimit -f 100; export DOTNET_EnableWriteXorExecute=0; "
             + $"$SG submit {SmallRun.File} --cluster {cluster.Address} --runs {folder.Path}"))
         {
-            var ended = (await child.End()).Expect(Exit.CannotWrite);
+            var ended = (await child.End()).Expect(ExitCode.CannotWrite);
             Assert.Contains("small-01 goes on; free space, then: scenariogrid show small-01", ended.Error,
                 StringComparison.Ordinal);
         }
 
-        (await ConsoleRun.Of("show", "small-01", "-c", cluster.Address, "--runs", folder.Path)).Expect(Exit.Ok);
+        (await ConsoleRun.Of("show", "small-01", "-c", cluster.Address, "--runs", folder.Path)).Expect(ExitCode.Ok);
         AssertSameCells(run.Run, folder["small-01"]);
     }
 
@@ -162,9 +162,9 @@ public class SubmitCommandTests(SmallRun run)
         await using var cluster = await FakeCluster.Start();
         cluster.Front.Accepts = s => FakeCampaign.Completed(s, small.Results);
         using var folder = new TempFolder();
-        (await Submit(cluster, "--runs", folder.Path)).Expect(Exit.Ok);
+        (await Submit(cluster, "--runs", folder.Path)).Expect(ExitCode.Ok);
         cluster.Front.Campaigns.Clear();
-        var ended = (await Submit(cluster, "--runs", folder.Path, "--seed", "8")).Expect(Exit.NotFound);
+        var ended = (await Submit(cluster, "--runs", folder.Path, "--seed", "8")).Expect(ExitCode.NotFound);
         Assert.Contains("is a run of another campaign file than small-01", ended.Error, StringComparison.Ordinal);
     }
 
@@ -175,10 +175,10 @@ public class SubmitCommandTests(SmallRun run)
         await using var cluster = await FakeCluster.Start();
         cluster.Front.Accepts = s => FakeCampaign.Completed(s, small.Results);
         using var folder = new TempFolder();
-        (await Submit(cluster, "--runs", folder.Path)).Expect(Exit.Ok);
+        (await Submit(cluster, "--runs", folder.Path)).Expect(ExitCode.Ok);
         cluster.Front["small-01"].Status = cluster.Front["small-01"].Status with { Engine = "9.0.0+upgraded" };
 
-        var ended = (await Submit(cluster, "--runs", folder.Path)).Expect(Exit.NotFound);
+        var ended = (await Submit(cluster, "--runs", folder.Path)).Expect(ExitCode.NotFound);
 
         Assert.Contains("9.0.0+upgraded", ended.Error, StringComparison.Ordinal);
     }
@@ -196,7 +196,7 @@ public class SubmitCommandTests(SmallRun run)
         };
         using var folder = new TempFolder();
 
-        var ended = (await Submit(cluster, "--runs", folder.Path)).Expect(Exit.Failed);
+        var ended = (await Submit(cluster, "--runs", folder.Path)).Expect(ExitCode.Failed);
 
         Assert.Contains(CampaignClient.ResultsDiffer, ended.Error, StringComparison.Ordinal);
         Assert.Empty(Directory.GetFiles(folder["small-01"], "report.*"));

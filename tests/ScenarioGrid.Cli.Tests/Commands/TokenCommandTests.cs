@@ -14,9 +14,9 @@ public class TokenCommandTests
     {
         using var folder = new TempFolder();
         await using var cluster = await Guarded(folder);
-        (await List(cluster, folder["viewer"])).Expect(Exit.Ok);
+        (await List(cluster, folder["viewer"])).Expect(ExitCode.Ok);
         var ended = (await With(new() { ["SCENARIOGRID_TOKEN_FILE"] = folder["viewer"] },
-            "submit", SmallRun.File, "--no-wait", "-c", cluster.Address)).Expect(Exit.NotAllowed);
+            "submit", SmallRun.File, "--no-wait", "-c", cluster.Address)).Expect(ExitCode.NotAllowed);
         Assert.StartsWith("FORBIDDEN: ", ended.ErrorLines[^1], StringComparison.Ordinal);
     }
 
@@ -25,9 +25,9 @@ public class TokenCommandTests
     {
         using var folder = new TempFolder();
         await using var cluster = await Guarded(folder);
-        (await With([], "list", "-c", cluster.Address)).Expect(Exit.NotAllowed);
+        (await With([], "list", "-c", cluster.Address)).Expect(ExitCode.NotAllowed);
         (await With(new() { ["SCENARIOGRID_TOKEN"] = "sg_wrong" }, "list", "-c", cluster.Address))
-            .Expect(Exit.NotAllowed);
+            .Expect(ExitCode.NotAllowed);
     }
 
     [Fact]
@@ -36,7 +36,7 @@ public class TokenCommandTests
         using var folder = new TempFolder();
         await using var cluster = await Guarded(folder);
         File.SetUnixFileMode(folder["viewer"], UnixFileMode.UserRead | UnixFileMode.GroupRead);
-        var ended = (await List(cluster, folder["viewer"])).Expect(Exit.Usage);
+        var ended = (await List(cluster, folder["viewer"])).Expect(ExitCode.Usage);
         Assert.Contains("chmod 600", Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
         Assert.Empty(cluster.Front.Calls);
     }
@@ -47,7 +47,7 @@ public class TokenCommandTests
         using var folder = new TempFolder();
         using var made = Child.Shell(
             $"umask 022; $SG token new --name ada --role viewer > {folder["ada"]} 2> {folder["line"]}");
-        (await made.End()).Expect(Exit.Ok);
+        (await made.End()).Expect(ExitCode.Ok);
         Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(folder["ada"]));
     }
 
@@ -58,12 +58,12 @@ public class TokenCommandTests
     [InlineData("--name", "ada", "--role", "viewer", "--expires", "9999d")]
     [InlineData("--name", "ada", "--role", "viewer", "--expires", "soon")]
     public async Task What_no_token_can_be_is_refused(params string[] options) =>
-        Assert.Empty((await ConsoleRun.Of(["token", "new", .. options])).Expect(Exit.Usage).Out);
+        Assert.Empty((await ConsoleRun.Of(["token", "new", .. options])).Expect(ExitCode.Usage).Out);
 
     private static async Task<FakeCluster> Guarded(TempFolder folder)
     {
         var made = (await ConsoleRun.Of("token", "new", "--name", "ada", "--role", "viewer", "--expires", "2d"))
-            .Expect(Exit.Ok);
+            .Expect(ExitCode.Ok);
         var token = Assert.Single(made.OutLines);
         Assert.DoesNotContain(token, made.Error, StringComparison.Ordinal);
         await File.WriteAllTextAsync(folder["viewer"], token + "\n");

@@ -17,13 +17,13 @@ public class TraceCommandTests(SmallRun run)
     public async Task A_trace_tells_what_happened_on_the_worst_path()
     {
         var plan = Plan();
-        var values = PathTrace.Values(plan, 8)[plan.Campaign.Objectives[0].Measure];
-        var ended = (await ConsoleRun.Of("trace", "done", "--runs", run.Root, "--cell", "8")).Expect(Exit.Ok);
+        var values = PathTrace.ComputeValues(plan, 8)[plan.Campaign.Objectives[0].Measure];
+        var ended = (await ConsoleRun.Of("trace", "done", "--runs", run.Root, "--cell", "8")).Expect(ExitCode.Ok);
         var worst = Array.IndexOf(values, values.Max());
         Assert.Equal(
             [
                 $"cell 8 (twap.window = 30m, pool.fee = 5 bps), path {worst}: the worst of 64 by oracle lag",
-                .. PathStory.Of(plan, 8, worst).Lines,
+                .. PathTimeline.Of(plan, 8, worst).Lines,
             ],
             ended.OutLines);
         Assert.Empty(ended.ErrorLines);
@@ -37,7 +37,7 @@ public class TraceCommandTests(SmallRun run)
     public async Task Who_says_how_to_print_ticks_gets_them(params string[] asked)
     {
         var ended = (await ConsoleRun.Of(["trace", SmallRun.File, "--cell", "0", "--path", "0", .. asked]))
-            .Expect(Exit.Ok);
+            .Expect(ExitCode.Ok);
         Assert.StartsWith("TICK  SECONDS  eth.", ended.Out, StringComparison.OrdinalIgnoreCase);
     }
 
@@ -45,9 +45,9 @@ public class TraceCommandTests(SmallRun run)
     public async Task A_trace_has_one_row_per_tick_and_ends_with_the_measures_of_the_run()
     {
         var plan = Plan();
-        var values = PathTrace.Values(plan, 5);
+        var values = PathTrace.ComputeValues(plan, 5);
         var ended = (await ConsoleRun.Of(
-            "trace", "done", "--runs", run.Root, "--cell", "5", "--path", "61", "-o", "csv")).Expect(Exit.Ok);
+            "trace", "done", "--runs", run.Root, "--cell", "5", "--path", "61", "-o", "csv")).Expect(ExitCode.Ok);
 
         Assert.Equal(1 + plan.Campaign.Ticks, ended.OutLines.Length);
         Assert.StartsWith("tick,seconds,eth.", ended.Out, StringComparison.Ordinal);
@@ -63,25 +63,25 @@ public class TraceCommandTests(SmallRun run)
     public async Task The_paths_that_are_traced_are_those_that_the_run_was_made_of()
     {
         var plan = Plan();
-        using var folder = await RunFolder.Open(run.Run, BuiltInComponents.Catalog);
+        using var folder = await RunFolder.OpenAsync(run.Run, BuiltInComponents.Catalog);
         double[][] paths = [.. Enumerable.Range(0, plan.Campaign.Paths)
             .Select(p => PathTrace.Replay(plan, 7, p, (_, _, _) => { }))];
         double[][] values = [.. plan.Campaign.Measures.Select((_, m) => paths.Select(p => p[m]).ToArray())];
 
-        var again = CellStatistics.Of(
-            7, values.Select((_, m) => plan.SampleOf(m, values, plan.Campaign.Paths)),
-            CellStatistics.Named(plan.Campaign.Statistics));
-        var kept = folder.Results.Single(r => r.Cell == 7) with { Noise = [] };
+        var again = CellStatistics.Compute(
+            7, values.Select((_, m) => plan.CreateSample(m, values, plan.Campaign.Paths)),
+            CellStatistics.FromNames(plan.Campaign.Statistics));
+        var kept = folder.Results.Single(r => r.Cell == 7) with { Residuals = [] };
         Assert.Equal(kept.ToBytes(), again.ToBytes());
-        Assert.Equal(values, PathTrace.Values(plan, 7));
+        Assert.Equal(values, PathTrace.ComputeValues(plan, 7));
     }
 
     [Fact]
     public async Task The_worst_path_is_that_with_the_worst_value_of_the_first_objective()
     {
         var plan = Plan();
-        var values = PathTrace.Values(plan, 8)[plan.Campaign.Objectives[0].Measure];
-        var ended = (await ConsoleRun.Of("trace", SmallRun.File, "--cell", "8", "--ticks", "0..1")).Expect(Exit.Ok);
+        var values = PathTrace.ComputeValues(plan, 8)[plan.Campaign.Objectives[0].Measure];
+        var ended = (await ConsoleRun.Of("trace", SmallRun.File, "--cell", "8", "--ticks", "0..1")).Expect(ExitCode.Ok);
         var worst = Array.IndexOf(values, values.Max());
         Assert.Equal(
             string.Create(CultureInfo.InvariantCulture,
@@ -92,9 +92,9 @@ public class TraceCommandTests(SmallRun run)
     [Fact]
     public async Task As_many_paths_are_better_than_the_median_as_are_worse()
     {
-        var values = PathTrace.Values(Plan(), 8)[Plan().Campaign.Objectives[0].Measure];
+        var values = PathTrace.ComputeValues(Plan(), 8)[Plan().Campaign.Objectives[0].Measure];
         var ended = (await ConsoleRun.Of("trace", "done", "--runs", run.Root, "--cell", "8", "--path", "median"))
-            .Expect(Exit.Ok);
+            .Expect(ExitCode.Ok);
         var told = ended.OutLines[0].Split("path ")[1].Split(':');
         var median = values[int.Parse(told[0], CultureInfo.InvariantCulture)];
 
@@ -107,24 +107,24 @@ public class TraceCommandTests(SmallRun run)
     {
         string[] args = ["trace", SmallRun.File, "--cell", "0", "--path", "0", "--instance", "twap", "--ticks",
             "10..12", "-o", "jsonl"];
-        var rows = (await ConsoleRun.Of(args)).Expect(Exit.Ok).OutLines;
+        var rows = (await ConsoleRun.Of(args)).Expect(ExitCode.Ok).OutLines;
         Assert.Equal(3, rows.Length);
         Assert.StartsWith("{\"tick\":10,\"seconds\":660,\"twap.", rows[0], StringComparison.Ordinal);
         Assert.DoesNotContain("eth.", rows[0], StringComparison.Ordinal);
 
-        var inner = (await ConsoleRun.Of([.. args, "--state"])).Expect(Exit.Ok).OutLines;
+        var inner = (await ConsoleRun.Of([.. args, "--state"])).Expect(ExitCode.Ok).OutLines;
         Assert.True(inner[0].Length > rows[0].Length, "inner state adds columns");
     }
 
     [Theory]
-    [InlineData("there is no cell 12; cells are 0 to 11", Exit.NotFound, "--cell", "12")]
-    [InlineData("there is no path '64'; paths are 0 to 63, worst or median", Exit.NotFound, "--cell", "0", "--path",
+    [InlineData("there is no cell 12; cells are 0 to 11", ExitCode.NotFound, "--cell", "12")]
+    [InlineData("there is no path '64'; paths are 0 to 63, worst or median", ExitCode.NotFound, "--cell", "0", "--path",
         "64")]
-    [InlineData("--ticks is '5..999'; write first..last within 0..239", Exit.Usage, "--cell", "0", "--ticks", "5..999")]
-    [InlineData("there is no instance 'twp' (did you mean 'twap'?)", Exit.NotFound, "--cell", "0", "--instance", "twp")]
+    [InlineData("--ticks is '5..999'; write first..last within 0..239", ExitCode.Usage, "--cell", "0", "--ticks", "5..999")]
+    [InlineData("there is no instance 'twp' (did you mean 'twap'?)", ExitCode.NotFound, "--cell", "0", "--instance", "twp")]
     public async Task What_is_not_there_is_named(string line, int exit, params string[] args) => Assert.Equal(line,
         Assert.Single((await ConsoleRun.Of(["trace", SmallRun.File, .. args])).Expect(exit).ErrorLines));
 
     private static ScenarioPlan Plan() => new(CampaignFile.Read(
-        File.ReadAllText(SmallRun.File), BuiltInComponents.Catalog, new Problems())!);
+        File.ReadAllText(SmallRun.File), BuiltInComponents.Catalog, new DiagnosticBag())!);
 }

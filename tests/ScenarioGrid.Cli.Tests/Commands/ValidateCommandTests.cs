@@ -24,11 +24,11 @@ public class ValidateCommandTests
     public async Task A_bad_file_gives_exactly_the_expected_lines_in_half_a_second(string name)
     {
         var file = Path.Combine(BadFolder, name + ".yaml");
-        var ended = (await ConsoleRun.Of("validate", file)).Expect(Exit.Usage);
+        var ended = (await ConsoleRun.Of("validate", file)).Expect(ExitCode.Usage);
 
         // The command has compiled the code, so this measures only the work on the file.
         var bytes = await File.ReadAllBytesAsync(file);
-        var work = WorkClock.Measure(() => CampaignFile.Read(file, bytes, BuiltInComponents.Catalog, new Problems()));
+        var work = WorkClock.Measure(() => CampaignFile.Read(file, bytes, BuiltInComponents.Catalog, new DiagnosticBag()));
 
         Assert.InRange(work, TimeSpan.Zero, s_most);
         Assert.Equal(File.ReadAllLines(Path.Combine(BadFolder, name + ".expected")).Select(l => $"{file}:{l}"),
@@ -41,14 +41,14 @@ public class ValidateCommandTests
     {
         using var folder = new TempFolder();
         await File.WriteAllBytesAsync(folder["big.yaml"], new byte[300 * 1024]);
-        var ended = (await ConsoleRun.Of("validate", folder["big.yaml"])).Expect(Exit.Usage);
+        var ended = (await ConsoleRun.Of("validate", folder["big.yaml"])).Expect(ExitCode.Usage);
         Assert.Equal($"{folder["big.yaml"]}:1:1: SPEC_SIZE: the file has 307200 bytes; the maximum is 262144",
             Assert.Single(ended.ErrorLines));
     }
 
     [Fact]
     public async Task A_device_without_end_is_refused() => Assert.Contains("no regular file",
-        (await ConsoleRun.Of("validate", "/dev/zero")).Expect(Exit.Usage).Error, StringComparison.Ordinal);
+        (await ConsoleRun.Of("validate", "/dev/zero")).Expect(ExitCode.Usage).Error, StringComparison.Ordinal);
 
     [Fact]
     public async Task A_pipe_that_nobody_writes_into_is_not_waited_for()
@@ -56,7 +56,7 @@ public class ValidateCommandTests
         using var folder = new TempFolder();
         using var made = Process.Start("mkfifo", [folder["pipe"]]);
         await made.WaitForExitAsync();
-        Assert.Contains("EMPTY", (await ConsoleRun.Of("validate", folder["pipe"])).Expect(Exit.Usage).Error,
+        Assert.Contains("EMPTY", (await ConsoleRun.Of("validate", folder["pipe"])).Expect(ExitCode.Usage).Error,
             StringComparison.Ordinal);
     }
 
@@ -66,29 +66,29 @@ public class ValidateCommandTests
         using var folder = new TempFolder();
         var text = await File.ReadAllTextAsync(SmallRun.File);
         await File.WriteAllTextAsync(folder["bad.yaml"], text.Replace("tick:", "tikc:", StringComparison.Ordinal));
-        var plain = (await ConsoleRun.Of("validate", folder["bad.yaml"])).Expect(Exit.Usage).ErrorLines;
+        var plain = (await ConsoleRun.Of("validate", folder["bad.yaml"])).Expect(ExitCode.Usage).ErrorLines;
         var overridden = (await ConsoleRun.Of(
-            "validate", folder["bad.yaml"], "--paths", "16", "--set", "about=x")).Expect(Exit.Usage).ErrorLines;
+            "validate", folder["bad.yaml"], "--paths", "16", "--set", "about=x")).Expect(ExitCode.Usage).ErrorLines;
         Assert.Equal(plain, overridden);
     }
 
     [Fact]
     public async Task A_wrong_override_is_named_as_such()
     {
-        var ended = (await ConsoleRun.Of("validate", SmallRun.File, "--paths", "0")).Expect(Exit.Usage);
+        var ended = (await ConsoleRun.Of("validate", SmallRun.File, "--paths", "0")).Expect(ExitCode.Usage);
         Assert.StartsWith("--set paths:1:1: INT_RANGE", Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task Programs_get_problems_and_warnings_as_a_document()
     {
-        var good = (await ConsoleRun.Of("validate", SmallRun.File, "-o", "json")).Expect(Exit.Ok);
+        var good = (await ConsoleRun.Of("validate", SmallRun.File, "-o", "json")).Expect(ExitCode.Ok);
         using var sound = JsonDocument.Parse(good.Out);
         Assert.True(sound.RootElement.GetProperty("valid").GetBoolean());
         Assert.Equal(12, sound.RootElement.GetProperty("cells").GetInt32());
 
         var bad = (await ConsoleRun.Of(
-            "validate", Path.Combine(BadFolder, "B13-cycle.yaml"), "-o", "json")).Expect(Exit.Usage);
+            "validate", Path.Combine(BadFolder, "B13-cycle.yaml"), "-o", "json")).Expect(ExitCode.Usage);
         using var broken = JsonDocument.Parse(bad.Out);
         var problem = Assert.Single(broken.RootElement.GetProperty("problems").EnumerateArray());
         Assert.Equal(("CYCLE", 12), (problem.GetProperty("code").GetString(), problem.GetProperty("line").GetInt32()));
@@ -98,12 +98,12 @@ public class ValidateCommandTests
     [Fact]
     public async Task A_file_that_is_not_there_is_named_in_one_line() =>
         Assert.Equal(["there is no file nowhere.yaml"], (await ConsoleRun.Of("validate", "nowhere.yaml"))
-            .Expect(Exit.Usage).ErrorLines);
+            .Expect(ExitCode.Usage).ErrorLines);
 
     [Fact]
     public async Task A_good_file_is_described_on_standard_output()
     {
-        var ended = (await ConsoleRun.Of("validate", SmallRun.File)).Expect(Exit.Ok);
+        var ended = (await ConsoleRun.Of("validate", SmallRun.File)).Expect(ExitCode.Ok);
         Assert.Equal($"{SmallRun.File}: valid: 4 instances, 0 shocks, 12 cells x 64 paths x 240 ticks\n", ended.Out);
         Assert.Empty(ended.Error);
     }
@@ -113,7 +113,7 @@ public class ValidateCommandTests
     [InlineData("pol.fee=1 bps", "does not match any key, instance or stress entry")]
     public async Task An_override_that_fits_nothing_is_refused(string set, string why)
     {
-        var ended = (await ConsoleRun.Of("validate", SmallRun.File, "--set", set)).Expect(Exit.Usage);
+        var ended = (await ConsoleRun.Of("validate", SmallRun.File, "--set", set)).Expect(ExitCode.Usage);
         Assert.Contains(why, Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
     }
 }

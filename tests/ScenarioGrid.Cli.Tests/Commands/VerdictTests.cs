@@ -43,8 +43,8 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
         (await ConsoleRun.Of("resume", Id, "--runs", Runs)).Expect(exitCode);
 
         Directory.Delete(Runs, recursive: true);
-        await using var grid = await EmbeddedGrid.Start(BuiltInComponents.Catalog, workers: 1);
-        await using var cluster = await FakeCluster.StartForAsync(grid.Front);
+        await using var grid = await EmbeddedGrid.StartAsync(BuiltInComponents.Catalog, workers: 1);
+        await using var cluster = await FakeCluster.StartForAsync(grid.Service);
         await AssertClusterAsync(cluster, campaign, expected);
     }
 
@@ -60,17 +60,17 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
         cluster.Front.Accepts = submission =>
         {
             var accepted = FakeCampaign.Completed(submission, isDisputed ? campaign.Results : campaign.WithFailed(2));
-            accepted.Status.Counts[Counter.Doubtful] = isDisputed ? 1 : 0;
+            accepted.Status.Counts[CounterNames.Disputed] = isDisputed ? 1 : 0;
             return accepted;
         };
-        var expected = new ExpectedVerdict(status, Exit.Failed, label, finding);
+        var expected = new ExpectedVerdict(status, ExitCode.Failed, label, finding);
 
         await AssertClusterAsync(cluster, [SmallRun.File, "--id", Id, "--runs", Runs], expected);
 
         // Neither resuming the fetched run nor comparing against it may turn it into a pass.
-        (await ConsoleRun.Of("resume", Id, "--runs", Runs)).Expect(Exit.Failed);
+        (await ConsoleRun.Of("resume", Id, "--runs", Runs)).Expect(ExitCode.Failed);
         await AssertRunFolderAsync(expected);
-        (await ConsoleRun.Of("compare", $"{Id}:0", $"{Id}:2", "--runs", Runs)).Expect(Exit.Failed);
+        (await ConsoleRun.Of("compare", $"{Id}:0", $"{Id}:2", "--runs", Runs)).Expect(ExitCode.Failed);
     }
 
     [Theory]
@@ -84,7 +84,7 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
         var ended = await ConsoleRun.Of(
             "break", file, "--set", setting, "--set", "across={pump.budget: [6M USD]}", "--runs", Runs, "-o", "json");
 
-        Assert.Equal(status, GetStatus(Parse(ended.Expect(Exit.Undecided).Out)));
+        Assert.Equal(status, GetStatus(Parse(ended.Expect(ExitCode.Undecided).Out)));
     }
 
     [Fact]
@@ -94,7 +94,7 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
             "break", VerdictFile, "--cell", "1", "--runs", Runs, "-o", "json",
             "--set", "across={b.outflow: [310 USD/s, 30000 USD/s]}");
 
-        Assert.Equal("fail", GetStatus(Parse(ended.Expect(Exit.Threshold).Out)));
+        Assert.Equal("fail", GetStatus(Parse(ended.Expect(ExitCode.Threshold).Out)));
     }
 
     [Fact]
@@ -102,7 +102,7 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
     {
         var ended = await ConsoleRun.Of("run", VerdictFile, "--cells", "b.liquidity=20M USD", "--runs", Runs);
 
-        Assert.Contains(", current)", ended.Expect(Exit.Threshold).Out, StringComparison.Ordinal);
+        Assert.Contains(", current)", ended.Expect(ExitCode.Threshold).Out, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -117,22 +117,22 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
     public async Task A_submitted_campaign_is_not_mistaken_for_a_local_run_of_the_same_name()
     {
         (await ConsoleRun.Of("run", VerdictFile, "--set", "current={b.liquidity: 20M USD}", "--runs", Runs))
-            .Expect(Exit.Ok);
-        await using var grid = await EmbeddedGrid.Start(BuiltInComponents.Catalog, workers: 1);
-        await using var cluster = await FakeCluster.StartForAsync(grid.Front);
+            .Expect(ExitCode.Ok);
+        await using var grid = await EmbeddedGrid.StartAsync(BuiltInComponents.Catalog, workers: 1);
+        await using var cluster = await FakeCluster.StartForAsync(grid.Service);
         string[] submit = ["submit", VerdictFile, "--runs", Runs, "--cluster", cluster.Address];
 
-        var id = (await ConsoleRun.Of(submit)).Expect(Exit.Threshold).OutLines[0];
+        var id = (await ConsoleRun.Of(submit)).Expect(ExitCode.Threshold).OutLines[0];
 
         Assert.Equal("fail", GetStatus(Parse((await ConsoleRun.Of("show", id, "--runs", Runs, "-o", "json")).Out)));
         Assert.Equal(id, (await ConsoleRun.Of([.. submit, "--no-wait"])).OutLines[0]);
-        (await ConsoleRun.Of([.. submit, "--id", "verdict-01"])).Expect(Exit.Usage);
+        (await ConsoleRun.Of([.. submit, "--id", "verdict-01"])).Expect(ExitCode.Usage);
     }
 
     [Fact]
     public async Task An_interrupted_run_whose_cells_pass_so_far_is_incomplete()
     {
-        using (var whole = await RunFolder.Open(small.Run, BuiltInComponents.Catalog))
+        using (var whole = await RunFolder.OpenAsync(small.Run, BuiltInComponents.Catalog))
         using (var part = RunFolder.Create(Runs, Id, whole.Campaign, whole.Manifest.BlockPaths, DateTime.UtcNow))
         {
             part.Add([.. whole.Results.SkipLast(1)]);
@@ -152,8 +152,8 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
     [InlineData(0, RunStatus.NoLimits, RunStatus.Pass)]
     public void The_exit_code_of_several_runs_does_not_depend_on_their_order(int code, RunStatus a, RunStatus b)
     {
-        Assert.Equal(code, Exit.FromStatuses([a, b]));
-        Assert.Equal(code, Exit.FromStatuses([b, a]));
+        Assert.Equal(code, ExitCode.FromStatuses([a, b]));
+        Assert.Equal(code, ExitCode.FromStatuses([b, a]));
     }
 
     private static JsonElement Parse(string json) => JsonSerializer.Deserialize<JsonElement>(json);
@@ -162,7 +162,7 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
 
     private static async Task<string?> GetListedStatusAsync(params string[] options)
     {
-        var listed = (await ConsoleRun.Of(["list", "-o", "jsonl", .. options])).Expect(Exit.Ok);
+        var listed = (await ConsoleRun.Of(["list", "-o", "jsonl", .. options])).Expect(ExitCode.Ok);
         return GetStatus(Parse(Assert.Single(listed.OutLines)));
     }
 
@@ -204,8 +204,8 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
         Assert.Equal(expected.Status, Parse(lines.OutLines[0]).GetProperty("runStatus").GetString());
 
         // Runs that are too large for a report are summarised by this class instead.
-        using var folder = await RunFolder.Open(Path.Combine(Runs, Id), BuiltInComponents.Catalog);
-        Assert.Equal(expected.Status, RunTally.Compute(folder).Assessment.Status.ToCode());
+        using var folder = await RunFolder.OpenAsync(Path.Combine(Runs, Id), BuiltInComponents.Catalog);
+        Assert.Equal(expected.Status, LargeRunSummary.Compute(folder).Assessment.Status.ToCode());
     }
 
     private sealed record ExpectedVerdict(string Status, int ExitCode, string Label, string? Finding);

@@ -33,10 +33,10 @@ public sealed class WideRunTests : IDisposable
     [Fact]
     public async Task Results_are_stored_in_few_columns_and_read_back_bit_for_bit()
     {
-        using var run = await RunFolder.Open(_folder["wide"], BuiltInComponents.Catalog);
+        using var run = await RunFolder.OpenAsync(_folder["wide"], BuiltInComponents.Catalog);
         await using var part = await ParquetReader.CreateAsync(Assert.Single(run.Files("cells")));
 
-        Assert.True(new CellTable(run.Campaign, run.Grid).IsWide);
+        Assert.True(new ResultTable(run.Campaign, run.Grid).IsWide);
         Assert.Equal(["cell", "twap0_window", "paths", "error", "result"], part.Schema.Fields.Select(f => f.Name));
         Assert.Equal(CellResult.Hash(_results), run.ResultHash);
     }
@@ -46,13 +46,13 @@ public sealed class WideRunTests : IDisposable
     {
         var measure = _campaign.Measures.Index().Single(m => m.Item.Name == "twap111.lag").Index;
         var expected = measure * _campaign.Statistics.Count + _campaign.Statistics.Count - 1;
-        var column = CellTable.Column("twap111.lag", _campaign.Statistics[^1]);
+        var column = ResultTable.Column("twap111.lag", _campaign.Statistics[^1]);
 
         var ended = await QueryAsync(
             $"select twap0_window, {column.ToUpperInvariant()} * 2, c.\"{column}_ciLo\", count(*) over () "
             + "from cells c where error = ''");
 
-        Assert.Equal($"600,{2 * expected},{expected - 1}.5,1", ended.Expect(Exit.Ok).OutLines[1]);
+        Assert.Equal($"600,{2 * expected},{expected - 1}.5,1", ended.Expect(ExitCode.Ok).OutLines[1]);
     }
 
     [Theory]
@@ -63,7 +63,7 @@ public sealed class WideRunTests : IDisposable
     [InlineData("select #5 from cells")]
     public async Task A_query_for_unnamed_columns_is_rejected_rather_than_answered_in_part(string sql)
     {
-        var ended = (await QueryAsync(sql)).Expect(Exit.Usage);
+        var ended = (await QueryAsync(sql)).Expect(ExitCode.Usage);
 
         Assert.Contains("scenariogrid export wide", ended.Error, StringComparison.Ordinal);
     }
@@ -87,7 +87,7 @@ public sealed class WideRunTests : IDisposable
             sweep: {twap0.window: [10m, 30m]}
             objectives: {speed: minimise twap0.lag.p95}
             """;
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         return CampaignFile.Read("wide", System.Text.Encoding.UTF8.GetBytes(text), BuiltInComponents.Catalog, problems)
             ?? throw new InvalidOperationException(problems.ToString());
     }

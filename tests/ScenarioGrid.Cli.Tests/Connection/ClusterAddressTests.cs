@@ -24,7 +24,7 @@ public class ClusterAddressTests
     public void What_is_no_address_is_answered_with_the_forms_there_are(string text)
     {
         var fault = Assert.Throws<CommandException>(() => ClusterAddress.Parse(text));
-        Assert.Equal(Exit.Usage, fault.ExitCode);
+        Assert.Equal(ExitCode.Usage, fault.Code);
         Assert.Contains("http(s)://host:port, redis://host:port[/clusterId]", fault.Message, StringComparison.Ordinal);
     }
 

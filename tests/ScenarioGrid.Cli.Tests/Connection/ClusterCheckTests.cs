@@ -14,11 +14,11 @@ public class ClusterCheckTests
         await using var cluster = await FakeCluster.Start(new FakeFront { AreChecksEndless = true });
         using var stop = new CancellationTokenSource();
         var terminal = new Terminal(noColor: true);
-        await using var link = await ClusterLink.Open(ClusterAddress.Parse(cluster.Address), terminal, stop.Token);
-        var question = new CheckQuestion(await File.ReadAllTextAsync(Repository.Path("models", "bridge.yaml")), [], 10);
+        await using var link = await ClusterLink.OpenAsync(ClusterAddress.Parse(cluster.Address), terminal, stop.Token);
+        var question = new CheckRequest(await File.ReadAllTextAsync(Repository.Path("models", "bridge.yaml")), [], 10);
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(
-            () => new ClusterCheck(link, terminal).RunAsync(question.Read(), question, _ => stop.Cancel(), stop.Token));
+            () => new ClusterCheck(link, terminal).RunAsync(question.ParseModel(), question, _ => stop.Cancel(), stop.Token));
 
         Assert.Equal(CheckState.Cancelled, cluster.Front.Check!.State);
     }
@@ -28,10 +28,10 @@ public class ClusterCheckTests
     {
         await using var cluster = await FakeCluster.Start();
         var owner = new Caller("ann", Role.Submitter);
-        var job = await cluster.Front.SubmitCheck(new CheckQuestion("model", [], 10), owner);
+        var job = await cluster.Front.SubmitCheckAsync(new CheckRequest("model", [], 10), owner);
 
-        var listed = (await ConsoleRun.Of("list", "--checks", "-c", cluster.Address, "-o", "csv")).Expect(Exit.Ok);
-        (await ConsoleRun.Of("cancel", job.Id, "-c", cluster.Address, "--reason", "too large")).Expect(Exit.Ok);
+        var listed = (await ConsoleRun.Of("list", "--checks", "-c", cluster.Address, "-o", "csv")).Expect(ExitCode.Ok);
+        (await ConsoleRun.Of("cancel", job.Id, "-c", cluster.Address, "--reason", "too large")).Expect(ExitCode.Ok);
 
         Assert.StartsWith("check:1,ann,running,", listed.OutLines[1], StringComparison.Ordinal);
         Assert.Equal((CheckState.Cancelled, "too large"), (cluster.Front.Check!.State, cluster.Front.Check.Reason));

@@ -14,10 +14,10 @@ namespace ScenarioGrid.Cli.Tests.Connection;
 /// <summary>The HTTP front of a silo on loopback, before a fake grid.</summary>
 internal sealed class FakeCluster : IAsyncDisposable
 {
-    private readonly ICampaignFront _front;
+    private readonly ICampaignService _front;
     private WebApplication? _app;
 
-    private FakeCluster(ICampaignFront front) => _front = front;
+    private FakeCluster(ICampaignService front) => _front = front;
 
     public FakeFront Front => (FakeFront)_front;
 
@@ -32,7 +32,7 @@ internal sealed class FakeCluster : IAsyncDisposable
     }
 
     /// <summary>Starts the HTTP API on a free port in front of a real grid.</summary>
-    public static async Task<FakeCluster> StartForAsync(ICampaignFront grid)
+    public static async Task<FakeCluster> StartForAsync(ICampaignService grid)
     {
         var cluster = new FakeCluster(grid);
         await cluster.Listen(0, tokensFile: null);
@@ -63,18 +63,18 @@ internal sealed class FakeCluster : IAsyncDisposable
         builder.Services.AddSingleton(_front);
         builder.Services.AddSingleton<ISiloHealth, Well>();
         builder.Services.AddSingleton<SiloFence>();
-        builder.Services.AddSingleton<ILedgerStore, MemoryStore>();
+        builder.Services.AddSingleton<IJobStore, MemoryStore>();
         builder.Services.AddSingleton(TimeProvider.System);
         builder.Services.AddSingleton<StoreProbe>();
         builder.AddHttpFront(new HttpSettings(IPAddress.Loopback, port, tokensFile));
         _app = builder.Build().UseHttpFront();
         await _app.StartAsync();
-        Address = HttpFront.Address(_app)!;
+        Address = HttpApi.Address(_app)!;
     }
 
     private sealed class Well : ISiloHealth
     {
-        public TimeSpan SinceRound => TimeSpan.Zero;
+        public TimeSpan SinceHeartbeatAttempt => TimeSpan.Zero;
 
         public TimeSpan SinceProgress => TimeSpan.Zero;
 

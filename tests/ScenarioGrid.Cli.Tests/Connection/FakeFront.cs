@@ -11,10 +11,10 @@ using ScenarioGrid.Models;
 namespace ScenarioGrid.Cli.Tests.Connection;
 
 /// <summary>A grid that computes nothing: campaigns whose states and results a test sets.</summary>
-internal sealed class FakeFront : ICampaignFront
+internal sealed class FakeFront : ICampaignService
 {
     private readonly ConcurrentDictionary<string, bool> _drained = new(StringComparer.Ordinal);
-    private CheckQuestion? _question;
+    private CheckRequest? _question;
 
     public ConcurrentDictionary<string, FakeCampaign> Campaigns { get; } = new(StringComparer.Ordinal);
 
@@ -38,62 +38,62 @@ internal sealed class FakeFront : ICampaignFront
 
     public FakeCampaign this[string id] => Campaigns[id];
 
-    public async Task<SubmitAnswer> Submit(CampaignSubmission submission, Caller caller)
+    public async Task<SubmitResponse> SubmitAsync(CampaignSubmission submission, Caller caller)
     {
-        await Called(nameof(Submit));
+        await Called(nameof(SubmitAsync));
         var id = submission.Id ?? "small-01";
         var isNew = Campaigns.TryAdd(id, Accepts(submission));
         Campaigns[id].Status = Campaigns[id].Status with { Campaign = id, Owner = caller.Name };
-        return new SubmitAnswer(id, isNew, Campaigns[id].Status.Cells);
+        return new SubmitResponse(id, isNew, Campaigns[id].Status.Cells);
     }
 
-    public Task<int> WriteTable(TableChunk chunk, Caller caller) => throw new NotSupportedException();
+    public Task<int> WriteTableAsync(TableChunk chunk, Caller caller) => throw new NotSupportedException();
 
-    public Task<TableChunk> ReadTable(string hash, int offset, string? campaign, Caller caller) =>
+    public Task<TableChunk> ReadTableAsync(string hash, int offset, string? campaign, Caller caller) =>
         throw new NotSupportedException();
 
-    public async Task<CampaignStatus[]> List(Caller caller)
+    public async Task<CampaignStatus[]> ListAsync(Caller caller)
     {
-        await Called(nameof(List));
+        await Called(nameof(ListAsync));
         return [.. Campaigns.Values.Select(c => c.Status).OrderBy(s => s.Campaign, StringComparer.Ordinal)];
     }
 
-    public async Task<CampaignStatus> Status(string campaign, Caller caller)
+    public async Task<CampaignStatus> GetStatusAsync(string campaign, Caller caller)
     {
-        await Called(nameof(Status));
+        await Called(nameof(GetStatusAsync));
         return Known(campaign).Status;
     }
 
-    public async Task<CampaignSubmission> Submission(string campaign, Caller caller)
+    public async Task<CampaignSubmission> GetSubmissionAsync(string campaign, Caller caller)
     {
-        await Called(nameof(Submission));
+        await Called(nameof(GetSubmissionAsync));
         return Known(campaign).Submission;
     }
 
-    public async Task<ShardPage> Results(string campaign, int shard, long from, Caller caller)
+    public async Task<ShardPage> GetResultsAsync(string campaign, int shard, long from, Caller caller)
     {
-        await Called(nameof(Results));
+        await Called(nameof(GetResultsAsync));
         var known = Known(campaign);
         var entries = known.Entries(shard);
         return new ShardPage([.. entries.Skip((int)from)], entries.Count, known.Status.HasEnded);
     }
 
-    public async Task<LogPage> Log(string campaign, long from, Caller caller)
+    public async Task<LogPage> GetLogAsync(string campaign, long from, Caller caller)
     {
-        await Called(nameof(Log));
+        await Called(nameof(GetLogAsync));
         return new LogPage([.. Known(campaign).Log.Skip((int)from)], Known(campaign).Log.Count);
     }
 
-    public async Task<CampaignStatus> Cancel(string campaign, string reason, Caller caller)
+    public async Task<CampaignStatus> CancelAsync(string campaign, string reason, Caller caller)
     {
-        await Called(nameof(Cancel));
+        await Called(nameof(CancelAsync));
         var known = Known(campaign);
         return known.Status = known.Status with { State = CampaignState.Cancelled, Reason = reason };
     }
 
-    public async Task<CampaignStatus> Retry(string campaign, Caller caller)
+    public async Task<CampaignStatus> RetryAsync(string campaign, Caller caller)
     {
-        await Called(nameof(Retry));
+        await Called(nameof(RetryAsync));
         var known = Known(campaign);
         known.Status = known.Status with
         {
@@ -104,9 +104,9 @@ internal sealed class FakeFront : ICampaignFront
         return known.Status;
     }
 
-    public async Task Remove(string campaign, Caller caller)
+    public async Task RemoveAsync(string campaign, Caller caller)
     {
-        await Called(nameof(Remove));
+        await Called(nameof(RemoveAsync));
         if (!Known(campaign).Status.HasEnded)
         {
             throw new GridException("NOT_ENDED", $"campaign '{campaign}' is running; cancel it first");
@@ -115,9 +115,9 @@ internal sealed class FakeFront : ICampaignFront
         Campaigns.TryRemove(campaign, out _);
     }
 
-    public async Task<ClusterStatus> Cluster(Caller caller)
+    public async Task<ClusterStatus> GetClusterStatusAsync(Caller caller)
     {
-        await Called(nameof(Cluster));
+        await Called(nameof(GetClusterStatusAsync));
         SiloSummary Silo(string name, string state) => new(
             name, ClusterVersion.Compute(BuiltInComponents.Catalog), 0, 40, state, 17, 2e6, ["idle", "small-01 cell 3"], $"host/{name}");
         return new ClusterStatus(
@@ -125,42 +125,42 @@ internal sealed class FakeFront : ICampaignFront
             1, 42, 90_000);
     }
 
-    public async Task Drain(string silo, Caller caller)
+    public async Task DrainAsync(string silo, Caller caller)
     {
-        await Called(nameof(Drain));
+        await Called(nameof(DrainAsync));
         _drained[silo] = true;
     }
 
-    public async Task<CheckJob> SubmitCheck(CheckQuestion request, Caller caller)
+    public async Task<CheckJob> SubmitCheckAsync(CheckRequest request, Caller caller)
     {
-        await Called(nameof(SubmitCheck));
+        await Called(nameof(SubmitCheckAsync));
         _question = request;
         Check = new CheckJob("check:1", caller.Name, CheckState.Running, 1_000, ClusterVersion.Compute(BuiltInComponents.Catalog));
         return Check;
     }
 
     /// <summary>Reports progress on the first poll, and explores the model on one thread on the second.</summary>
-    public async Task<CheckJob> PollCheck(string check, Caller caller)
+    public async Task<CheckJob> PollCheckAsync(string check, Caller caller)
     {
-        await Called(nameof(PollCheck));
-        if (AreChecksEndless || Calls.Count(call => call == nameof(PollCheck)) == 1)
+        await Called(nameof(PollCheckAsync));
+        if (AreChecksEndless || Calls.Count(call => call == nameof(PollCheckAsync)) == 1)
         {
-            return Check! with { Status = CheckStatus.Of(new ExplorationProgress(1, 1, 1, 1)) };
+            return Check! with { Status = CheckStatus.From(new ExplorationProgress(1, 1, 1, 1)) };
         }
 
-        var outcome = Exploration.Run(_question!.Read(), 1, _question.StatesMost, 1 << 24, _ => { }, default);
-        return Check! with { State = CheckState.Completed, Status = CheckStatus.Of(outcome, TimeSpan.FromSeconds(1)) };
+        var outcome = Exploration.Run(_question!.ParseModel(), 1, _question.StatesMost, 1 << 24, _ => { }, default);
+        return Check! with { State = CheckState.Completed, Status = CheckStatus.From(outcome, TimeSpan.FromSeconds(1)) };
     }
 
-    public async Task<CheckJob[]> ListChecks(Caller caller)
+    public async Task<CheckJob[]> ListChecksAsync(Caller caller)
     {
-        await Called(nameof(ListChecks));
+        await Called(nameof(ListChecksAsync));
         return Check is null ? [] : [Check];
     }
 
-    public async Task<CheckJob> CancelCheck(string check, string reason, Caller caller)
+    public async Task<CheckJob> CancelCheckAsync(string check, string reason, Caller caller)
     {
-        await Called(nameof(CancelCheck));
+        await Called(nameof(CancelCheckAsync));
         Assert.Equal(Check!.Id, check);
         Check = Check with { State = CheckState.Cancelled, Reason = reason };
         return Check;
@@ -218,7 +218,7 @@ internal sealed class FakeCampaign
     /// <summary>Results come in, one batch for each shard.</summary>
     public void Bring(IEnumerable<CellResult> results)
     {
-        foreach (var shard in results.GroupBy(r => (int)(r.Cell / Shard.Cells)))
+        foreach (var shard in results.GroupBy(r => (int)(r.Cell / Shard.Capacity)))
         {
             var list = _entries.GetOrAdd(shard.Key, _ => []);
             lock (list)
@@ -252,5 +252,5 @@ internal sealed class FakeCampaign
     }
 
     private static Campaign Read(CampaignSubmission submission) => CampaignFile.Read(
-        "test", System.Text.Encoding.UTF8.GetBytes(submission.Text), BuiltInComponents.Catalog, new Problems())!;
+        "test", System.Text.Encoding.UTF8.GetBytes(submission.Text), BuiltInComponents.Catalog, new DiagnosticBag())!;
 }

@@ -11,7 +11,7 @@ internal sealed record SmallCampaign(CampaignSubmission Submission, IReadOnlyLis
     /// <summary>From a finished run.</summary>
     public static async Task<SmallCampaign> Of(SmallRun run)
     {
-        using var folder = await RunFolder.Open(run.Run, BuiltInComponents.Catalog);
+        using var folder = await RunFolder.OpenAsync(run.Run, BuiltInComponents.Catalog);
         return new SmallCampaign(
             new CampaignSubmission(folder.Campaign.Text, folder.Manifest.BlockPaths), folder.Results);
     }

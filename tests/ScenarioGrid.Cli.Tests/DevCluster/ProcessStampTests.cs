@@ -17,7 +17,7 @@ public class ProcessStampTests
             Assert.False(older.IsAlive);
             older.Signal(ProcessStamp.Kill);
             Assert.False(sleeper.HasExited);
-            Assert.Empty(await Daemon.End([older], TimeSpan.FromSeconds(5)));
+            Assert.Empty(await Daemon.EndAsync([older], TimeSpan.FromSeconds(5)));
             Assert.True(stamp.IsAlive);
         }
         finally
@@ -31,7 +31,7 @@ public class ProcessStampTests
     {
         using var sleeper = Process.Start("sleep", "60")!;
         var stamp = ProcessStamp.Of(sleeper.Id)!;
-        Assert.Empty(await Daemon.End([stamp], TimeSpan.FromSeconds(30)));
+        Assert.Empty(await Daemon.EndAsync([stamp], TimeSpan.FromSeconds(30)));
         Assert.False(stamp.IsAlive);
         Assert.Null(ProcessStamp.Of(sleeper.Id));
         await sleeper.WaitForExitAsync();
@@ -47,7 +47,7 @@ public class ProcessStampTests
         })!;
         await stubborn.StandardOutput.ReadLineAsync();
         var stamp = ProcessStamp.Of(stubborn.Id)!;
-        Assert.Equal([stamp], await Daemon.End([stamp], TimeSpan.FromMilliseconds(300)));
+        Assert.Equal([stamp], await Daemon.EndAsync([stamp], TimeSpan.FromMilliseconds(300)));
         await stubborn.WaitForExitAsync();
     }
 

@@ -18,30 +18,30 @@ public class ReadmeWalkTests
         try
         {
             var up = await Run(folder, "cluster", "up", "--silos", "2", "--dir", state);
-            Assert.Equal(3, up.Expect(Exit.Ok).OutLines.Length);
+            Assert.Equal(3, up.Expect(ExitCode.Ok).OutLines.Length);
             var address = ClusterState.Read(state)!.Address!.Text;
             string[] there = ["--cluster", address, "--runs", folder["there"]];
-            (await Run(folder, ["submit", SmallRun.File, "--no-wait", .. there, .. s_work])).Expect(Exit.Ok);
+            (await Run(folder, ["submit", SmallRun.File, "--no-wait", .. there, .. s_work])).Expect(ExitCode.Ok);
 
             ClusterState.Read(state)!.Silos[0].Process.Signal(ProcessStamp.Kill);
-            (await Run(folder, "wait", "small-01", "--timeout", "80s", "--cluster", address)).Expect(Exit.Ok);
-            var shown = (await Run(folder, ["show", "small-01", .. there])).Expect(Exit.Ok);
-            var here = (await Run(folder, ["run", SmallRun.File, "--runs", folder["here"], .. s_work])).Expect(Exit.Ok);
+            (await Run(folder, "wait", "small-01", "--timeout", "80s", "--cluster", address)).Expect(ExitCode.Ok);
+            var shown = (await Run(folder, ["show", "small-01", .. there])).Expect(ExitCode.Ok);
+            var here = (await Run(folder, ["run", SmallRun.File, "--runs", folder["here"], .. s_work])).Expect(ExitCode.Ok);
             Assert.Equal(here.OutLines, shown.OutLines);
 
             // The way inside the trust zone sees the same campaign, and survives on the silo that is left.
-            var inside = (await Inside(folder, state, "watch", "small-01")).Expect(Exit.Ok);
+            var inside = (await Inside(folder, state, "watch", "small-01")).Expect(ExitCode.Ok);
             Assert.StartsWith("small-01 completed", inside.Out, StringComparison.Ordinal);
-            (await Inside(folder, state, "watch", "nothing")).Expect(Exit.NotFound);
+            (await Inside(folder, state, "watch", "nothing")).Expect(ExitCode.NotFound);
 
             // What is gone is started anew, and the campaign is still known.
-            (await Run(folder, "cluster", "up", "--silos", "2", "--dir", state)).Expect(Exit.Ok);
-            var status = (await Run(folder, "cluster", "status", "--dir", state, "-o", "json")).Expect(Exit.Ok);
+            (await Run(folder, "cluster", "up", "--silos", "2", "--dir", state)).Expect(ExitCode.Ok);
+            var status = (await Run(folder, "cluster", "status", "--dir", state, "-o", "json")).Expect(ExitCode.Ok);
             using var json = JsonDocument.Parse(status.Out);
             Assert.Equal(2, json.RootElement.GetProperty("silos").EnumerateArray()
                 .Count(s => s.GetProperty("state").GetString() == "working"));
             var list = await Run(folder, "list", "--cluster", ClusterState.Read(state)!.Address!.Text);
-            Assert.Contains("small-01", list.Expect(Exit.Ok).Out, StringComparison.Ordinal);
+            Assert.Contains("small-01", list.Expect(ExitCode.Ok).Out, StringComparison.Ordinal);
         }
         finally
         {
@@ -75,7 +75,7 @@ public class ReadmeWalkTests
     private static async Task End(TempFolder folder, string state)
     {
         var started = ClusterState.Read(state);
-        (await Run(folder, "cluster", "down", "--dir", state)).Expect(Exit.Ok);
+        (await Run(folder, "cluster", "down", "--dir", state)).Expect(ExitCode.Ok);
         Assert.False(started!.Store.Process.IsAlive);
         Assert.DoesNotContain(started.Silos, s => s.Process.IsAlive);
     }

@@ -15,7 +15,7 @@ public sealed class ClusterPageTests : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
-        await _front.Submit(
+        await _front.SubmitAsync(
             new CampaignSubmission(Encoding.UTF8.GetString(ExampleCampaigns.Read(ExampleCampaigns.First)), 64),
             Caller.Local);
         _site = await PageSite.Start(new ClusterRuns(_front, BuiltInComponents.Catalog, "http://grid.example", TimeProvider.System));
@@ -33,7 +33,7 @@ public sealed class ClusterPageTests : IAsyncLifetime
         await using var page = await _site.Open(browser, "cluster", width, scheme);
         await PageSite.Seen(page, "document.querySelector('.tile b').textContent === '1 of 2'");
         await page.EvaluateAsync("document.querySelector('#queue a').focus()");
-        await _front.Drain("b", Caller.Local);
+        await _front.DrainAsync("b", Caller.Local);
 
         await PageSite.Seen(page, "document.querySelector('.tile b').textContent === '1 of 1'");
         Assert.Equal("small-01", (string)(await page.EvaluateAsync("document.activeElement.textContent"))!);
@@ -48,12 +48,12 @@ public sealed class ClusterPageTests : IAsyncLifetime
     public async Task All_who_look_ask_the_cluster_once()
     {
         var asked = new TaskCompletionSource();
-        _front.Before = name => name == nameof(ICampaignFront.Cluster) ? asked.Task : Task.CompletedTask;
+        _front.Before = name => name == nameof(ICampaignService.GetClusterStatusAsync) ? asked.Task : Task.CompletedTask;
         var client = _site.Client;
         var pages = Enumerable.Range(0, 8).Select(_ => client.GetStringAsync("/cluster")).ToArray();
         asked.SetResult();
         await Task.WhenAll(pages);
 
-        Assert.InRange(_front.Calls.Count(c => c == nameof(ICampaignFront.Cluster)), 1, 2);
+        Assert.InRange(_front.Calls.Count(c => c == nameof(ICampaignService.GetClusterStatusAsync)), 1, 2);
     }
 }

@@ -35,8 +35,8 @@ public sealed class ClusterReportTests(SmallRun run) : IAsyncLifetime
             Assert.Equal(HttpStatusCode.OK, (await site.Client.GetAsync($"/runs/{Id}/{page}")).StatusCode);
         }
 
-        Assert.True((await runs.Open(Id, Caller.Local, default)).IsInMemory);
-        Assert.Single(_front.Calls, call => call == nameof(ICampaignFront.Results));
+        Assert.True((await runs.OpenAsync(Id, Caller.Local, default)).IsInMemory);
+        Assert.Single(_front.Calls, call => call == nameof(ICampaignService.GetResultsAsync));
     }
 
     [Fact]
@@ -46,11 +46,11 @@ public sealed class ClusterReportTests(SmallRun run) : IAsyncLifetime
         _front.Campaigns[Id] = campaign;
         var runs = CreateRuns(long.MaxValue);
         campaign.Bring(_small.Results.Take(5));
-        var growing = await runs.Open(Id, Caller.Local, default);
+        var growing = await runs.OpenAsync(Id, Caller.Local, default);
 
         campaign.Bring(_small.Results.Skip(5));
         campaign.Complete(_small.Results);
-        var complete = await runs.Open(Id, Caller.Local, default);
+        var complete = await runs.OpenAsync(Id, Caller.Local, default);
 
         Assert.Equal(5, growing.Count);
         Assert.Equal(campaign.Status.ResultHash, complete.Manifest.ResultHash);
@@ -59,15 +59,15 @@ public sealed class ClusterReportTests(SmallRun run) : IAsyncLifetime
     [Fact]
     public async Task The_least_recently_used_run_is_evicted_to_make_room()
     {
-        var bytes = (await CreateRuns(long.MaxValue).Open(Id, Caller.Local, default)).ResultBytes;
+        var bytes = (await CreateRuns(long.MaxValue).OpenAsync(Id, Caller.Local, default)).ResultBytes;
         var runs = CreateRuns(bytes * 3 / 2);
         _front.Campaigns["other"] = FakeCampaign.Completed(_small.Submission with { Id = "other" }, _small.Results);
 
-        var first = await runs.Open(Id, Caller.Local, default);
-        var other = await runs.Open("other", Caller.Local, default);
+        var first = await runs.OpenAsync(Id, Caller.Local, default);
+        var other = await runs.OpenAsync("other", Caller.Local, default);
 
-        Assert.Same(other, await runs.Open("other", Caller.Local, default));
-        Assert.NotSame(first, await runs.Open(Id, Caller.Local, default));
+        Assert.Same(other, await runs.OpenAsync("other", Caller.Local, default));
+        Assert.NotSame(first, await runs.OpenAsync(Id, Caller.Local, default));
     }
 
     [Fact]
@@ -86,17 +86,17 @@ public sealed class ClusterReportTests(SmallRun run) : IAsyncLifetime
     public async Task Large_campaigns_take_turns_and_small_ones_do_not_wait()
     {
         var runs = CreateRuns(long.MaxValue);
-        using var board = new RunBoard(runs, TimeProvider.System);
-        var small = Assert.Single(await runs.All([], Caller.Local, default));
+        using var board = new RunCache(runs, TimeProvider.System);
+        var small = Assert.Single(await runs.AllAsync([], Caller.Local, default));
         var release = new TaskCompletionSource();
         _front.Before = _ => release.Task;
-        Task<string> Read(string owner, long cells) => board.Once(
+        Task<string> Read(string owner, long cells) => board.OnceAsync(
             small with { Line = small.Line with { Owner = owner, Cells = cells } }, "text", Caller.Local,
             folder => folder.Campaign.Text, default);
 
         Task[] pages = [Read("ada", 5_000), Read("bob", 5_000), Read("cy", 12)];
 
-        Assert.Equal(2, _front.Calls.Count(call => call == nameof(ICampaignFront.Status)));
+        Assert.Equal(2, _front.Calls.Count(call => call == nameof(ICampaignService.GetStatusAsync)));
         release.SetResult();
         await Task.WhenAll(pages);
     }

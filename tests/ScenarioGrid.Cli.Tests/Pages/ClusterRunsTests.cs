@@ -19,16 +19,16 @@ public sealed class ClusterRunsTests
     public async Task Nothing_of_a_campaign_is_shown_for_another_one_of_the_same_id(string second, long submittedMs)
     {
         var runs = new ClusterRuns(_front, BuiltInComponents.Catalog, "http://grid.example", TimeProvider.System);
-        using var board = new RunBoard(runs, TimeProvider.System);
+        using var board = new RunCache(runs, TimeProvider.System);
         foreach (var (owner, when) in new[] { ("ann", 1L), (second, submittedMs) })
         {
             var (caller, text) = (new Caller(owner, Role.Submitter), $"{Text}# {owner} {when}\n");
             _front.Campaigns.Clear();
-            await runs.Start(text, caller);
+            await runs.StartAsync(text, caller);
             _front["small-01"].Status = _front["small-01"].Status with { SubmittedMs = when };
-            var run = Assert.Single(await runs.All([], caller, default));
+            var run = Assert.Single(await runs.AllAsync([], caller, default));
 
-            Assert.Equal(text, await board.Once(run, "text", caller, folder => folder.Campaign.Text, default));
+            Assert.Equal(text, await board.OnceAsync(run, "text", caller, folder => folder.Campaign.Text, default));
         }
     }
 
@@ -36,13 +36,13 @@ public sealed class ClusterRunsTests
     public async Task A_campaign_on_which_silos_disagree_does_not_pass()
     {
         var runs = new ClusterRuns(_front, BuiltInComponents.Catalog, "http://grid.example", TimeProvider.System);
-        await runs.Start(Text, Caller.Local);
+        await runs.StartAsync(Text, Caller.Local);
         _front["small-01"].Status = _front["small-01"].Status with
         {
-            State = CampaignState.Completed, Passing = 3, Counts = new() { [Counter.Doubtful] = 2 },
+            State = CampaignState.Completed, Passing = 3, Counts = new() { [CounterNames.Disputed] = 2 },
         };
 
-        var run = Assert.Single(await runs.All([], Caller.Local, default));
+        var run = Assert.Single(await runs.AllAsync([], Caller.Local, default));
 
         Assert.Equal("? Disputed: silos disagree on 2 of the results", run.Line.Verdict);
     }

@@ -95,7 +95,7 @@ public class ExploreTests(SmallRun small)
     {
         Skip.If(Browser.Program is null, "no chromium is installed");
         await using var site = await PageSite.Start();
-        using var source = await RunFolder.Open(small.Run, BuiltInComponents.Catalog);
+        using var source = await RunFolder.OpenAsync(small.Run, BuiltInComponents.Catalog);
         using var run = RunFolder.Create(
             site.Root, "live", source.Campaign, source.Manifest.BlockPaths, DateTime.UtcNow);
         run.Add([.. source.Results.Take(2)]);

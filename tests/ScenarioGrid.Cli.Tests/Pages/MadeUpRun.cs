@@ -20,7 +20,7 @@ internal static class MadeUpRun
     /// <param name="limit">Limit of the price in USD.</param>
     public static void Write(string root, string id, int levels, int limit)
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         var campaign = CampaignFile.Read(
             id, Encoding.UTF8.GetBytes(Text(levels, limit)), BuiltInComponents.Catalog, problems);
         Assert.True(campaign is not null, string.Join('\n', problems.Sorted()));
@@ -37,7 +37,7 @@ internal static class MadeUpRun
             _ => Near(m.Name == "eth.price" ? 10 + fee : 1e6 * (fee + Math.Sqrt(depth)), 1)))];
         return new CellResult(cell, estimates, null)
         {
-            Worlds = [.. campaign.Worlds.All.Select(_ => campaign.Judged().Select(j =>
+            StressCases = [.. campaign.StressCases.All.Select(_ => campaign.CriterionStatistics().Select(j =>
                 Near(estimates[j.Measure * campaign.Statistics.Count + j.Statistic].Value, 1.2)).ToArray())],
         };
     }

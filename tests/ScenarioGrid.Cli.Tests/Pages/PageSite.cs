@@ -11,13 +11,13 @@ internal sealed class PageSite : IAsyncDisposable
 {
     private readonly TempFolder _folder = new();
     private readonly IRunSource _source;
-    private readonly RunBoard _board;
+    private readonly RunCache _board;
     private readonly WebApplication _app;
 
     private PageSite(IRunSource? source)
     {
         _source = source ?? UiCommand.OpenFolder(Root);
-        _board = new RunBoard(_source, TimeProvider.System);
+        _board = new RunCache(_source, TimeProvider.System);
         _app = PageServer.Build(_board, 0, Access);
     }
 
@@ -34,7 +34,7 @@ internal sealed class PageSite : IAsyncDisposable
     {
         var site = new PageSite(source);
         await site._app.StartAsync();
-        site.Client.BaseAddress = new Uri(HttpFront.Address(site._app)!);
+        site.Client.BaseAddress = new Uri(HttpApi.Address(site._app)!);
         (await site.Client.GetAsync(site.GetLoginUrl("page.css"))).EnsureSuccessStatusCode();
         return site;
     }

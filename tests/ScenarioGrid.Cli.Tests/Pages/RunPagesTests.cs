@@ -24,7 +24,7 @@ public sealed class RunPagesTests(SmallRun small) : IAsyncLifetime
     public async Task A_run_is_seen_while_it_goes(int width, string scheme)
     {
         Skip.If(Browser.Program is null, "no chromium is installed");
-        using var source = await RunFolder.Open(small.Run, BuiltInComponents.Catalog);
+        using var source = await RunFolder.OpenAsync(small.Run, BuiltInComponents.Catalog);
         using var run = RunFolder.Create(
             _site.Root, "live", source.Campaign, source.Manifest.BlockPaths, DateTime.UtcNow);
         Directory.CreateDirectory(Path.Combine(_site.Root, "<img src=x onerror=pwned()>"));
@@ -91,7 +91,7 @@ public sealed class RunPagesTests(SmallRun small) : IAsyncLifetime
     [Fact]
     public async Task The_worst_of_a_part_of_the_paths_is_called_so()
     {
-        using var run = await RunFolder.Open(small.Run, BuiltInComponents.Catalog);
+        using var run = await RunFolder.OpenAsync(small.Run, BuiltInComponents.Catalog);
 
         var choice = PathChoice.Of(new ScenarioPlan(run.Campaign), 0, "worst", most: 5)!;
 
@@ -111,7 +111,7 @@ public sealed class RunPagesTests(SmallRun small) : IAsyncLifetime
     public async Task Taken_port_is_told()
     {
         var port = _site.Client.BaseAddress!.Port.ToString(System.Globalization.CultureInfo.InvariantCulture);
-        var ended = (await ConsoleRun.Of("ui", "--port", port)).Expect(Exit.Usage);
+        var ended = (await ConsoleRun.Of("ui", "--port", port)).Expect(ExitCode.Usage);
 
         Assert.Equal($"port {port} is taken; choose another one with --port, or 0 for a free one\n", ended.Error);
     }
@@ -123,7 +123,7 @@ public sealed class RunPagesTests(SmallRun small) : IAsyncLifetime
         await child.Says("Ctrl-C");
         child.Signal("INT");
 
-        Assert.Matches(@"^http://127\.0\.0\.1:\d+/\?secret=[\w-]{43}\n$", (await child.End()).Expect(Exit.Ok).Out);
+        Assert.Matches(@"^http://127\.0\.0\.1:\d+/\?secret=[\w-]{43}\n$", (await child.End()).Expect(ExitCode.Ok).Out);
     }
 
     private void Copy(string id)

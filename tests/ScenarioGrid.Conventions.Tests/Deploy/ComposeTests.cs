@@ -6,11 +6,11 @@ namespace ScenarioGrid.Conventions.Tests.Deploy;
 /// <summary>The cluster of docker-compose.yml is closed, confined and complete.</summary>
 public partial class ComposeTests
 {
-    private static readonly Tree File = Tree.Load("docker-compose.yml").Single();
+    private static readonly YamlValue File = YamlValue.Load("docker-compose.yml").Single();
 
-    private static readonly IReadOnlyDictionary<string, Tree> Services = File["services"].Entries;
+    private static readonly IReadOnlyDictionary<string, YamlValue> Services = File["services"].Entries;
 
-    private static IEnumerable<KeyValuePair<string, Tree>> Silos =>
+    private static IEnumerable<KeyValuePair<string, YamlValue>> Silos =>
         Services.Where(s => s.Key.StartsWith("silo", StringComparison.Ordinal));
 
     [Fact]
@@ -25,7 +25,7 @@ public partial class ComposeTests
 
     [Fact]
     public void A_silo_has_more_time_to_end_than_it_needs() => Faults.None(Silos
-        .Where(s => Seconds(s.Value["stop_grace_period"].Text) <= Contract.DrainSeconds).Select(s => s.Key));
+        .Where(s => Seconds(s.Value["stop_grace_period"].Text) <= SiloContract.DrainSeconds).Select(s => s.Key));
 
     [Fact]
     public void Only_the_HTTP_port_of_each_silo_is_published_and_only_to_this_machine()
@@ -33,7 +33,7 @@ public partial class ComposeTests
         Assert.All(Silos, s => Assert.Matches(@"^127\.0\.0\.1:.+:8080$", Assert.Single(s.Value["ports"].Texts)));
         Assert.Equal(3, Silos.SelectMany(s => s.Value["ports"].Texts).Distinct().Count());
         Assert.Empty(Services["redis"]["ports"].Texts);
-        Assert.All(Services, s => Assert.False(s.Value["network_mode"].IsThere || s.Value["expose"].IsThere, s.Key));
+        Assert.All(Services, s => Assert.False(s.Value["network_mode"].Exists || s.Value["expose"].Exists, s.Key));
     }
 
     [Fact]
@@ -60,7 +60,7 @@ public partial class ComposeTests
     [Fact]
     public void Settings_are_those_that_the_silo_knows()
     {
-        Faults.None(Services.SelectMany(s => s.Value["environment"].Entries.Keys).Except(Contract.Settings));
+        Faults.None(Services.SelectMany(s => s.Value["environment"].Entries.Keys).Except(SiloContract.Settings));
         Assert.All(Silos, s => Assert.NotEmpty(s.Value["environment"].Entries));
     }
 
@@ -69,7 +69,7 @@ public partial class ComposeTests
     {
         Faults.None(Services.SelectMany(s => s.Value["environment"].Entries
             .Where(e => SecretWord().IsMatch(e.Key) && !e.Key.EndsWith("_FILE", StringComparison.Ordinal))
-            .Select(e => e.Value.Where)));
+            .Select(e => e.Value.Location)));
         Assert.All(File["secrets"].Entries, s => Assert.StartsWith("./deploy/secrets/", s.Value["file"].Text));
         Assert.All(Services, s => Assert.Equal(["redis-password"], s.Value["secrets"].Texts));
         Assert.All(Silos, s => Assert.Equal(
@@ -79,7 +79,7 @@ public partial class ComposeTests
 
     [Fact]
     public void Images_are_pinned() => Faults.None(Services.Select(s => s.Value["image"].Text)
-        .Where(i => !Contract.IsPinned(i)));
+        .Where(i => !SiloContract.IsPinned(i)));
 
     [Fact]
     public void A_silo_is_healthy_when_it_makes_progress() => Assert.All(Silos, s =>
@@ -97,13 +97,13 @@ public partial class ComposeTests
         Faults.None(mounts.Where(m => !m.StartsWith("deploy/secrets/", StringComparison.Ordinal))
             .Where(m => !Repository.Exists(m)));
         var redis = Services["redis"];
-        Faults.None(Contract.MissingScripts(redis["entrypoint"].Texts.Concat(redis["healthcheck"]["test"].Texts)));
+        Faults.None(SiloContract.FindMissingScripts(redis["entrypoint"].Texts.Concat(redis["healthcheck"]["test"].Texts)));
     }
 
     [Fact]
     public void One_service_builds_the_image_that_all_silos_use()
     {
-        var builder = Assert.Single(Services.Values, service => service["build"].IsThere);
+        var builder = Assert.Single(Services.Values, service => service["build"].Exists);
 
         Assert.True(Repository.Exists(builder["build"]["dockerfile"].Text));
         Assert.All(Silos, silo => Assert.Equal(builder["image"].Text, silo.Value["image"].Text));
@@ -123,7 +123,7 @@ public partial class ComposeTests
         Assert.Contains(Services["redis"]["healthcheck"]["test"].Texts, t => users.Contains($"user {t} on"));
     }
 
-    private static IEnumerable<string> Unconfined(Tree service)
+    private static IEnumerable<string> Unconfined(YamlValue service)
     {
         var user = service["user"].Text.Split(':');
         var holds = new Dictionary<string, bool>
@@ -131,9 +131,9 @@ public partial class ComposeTests
             ["user is a number and not root's"] = user.Length == 2
                 && user.All(u => int.TryParse(u, out var id) && id > 0),
             ["read_only"] = service["read_only"].Text == "true",
-            ["cap_drop: [ALL]"] = service["cap_drop"].Texts.SequenceEqual(["ALL"]) && !service["cap_add"].IsThere,
+            ["cap_drop: [ALL]"] = service["cap_drop"].Texts.SequenceEqual(["ALL"]) && !service["cap_add"].Exists,
             ["no-new-privileges"] = service["security_opt"].Texts.SequenceEqual(["no-new-privileges:true"]),
-            ["not privileged"] = !service["privileged"].IsThere && !service["devices"].IsThere,
+            ["not privileged"] = !service["privileged"].Exists && !service["devices"].Exists,
             ["pids_limit"] = int.TryParse(service["pids_limit"].Text, out var pids) && pids is > 0 and <= 512,
             ["mem_limit, and no swap beside it"] = service["mem_limit"].Text.Length > 0
                 && service["memswap_limit"].Text == service["mem_limit"].Text,
@@ -141,9 +141,9 @@ public partial class ComposeTests
             ["tmpfs /tmp, bounded and without programs"] = service["tmpfs"].Items.Count == 1
                 && BoundedTmp().IsMatch(service["tmpfs"].Texts.Single()),
             ["healthcheck"] = new[] { "test", "interval", "timeout", "retries" }
-                .All(k => service["healthcheck"][k].IsThere),
+                .All(k => service["healthcheck"][k].Exists),
             ["restart"] = service["restart"].Text == "unless-stopped",
-            ["logs are bounded"] = service["logging"]["options"]["max-size"].IsThere,
+            ["logs are bounded"] = service["logging"]["options"]["max-size"].Exists,
         };
         return holds.Where(h => !h.Value).Select(h => $"{service}: {h.Key}");
     }

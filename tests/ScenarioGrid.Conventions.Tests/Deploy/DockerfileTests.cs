@@ -16,7 +16,7 @@ public partial class DockerfileTests
     public void Images_are_pinned_and_the_last_one_has_no_shell()
     {
         var images = Instructions.Where(i => i.StartsWith("FROM ")).Select(i => i.Split(' ').First(IsImage)).ToArray();
-        Assert.All(images, i => Assert.True(Contract.IsPinned(i), i));
+        Assert.All(images, i => Assert.True(SiloContract.IsPinned(i), i));
         Assert.Equal("mcr.microsoft.com/dotnet/aspnet:10.0-noble-chiseled", images[^1]);
 
         static bool IsImage(string word) => word.Contains('/', StringComparison.Ordinal)

@@ -29,7 +29,7 @@ public partial class KubernetesTests
     public void Everything_is_applied_but_the_template_of_secrets()
     {
         var files = Repository.Files(Manifests.Folder, ".yaml").Where(f => f != Manifests.Template).ToArray();
-        var kustomization = Tree.Load("deploy/kustomization.yaml").Single();
+        var kustomization = YamlValue.Load("deploy/kustomization.yaml").Single();
         Assert.Equal(files, kustomization["resources"].Texts.Select(r => $"deploy/{r}").Order(StringComparer.Ordinal));
         Faults.None(kustomization["configMapGenerator"].Items.Single()["files"].Texts
             .Where(f => !Repository.Exists($"deploy/{f}")));
@@ -39,34 +39,34 @@ public partial class KubernetesTests
     public void Every_selector_finds_its_pods()
     {
         Assert.All(Manifests.Workloads, w =>
-            Assert.Equal([w], Manifests.Selected(w["spec"]["selector"]["matchLabels"].Strings)));
-        Assert.All(Manifests.OfKind("Service"), s => Assert.Single(Manifests.Selected(s["spec"]["selector"].Strings)));
+            Assert.Equal([w], Manifests.MatchSelector(w["spec"]["selector"]["matchLabels"].Strings)));
+        Assert.All(Manifests.OfKind("Service"), s => Assert.Single(Manifests.MatchSelector(s["spec"]["selector"].Strings)));
         Assert.All(Manifests.OfKind("PodDisruptionBudget"), b =>
-            Assert.Single(Manifests.Selected(b["spec"]["selector"]["matchLabels"].Strings)));
+            Assert.Single(Manifests.MatchSelector(b["spec"]["selector"]["matchLabels"].Strings)));
         Assert.All(Manifests.Workloads.SelectMany(w => Manifests.Pod(w)["topologySpreadConstraints"].Items), t =>
-            Assert.Single(Manifests.Selected(t["labelSelector"]["matchLabels"].Strings)));
-        var set = Manifests.One("StatefulSet", "redis");
-        Assert.True(Manifests.One("Service", set["spec"]["serviceName"].Text).IsThere);
+            Assert.Single(Manifests.MatchSelector(t["labelSelector"]["matchLabels"].Strings)));
+        var set = Manifests.Get("StatefulSet", "redis");
+        Assert.True(Manifests.Get("Service", set["spec"]["serviceName"].Text).Exists);
     }
 
     [Fact]
     public void Services_and_probes_name_ports_that_are_open()
     {
         Faults.None(Manifests.OfKind("Service").SelectMany(s => s["spec"]["ports"].Items
-            .Where(p => !Manifests.Ports(Manifests.Selected(s["spec"]["selector"].Strings).Single())
-                .ContainsKey(p["targetPort"].Text)).Select(p => p.Where)));
+            .Where(p => !Manifests.Ports(Manifests.MatchSelector(s["spec"]["selector"].Strings).Single())
+                .ContainsKey(p["targetPort"].Text)).Select(p => p.Location)));
         Faults.None(Manifests.Workloads.SelectMany(w => Probes(w)
-            .Select(p => p["httpGet"]["port"].IsThere ? p["httpGet"]["port"] : p["tcpSocket"]["port"])
-            .Where(p => p.IsThere && !Manifests.Ports(w).ContainsKey(p.Text)).Select(p => p.Where)));
-        Faults.None(Contract.MissingScripts(Manifests.Workloads.SelectMany(w => Probes(w)
+            .Select(p => p["httpGet"]["port"].Exists ? p["httpGet"]["port"] : p["tcpSocket"]["port"])
+            .Where(p => p.Exists && !Manifests.Ports(w).ContainsKey(p.Text)).Select(p => p.Location)));
+        Faults.None(SiloContract.FindMissingScripts(Manifests.Workloads.SelectMany(w => Probes(w)
             .SelectMany(p => p["exec"]["command"].Texts).Concat(Manifests.Container(w)["command"].Texts))));
-        Assert.All(Manifests.Workloads, w => Assert.Equal(3, Probes(w).Count(p => p.IsThere)));
+        Assert.All(Manifests.Workloads, w => Assert.Equal(3, Probes(w).Count(p => p.Exists)));
     }
 
     [Fact]
     public void A_silo_is_alive_when_it_makes_progress_and_ready_when_it_may_work()
     {
-        var silo = Manifests.Container(Manifests.One("Deployment", "silo"));
+        var silo = Manifests.Container(Manifests.Get("Deployment", "silo"));
         Assert.Equal("/health/live", silo["livenessProbe"]["httpGet"]["path"].Text);
         Assert.Equal("/health/ready", silo["readinessProbe"]["httpGet"]["path"].Text);
     }
@@ -75,22 +75,22 @@ public partial class KubernetesTests
     public void Settings_are_those_that_the_silo_knows_and_their_ports_are_open()
     {
         Faults.None(Manifests.Workloads.SelectMany(w => Manifests.Environment(w).Keys)
-            .Except(Contract.Settings).Except(Contract.HostingSettings));
-        var silo = Manifests.One("Deployment", "silo");
+            .Except(SiloContract.Settings).Except(SiloContract.HostingSettings));
+        var silo = Manifests.Get("Deployment", "silo");
         var (settings, ports) = (Manifests.Environment(silo), Manifests.Ports(silo));
         Assert.Equal(ports["silo"], settings["SCENARIOGRID_SILO_PORT"]["value"].Text);
         Assert.Equal(ports["gateway"], settings["SCENARIOGRID_GATEWAY_PORT"]["value"].Text);
         Assert.EndsWith($":{ports["http"]}", settings["SCENARIOGRID_HTTP"]["value"].Text);
-        Assert.Equal(Contract.HttpPort.ToString(), ports["http"]);
+        Assert.Equal(SiloContract.HttpPort.ToString(), ports["http"]);
         Assert.Equal("redis:6379", settings["SCENARIOGRID_REDIS"]["value"].Text);
     }
 
     [Fact]
     public void Orleans_finds_its_labels_and_variables()
     {
-        var silo = Manifests.One("Deployment", "silo");
+        var silo = Manifests.Get("Deployment", "silo");
         var (labels, settings) = (Manifests.Labels(silo), Manifests.Environment(silo));
-        Faults.None(Contract.HostingSettings.Except(settings.Keys));
+        Faults.None(SiloContract.HostingSettings.Except(settings.Keys));
         Assert.All(new[] { ("orleans/serviceId", "SERVICE_ID"), ("orleans/clusterId", "CLUSTER_ID") }, pair =>
         {
             var (label, name) = pair;
@@ -104,7 +104,7 @@ public partial class KubernetesTests
         var names = Manifests.Container(silo)["env"].Items.Select(e => e["name"].Text).ToList();
         Faults.None(settings.Values.SelectMany(e => Variable().Matches(e["value"].Text)
             .Where(m => names.IndexOf(m.Groups[1].Value) is var i && (i < 0 || i >= names.IndexOf(e["name"].Text)))
-            .Select(m => $"{e.Where}: {m.Value}")));
+            .Select(m => $"{e.Location}: {m.Value}")));
     }
 
     [Fact]
@@ -115,16 +115,16 @@ public partial class KubernetesTests
         Assert.Equal(["pods"], rule["resources"].Texts);
         Assert.Equal(["delete", "get", "list", "patch", "watch"], rule["verbs"].Texts.Order(StringComparer.Ordinal));
         var binding = Manifests.OfKind("RoleBinding").Single();
-        var account = Manifests.Pod(Manifests.One("Deployment", "silo"))["serviceAccountName"].Text;
+        var account = Manifests.Pod(Manifests.Get("Deployment", "silo"))["serviceAccountName"].Text;
         Assert.Equal(account, binding["subjects"].Items.Single()["name"].Text);
         Assert.Equal("Role silo", $"{binding["roleRef"]["kind"].Text} {binding["roleRef"]["name"].Text}");
         Assert.Equal(account, Manifests.OfKind("ServiceAccount").Single()["metadata"]["name"].Text);
     }
 
-    private static IEnumerable<Tree> Probes(Tree workload) =>
+    private static IEnumerable<YamlValue> Probes(YamlValue workload) =>
         new[] { "startupProbe", "readinessProbe", "livenessProbe" }.Select(p => Manifests.Container(workload)[p]);
 
-    private static IEnumerable<string> Missing(Tree manifest)
+    private static IEnumerable<string> Missing(YamlValue manifest)
     {
         var kind = manifest["kind"].Text;
         if (!Kinds.TryGetValue(kind, out var known))
@@ -134,7 +134,7 @@ public partial class KubernetesTests
 
         var named = manifest["metadata"]["name"].Text.Length > 0;
         var placed = kind == "Namespace" || manifest["metadata"]["namespace"].Text == "scenariogrid";
-        return known.Needs.Where(n => !n.Split('.').Aggregate(manifest, (t, k) => t[k]).IsThere)
+        return known.Needs.Where(n => !n.Split('.').Aggregate(manifest, (t, k) => t[k]).Exists)
             .Concat(manifest["apiVersion"].Text == known.Version ? [] : [$"apiVersion {known.Version}"])
             .Concat(named ? [] : ["metadata.name"]).Concat(placed ? [] : ["metadata.namespace"])
             .Select(n => $"{manifest}: {kind} lacks {n}");

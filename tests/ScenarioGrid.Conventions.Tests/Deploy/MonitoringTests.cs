@@ -5,7 +5,7 @@ namespace ScenarioGrid.Conventions.Tests.Deploy;
 /// <summary>Alarms and dashboard show metrics that exist, and every alarm says what to do.</summary>
 public class MonitoringTests
 {
-    private static readonly IReadOnlyList<Tree> Alarms = Tree.Load("deploy/prometheus/alerts.yaml").Single()
+    private static readonly IReadOnlyList<YamlValue> Alarms = YamlValue.Load("deploy/prometheus/alerts.yaml").Single()
         ["groups"].Items.Single()["rules"].Items;
 
     private static readonly JsonElement[] Panels = [.. JsonDocument
@@ -17,8 +17,8 @@ public class MonitoringTests
     [Fact]
     public void Every_alarm_is_about_metrics_that_exist()
     {
-        Faults.None(Alarms.SelectMany(a => Contract.MetricsOf(a["expr"].Text)).Except(Contract.Metrics));
-        Assert.All(Alarms, a => Assert.NotEmpty(Contract.MetricsOf(a["expr"].Text)));
+        Faults.None(Alarms.SelectMany(a => SiloContract.FindMetrics(a["expr"].Text)).Except(SiloContract.Metrics));
+        Assert.All(Alarms, a => Assert.NotEmpty(SiloContract.FindMetrics(a["expr"].Text)));
     }
 
     [Fact]
@@ -36,8 +36,8 @@ public class MonitoringTests
     [Fact]
     public void Every_alarm_has_its_section_in_the_guide_with_three_things_to_do()
     {
-        var sections = Guide.Sections("Alarms");
-        Assert.Equal(sections.Keys.Select(s => $"{Guide.File}#{s}"),
+        var sections = OperationsGuide.ReadSections("Alarms");
+        Assert.Equal(sections.Keys.Select(s => $"{OperationsGuide.File}#{s}"),
             Alarms.Select(a => a["annotations"]["runbook"].Text));
         Assert.All(sections, s => Assert.Equal(["1.", "2.", "3."],
             s.Value.Where(l => l.Length > 2 && char.IsDigit(l[0])).Select(l => l[..2])));
@@ -45,8 +45,8 @@ public class MonitoringTests
 
     [Fact]
     public void The_dashboard_shows_every_metric_and_no_other() => Assert.Equal(
-        Contract.Metrics.Order(StringComparer.Ordinal),
-        Queries.SelectMany(Contract.MetricsOf).Distinct().Order(StringComparer.Ordinal));
+        SiloContract.Metrics.Order(StringComparer.Ordinal),
+        Queries.SelectMany(SiloContract.FindMetrics).Distinct().Order(StringComparer.Ordinal));
 
     [Fact]
     public void Panels_have_their_own_ids_titles_and_places()
@@ -69,11 +69,11 @@ public class MonitoringTests
     [Fact]
     public void Prometheus_finds_silos_by_label_and_port_and_shows_a_token()
     {
-        var job = Tree.Load("deploy/prometheus/scrape.yaml").Single()["scrape_configs"].Items.Single();
-        Assert.True(job["authorization"]["credentials_file"].IsThere);
-        Assert.False(job["authorization"]["credentials"].IsThere);
+        var job = YamlValue.Load("deploy/prometheus/scrape.yaml").Single()["scrape_configs"].Items.Single();
+        Assert.True(job["authorization"]["credentials_file"].Exists);
+        Assert.False(job["authorization"]["credentials"].Exists);
         var keep = job["relabel_configs"].Items.Single(r => r["action"].Text == "keep")["regex"].Text.Split(';');
-        var silo = Manifests.One("Deployment", "silo");
+        var silo = Manifests.Get("Deployment", "silo");
         Assert.Equal(keep[0], Manifests.Labels(silo)["app.kubernetes.io/name"]);
         Assert.Contains(keep[1], Manifests.Ports(silo).Keys);
     }

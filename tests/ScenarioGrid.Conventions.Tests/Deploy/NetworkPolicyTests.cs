@@ -8,17 +8,17 @@ public class NetworkPolicyTests
     [Fact]
     public void Nothing_is_allowed_but_what_is_named()
     {
-        var policy = Manifests.One("NetworkPolicy", "deny-all")["spec"];
-        Assert.True(policy["podSelector"].IsThere);
+        var policy = Manifests.Get("NetworkPolicy", "deny-all")["spec"];
+        Assert.True(policy["podSelector"].Exists);
         Assert.Empty(policy["podSelector"].Entries);
         Assert.Equal(["Ingress", "Egress"], policy["policyTypes"].Texts);
-        Assert.False(policy["ingress"].IsThere || policy["egress"].IsThere);
+        Assert.False(policy["ingress"].Exists || policy["egress"].Exists);
     }
 
     [Theory]
-    [InlineData(Contract.SiloPort)]
-    [InlineData(Contract.GatewayPort)]
-    [InlineData(Contract.RedisPort)]
+    [InlineData(SiloContract.SiloPort)]
+    [InlineData(SiloContract.GatewayPort)]
+    [InlineData(SiloContract.RedisPort)]
     public void Only_silos_reach_the_ports_of_the_trust_zone(int port)
     {
         var rules = Ingress().Where(r => Opens(r, port)).ToArray();
@@ -33,13 +33,13 @@ public class NetworkPolicyTests
     [Fact]
     public void No_rule_lets_everyone_in() => Faults.None(Ingress()
         .Where(r => r["from"].Items.Count == 0 || r["ports"].Items.Count == 0
-            || r["from"].Items.Any(f => f.Entries.Values.All(s => s.Entries.Count == 0) || f["ipBlock"].IsThere))
-        .Select(r => r.Where));
+            || r["from"].Items.Any(f => f.Entries.Values.All(s => s.Entries.Count == 0) || f["ipBlock"].Exists))
+        .Select(r => r.Location));
 
     [Fact]
     public void HTTP_comes_from_labelled_namespaces()
     {
-        var rule = Assert.Single(Ingress(), r => Opens(r, Contract.HttpPort));
+        var rule = Assert.Single(Ingress(), r => Opens(r, SiloContract.HttpPort));
         var from = Assert.Single(rule["from"].Items);
         Assert.NotEmpty(from["namespaceSelector"]["matchLabels"].Entries);
     }
@@ -47,9 +47,9 @@ public class NetworkPolicyTests
     [Fact]
     public void Redis_opens_no_connection_and_silos_reach_what_they_need()
     {
-        Assert.Empty(Manifests.One("NetworkPolicy", "redis")["spec"]["egress"].Items);
-        var egress = Manifests.One("NetworkPolicy", "silo")["spec"]["egress"].Items;
-        int[] needed = [Contract.SiloPort, Contract.GatewayPort, Contract.RedisPort, 53];
+        Assert.Empty(Manifests.Get("NetworkPolicy", "redis")["spec"]["egress"].Items);
+        var egress = Manifests.Get("NetworkPolicy", "silo")["spec"]["egress"].Items;
+        int[] needed = [SiloContract.SiloPort, SiloContract.GatewayPort, SiloContract.RedisPort, 53];
         Assert.All(needed, p => Assert.Contains(egress, r => Opens(r, p)));
         var anywhere = egress.Where(r => r["to"].Items.Count == 0).SelectMany(r => r["ports"].Items)
             .Select(p => p["port"].Text);
@@ -58,12 +58,12 @@ public class NetworkPolicyTests
 
     [Fact]
     public void Every_policy_is_about_pods_that_exist() => Assert.All(Manifests.OfKind("NetworkPolicy"), p =>
-        Assert.NotEmpty(Manifests.Selected(p["spec"]["podSelector"]["matchLabels"].Strings)));
+        Assert.NotEmpty(Manifests.MatchSelector(p["spec"]["podSelector"]["matchLabels"].Strings)));
 
-    private static IEnumerable<Tree> Ingress() =>
+    private static IEnumerable<YamlValue> Ingress() =>
         Manifests.OfKind("NetworkPolicy").SelectMany(p => p["spec"]["ingress"].Items);
 
     /// <summary>A rule without ports opens them all.</summary>
-    private static bool Opens(Tree rule, int port) => rule["ports"].Items.Count == 0
+    private static bool Opens(YamlValue rule, int port) => rule["ports"].Items.Count == 0
         || rule["ports"].Items.Any(p => p["port"].Text == port.ToString());
 }

@@ -13,8 +13,8 @@ public class PodTests
     [Fact]
     public void A_silo_has_more_time_to_end_than_it_needs()
     {
-        var pod = Manifests.Pod(Manifests.One("Deployment", "silo"));
-        Assert.True(int.Parse(pod["terminationGracePeriodSeconds"].Text) > Contract.DrainSeconds);
+        var pod = Manifests.Pod(Manifests.Get("Deployment", "silo"));
+        Assert.True(int.Parse(pod["terminationGracePeriodSeconds"].Text) > SiloContract.DrainSeconds);
     }
 
     [Fact]
@@ -27,11 +27,11 @@ public class PodTests
             Assert.Equal(pod["volumes"].Items.Select(v => v["name"].Text).Concat(claims).Order(StringComparer.Ordinal),
                 Manifests.Container(workload)["volumeMounts"].Items.Select(m => m["name"].Text)
                     .Order(StringComparer.Ordinal));
-            var maps = Tree.Load("deploy/kustomization.yaml").Single()["configMapGenerator"].Items
+            var maps = YamlValue.Load("deploy/kustomization.yaml").Single()["configMapGenerator"].Items
                 .Select(m => m["name"].Text);
-            Faults.None(pod["volumes"].Items.Select(v => v["configMap"]["name"]).Where(n => n.IsThere)
+            Faults.None(pod["volumes"].Items.Select(v => v["configMap"]["name"]).Where(n => n.Exists)
                 .Select(n => n.Text).Except(maps));
-            Faults.None(pod["volumes"].Items.Select(v => v["secret"]["secretName"]).Where(n => n.IsThere)
+            Faults.None(pod["volumes"].Items.Select(v => v["secret"]["secretName"]).Where(n => n.Exists)
                 .Select(n => n.Text).Except(Manifests.OfKind("Secret").Select(s => s["metadata"]["name"].Text)));
         }
     }
@@ -42,14 +42,14 @@ public class PodTests
         foreach (var workload in Manifests.Workloads)
         {
             Assert.All(Manifests.Environment(workload).Values,
-                e => Assert.False(e["valueFrom"]["secretKeyRef"].IsThere));
+                e => Assert.False(e["valueFrom"]["secretKeyRef"].Exists));
             var files = Manifests.Environment(workload).Values.Select(e => e["value"].Text)
                 .Concat(Manifests.Container(workload)["command"].Texts).Where(t => t.StartsWith('/')).ToArray();
-            foreach (var volume in Manifests.Pod(workload)["volumes"].Items.Where(v => v["secret"].IsThere))
+            foreach (var volume in Manifests.Pod(workload)["volumes"].Items.Where(v => v["secret"].Exists))
             {
                 var folder = Manifests.Container(workload)["volumeMounts"].Items
                     .Single(m => m["name"].Text == volume["name"].Text)["mountPath"].Text;
-                var keys = Manifests.One("Secret", volume["secret"]["secretName"].Text)["stringData"].Entries.Keys;
+                var keys = Manifests.Get("Secret", volume["secret"]["secretName"].Text)["stringData"].Entries.Keys;
                 Assert.Contains(files, f => keys.Any(k => f == $"{folder}/{k}"));
             }
         }
@@ -62,10 +62,10 @@ public class PodTests
 
     [Fact]
     public void Redis_keeps_its_data() =>
-        Assert.True(Manifests.One("StatefulSet", "redis")["spec"]["volumeClaimTemplates"].Items.Single()
-            ["spec"]["resources"]["requests"]["storage"].IsThere);
+        Assert.True(Manifests.Get("StatefulSet", "redis")["spec"]["volumeClaimTemplates"].Items.Single()
+            ["spec"]["resources"]["requests"]["storage"].Exists);
 
-    private static IEnumerable<string> Unconfined(Tree workload)
+    private static IEnumerable<string> Unconfined(YamlValue workload)
     {
         var (pod, container) = (Manifests.Pod(workload), Manifests.Container(workload));
         var (both, own) = (pod["securityContext"], container["securityContext"]);
@@ -78,16 +78,16 @@ public class PodTests
             ["allowPrivilegeEscalation: false"] = own["allowPrivilegeEscalation"].Text == "false",
             ["readOnlyRootFilesystem"] = own["readOnlyRootFilesystem"].Text == "true",
             ["drop: [ALL]"] = own["capabilities"]["drop"].Texts.SequenceEqual(["ALL"]),
-            ["nothing of the host"] = !pod["hostNetwork"].IsThere && !pod["hostPID"].IsThere
-                && pod["volumes"].Items.All(v => !v["hostPath"].IsThere),
-            ["limits"] = new[] { "cpu", "memory" }.All(r => container["resources"]["limits"][r].IsThere),
+            ["nothing of the host"] = !pod["hostNetwork"].Exists && !pod["hostPID"].Exists
+                && pod["volumes"].Items.All(v => !v["hostPath"].Exists),
+            ["limits"] = new[] { "cpu", "memory" }.All(r => container["resources"]["limits"][r].Exists),
             ["memory asked for is the limit"] = container["resources"]["limits"]["memory"].Text
                 == container["resources"]["requests"]["memory"].Text,
-            ["image is pinned"] = Contract.IsPinned(container["image"].Text),
+            ["image is pinned"] = SiloContract.IsPinned(container["image"].Text),
             ["only who needs it has a token of the API server"] = pod["automountServiceAccountToken"].Text
-                == (pod["serviceAccountName"].IsThere ? "true" : "false"),
-            ["empty folders are bounded"] = pod["volumes"].Items.All(v => !v["emptyDir"].IsThere
-                || v["emptyDir"]["sizeLimit"].IsThere),
+                == (pod["serviceAccountName"].Exists ? "true" : "false"),
+            ["empty folders are bounded"] = pod["volumes"].Items.All(v => !v["emptyDir"].Exists
+                || v["emptyDir"]["sizeLimit"].Exists),
         };
         return holds.Where(h => !h.Value).Select(h => $"{workload}: {h.Key}");
     }

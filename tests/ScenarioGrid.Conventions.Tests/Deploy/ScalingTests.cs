@@ -3,16 +3,16 @@ namespace ScenarioGrid.Conventions.Tests.Deploy;
 /// <summary>However silos come and go on purpose, three are alive.</summary>
 public class ScalingTests
 {
-    private static readonly Tree Scaler = Manifests.OfKind("HorizontalPodAutoscaler").Single()["spec"];
+    private static readonly YamlValue Scaler = Manifests.OfKind("HorizontalPodAutoscaler").Single()["spec"];
 
     [Fact]
     public void The_autoscaler_scales_the_silos()
     {
         var target = Scaler["scaleTargetRef"];
-        var workload = Manifests.One(target["kind"].Text, target["name"].Text);
+        var workload = Manifests.Get(target["kind"].Text, target["name"].Text);
         Assert.Equal(workload["apiVersion"].Text, target["apiVersion"].Text);
         // A number here would be set again with every apply, whatever the autoscaler has decided.
-        Assert.False(workload["spec"]["replicas"].IsThere);
+        Assert.False(workload["spec"]["replicas"].Exists);
     }
 
     [Fact]
@@ -21,8 +21,8 @@ public class ScalingTests
         var metric = Assert.Single(Scaler["metrics"].Items);
         Assert.Equal("External", metric["type"].Text);
         var name = metric["external"]["metric"]["name"].Text;
-        Assert.Contains(name, Contract.Metrics);
-        var rule = Assert.Single(Tree.Load("deploy/prometheus/adapter.yaml").Single()["rules"]["external"].Items);
+        Assert.Contains(name, SiloContract.Metrics);
+        var rule = Assert.Single(YamlValue.Load("deploy/prometheus/adapter.yaml").Single()["rules"]["external"].Items);
         Assert.Equal(name, rule["name"]["as"].Text);
         Assert.Equal(name, rule["seriesQuery"].Text);
         Assert.StartsWith("max(", rule["metricsQuery"].Text);
@@ -41,7 +41,7 @@ public class ScalingTests
     [Fact]
     public void An_upgrade_starts_a_silo_before_it_stops_one()
     {
-        var strategy = Manifests.One("Deployment", "silo")["spec"]["strategy"];
+        var strategy = Manifests.Get("Deployment", "silo")["spec"]["strategy"];
         Assert.Equal("RollingUpdate", strategy["type"].Text);
         Assert.Equal("0", strategy["rollingUpdate"]["maxUnavailable"].Text);
         Assert.Equal("1", strategy["rollingUpdate"]["maxSurge"].Text);

@@ -9,7 +9,7 @@ public class StreamingSinkTests
     [Fact]
     public void Results_in_any_order_are_hashed_in_cell_order_and_passed_on_once()
     {
-        CellResult[] results = [.. Enumerable.Range(0, 5).Select(cell => LedgerFixture.Result(cell))];
+        CellResult[] results = [.. Enumerable.Range(0, 5).Select(cell => JobStoreFixture.Result(cell))];
         var received = new List<CellResult>();
         using var sink = new StreamingSink([results[3]], received.AddRange);
 

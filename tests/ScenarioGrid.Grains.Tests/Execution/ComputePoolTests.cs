@@ -12,11 +12,11 @@ public sealed class ComputePoolTests
     {
         using var pool = new ComputePool(2, s_timeout, TimeProvider.System);
         var sum = 0;
-        await Task.WhenAll(Enumerable.Range(1, 100).Select(n => pool.Run(() => Interlocked.Add(ref sum, n))));
+        await Task.WhenAll(Enumerable.Range(1, 100).Select(n => pool.RunAsync(() => Interlocked.Add(ref sum, n))));
         Assert.Equal(5050, sum);
-        await Assert.ThrowsAsync<InvalidOperationException>(() => pool.Run(
+        await Assert.ThrowsAsync<InvalidOperationException>(() => pool.RunAsync(
             () => throw new InvalidOperationException()));
-        Assert.Equal(0, pool.Lost);
+        Assert.Equal(0, pool.AbandonedThreads);
     }
 
     [Fact]
@@ -48,7 +48,7 @@ public sealed class ComputePoolTests
         var pool = new ComputePool(4, TimeSpan.FromMinutes(1), TimeProvider.System);
         for (var i = 0; i < 4; i++)
         {
-            _ = pool.Run(() =>
+            _ = pool.RunAsync(() =>
             {
                 started.Signal();
                 release.Wait();
@@ -74,17 +74,17 @@ public sealed class ComputePoolTests
         var pool = new ComputePool(1, s_sliceTimeout, time);
         await BlockUntilAbandonedAsync(pool, time, release);
         var isDone = false;
-        await pool.Run(() => isDone = true).WaitAsync(s_timeout);
-        Assert.Equal((true, 1, 1), (isDone, pool.Lost, pool.Threads));
+        await pool.RunAsync(() => isDone = true).WaitAsync(s_timeout);
+        Assert.Equal((true, 1, 1), (isDone, pool.AbandonedThreads, pool.Threads));
         pool.Dispose();
         release.Set();
-        Assert.Throws<ObjectDisposedException>(() => { _ = pool.Run(() => { }); });
+        Assert.Throws<ObjectDisposedException>(() => { _ = pool.RunAsync(() => { }); });
     }
 
     private static async Task BlockUntilAbandonedAsync(ComputePool pool, ManualTime time, ManualResetEventSlim release)
     {
         var started = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        var work = pool.Run(() =>
+        var work = pool.RunAsync(() =>
         {
             started.SetResult();
             release.Wait();

@@ -8,7 +8,7 @@ namespace ScenarioGrid.Grains.Tests.Execution;
 /// <summary>Tests that cells are computed from the correct plan.</summary>
 public sealed class PlanCacheTests
 {
-    private readonly LedgerFixture _grid = new();
+    private readonly JobStoreFixture _grid = new();
 
     [Fact]
     public async Task A_campaign_that_reuses_an_id_gets_its_own_plan()
@@ -17,15 +17,15 @@ public sealed class PlanCacheTests
         // requested.
         var plans = new PlanCache(_grid.Campaigns, TestCluster.Catalog);
         var first = await _grid.Accept(1, text: ReferenceCampaign.Text(paths: 16, skipIdle: false));
-        Assert.Equal(16, (await plans.Get("job", first.Content)).Campaign.Paths);
-        await _grid.Campaigns.Cancel("job", "why");
-        await _grid.Campaigns.Remove("job");
+        Assert.Equal(16, (await plans.GetAsync("job", first.ContentHash)).Campaign.Paths);
+        await _grid.Campaigns.CancelAsync("job", "why");
+        await _grid.Campaigns.RemoveAsync("job");
         var second = await _grid.Accept(1, text: ReferenceCampaign.Text(paths: 32, skipIdle: false));
-        Assert.Equal(32, (await plans.Get("job", second.Content)).Campaign.Paths);
+        Assert.Equal(32, (await plans.GetAsync("job", second.ContentHash)).Campaign.Paths);
 
         // A worker that is still on the first campaign gets that plan or an error, but never the second plan.
         plans.Retain([second]);
         Assert.Equal("UNKNOWN_CAMPAIGN",
-            (await Assert.ThrowsAsync<GridException>(() => plans.Get("job", first.Content))).Code);
+            (await Assert.ThrowsAsync<GridException>(() => plans.GetAsync("job", first.ContentHash))).Code);
     }
 }

@@ -22,13 +22,13 @@ public sealed class StoreLossTests
         var reads = 0;
         await using var cluster = await TestCluster.Start(2, wrapStore: store =>
         {
-            var link = DispatchProxy.Create<ILedgerStore, WatchedStore>();
-            var watched = (WatchedStore)(object)link;
+            var link = DispatchProxy.Create<IJobStore, SpyStore>();
+            var watched = (SpyStore)(object)link;
             watched.Inner = store;
-            watched.Asked = (method, arguments) =>
+            watched.OnCall = (method, arguments) =>
             {
-                if (method == nameof(ILedgerStore.Read)
-                    && ((string[])arguments[0]!).Contains(LedgerKeys.Submission("job"))
+                if (method == nameof(IJobStore.ReadAsync)
+                    && ((string[])arguments[0]!).Contains(StoreKeys.Submission("job"))
                     && Interlocked.Increment(ref reads) <= 6)
                 {
                     throw new StoreException("the store is unavailable");
@@ -39,7 +39,7 @@ public sealed class StoreLossTests
 
         // The campaign is written directly to the store, so no silo has its plan and each must read its text.
         var submission = new CampaignSubmission(Text, 64, Id: "job", Spread: isPartitioned);
-        await new CampaignLedger(cluster.Store, new AdmissionLimits()).Accept(
+        await new CampaignRepository(cluster.Store, new AdmissionLimits()).AcceptAsync(
             submission, "job", 12, Caller.Local.Name, ClusterVersion.Compute(BuiltInComponents.Catalog));
         var (status, _) = await cluster.Run(submission);
         Assert.True(reads > 6);

@@ -11,7 +11,7 @@ public sealed class WarmUpTests
     public async Task The_warm_up_ends_when_its_campaign_is_computed_or_real_work_arrives(int untilWork)
     {
         var (warmUp, slices) = (new WarmUp(BuiltInComponents.Catalog, new ManualTime()), 0);
-        await warmUp.Run(
+        await warmUp.RunAsync(
             action =>
             {
                 Assert.False(warmUp.IsDone);
@@ -29,7 +29,7 @@ public sealed class WarmUpTests
     {
         var (time, slices) = (new ManualTime(), 0);
         var warmUp = new WarmUp(BuiltInComponents.Catalog, time);
-        await warmUp.Run(
+        await warmUp.RunAsync(
             action =>
             {
                 action();

@@ -5,8 +5,8 @@ namespace ScenarioGrid.Grains.Tests.JobStore;
 /// <summary>Tests of a shard's bookkeeping, including its invariants under random sequences of events.</summary>
 public sealed class ShardRecordTests
 {
-    private static readonly LeaseWish s_ann = new("ann", 0, 4);
-    private static readonly LeaseWish s_alone = s_ann with { Others = [] };
+    private static readonly LeaseRequest s_ann = new("ann", 0, 4);
+    private static readonly LeaseRequest s_alone = s_ann with { OtherSilos = [] };
 
     [Fact]
     public void Random_events_preserve_the_invariants_and_the_record_survives_serialisation() =>
@@ -29,20 +29,20 @@ public sealed class ShardRecordTests
     private static ShardLease? Step(ShardRecord record, int draw, long nowMs)
     {
         var (silo, index) = ("silo" + draw % 3, draw / 7 % record.Count);
-        var request = new LeaseWish(silo, draw / 3 % 2, 1 + draw / 11 % 5);
+        var request = new LeaseRequest(silo, draw / 3 % 2, 1 + draw / 11 % 5);
         var token = record.Leases.Count > 0 ? record.Leases[draw / 13 % record.Leases.Count].Token : 1;
         switch (draw / 17 % 8)
         {
             case 0 or 1:
-                return record.Take(request, nowMs);
+                return record.AcquireLease(request, nowMs);
             case 2:
-                return record.Leases.Any(l => l.Silo == silo) ? null : record.Hedge(request, nowMs, _ => Holder.Late);
+                return record.Leases.Any(l => l.Silo == silo) ? null : record.Hedge(request, nowMs, _ => LeaseHolderState.Suspected);
             case 3 or 4:
                 record.Commit(token, index, (ulong)index + 1, isFailed: false, silo);
                 return null;
             case 5:
                 foreach (var poisoned in record.Reclaim(
-                    l => l.Silo == silo ? Holder.Lost : Holder.Alive, _ => index, _ => false))
+                    l => l.Silo == silo ? LeaseHolderState.Dead : LeaseHolderState.Alive, _ => index, _ => false))
                 {
                     record.Quarantine(poisoned, 99);
                 }
@@ -63,16 +63,16 @@ public sealed class ShardRecordTests
 
     private static void AssertInvariants(ShardRecord record)
     {
-        Assert.Equal(0, record.Failed.Without(record.Done).Count);
+        Assert.Equal(0, record.Failed.Except(record.Done).Count);
         for (var index = 0; index < record.Count; index++)
         {
             var holders = record.Leases.Where(l => l.Cells.Contains(index)).ToList();
             Assert.True(holders.Count <= 1 || (holders.Count == 2 && holders.Any(l => l.IsHedge)));
             var resultHash = record.Done.Contains(index) ? (ulong)index + 1 : 0;
-            Assert.Equal(record.Failed.Contains(index) ? 99UL : resultHash, record.HashOf(index));
+            Assert.Equal(record.Failed.Contains(index) ? 99UL : resultHash, record.GetHash(index));
         }
 
-        Assert.All(record.Leases, l => Assert.NotEqual(0, record.Rest(l).Count));
+        Assert.All(record.Leases, l => Assert.NotEqual(0, record.GetRemainingCells(l).Count));
     }
 
     [Fact]
@@ -80,8 +80,8 @@ public sealed class ShardRecordTests
     {
         var record = new ShardRecord(8);
         var kept = record.ToBytes();
-        var lost = record.Take(s_ann, nowMs: 5_000)!;
-        var again = ShardRecord.Read(kept).Take(s_ann, nowMs: 5_001)!;
+        var lost = record.AcquireLease(s_ann, nowMs: 5_000)!;
+        var again = ShardRecord.Read(kept).AcquireLease(s_ann, nowMs: 5_001)!;
         Assert.True(again.Token > lost.Token);
     }
 
@@ -89,35 +89,35 @@ public sealed class ShardRecordTests
     public void A_stale_token_cannot_store_or_replace_a_result()
     {
         var record = new ShardRecord(2);
-        var old = record.Take(s_ann, 1)!;
+        var old = record.AcquireLease(s_ann, 1)!;
         record.Release(old.Token);
-        var now = record.Take(new LeaseWish("bob", 0, 2), 2)!;
-        Assert.Equal(CellAnswer.Stale, record.Commit(old.Token, 0, 7, false));
-        Assert.Equal(CellAnswer.Stored, record.Commit(now.Token, 0, 7, false));
-        Assert.Equal(CellAnswer.Repeated, record.Commit(old.Token, 0, 7, false));
-        Assert.Equal(CellAnswer.Conflict, record.Commit(old.Token, 0, 8, false));
-        Assert.Equal(7UL, record.HashOf(0));
+        var now = record.AcquireLease(new LeaseRequest("bob", 0, 2), 2)!;
+        Assert.Equal(CommitOutcome.Stale, record.Commit(old.Token, 0, 7, false));
+        Assert.Equal(CommitOutcome.Stored, record.Commit(now.Token, 0, 7, false));
+        Assert.Equal(CommitOutcome.Repeated, record.Commit(old.Token, 0, 7, false));
+        Assert.Equal(CommitOutcome.Conflict, record.Commit(old.Token, 0, 8, false));
+        Assert.Equal(7UL, record.GetHash(0));
     }
 
     [Fact]
     public void A_result_for_a_quarantined_cell_is_stale_and_not_a_conflict()
     {
         var record = new ShardRecord(1);
-        var lease = record.Take(s_ann, 1)!;
+        var lease = record.AcquireLease(s_ann, 1)!;
         record.Quarantine(0, 99);
-        Assert.Equal(CellAnswer.Stale, record.Commit(lease.Token, 0, 7, false));
+        Assert.Equal(CommitOutcome.Stale, record.Commit(lease.Token, 0, 7, false));
     }
 
     [Fact]
     public void Two_silo_deaths_quarantine_the_cell_in_progress_and_the_other_cells_are_leased_singly()
     {
         var record = new ShardRecord(4);
-        record.Take(s_ann, 1);
+        record.AcquireLease(s_ann, 1);
         Assert.Empty(KillHolders(record, currentCell: 2));
-        var leases = Enumerable.Range(0, 4).Select(slot => record.Take(new LeaseWish("bob", slot, 4), 2)!).ToList();
+        var leases = Enumerable.Range(0, 4).Select(slot => record.AcquireLease(new LeaseRequest("bob", slot, 4), 2)!).ToList();
         Assert.All(leases, l => Assert.Equal(1, l.Cells.Count));
         leases.Where(l => !l.Cells.Contains(2)).ToList().ForEach(
-            l => record.Commit(l.Token, l.Cells.Places.Single(), 1, false));
+            l => record.Commit(l.Token, l.Cells.Indices.Single(), 1, false));
         Assert.Equal([2], KillHolders(record, currentCell: -1));
     }
 
@@ -125,13 +125,13 @@ public sealed class ShardRecordTests
     public void Simultaneous_silo_deaths_count_once_and_a_recovered_silo_does_not_count()
     {
         var record = new ShardRecord(1);
-        record.Take(s_ann, 1);
-        record.Hedge(new LeaseWish("bob", 0, 1), 2, _ => Holder.Late);
+        record.AcquireLease(s_ann, 1);
+        record.Hedge(new LeaseRequest("bob", 0, 1), 2, _ => LeaseHolderState.Suspected);
         Assert.Empty(KillHolders(record, currentCell: 0));
-        record.Take(new LeaseWish("cid", 0, 1), 3);
-        Assert.Empty(record.Reclaim(_ => Holder.Lost, _ => 0, hasRecovered: _ => true));
-        Assert.Equal(1, record.TroubleOf(0).Deaths);
-        record.Take(new LeaseWish("dan", 0, 1), 4);
+        record.AcquireLease(new LeaseRequest("cid", 0, 1), 3);
+        Assert.Empty(record.Reclaim(_ => LeaseHolderState.Dead, _ => 0, hasRecovered: _ => true));
+        Assert.Equal(1, record.GetFailures(0).Deaths);
+        record.AcquireLease(new LeaseRequest("dan", 0, 1), 4);
         Assert.Equal([0], KillHolders(record, currentCell: 0));
     }
 
@@ -139,19 +139,19 @@ public sealed class ShardRecordTests
     public void The_third_engine_error_quarantines_a_cell()
     {
         var record = new ShardRecord(3);
-        for (var error = 1; error <= ShardRecord.ErrorsMost; error++)
+        for (var error = 1; error <= ShardRecord.MaxErrors; error++)
         {
-            var lease = record.Take(s_alone, error)!;
+            var lease = record.AcquireLease(s_alone, error)!;
             while (!lease.Cells.Contains(0))
             {
-                record.Commit(lease.Token, lease.Cells.Places.First(), 1, false);
-                lease = record.Take(s_alone, error)!;
+                record.Commit(lease.Token, lease.Cells.Indices.First(), 1, false);
+                lease = record.AcquireLease(s_alone, error)!;
             }
 
-            Assert.Equal(error == ShardRecord.ErrorsMost, record.Fail(lease.Token, 0));
+            Assert.Equal(error == ShardRecord.MaxErrors, record.Fail(lease.Token, 0));
         }
 
-        Assert.False(record.Fail(record.Take(s_ann, 9)!.Token, 1));
+        Assert.False(record.Fail(record.AcquireLease(s_ann, 9)!.Token, 1));
         Assert.False(record.Fail(token: 12345, 1));
     }
 
@@ -159,64 +159,64 @@ public sealed class ShardRecordTests
     public void A_cell_that_failed_on_one_silo_is_leased_to_other_silos_first()
     {
         var record = new ShardRecord(1);
-        var (ann, bob) = (s_ann with { Others = ["bob"] }, new LeaseWish("bob", 0, 4, ["ann"]));
-        Assert.False(record.Fail(record.Take(ann, 1)!.Token, 0));
+        var (ann, bob) = (s_ann with { OtherSilos = ["bob"] }, new LeaseRequest("bob", 0, 4, ["ann"]));
+        Assert.False(record.Fail(record.AcquireLease(ann, 1)!.Token, 0));
         record = ShardRecord.Read(record.ToBytes());
-        Assert.Null(record.Take(ann, 2));
-        Assert.Null(record.Take(ann with { Others = null }, 2));
-        var second = record.Take(bob, 3)!;
-        Assert.Null(record.Hedge(ann, 4, _ => Holder.Late));
+        Assert.Null(record.AcquireLease(ann, 2));
+        Assert.Null(record.AcquireLease(ann with { OtherSilos = null }, 2));
+        var second = record.AcquireLease(bob, 3)!;
+        Assert.Null(record.Hedge(ann, 4, _ => LeaseHolderState.Suspected));
         Assert.False(record.Fail(second.Token, 0));
 
         // The cell has now failed on every silo, so the cell itself is at fault.
-        Assert.True(record.Fail(record.Take(ann, 5)!.Token, 0));
+        Assert.True(record.Fail(record.AcquireLease(ann, 5)!.Token, 0));
     }
 
     [Fact]
     public void An_older_record_without_the_list_of_failed_silos_can_be_read()
     {
         var record = new ShardRecord(1);
-        record.Take(s_ann, 1);
+        record.AcquireLease(s_ann, 1);
         KillHolders(record, currentCell: 0);
-        Assert.Equal(record.TroubleOf(0), ShardRecord.Read(record.ToBytes()[..^1]).TroubleOf(0));
+        Assert.Equal(record.GetFailures(0), ShardRecord.Read(record.ToBytes()[..^1]).GetFailures(0));
     }
 
     [Fact]
     public void Released_and_idle_leases_do_not_count_as_failures()
     {
         var record = new ShardRecord(1);
-        record.Release(record.Take(s_ann, 1)!.Token);
-        record.Take(s_ann, 2);
-        Assert.Empty(record.Reclaim(_ => Holder.Idle, _ => 0, _ => false));
-        Assert.Equal(default, record.TroubleOf(0));
-        Assert.NotNull(record.Take(s_ann, 3));
+        record.Release(record.AcquireLease(s_ann, 1)!.Token);
+        record.AcquireLease(s_ann, 2);
+        Assert.Empty(record.Reclaim(_ => LeaseHolderState.Idle, _ => 0, _ => false));
+        Assert.Equal(default, record.GetFailures(0));
+        Assert.NotNull(record.AcquireLease(s_ann, 3));
     }
 
     [Fact]
     public void A_repeated_request_replaces_the_lease_whose_response_was_lost()
     {
         var record = new ShardRecord(2);
-        var lost = record.Take(new LeaseWish("ann", 0, 2), 1)!;
-        var received = record.Take(new LeaseWish("ann", 0, 2), 2)!;
+        var lost = record.AcquireLease(new LeaseRequest("ann", 0, 2), 1)!;
+        var received = record.AcquireLease(new LeaseRequest("ann", 0, 2), 2)!;
         Assert.Equal([received.Token], record.Leases.Select(l => l.Token));
-        Assert.Equal(lost.Cells.Places, received.Cells.Places);
+        Assert.Equal(lost.Cells.Indices, received.Cells.Indices);
     }
 
     [Fact]
     public void A_slow_lease_is_hedged_once_by_another_silo_and_the_hedge_can_be_hedged_after_the_original_ends()
     {
         var record = new ShardRecord(4);
-        record.Take(s_ann, 1);
-        Assert.Null(record.Hedge(s_ann with { Slot = 1 }, 2, _ => Holder.Late));
-        Assert.Null(record.Hedge(new LeaseWish("bob", 0, 4), 2, _ => Holder.Alive));
-        var hedge = record.Hedge(new LeaseWish("bob", 0, 2), 2, _ => Holder.Late)!;
-        Assert.Equal([2, 3], hedge.Cells.Places);
+        record.AcquireLease(s_ann, 1);
+        Assert.Null(record.Hedge(s_ann with { Slot = 1 }, 2, _ => LeaseHolderState.Suspected));
+        Assert.Null(record.Hedge(new LeaseRequest("bob", 0, 4), 2, _ => LeaseHolderState.Alive));
+        var hedge = record.Hedge(new LeaseRequest("bob", 0, 2), 2, _ => LeaseHolderState.Suspected)!;
+        Assert.Equal([2, 3], hedge.Cells.Indices);
         Assert.True(hedge is { IsHedge: true, Attempt: > 0 });
-        Assert.Null(record.Hedge(new LeaseWish("cid", 0, 4), 3, _ => Holder.Late));
-        record.Reclaim(l => l.Silo == "ann" ? Holder.Lost : Holder.Alive, _ => -1, _ => false);
-        Assert.Equal([2, 3], record.Hedge(new LeaseWish("cid", 0, 4), 4, _ => Holder.Late)!.Cells.Places);
+        Assert.Null(record.Hedge(new LeaseRequest("cid", 0, 4), 3, _ => LeaseHolderState.Suspected));
+        record.Reclaim(l => l.Silo == "ann" ? LeaseHolderState.Dead : LeaseHolderState.Alive, _ => -1, _ => false);
+        Assert.Equal([2, 3], record.Hedge(new LeaseRequest("cid", 0, 4), 4, _ => LeaseHolderState.Suspected)!.Cells.Indices);
     }
 
     private static IReadOnlyList<int> KillHolders(ShardRecord record, int currentCell) =>
-        record.Reclaim(_ => Holder.Lost, _ => currentCell, _ => false);
+        record.Reclaim(_ => LeaseHolderState.Dead, _ => currentCell, _ => false);
 }

@@ -35,7 +35,7 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
     public async Task Verdicts_and_traces_match_a_single_threaded_check(string name, int trace)
     {
         var request = Request(name);
-        var model = request.Read();
+        var model = request.ParseModel();
         var singleThreaded = Exploration.Run(model, 1, request.StatesMost, 1 << 24, _ => { }, default);
         var outcome = await RunCheck(silos.Cluster, request);
 
@@ -58,18 +58,18 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
     [Fact]
     public async Task A_silo_decides_leads_to_only_within_its_memory_budget()
     {
-        var model = Request("bridge").Read();
+        var model = Request("bridge").ParseModel();
         var decided = Exploration.Run(model, 1, long.MaxValue, 1 << 24, _ => { }, default);
         var rules = decided.Rules.Select(rule => rule.Kind == RuleKind.LeadsTo ? rule with { Holds = null } : rule);
         var pending = decided with { Rules = [.. rules] };
         foreach (var (bytes, expected) in new[] { (1 << 10, pending), (1 << 20, decided) })
         {
-            var budget = new CheckRoom(bytes);
+            var budget = new CheckMemoryBudget(bytes);
 
             var outcome = await SiloLiveness.DecideAsync(model, pending, budget, "ann", default);
 
             Assert.Equal(Text(expected), Text(outcome));
-            Assert.Equal(0, budget.Taken);
+            Assert.Equal(0, budget.UsedBytes);
         }
     }
 
@@ -77,7 +77,7 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
     public async Task A_search_that_reaches_the_state_limit_stops_at_the_same_level_as_a_single_thread()
     {
         var request = Request("two-phase", "n=5") with { StatesMost = 1000 };
-        var singleThreaded = Exploration.Run(request.Read(), 1, request.StatesMost, 1 << 24, _ => { }, default);
+        var singleThreaded = Exploration.Run(request.ParseModel(), 1, request.StatesMost, 1 << 24, _ => { }, default);
 
         Assert.False(singleThreaded.IsExhaustive);
         Assert.Equal(Text(singleThreaded), Text(await RunCheck(silos.Cluster, request)));
@@ -91,7 +91,7 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
     public async Task An_invalid_model_is_rejected_without_crashing_a_silo(string text, string reason)
     {
         var rejection = await Assert.ThrowsAsync<GridException>(
-            () => RunCheck(silos.Cluster, new CheckQuestion(text, [], long.MaxValue)));
+            () => RunCheck(silos.Cluster, new CheckRequest(text, [], long.MaxValue)));
 
         Assert.Equal("INVALID", rejection.Code);
         Assert.Contains(reason, rejection.Message, StringComparison.Ordinal);
@@ -108,23 +108,23 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
         var text = $"variables: {{a: 0..9}}\nactions: {{go: '{formula}'}}\n";
 
         Assert.Equal("INVALID", (await Assert.ThrowsAsync<GridException>(
-            () => RunCheck(silos.Cluster, new CheckQuestion(text, [], long.MaxValue)))).Code);
+            () => RunCheck(silos.Cluster, new CheckRequest(text, [], long.MaxValue)))).Code);
     }
 
     [Fact]
     public async Task A_viewer_cannot_submit_a_check() =>
         Assert.Equal("FORBIDDEN", (await Assert.ThrowsAsync<GridException>(
-        () => silos.Cluster.Front.SubmitCheck(Request("lending"), new Caller("eve", Role.Viewer)))).Code);
+        () => silos.Cluster.Service.SubmitCheckAsync(Request("lending"), new Caller("eve", Role.Viewer)))).Code);
 
     [Fact]
     public async Task A_check_is_rejected_until_the_memory_budget_has_capacity()
     {
         var budget = silos.Cluster.Cluster.GetSiloServiceProvider(silos.Cluster.Cluster.Silos[0].SiloAddress)
-            .GetRequiredService<CheckRoom>();
+            .GetRequiredService<CheckMemoryBudget>();
         var request = Request("swap");
-        Assert.Throws<GridException>(() => budget.Take("other", 1L << 60));
+        Assert.Throws<GridException>(() => budget.Charge("other", 1L << 60));
         var rejection = await Assert.ThrowsAsync<GridException>(() => RunCheck(silos.Cluster, request));
-        budget.Take("other", -(1L << 60));
+        budget.Charge("other", -(1L << 60));
 
         Assert.Equal("BUSY", rejection.Code);
         Assert.Equal(41, (await RunCheck(silos.Cluster, request)).Progress.Distinct);
@@ -136,21 +136,21 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
     {
         await using var cluster = await TestCluster.Start(3);
         using var stop = new CancellationTokenSource(TimeSpan.FromMinutes(5));
-        var backoff = new PollPace();
-        var job = await cluster.Front.SubmitCheck(Request("two-phase", "n=8"), Caller.Local);
+        var backoff = new PollingBackoff();
+        var job = await cluster.Service.SubmitCheckAsync(Request("two-phase", "n=8"), Caller.Local);
         while (job.Status!.Distinct <= 1000)
         {
-            await backoff.Wait(true, stop.Token);
-            job = await cluster.Front.PollCheck(job.Id, Caller.Local);
+            await backoff.WaitAsync(true, stop.Token);
+            job = await cluster.Service.PollCheckAsync(job.Id, Caller.Local);
         }
 
         await cluster.Cluster.KillSiloAsync(cluster.Cluster.Silos[^1]);
         while (job.State == CheckState.Running)
         {
-            await backoff.Wait(true, stop.Token);
+            await backoff.WaitAsync(true, stop.Token);
             try
             {
-                job = await cluster.Front.PollCheck(job.Id, Caller.Local);
+                job = await cluster.Service.PollCheckAsync(job.Id, Caller.Local);
             }
             catch (Exception e) when (e is OrleansException or TimeoutException or GridException { Code: "STORE_DOWN" })
             {
@@ -169,23 +169,23 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
     public async Task A_check_that_is_not_polled_ends_and_frees_its_memory()
     {
         await using var cluster = await TestCluster.Start(2);
-        CheckRoom[] budgets = [.. cluster.Cluster.Silos.Select(s =>
-            cluster.Cluster.GetSiloServiceProvider(s.SiloAddress).GetRequiredService<CheckRoom>())];
-        var (request, backoff) = (Request("two-phase", "n=10"), new PollPace());
+        CheckMemoryBudget[] budgets = [.. cluster.Cluster.Silos.Select(s =>
+            cluster.Cluster.GetSiloServiceProvider(s.SiloAddress).GetRequiredService<CheckMemoryBudget>())];
+        var (request, backoff) = (Request("two-phase", "n=10"), new PollingBackoff());
         using var stop = new CancellationTokenSource(TimeSpan.FromSeconds(120));
-        var id = (await cluster.Front.SubmitCheck(request, Caller.Local)).Id;
-        while ((await cluster.Front.PollCheck(id, Caller.Local)).Status!.Distinct < 1000)
+        var id = (await cluster.Service.SubmitCheckAsync(request, Caller.Local)).Id;
+        while ((await cluster.Service.PollCheckAsync(id, Caller.Local)).Status!.Distinct < 1000)
         {
-            await backoff.Wait(true, stop.Token);
+            await backoff.WaitAsync(true, stop.Token);
         }
 
-        Assert.All(budgets, r => Assert.True(r.Taken > 0));
+        Assert.All(budgets, r => Assert.True(r.UsedBytes > 0));
         var management = cluster.Cluster.GetSiloServiceProvider(cluster.Cluster.Silos[0].SiloAddress)
             .GetRequiredService<IGrainFactory>().GetGrain<IManagementGrain>(0);
-        while (budgets.Any(r => r.Taken > 0))
+        while (budgets.Any(r => r.UsedBytes > 0))
         {
             await management.ForceActivationCollection(TimeSpan.Zero);
-            await backoff.Wait(true, stop.Token);
+            await backoff.WaitAsync(true, stop.Token);
         }
     }
 
@@ -194,46 +194,46 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
     public async Task Only_its_owner_or_an_operator_can_see_and_cancel_a_check_and_cancelling_frees_its_memory()
     {
         var cluster = silos.Cluster.Cluster;
-        var service = silos.Cluster.Front;
+        var service = silos.Cluster.Service;
         var owner = new Caller("ann", Role.Submitter);
         var stranger = new Caller("bob", Role.Submitter);
-        var counter = new CheckQuestion(
+        var counter = new CheckRequest(
             "variables: {a: 0..1000000000}\nactions: {count: a < 1000000000 -> a = a + 1}\n", [], long.MaxValue);
         using var stop = new CancellationTokenSource(TimeSpan.FromSeconds(120));
-        var backoff = new PollPace();
-        var id = (await service.SubmitCheck(counter, owner)).Id;
-        while ((await service.PollCheck(id, owner)).Status!.Distinct < 2)
+        var backoff = new PollingBackoff();
+        var id = (await service.SubmitCheckAsync(counter, owner)).Id;
+        while ((await service.PollCheckAsync(id, owner)).Status!.Distinct < 2)
         {
-            await backoff.Wait(true, stop.Token);
+            await backoff.WaitAsync(true, stop.Token);
         }
 
-        var poll = await Assert.ThrowsAsync<GridException>(() => service.PollCheck(id, stranger));
-        var cancel = await Assert.ThrowsAsync<GridException>(() => service.CancelCheck(id, "", stranger));
+        var poll = await Assert.ThrowsAsync<GridException>(() => service.PollCheckAsync(id, stranger));
+        var cancel = await Assert.ThrowsAsync<GridException>(() => service.CancelCheckAsync(id, "", stranger));
         Assert.Equal(("UNKNOWN_CHECK", "UNKNOWN_CHECK"), (poll.Code, cancel.Code));
-        Assert.Empty(await service.ListChecks(stranger));
-        Assert.Contains(await service.ListChecks(Caller.Local), job => job.Id == id && job.Owner == "ann");
+        Assert.Empty(await service.ListChecksAsync(stranger));
+        Assert.Contains(await service.ListChecksAsync(Caller.Local), job => job.Id == id && job.Owner == "ann");
 
-        await service.CancelCheck(id, "too large", Caller.Local);
+        await service.CancelCheckAsync(id, "too large", Caller.Local);
 
         var ended = await Assert.ThrowsAsync<GridException>(
             () => new CampaignClient(service, owner).FollowCheckAsync(id, _ => { }, stop.Token));
         Assert.Equal("CANCELLED", ended.Code);
         while (cluster.Silos.Any(
-            silo => cluster.GetSiloServiceProvider(silo.SiloAddress).GetRequiredService<CheckRoom>().Taken > 0))
+            silo => cluster.GetSiloServiceProvider(silo.SiloAddress).GetRequiredService<CheckMemoryBudget>().UsedBytes > 0))
         {
-            await backoff.Wait(true, stop.Token);
+            await backoff.WaitAsync(true, stop.Token);
         }
     }
 
-    private static CheckQuestion Request(string model, params string[] constants) => new(
+    private static CheckRequest Request(string model, params string[] constants) => new(
         File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "models", $"{model}.yaml")), constants, 10_000_000);
 
     private static string Text(CheckOutcome outcome) => JsonSerializer.Serialize(outcome with { Bytes = 0 });
 
-    private static async Task<CheckOutcome> RunCheck(TestCluster cluster, CheckQuestion request)
+    private static async Task<CheckOutcome> RunCheck(TestCluster cluster, CheckRequest request)
     {
         using var stop = new CancellationTokenSource(TimeSpan.FromSeconds(120));
-        var client = new CampaignClient(cluster.Front, Caller.Local);
+        var client = new CampaignClient(cluster.Service, Caller.Local);
         var submitted = await client.SubmitCheckAsync(request);
         var completed = await client.FollowCheckAsync(submitted.Id, _ => { }, stop.Token);
         return completed.Status!.ToOutcome()!;

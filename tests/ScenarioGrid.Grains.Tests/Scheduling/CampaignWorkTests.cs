@@ -17,26 +17,26 @@ public sealed class CampaignWorkTests
     [InlineData(1000, 0, 0, 0, 1)]
     public void A_lease_covers_8_time_slices_but_leaves_at_least_half_of_the_cells_unleased(
         long cells, long cellPathTicks, long slicePathTicks, int workers, int expected) =>
-        Assert.Equal(expected, CreateWork(cells).CellsToLease(cellPathTicks, slicePathTicks, workers));
+        Assert.Equal(expected, CreateWork(cells).ComputeLeaseSize(cellPathTicks, slicePathTicks, workers));
 
     [Fact]
     public void Leases_shrink_as_the_cells_run_out()
     {
         var work = CreateWork(256);
-        Assert.Equal(32, work.CellsToLease(1, 1000, 4));
+        Assert.Equal(32, work.ComputeLeaseSize(1, 1000, 4));
         work.Done = 240;
-        Assert.Equal(2, work.CellsToLease(1, 1000, 4));
+        Assert.Equal(2, work.ComputeLeaseSize(1, 1000, 4));
     }
 
     [Fact]
     public void The_deadline_is_three_times_the_slowest_recent_cell_and_at_least_3_seconds()
     {
         var work = CreateWork(256);
-        Assert.Equal(double.MaxValue, work.DueMs(10));
-        work.Finished(4, 400);
-        Assert.Equal(3000, work.DueMs(1));
-        work.Finished(1, 1000);
-        Assert.Equal(30_000, work.DueMs(10));
+        Assert.Equal(double.MaxValue, work.EstimateDeadlineMs(10));
+        work.RecordFinished(4, 400);
+        Assert.Equal(3000, work.EstimateDeadlineMs(1));
+        work.RecordFinished(1, 1000);
+        Assert.Equal(30_000, work.EstimateDeadlineMs(10));
     }
 
     [Theory]
@@ -45,16 +45,16 @@ public sealed class CampaignWorkTests
     public void Final_verification_is_awaited_as_long_as_it_makes_timely_progress(int secondsEach, int awaited)
     {
         var (work, time) = (CreateWork(256), new ManualTime());
-        work.Finished(1, 1000);
+        work.RecordFinished(1, 1000);
         time.Advance(TimeSpan.FromMinutes(1));
         var second = 0;
-        for (; second < 60 && !work.AreChecksLate(time); second++)
+        for (; second < 60 && !work.IsVerificationOverdue(time); second++)
         {
-            work.Count(new Dictionary<string, long>
+            work.UpdateCounters(new Dictionary<string, long>
             {
-                [Counter.Done] = 256, [Counter.Confirmed] = 100 + second / secondsEach,
+                [CounterNames.Done] = 256, [CounterNames.Confirmed] = 100 + second / secondsEach,
             });
-            work.Asked(isTaken: false, time);
+            work.RecordRequest(isTaken: false, time);
             time.Advance(TimeSpan.FromSeconds(1));
         }
 
@@ -65,12 +65,12 @@ public sealed class CampaignWorkTests
     public void Exhausting_an_old_shard_does_not_clear_the_current_shard()
     {
         var work = CreateWork(1000);
-        var (first, second) = (work.Shard(0), work.Shard(1));
-        work.Current = second;
-        work.Exhausted(first);
-        Assert.Same(second, work.Current);
-        work.Exhausted(second);
-        Assert.Null(work.Current);
+        var (first, second) = (work.OpenShard(0), work.OpenShard(1));
+        work.CurrentShard = second;
+        work.MarkExhausted(first);
+        Assert.Same(second, work.CurrentShard);
+        work.MarkExhausted(second);
+        Assert.Null(work.CurrentShard);
     }
 
     [Fact]
@@ -82,7 +82,7 @@ public sealed class CampaignWorkTests
             Assert.Equal(seconds, MeasurePause(isStoreDown: true), 1e-6);
         }
 
-        work.Finished(1, 10);
+        work.RecordFinished(1, 10);
         Assert.Equal(0.1, MeasurePause(isStoreDown: true), 1e-6);
 
         // A failing cell may itself be at fault. The pause stays short so that a campaign with many of them ends soon.
@@ -92,9 +92,9 @@ public sealed class CampaignWorkTests
         double MeasurePause(bool isStoreDown)
         {
             // Two workers that fail at the same time count as one failure.
-            work.Rest(isStoreDown, time);
-            work.Rest(isStoreDown, time);
-            var pause = TimeSpan.FromTicks(work.AskAgainAt - time.GetTimestamp());
+            work.BackOff(isStoreDown, time);
+            work.BackOff(isStoreDown, time);
+            var pause = TimeSpan.FromTicks(work.NextRequestAt - time.GetTimestamp());
             time.Advance(pause);
             return pause.TotalSeconds;
         }

@@ -20,14 +20,14 @@ public sealed class DispatcherTests
 
     private readonly ManualTime _time = new();
     private readonly MemoryStore _inner;
-    private readonly WatchedStore _store;
-    private SiloPulse _heartbeat = null!;
+    private readonly SpyStore _store;
+    private HeartbeatService _heartbeat = null!;
 
     public DispatcherTests()
     {
         _inner = new MemoryStore(_time);
-        var store = DispatchProxy.Create<ILedgerStore, WatchedStore>();
-        _store = (WatchedStore)(object)store;
+        var store = DispatchProxy.Create<IJobStore, SpyStore>();
+        _store = (SpyStore)(object)store;
         _store.Inner = _inner;
     }
 
@@ -35,12 +35,12 @@ public sealed class DispatcherTests
     public async Task Workers_share_one_request_to_a_hanging_store_and_computation_continues()
     {
         var dispatcher = await Start();
-        var work = (await dispatcher.Take(0))!;
+        var work = (await dispatcher.AcquireWorkAsync(0))!;
         _time.Advance(TimeSpan.FromSeconds(1));
         var hanging = new TaskCompletionSource<string[]>();
         _store.Members = hanging.Task;
         Assert.False(dispatcher.HasEnded(work.Lease.Campaign));
-        var (second, third) = (dispatcher.Take(1), dispatcher.Take(2));
+        var (second, third) = (dispatcher.AcquireWorkAsync(1), dispatcher.AcquireWorkAsync(2));
         Assert.False(second.IsCompleted || third.IsCompleted);
         _store.Calls.Clear();
         _time.Advance(TimeSpan.FromSeconds(3.5));
@@ -48,7 +48,7 @@ public sealed class DispatcherTests
         await Assert.ThrowsAsync<StoreException>(() => second);
         await Assert.ThrowsAsync<StoreException>(() => third);
         Assert.False(dispatcher.HasEnded(work.Lease.Campaign));
-        Assert.DoesNotContain(nameof(ILedgerStore.Members), _store.Calls.Keys);
+        Assert.DoesNotContain(nameof(IJobStore.GetMembersAsync), _store.Calls.Keys);
     }
 
     [Fact]
@@ -57,53 +57,53 @@ public sealed class DispatcherTests
         var dispatcher = await Start();
         for (var second = 0; second < 8; second++)
         {
-            Assert.NotNull(await dispatcher.Take(0));
+            Assert.NotNull(await dispatcher.AcquireWorkAsync(0));
             _time.Advance(TimeSpan.FromSeconds(1));
         }
 
-        Assert.Equal(1, _store.Calls[nameof(ILedgerStore.Beats)]);
+        Assert.Equal(1, _store.Calls[nameof(IJobStore.GetHeartbeatsAsync)]);
     }
 
     [Fact]
     public async Task A_campaign_that_needs_more_memory_than_this_silo_has_is_left_to_one_that_has_it()
     {
         var dispatcher = await Start(new CellSize(1, 1, 1, WorkerBytes: 2_000));
-        Assert.Null(await dispatcher.Take(0));
-        await Beat("small", 1_999);
-        await Beat("large", 2_000);
+        Assert.Null(await dispatcher.AcquireWorkAsync(0));
+        await SendHeartbeat("small", 1_999);
+        await SendHeartbeat("large", 2_000);
         for (var second = 0; second < 4; second++)
         {
             _time.Advance(TimeSpan.FromSeconds(1));
-            await _heartbeat.Beat();
+            await _heartbeat.SendAsync();
         }
 
-        Assert.Null(await dispatcher.Take(0));
+        Assert.Null(await dispatcher.AcquireWorkAsync(0));
 
         // If no silo has enough memory, the cells are attempted here so that the campaign ends.
-        await _inner.Forget("large");
+        await _inner.RemoveHeartbeatAsync("large");
         _time.Advance(TimeSpan.FromSeconds(2));
-        Assert.NotNull(await dispatcher.Take(0));
+        Assert.NotNull(await dispatcher.AcquireWorkAsync(0));
     }
 
-    private Task Beat(string silo, long workerBytes) => _inner.Beat(silo, JsonSerializer.SerializeToUtf8Bytes(
-        new SiloPulse.Words(ClusterVersion.Compute(BuiltInComponents.Catalog), 0, SiloPulse.Working, 0, 0,
-            [SiloPulse.SlotView.Idle], "host", workerBytes)));
+    private Task SendHeartbeat(string silo, long workerBytes) => _inner.WriteHeartbeatAsync(silo, JsonSerializer.SerializeToUtf8Bytes(
+        new HeartbeatService.HeartbeatPayload(ClusterVersion.Compute(BuiltInComponents.Catalog), 0, HeartbeatService.Working, 0, 0,
+            [HeartbeatService.WorkerActivity.Idle], "host", workerBytes)));
 
     private async Task<Dispatcher> Start(CellSize size = default)
     {
-        var store = (ILedgerStore)(object)_store;
-        var campaigns = new CampaignLedger(store, new AdmissionLimits());
+        var store = (IJobStore)(object)_store;
+        var campaigns = new CampaignRepository(store, new AdmissionLimits());
         var plans = new PlanCache(campaigns, TestCluster.Catalog);
         var fence = new SiloFence();
-        _heartbeat = new SiloPulse(
-            store, "here", 3, ClusterVersion.Compute(BuiltInComponents.Catalog), _time, fence, NullLogger<SiloPulse>.Instance)
+        _heartbeat = new HeartbeatService(
+            store, "here", 3, ClusterVersion.Compute(BuiltInComponents.Catalog), _time, fence, NullLogger<HeartbeatService>.Instance)
         {
             WorkerBytes = 1_000,
         };
-        await _heartbeat.Start();
-        await campaigns.Accept(new CampaignSubmission(Text, 64, Id: "job"), "job", 600, "ann",
+        await _heartbeat.StartAsync();
+        await campaigns.AcceptAsync(new CampaignSubmission(Text, 64, Id: "job"), "job", 600, "ann",
             ClusterVersion.Compute(BuiltInComponents.Catalog), size);
-        return new Dispatcher(store, campaigns, plans, new Neighbours(_heartbeat, _time), _heartbeat, fence,
+        return new Dispatcher(store, campaigns, plans, new ClusterView(_heartbeat, _time), _heartbeat, fence,
             new WorkSignal(), _time, NullLogger<Dispatcher>.Instance);
     }
 }
@@ -111,12 +111,12 @@ public sealed class DispatcherTests
 /// <summary>
 /// A store proxy that counts and reports its calls, and lets a test control the response to one method.
 /// </summary>
-public class WatchedStore : DispatchProxy
+public class SpyStore : DispatchProxy
 {
     /// <summary>A callback that runs before every call. If it throws, the call fails with that exception.</summary>
-    public Action<string, object?[]> Asked { get; set; } = (_, _) => { };
+    public Action<string, object?[]> OnCall { get; set; } = (_, _) => { };
 
-    public ILedgerStore Inner { get; set; } = null!;
+    public IJobStore Inner { get; set; } = null!;
 
     public ConcurrentDictionary<string, int> Calls { get; } = new();
 
@@ -126,8 +126,8 @@ public class WatchedStore : DispatchProxy
     protected override object? Invoke(MethodInfo? targetMethod, object?[]? args)
     {
         Calls.AddOrUpdate(targetMethod!.Name, 1, (_, n) => n + 1);
-        Asked(targetMethod.Name, args!);
-        return targetMethod.Name == nameof(ILedgerStore.Members) && Members is { } response
+        OnCall(targetMethod.Name, args!);
+        return targetMethod.Name == nameof(IJobStore.GetMembersAsync) && Members is { } response
             ? response
             : targetMethod.Invoke(Inner, args);
     }

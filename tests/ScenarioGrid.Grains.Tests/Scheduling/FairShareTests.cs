@@ -25,7 +25,7 @@ public sealed class FairShareTests
             var total = given.Values.Sum();
             foreach (var campaign in all)
             {
-                var share = FairShare.WeightOf(campaign.Priority) / 21;
+                var share = FairShare.GetWeight(campaign.Priority) / 21;
                 Assert.InRange(given[campaign.Id] / total, 0.95 * share, 1.05 * share);
             }
         }, iter: 5);

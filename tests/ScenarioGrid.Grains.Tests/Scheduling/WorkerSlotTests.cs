@@ -18,31 +18,31 @@ public sealed class WorkerSlotTests
     [Fact]
     public async Task A_worker_reports_itself_as_idle_while_it_audits_a_campaign()
     {
-        var store = DispatchProxy.Create<ILedgerStore, WatchedStore>();
-        var watched = (WatchedStore)(object)store;
+        var store = DispatchProxy.Create<IJobStore, SpyStore>();
+        var watched = (SpyStore)(object)store;
         watched.Inner = new MemoryStore(TimeProvider.System);
-        var campaigns = new CampaignLedger(store, new AdmissionLimits());
+        var campaigns = new CampaignRepository(store, new AdmissionLimits());
         var (fence, signal, time) = (new SiloFence(), new WorkSignal(), TimeProvider.System);
-        var heartbeat = new SiloPulse(
-            store, "here", 2, ClusterVersion.Compute(BuiltInComponents.Catalog), time, fence, NullLogger<SiloPulse>.Instance);
-        await heartbeat.Start();
+        var heartbeat = new HeartbeatService(
+            store, "here", 2, ClusterVersion.Compute(BuiltInComponents.Catalog), time, fence, NullLogger<HeartbeatService>.Instance);
+        await heartbeat.StartAsync();
         var dispatcher = new Dispatcher(store, campaigns, new PlanCache(campaigns, TestCluster.Catalog),
-            new Neighbours(heartbeat, time), heartbeat, fence, signal, time, NullLogger<Dispatcher>.Instance);
-        await campaigns.Accept(new CampaignSubmission(ReferenceCampaign.Text(paths: 16, skipIdle: false), 64), "job", 1,
+            new ClusterView(heartbeat, time), heartbeat, fence, signal, time, NullLogger<Dispatcher>.Instance);
+        await campaigns.AcceptAsync(new CampaignSubmission(ReferenceCampaign.Text(paths: 16, skipIdle: false), 64), "job", 1,
             "ann", ClusterVersion.Compute(BuiltInComponents.Catalog));
 
         using var stop = new CancellationTokenSource();
         var busy = new TaskCompletionSource<int>();
-        watched.Asked = (method, _) =>
+        watched.OnCall = (method, _) =>
         {
-            if (method == nameof(ILedgerStore.Entries))
+            if (method == nameof(IJobStore.GetEntriesAsync))
             {
                 busy.TrySetResult(heartbeat.BusySlots);
                 stop.Cancel();
             }
         };
         await new WorkerSlot(0, dispatcher, heartbeat, fence, _ => new OneCell(dispatcher), signal, time,
-            NullLogger.Instance).Run(stop.Token);
+            NullLogger.Instance).RunAsync(stop.Token);
         Assert.Equal(0, await busy.Task);
     }
 
@@ -55,7 +55,7 @@ public sealed class WorkerSlotTests
 
         public async Task<WorkReport> Advance(CancellationToken cancellation)
         {
-            Assert.Null(await dispatcher.Take(1));
+            Assert.Null(await dispatcher.AcquireWorkAsync(1));
             return new WorkReport(new ResultBatch([new CellResult(0, [], "failed").ToBytes()], 1), -1, IsDone: true);
         }
 

@@ -5,14 +5,14 @@ public sealed class Node
 {
     private readonly List<Action> _deferred = [];
 
-    public Node(World loop, string name)
+    public Node(EventLoop loop, string name)
     {
-        (World, Name) = (loop, name);
+        (Loop, Name) = (loop, name);
         Context = new NodeContext(this);
         Time = new NodeTime(this);
     }
 
-    public World World { get; }
+    public EventLoop Loop { get; }
 
     public string Name { get; }
 
@@ -25,16 +25,16 @@ public sealed class Node
     public bool IsPaused { get; private set; }
 
     /// <summary>True if the node's requests do not reach the store.</summary>
-    public bool IsCutTo { get; set; }
+    public bool DropsRequests { get; set; }
 
     /// <summary>True if the store's responses do not reach the node.</summary>
-    public bool IsCutFrom { get; set; }
+    public bool DropsResponses { get; set; }
 
     /// <summary>The factor by which the node's work is slowed down.</summary>
     public double Slowness { get; set; } = 1;
 
     /// <summary>True if the node's engine fails on every cell.</summary>
-    public bool IsSick { get; set; }
+    public bool FailsEveryCell { get; set; }
 
     /// <summary>Fraction of the cells for which the node returns a wrong result.</summary>
     public double WrongShare { get; set; }
@@ -43,15 +43,15 @@ public sealed class Node
     public TimeSpan Skew { get; set; }
 
     /// <summary>Starts an independent task on the node.</summary>
-    public void Start(Func<Task> activity) => World.Post(this, () => _ = Observe(activity()));
+    public void Start(Func<Task> activity) => Loop.Post(this, () => _ = Observe(activity()));
 
     /// <summary>Waits in virtual time, without blocking a thread.</summary>
-    public Task Spend(TimeSpan time, CancellationToken cancellation = default) =>
+    public Task Delay(TimeSpan time, CancellationToken cancellation = default) =>
         Task.Delay(time, Time, cancellation);
 
     public void Crash()
     {
-        World.Say(this, "crashes");
+        Loop.Trace(this, "crashes");
         IsDead = true;
         IsPaused = false;
         _deferred.Clear();
@@ -64,12 +64,12 @@ public sealed class Node
             return;
         }
 
-        World.Say(this, "is paused");
+        Loop.Trace(this, "is paused");
         IsPaused = true;
-        World.Schedule(null, time, Resume);
+        Loop.Schedule(null, time, Resume);
     }
 
-    public void Hold(Action action) => _deferred.Add(action);
+    public void Defer(Action action) => _deferred.Add(action);
 
     private void Resume()
     {
@@ -78,14 +78,14 @@ public sealed class Node
             return;
         }
 
-        World.Say(this, "resumes");
+        Loop.Trace(this, "resumes");
         IsPaused = false;
         var deferred = _deferred.ToArray();
         _deferred.Clear();
-        World.Random.Shuffle(deferred);
+        Loop.Random.Shuffle(deferred);
         foreach (var action in deferred)
         {
-            World.Post(this, action);
+            Loop.Post(this, action);
         }
     }
 
@@ -97,13 +97,13 @@ public sealed class Node
         }
         catch (Exception e)
         {
-            World.Break($"a task on {Name} failed: {e}");
+            Loop.ReportViolation($"a task on {Name} failed: {e}");
         }
     }
 
     private sealed class NodeContext(Node node) : SynchronizationContext
     {
-        public override void Post(SendOrPostCallback d, object? state) => node.World.Post(node, () => d(state));
+        public override void Post(SendOrPostCallback d, object? state) => node.Loop.Post(node, () => d(state));
 
         public override void Send(SendOrPostCallback d, object? state) =>
             throw new NotSupportedException("nothing in a simulation may block");
@@ -116,10 +116,10 @@ public sealed class Node
     {
         public override long TimestampFrequency => TimeSpan.TicksPerSecond;
 
-        public override long GetTimestamp() => node.World.Now;
+        public override long GetTimestamp() => node.Loop.Now;
 
         public override DateTimeOffset GetUtcNow() =>
-            DateTimeOffset.UnixEpoch.AddYears(56).AddTicks(node.World.Now) + node.Skew;
+            DateTimeOffset.UnixEpoch.AddYears(56).AddTicks(node.Loop.Now) + node.Skew;
 
         public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
         {
@@ -138,7 +138,7 @@ public sealed class Node
             var generation = ++_generation;
             if (dueTime != Timeout.InfiniteTimeSpan)
             {
-                node.World.Schedule(node, dueTime + TimeSpan.FromTicks(node.World.Random.Next(1, 2000)), () =>
+                node.Loop.Schedule(node, dueTime + TimeSpan.FromTicks(node.Loop.Random.Next(1, 2000)), () =>
                 {
                     if (generation == _generation)
                     {

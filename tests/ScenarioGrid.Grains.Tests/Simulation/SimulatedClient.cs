@@ -13,42 +13,42 @@ namespace ScenarioGrid.Grains.Tests.Simulation;
 public sealed class SimulatedClient
 {
     private readonly Simulation _simulation;
-    private readonly World _loop;
-    private readonly SimulatedFront _service;
+    private readonly EventLoop _loop;
+    private readonly SimulatedCampaignService _service;
     private readonly Caller _caller;
     private readonly int _number;
     private int _submissions;
 
     public SimulatedClient(Simulation simulation, int number)
     {
-        (_simulation, _loop, _number) = (simulation, simulation.World, number);
+        (_simulation, _loop, _number) = (simulation, simulation.Loop, number);
         Node = new Node(_loop, $"client{number}");
-        _service = new SimulatedFront(simulation, Node);
+        _service = new SimulatedCampaignService(simulation, Node);
         _caller = new Caller($"user{number}", Role.Submitter);
     }
 
     public Node Node { get; }
 
-    private (int Lives, int Rollbacks) Losses => (_simulation.Store.Lives, _simulation.Store.TailsLost);
+    private (int Lives, int Rollbacks) Losses => (_simulation.Store.TotalLosses, _simulation.Store.Rollbacks);
 
     public async Task Run()
     {
         await Wait(0, 15);
         var id = _loop.Chance(0.5) ? $"job{_number}" : null;
-        var status = await RunToEnd(NewSubmission(id), mayCancel: _simulation.Options.IsBusy && _loop.Chance(0.4));
-        if (status is { State: CampaignState.Completed, Failed: > 0 } && _simulation.Options.IsBusy)
+        var status = await RunToEnd(NewSubmission(id), mayCancel: _simulation.Options.ClientsManageCampaigns && _loop.Chance(0.4));
+        if (status is { State: CampaignState.Completed, Failed: > 0 } && _simulation.Options.ClientsManageCampaigns)
         {
-            await Tolerate("NOT_ENDED", () => _service.Retry(status.Campaign, _caller));
+            await Tolerate("NOT_ENDED", () => _service.RetryAsync(status.Campaign, _caller));
             status = await RunToEnd(null, mayCancel: _loop.Chance(0.3), status.Campaign);
         }
 
-        if (_simulation.Options.IsBusy && status is not null && _loop.Chance(0.7))
+        if (_simulation.Options.ClientsManageCampaigns && status is not null && _loop.Chance(0.7))
         {
             // The id is reused with a different text. No data of the first campaign may appear in the second.
             await Tolerate("NOT_ENDED", async () =>
             {
-                await _service.Remove(status.Campaign, _caller);
-                _loop.Say(Node, $"removed {status.Campaign}");
+                await _service.RemoveAsync(status.Campaign, _caller);
+                _loop.Trace(Node, $"removed {status.Campaign}");
                 return 0;
             });
             await RunToEnd(NewSubmission(id), mayCancel: false);
@@ -63,17 +63,17 @@ public sealed class SimulatedClient
             var before = Losses;
             try
             {
-                campaign ??= (await _service.Submit(submission!, _caller)).Campaign;
+                campaign ??= (await _service.SubmitAsync(submission!, _caller)).Campaign;
                 if (mayCancel)
                 {
                     mayCancel = false;
                     await Wait(0, 30);
-                    await _service.Cancel(campaign, "enough", _caller);
+                    await _service.CancelAsync(campaign, "enough", _caller);
                 }
 
-                while (await _service.Status(campaign, _caller) is var status)
+                while (await _service.GetStatusAsync(campaign, _caller) is var status)
                 {
-                    _loop.Say(Node, $"{campaign}: {status.State} {status.Done}/{status.Cells}");
+                    _loop.Trace(Node, $"{campaign}: {status.State} {status.Done}/{status.Cells}");
                     if (status.HasEnded)
                     {
                         await VerifyResults(status, before);
@@ -85,11 +85,11 @@ public sealed class SimulatedClient
             }
             catch (GridException e) when (e.Code is "STORE_LOST" or "UNKNOWN_CAMPAIGN" or "CONFLICT" or "BUSY")
             {
-                _loop.Say(Node, $"{e.Code}: {e.Message}");
+                _loop.Trace(Node, $"{e.Code}: {e.Message}");
                 if (campaign is not null && (e.Code == "STORE_LOST" ? Losses.Lives == 0
                     : e.Code == "UNKNOWN_CAMPAIGN" && before == Losses))
                 {
-                    _loop.Break($"{campaign} was accepted and is lost: {e.Message}");
+                    _loop.ReportViolation($"{campaign} was accepted and is lost: {e.Message}");
                 }
 
                 if (submission is null || e.Code == "CONFLICT")
@@ -113,12 +113,12 @@ public sealed class SimulatedClient
 
         if (status.Done != status.Cells)
         {
-            _loop.Break($"{status.Campaign} is completed with {status.Done} of {status.Cells} cells");
+            _loop.ReportViolation($"{status.Campaign} is completed with {status.Done} of {status.Cells} cells");
         }
 
         var results = new SortedDictionary<long, CellResult>();
         var reader = new ResultReader(_service, status.Campaign, _caller);
-        await foreach (var page in reader.Read(status.Cells, hasEnded: true, CancellationToken.None))
+        await foreach (var page in reader.ReadAsync(status.Cells, hasEnded: true, CancellationToken.None))
         {
             foreach (var result in page)
             {
@@ -128,7 +128,7 @@ public sealed class SimulatedClient
 
         if (before == Losses && CellResult.Hash(results.Values) != status.ResultHash)
         {
-            _loop.Break($"{status.Campaign}: the {results.Count} results read do not match the campaign's hash");
+            _loop.ReportViolation($"{status.Campaign}: the {results.Count} results read do not match the campaign's hash");
         }
     }
 
@@ -141,14 +141,14 @@ public sealed class SimulatedClient
         }
         catch (GridException e) when (e.Code == code || (e.Code is "UNKNOWN_CAMPAIGN" or "STORE_LOST"))
         {
-            _loop.Say(Node, $"{e.Code}: {e.Message}");
+            _loop.Trace(Node, $"{e.Code}: {e.Message}");
         }
     }
 
     private CampaignSubmission NewSubmission(string? id)
     {
-        var cells = _loop.Random.Next(_simulation.Options.CellsLeast, _simulation.Options.CellsMost + 1);
-        var seed = _simulation.World.Seed * 100L + _number * 10 + ++_submissions;
+        var cells = _loop.Random.Next(_simulation.Options.MinCells, _simulation.Options.MaxCells + 1);
+        var seed = _simulation.Loop.Seed * 100L + _number * 10 + ++_submissions;
         var paths = new[] { 16, 2000, 100_000 }[_loop.Random.Next(3)];
         return new CampaignSubmission(
             ReferenceCampaign.Text(paths, skipIdle: false)
@@ -158,5 +158,5 @@ public sealed class SimulatedClient
             64, Priority: (Priority)_loop.Random.Next(3), Id: id);
     }
 
-    private Task Wait(double minSeconds, double maxSeconds) => Node.Spend(_loop.Between(minSeconds, maxSeconds));
+    private Task Wait(double minSeconds, double maxSeconds) => Node.Delay(_loop.Between(minSeconds, maxSeconds));
 }

@@ -10,31 +10,31 @@ namespace ScenarioGrid.Grains.Tests.Simulation;
 /// <summary>
 /// The behaviour of a simulated cell, which is a pure function of the campaign's seed and the cell's number.
 /// </summary>
-public enum Fate
+public enum CellBehaviour
 {
     /// <summary>The cell returns a valid result.</summary>
-    Sound,
+    Succeeds,
 
     /// <summary>The cell's result is an error.</summary>
     Fails,
 
     /// <summary>The engine throws an exception on the cell.</summary>
-    Breaks,
+    Throws,
 
     /// <summary>The cell never finishes, so its worker gets a timeout.</summary>
     Hangs,
 
     /// <summary>The cell crashes its process.</summary>
-    Kills,
+    Crashes,
 }
 
 /// <summary>The results of simulated cells.</summary>
-public static class Cells
+public static class SimulatedCells
 {
     /// <summary>Number of cells in 10,000 that fail, throw, hang and crash the process, in that order.</summary>
     private static readonly int[] s_failureRates = [100, 60, 25, 25];
 
-    public static Fate FateOf(ulong seed, long cell, bool mayKill)
+    public static CellBehaviour GetBehaviour(ulong seed, long cell, bool mayKill)
     {
         var draw = (int)(Mix(seed, cell) % 10_000);
         for (var behaviour = 0; behaviour < s_failureRates.Length; behaviour++)
@@ -42,16 +42,16 @@ public static class Cells
             draw -= s_failureRates[behaviour];
             if (draw < 0)
             {
-                var drawn = (Fate)(behaviour + 1);
-                return drawn is Fate.Kills or Fate.Hangs && !mayKill ? Fate.Sound : drawn;
+                var drawn = (CellBehaviour)(behaviour + 1);
+                return drawn is CellBehaviour.Crashes or CellBehaviour.Hangs && !mayKill ? CellBehaviour.Succeeds : drawn;
             }
         }
 
-        return Fate.Sound;
+        return CellBehaviour.Succeeds;
     }
 
-    public static CellResult ResultOf(ulong seed, long cell, bool mayKill) =>
-        FateOf(seed, cell, mayKill) == Fate.Sound
+    public static CellResult GetResult(ulong seed, long cell, bool mayKill) =>
+        GetBehaviour(seed, cell, mayKill) == CellBehaviour.Succeeds
             ? new CellResult(cell, [new Estimate(Mix(seed, cell) >> 12, 0, 1, 0.5, 16)], null)
             : new CellResult(cell, [], "failed");
 
@@ -81,11 +81,11 @@ public sealed class SimulatedScenario(
     {
         try
         {
-            _plan = await plans.Get(lease.Campaign, lease.Content);
+            _plan = await plans.GetAsync(lease.Campaign, lease.ContentHash);
         }
         catch (StoreException e)
         {
-            throw GridFilter.Named(e, nameof(Begin));
+            throw GridExceptionFilter.ToGridException(e, nameof(Begin));
         }
 
         (_lease, _remaining) = (lease, 0);
@@ -99,13 +99,13 @@ public sealed class SimulatedScenario(
     public async Task<WorkReport> Advance(CancellationToken cancellation)
     {
         cancellation.ThrowIfCancellationRequested();
-        var loop = silo.Node.World;
+        var loop = silo.Node.Loop;
         var (results, ended, spent) = (new List<byte[]>(), new List<long>(), 0.0);
-        while (_cells.Count > 0 && spent < options.WindowSeconds)
+        while (_cells.Count > 0 && spent < options.SliceSeconds)
         {
             var cell = _cells.Peek();
             _remaining = _remaining > 0 ? _remaining : options.CellSeconds * (0.2 + 1.6 * loop.Random.NextDouble());
-            var step = Math.Min(_remaining, options.WindowSeconds - spent);
+            var step = Math.Min(_remaining, options.SliceSeconds - spent);
             _remaining -= step;
             spent += step;
             if (_remaining <= 0)
@@ -117,8 +117,8 @@ public sealed class SimulatedScenario(
             }
         }
 
-        await silo.Node.Spend(TimeSpan.FromSeconds(spent * silo.Node.Slowness), cancellation);
-        ended.ForEach(c => silo.Executed(_lease.Campaign, c));
+        await silo.Node.Delay(TimeSpan.FromSeconds(spent * silo.Node.Slowness), cancellation);
+        ended.ForEach(c => silo.RecordExecution(_lease.Campaign, c));
         return new WorkReport(
             new ResultBatch([.. results], results.Count), _cells.Count > 0 ? _cells.Peek() : -1, _cells.Count == 0);
     }
@@ -131,8 +131,8 @@ public sealed class SimulatedScenario(
 
     private byte[] Result(long cell)
     {
-        var result = Cells.ResultOf(_plan.Campaign.Seed, cell, options.MayKill);
-        if (Cells.IsWrong(silo.Node, _plan.Campaign.Seed, cell))
+        var result = SimulatedCells.GetResult(_plan.Campaign.Seed, cell, options.MayKill);
+        if (SimulatedCells.IsWrong(silo.Node, _plan.Campaign.Seed, cell))
         {
             return (result with { Estimates = [new Estimate(silo.Node.Name[1], 0, 1, 0.5, 16)], Error = null })
                 .ToBytes();
@@ -143,20 +143,20 @@ public sealed class SimulatedScenario(
 
     private async Task InjectFailure(long cell, CancellationToken cancellation)
     {
-        if (silo.Node.IsSick)
+        if (silo.Node.FailsEveryCell)
         {
-            throw new GridException(GridFilter.Internal, "the engine fails on every cell on this silo", cell);
+            throw new GridException(GridExceptionFilter.Internal, "the engine fails on every cell on this silo", cell);
         }
 
-        switch (Cells.FateOf(_plan.Campaign.Seed, cell, options.MayKill))
+        switch (SimulatedCells.GetBehaviour(_plan.Campaign.Seed, cell, options.MayKill))
         {
-            case Fate.Breaks:
+            case CellBehaviour.Throws:
                 throw new GridException("INTERNAL", "the engine failed", cell);
-            case Fate.Hangs:
-                await silo.Node.Spend(options.StuckAfter, cancellation);
+            case CellBehaviour.Hangs:
+                await silo.Node.Delay(options.StuckAfter, cancellation);
                 throw new GridException("STUCK", "the time slice did not finish", cell);
-            case Fate.Kills:
-                silo.Node.World.Say(silo.Node, $"crashes on cell {cell}");
+            case CellBehaviour.Crashes:
+                silo.Node.Loop.Trace(silo.Node, $"crashes on cell {cell}");
                 silo.Node.Crash();
                 await new TaskCompletionSource().Task;
                 break;

@@ -26,33 +26,33 @@ public sealed class SimulatedSilo
     public SimulatedSilo(Simulation simulation, string name)
     {
         _simulation = simulation;
-        Node = new Node(simulation.World, name);
+        Node = new Node(simulation.Loop, name);
         var time = Node.Time;
-        var store = new StoreLink(simulation.World, Node, simulation.Store, () => simulation.Links);
-        var limits = new AdmissionLimits(CheckedShare: simulation.Options.CheckedShare);
-        var campaigns = new CampaignLedger(store, limits);
+        var store = new StoreLink(simulation.Loop, Node, simulation.Store, () => simulation.Links);
+        var limits = new AdmissionLimits(VerifiedShare: simulation.Options.VerifiedShare);
+        var campaigns = new CampaignRepository(store, limits);
         var plans = new PlanCache(campaigns, TestCluster.Catalog);
         var signal = new WorkSignal();
         var log = new TraceLog(Node);
-        Pulse = new SiloPulse(store, name, simulation.Options.Slots, ClusterVersion.Compute(BuiltInComponents.Catalog),
-            time, Fence, log.Create<SiloPulse>());
-        var cluster = new Neighbours(Pulse, time);
+        Heartbeat = new HeartbeatService(store, name, simulation.Options.Slots, ClusterVersion.Compute(BuiltInComponents.Catalog),
+            time, Fence, log.Create<HeartbeatService>());
+        var cluster = new ClusterView(Heartbeat, time);
         var dispatcher = new Dispatcher(
-            store, campaigns, plans, cluster, Pulse, Fence, signal, time, log.Create<Dispatcher>());
-        Front = new CampaignFront(
-            store, campaigns, plans, cluster, dispatcher, Pulse, Fence, null!, log.Create<CampaignFront>());
+            store, campaigns, plans, cluster, Heartbeat, Fence, signal, time, log.Create<Dispatcher>());
+        Service = new CampaignService(
+            store, campaigns, plans, cluster, dispatcher, Heartbeat, Fence, null!, log.Create<CampaignService>());
         _createWorker = slot => new WorkerSlot(
-            slot, dispatcher, Pulse, Fence, key => GetScenario(key, plans), signal, time, log.Create<WorkerSlot>());
+            slot, dispatcher, Heartbeat, Fence, key => GetScenario(key, plans), signal, time, log.Create<WorkerSlot>());
         Node.Start(Run);
     }
 
     public Node Node { get; }
 
-    public SiloPulse Pulse { get; }
+    public HeartbeatService Heartbeat { get; }
 
     public SiloFence Fence { get; } = new();
 
-    public ICampaignFront Front { get; }
+    public ICampaignService Service { get; }
 
     /// <summary>True once the silo has started its workers.</summary>
     public bool IsUp { get; private set; }
@@ -61,24 +61,24 @@ public sealed class SimulatedSilo
     public bool HasLeft { get; private set; }
 
     /// <summary>Records that the computation of a cell has finished.</summary>
-    public void Executed(string campaign, long cell) => _simulation.Executed(campaign, cell);
+    public void RecordExecution(string campaign, long cell) => _simulation.RecordExecution(campaign, cell);
 
     /// <summary>Shuts the silo down cleanly.</summary>
     public void Drain() => Node.Start(async () =>
     {
-        Node.World.Say(Node, "drains");
-        Pulse.Drain();
+        Node.Loop.Trace(Node, "drains");
+        Heartbeat.Drain();
         _drain.Cancel();
         await Task.WhenAll(_workers);
         _stop.Cancel();
         await _heartbeatLoop;
         try
         {
-            await Pulse.Leave();
+            await Heartbeat.LeaveAsync();
         }
         catch (StoreException)
         {
-            Node.World.Say(Node, "shuts down without removing its heartbeat");
+            Node.Loop.Trace(Node, "shuts down without removing its heartbeat");
         }
 
         HasLeft = true;
@@ -91,19 +91,19 @@ public sealed class SimulatedSilo
         {
             try
             {
-                await Pulse.Start();
+                await Heartbeat.StartAsync();
                 break;
             }
             catch (StoreException)
             {
-                await Node.Spend(TimeSpan.FromSeconds(1));
+                await Node.Delay(TimeSpan.FromSeconds(1));
             }
         }
 
-        _heartbeatLoop = Pulse.Run(_stop.Token);
-        for (var slot = 0; slot < Pulse.Workers; slot++)
+        _heartbeatLoop = Heartbeat.RunAsync(_stop.Token);
+        for (var slot = 0; slot < Heartbeat.Workers; slot++)
         {
-            _workers.Add(_createWorker(slot).Run(_drain.Token));
+            _workers.Add(_createWorker(slot).RunAsync(_drain.Token));
         }
 
         IsUp = true;
@@ -129,11 +129,11 @@ public sealed class SimulatedSilo
             public void Log<TState>(LogLevel logLevel, EventId eventId, TState state, Exception? exception,
                 Func<TState, Exception?, string> formatter)
             {
-                node.World.Say(node, formatter(state, exception)
+                node.Loop.Trace(node, formatter(state, exception)
                     + (exception is null ? "" : $" {exception.GetType().Name}: {exception.Message}"));
                 if (exception is not (null or StoreException or GridException))
                 {
-                    node.World.Break($"{node.Name} logged an unexpected exception: {exception}");
+                    node.Loop.ReportViolation($"{node.Name} logged an unexpected exception: {exception}");
                 }
             }
         }

@@ -8,51 +8,51 @@ namespace ScenarioGrid.Grains.Tests.Simulation;
 /// </summary>
 public sealed class SimulatedStore
 {
-    private readonly World _loop;
+    private readonly EventLoop _loop;
     private readonly StoreClock _clock;
-    private readonly List<(long At, Func<ILedgerStore, Task> Write)> _writes = [];
+    private readonly List<(long At, Func<IJobStore, Task> Write)> _writes = [];
 
-    public SimulatedStore(World loop)
+    public SimulatedStore(EventLoop loop)
     {
         (_loop, _clock) = (loop, new StoreClock(loop));
-        Truth = new MemoryStore(_clock);
-        Watch = new StoreWatch(loop, this);
+        Contents = new MemoryStore(_clock);
+        Checker = new InvariantChecker(loop, this);
     }
 
     /// <summary>The store's current content.</summary>
-    public MemoryStore Truth { get; private set; }
+    public MemoryStore Contents { get; private set; }
 
     /// <summary>The silos that were found to be faulty.</summary>
-    public IReadOnlyList<string> Wrong => Truth.Members(LedgerKeys.Wrong).Result;
+    public IReadOnlyList<string> FaultySilos => Contents.GetMembersAsync(StoreKeys.FaultySilos).Result;
 
     /// <summary>The checker that inspects every change.</summary>
-    public StoreWatch Watch { get; }
+    public InvariantChecker Checker { get; }
 
     public bool IsDown { get; private set; }
 
     /// <summary>Number of times that the store lost all its data.</summary>
-    public int Lives { get; private set; }
+    public int TotalLosses { get; private set; }
 
     /// <summary>Number of times that the store lost its latest writes.</summary>
-    public int TailsLost { get; private set; }
+    public int Rollbacks { get; private set; }
 
     public long NowMs => _clock.GetUtcNow().ToUnixTimeMilliseconds();
 
     /// <summary>Executes a request that has reached the store.</summary>
-    public T Happen<T>(
-        Node from, string description, Func<ILedgerStore, Task<T>> request, StoreChange? change, bool isWrite)
+    public T Execute<T>(
+        Node from, string description, Func<IJobStore, Task<T>> request, StoreChange? change, bool isWrite)
     {
-        var before = change is null ? null : Watch.Before(change);
-        var response = request(Truth).GetAwaiter().GetResult();
+        var before = change is null ? null : Checker.ReadBefore(change);
+        var response = request(Contents).GetAwaiter().GetResult();
         if (isWrite)
         {
             _writes.Add((_loop.Now, request));
         }
 
-        _loop.Say(from, $"{description} -> {Format(response)}");
+        _loop.Trace(from, $"{description} -> {Format(response)}");
         if (change is not null && response is true)
         {
-            Watch.After(from, change, before!);
+            Checker.CheckAfter(from, change, before!);
         }
 
         return response;
@@ -68,47 +68,47 @@ public sealed class SimulatedStore
             return;
         }
 
-        _loop.Say(null, $"store restarts, {lostPeriod.TotalSeconds:0.00} s are lost");
+        _loop.Trace(null, $"store restarts, {lostPeriod.TotalSeconds:0.00} s are lost");
         IsDown = true;
         var until = _loop.Now - lostPeriod.Ticks;
         _loop.Schedule(null, downtime, () =>
         {
             IsDown = false;
-            _loop.Say(null, "store is back");
+            _loop.Trace(null, "store is back");
             if (lostPeriod > TimeSpan.Zero)
             {
-                TailsLost++;
+                Rollbacks++;
                 _writes.RemoveAll(w => w.At > until);
-                Truth = new MemoryStore(_clock);
+                Contents = new MemoryStore(_clock);
                 foreach (var (at, write) in _writes)
                 {
                     _clock.ReplayTime = at;
-                    write(Truth).GetAwaiter().GetResult();
+                    write(Contents).GetAwaiter().GetResult();
                 }
 
                 _clock.ReplayTime = null;
-                if (Truth.Epoch(null).GetAwaiter().GetResult() is null)
+                if (Contents.GetOrSetEpochAsync(null).GetAwaiter().GetResult() is null)
                 {
                     // If the lost writes include the epoch, silos treat the store as having lost all its data.
-                    Lives++;
-                    Watch.Forget();
+                    TotalLosses++;
+                    Checker.Reset();
                 }
                 else
                 {
-                    Watch.Reload();
+                    Checker.Reload();
                 }
             }
         });
     }
 
     /// <summary>Deletes all data.</summary>
-    public void Empty()
+    public void Wipe()
     {
-        _loop.Say(null, "store is emptied");
+        _loop.Trace(null, "store is emptied");
         _writes.Clear();
-        Truth = new MemoryStore(_clock);
-        Lives++;
-        Watch.Forget();
+        Contents = new MemoryStore(_clock);
+        TotalLosses++;
+        Checker.Reset();
     }
 
     private static string Format<T>(T response) => response switch
@@ -119,7 +119,7 @@ public sealed class SimulatedStore
         _ => $"{response}",
     };
 
-    private sealed class StoreClock(World loop) : TimeProvider
+    private sealed class StoreClock(EventLoop loop) : TimeProvider
     {
         public long? ReplayTime { get; set; }
 

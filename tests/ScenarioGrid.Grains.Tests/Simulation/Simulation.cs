@@ -18,15 +18,15 @@ public sealed class Simulation
 
     public Simulation(int seed, SimulationOptions options, bool isTraced = false)
     {
-        (Options, World) = (options, new World(seed, isTraced));
-        Store = new SimulatedStore(World);
-        (Store.Watch.MayKill, Store.Watch.MayBeWrong) = (options.MayKill, options.Wrong > 0);
+        (Options, Loop) = (options, new EventLoop(seed, isTraced));
+        Store = new SimulatedStore(Loop);
+        (Store.Checker.MayKill, Store.Checker.MayBeWrong) = (options.MayKill, options.FaultySilos > 0);
         _hosts = [.. Enumerable.Range(1, options.Silos).Select(h => new Host(this, h))];
     }
 
     public SimulationOptions Options { get; }
 
-    public World World { get; }
+    public EventLoop Loop { get; }
 
     public SimulatedStore Store { get; }
 
@@ -38,12 +38,12 @@ public sealed class Simulation
 
     public int ExecutedCells => _executed.Count;
 
-    public int FaultsDone { get; private set; }
+    public int FaultsInjected { get; private set; }
 
     /// <summary>The silos that are serving clients.</summary>
-    public IReadOnlyList<SimulatedSilo> Up => [.. _hosts.Select(h => h.Silo).Where(s => s.IsUp && !s.Node.IsDead)];
+    public IReadOnlyList<SimulatedSilo> LiveSilos => [.. _hosts.Select(h => h.Silo).Where(s => s.IsUp && !s.Node.IsDead)];
 
-    public void Executed(string campaign, long cell) =>
+    public void RecordExecution(string campaign, long cell) =>
         _executed[(campaign, cell)] = _executed.GetValueOrDefault((campaign, cell)) + 1;
 
     /// <summary>Runs the simulation until all clients have finished.</summary>
@@ -68,13 +68,13 @@ public sealed class Simulation
 
         if (Options.Faults.Length > 0)
         {
-            World.Schedule(null, World.Between(0, 2 * Options.FaultEvery), NextFault);
+            Loop.Schedule(null, Loop.Between(0, 2 * Options.MeanFaultInterval), NextFault);
         }
 
-        World.Schedule(null, TimeSpan.FromSeconds(Options.FaultSeconds), () => _areFaultsOver = true);
-        var isOver = World.Run(
+        Loop.Schedule(null, TimeSpan.FromSeconds(Options.FaultSeconds), () => _areFaultsOver = true);
+        var isOver = Loop.Run(
             () => _clientsLeft == 0, TimeSpan.FromSeconds(Options.FaultSeconds + 30) + EndsWithin);
-        return World.Broken ?? (isOver ? null : $"not finished after {World.Seconds:0} s");
+        return Loop.Violation ?? (isOver ? null : $"not finished after {Loop.Seconds:0} s");
     }
 
     private void NextFault()
@@ -84,11 +84,11 @@ public sealed class Simulation
             return;
         }
 
-        var kind = Options.Faults[World.Random.Next(Options.Faults.Length)];
-        World.Say(null, $"fault {kind}");
-        FaultsDone++;
-        InjectFault(kind, _hosts[World.Random.Next(_hosts.Length)].Silo.Node);
-        World.Schedule(null, World.Between(0.1, 2 * Options.FaultEvery), NextFault);
+        var kind = Options.Faults[Loop.Random.Next(Options.Faults.Length)];
+        Loop.Trace(null, $"fault {kind}");
+        FaultsInjected++;
+        InjectFault(kind, _hosts[Loop.Random.Next(_hosts.Length)].Silo.Node);
+        Loop.Schedule(null, Loop.Between(0.1, 2 * Options.MeanFaultInterval), NextFault);
     }
 
     private void InjectFault(FaultKind kind, Node node)
@@ -102,38 +102,38 @@ public sealed class Simulation
                 Array.ForEach(_hosts, h => h.Silo.Node.Crash());
                 break;
             case FaultKind.Pause:
-                node.Pause(World.Between(0.5, 25));
+                node.Pause(Loop.Between(0.5, 25));
                 break;
             case FaultKind.Drain:
                 _hosts.First(h => h.Silo.Node == node).Drain();
                 break;
             case FaultKind.Slow:
-                Temporarily(5, 30, () => node.Slowness = World.Between(2, 20).TotalSeconds, () => node.Slowness = 1);
+                Temporarily(5, 30, () => node.Slowness = Loop.Between(2, 20).TotalSeconds, () => node.Slowness = 1);
                 break;
-            case FaultKind.Cut:
-                Temporarily(1, 25, () => (node.IsCutTo, node.IsCutFrom) = (true, true),
-                    () => (node.IsCutTo, node.IsCutFrom) = (false, false));
+            case FaultKind.Disconnect:
+                Temporarily(1, 25, () => (node.DropsRequests, node.DropsResponses) = (true, true),
+                    () => (node.DropsRequests, node.DropsResponses) = (false, false));
                 break;
-            case FaultKind.CutOneWay when World.Chance(0.5):
-                Temporarily(1, 25, () => node.IsCutTo = true, () => node.IsCutTo = false);
+            case FaultKind.DisconnectOneWay when Loop.Chance(0.5):
+                Temporarily(1, 25, () => node.DropsRequests = true, () => node.DropsRequests = false);
                 break;
-            case FaultKind.CutOneWay:
-                Temporarily(1, 25, () => node.IsCutFrom = true, () => node.IsCutFrom = false);
+            case FaultKind.DisconnectOneWay:
+                Temporarily(1, 25, () => node.DropsResponses = true, () => node.DropsResponses = false);
                 break;
             case FaultKind.StoreRestart:
-                Store.Restart(World.Between(1, 12), TimeSpan.Zero);
+                Store.Restart(Loop.Between(1, 12), TimeSpan.Zero);
                 break;
-            case FaultKind.TailLost:
-                Store.Restart(World.Between(1, 6), World.Between(0.001, 1));
+            case FaultKind.StoreRollback:
+                Store.Restart(Loop.Between(1, 6), Loop.Between(0.001, 1));
                 break;
-            case FaultKind.Noise:
+            case FaultKind.UnreliableNetwork:
                 Temporarily(3, 20, () => Links = s_unreliableNetwork, () => Links = LinkFaults.None);
                 break;
-            case FaultKind.Skew:
-                node.Skew = World.Between(-600, 600);
+            case FaultKind.ClockSkew:
+                node.Skew = Loop.Between(-600, 600);
                 break;
             default:
-                Store.Empty();
+                Store.Wipe();
                 break;
         }
     }
@@ -141,7 +141,7 @@ public sealed class Simulation
     private void Temporarily(double minSeconds, double maxSeconds, Action begin, Action end)
     {
         begin();
-        World.Schedule(null, World.Between(minSeconds, maxSeconds), end);
+        Loop.Schedule(null, Loop.Between(minSeconds, maxSeconds), end);
     }
 
     /// <summary>A machine that restarts its silo whenever the silo stops.</summary>
@@ -175,7 +175,7 @@ public sealed class Simulation
         /// </summary>
         public void Supervise()
         {
-            var loop = _simulation.World;
+            var loop = _simulation.Loop;
             if (Silo.Node.IsDead)
             {
                 loop.Schedule(null, loop.Between(0.5, 6), () =>
@@ -186,7 +186,7 @@ public sealed class Simulation
                 return;
             }
 
-            var needsRestart = Silo.Fence.IsFenced && !Silo.Fence.Has(SiloTrust.Wrong);
+            var needsRestart = Silo.Fence.IsFenced && !Silo.Fence.Has(FaultySiloFence.WrongResults);
             if (needsRestart && !Silo.Node.IsPaused && loop.Chance(0.05))
             {
                 Silo.Node.Crash();
@@ -203,8 +203,8 @@ public sealed class Simulation
             {
                 Node =
                 {
-                    IsSick = _number <= _simulation.Options.Sick,
-                    WrongShare = _number <= _simulation.Options.Wrong ? _simulation.Options.WrongShare : 0,
+                    FailsEveryCell = _number <= _simulation.Options.FailingSilos,
+                    WrongShare = _number <= _simulation.Options.FaultySilos ? _simulation.Options.WrongShare : 0,
                 },
             };
         }

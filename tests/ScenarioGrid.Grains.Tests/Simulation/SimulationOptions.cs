@@ -6,31 +6,31 @@ public sealed record SimulationOptions
     public int Silos { get; init; } = 3;
 
     /// <summary>Number of silos whose engine fails on every cell. The first silos are affected.</summary>
-    public int Sick { get; init; }
+    public int FailingSilos { get; init; }
 
     /// <summary>
     /// Number of faulty silos, each of which returns different wrong results. The first silos are affected.
     /// </summary>
-    public int Wrong { get; init; }
+    public int FaultySilos { get; init; }
 
     /// <summary>Fraction of the cells that a faulty silo gets wrong.</summary>
     public double WrongShare { get; init; } = 0.1;
 
     /// <summary>Fraction of the cells that a second silo verifies.</summary>
-    public double CheckedShare { get; init; }
+    public double VerifiedShare { get; init; }
 
     public int Slots { get; init; } = 2;
 
     public int Clients { get; init; } = 2;
 
-    public int CellsLeast { get; init; } = 1;
+    public int MinCells { get; init; } = 1;
 
-    public int CellsMost { get; init; } = 600;
+    public int MaxCells { get; init; } = 600;
 
     /// <summary>Mean time to compute a cell, in seconds.</summary>
     public double CellSeconds { get; init; } = 0.05;
 
-    public double WindowSeconds { get; init; } = 0.2;
+    public double SliceSeconds { get; init; } = 0.2;
 
     /// <summary>Time after which a hanging cell times out.</summary>
     public TimeSpan StuckAfter { get; init; } = TimeSpan.FromSeconds(15);
@@ -45,27 +45,27 @@ public sealed record SimulationOptions
     public double FaultSeconds { get; init; } = 60;
 
     /// <summary>Mean time between faults, in seconds.</summary>
-    public double FaultEvery { get; init; } = 6;
+    public double MeanFaultInterval { get; init; } = 6;
 
     /// <summary>True if clients also cancel, retry and remove campaigns.</summary>
-    public bool IsBusy { get; init; }
+    public bool ClientsManageCampaigns { get; init; }
 
     /// <summary>Draws random options from a seed.</summary>
-    public static SimulationOptions Of(int seed)
+    public static SimulationOptions FromSeed(int seed)
     {
         var random = new Random(seed);
         var (silos, slots) = (random.Next(1, 6), random.Next(1, 4));
         var cellSeconds = new[] { 0.01, 0.05, 0.3, 1.5 }[random.Next(4)];
-        var kinds = Enum.GetValues<FaultKind>().Where(k => k != FaultKind.Empty || random.Next(10) == 0)
-            .Where(k => k != FaultKind.TailLost || random.Next(3) == 0)
+        var kinds = Enum.GetValues<FaultKind>().Where(k => k != FaultKind.StoreWipe || random.Next(10) == 0)
+            .Where(k => k != FaultKind.StoreRollback || random.Next(3) == 0)
             .Where(_ => random.Next(4) > 0).ToArray();
         return new SimulationOptions
         {
             Silos = silos, Slots = slots, Clients = random.Next(1, 4),
-            CellsMost = (int)Math.Clamp(40 * silos * slots / cellSeconds, 5, 700), CellSeconds = cellSeconds,
-            WindowSeconds = Math.Max(0.1, cellSeconds / 4), MayKill = random.Next(3) == 0, Faults = kinds,
-            FaultEvery = 2 + 10 * random.NextDouble(), IsBusy = random.Next(2) == 0,
-            CheckedShare = new[] { 0, 0.02, 0.3 }[random.Next(3)],
+            MaxCells = (int)Math.Clamp(40 * silos * slots / cellSeconds, 5, 700), CellSeconds = cellSeconds,
+            SliceSeconds = Math.Max(0.1, cellSeconds / 4), MayKill = random.Next(3) == 0, Faults = kinds,
+            MeanFaultInterval = 2 + 10 * random.NextDouble(), ClientsManageCampaigns = random.Next(2) == 0,
+            VerifiedShare = new[] { 0, 0.02, 0.3 }[random.Next(3)],
         };
     }
 }
@@ -78,11 +78,11 @@ public enum FaultKind
     Pause,
     Drain,
     Slow,
-    Cut,
-    CutOneWay,
+    Disconnect,
+    DisconnectOneWay,
     StoreRestart,
-    TailLost,
-    Noise,
-    Skew,
-    Empty,
+    StoreRollback,
+    UnreliableNetwork,
+    ClockSkew,
+    StoreWipe,
 }

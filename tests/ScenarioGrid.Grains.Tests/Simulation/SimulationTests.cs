@@ -29,17 +29,17 @@ public sealed class SimulationTests(ITestOutputHelper output)
         var (faults, completed, quarantined, repeated, silosLost, cells) = (0, 0, 0, 0, 0, 0L);
         for (var seed = 1; seed <= seeds && violations.Count < 20; seed++)
         {
-            var simulation = new Simulation(seed, SimulationOptions.Of(seed));
+            var simulation = new Simulation(seed, SimulationOptions.FromSeed(seed));
             if (simulation.Run() is { } violation)
             {
                 violations.Add($"SCENARIOGRID_SIM_SEED={seed}: {violation}");
             }
 
-            faults += simulation.FaultsDone;
-            completed += simulation.Store.Watch.Completed;
-            quarantined += simulation.Store.Watch.Unlucky;
+            faults += simulation.FaultsInjected;
+            completed += simulation.Store.Checker.Completed;
+            quarantined += simulation.Store.Checker.HealthyQuarantined;
             repeated += simulation.Repeated;
-            silosLost += simulation.Store.Watch.Blames;
+            silosLost += simulation.Store.Checker.AttributedDeaths;
             cells += simulation.ExecutedCells;
         }
 
@@ -51,11 +51,11 @@ public sealed class SimulationTests(ITestOutputHelper output)
 
     private string? Replay(int seed)
     {
-        var simulation = new Simulation(seed, SimulationOptions.Of(seed), isTraced: true);
+        var simulation = new Simulation(seed, SimulationOptions.FromSeed(seed), isTraced: true);
         var violation = simulation.Run();
         var file = Path.Combine(Path.GetTempPath(), $"simulation-{seed}.txt");
-        File.WriteAllLines(file, [$"{simulation.Options}", .. simulation.World.Lines]);
-        output.WriteLine($"{file}: {simulation.World.Lines.Count} events");
+        File.WriteAllLines(file, [$"{simulation.Options}", .. simulation.Loop.Lines]);
+        output.WriteLine($"{file}: {simulation.Loop.Lines.Count} events");
         return violation;
     }
 
@@ -65,14 +65,14 @@ public sealed class SimulationTests(ITestOutputHelper output)
         for (var seed = 1; seed <= 5; seed++)
         {
             var (first, second) = (RunTraced(seed), RunTraced(seed));
-            Assert.Equal(first.World.Lines, second.World.Lines);
-            Assert.Equal(first.World.TraceHash, second.World.TraceHash);
-            Assert.NotEqual(first.World.TraceHash, RunTraced(seed + 100).World.TraceHash);
+            Assert.Equal(first.Loop.Lines, second.Loop.Lines);
+            Assert.Equal(first.Loop.TraceHash, second.Loop.TraceHash);
+            Assert.NotEqual(first.Loop.TraceHash, RunTraced(seed + 100).Loop.TraceHash);
         }
 
         static Simulation RunTraced(int seed)
         {
-            var simulation = new Simulation(seed, SimulationOptions.Of(seed), isTraced: true);
+            var simulation = new Simulation(seed, SimulationOptions.FromSeed(seed), isTraced: true);
             simulation.Run();
             return simulation;
         }
@@ -85,10 +85,10 @@ public sealed class SimulationTests(ITestOutputHelper output)
         {
             var simulation = new Simulation(seed, new SimulationOptions
             {
-                Silos = 2 + seed % 2, Sick = 1, Faults = [FaultKind.StoreRestart, FaultKind.Noise, FaultKind.Slow],
+                Silos = 2 + seed % 2, FailingSilos = 1, Faults = [FaultKind.StoreRestart, FaultKind.UnreliableNetwork, FaultKind.Slow],
             });
             Assert.Null(simulation.Run());
-            Assert.True(simulation.Store.Watch.Completed > 0);
+            Assert.True(simulation.Store.Checker.Completed > 0);
         }
     }
 
@@ -100,14 +100,14 @@ public sealed class SimulationTests(ITestOutputHelper output)
         {
             var simulation = new Simulation(seed, new SimulationOptions
             {
-                Silos = 3 + seed % 2, Wrong = 1, CheckedShare = 1, CellsMost = 300,
-                Faults = seed % 3 == 0 ? [] : [FaultKind.Noise, FaultKind.Slow, FaultKind.Skew],
+                Silos = 3 + seed % 2, FaultySilos = 1, VerifiedShare = 1, MaxCells = 300,
+                Faults = seed % 3 == 0 ? [] : [FaultKind.UnreliableNetwork, FaultKind.Slow, FaultKind.ClockSkew],
             });
             Assert.Null(simulation.Run());
-            var checker = simulation.Store.Watch;
-            Assert.True(checker is { Completed: > 0, WrongUnnoticed: 0 } && (checker.Doubtful == 0 || seed % 3 > 0));
-            Assert.All(simulation.Store.Wrong, s => Assert.StartsWith("s1@", s));
-            found += simulation.Store.Wrong.Count;
+            var checker = simulation.Store.Checker;
+            Assert.True(checker is { Completed: > 0, UndetectedWrong: 0 } && (checker.Disputed == 0 || seed % 3 > 0));
+            Assert.All(simulation.Store.FaultySilos, s => Assert.StartsWith("s1@", s));
+            found += simulation.Store.FaultySilos.Count;
         }
 
         // With some seeds, the campaigns are so small that the faulty silo gets no cell wrong.
@@ -119,10 +119,10 @@ public sealed class SimulationTests(ITestOutputHelper output)
     {
         for (var seed = 1; seed <= 10; seed++)
         {
-            var simulation = new Simulation(seed, new SimulationOptions { Silos = 2, Wrong = 1, CheckedShare = 1 });
+            var simulation = new Simulation(seed, new SimulationOptions { Silos = 2, FaultySilos = 1, VerifiedShare = 1 });
             Assert.Null(simulation.Run());
-            Assert.True(simulation.Store.Watch is { Doubtful: > 0, WrongUnnoticed: 0 }, $"seed {seed}");
-            Assert.Empty(simulation.Store.Wrong);
+            Assert.True(simulation.Store.Checker is { Disputed: > 0, UndetectedWrong: 0 }, $"seed {seed}");
+            Assert.Empty(simulation.Store.FaultySilos);
         }
     }
 
@@ -135,11 +135,11 @@ public sealed class SimulationTests(ITestOutputHelper output)
             {
                 // The sample changes with the engine version. With this many cells, it always includes some that the
                 // faulty silo computed.
-                Wrong = 1, WrongShare = 1, CheckedShare = 0.05, CellsLeast = 400, CellsMost = 600, Clients = 1,
+                FaultySilos = 1, WrongShare = 1, VerifiedShare = 0.05, MinCells = 400, MaxCells = 600, Clients = 1,
             });
             Assert.Null(simulation.Run());
-            Assert.Equal(0, simulation.Store.Watch.WrongUnnoticed);
-            Assert.Single(simulation.Store.Wrong);
+            Assert.Equal(0, simulation.Store.Checker.UndetectedWrong);
+            Assert.Single(simulation.Store.FaultySilos);
         }
     }
 
@@ -151,7 +151,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
             var simulation = new Simulation(seed,
                 new SimulationOptions { Faults = [FaultKind.Drain], CellSeconds = 0.2 });
             Assert.Null(simulation.Run());
-            Assert.True(simulation.FaultsDone > 0);
+            Assert.True(simulation.FaultsInjected > 0);
             Assert.Equal(0, simulation.Repeated);
         }
     }

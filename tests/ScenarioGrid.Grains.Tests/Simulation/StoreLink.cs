@@ -4,66 +4,66 @@ using ScenarioGrid.Grains.JobStore;
 namespace ScenarioGrid.Grains.Tests.Simulation;
 
 /// <summary>The probabilities of network faults between a silo and the store.</summary>
-/// <param name="Lost">Probability that a request is lost.</param>
-/// <param name="AnswerLost">Probability that a response is lost.</param>
-/// <param name="Twice">Probability that a request is duplicated.</param>
-/// <param name="Slow">
-/// Probability that a request or response is delayed by up to <paramref name="SlowSeconds"/>.
+/// <param name="RequestLost">Probability that a request is lost.</param>
+/// <param name="ResponseLost">Probability that a response is lost.</param>
+/// <param name="Duplicated">Probability that a request is duplicated.</param>
+/// <param name="Delayed">
+/// Probability that a request or response is delayed by up to <paramref name="MaxDelaySeconds"/>.
 /// </param>
-/// <param name="SlowSeconds">Maximum delay, in seconds.</param>
-public sealed record LinkFaults(double Lost, double AnswerLost, double Twice, double Slow, double SlowSeconds)
+/// <param name="MaxDelaySeconds">Maximum delay, in seconds.</param>
+public sealed record LinkFaults(double RequestLost, double ResponseLost, double Duplicated, double Delayed, double MaxDelaySeconds)
 {
     public static LinkFaults None { get; } = new(0, 0, 0, 0, 0);
 }
 
 /// <summary>The simulated network connection from one process to the store.</summary>
-public sealed class StoreLink(World loop, Node node, SimulatedStore store, Func<LinkFaults> faults) : ILedgerStore
+public sealed class StoreLink(EventLoop loop, Node node, SimulatedStore store, Func<LinkFaults> faults) : IJobStore
 {
-    public Task<StoreRecord[]> Read(params string[] keys) =>
-        Call($"read {string.Join(' ', keys)}", s => s.Read(keys));
+    public Task<StoreRecord[]> ReadAsync(params string[] keys) =>
+        Call($"read {string.Join(' ', keys)}", s => s.ReadAsync(keys));
 
-    public Task<bool> Apply(StoreChange change) =>
-        Call($"apply {change.Key} on {change.Expected}", s => s.Apply(change), change, isWrite: true);
+    public Task<bool> ApplyAsync(StoreChange change) =>
+        Call($"apply {change.Key} on {change.ExpectedVersion}", s => s.ApplyAsync(change), change, isWrite: true);
 
-    public Task<long> Take(string counter, long limit, string set, StoreEffect.Require? require = null) =>
-        Call($"take {counter}", s => s.Take(counter, limit, set, require),
+    public Task<long> TakeNextAsync(string counter, long limit, string set, StoreEffect.Require? require = null) =>
+        Call($"take {counter}", s => s.TakeNextAsync(counter, limit, set, require),
             isWrite: true);
 
-    public Task<Dictionary<string, long>> Counters(string key) => Call($"counters {key}", s => s.Counters(key));
+    public Task<Dictionary<string, long>> GetCountersAsync(string key) => Call($"counters {key}", s => s.GetCountersAsync(key));
 
-    public Task<string[]> Members(string key) => Call($"members {key}", s => s.Members(key));
+    public Task<string[]> GetMembersAsync(string key) => Call($"members {key}", s => s.GetMembersAsync(key));
 
-    public Task<StoreEntries> Entries(string key, long from, int maxCount) =>
-        Call($"entries {key} {from}", s => s.Entries(key, from, maxCount));
+    public Task<StoreEntries> GetEntriesAsync(string key, long from, int maxCount) =>
+        Call($"entries {key} {from}", s => s.GetEntriesAsync(key, from, maxCount));
 
-    public Task<(long? LastMs, long NowMs)> Beat(string silo, byte[] payload) =>
-        Call("beat", s => s.Beat(silo, payload), heartbeatOf: silo, isWrite: true);
+    public Task<(long? LastMs, long NowMs)> WriteHeartbeatAsync(string silo, byte[] payload) =>
+        Call("beat", s => s.WriteHeartbeatAsync(silo, payload), heartbeatOf: silo, isWrite: true);
 
-    public Task<StoreBeat[]> Beats() => Call("beats", s => s.Beats());
+    public Task<HeartbeatRecord[]> GetHeartbeatsAsync() => Call("beats", s => s.GetHeartbeatsAsync());
 
-    public Task Forget(string silo) => Call("forget", async s =>
+    public Task RemoveHeartbeatAsync(string silo) => Call("forget", async s =>
     {
-        await s.Forget(silo);
+        await s.RemoveHeartbeatAsync(silo);
         return silo;
     }, isWrite: true);
 
-    public Task<string?> Epoch(string? proposed) => Call(
-        "epoch", s => s.Epoch(proposed), isWrite: proposed is not null);
+    public Task<string?> GetOrSetEpochAsync(string? proposed) => Call(
+        "epoch", s => s.GetOrSetEpochAsync(proposed), isWrite: proposed is not null);
 
-    public Task<long> Now() => Call("now", s => s.Now());
+    public Task<long> GetTimeAsync() => Call("now", s => s.GetTimeAsync());
 
     private Task<T> Call<T>(
-        string description, Func<ILedgerStore, Task<T>> request, StoreChange? change = null, string? heartbeatOf = null,
+        string description, Func<IJobStore, Task<T>> request, StoreChange? change = null, string? heartbeatOf = null,
         bool isWrite = false)
     {
         var response = new TaskCompletionSource<T>();
         var rates = faults();
-        var isLost = node.IsCutTo || loop.Chance(rates.Lost);
-        var isResponseLost = loop.Chance(rates.AnswerLost);
+        var isLost = node.DropsRequests || loop.Chance(rates.RequestLost);
+        var isResponseLost = loop.Chance(rates.ResponseLost);
         if (!isLost)
         {
             loop.Schedule(null, DrawLatency(rates), () => Arrive(isResponseLost));
-            if (loop.Chance(rates.Twice))
+            if (loop.Chance(rates.Duplicated))
             {
                 loop.Schedule(null, DrawLatency(rates) + DrawLatency(rates), () => Arrive(isResponseLost: true));
             }
@@ -81,13 +81,13 @@ public sealed class StoreLink(World loop, Node node, SimulatedStore store, Func<
                 return;
             }
 
-            var result = store.Happen(node, description, request, change, isWrite);
+            var result = store.Execute(node, description, request, change, isWrite);
             if (heartbeatOf is not null)
             {
-                store.Watch.Beaten(heartbeatOf);
+                store.Checker.RecordHeartbeat(heartbeatOf);
             }
 
-            if (!isResponseLost && !node.IsCutFrom)
+            if (!isResponseLost && !node.DropsResponses)
             {
                 loop.Schedule(node, DrawLatency(rates), () => response.TrySetResult(result));
             }
@@ -97,11 +97,11 @@ public sealed class StoreLink(World loop, Node node, SimulatedStore store, Func<
         {
             if (response.TrySetException(new StoreException($"store: {reason}")))
             {
-                loop.Say(node, $"{description}: {reason}");
+                loop.Trace(node, $"{description}: {reason}");
             }
         }
     }
 
     private TimeSpan DrawLatency(LinkFaults rates) =>
-        loop.Chance(rates.Slow) ? loop.Between(0.01, rates.SlowSeconds) : loop.Between(0.0001, 0.002);
+        loop.Chance(rates.Delayed) ? loop.Between(0.01, rates.MaxDelaySeconds) : loop.Between(0.0001, 0.002);
 }

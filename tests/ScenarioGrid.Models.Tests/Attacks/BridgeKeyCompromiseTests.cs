@@ -92,7 +92,7 @@ public class BridgeKeyCompromiseTests
         for (var day = 0; day <= Days + 1; day++)
         {
             bridgeTicks.Step();
-            bridge.Theft.Loot.Stolen.Span.CopyTo(attack.TargetStolen.Span);
+            bridge.Theft.StolenFunds.Stolen.Span.CopyTo(attack.TargetStolen.Span);
             attackTicks.Step();
             attack.Hazard.Span.CopyTo(bridge.KeyHolders.CompromiseRate.Span);
         }
@@ -101,6 +101,6 @@ public class BridgeKeyCompromiseTests
         var actual = attack.Success.Span.ToArray().Average();
         var error = Math.Sqrt(expected * (1 - expected) / Paths);
         Assert.True(Math.Abs(actual - expected) <= 4 * error, $"{actual}, not {expected} within 4 x {error}");
-        Assert.Equal(bridge.Theft.Loot.Stolen.Span[0] - attack.Cost.Span[0], attack.Profit.Span[0], 1e-6);
+        Assert.Equal(bridge.Theft.StolenFunds.Stolen.Span[0] - attack.Cost.Span[0], attack.Profit.Span[0], 1e-6);
     }
 }

@@ -18,7 +18,7 @@ public class ChallengeCensorshipTests
         var budget = share * DefenderBudget * ChallengeCensorship.BribeRatio(Window, Moves)[0];
         var run = new Scenario(new() { Budget = new(budget), Claim = new(3e8) }, 10).Play();
         Assert.Equal(wins, run.Attack.Success.Span[0]);
-        Assert.Equal(wins * 3e8, run.Rollup.Exits.Stolen.Span[0]);
+        Assert.Equal(wins * 3e8, run.Rollup.Withdrawals.Stolen.Span[0]);
         Assert.Equal(wins * 3e8 - run.Attack.Cost.Span[0], run.Attack.Profit.Span[0]);
         var bond = (1 - wins) * 7e6;
         Assert.Equal(bond, run.Rollup.Disputes.Slashed.Span[0]);
@@ -89,7 +89,7 @@ public class ChallengeCensorshipTests
         run.Attack.Onset = 1e6;
         run.Play(50);
         Assert.Equal((0, 0), (run.Attack.Cost.Span[0], run.Attack.BlocksCensored.Span[0]));
-        Assert.Equal(0, run.Rollup.Exits.Stolen.Span[0]);
+        Assert.Equal(0, run.Rollup.Withdrawals.Stolen.Span[0]);
     }
 
     private sealed class Scenario
@@ -115,7 +115,7 @@ public class ChallengeCensorshipTests
             });
             _rollup = new Harness(Rollup, 8, blocks * Slot)
                 .Set(Rollup.Disputes.ParentInclusion, 1).Set(Rollup.Disputes.ParentBlocks, blocks);
-            _rollup.Set(Rollup.Sequencer.ChainIsUp, 1).Set(Rollup.Exits.ExitMultiple, 1).Start();
+            _rollup.Set(Rollup.Sequencer.ChainIsUp, 1).Set(Rollup.Withdrawals.ExitMultiple, 1).Start();
             _attack = new Harness(Attack, 8, blocks * Slot).Set(Attack.Blocks, blocks).Set(Attack.TargetMoves, Moves);
         }
 
@@ -129,11 +129,11 @@ public class ChallengeCensorshipTests
             {
                 _rollup.Step();
                 Rollup.Disputes.ClaimIsLive.Span.CopyTo(Attack.ClaimIsLive.Span);
-                Rollup.Exits.Stolen.Span.CopyTo(Attack.TargetStolen.Span);
+                Rollup.Withdrawals.Stolen.Span.CopyTo(Attack.TargetStolen.Span);
                 Rollup.Disputes.Slashed.Span.CopyTo(Attack.TargetSlashed.Span);
-                Rollup.Exits.Tvl.Span.CopyTo(Attack.TargetValue.Span);
+                Rollup.Withdrawals.Tvl.Span.CopyTo(Attack.TargetValue.Span);
                 Rollup.Disputes.FraudOdds.Span.CopyTo(Attack.TargetOdds.Span);
-                Rollup.Sequencer.Host.FinalityDelay.Span.CopyTo(Attack.TargetFinality.Span);
+                Rollup.Sequencer.ChainPorts.FinalityDelay.Span.CopyTo(Attack.TargetFinality.Span);
                 _attack.Step();
                 Attack.Censorship.Span.CopyTo(Rollup.Disputes.Censorship.Span);
                 Attack.FraudClaim.Span.CopyTo(Rollup.Disputes.FraudClaim.Span);

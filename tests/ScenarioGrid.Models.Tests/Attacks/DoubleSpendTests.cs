@@ -16,11 +16,11 @@ public class DoubleSpendTests
     /// the default rent.
     /// </summary>
     [Theory]
-    [InlineData(3, 0.01712, 1, Obstacle.None)]
-    [InlineData(6, 5.9141216e-4, 0, Obstacle.Cost)]
-    [InlineData(80, 0, 0, Obstacle.Reach)]
+    [InlineData(3, 0.01712, 1, AttackBlocker.None)]
+    [InlineData(6, 5.9141216e-4, 0, AttackBlocker.Cost)]
+    [InlineData(80, 0, 0, AttackBlocker.Unreachable)]
     public void The_attack_is_profitable_only_with_few_confirmations(
-        int depth, double probability, double engaged, Obstacle obstacle)
+        int depth, double probability, double engaged, AttackBlocker obstacle)
     {
         var (attack, _) = Run(new() { Rent = new(1) }, depth, probability);
         Assert.Equal((engaged, (double)(int)obstacle), (Value(attack.Engaged), Value(attack.Obstacle)));
@@ -28,9 +28,9 @@ public class DoubleSpendTests
     }
 
     [Theory]
-    [InlineData(10_000, Obstacle.Means)]
-    [InlineData(15e6, Obstacle.None)]
-    public void The_attacker_needs_capital_for_the_deposit(double budget, Obstacle obstacle) => Assert.Equal(
+    [InlineData(10_000, AttackBlocker.InsufficientBudget)]
+    [InlineData(15e6, AttackBlocker.None)]
+    public void The_attacker_needs_capital_for_the_deposit(double budget, AttackBlocker obstacle) => Assert.Equal(
         (int)obstacle, Value(Run(new() { Budget = new(budget), Rent = new(1) }, 3, 0.01712).Attack.Obstacle));
 
     [Fact]

@@ -196,7 +196,7 @@ public class StalePriceBorrowTests
                 Cash -= granted;
                 _owed += granted;
                 _harness.Set(Attack.UnpaidLoan.Lender.Granted, granted * Attackers)
-                    .Set(Attack.UnpaidLoan.Lender.AllAsked, _asked * Attackers)
+                    .Set(Attack.UnpaidLoan.Lender.TotalRequested, _asked * Attackers)
                     .Set(Attack.UnpaidLoan.Lender.SupplyRoom, _supplyCap / _oracle - _posted);
                 _posted += Value(Attack.UnpaidLoan.Lender.AttackCollateral);
                 (_asked, _ordered) = (Value(Attack.UnpaidLoan.Lender.AttackDebt), Value(Attack.Purchases.Order));

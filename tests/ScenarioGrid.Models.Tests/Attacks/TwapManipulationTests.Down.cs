@@ -6,7 +6,7 @@ namespace ScenarioGrid.Models.Tests.Attacks;
 /// <content>Attacks that push the price down.</content>
 public partial class TwapManipulationTests
 {
-    internal static readonly Parameters Down = Reckless with { TargetMultiple = new(0.95) };
+    internal static readonly Parameters Down = Unconditional with { TargetMultiple = new(0.95) };
 
     [Theory]
     [InlineData(TwapOracle.Average.Geometric)]

@@ -24,7 +24,7 @@ public partial class TwapManipulationTests
         var probability = SuccessRuns.Probability(share, run, Horizon);
         Assert.Equal(probability, early, 4 * Math.Sqrt(probability * (1 - probability) / Paths));
         harness.Step(3000);
-        var begun = attack.Begun.Span.ToArray();
+        var begun = attack.StartTick.Span.ToArray();
         Assert.All(begun, b => Assert.True(b >= 0));
         var mean = SuccessRuns.MeanTrials(share, run);
         Assert.Equal(mean, begun.Average() + run, 4 * mean / Math.Sqrt(Paths));
@@ -33,10 +33,10 @@ public partial class TwapManipulationTests
     [Fact]
     public void A_median_has_to_be_held_for_more_than_half_of_its_window()
     {
-        var attack = Reckless with
+        var attack = Unconditional with
         {
             TargetMultiple = new(1.2),
-            Push = Reckless.Push with { HoldTime = new(12 * 76) },
+            Push = Unconditional.Push with { HoldTime = new(12 * 76) },
         };
         var scene = new Scene(attack, TwapOracle.Average.Median);
         scene.Step(77);
@@ -56,7 +56,7 @@ public partial class TwapManipulationTests
     [Fact]
     public void A_truncated_mean_is_moved_to_the_target_at_a_higher_cost()
     {
-        var attack = Reckless with { Push = Reckless.Push with { HoldTime = new(240) } };
+        var attack = Unconditional with { Push = Unconditional.Push with { HoldTime = new(240) } };
         var (free, bound) = (
             new Scene(attack, TwapOracle.Average.Geometric),
             new Scene(attack, TwapOracle.Average.Geometric, truncation: 1000));
@@ -69,13 +69,13 @@ public partial class TwapManipulationTests
     [Fact]
     public void Security_margin_and_minimum_liquidity_match_their_formulas()
     {
-        var scene = new Scene(Reckless with { Exposure = new(1000) }, TwapOracle.Average.Geometric);
+        var scene = new Scene(Unconditional with { Exposure = new(1000) }, TwapOracle.Average.Geometric);
         scene.Step(1);
         var q = Formula.GeometricSpot(1.1, 150, 10);
         var gain = 1000 * 0.1 * Price;
         Assert.Equal(gain, Value(scene.Attack.Winnable), 1e-9 * gain);
         Assert.Equal(Value(scene.Attack.ExpectedCost) / gain, Value(scene.Attack.SecurityMargin), 1e-12);
-        Assert.Equal(Formula.SideNeeded(gain / 10, q), Value(scene.Attack.MinimumLiquidity), 1e-9 * gain);
+        Assert.Equal(Formula.RequiredReserve(gain / 10, q), Value(scene.Attack.MinimumLiquidity), 1e-9 * gain);
         Assert.True(Value(scene.Attack.ExpectedCost) >= 10 * Formula.Loss(Quote, q));
     }
 
@@ -83,7 +83,7 @@ public partial class TwapManipulationTests
     public void The_attacker_waits_until_the_attack_is_feasible()
     {
         var scene = new Scene(
-            Reckless with { Rational = true, Exposure = new(1e5), Patience = new(1200) },
+            Unconditional with { Rational = true, Exposure = new(1e5), Patience = new(1200) },
             TwapOracle.Average.Geometric);
         scene.Attack.Onset = 0;
         scene.SetBudget(0);
@@ -91,14 +91,14 @@ public partial class TwapManipulationTests
         Assert.Equal(0, Value(scene.Attack.Engaged));
         scene.SetBudget(1e9);
         scene.Step(1);
-        Assert.Equal((1, 30), (Value(scene.Attack.Engaged), Value(scene.Attack.Begun)));
+        Assert.Equal((1, 30), (Value(scene.Attack.Engaged), Value(scene.Attack.StartTick)));
     }
 
     [Fact]
     public void The_loan_is_based_on_the_lenders_own_oracle()
     {
         var scene = new Scene(
-            Reckless with { TargetMultiple = new(1.5), Collateral = new(4e6) }, TwapOracle.Average.Geometric);
+            Unconditional with { TargetMultiple = new(1.5), Collateral = new(4e6) }, TwapOracle.Average.Geometric);
         scene.Lend(1e8, 0.8, lenderPrice: 1.3 * Price);
         scene.Step(11);
         Assert.Equal(0.8 * 2000 * 1.3 * Price, Value(scene.Attack.Lender.AttackDebt), 1);
@@ -108,7 +108,7 @@ public partial class TwapManipulationTests
     public void A_bundled_loan_is_requested_with_the_last_purchase_and_pays_the_amount_granted()
     {
         var scene = new Scene(
-            Reckless with { TargetMultiple = new(1.5), Collateral = new(4e6), Bundled = true },
+            Unconditional with { TargetMultiple = new(1.5), Collateral = new(4e6), Bundled = true },
             TwapOracle.Average.Geometric);
         scene.Lend(1e8, 0.8);
         scene.Step(10);
@@ -127,7 +127,7 @@ public partial class TwapManipulationTests
     public void Granted_loans_are_shared_in_proportion_to_the_requests()
     {
         var scene = new Scene(
-            Reckless with { TargetMultiple = new(1.5), Collateral = new(4e6), Bundled = true },
+            Unconditional with { TargetMultiple = new(1.5), Collateral = new(4e6), Bundled = true },
             TwapOracle.Average.Geometric);
         scene.Lend(1e8, 0.8);
         scene.Step(11);
@@ -156,11 +156,11 @@ public partial class TwapManipulationTests
     private static (TwapManipulation Attack, Harness Harness) CreateProposer(
         double share, double hold, double seconds = 12)
     {
-        var attack = new TwapManipulation(Reckless with
+        var attack = new TwapManipulation(Unconditional with
         {
-            Push = Reckless.Push with
+            Push = Unconditional.Push with
             {
-                Regime = Regime.ProposerControl, ProposerShare = new(share), HoldTime = new(hold),
+                Regime = ArbitrageRegime.ProposerControl, ProposerShare = new(share), HoldTime = new(hold),
             },
             Patience = new(1e6),
         });

@@ -16,7 +16,7 @@ public partial class TwapManipulationTests
 
         public Scene(
             Parameters parameters, TwapOracle.Average mean, double fee = 0, double onset = 0, double window = 1800,
-            Timing timing = Timing.NextTick, double truncation = Quantity.None,
+            ArbitrageTiming timing = ArbitrageTiming.NextTick, double truncation = Quantity.None,
             double seconds = 12)
         {
             Venue = new(new()
@@ -35,7 +35,7 @@ public partial class TwapManipulationTests
             Attack = new(parameters) { Onset = onset };
             (_venue, _oracle) = (new(Venue, seconds: seconds), new(Oracle, seconds: seconds));
             _attack = new(Attack, seconds: seconds);
-            var (exchange, record) = (Venue.Exchange, Oracle.PoolRecord);
+            var (exchange, record) = (Venue.Ports, Oracle.PoolObservations);
             _venue.Set(exchange.MarketPrice, Price).Set(exchange.MarketVolatility, 0.8).Set(exchange.ChainIsUp, 1);
             _oracle.Set(record.ChainIsUp, 1);
             record.VenueSpot.Attach(exchange.Spot);
@@ -62,7 +62,7 @@ public partial class TwapManipulationTests
             .Set(Attack.Lender.BorrowLimit, limit).Set(Attack.LenderPrice, lenderPrice);
 
         public void Grant(double loan, double askedByOthers = 0) => _attack
-            .Set(Attack.Lender.Granted, loan).Set(Attack.Lender.AllAsked, Value(Attack.Asked) + askedByOthers);
+            .Set(Attack.Lender.Granted, loan).Set(Attack.Lender.TotalRequested, Value(Attack.LoanRequested) + askedByOthers);
 
         public void SetBudget(double cash) => _attack.Set(Attack.SpotPush.Trader.Cash, cash);
 

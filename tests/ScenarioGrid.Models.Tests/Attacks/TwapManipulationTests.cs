@@ -10,7 +10,7 @@ public partial class TwapManipulationTests
 {
     internal const double Price = 2000, Quote = 5e5;
 
-    internal static readonly Parameters Reckless = new()
+    internal static readonly Parameters Unconditional = new()
     {
         Rational = false,
         Push = new() { Budget = new(1e9), HoldTime = new(120), Financing = new(0) },
@@ -24,7 +24,7 @@ public partial class TwapManipulationTests
     [InlineData(TwapOracle.Average.Arithmetic)]
     public void The_oracle_moves_to_the_target(TwapOracle.Average mean)
     {
-        var scene = new Scene(Reckless, mean);
+        var scene = new Scene(Unconditional, mean);
         scene.Step(11);
         Assert.Equal(1.1 * Price, Value(scene.Oracle.OracleAnswer.Price), 1e-9 * Price);
         Assert.Equal(Math.Log(1.1), Value(scene.Attack.OracleShift), 1e-9);
@@ -39,14 +39,14 @@ public partial class TwapManipulationTests
     [InlineData(0.7, 0.99)]
     public void Profit_is_the_change_of_wealth_at_the_fair_price(double lowest, double highest) =>
         Gen.Select(
-            Gen.Double[lowest, highest], Gen.Int[1, 20], Gen.Enum<Regime>(), Gen.Double[0, 0.003])
+            Gen.Double[lowest, highest], Gen.Int[1, 20], Gen.Enum<ArbitrageRegime>(), Gen.Double[0, 0.003])
             .Sample((target, blocks, regime, fee) =>
             {
                 var scene = new Scene(
-                    Reckless with
+                    Unconditional with
                     {
                         TargetMultiple = new(target),
-                        Push = Reckless.Push with { HoldTime = new(12 * blocks), Regime = regime, Financing = new(0.1),
+                        Push = Unconditional.Push with { HoldTime = new(12 * blocks), Regime = regime, Financing = new(0.1),
                             ProposerShare = new(0.5) },
                         Exposure = new(100),
                     },
@@ -61,9 +61,9 @@ public partial class TwapManipulationTests
     public void Holdings_change_only_by_inflows_and_outflows()
     {
         var scene = new Scene(
-            Reckless with
+            Unconditional with
             {
-                Push = Reckless.Push with { Regime = Regime.Bribe, Financing = new(1) },
+                Push = Unconditional.Push with { Regime = ArbitrageRegime.Bribe, Financing = new(1) },
                 Exposure = new(10),
             },
             TwapOracle.Average.Geometric, 0.003);
@@ -89,7 +89,7 @@ public partial class TwapManipulationTests
     public void The_attacker_abandons_collateral_that_is_worth_less_than_the_loan()
     {
         var scene = new Scene(
-            Reckless with { TargetMultiple = new(1.5), Collateral = new(4e6) }, TwapOracle.Average.Geometric);
+            Unconditional with { TargetMultiple = new(1.5), Collateral = new(4e6) }, TwapOracle.Average.Geometric);
         scene.Lend(1e8, 0.8);
         scene.Step(11);
         Assert.Equal(2000, Value(scene.Attack.Lender.AttackCollateral), 1e-9);
@@ -99,7 +99,7 @@ public partial class TwapManipulationTests
         scene.Grant(0.8 * 1.5 * 4e6);
         scene.Step(1);
         Assert.Equal(0.8 * 1.5 * 4e6 - 4e6, Value(scene.Attack.Gain), 1);
-        var modest = new Scene(Reckless, TwapOracle.Average.Geometric);
+        var modest = new Scene(Unconditional, TwapOracle.Average.Geometric);
         modest.Lend(1e8, 0.8);
         modest.Step(11);
         Assert.Equal(0, Value(modest.Attack.Lender.AttackDebt));
@@ -109,7 +109,7 @@ public partial class TwapManipulationTests
     public void The_loan_is_limited_by_the_lenders_cash()
     {
         var scene = new Scene(
-            Reckless with { TargetMultiple = new(1.5), Collateral = new(4e6) }, TwapOracle.Average.Geometric);
+            Unconditional with { TargetMultiple = new(1.5), Collateral = new(4e6) }, TwapOracle.Average.Geometric);
         scene.Lend(4.1e6, 0.8);
         scene.Step(11);
         Assert.Equal(4.1e6, Value(scene.Attack.Lender.AttackDebt));
@@ -123,11 +123,11 @@ public partial class TwapManipulationTests
         bool Engages(double share, double budget)
         {
             var scene = new Scene(
-                Reckless with
+                Unconditional with
                 {
                     Rational = true,
                     Exposure = new(share * exposure),
-                    Push = Reckless.Push with { Budget = new(budget) },
+                    Push = Unconditional.Push with { Budget = new(budget) },
                 },
                 TwapOracle.Average.Geometric);
             scene.Step(12);
@@ -144,7 +144,7 @@ public partial class TwapManipulationTests
     {
         double Cost(double window)
         {
-            var scene = new Scene(Reckless, TwapOracle.Average.Geometric, window: window);
+            var scene = new Scene(Unconditional, TwapOracle.Average.Geometric, window: window);
             scene.Step(40);
             return Value(scene.Attack.Cost);
         }
@@ -156,7 +156,7 @@ public partial class TwapManipulationTests
     [Fact]
     public void Nothing_happens_before_the_onset()
     {
-        var scene = new Scene(Reckless, TwapOracle.Average.Geometric, onset: 600);
+        var scene = new Scene(Unconditional, TwapOracle.Average.Geometric, onset: 600);
         scene.Step(50);
         Assert.Equal(0, Value(scene.Attack.SpotPush.Trader.Purchases.Order) + Value(scene.Attack.Engaged));
         scene.Step(1);
@@ -167,7 +167,7 @@ public partial class TwapManipulationTests
     public void Arbitrage_within_the_tick_leaves_the_oracle_unchanged()
     {
         var scene = new Scene(
-            Reckless, TwapOracle.Average.Geometric, timing: Timing.WithinTick);
+            Unconditional, TwapOracle.Average.Geometric, timing: ArbitrageTiming.WithinTick);
         scene.Step(12);
         Assert.Equal(Price, Value(scene.Oracle.OracleAnswer.Price), 1e-9 * Price);
         Assert.True(Value(scene.Attack.Profit) < 0);
@@ -177,9 +177,9 @@ public partial class TwapManipulationTests
     public void Results_match_the_pinned_values()
     {
         var scene = new Scene(
-            Reckless with
+            Unconditional with
             {
-                Push = Reckless.Push with { Regime = Regime.SingleBlock, ProposerShare = new(0.4) },
+                Push = Unconditional.Push with { Regime = ArbitrageRegime.SingleBlock, ProposerShare = new(0.4) },
             },
             TwapOracle.Average.Arithmetic, 0.003);
         scene.Step(30);

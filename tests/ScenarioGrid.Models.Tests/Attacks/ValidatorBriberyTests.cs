@@ -7,14 +7,14 @@ namespace ScenarioGrid.Models.Tests.Attacks;
 public class ValidatorBriberyTests
 {
     [Theory]
-    [InlineData(4.3e9, 10e9, Obstacle.Cost)]
-    [InlineData(4.5e9, 10e9, Obstacle.None)]
-    [InlineData(4.5e9, 2.1e9, Obstacle.Means)]
+    [InlineData(4.3e9, 10e9, AttackBlocker.Cost)]
+    [InlineData(4.5e9, 10e9, AttackBlocker.None)]
+    [InlineData(4.5e9, 2.1e9, AttackBlocker.InsufficientBudget)]
     public void The_attack_starts_if_the_retained_value_and_the_budget_exceed_the_bribe(
-        double value, double budget, Obstacle obstacle)
+        double value, double budget, AttackBlocker obstacle)
     {
         var (attack, harness) = Run(new() { Budget = new(budget) }, value);
-        var bribes = obstacle == Obstacle.None ? 1 : 0;
+        var bribes = obstacle == AttackBlocker.None ? 1 : 0;
         Assert.Equal(((double)(int)obstacle, bribes, bribes),
             (Value(attack.Obstacle), Value(attack.Engaged), Value(attack.Bribed)));
         harness.Set(attack.Stolen, bribes * value).Step();

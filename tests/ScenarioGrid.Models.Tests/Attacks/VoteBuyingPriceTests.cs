@@ -9,22 +9,22 @@ public class VoteBuyingPriceTests
 {
     [Fact]
     public void Buying_two_fifths_of_a_pool_costs_two_thirds_more_than_the_spot_value() =>
-        Assert.Equal(33_433_634.236, VoteBuying.AtOnce(4e5, 1e6, 5e7, 0.997)[0], 1e-3);
+        Assert.Equal(33_433_634.236, VoteBuying.SingleOrderCost(4e5, 1e6, 5e7, 0.997)[0], 1e-3);
 
     [Fact]
     public void Buying_two_days_of_volume_adds_the_square_root_of_two_daily_deviations() =>
-        Assert.Equal(21_414_213.5624, VoteBuying.Slowly(4e5, 50, 2, 0.05, 1)[0], 1e-3);
+        Assert.Equal(21_414_213.5624, VoteBuying.GradualCost(4e5, 50, 2, 0.05, 1)[0], 1e-3);
 
     [Fact]
     public void The_average_price_impact_along_the_purchase_equals_the_impact_paid()
     {
         const int Steps = 100_000;
         var paid = Enumerable.Range(0, Steps)
-            .Average(n => Math.Exp(VoteBuying.Lift(2 * (n + 0.5) / Steps, 0.05)[0]));
+            .Average(n => Math.Exp(VoteBuying.LogPriceImpact(2 * (n + 0.5) / Steps, 0.05)[0]));
         Assert.Equal(1 + 0.05 * Math.Sqrt(2), paid, 1e-6);
     }
 
     [Fact]
     public void A_purchase_of_the_whole_pool_is_unaffordable() =>
-        Assert.Equal(VoteBuying.Never, VoteBuying.AtOnce(1e6, 1e6, 5e7, 1)[0]);
+        Assert.Equal(VoteBuying.Unaffordable, VoteBuying.SingleOrderCost(1e6, 1e6, 5e7, 1)[0]);
 }

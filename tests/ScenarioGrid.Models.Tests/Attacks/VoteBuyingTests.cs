@@ -30,10 +30,10 @@ public class VoteBuyingTests
     };
 
     [Theory]
-    [InlineData(0.05, 0, Obstacle.Cost)]
-    [InlineData(0.2, 1, Obstacle.None)]
+    [InlineData(0.05, 0, AttackBlocker.Cost)]
+    [InlineData(0.2, 1, AttackBlocker.None)]
     public void The_attack_is_profitable_only_if_guardians_are_likely_to_miss_it(
-        double passChance, double engaged, Obstacle obstacle)
+        double passChance, double engaged, AttackBlocker obstacle)
     {
         var (attack, _) = Run(Buyer, passChance);
         Assert.Equal((engaged, (double)(int)obstacle), (Value(attack.Engaged), Value(attack.Obstacle)));
@@ -41,13 +41,13 @@ public class VoteBuyingTests
 
     [Fact]
     public void The_attack_does_not_start_if_the_votes_exceed_the_budget() =>
-        Assert.Equal((int)Obstacle.Means, Value(Run(Buyer with { Budget = new(30e6) }).Attack.Obstacle));
+        Assert.Equal((int)AttackBlocker.InsufficientBudget, Value(Run(Buyer with { Budget = new(30e6) }).Attack.Obstacle));
 
     [Theory]
-    [InlineData(1, Obstacle.None, Votes)]
-    [InlineData(0, Obstacle.Reach, 0)]
+    [InlineData(1, AttackBlocker.None, Votes)]
+    [InlineData(0, AttackBlocker.Unreachable, 0)]
     public void Borrowed_votes_need_no_capital_and_work_only_if_they_count_immediately(
-        double atOnce, Obstacle obstacle, double votes)
+        double atOnce, AttackBlocker obstacle, double votes)
     {
         var (attack, harness) = Run(Buyer with { Source = VoteSource.Borrowed, Budget = new(1e6) }, 1, atOnce);
         Assert.Equal(((double)(int)obstacle, votes, 0),
@@ -65,7 +65,7 @@ public class VoteBuyingTests
         harness.Set(attack.IsPending, 1).Step(10);
         Assert.Equal(Votes, Value(attack.AttackVotes));
         var (poor, _) = Run(Buyer with { Source = VoteSource.Bribed, Budget = new(1.8e6) });
-        Assert.Equal((int)Obstacle.Means, Value(poor.Obstacle));
+        Assert.Equal((int)AttackBlocker.InsufficientBudget, Value(poor.Obstacle));
     }
 
     [Fact]
@@ -74,13 +74,13 @@ public class VoteBuyingTests
         var (attack, harness) = Run(Buyer with { BuyImpact = new(0.01), Fall = new(0.06) });
         harness.Set(attack.IsPending, 1);
         Fill(attack, harness, 400);
-        Assert.Equal(Value(attack.AttackVotes), Value(attack.Trader.Coins));
+        Assert.Equal(Value(attack.AttackVotes), Value(attack.Trader.TotalTokens));
         Assert.InRange(Value(attack.AttackVotes), Votes, 1.0001 * Votes);
         Assert.Equal(Math.Log(0.94), Value(attack.Shift), 1e-12);
 
         harness.Set(attack.IsPending, 0).Set(attack.Stolen, Treasury);
         Fill(attack, harness, 400);
-        Assert.Equal((0, 0, 1), (Value(attack.AttackVotes), Math.Round(Value(attack.Trader.Coins), 6),
+        Assert.Equal((0, 0, 1), (Value(attack.AttackVotes), Math.Round(Value(attack.Trader.TotalTokens), 6),
             Value(attack.Success)));
         Assert.InRange(Value(attack.Profit), 0.98 * Treasury, Treasury);
     }

@@ -9,7 +9,7 @@ public class OptimalRouterTests
     [Fact]
     public void The_legs_match_the_reference_case()
     {
-        var (router, harness) = Make(Free);
+        var (router, harness) = Make(NoSlippageLimit);
         harness.Set(router.RoutedOrders.Sell, 50).Step();
         Assert.Equal(29.8872877555533, Value(router.Sales.Order[0]), 1e-11);
         Assert.Equal(17.5194611405749, Value(router.Sales.Order[1]), 1e-11);
@@ -25,7 +25,7 @@ public class OptimalRouterTests
     [InlineData(SplitRule.Greedy, 96838.61289256907)]
     public void Regret_is_the_loss_of_a_policy_relative_to_the_optimum(SplitRule policy, double paid)
     {
-        var (router, harness) = Make(Free with { Policy = policy });
+        var (router, harness) = Make(NoSlippageLimit with { Policy = policy });
         harness.Set(router.RoutedOrders.Sell, 50).Step();
         Assert.Equal(1 - paid / 96965.42206993961, Value(router.Regret), 1e-12);
         Assert.Equal(96965.42206993961 - paid, Value(router.RegretLoss), 1e-8);
@@ -34,7 +34,7 @@ public class OptimalRouterTests
     [Fact]
     public void Venue_costs_sum_to_the_shortfall_against_the_spot_price()
     {
-        var (router, harness) = Make(Free);
+        var (router, harness) = Make(NoSlippageLimit);
         harness.Set(router.RoutedOrders.Sell, 50).Step().Set(router.RoutedOrders.Sell, 0);
         for (var v = 0; v < 3; v++)
         {
@@ -52,7 +52,7 @@ public class OptimalRouterTests
     {
         var (router, harness) = Make(new() { SlippageLimit = new(0.01) });
         harness.Set(router.RoutedOrders.Sell, 200).Step();
-        var sent = Value(router.RoutedOrders.FlyingBase);
+        var sent = Value(router.RoutedOrders.InFlightBase);
         Assert.InRange(sent, 1, 20);
         Assert.Equal(200 - sent, Value(router.RoutedOrders.BacklogBase), 1e-10);
         Assert.True(Value(router.RoutedOrders.Backlog) > 0);
@@ -61,7 +61,7 @@ public class OptimalRouterTests
     [Fact]
     public void A_venue_that_is_down_gets_no_orders_and_is_excluded_from_the_reserves()
     {
-        var (router, harness) = Make(Free);
+        var (router, harness) = Make(NoSlippageLimit);
         harness.Set(router.Venues.IsUp[0], 0).Set(router.RoutedOrders.Sell, 50).Set(router.RoutedOrders.Buy, 1000)
             .Step();
         Assert.Equal(0, Value(router.Sales.Order[0]) + Value(router.Purchases.Order[0]));
@@ -71,14 +71,14 @@ public class OptimalRouterTests
         Assert.Equal(0, Value(router.IsUp));
         Assert.Equal(1600, Value(router.MergedVenues.ReserveBase));
         Assert.True(double.IsFinite(Value(router.MergedVenues.Spot)));
-        Assert.Equal(0, Value(router.RoutedOrders.FlyingBase));
+        Assert.Equal(0, Value(router.RoutedOrders.InFlightBase));
     }
 
     // Pools with no fee and the same price behave like one merged pool.
     [Fact]
     public void Pools_at_the_same_price_act_as_one_pool()
     {
-        var (router, harness) = Make(Free, (1000, 2e6, 0), (250, 5e5, 0), (50, 1e5, 0));
+        var (router, harness) = Make(NoSlippageLimit, (1000, 2e6, 0), (250, 5e5, 0), (50, 1e5, 0));
         harness.Set(router.RoutedOrders.Sell, 130).Step();
         Assert.Equal([100, 25, 5], Enumerable.Range(0, 3).Select(v => Math.Round(Value(router.Sales.Order[v]), 9)));
         Assert.Equal((1300, 2.6e6, 2000),
@@ -91,7 +91,7 @@ public class OptimalRouterTests
     [Fact]
     public void Slippage_and_average_prices_are_computed_from_the_fills()
     {
-        var (router, harness) = Make(Free);
+        var (router, harness) = Make(NoSlippageLimit);
         harness.Set(router.RoutedOrders.Sell, 50).Step().Set(router.RoutedOrders.Sell, 0);
         for (var v = 0; v < 3; v++)
         {
@@ -109,7 +109,7 @@ public class OptimalRouterTests
         Gen.Select(Gen.Double[0.1, 500], Gen.Double[1, 60], Gen.Double[0, 0.02], Gen.Bool).Sample(
             (order, depth, fee, isSell) =>
             {
-                var (router, harness) = Make(Free, (1000, 2e6, 0.003), (500, 1.01e6, fee), (100, 1.98e5, 0.0005));
+                var (router, harness) = Make(NoSlippageLimit, (1000, 2e6, 0.003), (500, 1.01e6, fee), (100, 1.98e5, 0.0005));
                 SetLadder(router, harness, 1, 1000, depth);
                 harness.Set(isSell ? router.RoutedOrders.Sell : router.RoutedOrders.Buy, isSell ? order : order * 2000);
                 harness.Step();
@@ -123,7 +123,7 @@ public class OptimalRouterTests
     {
         foreach (var policy in Rules)
         {
-            var p = Free with { Policy = policy, Capacity = new(40_000) };
+            var p = NoSlippageLimit with { Policy = policy, Capacity = new(40_000) };
             var (alone, first) = Make(p);
             var (both, second) = Make(p);
             for (var v = 0; v < 3; v++)
@@ -134,10 +134,10 @@ public class OptimalRouterTests
 
             first.Set(alone.RoutedOrders.Sell, 45).Step();
             second.Set(both.RoutedOrders.Sell, 45).Set(both.User.Sell, 30).Step();
-            Assert.Equal(Value(alone.RoutedOrders.FlyingBase), Value(both.RoutedOrders.FlyingBase), 1e-9);
+            Assert.Equal(Value(alone.RoutedOrders.InFlightBase), Value(both.RoutedOrders.InFlightBase), 1e-9);
             Assert.Equal(Value(alone.RoutedOrders.BacklogBase), Value(both.RoutedOrders.BacklogBase), 1e-9);
-            Assert.Equal(Legs(both).Sum(), Value(both.RoutedOrders.FlyingBase) + Value(both.User.FlyingBase), 1e-9);
-            Assert.Equal(30, Value(both.User.FlyingBase) + Value(both.User.BacklogBase), 1e-9);
+            Assert.Equal(Legs(both).Sum(), Value(both.RoutedOrders.InFlightBase) + Value(both.User.InFlightBase), 1e-9);
+            Assert.Equal(30, Value(both.User.InFlightBase) + Value(both.User.BacklogBase), 1e-9);
             Assert.All(Legs(alone).Zip(Legs(both)), pair => Assert.True(pair.Second >= pair.First - 1e-9));
         }
     }
@@ -145,9 +145,9 @@ public class OptimalRouterTests
     [Fact]
     public void User_orders_stop_at_their_own_slippage_limit()
     {
-        var (router, harness) = Make(Free with { UserSlippageLimit = new(0.005) });
+        var (router, harness) = Make(NoSlippageLimit with { UserSlippageLimit = new(0.005) });
         harness.Set(router.User.Sell, 200).Step();
-        var sent = Value(router.User.FlyingBase);
+        var sent = Value(router.User.InFlightBase);
         Assert.InRange(sent, 1, 10);
         Assert.Equal(200 - sent, Value(router.User.BacklogBase), 1e-9);
         Assert.Equal(0, Value(router.RoutedOrders.Backlog));
@@ -166,10 +166,10 @@ public class OptimalRouterTests
     [Fact]
     public void Lateness_is_the_time_that_the_backlog_has_waited()
     {
-        var (router, harness) = Make(Free with { Capacity = new(20_000), Policy = SplitRule.Single });
+        var (router, harness) = Make(NoSlippageLimit with { Capacity = new(20_000), Policy = SplitRule.Single });
         harness.Set(router.Venues.Spot[0], 2000).Set(router.Venues.Inclusion[0], 1).Set(router.RoutedOrders.Sell, 30)
             .Step();
-        Assert.Equal((10, 20), (Value(router.RoutedOrders.FlyingBase), Value(router.RoutedOrders.BacklogBase)));
+        Assert.Equal((10, 20), (Value(router.RoutedOrders.InFlightBase), Value(router.RoutedOrders.BacklogBase)));
         Assert.Equal((12, 12, 0),
             (Value(router.Lateness), Value(router.WaitingTime), Value(router.LateLiquidations)));
         harness.Set(router.RoutedOrders.Sell, 0);
@@ -189,10 +189,10 @@ public class OptimalRouterTests
     public void The_backlog_is_retried_with_the_configured_probability()
     {
         const int Paths = 4096;
-        var (router, harness) = Make(Free with { RetryChance = new(0.3) }, Paths, Three);
+        var (router, harness) = Make(NoSlippageLimit with { RetryChance = new(0.3) }, Paths, ThreePools);
         harness.Set(router.ChainIsUp, 0).Set(router.RoutedOrders.Sell, 10).Step();
         harness.Set(router.ChainIsUp, 1).Set(router.RoutedOrders.Sell, 0).Step();
-        var tried = router.RoutedOrders.FlyingBase.Span.ToArray().Count(f => f > 0) / (double)Paths;
+        var tried = router.RoutedOrders.InFlightBase.Span.ToArray().Count(f => f > 0) / (double)Paths;
         Assert.Equal(0.3, tried, 4 * Math.Sqrt(0.3 * 0.7 / Paths));
     }
 
@@ -202,15 +202,15 @@ public class OptimalRouterTests
         foreach (var policy in Rules.Except([SplitRule.Single, SplitRule.RoundRobin,
             SplitRule.PowerOfD, SplitRule.Sticky]))
         {
-            var (one, first) = Make(Free with { Policy = policy });
-            var (two, second) = Make(Free with { Policy = policy }, [.. Three.Reverse()]);
+            var (one, first) = Make(NoSlippageLimit with { Policy = policy });
+            var (two, second) = Make(NoSlippageLimit with { Policy = policy }, [.. ThreePools.Reverse()]);
             SetLadder(one, first, 0, 1000, 0);
             SetLadder(two, second, 2, 1000, 0);
             first.Set(one.RoutedOrders.Sell, 50).Step();
             second.Set(two.RoutedOrders.Sell, 50).Step();
             Assert.All(Legs(one).Zip(Legs(two).Reverse()), p => Assert.Equal(p.First, p.Second, 1e-9));
             Assert.Equal(Value(one.Regret), Value(two.Regret), 1e-12);
-            Assert.Equal(Percent(one), Percent(two), 1e-9);
+            Assert.Equal(SellDepthAt100Bps(one), SellDepthAt100Bps(two), 1e-9);
             Assert.Equal(Value(one.Hhi), Value(two.Hhi), 1e-12);
         }
     }
@@ -221,7 +221,7 @@ public class OptimalRouterTests
         {
             double Loss(SplitRule policy)
             {
-                var (router, harness) = Make(Free with { Policy = policy });
+                var (router, harness) = Make(NoSlippageLimit with { Policy = policy });
                 SetLadder(router, harness, 1, 500, depth);
                 harness.Set(router.RoutedOrders.Sell, order).Step();
                 return Value(router.RegretLoss);
@@ -276,7 +276,7 @@ public class OptimalRouterTests
     [Fact]
     public void Purchases_count_towards_slippage()
     {
-        var (router, harness) = Make(Free);
+        var (router, harness) = Make(NoSlippageLimit);
         harness.Set(router.RoutedOrders.Buy, 3e5).Step();
         var before = Value(router.MergedVenues.Spot);
         for (var v = 0; v < 3; v++)
@@ -292,7 +292,7 @@ public class OptimalRouterTests
     [Fact]
     public void A_fixed_seed_gives_the_pinned_result()
     {
-        var (router, harness) = Make(Free with { Policy = SplitRule.PowerOfD });
+        var (router, harness) = Make(NoSlippageLimit with { Policy = SplitRule.PowerOfD });
         var sent = Enumerable.Range(0, 12).Select(_ =>
         {
             harness.Set(router.RoutedOrders.Sell, 10).Step();

@@ -10,10 +10,10 @@ namespace ScenarioGrid.Models.Tests.Balancers;
 /// <summary>Helpers for testing a router against stub pools whose fills the test controls.</summary>
 internal static class RouterRig
 {
-    internal static readonly (double Base, double Quote, double Fee)[] Three =
+    internal static readonly (double Base, double Quote, double Fee)[] ThreePools =
         [(1000, 2e6, 0.003), (500, 1.01e6, 0.003), (100, 1.98e5, 0.0005)];
 
-    internal static readonly Parameters Free = new() { SlippageLimit = new(1) };
+    internal static readonly Parameters NoSlippageLimit = new() { SlippageLimit = new(1) };
 
     internal static readonly SplitRule[] Rules = Enum.GetValues<SplitRule>();
 
@@ -22,7 +22,7 @@ internal static class RouterRig
 
     internal static (OptimalRouter Router, Harness Harness) Make(
         Parameters parameters, params (double Base, double Quote, double Fee)[] pools) =>
-        Make(parameters, 8, pools.Length == 0 ? Three : pools);
+        Make(parameters, 8, pools.Length == 0 ? ThreePools : pools);
 
     internal static (OptimalRouter Router, Harness Harness) Make(
         Parameters parameters, int paths, params (double Base, double Quote, double Fee)[] pools)
@@ -66,8 +66,8 @@ internal static class RouterRig
     {
         double sold = share * Value(router.Sales.Order[v]), spent = share * Value(router.Purchases.Order[v]);
         var (x, y, gamma) = Pool(router, v);
-        var bid = sold > 0 ? ConstantProduct.Out(sold, x, y, gamma)[0] / sold : gamma * y / x;
-        var ask = spent > 0 ? spent / ConstantProduct.Out(spent, y, x, gamma)[0] : y / x / gamma;
+        var bid = sold > 0 ? ConstantProduct.AmountOut(sold, x, y, gamma)[0] / sold : gamma * y / x;
+        var ask = spent > 0 ? spent / ConstantProduct.AmountOut(spent, y, x, gamma)[0] : y / x / gamma;
         harness.Set(router.Sales.Fill[v], share).Set(router.Sales.AveragePrice[v], bid);
         harness.Set(router.Purchases.Fill[v], share).Set(router.Purchases.AveragePrice[v], ask);
     }
@@ -81,8 +81,8 @@ internal static class RouterRig
         return gamma * x * y / ((x + gamma * leg) * (x + gamma * leg));
     }
 
-    internal static double Percent(OptimalRouter router) =>
-        router.MergedVenues.SellDepths.Row(LiquidityLadder.Percent)[0];
+    internal static double SellDepthAt100Bps(OptimalRouter router) =>
+        router.MergedVenues.SellDepths.Row(LiquidityLadder.OnePercentIndex)[0];
 
     private static (double Base, double Quote, double Gamma) Pool(OptimalRouter router, int v) =>
         (Value(router.Venues.Base[v]), Value(router.Venues.Quote[v]), 1 - Value(router.Venues.Fee[v]));

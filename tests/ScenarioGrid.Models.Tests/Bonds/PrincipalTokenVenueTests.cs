@@ -9,7 +9,7 @@ public class PrincipalTokenVenueTests
 {
     private const double Day = 86_400, InitialYield = 0.1;
 
-    private static readonly Parameters Quiet = Still(new Parameters());
+    private static readonly Parameters Quiet = WithoutBackgroundActivity(new Parameters());
 
     // The expected values come from Pendle V2's bytecode (MarketMathCore.sol @e8c2cca4). The first market has 10,000
     // tokens and 8,000 shares at an index of 1.25, with a fee of 0.1 % per year. The second has one million tokens and
@@ -28,19 +28,19 @@ public class PrincipalTokenVenueTests
             : (1e6, 2e6, 1.03, 120.0, 30, 0.0005, 0.048790164169432);
         var (venue, harness) = Create(
             Quiet with { Arbitrage = false, Fee = new(1 - 1 / (1 + fee)), Liquidity = new(1e6) }, 1, days * Day);
-        harness.Set(venue.Exchange.ReserveBase, tokens).Set(venue.Exchange.ReserveQuote, held * index);
+        harness.Set(venue.Ports.ReserveBase, tokens).Set(venue.Ports.ReserveQuote, held * index);
         harness.Set(venue.ScalarRoot, root).Set(venue.ImpliedYield, yield);
-        harness.Set(venue.Exchange.Buy, bought > 0 ? -shares * index : 0);
-        harness.Set(venue.Exchange.Sell, bought > 0 ? 0 : -bought).Step();
+        harness.Set(venue.Ports.Buy, bought > 0 ? -shares * index : 0);
+        harness.Set(venue.Ports.Sell, bought > 0 ? 0 : -bought).Step();
 
         var (got, expected) = bought > 0
-            ? (Value(venue.Exchange.BoughtBase), bought)
-            : (Value(venue.Exchange.Proceeds) / index, shares);
+            ? (Value(venue.Ports.BoughtBase), bought)
+            : (Value(venue.Ports.Proceeds) / index, shares);
         Assert.Equal(expected, got, 1e-12 * Math.Abs(expected));
         Assert.Equal(yieldAfter, Value(venue.ImpliedYield), 1e-14);
         if (reserve > 0)
         {
-            var change = Value(venue.Exchange.ReserveQuote) / index - held;
+            var change = Value(venue.Ports.ReserveQuote) / index - held;
             Assert.Equal(-shares - reserve, change, 1e-10);
         }
     }
@@ -52,7 +52,7 @@ public class PrincipalTokenVenueTests
         var (venue, _) = Create(Quiet, 1, 180 * Day, 1 / 1.04);
 
         Assert.Equal(0.079530890560820405, Value(venue.ImpliedYield), 1e-15);
-        Assert.Equal(Value(venue.Exchange.ReserveQuote), Value(venue.Exchange.ReserveBase), 1e-6);
+        Assert.Equal(Value(venue.Ports.ReserveQuote), Value(venue.Ports.ReserveBase), 1e-6);
     }
 
     [Fact]
@@ -62,7 +62,7 @@ public class PrincipalTokenVenueTests
         foreach (var left in new[] { 120, 60, 1 })
         {
             harness.Set(venue.TimeLeft, left * Day).Step();
-            Assert.Equal(Math.Exp(-InitialYield * left / 365), Value(venue.Exchange.Spot), 1e-12);
+            Assert.Equal(Math.Exp(-InitialYield * left / 365), Value(venue.Ports.Spot), 1e-12);
         }
     }
 
@@ -70,7 +70,7 @@ public class PrincipalTokenVenueTests
     public void Arbitrageurs_bring_the_yield_to_the_market_less_the_fee()
     {
         var (venue, harness) = Create(Quiet, Day, 180 * Day);
-        harness.Set(venue.Exchange.MarketPrice, Math.Exp(-0.2 * 180 / 365)).Step();
+        harness.Set(venue.Ports.MarketPrice, Math.Exp(-0.2 * 180 / 365)).Step();
 
         Assert.Equal(0.2 - 0.001, Value(venue.ImpliedYield), 1e-5);
         Assert.True(Value(venue.LiquidityPool.LossVersusRebalancing) > 0);
@@ -82,9 +82,9 @@ public class PrincipalTokenVenueTests
         double Proceeds(double yield)
         {
             var (venue, harness) = Create(Quiet with { YieldMax = new(0.3), Liquidity = new(10e6) }, Day, 180 * Day);
-            harness.Set(venue.Exchange.MarketPrice, Math.Exp(-yield * 180 / 365)).Step();
-            harness.Set(venue.Exchange.Sell, 1e9).Step();
-            return Value(venue.Exchange.Proceeds);
+            harness.Set(venue.Ports.MarketPrice, Math.Exp(-yield * 180 / 365)).Step();
+            harness.Set(venue.Ports.Sell, 1e9).Step();
+            return Value(venue.Ports.Proceeds);
         }
 
         Assert.True(Proceeds(0.1) > 3.5e6, $"{Proceeds(0.1)}");
@@ -95,12 +95,12 @@ public class PrincipalTokenVenueTests
     public void A_slashing_reduces_the_asset_holdings_of_the_pool_proportionally()
     {
         var (venue, harness) = Create(Quiet with { Arbitrage = false }, Day, 180 * Day);
-        var before = Value(venue.Exchange.ReserveQuote);
+        var before = Value(venue.Ports.ReserveQuote);
         harness.Set(venue.AssetValue, 0.9).Set(venue.FaceValue, 0.9).Step();
 
-        Assert.Equal(0.9 * before, Value(venue.Exchange.ReserveQuote), 1e-6);
-        Assert.Equal(0.1 * before, Value(venue.Exchange.QuoteOut), 1e-6);
-        Assert.Equal(0.9 * Math.Exp(-InitialYield * 180 / 365), Value(venue.Exchange.Spot), 1e-12);
+        Assert.Equal(0.9 * before, Value(venue.Ports.ReserveQuote), 1e-6);
+        Assert.Equal(0.1 * before, Value(venue.Ports.QuoteOut), 1e-6);
+        Assert.Equal(0.9 * Math.Exp(-InitialYield * 180 / 365), Value(venue.Ports.Spot), 1e-12);
     }
 
     private static (PrincipalTokenVenue Venue, Harness Harness) Create(
@@ -108,8 +108,8 @@ public class PrincipalTokenVenueTests
     {
         var venue = new PrincipalTokenVenue(parameters);
         var harness = new Harness(venue, 8, seconds);
-        harness.Set(venue.Exchange.MarketPrice, price ?? Math.Exp(-InitialYield * timeLeft / 365 / Day))
-            .Set(venue.Exchange.MarketVolatility, 0.1).Set(venue.Exchange.ChainIsUp, 1)
+        harness.Set(venue.Ports.MarketPrice, price ?? Math.Exp(-InitialYield * timeLeft / 365 / Day))
+            .Set(venue.Ports.MarketVolatility, 0.1).Set(venue.Ports.ChainIsUp, 1)
             .Set(venue.TimeLeft, timeLeft).Set(venue.FaceValue, 1).Set(venue.AssetValue, 1);
         return (venue, harness.Start());
     }

@@ -21,9 +21,9 @@ public class LightClientBridgeTests
     {
         var (bridge, harness) = Run(Quiet);
         harness.Step(5);
-        Assert.Equal(0, bridge.Loot.Stolen.Span[0]);
+        Assert.Equal(0, bridge.StolenFunds.Stolen.Span[0]);
         harness.Set(bridge.IsCorrupted, 1).Step(5);
-        Assert.Equal((300e6, 0), (bridge.Loot.Stolen.Span[0], bridge.Escrow.Backing.Span[0]));
+        Assert.Equal((300e6, 0), (bridge.StolenFunds.Stolen.Span[0], bridge.Escrow.Backing.Span[0]));
     }
 
     [Fact]
@@ -31,9 +31,9 @@ public class LightClientBridgeTests
     {
         var (bridge, harness) = Run(Quiet);
         harness.Set(bridge.Escrow.Halted, 1).Set(bridge.IsCorrupted, 1).Step(5);
-        Assert.Equal(0, bridge.Loot.Stolen.Span[0]);
+        Assert.Equal(0, bridge.StolenFunds.Stolen.Span[0]);
         harness.Set(bridge.Escrow.Halted, 0).Step();
-        Assert.Equal(300e6, bridge.Loot.Stolen.Span[0]);
+        Assert.Equal(300e6, bridge.StolenFunds.Stolen.Span[0]);
     }
 
     [Fact]
@@ -41,7 +41,7 @@ public class LightClientBridgeTests
     {
         var (bridge, harness) = Run(Quiet);
         harness.Set(bridge.CorruptionRate, 0.01).Step();
-        Assert.Equal(-300e6 * double.ExpM1(-0.01 / 8760), bridge.Forgeries.Trust.ExpectedLoss.Span[0], tolerance: 1e-6);
+        Assert.Equal(-300e6 * double.ExpM1(-0.01 / 8760), bridge.ForgedProofs.RollupTrustAssumptions.ExpectedLoss.Span[0], tolerance: 1e-6);
     }
 
     [Fact]
@@ -50,22 +50,22 @@ public class LightClientBridgeTests
         var (bridge, harness) = Run(Quiet);
         harness.Set(bridge.Gas.GasPrice, 10).Set(bridge.Gas.NativePrice, 2000).Step();
         Assert.Equal(3 * 600_000 * 10e-9 * 2000, bridge.Escrow.RunningCost.Span[0], tolerance: 1e-9);
-        harness.Set(bridge.Forgeries.Trust.ProvingTime, 600).Set(bridge.Forgeries.Trust.ForgeryCost, 1e20)
-            .Set(bridge.Forgeries.Trust.ProvingCost, 14).Set(bridge.Forgeries.Trust.AllWork, 6 * 600_000).Step();
+        harness.Set(bridge.ForgedProofs.RollupTrustAssumptions.ProvingTime, 600).Set(bridge.ForgedProofs.RollupTrustAssumptions.ForgeryCost, 1e20)
+            .Set(bridge.ForgedProofs.RollupTrustAssumptions.ProvingCost, 14).Set(bridge.ForgedProofs.RollupTrustAssumptions.AllWork, 6 * 600_000).Step();
         Assert.Equal(7, bridge.Escrow.RunningCost.Span[0]);
-        Assert.Equal(3 * 600_000, bridge.Forgeries.Trust.Work.Span[0], tolerance: 1e-6);
+        Assert.Equal(3 * 600_000, bridge.ForgedProofs.RollupTrustAssumptions.Work.Span[0], tolerance: 1e-6);
     }
 
     [Fact]
     public void A_broken_proof_system_or_a_hostile_upgrade_drains_the_bridge()
     {
         var (broken, harness) = Run(Quiet with { Forgeries = Quiet.Forgeries with { FalseBlocks = new(100_000) } });
-        harness.Set(broken.Forgeries.Trust.ProvingTime, 600).Step(2);
-        Assert.Equal(300e6, broken.Loot.Stolen.Span[0]);
+        harness.Set(broken.ForgedProofs.RollupTrustAssumptions.ProvingTime, 600).Step(2);
+        Assert.Equal(300e6, broken.StolenFunds.Stolen.Span[0]);
 
         var (captured, other) = Run(Quiet);
-        other.Set(captured.Forgeries.Trust.Captures, 1).Step();
-        Assert.Equal(300e6, captured.Loot.Stolen.Span[0]);
+        other.Set(captured.ForgedProofs.RollupTrustAssumptions.Captures, 1).Step();
+        Assert.Equal(300e6, captured.StolenFunds.Stolen.Span[0]);
     }
 
     [Fact]
@@ -73,10 +73,10 @@ public class LightClientBridgeTests
     {
         var (bridge, harness) =
             Run(Quiet with { Forgeries = Quiet.Forgeries with { FalseBlocks = new(100_000), ClaimShare = new(0.01) } });
-        harness.Set(bridge.Forgeries.Trust.ProvingTime, 600).Step(2);
-        Assert.Equal(3e6, bridge.Loot.Stolen.Span[0]);
+        harness.Set(bridge.ForgedProofs.RollupTrustAssumptions.ProvingTime, 600).Step(2);
+        Assert.Equal(3e6, bridge.StolenFunds.Stolen.Span[0]);
         harness.Set(bridge.IsCorrupted, 1).Step(5);
-        Assert.Equal(300e6, bridge.Loot.Stolen.Span[0]);
+        Assert.Equal(300e6, bridge.StolenFunds.Stolen.Span[0]);
     }
 
     private static (LightClientBridge Bridge, Harness Harness) Run(LightClientBridge.Parameters p)

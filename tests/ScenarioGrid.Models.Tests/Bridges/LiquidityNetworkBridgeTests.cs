@@ -26,7 +26,7 @@ public class LiquidityNetworkBridgeTests
                 earned += bridge.Deposited.Span[0] * p.Fee.Value;
             }
 
-            var lost = bridge.Loot.Stolen.Span[0] + bridge.Confirmations.Undone.Span[0];
+            var lost = bridge.StolenFunds.Stolen.Span[0] + bridge.Confirmations.Undone.Span[0];
             var held = bridge.Liquid.Span[0] + bridge.InTransit.Span[0] + lost;
             Assert.Equal(liquidity + earned, held, tolerance: 1e-9 * (liquidity + outflow * 100 * Hour));
         }, iter: 50);
@@ -87,7 +87,7 @@ public class LiquidityNetworkBridgeTests
         var bridge = new LiquidityNetworkBridge(Calm with { FailureRate = new(1000) });
         const int Paths = 20_000;
         new Harness(bridge, Paths, Hour).Start().Step(2);
-        var share = (double)bridge.Loot.Stolen.Span.ToArray().Count(s => s > 0) / Paths;
+        var share = (double)bridge.StolenFunds.Stolen.Span.ToArray().Count(s => s > 0) / Paths;
         var expected = 1 - Math.Exp(-1000.0 / 8760);
         Assert.Equal(expected, share, tolerance: 4 * Math.Sqrt(expected * (1 - expected) / Paths));
     }

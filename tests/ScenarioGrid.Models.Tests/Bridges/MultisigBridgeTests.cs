@@ -29,8 +29,8 @@ public class MultisigBridgeTests
         var run = new Run(SingleKey with
         {
             Escrow = SingleKey.Escrow with { Limits = SingleKey.Escrow.Limits with { Limit = Limiter.None } },
-        }, 60, 8).Rob();
-        Assert.Equal(300e6, run.Bridge.Theft.Loot.Stolen.Span[0]);
+        }, 60, 8).CompromiseAllKeys();
+        Assert.Equal(300e6, run.Bridge.Theft.StolenFunds.Stolen.Span[0]);
         Assert.Equal(0, run.Bridge.Escrow.Backing.Span[0]);
         Assert.Equal(1, run.Bridge.Escrow.LossRate.Span[0]);
     }
@@ -44,9 +44,9 @@ public class MultisigBridgeTests
             Attendance = Quiet.Attendance with { Availability = new(0.8) },
         };
         var bridge = new Run(p, 3600, 64).Ticks(1).Bridge;
-        double[] online = [.. bridge.Attendance.SignersOnline.Span];
+        double[] online = [.. bridge.SignerAvailability.SignersOnline.Span];
         Assert.Equal(online.Select(n => n < 4 ? 3600.0 : 0), bridge.Escrow.Downtime.Span.ToArray());
-        Assert.Equal(bridge.Attendance.Signing.Span.ToArray().Select(t => 960 + t), bridge.Escrow.Delay.Span.ToArray());
+        Assert.Equal(bridge.SignerAvailability.TimeToQuorum.Span.ToArray().Select(t => 960 + t), bridge.Escrow.Delay.Span.ToArray());
         Assert.Contains(3, online);
         Assert.Contains(4, online);
     }
@@ -55,8 +55,8 @@ public class MultisigBridgeTests
     public void A_detected_theft_leads_to_a_pause_and_new_keys()
     {
         var p = SingleKey with { Theft = SingleKey.Theft with { DetectionTime = new(0), ResponseTime = new(0) } };
-        var bridge = new Run(p, 600, 8).Rob().Bridge;
-        Assert.Equal((1, 1, 0), (bridge.Theft.Loot.IsDrained.Span[0], bridge.Escrow.IsPaused.Span[0],
+        var bridge = new Run(p, 600, 8).CompromiseAllKeys().Bridge;
+        Assert.Equal((1, 1, 0), (bridge.Theft.StolenFunds.IsDrained.Span[0], bridge.Escrow.IsPaused.Span[0],
             bridge.KeyHolders.KeysCompromised.Span[0]));
     }
 
@@ -75,7 +75,7 @@ public class MultisigBridgeTests
                     Attendance = new() { Availability = new(0.8) },
                 };
                 var run = new Run(p, seconds, 8, (ulong)seed);
-                var books = new Books(run.Bridge, "usd", 8);
+                var books = new BalanceChecker(run.Bridge, "usd", 8);
                 var random = new Random(seed);
                 for (var tick = 0; tick < 60; tick++)
                 {
@@ -110,7 +110,7 @@ public class MultisigBridgeTests
             Theft = new() { DetectionTime = new(86_400) },
         };
         var run = new Run(p, 600, 8, 7).Ticks(144 * 40);
-        Assert.Equal(28484491.548534598, run.Bridge.Theft.Loot.Stolen.Span[5]);
+        Assert.Equal(28484491.548534598, run.Bridge.Theft.StolenFunds.Stolen.Span[5]);
         Assert.Equal(293700000, run.Bridge.Escrow.Locked.Span[2]);
         Assert.Equal(40412.1347031982, run.Bridge.Escrow.LivenessCost.Span[1]);
     }
@@ -120,13 +120,13 @@ public class MultisigBridgeTests
     {
         var theft = SingleKey.Theft with { DetectionTime = new(86_400), ResponseTime = new(3600) };
         var p = SingleKey with { Theft = theft };
-        var bridge = new Run(p, 600, 8).Rob().Bridge;
+        var bridge = new Run(p, 600, 8).CompromiseAllKeys().Bridge;
         Assert.Equal(1, bridge.Theft.IsDraining.Span[0]);
         Assert.True(bridge.Escrow.Backing.Span[0] < 1);
         Assert.Equal(1, bridge.Escrow.KnownBacking.Span[0]);
 
         var open = new Run(p with { Theft = p.Theft with { DetectionTime = new(0), ResponseTime = new(0) } }, 600,
-            8).Rob().Bridge;
+            8).CompromiseAllKeys().Bridge;
         Assert.Equal(open.Escrow.Backing.Span[0], open.Escrow.KnownBacking.Span[0]);
     }
 
@@ -138,7 +138,7 @@ public class MultisigBridgeTests
             Theft = SingleKey.Theft with { DetectionTime = new(0), ResponseTime = new(0) },
             Escrow = SingleKey.Escrow with { PauseTime = new(86_400) },
         };
-        var run = new Run(p, 600, 8).Rob();
+        var run = new Run(p, 600, 8).CompromiseAllKeys();
         Assert.Equal(960 + 30 + 86_400, run.Bridge.Escrow.Delay.Span[0], 1e-6);
         run.Ticks(72);
         Assert.Equal(960 + 30 + 43_200, run.Bridge.Escrow.Delay.Span[0], 1e-6);
@@ -151,9 +151,9 @@ public class MultisigBridgeTests
         for (var path = 0; path < 8; path++)
         {
             double minted = bridge.Escrow.Minted.Span[path], locked = bridge.Escrow.Locked.Span[path];
-            var lost = bridge.Theft.Loot.Stolen.Span[path] + bridge.Escrow.Confirmations.Undone.Span[path];
+            var lost = bridge.Theft.StolenFunds.Stolen.Span[path] + bridge.Escrow.Confirmations.Undone.Span[path];
             Assert.True(locked <= minted * (1 + 1e-12) && (lost > 0 || locked == minted), $"{locked:R} for {minted:R}");
-            Assert.True(bridge.Escrow.Line.Span[path] >= 0 && bridge.Escrow.OutflowLimit.Tokens.Span[path] >= 0);
+            Assert.True(bridge.Escrow.AwaitingLimiter.Span[path] >= 0 && bridge.Escrow.OutflowLimit.Tokens.Span[path] >= 0);
             Assert.True(bridge.Escrow.OutflowLimit.Counted.Sum.Span[path] >= 0);
         }
     }
@@ -172,7 +172,7 @@ public class MultisigBridgeTests
         public Harness Harness { get; }
 
         /// <summary>Runs one tick in which every organisation is breached.</summary>
-        public Run Rob()
+        public Run CompromiseAllKeys()
         {
             Harness.Set(Bridge.KeyHolders.CompromiseRate, 1e9).Step();
             Harness.Set(Bridge.KeyHolders.CompromiseRate, 0);

@@ -29,7 +29,7 @@ public class OptimisticBridgeTests
             var (bridge, harness) = Run(Quiet with { Disputes = disputes });
             harness.Set(bridge.Disputes.FraudClaim, 1e9).Step();
             harness.Set(bridge.Disputes.FraudClaim, 0).Step();
-            return bridge.Loot.Stolen.Span[0];
+            return bridge.StolenFunds.Stolen.Span[0];
         }
 
         Assert.Equal(300e6, Stolen(0));
@@ -46,7 +46,7 @@ public class OptimisticBridgeTests
         });
         harness.Set(bridge.Disputes.FraudClaim, 1e9).Step();
         harness.Set(bridge.Disputes.FraudClaim, 0).Step();
-        Assert.Equal(5e6, bridge.Loot.Stolen.Span[0], tolerance: 1e-6);
+        Assert.Equal(5e6, bridge.StolenFunds.Stolen.Span[0], tolerance: 1e-6);
         Assert.Equal(1, bridge.Escrow.IsPaused.Span[0]);
     }
 
@@ -82,7 +82,7 @@ public class OptimisticBridgeTests
         // Of 10 opportunities, half are used and a tenth of those succeed. Each steals its share of 1M USD.
         Assert.Equal(10 * 0.5 * 0.1 * share * 1e6, expected, tolerance: share * 2e3);
         var deviation = share * 1e6 * Math.Sqrt(0.5);
-        AssertMean(expected, bridge.Loot.Stolen.Mean(), deviation, Paths, 0.03 * expected);
+        AssertMean(expected, bridge.StolenFunds.Stolen.Mean(), deviation, Paths, 0.03 * expected);
     }
 
     private static (OptimisticBridge Bridge, Harness Harness) Run(OptimisticBridge.Parameters p, int paths = 8)

@@ -16,8 +16,8 @@ public partial class ProofOfStakeChainTests
     {
         var chain = new ProofOfStakeChain(Exact with { BidRule = rule, AdaptiveBidders = new(1) });
         new Harness(chain, seconds: 60).Start().Set(chain.GasMarket.DemandMultiple, demand).Step(60);
-        Assert.Equal(expected, chain.Host.StaticInclusion.Span[0]);
-        Assert.Equal(1, chain.Host.Inclusion.Span[0]);
+        Assert.Equal(expected, chain.ChainPorts.StaticInclusion.Span[0]);
+        Assert.Equal(1, chain.ChainPorts.Inclusion.Span[0]);
     }
 
     [Fact]
@@ -28,11 +28,11 @@ public partial class ProofOfStakeChainTests
 
         // After 12 hours, 12 of 24 samples are high. The median is sqrt(20.1 * 180.1), and twice that is too low.
         harness.Step(6 * 12);
-        Assert.Equal(0, chain.Host.Inclusion.Span[0]);
+        Assert.Equal(0, chain.ChainPorts.Inclusion.Span[0]);
         Assert.Equal(0.5 * Math.Log(20.1 * 180.1), chain.LogDay.MedianOfDay.Span[0], 1e-4);
         harness.Step(7);
         Assert.Equal(Math.Log(180.1), chain.LogDay.MedianOfDay.Span[0], 1e-4);
-        Assert.Equal((1.0, 1.0), (chain.Host.Inclusion.Span[0], chain.Host.StaticInclusion.Span[0]));
+        Assert.Equal((1.0, 1.0), (chain.ChainPorts.Inclusion.Span[0], chain.ChainPorts.StaticInclusion.Span[0]));
     }
 
     [Fact]
@@ -40,9 +40,9 @@ public partial class ProofOfStakeChainTests
     {
         var chain = new ProofOfStakeChain(Exact with { AttackerShare = new(0.3) });
         var harness = new Harness(chain).Start().Step();
-        Assert.Equal(0.7, chain.Host.StaticInclusion.Span[0], 1e-15);
-        harness.Set(chain.Host.Halted, 1).Step();
-        Assert.Equal(0, chain.Host.StaticInclusion.Span[0]);
+        Assert.Equal(0.7, chain.ChainPorts.StaticInclusion.Span[0], 1e-15);
+        harness.Set(chain.ChainPorts.Halted, 1).Step();
+        Assert.Equal(0, chain.ChainPorts.StaticInclusion.Span[0]);
     }
 
     /// <summary>
@@ -59,15 +59,15 @@ public partial class ProofOfStakeChainTests
         var harness = new Harness(chain).Start().Step();
         var above = Math.Exp(1.2815515655446004);
         Assert.Equal((0.0, 0.0), (chain.GasMarket.BaseFee.Span[0], chain.FeesBurned.Span[0]));
-        Assert.Equal(20 * above, chain.Host.GasPrice.Span[0], 1e-9);
+        Assert.Equal(20 * above, chain.ChainPorts.GasPrice.Span[0], 1e-9);
         Assert.Equal(1, chain.GasMarket.Utilisation.Span[0], 1e-12);
 
         harness.Set(chain.GasMarket.DemandMultiple, Math.Sqrt(6)).Step();
-        Assert.Equal(120 * above, chain.Host.GasPrice.Span[0], 1e-8);
+        Assert.Equal(120 * above, chain.ChainPorts.GasPrice.Span[0], 1e-8);
         var byRule = Cdf(Math.Log(2 * above / 6));
-        Assert.Equal(byRule, chain.Host.StaticInclusion.Span[0], 1e-3);
-        Assert.Equal(0.6 * 0.9 + 0.4 * chain.Host.StaticInclusion.Span[0], chain.Host.Inclusion.Span[0], 1e-12);
-        Assert.Equal(12 / chain.Host.Inclusion.Span[0], chain.Host.Delay.Span[0], 1e-9);
+        Assert.Equal(byRule, chain.ChainPorts.StaticInclusion.Span[0], 1e-3);
+        Assert.Equal(0.6 * 0.9 + 0.4 * chain.ChainPorts.StaticInclusion.Span[0], chain.ChainPorts.Inclusion.Span[0], 1e-12);
+        Assert.Equal(12 / chain.ChainPorts.Inclusion.Span[0], chain.ChainPorts.Delay.Span[0], 1e-9);
 
         static double Cdf(double x) => Gaussian.Cdf(x);
     }
@@ -76,13 +76,13 @@ public partial class ProofOfStakeChainTests
     public void A_halt_without_base_fee_leaves_a_queue_that_the_first_blocks_clear()
     {
         var chain = new ProofOfStakeChain(Exact with { Auction = BlockAuction.FirstPrice });
-        var harness = new Harness(chain).Start().Step(2).Set(chain.Host.Halted, 1).Step(20);
+        var harness = new Harness(chain).Start().Step(2).Set(chain.ChainPorts.Halted, 1).Step(20);
         Assert.InRange(chain.Backlog.Span[0], 18, 20);
-        Assert.Equal(0, chain.Host.Inclusion.Span[0]);
-        harness.Set(chain.Host.Halted, 0).Step();
-        Assert.True(chain.Host.GasPrice.Span[0] > 20 * 18 * 18);
+        Assert.Equal(0, chain.ChainPorts.Inclusion.Span[0]);
+        harness.Set(chain.ChainPorts.Halted, 0).Step();
+        Assert.True(chain.ChainPorts.GasPrice.Span[0] > 20 * 18 * 18);
         harness.Step();
-        Assert.Equal(20, chain.Host.GasPrice.Span[0], 1e-9);
+        Assert.Equal(20, chain.ChainPorts.GasPrice.Span[0], 1e-9);
     }
 
     [Fact]
@@ -104,7 +104,7 @@ public partial class ProofOfStakeChainTests
         Assert.Equal(0.64, some.BlobFee.Span[0], 1e-9);
         harness.Set(some.GasMarket.DemandMultiple, 3).Step(200);
         Assert.Equal(2.4 * 2.4, some.BlobFee.Span[0], 1e-6);
-        harness.Set(some.Host.Halted, 1).Step(10);
+        harness.Set(some.ChainPorts.Halted, 1).Step(10);
         Assert.Equal(2.4 * 2.4, some.BlobFee.Span[0], 1e-6);
     }
 }

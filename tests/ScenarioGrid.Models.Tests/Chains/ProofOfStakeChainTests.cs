@@ -42,8 +42,8 @@ public partial class ProofOfStakeChainTests
         var expected = 20 * Math.Pow(demand / participation, 2);
         Assert.Equal(expected, chain.GasMarket.BaseFee.Span[0], 1e-9 * expected);
         Assert.Equal(1, chain.GasMarket.Utilisation.Span[0], 1e-9);
-        Assert.Equal(1, chain.Host.Inclusion.Span[0]);
-        Assert.Equal(12 / participation, chain.Host.Delay.Span[0], 1e-9);
+        Assert.Equal(1, chain.ChainPorts.Inclusion.Span[0]);
+        Assert.Equal(12 / participation, chain.ChainPorts.Delay.Span[0], 1e-9);
     }
 
     [Theory]
@@ -121,7 +121,7 @@ public partial class ProofOfStakeChainTests
         for (var tick = 0; tick < 28; tick++)
         {
             fineRun.Step();
-            blocks.Add(fine.Host.Blocks.Span[0]);
+            blocks.Add(fine.ChainPorts.Blocks.Span[0]);
             burned += fine.FeesBurned.Span[0];
         }
 
@@ -138,8 +138,8 @@ public partial class ProofOfStakeChainTests
 
         // Demand is ten gas targets and two are included, so the lowest included bid beats four fifths of all bids.
         Assert.Equal(2, chain.GasMarket.Utilisation.Span[0]);
-        Assert.Equal(0.2, chain.Host.Inclusion.Span[0], 1e-12);
-        Assert.Equal(60, chain.Host.Delay.Span[0], 1e-9);
+        Assert.Equal(0.2, chain.ChainPorts.Inclusion.Span[0], 1e-12);
+        Assert.Equal(60, chain.ChainPorts.Delay.Span[0], 1e-9);
         Assert.Equal(2 * 1.125 * Math.Exp(0.8416212335729143), chain.GasMarket.Tip.Span[0], 1e-9);
         Assert.Equal(8 / Math.Sqrt(1.125) * Math.Exp(-12.0 / 1800), chain.Backlog.Span[0], 1e-12);
 
@@ -147,7 +147,7 @@ public partial class ProofOfStakeChainTests
         Assert.Equal(0, chain.Backlog.Span[0]);
         Assert.Equal(0.1, chain.GasMarket.Tip.Span[0]);
         Assert.Equal(2000, chain.GasMarket.BaseFee.Span[0], 1e-3);
-        Assert.Equal(12, chain.Host.Delay.Span[0], 1e-9);
+        Assert.Equal(12, chain.ChainPorts.Delay.Span[0], 1e-9);
     }
 
     [Fact]
@@ -158,15 +158,15 @@ public partial class ProofOfStakeChainTests
         var harness = new Harness(chain).Start().Set(chain.GasMarket.DemandMultiple, Math.Sqrt(6)).Step(100);
 
         // The gas price has risen sixfold, as on 12 March 2020, while the bids are twice the old average.
-        Assert.InRange(chain.Host.GasPrice.Span[0], 115, 125);
-        Assert.Equal(0, chain.Host.Inclusion.Span[0]);
-        Assert.Equal(86_400, chain.Host.Delay.Span[0]);
+        Assert.InRange(chain.ChainPorts.GasPrice.Span[0], 115, 125);
+        Assert.Equal(0, chain.ChainPorts.Inclusion.Span[0]);
+        Assert.Equal(86_400, chain.ChainPorts.Delay.Span[0]);
 
         // The geometric average needs 1.37 half-lives to cover ln 3 of the ln 6 rise.
         harness.Step(200);
-        Assert.Equal(0, chain.Host.Inclusion.Span[0]);
+        Assert.Equal(0, chain.ChainPorts.Inclusion.Span[0]);
         harness.Step(200);
-        Assert.Equal(1, chain.Host.Inclusion.Span[0]);
+        Assert.Equal(1, chain.ChainPorts.Inclusion.Span[0]);
     }
 
     [Fact]
@@ -208,9 +208,9 @@ public partial class ProofOfStakeChainTests
         };
         var chain = new ProofOfStakeChain(p);
         var harness = new Harness(chain, paths: 8_000, seconds: 600).Start().Step(32);
-        double[] before = [.. chain.GasMarket.DemandSwings.LogDemand.Span];
+        double[] before = [.. chain.GasMarket.DemandFluctuations.LogDemand.Span];
         harness.Step(4);
-        double[] after = [.. chain.GasMarket.DemandSwings.LogDemand.Span];
+        double[] after = [.. chain.GasMarket.DemandFluctuations.LogDemand.Span];
 
         AssertMean(0, after);
         AssertMean(0.25, [.. after.Select(x => x * x)]);
@@ -236,7 +236,7 @@ public partial class ProofOfStakeChainTests
 
         // Five blocks of 30 M gas at 20 gwei and 3000 dollars.
         Assert.Equal(5 * 30e6 * 20e-9 * 3000, chain.FeesBurned.Span[0], 1e-6);
-        Assert.Equal(3000, chain.Host.NativePrice.Span[0]);
+        Assert.Equal(3000, chain.ChainPorts.NativePrice.Span[0]);
     }
 
     [Fact]

@@ -23,13 +23,13 @@ public class ProofOfWorkChainTests
     public void Finality_is_the_time_until_a_reorg_is_unlikely_BC_4(double share, double risk, int blocks)
     {
         var (chain, _) = Run(Calm with { RentableHash = new(share / (1 - share)), FinalityOdds = new(risk) });
-        Assert.Equal(share, Value(chain.Reversals.RivalShare), 1e-12);
-        Assert.Equal(blocks * 600, Value(chain.Host.FinalityDelay), 1e-6);
+        Assert.Equal(share, Value(chain.Reorgs.RivalShare), 1e-12);
+        Assert.Equal(blocks * 600, Value(chain.ChainPorts.FinalityDelay), 1e-6);
     }
 
     [Fact]
     public void Nothing_is_final_against_a_majority() => Assert.Equal(
-        6e8, Value(Run(Calm with { RentableHash = new(1.1) }).Chain.Host.FinalityDelay));
+        6e8, Value(Run(Calm with { RentableHash = new(1.1) }).Chain.ChainPorts.FinalityDelay));
 
     /// <summary>
     /// BC-6: if the network delay equals the block time, an attacker with a share of 0.38 is as strong as the honest
@@ -43,46 +43,46 @@ public class ProofOfWorkChainTests
         {
             RentableHash = new(Tolerated / (1 - Tolerated)), NetworkDelay = new(600),
         });
-        Assert.Equal(0.5, Value(chain.Reversals.RivalShare), 1e-11);
+        Assert.Equal(0.5, Value(chain.Reorgs.RivalShare), 1e-11);
     }
 
     [Fact]
     public void A_price_crash_reduces_hash_power_slows_the_chain_and_strengthens_the_attacker()
     {
         var (chain, harness) = Run(Calm with { RentableHash = new(0.2), HashElasticity = new(1) });
-        var (reward, share) = (Value(chain.Reversals.BlockReward), Value(chain.Reversals.RivalShare));
+        var (reward, share) = (Value(chain.Reorgs.BlockReward), Value(chain.Reorgs.RivalShare));
         harness.Set(chain.MarketPrice, 30_000).Step(24 * 10);
         Assert.InRange(Value(chain.HashPower), 0.5, 0.8);
-        Assert.Equal(600 * Value(chain.Difficulty) / Value(chain.HashPower), Value(chain.Host.BlockInterval), 1e-6);
-        Assert.True(Value(chain.Host.BlockInterval) > 700);
-        Assert.True(Value(chain.Reversals.RivalShare) > 1.2 * share);
-        Assert.True(Value(chain.Reversals.BlockReward) < 0.6 * reward);
+        Assert.Equal(600 * Value(chain.Difficulty) / Value(chain.HashPower), Value(chain.ChainPorts.BlockInterval), 1e-6);
+        Assert.True(Value(chain.ChainPorts.BlockInterval) > 700);
+        Assert.True(Value(chain.Reorgs.RivalShare) > 1.2 * share);
+        Assert.True(Value(chain.Reorgs.BlockReward) < 0.6 * reward);
 
         // The difficulty adjusts every 2016 blocks, so the block time eventually returns to ten minutes.
         harness.Step(24 * 365);
         Assert.Equal(0.5, Value(chain.HashPower), 0.01);
-        Assert.Equal(600, Value(chain.Host.BlockInterval), 5);
+        Assert.Equal(600, Value(chain.ChainPorts.BlockInterval), 5);
     }
 
     [Fact]
     public void A_reorg_shock_applies_only_once()
     {
         var (chain, harness) = Run(Calm);
-        harness.Set(chain.Host.Reorg, 24).Step();
-        Assert.Equal(24, Value(chain.Host.ReorgDepth));
+        harness.Set(chain.ChainPorts.Reorg, 24).Step();
+        Assert.Equal(24, Value(chain.ChainPorts.ReorgDepth));
         harness.Step();
-        Assert.Equal(0, Value(chain.Host.ReorgDepth));
-        harness.Set(chain.Host.Reorg, 31).Step();
-        Assert.Equal(7, Value(chain.Host.ReorgDepth));
+        Assert.Equal(0, Value(chain.ChainPorts.ReorgDepth));
+        harness.Set(chain.ChainPorts.Reorg, 31).Step();
+        Assert.Equal(7, Value(chain.ChainPorts.ReorgDepth));
     }
 
     [Fact]
     public void A_demand_surge_raises_the_fee_according_to_the_elasticity()
     {
         var (chain, harness) = Run(Calm);
-        var usual = Value(chain.Host.GasPrice);
+        var usual = Value(chain.ChainPorts.GasPrice);
         harness.Set(chain.DemandMultiple, 3).Step();
-        Assert.Equal(9 * usual, Value(chain.Host.GasPrice), 0.01 * usual);
+        Assert.Equal(9 * usual, Value(chain.ChainPorts.GasPrice), 0.01 * usual);
     }
 
     private static double Value(Lane lane) => lane.Span[0];

@@ -94,8 +94,8 @@ public partial class ShardedChainTests
         // Without congestion each inclusion takes one slot. 1 % of the messages fail and are retried.
         Assert.Equal(share, chain.CrossShardShare.Span[0], 1e-15);
         Assert.Equal(12 * 4, chain.CrossShardDelay.Span[0], 1e-12);
-        Assert.Equal(12 * (1 + share * 4) / (1 - 0.01 * share), chain.Host.Delay.Span[0], 1e-9);
-        Assert.Equal(12 / chain.Host.Delay.Span[0], chain.Host.Inclusion.Span[0], 1e-12);
+        Assert.Equal(12 * (1 + share * 4) / (1 - 0.01 * share), chain.ChainPorts.Delay.Span[0], 1e-9);
+        Assert.Equal(12 / chain.ChainPorts.Delay.Span[0], chain.ChainPorts.Inclusion.Span[0], 1e-12);
 
         // 100 transactions fill the target of a block of 30 M gas.
         var transactions = chain.Throughput.Span[0] * 2 * shards * 100;
@@ -123,7 +123,7 @@ public partial class ShardedChainTests
         Assert.Equal(soon.CrossShardDelay.Span.ToArray(), late.CrossShardDelay.Span.ToArray());
         Assert.True(soon.CrossShardDelay.Span[0] > 3 * 12);
         Assert.True(soon.BrokenMessages.Span[0] > 10 * late.BrokenMessages.Span[0]);
-        Assert.True(soon.Host.Delay.Span[0] > late.Host.Delay.Span[0]);
+        Assert.True(soon.ChainPorts.Delay.Span[0] > late.ChainPorts.Delay.Span[0]);
 
         static ShardedChain Run(int timeout)
         {
@@ -138,11 +138,11 @@ public partial class ShardedChainTests
     {
         var chain = new ShardedChain(Exact with { BidMultiple = new(1.5) });
         var harness = new Harness(chain, seconds: 600).Start().Step();
-        Assert.Equal(chain.Host.Inclusion.Span[0], chain.Host.StaticInclusion.Span[0]);
+        Assert.Equal(chain.ChainPorts.Inclusion.Span[0], chain.ChainPorts.StaticInclusion.Span[0]);
         harness.Set(chain.HotAppMultiple, 4).Step(6 * 12 - 2);
-        Assert.Equal(0, chain.Host.StaticInclusion.Span[0]);
+        Assert.Equal(0, chain.ChainPorts.StaticInclusion.Span[0]);
         harness.Step(18);
-        Assert.True(chain.Host.Inclusion.Span[0] > 0.4);
-        Assert.Equal(chain.Host.Inclusion.Span[0], chain.Host.StaticInclusion.Span[0]);
+        Assert.True(chain.ChainPorts.Inclusion.Span[0] > 0.4);
+        Assert.Equal(chain.ChainPorts.Inclusion.Span[0], chain.ChainPorts.StaticInclusion.Span[0]);
     }
 }

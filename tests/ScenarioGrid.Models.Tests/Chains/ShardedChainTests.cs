@@ -54,8 +54,8 @@ public partial class ShardedChainTests
                 * whole.GasMarket.BaseFee.Span[0]);
             Assert.Equal(whole.GasMarket.Tip.Span[0], sharded.GasMarket.Tip.Span[0], 1e-9
                 * whole.GasMarket.Tip.Span[0]);
-            Assert.Equal(whole.Host.Inclusion.Span[0], sharded.Host.Inclusion.Span[0], 1e-12);
-            Assert.Equal(whole.Host.Delay.Span[0], sharded.Host.Delay.Span[0], 1e-9 * whole.Host.Delay.Span[0]);
+            Assert.Equal(whole.ChainPorts.Inclusion.Span[0], sharded.ChainPorts.Inclusion.Span[0], 1e-12);
+            Assert.Equal(whole.ChainPorts.Delay.Span[0], sharded.ChainPorts.Delay.Span[0], 1e-9 * whole.ChainPorts.Delay.Span[0]);
             Assert.Equal(whole.GasMarket.Utilisation.Span[0], sharded.GasMarket.Utilisation.Span[0], 1e-12);
             Assert.Equal(1, sharded.ShardBalancer.Imbalance.Span[0]);
         }, iter: 50);
@@ -94,10 +94,10 @@ public partial class ShardedChainTests
             Balancer = Exact.Balancer with { Assignment = Assignment.Dynamic },
         });
         var harness = new Harness(chain, paths: 16).Start();
-        double[] fees = [.. chain.ShardFee.AllRows], delays = [.. chain.Host.Delay.Span];
+        double[] fees = [.. chain.ShardFee.AllRows], delays = [.. chain.ChainPorts.Delay.Span];
         harness.Step(20);
         Assert.All(fees.Zip(chain.ShardFee.AllRows.ToArray()), f => Assert.Equal(f.First, f.Second, 1e-9 * f.First));
-        Assert.Equal(delays, chain.Host.Delay.Span.ToArray());
+        Assert.Equal(delays, chain.ChainPorts.Delay.Span.ToArray());
     }
 
     [Fact]
@@ -172,15 +172,15 @@ public partial class ShardedChainTests
     public void A_halt_stops_all_shards_and_makes_transactions_wait()
     {
         var chain = new ShardedChain(Exact);
-        var harness = new Harness(chain, seconds: 60).Start().Step(2).Set(chain.Host.Halted, 1).Step(10);
-        Assert.Equal((0.0, 0.0, 0.0), (chain.Host.IsUp.Span[0], chain.Host.Blocks.Span[0],
-            chain.Host.Inclusion.Span[0]));
-        Assert.Equal((612.0, 960 + 600.0), (chain.Host.Delay.Span[0], chain.Host.FinalityDelay.Span[0]));
+        var harness = new Harness(chain, seconds: 60).Start().Step(2).Set(chain.ChainPorts.Halted, 1).Step(10);
+        Assert.Equal((0.0, 0.0, 0.0), (chain.ChainPorts.IsUp.Span[0], chain.ChainPorts.Blocks.Span[0],
+            chain.ChainPorts.Inclusion.Span[0]));
+        Assert.Equal((612.0, 960 + 600.0), (chain.ChainPorts.Delay.Span[0], chain.ChainPorts.FinalityDelay.Span[0]));
         Assert.Equal(0, chain.Throughput.Span[0]);
 
-        harness.Set(chain.Host.Halted, 0).Step();
+        harness.Set(chain.ChainPorts.Halted, 0).Step();
         Assert.Equal((1.0, 5.0, 960.0),
-            (chain.Host.IsUp.Span[0], chain.Host.Blocks.Span[0], chain.Host.FinalityDelay.Span[0]));
+            (chain.ChainPorts.IsUp.Span[0], chain.ChainPorts.Blocks.Span[0], chain.ChainPorts.FinalityDelay.Span[0]));
         Assert.Equal(1, chain.Throughput.Span[0], 1e-12);
     }
 
@@ -194,7 +194,7 @@ public partial class ShardedChainTests
         for (var tick = 0; tick < 28; tick++)
         {
             fineRun.Step();
-            blocks.Add(fine.Host.Blocks.Span[0]);
+            blocks.Add(fine.ChainPorts.Blocks.Span[0]);
         }
 
         Assert.Equal(Enumerable.Range(0, 28).Select(t => t % 4 == 3 ? 1.0 : 0.0), blocks);
@@ -216,7 +216,7 @@ public partial class ShardedChainTests
         new Harness(chain, seconds: 60).Set(chain.GasMarket.MarketVolatility, 2).Start().Set(chain.HotAppMultiple,
             20).Step(5);
         Assert.Equal(PinnedFees, chain.GasMarket.BaseFee.Span[..4].ToArray());
-        Assert.Equal(PinnedDelays, chain.Host.Delay.Span[..4].ToArray());
+        Assert.Equal(PinnedDelays, chain.ChainPorts.Delay.Span[..4].ToArray());
     }
 
     private static readonly double[] PinnedFees =

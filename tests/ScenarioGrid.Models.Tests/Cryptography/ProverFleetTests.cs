@@ -22,8 +22,8 @@ public class ProverFleetTests
     [Fact]
     public void The_forgery_cost_follows_the_bits_of_security()
     {
-        var lost = ProofScheme.Of(ProofSystem.Groth).Bits - 91.7745207222;
-        Assert.Equal(1e9, ProofScheme.Of(ProofSystem.Groth).ForgeryUsd(lost)[0], 1.0);
+        var lost = ProofScheme.From(ProofSystem.Groth).Bits - 91.7745207222;
+        Assert.Equal(1e9, ProofScheme.From(ProofSystem.Groth).ForgeryUsd(lost)[0], 1.0);
         var fleet = new ProverFleet(Ideal);
         new Harness(fleet, 8, Minute).Start().Set(fleet.BitsLost, lost).Step();
         Assert.Equal(1e9, fleet.ForgeryCost.Span[0], 1.0);
@@ -113,7 +113,7 @@ public class ProverFleetTests
         {
             var p = Ideal with { BatchInterval = new(size / Rate), ProverCost = new(0) };
             var (fleet, harness) = Run(p, 0, size / Rate);
-            var gas = ProofScheme.Of(ProofSystem.Groth).Gas;
+            var gas = ProofScheme.From(ProofSystem.Groth).Gas;
             harness.Set(fleet.Gas.NativePrice, 1).Set(fleet.Gas.GasPrice, 20 / (gas * 1e-9)).Step();
             return fleet.ProvingCost.Span[0] / size + Wait * size / Rate / 2;
         }

@@ -10,14 +10,14 @@ public class InsuranceFundRuinTests
 
     [Fact]
     public void The_ruin_probability_matches_the_reference_value() =>
-        Reference.AssertClose(0.157396335698, InsuranceFund.OddsOfRuin(10, 1, 0.2), Near);
+        Reference.AssertClose(0.157396335698, InsuranceFund.ComputeRuinProbability(10, 1, 0.2), Near);
 
     [Fact]
     public void A_ruin_probability_of_one_percent_requires_twenty_two_mean_claims_of_capital() =>
-        Reference.AssertClose(109.550665867, InsuranceFund.CapitalFor(0.01, 5, 0.25), Near);
+        Reference.AssertClose(109.550665867, InsuranceFund.ComputeRequiredCapital(0.01, 5, 0.25), Near);
 
     [Fact]
     public void Ruin_is_certain_without_a_premium_loading() =>
         Assert.Equal((1, double.PositiveInfinity),
-            (InsuranceFund.OddsOfRuin(1e9, 1, 0), InsuranceFund.CapitalFor(0.01, 1, -0.1)));
+            (InsuranceFund.ComputeRuinProbability(1e9, 1, 0), InsuranceFund.ComputeRequiredCapital(0.01, 1, -0.1)));
 }

@@ -20,7 +20,7 @@ public class InsuranceFundTests
         Assert.Equal((20, 30, 20, 0), (Paid(fund, 0), Paid(fund, 1), fund.Unpaid.Span[0], fund.IsRuined.Span[0]));
         Step(fund, harness, 25, 20);
         Assert.Equal((10, 0, 35), (Paid(fund, 0), Paid(fund, 1), fund.Unpaid.Span[0]));
-        Assert.Equal((0, 0), (fund.Promises[0].Span[0], fund.Promises[1].Span[0]));
+        Assert.Equal((0, 0), (fund.RemainingCover[0].Span[0], fund.RemainingCover[1].Span[0]));
         Assert.Equal((40, 30, 30), (fund.Funds.Span[0], fund.PaidTo[0].Span[0], fund.PaidTo[1].Span[0]));
     }
 
@@ -106,7 +106,7 @@ public class InsuranceFundTests
     {
         const int Paths = 4096, Claims = 800, Steps = 50;
         var fund = new InsuranceFund(Calm with { Capital = new(10), Loading = new(0.2), ClaimRate = new(1) });
-        var harness = new Harness(fund, Paths, Tick.YearSeconds / Steps, lists: 1).Start();
+        var harness = new Harness(fund, Paths, Tick.SecondsPerYear / Steps, lists: 1).Start();
         var random = new Random(1);
         var next = Enumerable.Range(0, Paths).Select(_ => DrawExponential(random)).ToArray();
         for (var tick = 0; tick < Claims * Steps; tick++)
@@ -143,6 +143,6 @@ public class InsuranceFundTests
     private static (InsuranceFund Fund, Harness Harness) Run(InsuranceFund.Parameters p)
     {
         var fund = new InsuranceFund(p);
-        return (fund, new Harness(fund, seconds: Tick.YearSeconds).Set(fund.Price, 1).Start());
+        return (fund, new Harness(fund, seconds: Tick.SecondsPerYear).Set(fund.Price, 1).Start());
     }
 }

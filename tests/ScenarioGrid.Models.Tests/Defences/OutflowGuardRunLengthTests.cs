@@ -18,7 +18,7 @@ public class OutflowGuardRunLengthTests
     [InlineData(0, 10, 1, 10.747255)]
     public void The_run_length_matches_published_tables(
         double slack, double threshold, double shift, double expected) =>
-        Reference.AssertClose(expected, OutflowGuard.RunLength(slack, threshold, shift), Near);
+        Reference.AssertClose(expected, OutflowGuard.AverageRunLength(slack, threshold, shift), Near);
 
     // CL-1, CL-4: two-sided, 1/L = 1/L+ + 1/L-.
     [Theory]
@@ -30,8 +30,8 @@ public class OutflowGuardRunLengthTests
     public void The_two_sided_alarm_rate_is_the_sum_of_the_one_sided_rates(
         double threshold, double shift, double expected)
     {
-        var rate = 1 / OutflowGuard.RunLength(0.5, threshold, shift)
-            + 1 / OutflowGuard.RunLength(0.5, threshold, -shift);
+        var rate = 1 / OutflowGuard.AverageRunLength(0.5, threshold, shift)
+            + 1 / OutflowGuard.AverageRunLength(0.5, threshold, -shift);
         Reference.AssertClose(expected, 1 / rate, Near);
     }
 }

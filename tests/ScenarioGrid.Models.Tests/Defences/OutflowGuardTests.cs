@@ -16,9 +16,9 @@ public class OutflowGuardTests
     public void A_theft_of_ten_standard_deviations_pauses_at_once_and_is_not_a_false_alarm()
     {
         var (guard, harness) = WarmUp(Prompt);
-        harness.Set(guard.Outgoing, 2000).Set(guard.StolenThere, 1000).Step();
+        harness.Set(guard.Outgoing, 2000).Set(guard.BridgeStolen, 1000).Step();
         Assert.Equal((1, 0), (guard.Responders.Pauses.Span[0], guard.FalsePauses.Span[0]));
-        harness.Set(guard.Outgoing, 1000).Set(guard.IsPausedThere, 1).Step(3);
+        harness.Set(guard.Outgoing, 1000).Set(guard.BridgeIsPaused, 1).Step(3);
         Assert.Equal(0, guard.Responders.IsPaused.Span[0]);
     }
 
@@ -34,8 +34,8 @@ public class OutflowGuardTests
     public void The_backlog_after_a_pause_raises_no_alarm_but_a_later_theft_does()
     {
         var (guard, harness) = WarmUp(Prompt);
-        harness.Set(guard.Outgoing, 0).Set(guard.IsPausedThere, 1).Step(4);
-        harness.Set(guard.Outgoing, 5000).Set(guard.IsPausedThere, 0).Step();
+        harness.Set(guard.Outgoing, 0).Set(guard.BridgeIsPaused, 1).Step(4);
+        harness.Set(guard.Outgoing, 5000).Set(guard.BridgeIsPaused, 0).Step();
         Assert.Equal(0, guard.Responders.Pauses.Span[0]);
         harness.Set(guard.Outgoing, 5000).Step();
         Assert.Equal(1, guard.Responders.Pauses.Span[0]);

@@ -54,8 +54,8 @@ public class CouncilTreasuryTests
             Spending = new(0),
         };
         var (treasury, _) = Run(p, 12);
-        Assert.All(treasury.Theft.Loot.Stolen.Span.ToArray(), stolen => Assert.InRange(stolen, 0, 1e5));
-        Assert.Contains(1e5, treasury.Theft.Loot.Stolen.Span.ToArray());
+        Assert.All(treasury.Theft.StolenFunds.Stolen.Span.ToArray(), stolen => Assert.InRange(stolen, 0, 1e5));
+        Assert.Contains(1e5, treasury.Theft.StolenFunds.Stolen.Span.ToArray());
     }
 
     [Fact]

@@ -26,9 +26,9 @@ public sealed class Harness
     {
         _component = component;
         (_seconds, _count, _firstPath) = (seconds, count, firstPath);
-        Paths = (paths + Vec.Widest - 1) / Vec.Widest * Vec.Widest;
-        _key = PhiloxKey.Of(seed, component.GetType().Name);
-        _sharedKey = PhiloxKey.Of(seed, "");
+        Paths = (paths + Vec.MaxWidth - 1) / Vec.MaxWidth * Vec.MaxWidth;
+        _key = PhiloxKey.Create(seed, component.GetType().Name);
+        _sharedKey = PhiloxKey.Create(seed, "");
         foreach (var (lane, isListItem) in GetLanes(component, lists))
         {
             lane.Attach(Paths);
@@ -62,7 +62,7 @@ public sealed class Harness
         var kind = BuiltInComponents.Catalog.Components.Values.Single(k => k.Type == other.GetType());
         foreach (var lane in _lanes.Where(l => l.Route?[..l.Route.LastIndexOf('.')] == slot))
         {
-            var port = (Lane)kind.Port(lane.Route![(slot.Length + 1)..])!.Read(other);
+            var port = (Lane)kind.FindPort(lane.Route![(slot.Length + 1)..])!.Read(other);
             var (to, from) = lane.Kind == LaneKind.Push ? (port, lane) : (lane, port);
             to.Attach(from);
         }

@@ -4,7 +4,7 @@ namespace ScenarioGrid.Models.Tests.Kernel;
 internal static class PartHarness
 {
     /// <summary>Creates a harness that allocates the lanes of the part.</summary>
-    public static Harness Hold(this Part part, double seconds = 12) => new(new Holder(part), seconds: seconds);
+    public static Harness CreateHarness(this Part part, double seconds = 12) => new(new Holder(part), seconds: seconds);
 
     private sealed class Holder(Part part) : Component
     {

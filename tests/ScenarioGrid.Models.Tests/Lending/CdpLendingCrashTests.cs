@@ -48,7 +48,7 @@ public class CdpLendingCrashTests
         {
             var changes = new { Policy = policy, Attentive = 0.8, ReactionDelay = 300 };
             var active = Run(new CdpLending.Parameters().With(changes));
-            Assert.True(active.Total.Sum() < passive.Total.Sum(), $"{policy}");
+            Assert.True(active.TotalLiquidated.Sum() < passive.TotalLiquidated.Sum(), $"{policy}");
             Assert.True(active.BonusPaid < passive.BonusPaid, $"{policy}");
             Assert.True(active.Defended > passive.Defended, $"{policy}");
         }

@@ -6,7 +6,7 @@ namespace ScenarioGrid.Models.Tests.Lending;
 
 public class CdpLendingKeeperTests
 {
-    private static readonly CdpLending.Parameters Fixed = Deep.With(new
+    private static readonly CdpLending.Parameters Fixed = Unconstrained.With(new
     {
         RateSlope = 0, RateSlopeHigh = 0, CloseFactor = 0.5, RatioHeadroom = 1.001,
     });
@@ -33,7 +33,7 @@ public class CdpLendingKeeperTests
     {
         // Liquidating 25,000 dollars earns at most 1250, but 350k gas at 20,000 gwei and 200 dollars costs 1400.
         var rig = RunOneFall(Fixed, 0.99, 1e13, 20_000);
-        Assert.Equal(0, rig.Total[0]);
+        Assert.Equal(0, rig.TotalLiquidated[0]);
         Assert.True(rig.Lending.LateLiquidations.Span[0] > 0);
     }
 
@@ -76,14 +76,14 @@ public class CdpLendingKeeperTests
         double size = p.Loans.Borrowers.PositionSize;
         foreach (var (collateral, debt) in positions.OrderBy(q => q.Collateral / q.Debt))
         {
-            var health = FixedSpreadForms.Health(collateral, price, p.LiquidationThreshold, debt);
+            var health = FixedSpreadFormulas.Health(collateral, price, p.LiquidationThreshold, debt);
             if (health >= 1)
             {
                 break;
             }
 
-            var closeFactor = FixedSpreadForms.CloseFactor(health, p.CloseFactor, 1, 0.95);
-            var largest = FixedSpreadForms.Largest(collateral, price, debt, closeFactor, 1.05, 0.1);
+            var closeFactor = FixedSpreadFormulas.CloseFactor(health, p.CloseFactor, 1, 0.95);
+            var largest = FixedSpreadFormulas.Largest(collateral, price, debt, closeFactor, 1.05, 0.1);
             var keeperShare = (largest.Seized - largest.Fee) / largest.Seized;
             var unitCost = 1 + 0.001 + 0.0005 + gasCost / (size * largest.Repaid / debt);
             var room = (Math.Sqrt(0.997 * x * y * 1.05 * keeperShare / (price * unitCost)) - x) / 0.997 - sold;

@@ -15,7 +15,7 @@ public class CdpLendingRuleTests
             rig.Set(halts ? rig.Lending.Liquidators.Keepers.ChainIsUp : rig.Lending.PriceCheck.OracleIsValid, 0);
             rig.Step(_ => 100);
             rig.Step(_ => 100);
-            Assert.Equal(0, rig.Total[0]);
+            Assert.Equal(0, rig.TotalLiquidated[0]);
             Assert.Equal(0, rig.Defended);
             Assert.True(!halts || rig.Lending.LoanPool.UsdIn.Span[0] <= 0);
             Assert.Equal(0, rig.Lending.BorrowLimit.Span[0]);
@@ -26,24 +26,24 @@ public class CdpLendingRuleTests
     [Fact]
     public void Only_deep_liquidations_are_allowed_in_the_grace_period_after_a_halt()
     {
-        var rig = new LendingRig(Deep with { SentinelGrace = new(3600) });
+        var rig = new LendingRig(Unconstrained with { SentinelGrace = new(3600) });
         rig.Set(rig.Lending.Liquidators.Keepers.ChainIsUp, 0);
         rig.Step(_ => 192);
         rig.Set(rig.Lending.Liquidators.Keepers.ChainIsUp, 1);
         for (var tick = 0; tick < 11; tick++)
         {
             rig.Step(_ => 192);
-            Assert.Equal(0, rig.Total[0]);
+            Assert.Equal(0, rig.TotalLiquidated[0]);
         }
 
         rig.Step(_ => 192);
-        Assert.True(rig.Total[0] > 0);
+        Assert.True(rig.TotalLiquidated[0] > 0);
     }
 
     [Fact]
     public void A_loan_to_an_attacker_stays_within_the_limit_and_is_lost_when_the_price_returns()
     {
-        var rig = new LendingRig(Deep.With(new { KeeperLatency = 0 }), poolQuote: 1e9, count: 4);
+        var rig = new LendingRig(Unconstrained.With(new { KeeperLatency = 0 }), poolQuote: 1e9, count: 4);
         rig.Set(rig.Lending.AttackCollateral, 100_000);
         rig.Set(rig.Lending.AttackDebt, 30e6);
         rig.Step(_ => 200);
@@ -60,7 +60,7 @@ public class CdpLendingRuleTests
     [Fact]
     public void A_higher_threshold_improves_capital_efficiency()
     {
-        LendingRig low = new(Deep with { LiquidationThreshold = new(0.75) }), high = new(Deep);
+        LendingRig low = new(Unconstrained with { LiquidationThreshold = new(0.75) }), high = new(Unconstrained);
         low.Step(_ => 200);
         high.Step(_ => 200);
         Assert.Equal(0.725, low.Lending.CapitalEfficiency.Span[0], 1e-12);
@@ -76,10 +76,10 @@ public class CdpLendingRuleTests
         {
             LiquidationThreshold = 0.95, LiquidationBonus = 0.1, ActHealth = 1.3,
         });
-        var problems = ((IChecked)bad).Check().ToArray();
+        var problems = ((IConstrainedParameters)bad).Check().ToArray();
         Assert.Equal(["liquidationBonus", "targetHealth"], problems.Select(x => x.Parameter));
         Assert.Contains("1.045", problems[0].Message, StringComparison.Ordinal);
-        Assert.Empty(((IChecked)new CdpLending.Parameters()).Check());
+        Assert.Empty(((IConstrainedParameters)new CdpLending.Parameters()).Check());
     }
 
     [Theory]
@@ -88,14 +88,14 @@ public class CdpLendingRuleTests
     [InlineData(ToxicRule.DynamicBonus)]
     public void A_toxic_liquidation_rule_avoids_bad_debt_on_solvent_positions(ToxicRule rule)
     {
-        var rig = new LendingRig(Deep.With(new { ToxicStop = rule, Cohorts = 2 }), poolQuote: 1e12);
+        var rig = new LendingRig(Unconstrained.With(new { ToxicStop = rule, Cohorts = 2 }), poolQuote: 1e12);
 
         // The lowest ratio falls to 1.03, which is above 1 but below 1.05.
         var price = 200 * 1.03 / (1.02 / 0.83);
         rig.Step(_ => price);
         rig.Step(_ => price);
         Assert.Equal(rule == ToxicRule.Ignore, rig.Lending.LoanPool.BadDebtRealised.Span[0] > 0);
-        Assert.Equal(rule == ToxicRule.Stop, rig.Total[0] == 0);
+        Assert.Equal(rule == ToxicRule.Stop, rig.TotalLiquidated[0] == 0);
     }
 
     [Theory]
@@ -103,10 +103,10 @@ public class CdpLendingRuleTests
     [InlineData(2)]
     public void Keepers_are_paid_when_the_venue_reports_the_fill(int latency)
     {
-        var rig = new LendingRig(Deep, latency: latency);
+        var rig = new LendingRig(Unconstrained, latency: latency);
         rig.Step(_ => 190);
         rig.Step(_ => 190);
-        Assert.True(rig.Total[0] > 0);
+        Assert.True(rig.TotalLiquidated[0] > 0);
         for (var tick = 1; tick <= latency; tick++)
         {
             Assert.Equal(0, rig.Lending.Liquidators.KeeperProfit.Span[0]);

@@ -16,7 +16,7 @@ public class CdpLendingTests
             for (var tick = 0; tick < 40; tick++)
             {
                 var (usd, tokens) = (Usd(lending), Tokens(rig));
-                Disturb(rig, c, tick);
+                StepWithDisturbances(rig, c, tick);
                 Assert.Equal(Usd(lending) - usd, lending.LoanPool.UsdIn.Span[1] - lending.LoanPool.UsdOut.Span[1], 1e-9
                     * usd);
                 Assert.Equal(Tokens(rig) - tokens, lending.BaseIn.Span[1] - lending.BaseOut.Span[1], 1e-9 * tokens);
@@ -31,7 +31,7 @@ public class CdpLendingTests
             var lending = rig.Lending;
             for (var tick = 0; tick < 40; tick++)
             {
-                Disturb(rig, c, tick);
+                StepWithDisturbances(rig, c, tick);
                 double debt = 0, collateral = 0, last = 0;
                 for (var row = 0; row < lending.Borrowers.CohortDebt.Rows; row++)
                 {
@@ -43,7 +43,7 @@ public class CdpLendingTests
                         owed == 0 ? double.MaxValue : tokens / owed);
                 }
 
-                Assert.Equal(debt * lending.Borrowers.Index.Span[1], lending.Borrowers.BorrowersDebt.Span[1],
+                Assert.Equal(debt * lending.Borrowers.DebtIndex.Span[1], lending.Borrowers.BorrowersDebt.Span[1],
                     1e-9 * c.Parameters.Loans.Borrowers.Debt.Value);
                 Assert.Equal(collateral, lending.Borrowers.Collateral.Span[1], 1e-9 * (1 + collateral));
 
@@ -63,9 +63,9 @@ public class CdpLendingTests
             for (var tick = 0; tick < 30; tick++)
             {
                 var before = Positions(lending);
-                Disturb(rig, c, tick);
+                StepWithDisturbances(rig, c, tick);
                 var threshold = c.Parameters.LiquidationThreshold.Value;
-                var scaled = lending.OraclePrice.Span[1] / lending.Borrowers.Index.Span[1] * threshold;
+                var scaled = lending.OraclePrice.Span[1] / lending.Borrowers.DebtIndex.Span[1] * threshold;
                 var after = Positions(lending).ToHashSet();
                 var healthy = before.Where(x => x.Collateral * scaled > x.Debt * (1 + 1e-12));
                 Assert.All(healthy, x => Assert.Contains(x, after));
@@ -83,7 +83,7 @@ public class CdpLendingTests
             }
 
             var rig = new LendingRig(
-                Deep.With(new
+                Unconstrained.With(new
                 {
                     LiquidationThreshold = threshold, LiquidationBonus = bonus, RatioHeadroom = 1.001,
                 }),
@@ -104,8 +104,8 @@ public class CdpLendingTests
             for (var tick = 0; tick < 30; tick++)
             {
                 visits.Set(visits.Lending.Borrowers.Trigger, 1e300);
-                Disturb(skips, c, tick);
-                Disturb(visits, c, tick);
+                StepWithDisturbances(skips, c, tick);
+                StepWithDisturbances(visits, c, tick);
                 Assert.Equal(Outputs(skips), Outputs(visits));
             }
         }, iter: 30);
@@ -122,7 +122,7 @@ public class CdpLendingTests
             part.Step(_ => price);
         }
 
-        Assert.Equal(whole.Total[8..], part.Total);
+        Assert.Equal(whole.TotalLiquidated[8..], part.TotalLiquidated);
         Assert.Equal(whole.Lending.Debt.Span[8..].ToArray(), part.Lending.Debt.Span.ToArray());
     }
 
@@ -145,7 +145,7 @@ public class CdpLendingTests
             twice.Step(_ => 2 * price);
         }
 
-        Assert.True(single.Lending.LoanPool.Waterfall.BadDebt.Span[0] > 0 && single.Total[0] > 0);
+        Assert.True(single.Lending.LoanPool.Waterfall.BadDebt.Span[0] > 0 && single.TotalLiquidated[0] > 0);
         Assert.Equal(2 * single.Lending.LoanPool.Waterfall.BadDebt.Span[0],
             twice.Lending.LoanPool.Waterfall.BadDebt.Span[0]);
         Assert.Equal(2 * single.Lending.LoanPool.Cash.Span[0], twice.Lending.LoanPool.Cash.Span[0]);
@@ -166,7 +166,7 @@ public class CdpLendingTests
     public void Every_parameter_affects_some_output()
     {
         var kind = BuiltInComponents.Catalog.Components["cdp-lending"];
-        Assert.Empty(kind.Parameters.Where(x => !Moves(kind, x)).Select(x => x.Name));
+        Assert.Empty(kind.Parameters.Where(x => !AffectsOutputs(kind, x)).Select(x => x.Name));
     }
 
     [Fact]

@@ -22,16 +22,16 @@ public class CompoundLendingTests
         var before = Positions(lending.Loans);
         rig.Step(_ => 190);
         rig.Step(_ => 190);
-        var index = lending.Loans.Borrowers.Index.Span[1];
+        var index = lending.Loans.Borrowers.DebtIndex.Span[1];
         var failing = before.Where(q => q.Collateral * 190 * 0.895 < q.Debt * index).ToArray();
         Assert.NotEmpty(failing);
         var credit = failing.Sum(q => Math.Max(q.Collateral * 190 * 0.95 - q.Debt * index, 0));
-        Assert.Equal(failing.Sum(q => q.Debt) * index, rig.Total[1], 10.0);
+        Assert.Equal(failing.Sum(q => q.Debt) * index, rig.TotalLiquidated[1], 10.0);
         Assert.Equal(credit, lending.Credited.Span[1], 10.0);
 
         // Reserves are above the target of zero, so the collateral is not sold.
         Assert.Equal(failing.Sum(q => q.Collateral), lending.Inventory.Span[1], 1e-6);
-        Assert.Equal(rig.Total[1] + credit, lending.InventoryCost.Span[1], 10.0);
+        Assert.Equal(rig.TotalLiquidated[1] + credit, lending.InventoryCost.Span[1], 10.0);
     }
 
     /// <summary>
@@ -104,7 +104,7 @@ public class CompoundLendingTests
             var rig = new LendingRig(lending, poolQuote: Math.Pow(10, pool));
             for (var tick = 0; tick < 60; tick++)
             {
-                Disturb(rig, new LendingCase(new(), depth, frequency, 40), tick);
+                StepWithDisturbances(rig, new LendingCase(new(), depth, frequency, 40), tick);
                 var assets = lending.Loans.LoanPool.Cash.Span[1] + lending.Loans.Debt.Span[1]
                     + lending.InventoryCost.Span[1]
                     + lending.Loans.LoanPool.Uncovered.Span[1];
@@ -141,7 +141,7 @@ public class CompoundLendingTests
     public void Every_parameter_affects_some_output()
     {
         var kind = BuiltInComponents.Catalog.Components["compound-lending"];
-        Assert.Empty(kind.Parameters.Where(x => !Moves(kind, x)).Select(x => x.Name));
+        Assert.Empty(kind.Parameters.Where(x => !AffectsOutputs(kind, x)).Select(x => x.Name));
     }
 
     // C6.

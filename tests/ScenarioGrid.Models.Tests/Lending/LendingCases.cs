@@ -13,7 +13,7 @@ internal sealed record LendingCase(CdpLending.Parameters Parameters, double Dept
 internal static class LendingCases
 {
     /// <summary>An Aave market with passive borrowers and unconstrained keepers.</summary>
-    public static CdpLending.Parameters Deep { get; } = new CdpLending.Parameters().With(new
+    public static CdpLending.Parameters Unconstrained { get; } = new CdpLending.Parameters().With(new
     {
         Policy = BorrowerPolicy.Passive, RateElasticity = 0, KeeperLatency = 0, KeeperCapital = 1e12,
         LiquidationsPerBlock = 10_000, CloseFactor = 1, InsuranceStart = 0,
@@ -22,7 +22,7 @@ internal static class LendingCases
     /// <summary>A Maker market with passive borrowers, instant keepers and Dutch auctions.</summary>
     public static MakerLending.Parameters Clip { get; } = new MakerLending.Parameters().With(new
     {
-        Policy = BorrowerPolicy.Passive, GasPolicy = KeeperGas.Dynamic, KeeperLatency = 0,
+        Policy = BorrowerPolicy.Passive, GasPolicy = KeeperGasPolicy.Dynamic, KeeperLatency = 0,
         InsuranceStart = 0, MintCapacity = 0, RateElasticity = 0, StabilityFee = 0, Hole = 1e12,
         Debt = 100e6,
     });
@@ -56,7 +56,7 @@ internal static class LendingCases
             depth, frequency, gas);
 
     /// <summary>Runs one tick of an oscillating price, with an attack, stale prices and halts at fixed ticks.</summary>
-    public static void Disturb(LendingRig rig, LendingCase c, int tick)
+    public static void StepWithDisturbances(LendingRig rig, LendingCase c, int tick)
     {
         rig.Set(rig.Lending.AttackCollateral, tick == 6 ? 20_000 : 0);
         rig.Set(rig.Lending.AttackDebt, tick == 6 ? 1e9 : 0);
@@ -90,7 +90,7 @@ internal static class LendingCases
     }
 
     /// <summary>Returns true if two values of a parameter give different outputs in some random market.</summary>
-    public static bool Moves(ComponentKind kind, ParameterInfo parameter)
+    public static bool AffectsOutputs(ComponentKind kind, ParameterInfo parameter)
     {
         var random = new Random(7);
         for (var attempt = 0; attempt < 2000; attempt++)
@@ -113,7 +113,7 @@ internal static class LendingCases
         {
             var power = x.High > 1000 * Math.Max(x.Low, 1) ? 8 : 1;
             var value = x.Low + (x.High - x.Low) * Math.Pow(random.NextDouble(), power);
-            return x.Whole ? Math.Round(value) : value;
+            return x.IsInteger ? Math.Round(value) : value;
         }
 
         string Run(double[] values, LendingCase wave)
@@ -122,7 +122,7 @@ internal static class LendingCases
             var trace = new System.Text.StringBuilder();
             for (var tick = 0; tick < 25; tick++)
             {
-                Disturb(rig, wave, tick);
+                StepWithDisturbances(rig, wave, tick);
                 trace.AppendJoin(' ', Outputs(rig));
             }
 

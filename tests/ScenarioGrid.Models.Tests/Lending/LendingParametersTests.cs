@@ -6,7 +6,7 @@ namespace ScenarioGrid.Models.Tests.Lending;
 
 public class LendingParametersTests
 {
-    public static TheoryData<string, IChecked> Published => new()
+    public static TheoryData<string, IConstrainedParameters> Published => new()
     {
         { "Aave WETH", new CdpLending.Parameters() },
         { "Aave DAI", Aave(0.75, 0.80, 0.05) },
@@ -24,7 +24,7 @@ public class LendingParametersTests
 
     [Theory]
     [MemberData(nameof(Published))]
-    public void Published_parameters_are_valid(string name, IChecked parameters) =>
+    public void Published_parameters_are_valid(string name, IConstrainedParameters parameters) =>
         Assert.True(!parameters.Check().Any(), name);
 
     [Fact]

@@ -30,7 +30,7 @@ internal sealed class LendingRig
         Component lender, double price = 200, double poolQuote = 20e6, int paths = 8, double seconds = 300,
         int count = 1_000_000, int lagTicks = 0, double gasPrice = 20, double latency = 1, int firstPath = 0)
     {
-        (Lender, Lending) = (lender, LoansOf(lender));
+        (Lender, Lending) = (lender, GetLoans(lender));
         _harness = new Harness(lender, paths, seconds, count, firstPath: firstPath);
         _lagTicks = lagTicks;
         (_oracle, _x, _y) = (new double[paths], new double[paths], new double[paths]);
@@ -46,7 +46,7 @@ internal sealed class LendingRig
         _harness.Set(keepers.Inclusion, 0.9).Set(keepers.Blocks, seconds / 12).Set(keepers.ChainIsUp, 1);
         PublishPool();
         Start();
-        Total = new double[paths];
+        TotalLiquidated = new double[paths];
     }
 
     public Component Lender { get; }
@@ -54,7 +54,7 @@ internal sealed class LendingRig
     public Loans Lending { get; }
 
     /// <summary>Debt liquidated so far, per path.</summary>
-    public double[] Total { get; }
+    public double[] TotalLiquidated { get; }
 
     public double KeeperProfit { get; private set; }
 
@@ -65,7 +65,7 @@ internal sealed class LendingRig
     /// <summary>Maximum number of tokens that the router sells per tick. The remainder is queued.</summary>
     public double Capacity { get; init; } = double.PositiveInfinity;
 
-    public static Loans LoansOf(Component lender) => lender switch
+    public static Loans GetLoans(Component lender) => lender switch
     {
         CdpLending aave => aave.Loans,
         CompoundLending compound => compound.Loans,
@@ -100,7 +100,7 @@ internal sealed class LendingRig
             // A venue returns the unfilled amount, whereas a router keeps it queued.
             _backlog[path] = Lending.Liquidators.Sales.Latency.Span[path] < 1.5 ? 0 : offered - sold;
             Trade(path, market(path), sold);
-            Total[path] += Lending.Liquidated.Span[path];
+            TotalLiquidated[path] += Lending.Liquidated.Span[path];
             KeeperProfit += Lending.Liquidators.KeeperProfit.Span[path];
             BonusPaid += Lending.BonusPaid.Span[path];
             Defended += Lending.Borrowers.Defended.Span[path];
@@ -119,7 +119,7 @@ internal sealed class LendingRig
     /// <summary>Executes the sale, then moves the pool to the market price by fee-free arbitrage.</summary>
     private void Trade(int path, double market, double sale)
     {
-        var paid = ConstantProduct.Out(sale, _x[path], _y[path], 0.997)[0];
+        var paid = ConstantProduct.AmountOut(sale, _x[path], _y[path], 0.997)[0];
         Lending.Liquidators.Sales.AveragePrice.Span[path] = sale > 0 ? paid / sale : 0.997 * _y[path] / _x[path];
         _x[path] += sale;
         _y[path] -= paid;

@@ -18,7 +18,7 @@ public class LiquityLendingTests
     public void The_pool_offsets_debt_and_receives_the_collateral_less_the_gas_share()
     {
         var (lending, rig) = Run(Plain, 1e12, 196, 196);
-        var burned = rig.Total[0];
+        var burned = rig.TotalLiquidated[0];
         Assert.True(burned > 0);
         Assert.Equal(60e6 - burned, lending.PoolCoins.Span[0], 1e-3);
         Assert.Equal(1 - burned / 60e6, lending.PoolProduct.Span[0], 1e-12);
@@ -39,7 +39,7 @@ public class LiquityLendingTests
         Assert.True(lending.Redistributed.Span[0] > 0);
         Assert.Equal(100e6 - 100e3, lending.Loans.Debt.Span[0], 1.0);
         Assert.Equal(lending.Loans.Debt.Span[0], Positions(lending.Loans).Sum(q => q.Debt)
-            * lending.Loans.Borrowers.Index.Span[0], 1e-3);
+            * lending.Loans.Borrowers.DebtIndex.Span[0], 1e-3);
     }
 
     /// <summary>
@@ -89,11 +89,11 @@ public class LiquityLendingTests
         var (lending, rig) = Run(recovery, 1e12, 200, 200);
         var (calm, calmRig) = Run(Plain with { PoolShare = new(1) }, 1e12, 200, 200);
         Assert.Equal((1.0, 0.0), (lending.RecoveryMode.Span[0], calm.RecoveryMode.Span[0]));
-        Assert.True(rig.Total[0] > 0);
-        Assert.Equal(0, calmRig.Total[0]);
+        Assert.True(rig.TotalLiquidated[0] > 0);
+        Assert.Equal(0, calmRig.TotalLiquidated[0]);
 
         // Depositors get at most 110 % of what they paid.
-        Assert.InRange(lending.PoolSum.Span[0] * 100e6 * 200 / rig.Total[0], 1, 1.3);
+        Assert.InRange(lending.PoolSum.Span[0] * 100e6 * 200 / rig.TotalLiquidated[0], 1, 1.3);
         Assert.Equal(0, lending.Loans.LoanPool.BadDebtRealised.Span[0]);
     }
 
@@ -184,13 +184,13 @@ public class LiquityLendingTests
         rig.Step(_ => 200);
 
         // Debt of 100M grows at a rate of 10 per year for 300 s.
-        var lent = 100e6 * 10 * 300 / Tick.YearSeconds;
+        var lent = 100e6 * 10 * 300 / Tick.SecondsPerYear;
         Assert.Equal(lent, lending.Loans.LoanPool.UsdOut.Span[0], 1e-6);
         Assert.Equal(lent * fee, lending.BorrowingFees.Span[0], 1e-6);
         Assert.Equal(100e6 + lent * (1 + fee), lending.Loans.Debt.Span[0], 1e-6);
         Assert.Equal(roomAtStart - lent, lending.Loans.LoanPool.Cash.Span[0], 1e-6);
         Assert.Equal(lending.Loans.Debt.Span[0], Positions(lending.Loans).Sum(q => q.Debt)
-            * lending.Loans.Borrowers.Index.Span[0], 1e-3);
+            * lending.Loans.Borrowers.DebtIndex.Span[0], 1e-3);
     }
 
     [Fact]
@@ -220,7 +220,7 @@ public class LiquityLendingTests
         Assert.Equal(lent * 0.005, lending.BorrowingFees.Span[0], 1e-3);
         Assert.Equal(100e6 + lent + lending.BorrowingFees.Span[0], lending.Loans.Debt.Span[0], 1e-3);
         Assert.Equal(lending.Loans.Debt.Span[0], Positions(lending.Loans).Sum(q => q.Debt)
-            * lending.Loans.Borrowers.Index.Span[0], 1e-3);
+            * lending.Loans.Borrowers.DebtIndex.Span[0], 1e-3);
     }
 
     [Fact]
@@ -261,7 +261,7 @@ public class LiquityLendingTests
     public void Every_parameter_affects_some_output()
     {
         var kind = BuiltInComponents.Catalog.Components["liquity-lending"];
-        Assert.Empty(kind.Parameters.Where(x => !Moves(kind, x)).Select(x => x.Name));
+        Assert.Empty(kind.Parameters.Where(x => !AffectsOutputs(kind, x)).Select(x => x.Name));
     }
 
     private static (LiquityLending Lending, LendingRig Rig) Run(

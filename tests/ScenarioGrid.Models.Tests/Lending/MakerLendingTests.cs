@@ -36,7 +36,7 @@ public class MakerLendingTests
     {
         // With 7.31 potential bidders, 1 % of lots get a zero bid at the normal gas price and 36 % at six times that
         // price.
-        double Share(double gas) => SoleBidder.Share(7.31 * Bids.Included(Math.Log(3 / gas), 1)[0]);
+        double Share(double gas) => SoleBidder.Share(7.31 * Bids.InclusionProbability(Math.Log(3 / gas), 1)[0]);
         Assert.InRange(Share(1), 0.008, 0.013);
         Assert.InRange(Share(6), 0.33, 0.39);
     }
@@ -59,7 +59,7 @@ public class MakerLendingTests
     public void Every_parameter_affects_some_output()
     {
         var kind = BuiltInComponents.Catalog.Components["maker-lending"];
-        Assert.Empty(kind.Parameters.Where(x => !Moves(kind, x)).Select(x => x.Name));
+        Assert.Empty(kind.Parameters.Where(x => !AffectsOutputs(kind, x)).Select(x => x.Name));
     }
 
     private static ((double Free, double DeficitShare, double BadDebt) Result, MakerLending Lending) BlackThursday(
@@ -72,12 +72,12 @@ public class MakerLendingTests
         rig.Set(rig.Lending.Liquidators.Keepers.Inclusion, 1);
         for (var tick = 0; tick < Ticks; tick++)
         {
-            var price = 200 * Math.Exp(path.At(tick * 300.0, 1));
+            var price = 200 * Math.Exp(path.ValueAt(tick * 300.0, 1));
             rig.Step(_ => price);
         }
 
         var (sold, free) = (lending.Auctions.LotsSold.Span.ToArray().Sum(),
-            lending.Auctions.LotsFree.Span.ToArray().Sum());
+            lending.Auctions.ZeroBidLots.Span.ToArray().Sum());
         var (bad, taken) = (lending.Loans.LoanPool.BadDebtRealised.Span.ToArray().Sum(),
             lending.Auctions.ZeroBidCollateral.Span.ToArray().Sum());
         return ((free / sold, bad / taken, bad / Paths), lending);

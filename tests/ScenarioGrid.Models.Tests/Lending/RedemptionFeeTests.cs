@@ -19,14 +19,14 @@ public class RedemptionFeeTests
     [Fact]
     public void A_redemption_raises_the_fee()
     {
-        var raised = LiquityLending.Raised(Decayed(0.02, 720 * 60), 0.01, 2);
+        var raised = LiquityLending.RaiseBaseRate(Decayed(0.02, 720 * 60), 0.01, 2);
         ReferenceCases.Check("C19", raised[0], LiquityLending.FeeAt(raised, 0.005, 1)[0]);
     }
 
     [Fact]
     public void The_decay_does_not_depend_on_the_tick_length() =>
         Gen.Select(Gen.Double[1.0, 1e5], Gen.Double[1.0, 1e5]).Sample((a, b) => Assert.Equal(
-            LiquityLending.DecayOf(a + b), LiquityLending.DecayOf(a) * LiquityLending.DecayOf(b), 1e-13));
+            LiquityLending.ComputeDecayFactor(a + b), LiquityLending.ComputeDecayFactor(a) * LiquityLending.ComputeDecayFactor(b), 1e-13));
 
     // BORROWING_FEE_FLOOR .5 %, MAX_BORROWING_FEE 5 %.
     [Theory]
@@ -39,9 +39,9 @@ public class RedemptionFeeTests
 
     [Fact]
     public void The_fee_never_exceeds_one_hundred_percent() =>
-        Assert.Equal(1, LiquityLending.FeeAt(LiquityLending.Raised(new(0.9), new(1.0), 1), 0.005, 1)[0]);
+        Assert.Equal(1, LiquityLending.FeeAt(LiquityLending.RaiseBaseRate(new(0.9), new(1.0), 1), 0.005, 1)[0]);
 
     /// <summary>Returns the base rate after a time. The protocol counts only complete minutes.</summary>
     private static double Decayed(double baseRate, double seconds) =>
-        baseRate * LiquityLending.DecayOf(60 * Math.Floor(seconds / 60));
+        baseRate * LiquityLending.ComputeDecayFactor(60 * Math.Floor(seconds / 60));
 }

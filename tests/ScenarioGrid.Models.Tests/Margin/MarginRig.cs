@@ -30,23 +30,23 @@ internal sealed class MarginRig
         int paths = 8, double seconds = 60, int count = 1_000_000)
     {
         _slippage = slippage;
-        House = new PerpetualMargin(parameters);
-        _harness = new Harness(House, paths, seconds, count);
+        ClearingHouse = new PerpetualMargin(parameters);
+        _harness = new Harness(ClearingHouse, paths, seconds, count);
         _waiting = new (double, double)[_harness.Paths];
-        _harness.Set(House.PriceCheck.OracleIsValid, 1);
-        _harness.Set(House.Sales.IsUp, 1).Set(House.Purchases.IsUp, 1).Set(House.Sales.Latency, 1);
-        _harness.Set(House.Keepers.ChainIsUp, 1).Set(House.Keepers.Inclusion, 1).Set(House.Keepers.Blocks, 60);
-        _harness.Set(House.Keepers.GasBill.NativePrice, 1);
+        _harness.Set(ClearingHouse.PriceCheck.OracleIsValid, 1);
+        _harness.Set(ClearingHouse.Sales.IsUp, 1).Set(ClearingHouse.Purchases.IsUp, 1).Set(ClearingHouse.Sales.Latency, 1);
+        _harness.Set(ClearingHouse.Keepers.ChainIsUp, 1).Set(ClearingHouse.Keepers.Inclusion, 1).Set(ClearingHouse.Keepers.Blocks, 60);
+        _harness.Set(ClearingHouse.Keepers.GasBill.NativePrice, 1);
         Depth = depth;
         SetPrices(_ => price);
         _harness.Start();
-        Books = new Books(House, "usd", _harness.Paths);
+        Books = new BalanceChecker(ClearingHouse, "usd", _harness.Paths);
     }
 
-    public PerpetualMargin House { get; }
+    public PerpetualMargin ClearingHouse { get; }
 
     /// <summary>Conservation check for dollars, which runs after each tick.</summary>
-    public Books Books { get; }
+    public BalanceChecker Books { get; }
 
     /// <summary>Value of each reserve of the venue.</summary>
     public double Depth { get; set; }
@@ -60,16 +60,16 @@ internal sealed class MarginRig
     public void Set(Lane lane, double value) => _harness.Set(lane, value);
 
     /// <summary>Returns the net signed size of all participants on one path.</summary>
-    public double SizeOfAll(int path) => House.Accounts.TakerSize.Span[path]
-        + Enumerable.Range(0, House.Accounts.CohortSize.Rows)
-        .Sum(row => House.Accounts.CohortSize.AllRows[row * _harness.Paths + path]);
+    public double NetSize(int path) => ClearingHouse.Accounts.TakerSize.Span[path]
+        + Enumerable.Range(0, ClearingHouse.Accounts.CohortSize.Rows)
+        .Sum(row => ClearingHouse.Accounts.CohortSize.AllRows[row * _harness.Paths + path]);
 
     /// <summary>Returns the equity of a cohort at the mark price on one path.</summary>
     public double Equity(int row, int path = 0)
     {
         var at = row * _harness.Paths + path;
-        return House.Accounts.CohortBalance.AllRows[at] + House.Accounts.CohortSize.AllRows[at]
-            * (House.Accounts.OraclePrice.Span[path] - House.Accounts.Funding.Span[path]);
+        return ClearingHouse.Accounts.CohortBalance.AllRows[at] + ClearingHouse.Accounts.CohortSize.AllRows[at]
+            * (ClearingHouse.Accounts.OraclePrice.Span[path] - ClearingHouse.Accounts.Funding.Span[path]);
     }
 
     /// <summary>Runs ticks at the same price on all paths.</summary>
@@ -83,10 +83,10 @@ internal sealed class MarginRig
             SetPrices(price);
             Trade();
             _harness.Step();
-            _sales.Enqueue(House.Sales.Order.Span.ToArray());
-            _purchases.Enqueue(House.Purchases.Order.Span.ToArray());
+            _sales.Enqueue(ClearingHouse.Sales.Order.Span.ToArray());
+            _purchases.Enqueue(ClearingHouse.Purchases.Order.Span.ToArray());
             Books.Check();
-            Lane[] totalled = [House.Liquidated, House.Accounts.AdlNotional, House.MarginCalls.MarginAdded];
+            Lane[] totalled = [ClearingHouse.Liquidated, ClearingHouse.Accounts.AdlNotional, ClearingHouse.MarginCalls.MarginAdded];
             foreach (var lane in totalled)
             {
                 Totals[lane] = Totals.GetValueOrDefault(lane) + lane.Span[0];
@@ -99,7 +99,7 @@ internal sealed class MarginRig
     /// <summary>Fills orders and reports the fills after the configured latency.</summary>
     private void Trade()
     {
-        var isRouter = House.Sales.Latency.Span[0] > 1.5;
+        var isRouter = ClearingHouse.Sales.Latency.Span[0] > 1.5;
         if (_sales.Count < (isRouter ? 2 : 1))
         {
             return;
@@ -108,7 +108,7 @@ internal sealed class MarginRig
         var (sales, purchases) = (_sales.Dequeue(), _purchases.Dequeue());
         for (var path = 0; path < _harness.Paths; path++)
         {
-            House.Sales.Fill.Span[path] = House.Purchases.Fill.Span[path] = Filled;
+            ClearingHouse.Sales.Fill.Span[path] = ClearingHouse.Purchases.Fill.Span[path] = Filled;
         }
     }
 
@@ -117,11 +117,11 @@ internal sealed class MarginRig
         for (var path = 0; path < _harness.Paths; path++)
         {
             var at = price(path);
-            House.Accounts.OraclePrice.Span[path] = House.Sales.Spot.Span[path] = at;
-            House.Sales.AveragePrice.Span[path] = at * (1 - _slippage);
-            House.Purchases.AveragePrice.Span[path] = at * (1 + _slippage);
-            House.Sales.Reserve.Span[path] = Depth / at;
-            House.Purchases.Reserve.Span[path] = Depth;
+            ClearingHouse.Accounts.OraclePrice.Span[path] = ClearingHouse.Sales.Spot.Span[path] = at;
+            ClearingHouse.Sales.AveragePrice.Span[path] = at * (1 - _slippage);
+            ClearingHouse.Purchases.AveragePrice.Span[path] = at * (1 + _slippage);
+            ClearingHouse.Sales.Reserve.Span[path] = Depth / at;
+            ClearingHouse.Purchases.Reserve.Span[path] = Depth;
         }
     }
 }

@@ -21,16 +21,16 @@ public partial class PerpetualMarginTests
                     BackstopStart = new(fund / 2),
                 };
                 var rig = new MarginRig(parameters, depth: depth, slippage: slippage);
-                rig.Set(rig.House.Keepers.GasBill.GasPrice, 100);
+                rig.Set(rig.ClearingHouse.Keepers.GasBill.GasPrice, 100);
                 var price = 100.0;
                 foreach (var move in moves)
                 {
                     price *= 1 + move;
                     rig.Step(price);
-                    Assert.Equal(0, rig.SizeOfAll(0), tolerance: 1e-9 * 5e6);
+                    Assert.Equal(0, rig.NetSize(0), tolerance: 1e-9 * 5e6);
                 }
 
-                var house = rig.House;
+                var house = rig.ClearingHouse;
                 Assert.Equal(house.Accounts.Waterfall.BadDebt.Span[0], house.Accounts.Waterfall.InsuranceDraw.Span[0]
                     + house.Accounts.AdlLoss.Span[0]
                     + house.Accounts.SocialisedLoss.Span[0] + house.Accounts.UnpaidLoss.Span[0], tolerance: 1e-3);
@@ -45,13 +45,13 @@ public partial class PerpetualMarginTests
         // / 1.05.
         var trigger = side < 0 ? 90 / 0.95 : 110 / 1.05;
         var rig = new MarginRig(Plain).Step(trigger * (1 - side * 1e-9), ticks: 5);
-        Assert.Equal(0, rig.Totals[rig.House.Liquidated]);
-        Assert.Equal(0, rig.House.Accounts.NearestLiquidation.Span[0], tolerance: 1e-8);
+        Assert.Equal(0, rig.Totals[rig.ClearingHouse.Liquidated]);
+        Assert.Equal(0, rig.ClearingHouse.Accounts.NearestLiquidation.Span[0], tolerance: 1e-8);
 
         rig.Step(trigger * (1 + side * 1e-3), ticks: 5);
-        Assert.Equal(100e6 * trigger / 100, rig.Totals[rig.House.Liquidated], tolerance: 0.06 * 100e6);
-        Assert.True((side < 0 ? rig.House.Accounts.LongsClosed : rig.House.Accounts.ShortsClosed).Span[0] > 0.94);
-        Assert.Equal(0, (side < 0 ? rig.House.Accounts.ShortsClosed : rig.House.Accounts.LongsClosed).Span[0]);
+        Assert.Equal(100e6 * trigger / 100, rig.Totals[rig.ClearingHouse.Liquidated], tolerance: 0.06 * 100e6);
+        Assert.True((side < 0 ? rig.ClearingHouse.Accounts.LongsClosed : rig.ClearingHouse.Accounts.ShortsClosed).Span[0] > 0.94);
+        Assert.Equal(0, (side < 0 ? rig.ClearingHouse.Accounts.ShortsClosed : rig.ClearingHouse.Accounts.LongsClosed).Span[0]);
     }
 
     [Fact]
@@ -59,10 +59,10 @@ public partial class PerpetualMarginTests
     {
         // The venue and the mark price are frozen at 100. At a market price of 50, longs with a margin of 10 owe 40.
         var rig = new MarginRig(Plain, count: 2);
-        rig.Set(rig.House.Sales.IsUp, 0);
-        rig.Set(rig.House.Accounts.Valuation.NamedMarketPrice, 50);
+        rig.Set(rig.ClearingHouse.Sales.IsUp, 0);
+        rig.Set(rig.ClearingHouse.Accounts.Valuation.NamedMarketPrice, 50);
         rig.Step(100, ticks: 2);
-        Assert.Equal(40e6, rig.House.Accounts.Waterfall.BadDebt.Span[0], tolerance: 1);
+        Assert.Equal(40e6, rig.ClearingHouse.Accounts.Waterfall.BadDebt.Span[0], tolerance: 1);
     }
 
     [Fact]
@@ -70,12 +70,12 @@ public partial class PerpetualMarginTests
     {
         // At 112 a short has lost 12 on a margin of 10. It can be bought back at up to 1.5 * 5 % above the mark price.
         var rig = new MarginRig(Plain with { InsuranceStart = new(1e9) }, depth: 10e6).Step(112);
-        var (tokens, quote) = (rig.House.InFlight.Span[0], rig.House.Purchases.Order.Span[0]);
+        var (tokens, quote) = (rig.ClearingHouse.InFlight.Span[0], rig.ClearingHouse.Purchases.Order.Span[0]);
         var (x, y) = (10e6 / 112, 10e6);
-        Assert.Equal(tokens, ConstantProduct.Out(quote, y, x, 1)[0], tolerance: 1e-6);
+        Assert.Equal(tokens, ConstantProduct.AmountOut(quote, y, x, 1)[0], tolerance: 1e-6);
         Assert.Equal(112 * 1.075, (y + quote) / (x - tokens), tolerance: 1e-6);
-        Assert.Equal(0, rig.House.Sales.Order.Span[0]);
-        Assert.Equal(112 * (1e6 - tokens), rig.House.LateLiquidations.Span[0], tolerance: 1);
+        Assert.Equal(0, rig.ClearingHouse.Sales.Order.Span[0]);
+        Assert.Equal(112 * (1e6 - tokens), rig.ClearingHouse.LateLiquidations.Span[0], tolerance: 1);
     }
 
     [Fact]
@@ -83,11 +83,11 @@ public partial class PerpetualMarginTests
     {
         var rig = new MarginRig(Plain with { RestoredMargin = new(1.2), LiquidationFee = new(0) });
         rig.Step(94, ticks: 10);
-        var size = rig.House.Accounts.CohortSize.Span[0];
+        var size = rig.ClearingHouse.Accounts.CohortSize.Span[0];
 
         // At 94, the cohort's 500,000 tokens have an equity of 2M, which must be 6 % of the remaining value.
         Assert.Equal(2e6 / (0.06 * 94), size, tolerance: 1);
-        Assert.Equal(0, rig.House.LateLiquidations.Span[0]);
+        Assert.Equal(0, rig.ClearingHouse.LateLiquidations.Span[0]);
     }
 
     [Fact]
@@ -95,9 +95,9 @@ public partial class PerpetualMarginTests
     {
         var rig = new MarginRig(new() { Leverage = new(6), Attentive = new(0) }, paths: 64);
         rig.Step(100).Step(path => 100 * Math.Exp(-0.01 * path), ticks: 10);
-        Assert.Equal(rig.House.Accounts.Waterfall.BadDebt.Span.ToArray().Order(),
-            rig.House.Accounts.Waterfall.BadDebt.Span.ToArray());
-        Assert.True(rig.House.Accounts.Waterfall.BadDebt.Span[63] > 0);
+        Assert.Equal(rig.ClearingHouse.Accounts.Waterfall.BadDebt.Span.ToArray().Order(),
+            rig.ClearingHouse.Accounts.Waterfall.BadDebt.Span.ToArray());
+        Assert.True(rig.ClearingHouse.Accounts.Waterfall.BadDebt.Span[63] > 0);
     }
 
     [Fact]
@@ -105,24 +105,24 @@ public partial class PerpetualMarginTests
     {
         var answering = Plain with { Attentive = new(1), OwnerCash = new(1), ReactionDelay = new(0) };
         var rig = new MarginRig(answering).Step(95.5).Step(92);
-        Assert.Equal(0, rig.Totals[rig.House.Liquidated]);
+        Assert.Equal(0, rig.Totals[rig.ClearingHouse.Liquidated]);
 
         // At 95.5 the margin is 5.5 per token. Traders restore it to 10 % of the value, which is still enough at 92.
         Assert.Equal(1e6 * (0.1 * 95.5 - 3.5), rig.Equity(0) + rig.Equity(1), tolerance: 1);
-        Assert.True(rig.House.MarginPerNotional.Span[0] > 0.1);
+        Assert.True(rig.ClearingHouse.MarginPerNotional.Span[0] > 0.1);
     }
 
     [Fact]
     public void With_cross_margin_the_whole_balance_backs_the_position()
     {
         // The margin is 15 per token instead of 10, so the trigger is 85 / 0.95 instead of 90 / 0.95.
-        var cross = Plain with { Architecture = PerpetualMargin.Account.Cross, OwnerCash = new(0.5) };
+        var cross = Plain with { Architecture = PerpetualMargin.MarginMode.Cross, OwnerCash = new(0.5) };
         var rig = new MarginRig(cross).Step(85 / 0.95 + 0.01, ticks: 5);
-        Assert.Equal(0, rig.Totals[rig.House.Liquidated]);
-        Assert.Equal(0.15, rig.House.MarginPerNotional.Span[0], tolerance: 1e-12);
+        Assert.Equal(0, rig.Totals[rig.ClearingHouse.Liquidated]);
+        Assert.Equal(0.15, rig.ClearingHouse.MarginPerNotional.Span[0], tolerance: 1e-12);
 
         rig.Step(80, ticks: 10);
-        Assert.Equal(5e6, rig.House.Accounts.Waterfall.BadDebt.Span[0], tolerance: 1);
+        Assert.Equal(5e6, rig.ClearingHouse.Accounts.Waterfall.BadDebt.Span[0], tolerance: 1);
     }
 
     [Fact]
@@ -139,27 +139,27 @@ public partial class PerpetualMarginTests
     public void Nothing_is_closed_while_the_chain_is_down_or_the_price_is_stale()
     {
         var rig = new MarginRig(Plain);
-        rig.Set(rig.House.Keepers.ChainIsUp, 0);
+        rig.Set(rig.ClearingHouse.Keepers.ChainIsUp, 0);
         rig.Step(92, ticks: 3);
-        rig.Set(rig.House.Keepers.ChainIsUp, 1);
-        rig.Set(rig.House.PriceCheck.OracleIsValid, 0);
+        rig.Set(rig.ClearingHouse.Keepers.ChainIsUp, 1);
+        rig.Set(rig.ClearingHouse.PriceCheck.OracleIsValid, 0);
         rig.Step(92, ticks: 3);
-        Assert.Equal(0, rig.Totals[rig.House.Liquidated]);
-        Assert.Equal(92e6, rig.House.LateLiquidations.Span[0], tolerance: 1);
+        Assert.Equal(0, rig.Totals[rig.ClearingHouse.Liquidated]);
+        Assert.Equal(92e6, rig.ClearingHouse.LateLiquidations.Span[0], tolerance: 1);
     }
 
     [Fact]
     public void An_external_loss_reduces_the_amount_that_the_fund_can_pay()
     {
         var rig = new MarginRig(Plain with { InsuranceStart = new(8e6) });
-        rig.Set(rig.House.ReserveLoss, 0.25);
+        rig.Set(rig.ClearingHouse.ReserveLoss, 0.25);
         rig.Step(100, ticks: 3);
-        Assert.Equal(6e6, rig.House.InsuranceFund.Span[0], tolerance: 1e-3);
+        Assert.Equal(6e6, rig.ClearingHouse.InsuranceFund.Span[0], tolerance: 1e-3);
 
-        rig.Set(rig.House.ReserveLoss, 1);
+        rig.Set(rig.ClearingHouse.ReserveLoss, 1);
         rig.Step(100).Step(85, ticks: 2);
-        Assert.Equal(0, rig.House.Accounts.Waterfall.InsuranceDraw.Span[0]);
-        Assert.Equal(5e6, rig.House.Accounts.AdlLoss.Span[0], tolerance: 1);
+        Assert.Equal(0, rig.ClearingHouse.Accounts.Waterfall.InsuranceDraw.Span[0]);
+        Assert.Equal(5e6, rig.ClearingHouse.Accounts.AdlLoss.Span[0], tolerance: 1);
     }
 
     [Fact]
@@ -167,19 +167,19 @@ public partial class PerpetualMarginTests
     {
         // The fee of 1 % on 20,000 USD is 200 USD, but 500,000 gas at 300 gwei and 2000 USD costs 300 USD.
         var rig = new MarginRig(Plain with { Keepers = Costly });
-        rig.Set(rig.House.Keepers.GasBill.NativePrice, 2000);
-        rig.Set(rig.House.Keepers.GasBill.GasPrice, 300);
-        Assert.Equal(0, rig.Step(94, ticks: 5).Totals[rig.House.Liquidated]);
+        rig.Set(rig.ClearingHouse.Keepers.GasBill.NativePrice, 2000);
+        rig.Set(rig.ClearingHouse.Keepers.GasBill.GasPrice, 300);
+        Assert.Equal(0, rig.Step(94, ticks: 5).Totals[rig.ClearingHouse.Liquidated]);
 
-        rig.Set(rig.House.Keepers.GasBill.GasPrice, 100);
-        Assert.True(rig.Step(94, ticks: 5).Totals[rig.House.Liquidated] > 90e6);
+        rig.Set(rig.ClearingHouse.Keepers.GasBill.GasPrice, 100);
+        Assert.True(rig.Step(94, ticks: 5).Totals[rig.ClearingHouse.Liquidated] > 90e6);
     }
 
     [Fact]
     public void The_shortfall_from_latency_equals_a_put_struck_at_the_bankruptcy_price()
     {
         const double Trigger = 54683.544303797, Bankrupt = 54_000, Volatility = 0.8, Seconds = 3600;
-        var deviation = Volatility * Math.Sqrt(Seconds / Tick.YearSeconds);
+        var deviation = Volatility * Math.Sqrt(Seconds / Tick.SecondsPerYear);
         var (probability, put) = LatencyShortfall.Compute(Trigger, Bankrupt, deviation);
         ReferenceCases.Check("MA13", probability, put);
 
@@ -196,7 +196,7 @@ public partial class PerpetualMarginTests
         var random = new Random(13);
         rig.Step(_ => Trigger * Math.Exp(deviation * Normal(random) - 0.5 * deviation * deviation));
 
-        var losses = rig.House.Accounts.Waterfall.InsuranceDraw.Span.ToArray();
+        var losses = rig.ClearingHouse.Accounts.Waterfall.InsuranceDraw.Span.ToArray();
         var (mean, share) = (losses.Average(), losses.Count(l => l > 0) / (double)Paths);
         var error = Math.Sqrt(losses.Sum(l => (l - mean) * (l - mean))) / Paths;
         Assert.Equal(probability, share, tolerance: 4 * Math.Sqrt(probability * (1 - probability) / Paths));
@@ -212,7 +212,7 @@ public partial class PerpetualMarginTests
             rig.Step(100 - 0.5 * tick);
         }
 
-        var house = rig.House;
+        var house = rig.ClearingHouse;
         Assert.Equal(3813229.4008561894, house.Accounts.Waterfall.BadDebt.Span[0]);
         Assert.Equal(2722077.0307559394, house.Accounts.AdlLoss.Span[0]);
         Assert.Equal(0.812398892219942, house.Accounts.LongsClosed.Span[0]);

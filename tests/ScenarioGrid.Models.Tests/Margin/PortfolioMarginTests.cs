@@ -103,7 +103,7 @@ public class PortfolioMarginTests
         var (exchange, harness) = Run(new() { Book = new() { Tenor = new(7200) } }, (1, Start));
         var accounts = exchange.OptionAccounts;
         double TotalCash() => accounts.Balance.AllRows.ToArray().Where((_, path) => path % harness.Paths == 0).Sum()
-            + Value(accounts.Outside) + Value(accounts.Waterfall.Fund);
+            + Value(accounts.CounterpartyBalance) + Value(accounts.Waterfall.Fund);
         var before = TotalCash();
         Step(exchange, harness, 300, 0.97 * Start);
         Assert.Equal(before, TotalCash(), 1e-3);
@@ -133,7 +133,7 @@ public class PortfolioMarginTests
         var sales = exchange.Sales;
         var purchases = exchange.Purchases;
         var harness = new Harness(exchange, seconds: 60, count: count);
-        harness.Set(smile.Now, 0.64).Set(smile.Later, 0.64).Set(smile.Return, 1).Set(smile.Fading, 365);
+        harness.Set(smile.CurrentVariance, 0.64).Set(smile.LongRunVariance, 0.64).Set(smile.ReversionSpeed, 1).Set(smile.Fading, 365);
         harness.Set(smile.Curvature, 0.65).Set(smile.Skew, -0.37).Set(smile.Decay, 0.09);
         harness.Set(exchange.OptionAccounts.OraclePrice, Start).Set(exchange.PriceCheck.OracleIsValid, 1);
         harness.Set(sales.Reserve, 5e6).Set(sales.IsUp, 1).Set(sales.Spot, Start).Set(sales.Latency, 1);

@@ -13,8 +13,8 @@ public class BatesMarketTests
         double[] logs = [.. market.MarketPrice.Price.Span.ToArray().Select(s => Math.Log(s / 2000))];
         foreach (var u in new[] { 1.0, 3, 6 })
         {
-            var expected = PriceCharacteristics.Heston(u, 0.25, 0.64, 3, 0.7, 1.5, -0.3)
-                * PriceCharacteristics.Merton(u, 0.25, 0, 6, -0.05, 0.08);
+            var expected = CharacteristicFunctions.Heston(u, 0.25, 0.64, 3, 0.7, 1.5, -0.3)
+                * CharacteristicFunctions.Merton(u, 0.25, 0, 6, -0.05, 0.08);
             MarketRig.AssertMean(expected.Real, [.. logs.Select(x => Math.Cos(u * x))]);
             MarketRig.AssertMean(expected.Imaginary, [.. logs.Select(x => Math.Sin(u * x))]);
         }

@@ -148,7 +148,7 @@ public class BootstrapMarketTests
         var p = new BootstrapMarket.Parameters { Block = new(4 * 3600), Match = new(0.2) };
         Assert.NotEqual(Bars(p, Series), Bars(p, other));
 
-        var together = PriceSeries.Together([Series, other]);
+        var together = PriceSeries.WithSharedRanking([Series, other]);
         Assert.Equal(Bars(p, together[0]), Bars(p, together[1]));
     }
 

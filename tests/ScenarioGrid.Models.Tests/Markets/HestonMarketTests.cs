@@ -44,7 +44,7 @@ public class HestonMarketTests
         var square = multiple * multiple;
         foreach (var u in new[] { 1.0, 3, 6 })
         {
-            var expected = PriceCharacteristics.Heston(
+            var expected = CharacteristicFunctions.Heston(
                 u, 0.25, 0.64 * square, 3, 0.7 * square, 1.5 * multiple, leverage);
             MarketRig.AssertMean(expected.Real, [.. logs.Select(x => Math.Cos(u * x))]);
             MarketRig.AssertMean(expected.Imaginary, [.. logs.Select(x => Math.Sin(u * x))]);

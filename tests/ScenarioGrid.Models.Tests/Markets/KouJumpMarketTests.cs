@@ -18,7 +18,7 @@ public class KouJumpMarketTests
         var (market, _) = MarketRig.Run(new KouJumpMarket(WithJumps), ticks, paths, Day / ticks,
             (m, h) => h.Set(m.MarketPrice.VolatilityMultiple, multiple));
 
-        var c = KouCumulants.Of(multiple * multiple / 365, 0, 0.7, 15, 0.4, 20, 15);
+        var c = KouCumulants.Compute(multiple * multiple / 365, 0, 0.7, 15, 0.4, 20, 15);
         MarketRig.AssertCumulants(market, 100, [c.First, c.Second, c.Third, c.Fourth]);
     }
 
@@ -30,7 +30,7 @@ public class KouJumpMarketTests
         const double years = 30.0 / 365;
 
         MarketRig.AssertMean(
-            LewisOption.Call(100, 95, years, 0, 0, z => PriceCharacteristics.Kou(z, years, 0.7, 40, 0.4, 15, 8)),
+            LewisOption.Call(100, 95, years, 0, 0, z => CharacteristicFunctions.Kou(z, years, 0.7, 40, 0.4, 15, 8)),
             [.. market.MarketPrice.Price.Span.ToArray().Select(s => Math.Max(s - 95, 0))]);
     }
 

@@ -20,7 +20,7 @@ internal static class MarketRig
     /// <summary>Fills a factor with standard normal variates for one tick, as the engine does.</summary>
     public static void Draw(Lane factor, Harness harness, int tick, int stream = 1)
     {
-        var key = PhiloxKey.Of((ulong)stream, "factor");
+        var key = PhiloxKey.Create((ulong)stream, "factor");
         var factorTick = new Tick(tick, int.MaxValue, 1, harness.Tick.FirstPath, harness.Paths, key, key);
         for (var row = 0; row < factor.Rows; row++)
         {

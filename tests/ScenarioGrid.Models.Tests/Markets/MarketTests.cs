@@ -88,7 +88,7 @@ public class MarketTests
         double[] logs = [.. still.MarketPrice.Price.Span.ToArray().Select(p => Math.Log(p / 2000))];
 
         Assert.Equal(4, Math.Sqrt(still.MarketPrice.Variance.Span.ToArray().Average()), 0.1);
-        var deviation = 4 * Math.Sqrt(3600 / Math.Log(2) / 2 / Tick.YearSeconds);
+        var deviation = 4 * Math.Sqrt(3600 / Math.Log(2) / 2 / Tick.SecondsPerYear);
         MarketRig.AssertMean(0, logs);
         MarketRig.AssertMean(deviation * deviation, [.. logs.Select(x => x * x)]);
     }
@@ -125,14 +125,14 @@ public class MarketTests
         {
             var venue = new ConstantProductVenue(new());
             new Harness(venue)
-                .Set(venue.Exchange.MarketPrice, 2000)
-                .Set(venue.Exchange.MarketVolatility, 0.8)
-                .Set(venue.Exchange.ChainIsUp, 1)
+                .Set(venue.Ports.MarketPrice, 2000)
+                .Set(venue.Ports.MarketVolatility, 0.8)
+                .Set(venue.Ports.ChainIsUp, 1)
                 .Start()
-                .Set(venue.Exchange.LiquidityMultiple, stress)
-                .Set(venue.Exchange.MarketLiquidity, market)
+                .Set(venue.Ports.LiquidityMultiple, stress)
+                .Set(venue.Ports.MarketLiquidity, market)
                 .Step(5);
-            return venue.Exchange.ReserveQuote.Span[0];
+            return venue.Ports.ReserveQuote.Span[0];
         }
     }
 

@@ -7,14 +7,14 @@ public class MertonJumpMarketTests
 {
     internal const double Day = 86_400;
 
-    internal static readonly MertonJumpMarket.Parameters Still = new()
+    internal static readonly MertonJumpMarket.Parameters Constant = new()
     {
         Market = new() { Spot = new(100) },
         Volatility = new(0),
         JumpIntensity = new(0),
     };
 
-    internal static readonly MertonJumpMarket.Parameters Jumpy = new()
+    internal static readonly MertonJumpMarket.Parameters WithJumps = new()
     {
         Market = new() { Spot = new(100) },
         Volatility = new(0.7),
@@ -29,16 +29,16 @@ public class MertonJumpMarketTests
     [InlineData(8, 50_000)]
     public void Daily_returns_have_the_cumulants_of_the_Merton_model(int ticks, int paths)
     {
-        var (market, _) = Run(Jumpy, ticks, paths, Day / ticks);
+        var (market, _) = Run(WithJumps, ticks, paths, Day / ticks);
 
-        var expected = MertonCumulants.Of(1.0 / 365, 0, 0.7, 12, -0.03, 0.07);
+        var expected = MertonCumulants.Compute(1.0 / 365, 0, 0.7, 12, -0.03, 0.07);
         AssertCumulants(market, [expected.First, expected.Second, expected.Third, expected.Fourth]);
     }
 
     [Fact]
     public void Without_jumps_the_price_is_log_normal()
     {
-        var (market, _) = Run(Still with { Volatility = new(0.9), Market = Still.Market with { Drift = new(0.4) } }, 4,
+        var (market, _) = Run(Constant with { Volatility = new(0.9), Market = Constant.Market with { Drift = new(0.4) } }, 4,
             60_000, Day / 4);
 
         AssertCumulants(market, [(0.4 - 0.405) / 365, 0.81 / 365, 0, 0]);
@@ -51,7 +51,7 @@ public class MertonJumpMarketTests
     public void The_price_remains_a_martingale_with_systemic_jumps_and_stress(double loading, double multiple)
     {
         var p =
-            Jumpy with { Market = Jumpy.Market with { SystemicIntensity = new(30), SystemicLoading = new(loading) } };
+            WithJumps with { Market = WithJumps.Market with { SystemicIntensity = new(30), SystemicLoading = new(loading) } };
         var market = new MertonJumpMarket(p);
         var harness = new Harness(market, paths: 30_000, seconds: 3 * Day).Start();
         harness.Set(market.MarketPrice.VolatilityMultiple, multiple);
@@ -63,7 +63,7 @@ public class MertonJumpMarketTests
     [Fact]
     public void The_expected_price_grows_at_the_drift()
     {
-        var (market, _) = Run(Jumpy with { Market = Jumpy.Market with { Drift = new(2) } }, 5, 60_000, 10 * Day);
+        var (market, _) = Run(WithJumps with { Market = WithJumps.Market with { Drift = new(2) } }, 5, 60_000, 10 * Day);
 
         AssertMean(100 * Math.Exp(2.0 * 50 / 365), Prices(market));
     }
@@ -77,7 +77,7 @@ public class MertonJumpMarketTests
     public void The_barrier_hit_rate_matches_the_first_passage_formula(
         double spot, double barrier, double drift, double volatility, double days, int ticksPerDay)
     {
-        var p = Still with { Market = Still.Market with { Spot = new(spot), Drift = new(drift) },
+        var p = Constant with { Market = Constant.Market with { Spot = new(spot), Drift = new(drift) },
             Volatility = new(volatility) };
         var market = new MertonJumpMarket(p);
         var harness = new Harness(market, paths: 12_000, seconds: Day / ticksPerDay).Start();
@@ -104,19 +104,19 @@ public class MertonJumpMarketTests
     [Fact]
     public void The_weight_of_a_return_in_realised_variance_halves_in_one_half_life()
     {
-        var market = new MertonJumpMarket(Still with { Market = Still.Market with { VolatilityHalfLife = new(600) } });
+        var market = new MertonJumpMarket(Constant with { Market = Constant.Market with { VolatilityHalfLife = new(600) } });
         var harness = new Harness(market, seconds: 60).Start().Set(market.MarketPrice.LogShift, -0.1).Step();
         var first = market.MarketPrice.Volatility.Span[0];
         harness.Step(10);
 
-        Assert.Equal(Math.Sqrt((1 - Math.Pow(2, -0.1)) * 0.01 / (60 / Tick.YearSeconds)), first, 1e-9 * first);
+        Assert.Equal(Math.Sqrt((1 - Math.Pow(2, -0.1)) * 0.01 / (60 / Tick.SecondsPerYear)), first, 1e-9 * first);
         Assert.Equal(first / Math.Sqrt(2), market.MarketPrice.Volatility.Span[0], 1e-9 * first);
     }
 
     [Fact]
     public void Realised_volatility_matches_the_volatility_parameter()
     {
-        var p = Still with { Volatility = new(0.8), Market = Still.Market with { VolatilityHalfLife = new(6 * 3600) } };
+        var p = Constant with { Volatility = new(0.8), Market = Constant.Market with { VolatilityHalfLife = new(6 * 3600) } };
         var (market, _) = Run(p, 360, 2_000, 240);
 
         var variance = market.MarketPrice.Variance.Span.ToArray();
@@ -136,7 +136,7 @@ public class MertonJumpMarketTests
 
         static double[] Systemic(double loading)
         {
-            var p = Still with { Market = Still.Market with { SystemicIntensity = new(200),
+            var p = Constant with { Market = Constant.Market with { SystemicIntensity = new(200),
                 SystemicLoading = new(loading) } };
             var (market, _) = Run(p, 1, 400, Day);
             var drift = -200 * MertonCumulants.Growth(-0.05 * loading, 0.08 * loading) / 365;
@@ -153,16 +153,16 @@ public class MertonJumpMarketTests
     {
         // With an impact of 1 and a daily volatility of 5 %, trading one daily volume moves the price by 5 %. The
         // normal factor stays at 0.
-        var p = Still with
+        var p = Constant with
         {
             Volatility = new(0.05 * Math.Sqrt(365)),
-            Market = Still.Market with { Feedback = new(feedback), Impact = new(1), DailyVolume = new(1e9) },
+            Market = Constant.Market with { Feedback = new(feedback), Impact = new(1), DailyVolume = new(1e9) },
         };
         var market = new MertonJumpMarket(p);
         var harness = new Harness(market).Start().Set(market.MarketPrice.NetFlow, flow).Step()
             .Set(market.MarketPrice.NetFlow, 0).Step(3);
 
-        var drift = -0.05 * 0.05 * 365 / 2 * 4 * 12 / Tick.YearSeconds;
+        var drift = -0.05 * 0.05 * 365 / 2 * 4 * 12 / Tick.SecondsPerYear;
         Assert.Equal(expected, Math.Log(market.MarketPrice.Price.Span[0] / 100) - drift, 1e-13);
         Assert.Equal(4, harness.Ticks);
     }
@@ -170,7 +170,7 @@ public class MertonJumpMarketTests
     [Fact]
     public void The_market_starts_at_the_spot_price_and_the_unstressed_volatility()
     {
-        var (market, _) = Run(Jumpy, 0, 4, 12);
+        var (market, _) = Run(WithJumps, 0, 4, 12);
 
         Assert.Equal(100, market.MarketPrice.Price.Span[0]);
         Assert.Equal(0, market.MarketPrice.Drawdown.Span[0]);
@@ -180,8 +180,8 @@ public class MertonJumpMarketTests
     [Fact]
     public void A_path_does_not_depend_on_its_block_of_paths()
     {
-        var (whole, _) = Run(Jumpy with { Market = Jumpy.Market with { SystemicIntensity = new(300) } }, 20, 16, 3600);
-        var part = new MertonJumpMarket(Jumpy with { Market = Jumpy.Market with { SystemicIntensity = new(300) } });
+        var (whole, _) = Run(WithJumps with { Market = WithJumps.Market with { SystemicIntensity = new(300) } }, 20, 16, 3600);
+        var part = new MertonJumpMarket(WithJumps with { Market = WithJumps.Market with { SystemicIntensity = new(300) } });
         var harness = new Harness(part, paths: 8, seconds: 3600, firstPath: 8).Start();
         harness.Step(20, t => Draw(part.MarketPrice.Normal, harness, t));
 
@@ -191,7 +191,7 @@ public class MertonJumpMarketTests
     [Fact]
     public void A_fixed_seed_gives_the_pinned_prices()
     {
-        var (market, _) = Run(Jumpy with { Market = Jumpy.Market with { SystemicIntensity = new(300) } }, 50, 4, 3600);
+        var (market, _) = Run(WithJumps with { Market = WithJumps.Market with { SystemicIntensity = new(300) } }, 50, 4, 3600);
 
         Assert.Equal(PinnedPrices, market.MarketPrice.Price.Span[..4].ToArray());
         Assert.Equal(PinnedVolatility, market.MarketPrice.Volatility.Span[0]);

@@ -12,7 +12,7 @@ public partial class PegMarketTests
     /// </summary>
     private static readonly PegMarket.Parameters Terra = NoNoise with
     {
-        Supply = new(18.5e9), Support = PegSupport.Sister, SisterVolatility = new(0), SellShare = new(0),
+        Supply = new(18.5e9), Support = PegBackingType.Sister, SisterVolatility = new(0), SellShare = new(0),
         RedemptionCapacity = new(1e6),
     };
 
@@ -26,7 +26,7 @@ public partial class PegMarketTests
         var paid = market.Redeemed.Span[0];
         var after = market.SisterPrice.Span[0];
         Assert.True(paid > 1e6);
-        Assert.Equal(MintSpiral.LogFall(4.3 * paid / (price * supply))[0], Math.Log(after / price), 1e-12);
+        Assert.Equal(MintSpiral.LogPriceChange(4.3 * paid / (price * supply))[0], Math.Log(after / price), 1e-12);
         Assert.Equal(paid, market.Minted.Span[0] * after, 1e-6 * paid);
         Assert.Equal(supply + market.Minted.Span[0], market.SisterSupply.Span[0], 1e-3);
     }

@@ -16,7 +16,7 @@ public class RegimeMarketTests
     public void Regimes_start_and_stay_in_the_stationary_distribution()
     {
         double[] share = new double[3];
-        Generator.Stationary(Rates, 3, share);
+        MarkovGenerator.Stationary(Rates, 3, share);
         foreach (var ticks in new[] { 0, 30 })
         {
             var (market, _) = MarketRig.Run(new RegimeMarket(Independent), ticks, 20_000, Hour);
@@ -34,7 +34,7 @@ public class RegimeMarketTests
     public void Transition_frequencies_match_the_generator_matrix(double seconds)
     {
         var transition = new double[9];
-        Generator.Transition(Rates, 3, seconds / Tick.YearSeconds, transition);
+        MarkovGenerator.Transition(Rates, 3, seconds / Tick.SecondsPerYear, transition);
         var market = new RegimeMarket(Independent);
         var harness = new Harness(market, 60_000, seconds).Start();
         var before = market.State.Span.ToArray();
@@ -95,10 +95,10 @@ public class RegimeMarketTests
             // Each instance has its own random stream, and the shared stream has the same key in both.
             var market = new RegimeMarket(new() { IsShared = isShared });
             var harness = new Harness(market, 64, Hour).Start();
-            var key = PhiloxKey.Of(1, name);
+            var key = PhiloxKey.Create(1, name);
             for (var tick = 0; tick < 20; tick++)
             {
-                market.Step(new Tick(tick, 20, Hour, 0, harness.Paths, key, PhiloxKey.Of(1, "")));
+                market.Step(new Tick(tick, 20, Hour, 0, harness.Paths, key, PhiloxKey.Create(1, "")));
             }
 
             return market.State.Span.ToArray();

@@ -89,9 +89,9 @@ public class ReplayMarketTests
     {
         double[][] Run(string name)
         {
-            var market = new ReplayMarket(new() { StartAt = ReplayMarket.Place.Random }) { Series = Bars };
+            var market = new ReplayMarket(new() { StartAt = ReplayMarket.StartPosition.Random }) { Series = Bars };
             var run = new Harness(market, 64, 300).Start();
-            PhiloxKey own = PhiloxKey.Of(1, name), shared = PhiloxKey.Of(1, "");
+            PhiloxKey own = PhiloxKey.Create(1, name), shared = PhiloxKey.Create(1, "");
             market.Start(new Tick(0, 24, 300, 0, run.Paths, own, shared));
             for (var tick = 0; tick < 24; tick++)
             {
@@ -116,7 +116,7 @@ public class ReplayMarketTests
     [Fact]
     public void Random_starts_are_uniform_over_the_bars_that_leave_enough_data()
     {
-        var (market, run) = Market(new() { StartAt = ReplayMarket.Place.Random }, 3600, 4000, count: 2);
+        var (market, run) = Market(new() { StartAt = ReplayMarket.StartPosition.Random }, 3600, 4000, count: 2);
         run.Step();
         var starts = market.RecordedBars.Bar.Span.ToArray().GroupBy(b => b).ToDictionary(g => g.Key, g => g.Count());
 

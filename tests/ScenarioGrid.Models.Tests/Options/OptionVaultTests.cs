@@ -132,7 +132,7 @@ public class OptionVaultTests
         var smile = vault.Book.Smile;
         var variance = volatility * volatility;
         var harness = new Harness(vault, seconds: seconds).Set(vault.OraclePrice, price)
-            .Set(smile.Now, variance).Set(smile.Later, variance).Set(smile.Return, 1).Set(smile.Fading, 365)
+            .Set(smile.CurrentVariance, variance).Set(smile.LongRunVariance, variance).Set(smile.ReversionSpeed, 1).Set(smile.Fading, 365)
             .Set(smile.Curvature, 0).Set(smile.Decay, 0.1);
         return (vault, harness.Start());
     }

@@ -18,7 +18,7 @@ public class EmaOracleTests
             foreach (var parameters in new[] { Geometric, new Parameters() })
             {
                 var (oracle, harness) = Make(parameters);
-                harness.Step(10).Set(oracle.PoolRecord.VenueSpot, Price * multiple).Step(blocks);
+                harness.Step(10).Set(oracle.PoolObservations.VenueSpot, Price * multiple).Step(blocks);
                 var expected = parameters == Geometric
                     ? Math.Pow(multiple, 1 - remainingWeight)
                     : 1 + (multiple - 1) * (1 - remainingWeight);
@@ -34,8 +34,8 @@ public class EmaOracleTests
         for (var step = 0; step < 20; step++)
         {
             var price = Price * (1 + 0.1 * Math.Sin(step));
-            slowHarness.Set(slow.PoolRecord.VenueSpot, price).Step();
-            fastHarness.Set(fast.PoolRecord.VenueSpot, price).Step(50);
+            slowHarness.Set(slow.PoolObservations.VenueSpot, price).Step();
+            fastHarness.Set(fast.PoolObservations.VenueSpot, price).Step(50);
             Assert.Equal(fast.OracleAnswer.Price.Span[0], slow.OracleAnswer.Price.Span[0], 1e-9 * Price);
         }
     }
@@ -47,7 +47,7 @@ public class EmaOracleTests
             var (oracle, harness) = Make(new Parameters());
             foreach (var price in prices)
             {
-                harness.Set(oracle.PoolRecord.VenueSpot, price).Step();
+                harness.Set(oracle.PoolObservations.VenueSpot, price).Step();
             }
 
             var (low, high) = (Math.Min(prices.Min(), Price), Math.Max(prices.Max(), Price));
@@ -61,13 +61,13 @@ public class EmaOracleTests
     {
         const int Paths = 2000;
         var (oracle, harness) = Make(Geometric with { HalfLife = new(600 * Math.Log(2)) }, paths: Paths);
-        var step = 0.8 * Math.Sqrt(12 / Tick.YearSeconds);
+        var step = 0.8 * Math.Sqrt(12 / Tick.SecondsPerYear);
         harness.Step(300, _ =>
         {
             for (var i = 0; i < harness.Tick.Vectors; i++)
             {
-                oracle.PoolRecord.VenueSpot[i] = oracle.PoolRecord.MarketPrice[i];
-                oracle.PoolRecord.MarketPrice[i] *= LaneMath.Exp(step * harness.Tick.Normal(7, i));
+                oracle.PoolObservations.VenueSpot[i] = oracle.PoolObservations.MarketPrice[i];
+                oracle.PoolObservations.MarketPrice[i] *= LaneMath.Exp(step * harness.Tick.Normal(7, i));
             }
         });
 
@@ -83,7 +83,7 @@ public class EmaOracleTests
     public void The_average_of_an_untouched_pool_converges_to_the_last_price_and_goes_stale()
     {
         var (oracle, harness) = Make(Geometric with { Record = Geometric.Record with { StaleAge = new(1200) } });
-        harness.Step(5).Set(oracle.PoolRecord.VenueSpot, 1.2 * Price).Step().Set(oracle.PoolRecord.ChainIsUp,
+        harness.Step(5).Set(oracle.PoolObservations.VenueSpot, 1.2 * Price).Step().Set(oracle.PoolObservations.ChainIsUp,
             0).Step(200);
         Assert.Equal(0, oracle.OracleAnswer.IsFresh.Span[0]);
         Assert.Equal(Price * Math.Pow(1.2, 1 - Math.Pow(2, -0.02)), oracle.OracleAnswer.Price.Span[0], 1e-9 * Price);
@@ -94,7 +94,7 @@ public class EmaOracleTests
     public void Truncation_limits_the_effect_of_one_block()
     {
         var (oracle, harness) = Make(Geometric with { Record = Geometric.Record with { Truncation = new(9116) } });
-        harness.Step(10).Set(oracle.PoolRecord.VenueSpot, 1e9 * Price).Step();
+        harness.Step(10).Set(oracle.PoolObservations.VenueSpot, 1e9 * Price).Step();
         var weight = 1 - Math.Pow(2, -12.0 / 600);
         Assert.Equal(9116 * Math.Log(1.0001) * weight, Math.Log(oracle.OracleAnswer.Price.Span[0] / Price), 1e-9);
     }
@@ -103,18 +103,18 @@ public class EmaOracleTests
     public void A_fixed_seed_gives_the_pinned_result()
     {
         var (oracle, harness) = Make(new() { Record = new() { TouchInterval = new(30), Truncation = new(100) } });
-        harness.Step(300, tick => harness.Set(oracle.PoolRecord.VenueSpot, Price * (1 + tick % 50 * 0.004)));
+        harness.Step(300, tick => harness.Set(oracle.PoolObservations.VenueSpot, Price * (1 + tick % 50 * 0.004)));
         Assert.Equal(
             [2239.0896283820216, 0.17563256864315796],
-            new[] { oracle.OracleAnswer.Price.Span[0], oracle.PoolRecord.Recorded.Span[0] });
+            new[] { oracle.OracleAnswer.Price.Span[0], oracle.PoolObservations.Recorded.Span[0] });
     }
 
     private static (EmaOracle Oracle, Harness Harness) Make(Parameters parameters, double seconds = 12, int paths = 8)
     {
         var oracle = new EmaOracle(parameters);
         var harness = new Harness(oracle, paths, seconds);
-        harness.Set(oracle.PoolRecord.VenueSpot, Price).Set(oracle.PoolRecord.MarketPrice,
-            Price).Set(oracle.PoolRecord.ChainIsUp, 1).Start();
+        harness.Set(oracle.PoolObservations.VenueSpot, Price).Set(oracle.PoolObservations.MarketPrice,
+            Price).Set(oracle.PoolObservations.ChainIsUp, 1).Start();
         return (oracle, harness);
     }
 }

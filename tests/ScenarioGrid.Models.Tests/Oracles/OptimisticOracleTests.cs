@@ -44,7 +44,7 @@ public class OptimisticOracleTests
         var (oracle, harness) = Run(PerfectWatcher, Paths);
         harness.Set(oracle.Disputes.ParentInclusion, inclusion).Set(oracle.Disputes.FraudClaim, 1e6).Step();
         harness.Set(oracle.Disputes.FraudClaim, 0).Step(9);
-        AssertShare(WindowForms.Miss(inclusion, 50), oracle.FalseAccepted.Mean(), Paths);
+        AssertShare(ChallengeWindowFormulas.Miss(inclusion, 50), oracle.FalseAccepted.Mean(), Paths);
         var answers = oracle.OracleAnswer.Price.Span.ToArray();
         Assert.Equal(oracle.FalseAccepted.Span.ToArray().Select(f => f > 0 ? 300.0 : 100), answers);
         Assert.Equal(2e7 / 3 * oracle.FalseAccepted.Mean(), oracle.Stolen.Mean(), 1.0);

@@ -27,7 +27,7 @@ public class PushFeedTests
         const int Paths = 512, Ticks = 10_000;
         const double Seconds = 12, Sigma = 0.8;
         var (feed, harness) = Make(IdealNode with { Heartbeat = new(Math.Min(heartbeat, 604_800)) }, Seconds, Paths);
-        var step = Sigma * Math.Sqrt(Seconds / Tick.YearSeconds);
+        var step = Sigma * Math.Sqrt(Seconds / Tick.SecondsPerYear);
         var pushes = 0.0;
         for (var tick = 0; tick < Ticks; tick++)
         {
@@ -135,10 +135,10 @@ public class PushFeedTests
     public void Nodes_stop_pushing_while_gas_is_above_their_maximum_price()
     {
         var (feed, harness) = Make(IdealNode with { GasPriceMax = new(100), PushGas = new(1e6) });
-        harness.Set(feed.GasBill.GasPrice, 300).Set(feed.GasBill.NativePrice, 1000).Set(feed.MarketPrice, 0.7
+        harness.Set(feed.GasCost.GasPrice, 300).Set(feed.GasCost.NativePrice, 1000).Set(feed.MarketPrice, 0.7
             * Price).Step(50);
         Assert.Equal((Price, 0), (feed.OracleAnswer.Price.Span[0], feed.PushCost.Span[0]));
-        harness.Set(feed.GasBill.GasPrice, 90).Step();
+        harness.Set(feed.GasCost.GasPrice, 90).Step();
         Assert.Equal(0.7 * Price, feed.OracleAnswer.Price.Span[0], 1e-9 * Price);
         Assert.Equal(90, feed.PushCost.Span[0], 1e-9);
     }
@@ -189,7 +189,7 @@ public class PushFeedTests
     public void A_halted_feed_neither_pushes_nor_pays_and_resumes_afterwards()
     {
         var (feed, harness) = Make(IdealNode);
-        harness.Set(feed.GasBill.GasPrice, 20).Set(feed.OracleAnswer.Halted, 1);
+        harness.Set(feed.GasCost.GasPrice, 20).Set(feed.OracleAnswer.Halted, 1);
         harness.Set(feed.MarketPrice, 1.1 * Price).Step(400, _ =>
             Assert.Equal((0, 0), (feed.Pushes.Span[0], feed.PushCost.Span[0])));
         Assert.Equal((Price, 0), (feed.OracleAnswer.Price.Span[0], feed.OracleAnswer.IsFresh.Span[0]));
@@ -211,7 +211,7 @@ public class PushFeedTests
     {
         var (feed, harness) = Make(new() { NodeAvailability = new(0.8) });
         harness.Step(300, tick => harness.Set(feed.MarketPrice, Price * (1 + tick % 50 * 0.004)));
-        Assert.Equal([2335.938129784844, 84], new[] { feed.OracleAnswer.Price.Span[0], feed.LandedAge.Span[0] });
+        Assert.Equal([2335.938129784844, 84], new[] { feed.OracleAnswer.Price.Span[0], feed.IncludedAge.Span[0] });
     }
 
     private static (PushFeed Feed, Harness Harness) Make(Parameters parameters, double seconds = 12, int paths = 8)

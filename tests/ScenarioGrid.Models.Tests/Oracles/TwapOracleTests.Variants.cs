@@ -12,7 +12,7 @@ public partial class TwapOracleTests
             var (oracle, harness) = Make(Median with { Window = new(24 * blocks), BreakLimit = new(10) });
             foreach (var price in prices)
             {
-                harness.Set(oracle.PoolRecord.VenueSpot, price).Step();
+                harness.Set(oracle.PoolObservations.VenueSpot, price).Step();
             }
 
             var samples = 2 * blocks + 1;
@@ -24,7 +24,7 @@ public partial class TwapOracleTests
     public void The_median_moves_only_when_a_price_lasts_for_more_than_half_the_window()
     {
         var (oracle, harness) = Make(Median with { BreakLimit = new(10) });
-        harness.Step(200).Set(oracle.PoolRecord.VenueSpot, 1.4 * Price).Step(75);
+        harness.Step(200).Set(oracle.PoolObservations.VenueSpot, 1.4 * Price).Step(75);
         Assert.Equal(Price, Value(oracle.OracleAnswer.Price), 1e-9);
         harness.Step();
         Assert.Equal(1.4 * Price, Value(oracle.OracleAnswer.Price), 1e-9 * Price);
@@ -34,7 +34,7 @@ public partial class TwapOracleTests
     public void The_median_weights_each_price_by_its_duration_with_long_ticks()
     {
         var (oracle, harness) = Make(Median with { Cadence = new(60), BreakLimit = new(10) }, 600);
-        harness.Step(4).Set(oracle.PoolRecord.VenueSpot, 3000).Step();
+        harness.Step(4).Set(oracle.PoolObservations.VenueSpot, 3000).Step();
         Assert.Equal(Price, Value(oracle.OracleAnswer.Price), 1e-9);
         harness.Step();
         Assert.Equal(3000, Value(oracle.OracleAnswer.Price), 1e-9 * Price);
@@ -53,8 +53,8 @@ public partial class TwapOracleTests
             pool.Grow(1000);
             for (var block = 0; block < prices.Length; block++)
             {
-                pool.Touch(12 * block, TickOf(prices[block]), 1);
-                harness.Set(oracle.PoolRecord.VenueSpot, prices[block]).Step();
+                pool.Update(12 * block, TickOf(prices[block]), 1);
+                harness.Set(oracle.PoolObservations.VenueSpot, prices[block]).Step();
             }
 
             var now = 12 * prices.Length;

@@ -23,7 +23,7 @@ public partial class TwapOracleTests
             foreach (var parameters in new[] { Geometric, Arithmetic })
             {
                 var (oracle, harness) = Make(parameters with { BreakLimit = new(10) });
-                harness.Step(200).Set(oracle.PoolRecord.VenueSpot, Price * multiple).Step(blocks);
+                harness.Step(200).Set(oracle.PoolObservations.VenueSpot, Price * multiple).Step(blocks);
                 var expected = parameters == Geometric
                     ? ManipulationCost.GeometricShift(multiple, blocks, 150)
                     : ManipulationCost.ArithmeticShift(multiple, blocks, 150);
@@ -35,10 +35,10 @@ public partial class TwapOracleTests
     public void Any_jump_is_published_without_a_break_limit()
     {
         var (oracle, harness) = Make(Arithmetic with { Window = new(12), BreakLimit = new(Quantity.None) });
-        harness.Step(10).Set(oracle.PoolRecord.VenueSpot, 50 * Price).Step();
+        harness.Step(10).Set(oracle.PoolObservations.VenueSpot, 50 * Price).Step();
         Assert.Equal((1, 50 * Price), (Value(oracle.OracleAnswer.IsFresh),
             Math.Round(Value(oracle.OracleAnswer.Price), 6)));
-        harness.Set(oracle.PoolRecord.VenueSpot, Price / 50).Step();
+        harness.Set(oracle.PoolObservations.VenueSpot, Price / 50).Step();
         Assert.Equal((1, Price / 50), (Value(oracle.OracleAnswer.IsFresh),
             Math.Round(Value(oracle.OracleAnswer.Price), 6)));
     }
@@ -53,7 +53,7 @@ public partial class TwapOracleTests
             });
             foreach (var price in prices)
             {
-                harness.Set(oracle.PoolRecord.VenueSpot, price).Step();
+                harness.Set(oracle.PoolObservations.VenueSpot, price).Step();
             }
 
             var last = prices[^blocks..];
@@ -69,7 +69,7 @@ public partial class TwapOracleTests
                 var (oracle, harness) = Make(Geometric with { Cadence = new(cadence), Window = new(window) });
                 foreach (var price in prices)
                 {
-                    harness.Set(oracle.PoolRecord.VenueSpot, price).Step();
+                    harness.Set(oracle.PoolObservations.VenueSpot, price).Step();
                     var (low, high) = (Math.Min(prices.Min(), Price), Math.Max(prices.Max(), Price));
                     Assert.InRange(Value(oracle.LastMean), low * (1 - 1e-9), high * (1 + 1e-9));
                 }
@@ -83,8 +83,8 @@ public partial class TwapOracleTests
         for (var hour = 0; hour < 30; hour++)
         {
             var price = Price * (1 + 0.1 * Math.Sin(hour));
-            slowHarness.Set(slow.PoolRecord.VenueSpot, price).Step();
-            fastHarness.Set(fast.PoolRecord.VenueSpot, price).Step(50);
+            slowHarness.Set(slow.PoolObservations.VenueSpot, price).Step();
+            fastHarness.Set(fast.PoolObservations.VenueSpot, price).Step(50);
             Assert.Equal(Value(fast.OracleAnswer.Price), Value(slow.OracleAnswer.Price), 1e-9 * Price);
         }
     }
@@ -96,13 +96,13 @@ public partial class TwapOracleTests
     {
         const int Paths = 2000;
         var (oracle, harness) = Make(Geometric, paths: Paths);
-        var step = 0.8 * Math.Sqrt(12 / Tick.YearSeconds);
+        var step = 0.8 * Math.Sqrt(12 / Tick.SecondsPerYear);
         harness.Step(160, _ =>
         {
             for (var i = 0; i < harness.Tick.Vectors; i++)
             {
-                oracle.PoolRecord.VenueSpot[i] = oracle.PoolRecord.MarketPrice[i];
-                oracle.PoolRecord.MarketPrice[i] *= LaneMath.Exp(step * harness.Tick.Normal(7, i));
+                oracle.PoolObservations.VenueSpot[i] = oracle.PoolObservations.MarketPrice[i];
+                oracle.PoolObservations.MarketPrice[i] *= LaneMath.Exp(step * harness.Tick.Normal(7, i));
             }
         });
         var errors = oracle.OracleAnswer.Error.Span.ToArray();
@@ -118,7 +118,7 @@ public partial class TwapOracleTests
     public void The_error_after_a_crash_shrinks_as_the_window_moves_on()
     {
         var (oracle, harness) = Make(Geometric);
-        harness.Step(200).Set(oracle.PoolRecord.VenueSpot, Price * 0.6).Set(oracle.PoolRecord.MarketPrice, Price * 0.6);
+        harness.Step(200).Set(oracle.PoolObservations.VenueSpot, Price * 0.6).Set(oracle.PoolObservations.MarketPrice, Price * 0.6);
         for (var block = 1; block < 160; block++)
         {
             harness.Step();
@@ -131,9 +131,9 @@ public partial class TwapOracleTests
     public void Truncation_limits_the_effect_of_one_block()
     {
         var (oracle, harness) = Make(Geometric with { Record = Geometric.Record with { Truncation = new(9116) } });
-        harness.Step(10).Set(oracle.PoolRecord.VenueSpot, Price * 1e9).Step();
+        harness.Step(10).Set(oracle.PoolObservations.VenueSpot, Price * 1e9).Step();
         Assert.Equal(Math.Pow(1.0001, 9116 / 150.0), Value(oracle.OracleAnswer.Price) / Price, 1e-9);
-        harness.Set(oracle.PoolRecord.VenueSpot, Price).Step(2);
+        harness.Set(oracle.PoolObservations.VenueSpot, Price).Step(2);
         Assert.Equal(Math.Pow(1.0001, 9116 / 150.0), Value(oracle.OracleAnswer.Price) / Price, 1e-9);
     }
 
@@ -143,7 +143,7 @@ public partial class TwapOracleTests
         var (oracle, harness) = Make(Geometric with { BufferAge = new(1200) });
         for (var block = 1; block <= 60; block++)
         {
-            harness.Set(oracle.PoolRecord.VenueSpot, Price + block).Step();
+            harness.Set(oracle.PoolObservations.VenueSpot, Price + block).Step();
             Assert.Equal(block >= 50 ? 1 : 0, Value(oracle.OracleAnswer.IsFresh));
             Assert.Equal(block >= 50 ? 0 : 12, Value(oracle.OracleAnswer.StaleTime));
             Assert.Equal(block < 50, Value(oracle.OracleAnswer.Price) == Price);
@@ -154,10 +154,10 @@ public partial class TwapOracleTests
     public void A_chain_outage_freezes_the_price_and_the_observations()
     {
         var (oracle, harness) = Make(Geometric);
-        harness.Step(10).Set(oracle.PoolRecord.ChainIsUp, 0).Set(oracle.PoolRecord.VenueSpot, 1000).Step(100);
+        harness.Step(10).Set(oracle.PoolObservations.ChainIsUp, 0).Set(oracle.PoolObservations.VenueSpot, 1000).Step(100);
         Assert.Equal(0, Value(oracle.OracleAnswer.IsFresh));
         Assert.Equal(Price, Value(oracle.OracleAnswer.Price));
-        harness.Set(oracle.PoolRecord.ChainIsUp, 1).Step();
+        harness.Set(oracle.PoolObservations.ChainIsUp, 1).Step();
         Assert.Equal(1, Value(oracle.OracleAnswer.IsFresh));
         Assert.Equal(Price * Math.Pow(0.5, 1 / 150.0), Value(oracle.OracleAnswer.Price), 1e-9 * Price);
     }
@@ -166,7 +166,7 @@ public partial class TwapOracleTests
     public void A_deviation_from_the_spot_freezes_the_price()
     {
         var (oracle, harness) = Make(Geometric with { Record = Geometric.Record with { DeviationLimit = new(0.2) } });
-        harness.Step(10).Set(oracle.PoolRecord.VenueSpot, 0.5 * Price).Step();
+        harness.Step(10).Set(oracle.PoolObservations.VenueSpot, 0.5 * Price).Step();
         Assert.Equal((0, Price), (Value(oracle.OracleAnswer.IsFresh), Value(oracle.OracleAnswer.Price)));
         harness.Step(140);
         Assert.Equal(1, Value(oracle.OracleAnswer.IsFresh));
@@ -176,7 +176,7 @@ public partial class TwapOracleTests
     public void A_mean_that_jumps_is_returned_as_in_Uniswap()
     {
         var (oracle, harness) = Make(Arithmetic with { Window = new(12) });
-        harness.Step(10).Set(oracle.PoolRecord.VenueSpot, 1.6 * Price).Step();
+        harness.Step(10).Set(oracle.PoolObservations.VenueSpot, 1.6 * Price).Step();
         Assert.Equal((1, 1.6 * Price), (Value(oracle.OracleAnswer.IsValid), Value(oracle.OracleAnswer.Price)));
     }
 
@@ -184,7 +184,7 @@ public partial class TwapOracleTests
     public void A_mean_that_jumps_beyond_a_break_limit_is_not_used()
     {
         var (oracle, harness) = Make(Arithmetic with { Window = new(12), BreakLimit = new(0.5) });
-        harness.Step(10).Set(oracle.PoolRecord.VenueSpot, 1.6 * Price).Step();
+        harness.Step(10).Set(oracle.PoolObservations.VenueSpot, 1.6 * Price).Step();
         Assert.Equal((0, Price), (Value(oracle.OracleAnswer.IsValid), Value(oracle.OracleAnswer.Price)));
         harness.Step();
         Assert.Equal((1, 1.6 * Price), (Value(oracle.OracleAnswer.IsFresh), Value(oracle.OracleAnswer.Price)));
@@ -196,7 +196,7 @@ public partial class TwapOracleTests
         var (oracle, harness) = Make(
             Geometric with { Record = Geometric.Record with { TouchInterval = new(86_400), StaleAge = new(120) } },
                 paths: 64);
-        harness.Set(oracle.PoolRecord.VenueSpot, 1.1 * Price).Step(11);
+        harness.Set(oracle.PoolObservations.VenueSpot, 1.1 * Price).Step(11);
         var stale = oracle.OracleAnswer.IsFresh.Span.ToArray().Count(f => f == 0);
         Assert.InRange(stale, 50, 64);
         Assert.All(Enumerable.Range(0, 64), path =>
@@ -209,8 +209,8 @@ public partial class TwapOracleTests
     {
         var (oracle, harness) = Make(Geometric with { Record = Geometric.Record with { TouchInterval = new(60) } },
             paths: 10_000);
-        harness.Set(oracle.PoolRecord.VenueSpot, 1.1 * Price).Step();
-        var touched = oracle.PoolRecord.Recorded.Span.ToArray().Count(z => z > 0) / 10_000.0;
+        harness.Set(oracle.PoolObservations.VenueSpot, 1.1 * Price).Step();
+        var touched = oracle.PoolObservations.Recorded.Span.ToArray().Count(z => z > 0) / 10_000.0;
         var probability = 1 - Math.Exp(-12 / 60.0);
         Assert.Equal(probability, touched, 4 * Math.Sqrt(probability * (1 - probability) / 10_000));
     }
@@ -233,7 +233,7 @@ public partial class TwapOracleTests
                 Record = Arithmetic.Record with { TouchInterval = new(30), Truncation = new(100) },
                 Cadence = new(50),
             });
-        harness.Step(300, tick => harness.Set(oracle.PoolRecord.VenueSpot, Price * (1 + tick % 50 * 0.004)));
+        harness.Step(300, tick => harness.Set(oracle.PoolObservations.VenueSpot, Price * (1 + tick % 50 * 0.004)));
         Assert.Equal([2264.2104628048378, 457.42728448558609],
             new[] { Value(oracle.OracleAnswer.Price), Value(oracle.Cumulative) });
     }
@@ -242,8 +242,8 @@ public partial class TwapOracleTests
     {
         var oracle = new TwapOracle(parameters);
         var harness = new Harness(oracle, paths, seconds);
-        harness.Set(oracle.PoolRecord.VenueSpot, Price).Set(oracle.PoolRecord.MarketPrice,
-            Price).Set(oracle.PoolRecord.ChainIsUp, 1).Start();
+        harness.Set(oracle.PoolObservations.VenueSpot, Price).Set(oracle.PoolObservations.MarketPrice,
+            Price).Set(oracle.PoolObservations.ChainIsUp, 1).Start();
         return (oracle, harness);
     }
 

@@ -53,7 +53,7 @@ public class BalancedPortfolioTests
         var trades = 0.0;
         RunYear(p, volatility, portfolio => trades += portfolio.Rebalancer.Trades.Mean());
         double Edge(double w) => Math.Abs(Math.Log(w / (1 - w)) - Math.Log(weight / (1 - weight)));
-        var late = 0.5826 * volatility * Math.Sqrt(Hour / Tick.YearSeconds);
+        var late = 0.5826 * volatility * Math.Sqrt(Hour / Tick.SecondsPerYear);
         expected /= (1 + late / Edge(weight + width)) * (1 + late / Edge(weight - width));
         Assert.Equal(expected, trades, 0.04 * expected);
     }
@@ -161,7 +161,7 @@ public class BalancedPortfolioTests
             foreach (ref var price in portfolio.OraclePrice.Span)
             {
                 var z = Math.Sqrt(-2 * Math.Log(1 - random.NextDouble())) * Math.Cos(2 * Math.PI * random.NextDouble());
-                price *= Math.Exp(volatility * Math.Sqrt(Hour / Tick.YearSeconds) * z);
+                price *= Math.Exp(volatility * Math.Sqrt(Hour / Tick.SecondsPerYear) * z);
             }
 
             foreach (var lane in new Lane[] { portfolio.Rebalancer.Sales.Spot, portfolio.Rebalancer.Sales.AveragePrice,

@@ -42,7 +42,7 @@ public class DeltaHedgerTests
         double Held(double gamma)
         {
             var (hedger, harness) = Run(IntervalRule with { Rule = RebalancingRule.Optimal, Aversion = new(100) });
-            harness.Set(hedger.BookBend, gamma).Step(2);
+            harness.Set(hedger.BookRelativeGamma, gamma).Step(2);
             return Value(hedger.Rebalancer.Tokens);
         }
 
@@ -55,7 +55,7 @@ public class DeltaHedgerTests
     public void The_hedging_profit_is_the_price_move_times_the_position()
     {
         var (hedger, harness) = Run(IntervalRule);
-        harness.Set(hedger.Rebalancer.GasBill.GasPrice, 10).Set(hedger.Rebalancer.GasBill.NativePrice, 2000).Step(2);
+        harness.Set(hedger.Rebalancer.GasCost.GasPrice, 10).Set(hedger.Rebalancer.GasCost.NativePrice, 2000).Step(2);
         Assert.Equal(-4, Value(hedger.Rebalancer.Cash) + 100 * 2000, 1e-6);
         harness.Set(hedger.Rebalancer.Sales.Spot, 2100).Step();
         Assert.Equal(100 * 100, Value(hedger.Profit), 1e-6);
@@ -113,7 +113,7 @@ public class DeltaHedgerTests
     [InlineData(84, 0.22158380957379, 0.21843)]
     public void Vega_predicts_the_error_of_interval_hedging(int times, double byVega, double simulated)
     {
-        var vega = OptionGreeks.Of(100, 100, 1 / 12.0, 0.2, 0.05, 0, 1).Vega[0];
+        var vega = OptionGreeks.Compute(100, 100, 1 / 12.0, 0.2, 0.05, 0, 1).Vega[0];
         Assert.Equal(byVega, Math.Sqrt(Math.PI / 4) * vega * 0.2 / Math.Sqrt(times), 1e-12);
         var profit = Hedge(IntervalRule, times, 0, new(1 / 12.0, Volatility: 0.2, Rate: 0.05));
         Assert.Equal(simulated, profit.Deviation, 0.03 * simulated);
@@ -134,8 +134,8 @@ public class DeltaHedgerTests
         Assert.Equal(0.226952097993174, Leland(0.01, 0.2, 1 / 52.0), 1e-14);
 
         const double Years = 30 / 365.0;
-        var (call, adjusted) = (OptionGreeks.Of(100, 100, Years, 0.8, 0, 0, 1),
-            OptionGreeks.Of(100, 100, Years, Leland(0.002, 0.8, Years / times), 0, 0, 1));
+        var (call, adjusted) = (OptionGreeks.Compute(100, 100, Years, 0.8, 0, 0, 1),
+            OptionGreeks.Compute(100, 100, Years, Leland(0.002, 0.8, Years / times), 0, 0, 1));
         var firstAndLastCost = 0.1 * (call.Delta[0] + 0.5);
         var expected = call.Value[0] - adjusted.Value[0] - firstAndLastCost;
         Assert.Equal(expected, Hedge(IntervalRule, times, 0.001, new()).Mean, 0.03);
@@ -178,7 +178,7 @@ public class DeltaHedgerTests
         RebalancerParameters rule, int times, double cost, Call call)
     {
         const int Paths = 16_384;
-        var seconds = call.Years * Tick.YearSeconds / times;
+        var seconds = call.Years * Tick.SecondsPerYear / times;
         var hedger = new DeltaHedger(new() { Rebalancing = rule with { Interval = new(seconds) } });
         var rebalancer = hedger.Rebalancer;
         var harness = Venue(hedger, Paths, seconds, 100, cost).Set(hedger.BookSize, 1).Start();
@@ -200,16 +200,16 @@ public class DeltaHedgerTests
             for (var i = 0; i < Paths / Vec.Width; i++)
             {
                 var (price, years) = (rebalancer.Sales.Spot[i], Math.Max(times - k, 1e-9) * call.Years / times);
-                var greeks = OptionGreeks.Of(price, call.PresentStrike, years, call.Volatility, 0, 0, 1);
+                var greeks = OptionGreeks.Compute(price, call.PresentStrike, years, call.Volatility, 0, 0, 1);
                 hedger.BookDelta[i] = k < times ? greeks.Delta : 0;
-                hedger.BookBend[i] = k < times ? greeks.Gamma * price : 0;
+                hedger.BookRelativeGamma[i] = k < times ? greeks.Gamma * price : 0;
             }
 
             harness.Step();
             trades += rebalancer.Trades.Mean();
         }
 
-        var premium = OptionGreeks.Of(100, call.PresentStrike, call.Years, call.Volatility, 0, 0, 1).Value[0];
+        var premium = OptionGreeks.Compute(100, call.PresentStrike, call.Years, call.Volatility, 0, 0, 1).Value[0];
         double FinalProfit(double cash, double price) =>
             Math.Exp(call.Rate * call.Years) * (premium + cash - Math.Max(price - call.PresentStrike, 0));
         double[] profit = [.. rebalancer.Cash.Span.ToArray().Zip(rebalancer.Sales.Spot.Span.ToArray(), FinalProfit)];

@@ -32,7 +32,7 @@ public class OptionHedgerTests
     public void The_hedger_picks_the_cheapest_pair_of_options()
     {
         var (hedger, harness) = Create(Full);
-        harness.Set(hedger.ContractBend, 2, 0.5).Set(hedger.ContractVega, 2, 2).Set(hedger.Cost, 2, 0.5).Step();
+        harness.Set(hedger.ContractRelativeGamma, 2, 0.5).Set(hedger.ContractVega, 2, 2).Set(hedger.Cost, 2, 0.5).Step();
         Assert.Equal([0, 6000, 400, 0], Rows(hedger.Held), Near);
     }
 
@@ -53,7 +53,7 @@ public class OptionHedgerTests
     {
         var (hedger, harness) = Run(Full);
         Assert.Equal(-6400, hedger.Profit.Span[0], 1e-9);
-        harness.Set(hedger.BookSize, 0).Set(hedger.BookVega, 0).Set(hedger.HasEnded, 1).Set(hedger.Paid, 1, 15).Step();
+        harness.Set(hedger.BookSize, 0).Set(hedger.BookVega, 0).Set(hedger.HasExpired, 1).Set(hedger.SettlementValue, 1, 15).Step();
         Assert.Equal([0, 0, 0, 0], Rows(hedger.Held), Near);
         Assert.Equal(6000 * 15 - 6400 * 10, hedger.Profit.Span[0], 1e-9);
     }
@@ -76,10 +76,10 @@ public class OptionHedgerTests
         var rebalancer = hedger.Rebalancer;
         var harness = new Harness(hedger, 8, 3600).Set(hedger.DeskIsUp, 1).Set(rebalancer.ChainIsUp, 1);
         harness.Set(rebalancer.Sales.IsUp, 1).Set(rebalancer.Purchases.IsUp, 1).Set(rebalancer.Sales.Spot, 100);
-        harness.Set(hedger.BookSize, 5000).Set(hedger.BookBend, 1).Set(hedger.BookVega, 8000);
+        harness.Set(hedger.BookSize, 5000).Set(hedger.BookRelativeGamma, 1).Set(hedger.BookVega, 8000);
         harness.Set(hedger.Volatility, 10).Set(hedger.Mark, 10).Set(hedger.Cost, 1).Set(hedger.Offered, 1e9);
-        harness.Set(hedger.ContractBend, 0, 0.5).Set(hedger.ContractVega, 0, 2).Set(hedger.ContractDelta, 0, 0.6);
-        harness.Set(hedger.ContractBend, 1, 0.8).Set(hedger.ContractVega, 1, 1.2).Set(hedger.ContractDelta, 1, 0.5);
+        harness.Set(hedger.ContractRelativeGamma, 0, 0.5).Set(hedger.ContractVega, 0, 2).Set(hedger.ContractDelta, 0, 0.6);
+        harness.Set(hedger.ContractRelativeGamma, 1, 0.8).Set(hedger.ContractVega, 1, 1.2).Set(hedger.ContractDelta, 1, 0.5);
         return (hedger, harness.Start());
     }
 }

@@ -9,7 +9,7 @@ public class TreasuryTests
 
     private static readonly Treasury.Parameters LowReserves = new()
     {
-        Expenses = new(12e6 / Tick.YearSeconds), Ether = new(6e6), OwnTokens = new(100e6),
+        Expenses = new(12e6 / Tick.SecondsPerYear), Ether = new(6e6), OwnTokens = new(100e6),
     };
 
     /// <summary>Expenses are one million per month, and the ether covers six months.</summary>
@@ -30,7 +30,7 @@ public class TreasuryTests
         var (treasury, harness) = Run(LowReserves);
         harness.Step(365);
         Assert.True(Value(treasury.Unpaid) < 1.1e6, $"{Value(treasury.Unpaid)}");
-        Assert.Equal(100e6 - 6e6, Value(treasury.OwnHeld), 1.2e6);
+        Assert.Equal(100e6 - 6e6, Value(treasury.NativeHeld), 1.2e6);
     }
 
     /// <summary>A year of expenses held in dollars is not affected by a fall in ether.</summary>
@@ -52,7 +52,7 @@ public class TreasuryTests
     {
         var (treasury, harness) = Run(LowReserves with { SaleShare = new(0.1), SaleTime = new(Day) });
         harness.Set(treasury.BridgeDelay, 10 * Day).Step(3);
-        Assert.Equal(10e6, Value(treasury.Cash) + Value(treasury.Underway), 1);
+        Assert.Equal(10e6, Value(treasury.Cash) + Value(treasury.InTransit), 1);
         Assert.InRange(Value(treasury.Cash), 0.5e6, 3e6);
     }
 
@@ -62,7 +62,7 @@ public class TreasuryTests
     {
         var treasury = new Treasury(p);
         var harness = new Harness(treasury, seconds: Day);
-        foreach (var orders in new[] { treasury.EtherSales, treasury.OwnSales })
+        foreach (var orders in new[] { treasury.EtherSales, treasury.NativeSales })
         {
             harness.Set(orders.Spot, 1).Set(orders.AveragePrice, 1).Set(orders.Fill, 1).Set(orders.IsUp, 1)
                 .Set(orders.Latency, 1).Set(orders.Reserve, 1e12);

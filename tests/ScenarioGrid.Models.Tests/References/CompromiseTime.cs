@@ -15,7 +15,7 @@ public static class CompromiseTime
     /// <param name="lossRate">Annual compromise rate of a safe key, above 0.</param>
     /// <param name="rotationRate">Annual rotation rate of a compromised key, at least 0.</param>
     public static double MeanYears(int n, int k, double lossRate, double rotationRate) =>
-        BirthDeath.MeanTime(n, k, lossRate, rotationRate);
+        BirthDeath.MeanFirstPassageTime(n, k, lossRate, rotationRate);
 
     /// <summary>
     /// Returns the probability of a compromise within a year, 1 - exp(-1/mean), which assumes an exponential time.

@@ -25,7 +25,7 @@ public static class HestonVariance
     /// <param name="reversion">Speed of mean reversion per year, above 0.</param>
     /// <param name="mean">Long-run mean of the variance.</param>
     /// <param name="volatility">Volatility of the variance.</param>
-    public static double Spread(double years, double variance, double reversion, double mean, double volatility)
+    public static double Variance(double years, double variance, double reversion, double mean, double volatility)
     {
         var decayed = -LaneMath.Expm1(-reversion * years);
         return volatility * volatility * decayed * (variance * (1 - decayed) + mean * decayed / 2) / reversion;

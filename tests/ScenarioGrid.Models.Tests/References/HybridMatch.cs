@@ -36,7 +36,7 @@ public readonly record struct HybridArbitrage(double Base, double Profit);
 /// price (the Karush-Kuhn-Tucker conditions). At equal prices, the book level is filled first.
 /// </para>
 /// <para>
-/// Source: derived for this library from convexity, and tested against a brute-force search. <see cref="HybridWalk"/>
+/// Source: derived for this library from convexity, and tested against a brute-force search. <see cref="HybridExecution"/>
 /// is the vectorised implementation that venues use.
 /// </para>
 /// </remarks>
@@ -138,17 +138,17 @@ public sealed class LiquidityCurve
                 + $"{edges.Length}", nameof(edges));
         }
 
-        (Root, _gamma, _edges, _liquidity) = (root, gamma, edges, liquidity);
+        (SqrtPrice, _gamma, _edges, _liquidity) = (root, gamma, edges, liquidity);
     }
 
     /// <summary>Square root of the price.</summary>
-    public double Root { get; private set; }
+    public double SqrtPrice { get; private set; }
 
     /// <summary>Marginal price at which the curve sells the base asset.</summary>
-    public double Ask => Root * Root / _gamma;
+    public double Ask => SqrtPrice * SqrtPrice / _gamma;
 
     /// <summary>Marginal price at which the curve buys the base asset.</summary>
-    public double Bid => _gamma * Root * Root;
+    public double Bid => _gamma * SqrtPrice * SqrtPrice;
 
     /// <summary>Creates a constant-product pool.</summary>
     public static LiquidityCurve ConstantProduct(double reserveBase, double reserveQuote, double gamma) => new(
@@ -166,7 +166,7 @@ public sealed class LiquidityCurve
         double taken = 0, paid = 0, target = Math.Sqrt(_gamma * price);
         for (var i = 0; i < _liquidity.Length && taken < max; i++)
         {
-            var (low, high) = (Math.Max(Root, _edges[i]), Math.Min(target, _edges[i + 1]));
+            var (low, high) = (Math.Max(SqrtPrice, _edges[i]), Math.Min(target, _edges[i + 1]));
             if (low >= high)
             {
                 continue;
@@ -179,7 +179,7 @@ public sealed class LiquidityCurve
             var moved = isEnough ? max - taken : all;
             paid += moved * low * end / _gamma;
             taken = isEnough ? max : taken + all;
-            Root = end;
+            SqrtPrice = end;
         }
 
         return (taken, paid);
@@ -192,7 +192,7 @@ public sealed class LiquidityCurve
         double given = 0, taken = 0, target = Math.Sqrt(price / _gamma);
         for (var i = _liquidity.Length - 1; i >= 0 && given < max; i--)
         {
-            var (low, high) = (Math.Max(target, _edges[i]), Math.Min(Root, _edges[i + 1]));
+            var (low, high) = (Math.Max(target, _edges[i]), Math.Min(SqrtPrice, _edges[i + 1]));
             if (low >= high)
             {
                 continue;
@@ -206,7 +206,7 @@ public sealed class LiquidityCurve
             var moved = isEnough ? max - given : all;
             taken += moved * _gamma * high * end;
             given = isEnough ? max : given + all;
-            Root = end;
+            SqrtPrice = end;
         }
 
         return (given, taken);

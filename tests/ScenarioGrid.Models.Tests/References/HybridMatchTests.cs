@@ -35,7 +35,7 @@ public class HybridMatchTests
             Math.Sqrt(2000), 0.9995, [Math.Sqrt(1800), Math.Sqrt(1950), Math.Sqrt(2050), Math.Sqrt(2300)],
             [3e4, 2e5, 4e4]);
         var fill = HybridMatch.Buy(150, pool, [new(2002, 10), new(2005, 20), new(2012, 60), new(2060, 500)]);
-        ReferenceCases.Check("Hy6", fill.Curve, fill.Book, fill.Value, pool.Root * pool.Root);
+        ReferenceCases.Check("Hy6", fill.Curve, fill.Book, fill.Value, pool.SqrtPrice * pool.SqrtPrice);
     }
 
     [Fact]

@@ -23,7 +23,7 @@ public static class KouCumulants
     /// <param name="upShare">Probability that a jump is upward, in [0, 1].</param>
     /// <param name="upRate">Reciprocal of the mean log size of an upward jump, above 1.</param>
     /// <param name="downRate">Reciprocal of the mean log size of a downward jump, above 0.</param>
-    public static Cumulants Of(
+    public static Cumulants Compute(
         double years, double drift, double volatility, double intensity, double upShare, double upRate, double downRate)
     {
         double p = upShare, q = 1 - upShare, up = 1 / upRate, down = 1 / downRate;

@@ -5,7 +5,7 @@ public class KouCumulantsTests
     [Fact]
     public void One_day_has_the_cumulants_of_the_closed_form()
     {
-        var day = KouCumulants.Of(
+        var day = KouCumulants.Compute(
             1.0 / 365, drift: 0, volatility: 0.7, intensity: 15, upShare: 0.4, upRate: 20, downRate: 15);
 
         ReferenceCases.Check("E11", day.First, day.Second, day.Skewness, day.ExcessKurtosis);
@@ -14,7 +14,7 @@ public class KouCumulantsTests
     [Fact]
     public void Symmetric_jumps_give_no_skewness()
     {
-        var day = KouCumulants.Of(1, 0, 0.7, 15, 0.5, 12, 12);
+        var day = KouCumulants.Compute(1, 0, 0.7, 15, 0.5, 12, 12);
 
         Assert.Equal(0, day.Third);
         Assert.True(day.Fourth > 0);

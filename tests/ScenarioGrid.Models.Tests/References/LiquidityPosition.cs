@@ -15,7 +15,7 @@ namespace ScenarioGrid.Models.Tests.References;
 public static class LiquidityPosition
 {
     /// <summary>Lowest and highest tick of Uniswap v3.</summary>
-    public const int TickMin = -887_272, TickMax = 887_272;
+    public const int MinTick = -887_272, MaxTick = 887_272;
 
     /// <summary>ln 1.0001.</summary>
     private const double LogBase = 9.9995000333308353e-05;
@@ -48,23 +48,23 @@ public static class LiquidityPosition
 
     /// <summary>Returns the square root of the price at a tick, with an error below 1e-14.</summary>
     /// <exception cref="ArgumentOutOfRangeException">The tick is outside the range of Uniswap v3.</exception>
-    public static double RootAt(int tick)
+    public static double SqrtPriceAt(int tick)
     {
-        ArgumentOutOfRangeException.ThrowIfLessThan(tick, TickMin);
-        ArgumentOutOfRangeException.ThrowIfGreaterThan(tick, TickMax);
+        ArgumentOutOfRangeException.ThrowIfLessThan(tick, MinTick);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(tick, MaxTick);
         return LaneMath.Exp(0.5 * LogBase * tick);
     }
 
     /// <summary>Returns the highest tick whose square-root price does not exceed <paramref name="root"/>.</summary>
     public static int TickAt(double root)
     {
-        var tick = Math.Clamp((int)Math.Floor(2 / LogBase * LaneMath.Log(root)), TickMin, TickMax);
-        while (tick < TickMax && RootAt(tick + 1) <= root)
+        var tick = Math.Clamp((int)Math.Floor(2 / LogBase * LaneMath.Log(root)), MinTick, MaxTick);
+        while (tick < MaxTick && SqrtPriceAt(tick + 1) <= root)
         {
             tick++;
         }
 
-        while (tick > TickMin && RootAt(tick) > root)
+        while (tick > MinTick && SqrtPriceAt(tick) > root)
         {
             tick--;
         }

@@ -84,7 +84,7 @@ public static class ManipulationCost
     /// <summary>
     /// Returns the reserve value per side at which the cost of a manipulation equals its potential gain.
     /// </summary>
-    public static double SideNeeded(double potentialGain, double spot) => potentialGain / Loss(1, spot);
+    public static double RequiredReserve(double potentialGain, double spot) => potentialGain / Loss(1, spot);
 
     /// <summary>
     /// Infers the reserves before a swap from its amounts and its price impact, as found in the transaction traces of

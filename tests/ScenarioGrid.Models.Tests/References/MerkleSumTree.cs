@@ -42,7 +42,7 @@ public sealed class MerkleSumTree
             .Where(l => l.At < l.Nodes.Length).Select(l => (l.Nodes[l.At], l.At % 2 == 0))];
 
     /// <summary>Returns true if the proof shows that the published sum includes the account's full balance.</summary>
-    public static bool Holds(
+    public static bool Verify(
         Node root, ulong owner, long balance, IReadOnlyList<(Node Neighbour, bool IsLeft)> proof)
     {
         var node = Leaf(owner, balance);

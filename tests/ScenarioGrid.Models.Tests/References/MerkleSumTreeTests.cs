@@ -25,9 +25,9 @@ public class MerkleSumTreeTests
         for (var account = 0; account < balances.Length; account++)
         {
             var (owner, proof) = ((ulong)account + 1, tree.Proof(account));
-            Assert.True(MerkleSumTree.Holds(tree.Root, owner, balances[account], proof));
-            Assert.False(MerkleSumTree.Holds(tree.Root, owner, balances[account] + 1, proof));
-            Assert.False(MerkleSumTree.Holds(tree.Root, owner + 1, balances[account], proof));
+            Assert.True(MerkleSumTree.Verify(tree.Root, owner, balances[account], proof));
+            Assert.False(MerkleSumTree.Verify(tree.Root, owner, balances[account] + 1, proof));
+            Assert.False(MerkleSumTree.Verify(tree.Root, owner + 1, balances[account], proof));
         }
     });
 
@@ -38,7 +38,7 @@ public class MerkleSumTreeTests
         reported[^1]++;
         var tree = Tree(reported);
         Assert.Equal(Enumerable.Range(0, balances.Length - 1), Enumerable.Range(0, balances.Length)
-            .Where(a => MerkleSumTree.Holds(tree.Root, (ulong)a + 1, balances[a], tree.Proof(a))));
+            .Where(a => MerkleSumTree.Verify(tree.Root, (ulong)a + 1, balances[a], tree.Proof(a))));
     });
 
     [Fact]
@@ -46,7 +46,7 @@ public class MerkleSumTreeTests
     {
         var tree = Tree(500, -400, 300, 0);
         Assert.Equal(400, tree.Root.Sum);
-        Assert.False(MerkleSumTree.Holds(tree.Root, 1, 500, tree.Proof(0)));
+        Assert.False(MerkleSumTree.Verify(tree.Root, 1, 500, tree.Proof(0)));
     }
 
     [Fact]
@@ -57,7 +57,7 @@ public class MerkleSumTreeTests
         var tree = new MerkleSumTree(
             [.. Enumerable.Range(Omitted, Accounts - Omitted).Select(o => ((ulong)o, 1_000_000L))]);
         bool[] misses = [.. Enumerable.Range(0, Accounts).Select(owner => !Enumerable.Range(0, Accounts - Omitted)
-            .Any(place => MerkleSumTree.Holds(tree.Root, (ulong)owner, 1_000_000, tree.Proof(place))))];
+            .Any(place => MerkleSumTree.Verify(tree.Root, (ulong)owner, 1_000_000, tree.Proof(place))))];
         var random = new Random(7);
         var found = Enumerable.Range(0, Proofs).Count(_ => misses.Count(m => random.NextDouble() < 0.1 && m) > 0);
 

@@ -23,7 +23,7 @@ public static class MertonCumulants
     /// <param name="intensity">Expected jumps per year.</param>
     /// <param name="mean">Mean of the log of a jump.</param>
     /// <param name="deviation">Standard deviation of the log of a jump.</param>
-    public static Cumulants Of(
+    public static Cumulants Compute(
         double years, double drift, double volatility, double intensity, double mean, double deviation)
     {
         double m = mean, d2 = deviation * deviation;

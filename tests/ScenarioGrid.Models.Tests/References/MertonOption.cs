@@ -18,7 +18,7 @@ public static class MertonOption
     /// <summary>
     /// Largest expected number of jumps until maturity. Beyond it, the first Poisson weight underflows.
     /// </summary>
-    public const double JumpsMax = 700;
+    public const double MaxExpectedJumps = 700;
 
     /// <summary>Returns the price of a call.</summary>
     /// <param name="spot">Current price, above 0.</param>
@@ -43,7 +43,7 @@ public static class MertonOption
         ArgumentOutOfRangeException.ThrowIfNegative(intensity);
         ArgumentOutOfRangeException.ThrowIfNegative(deviation);
         var jumps = intensity * years;
-        ArgumentOutOfRangeException.ThrowIfGreaterThan(jumps, JumpsMax, nameof(intensity));
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(jumps, MaxExpectedJumps, nameof(intensity));
 
         var logMean = mean + deviation * deviation / 2;
         var growth = rate - intensity * MertonCumulants.Growth(mean, deviation);

@@ -29,7 +29,7 @@ public static class MiningIncentives
     /// <remarks>Source: Budish, "Trust at scale: the economic limits of cryptocurrencies and blockchains"
     /// (2022).</remarks>
     public static double ValueDeterred(double ratio, int escrow, double blockReward) =>
-        ratio * BlockRace.MajorityTime(ratio, escrow) * blockReward;
+        ratio * BlockRace.MajorityAttackDuration(ratio, escrow) * blockReward;
 
     /// <summary>
     /// Returns the probability that a proposer with share p gets at least <paramref name="run"/> consecutive slots.

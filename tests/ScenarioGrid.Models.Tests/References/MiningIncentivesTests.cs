@@ -19,7 +19,7 @@ public class MiningIncentivesTests
     [Fact]
     public void Majority_attacks_match_the_closed_form() => Reference.AssertAllClose(
         [13.2406784963, 7.8392589271, 0.5, 3_177_762.83911],
-        [BlockRace.MajorityTime(1.2, 6), BlockRace.MajorityTime(1.5, 6), BlockRace.MajorityTime(3, 0),
+        [BlockRace.MajorityAttackDuration(1.2, 6), BlockRace.MajorityAttackDuration(1.5, 6), BlockRace.MajorityAttackDuration(3, 0),
             MiningIncentives.ValueDeterred(1.2, 6, 200_000)],
         1e-11);
 
@@ -67,13 +67,13 @@ public class MiningIncentivesTests
     public void A_longer_escrow_takes_longer_and_a_stronger_attacker_is_faster() =>
         Gen.Select(Gen.Double[1.01, 5], Gen.Int[0, 100]).Sample((ratio, escrow) =>
         {
-            var time = BlockRace.MajorityTime(ratio, escrow);
-            Assert.True(BlockRace.MajorityTime(ratio, escrow + 1) > time);
-            Assert.True(BlockRace.MajorityTime(ratio * 1.01, escrow) <= time);
+            var time = BlockRace.MajorityAttackDuration(ratio, escrow);
+            Assert.True(BlockRace.MajorityAttackDuration(ratio, escrow + 1) > time);
+            Assert.True(BlockRace.MajorityAttackDuration(ratio * 1.01, escrow) <= time);
             Assert.True(time >= escrow);
         });
 
     [Fact]
     public void A_majority_attack_without_a_majority_is_rejected() =>
-        Assert.Throws<ArgumentOutOfRangeException>(() => BlockRace.MajorityTime(1, 6));
+        Assert.Throws<ArgumentOutOfRangeException>(() => BlockRace.MajorityAttackDuration(1, 6));
 }

@@ -31,7 +31,7 @@ public class MultiAssetRoutingTests
             }
 
             // If pool prices differ by more than their fees, the solver also arbitrages them and can receive more.
-            var mu = split.Optimal(order)[0];
+            var mu = split.Solve(order)[0];
             var best = split.TotalOut()[0];
             var solution = MultiAssetRouting.Solve(pools, [0, order], 0);
             Assert.True(solution.Received >= best * (1 - 1e-9), $"{solution.Received:R} < {best:R}");
@@ -51,9 +51,9 @@ public class MultiAssetRoutingTests
             {
                 MultiAssetRouting.Leg first = new(r[0], r[1], gamma[0]), second = new(r[2], r[3], gamma[1]);
                 var path = MultiAssetRouting.Compose(first, second);
-                var between = ConstantProduct.Out(order, r[0], r[1], gamma[0])[0];
-                var expected = ConstantProduct.Out(between, r[2], r[3], gamma[1])[0];
-                var actual = ConstantProduct.Out(order, path.In, path.Out, path.Gamma)[0];
+                var between = ConstantProduct.AmountOut(order, r[0], r[1], gamma[0])[0];
+                var expected = ConstantProduct.AmountOut(between, r[2], r[3], gamma[1])[0];
+                var actual = ConstantProduct.AmountOut(order, path.In, path.Out, path.Gamma)[0];
                 Assert.Equal(expected, actual, 1e-12 * expected);
             });
 
@@ -67,7 +67,7 @@ public class MultiAssetRoutingTests
         var split = new OptimalSplit(2, new Vec[2 * OptimalSplit.ScratchPerVenue]);
         split.Set(0, 1000.0, 1000.0, 0.997, new Vec(1.0) > Vec.Zero);
         split.Set(1, path.In, path.Out, path.Gamma, new Vec(1.0) > Vec.Zero);
-        split.Optimal(order);
+        split.Solve(order);
         Assert.Equal(split.TotalOut()[0], MultiAssetRouting.Solve(pools, [0, 0, order], 0).Received, 1e-8);
     });
 

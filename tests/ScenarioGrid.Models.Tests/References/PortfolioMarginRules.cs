@@ -11,9 +11,9 @@ public readonly record struct HeldOption(double Amount, double Strike, double Si
 /// </summary>
 /// <param name="Up">Relative upward volatility shock at 30 days to expiry.</param>
 /// <param name="Down">Relative downward volatility shock at 30 days to expiry.</param>
-/// <param name="Least">Minimum volatility after the upward shock.</param>
-/// <param name="Far">Tail scenarios, each with a multiple of the current price and the weight of its loss.</param>
-public sealed record PortfolioMarginRules(double Up, double Down, double Least, (double Multiple, double Weight)[] Far)
+/// <param name="MinUpVolatility">Minimum volatility after the upward shock.</param>
+/// <param name="TailScenarios">Tail scenarios, each with a multiple of the current price and the weight of its loss.</param>
+public sealed record PortfolioMarginRules(double Up, double Down, double MinUpVolatility, (double Multiple, double Weight)[] TailScenarios)
 {
     /// <summary>The parameters of Derive's tests.</summary>
     public static PortfolioMarginRules Tested { get; } = new(0.5, 0.275, 0.45,
@@ -25,7 +25,7 @@ public sealed record PortfolioMarginRules(double Up, double Down, double Least, 
     /// Computes the portfolio's value net of maintenance margin, its value net of initial margin, and its result in the
     /// worst scenario.
     /// </summary>
-    public (double Maintenance, double Initial, double Worst) Of(double price, double forward, double seconds,
+    public (double Maintenance, double Initial, double Worst) Compute(double price, double forward, double seconds,
         double rate, HeldOption[] held, double perpetuals = 0, double perpetualPrice = 0, double cash = 0)
     {
         var years = seconds / 31_536_000;
@@ -58,7 +58,7 @@ public sealed record PortfolioMarginRules(double Up, double Down, double Least, 
         new[] { -0.135, -0.09, -0.045, 0, 0.045, 0.09, 0.135 }
             .SelectMany(x => new[] { 1, 0, -1 }.Select(v => (1 + x, v, 1.0)))
             .Concat([(0.82, 1, 1), (1.18, 1, 1)])
-            .Concat(Far.Select(f => (f.Multiple, 1, f.Weight)));
+            .Concat(TailScenarios.Select(f => (f.Multiple, 1, f.Weight)));
 
     private double Shocked(double volatility, double seconds, int direction)
     {
@@ -66,7 +66,7 @@ public sealed record PortfolioMarginRules(double Up, double Down, double Least, 
         var scale = Math.Pow(30 / days, days <= 30 ? 0.3 : 0.13);
         return direction switch
         {
-            1 => Math.Max(volatility * (1 + Up * scale), Least),
+            1 => Math.Max(volatility * (1 + Up * scale), MinUpVolatility),
             -1 => volatility * (1 - Down * scale),
             _ => volatility,
         };

@@ -21,7 +21,7 @@ public class PortfolioMarginRulesTests
     [Fact]
     public void The_margin_of_a_perpetual_matches_the_published_case()
     {
-        var margin = PortfolioMarginRules.Tested.Of(3000, 3000, 794_852, 0, [], 1, 3100, cash: 10);
+        var margin = PortfolioMarginRules.Tested.Compute(3000, 3000, 794_852, 0, [], 1, 3100, cash: 10);
         Assert.Equal(
             (-481.4, -608, -558),
             (Math.Round(margin.Maintenance, 9), Math.Round(margin.Initial, 9), Math.Round(margin.Worst, 9)));
@@ -30,7 +30,7 @@ public class PortfolioMarginRulesTests
     private static void Check((double Maintenance, double Initial) expected, double expectedWorst, double price,
         double forward, double seconds, double rate, params HeldOption[] held)
     {
-        var (maintenance, initial, worst) = PortfolioMarginRules.Tested.Of(price, forward, seconds, rate, held);
+        var (maintenance, initial, worst) = PortfolioMarginRules.Tested.Compute(price, forward, seconds, rate, held);
         Assert.Equal(expected.Maintenance, maintenance, 1e-8);
         Assert.Equal(expected.Initial, initial, 1e-8);
         Assert.Equal(expectedWorst, worst, 1e-8);

@@ -21,7 +21,7 @@ internal static class ReferenceCases
     public static void Check(string id, params double[] actual)
     {
         var row = ById[id];
-        var error = row.ErrorOf(actual);
+        var error = row.ComputeError(actual);
         var observed = error.ToString("0e0", CultureInfo.InvariantCulture);
         Assert.True(error <= row.Tolerance, $"{id}: {string.Join(" ", actual.Select(a => a.ToString("R",
             CultureInfo.InvariantCulture)))} is off by {observed}, allowed {row.Tolerance}");

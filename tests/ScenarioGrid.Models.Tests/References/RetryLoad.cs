@@ -47,7 +47,7 @@ public readonly record struct RetryLoad(double Service, double Timeout, int Retr
     }
 
     /// <summary>Largest sustainable rate of new requests.</summary>
-    public double FreshMost => Fresh(TippingLoad);
+    public double MaxRequestRate => RequestRate(TippingLoad);
 
     /// <summary>Returns the probability that an attempt times out at the given load.</summary>
     public double TimeoutShare(double load) => LaneMath.Exp(Math.Min(load - Service, 0) * Timeout);
@@ -64,11 +64,11 @@ public readonly record struct RetryLoad(double Service, double Timeout, int Retr
     public double? Unstable(double requestRate) => Root(requestRate, TippingLoad, Service, rising: false);
 
     /// <summary>Returns the rate of new requests that produces the given total load, including retries.</summary>
-    public double Fresh(double load) => load / Sums(load).Sum;
+    public double RequestRate(double load) => load / Sums(load).Sum;
 
     private double? Root(double requestRate, double low, double high, bool rising)
     {
-        if (requestRate > FreshMost || (!rising && requestRate < Fresh(high)))
+        if (requestRate > MaxRequestRate || (!rising && requestRate < RequestRate(high)))
         {
             return null;
         }
@@ -76,7 +76,7 @@ public readonly record struct RetryLoad(double Service, double Timeout, int Retr
         for (var i = 0; i < Bisections; i++)
         {
             var middle = (low + high) / 2;
-            (low, high) = Fresh(middle) < requestRate == rising ? (middle, high) : (low, middle);
+            (low, high) = RequestRate(middle) < requestRate == rising ? (middle, high) : (low, middle);
         }
 
         return (low + high) / 2;

@@ -14,7 +14,7 @@ public class RetryLoadTests
 
     [Fact]
     public void The_equilibria_coincide_at_the_tipping_point() =>
-        ReferenceCases.Check("Q18", Server.FreshMost, Server.TippingLoad);
+        ReferenceCases.Check("Q18", Server.MaxRequestRate, Server.TippingLoad);
 
     [Fact]
     public void Beyond_the_tipping_point_every_attempt_times_out()
@@ -27,7 +27,7 @@ public class RetryLoadTests
         var load = 70.0;
         for (var i = 0; i < 200; i++)
         {
-            load = 70 * load / Server.Fresh(load);
+            load = 70 * load / Server.RequestRate(load);
         }
 
         Assert.Equal(280, load, 1e-9);
@@ -44,7 +44,7 @@ public class RetryLoadTests
         {
             for (var i = 0; i < 500; i++)
             {
-                load = 65 * load / Server.Fresh(load);
+                load = 65 * load / Server.RequestRate(load);
             }
 
             return load;

@@ -12,7 +12,7 @@ public class ShortestOfTwoTests
         foreach (var load in new[] { 0.1, 0.5, 0.8, 0.95 })
         {
             Assert.InRange(ShortestOfTwo.MeanTime(load), 1 + Erlang.MeanWait(2, 2 * load, 1),
-                TurnQueue.MeanTime(load, 2, 1));
+                RoundRobinQueue.MeanTime(load, 2, 1));
         }
     }
 

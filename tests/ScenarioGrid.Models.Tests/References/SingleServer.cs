@@ -22,7 +22,7 @@ public static class SingleServer
     /// </summary>
     /// <param name="load">Arrival rate divided by service rate, at least 0.</param>
     /// <param name="capacity">Maximum number of requests, including the one in service.</param>
-    public static double Loss(double load, int capacity)
+    public static double BlockingProbability(double load, int capacity)
     {
         // Unlike the quotient, the sum of powers has no singularity at a load of 1.
         var (sum, power) = (1.0, 1.0);

@@ -4,7 +4,7 @@ public class SingleServerTests
 {
     [Fact]
     public void The_blocking_probability_matches_the_closed_form() =>
-        ReferenceCases.Check("Q7", SingleServer.Loss(0.9, 10));
+        ReferenceCases.Check("Q7", SingleServer.BlockingProbability(0.9, 10));
 
     [Fact]
     public void The_wait_with_variable_service_times_matches_the_closed_form() =>
@@ -12,7 +12,7 @@ public class SingleServerTests
 
     [Fact]
     public void The_blocking_probability_is_defined_at_full_load() =>
-        Assert.Equal(1.0 / 11, SingleServer.Loss(1, 10), 1e-15);
+        Assert.Equal(1.0 / 11, SingleServer.BlockingProbability(1, 10), 1e-15);
 
     [Fact]
     public void An_overloaded_server_has_an_infinite_mean_wait()

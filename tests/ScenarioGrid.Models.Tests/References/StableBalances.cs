@@ -29,7 +29,7 @@ public static class StableBalances
         var n = balances.Length;
         var sum = Sum(balances);
         var d = sum;
-        for (var step = 0; step < StableSwap.IterationsMax; step++)
+        for (var step = 0; step < StableSwap.MaxIterations; step++)
         {
             var dp = ProductTerm(balances, d);
             var next = (ann * sum + n * dp) * d / ((ann - 1) * d + (n + 1) * dp);

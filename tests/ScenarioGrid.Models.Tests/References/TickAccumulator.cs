@@ -41,7 +41,7 @@ public sealed class TickAccumulator
     /// Records an interaction with the pool. It accumulates the previous tick, and then applies the new tick and
     /// liquidity.
     /// </summary>
-    public void Touch(long time, int tick, UInt128 liquidity)
+    public void Update(long time, int tick, UInt128 liquidity)
     {
         var last = _observations[_newest];
         if (last.Time != time)

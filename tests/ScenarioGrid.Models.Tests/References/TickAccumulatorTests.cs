@@ -19,7 +19,7 @@ public class TickAccumulatorTests
     {
         var oracle = new TickAccumulator(5, -5, 5);
         oracle.Grow(2);
-        oracle.Touch(9, 1, 2);
+        oracle.Update(9, 1, 2);
         ReferenceCases.Check("T6", [.. new long[] { 0, 9, 11 }.Select(ago => (double)oracle.Observe(16, ago).Tick)]);
     }
 
@@ -28,7 +28,7 @@ public class TickAccumulatorTests
     {
         var oracle = new TickAccumulator(5, 2, (UInt128)1 << 15);
         oracle.Grow(4);
-        oracle.Touch(18, 6, 1 << 12);
+        oracle.Update(18, 6, 1 << 12);
         var seen = new long[] { 0, 3, 8, 13, 15, 18 }.Select(ago => (double)oracle.Observe(23, ago).Tick);
         ReferenceCases.Check("T7", [.. seen]);
     }
@@ -47,7 +47,7 @@ public class TickAccumulatorTests
         oracle.Grow(3);
         for (var time = 10; time <= 50; time += 10)
         {
-            oracle.Touch(time, time, 1);
+            oracle.Update(time, time, 1);
         }
 
         Assert.Equal(oracle.Observe(50, 0).Tick - 400, oracle.Observe(50, 10).Tick);
@@ -66,7 +66,7 @@ public class TickAccumulatorTests
                 sums.Add(sums[^1] + ticks[(second - 1) / 7]);
                 if (second % 7 == 0 && second / 7 < ticks.Length)
                 {
-                    oracle.Touch(second, ticks[second / 7], 1);
+                    oracle.Update(second, ticks[second / 7], 1);
                 }
             }
 

@@ -18,20 +18,20 @@ public static class TwapLag
     /// <param name="volatility">Annual volatility.</param>
     /// <param name="windowSeconds">Length of the window in seconds.</param>
     public static double Deviation(double volatility, double windowSeconds) =>
-        volatility * Math.Sqrt(windowSeconds / Tick.YearSeconds / 3);
+        volatility * Math.Sqrt(windowSeconds / Tick.SecondsPerYear / 3);
 
     /// <summary>
     /// Returns the standard deviation of the error of a mean of n prices, one per block, of which the newest is one
     /// block old.
     /// </summary>
     public static double DeviationOfBlocks(double volatility, double blockSeconds, double blocks) =>
-        volatility * Math.Sqrt(blockSeconds / Tick.YearSeconds * (blocks + 1) * (2 * blocks + 1) / (6 * blocks));
+        volatility * Math.Sqrt(blockSeconds / Tick.SecondsPerYear * (blocks + 1) * (2 * blocks + 1) / (6 * blocks));
 
     /// <summary>
     /// Returns the standard deviation of the error of an exponential moving average with the given time constant.
     /// </summary>
     public static double DeviationOfExponential(double volatility, double constantSeconds) =>
-        volatility * Math.Sqrt(constantSeconds / Tick.YearSeconds / 2);
+        volatility * Math.Sqrt(constantSeconds / Tick.SecondsPerYear / 2);
 
     /// <summary>
     /// Returns the mean absolute value of a zero-mean normal variable with the given standard deviation.
@@ -50,7 +50,7 @@ public static class TwapLag
     /// threshold^2 / sigma^2.
     /// </summary>
     public static double ExitSeconds(double volatility, double threshold) =>
-        threshold * threshold / (volatility * volatility) * Tick.YearSeconds;
+        threshold * threshold / (volatility * volatility) * Tick.SecondsPerYear;
 
     /// <summary>
     /// Returns the mean time in seconds between updates of a feed with a deviation threshold and a heartbeat H.

@@ -18,10 +18,10 @@ public class TwapLagTests
         const int Paths = 2000;
         var errors = new double[Paths];
         var decay = LaneMath.Exp(-6.0 / 600);
-        var scale = 0.8 * Math.Sqrt(6 / Tick.YearSeconds);
+        var scale = 0.8 * Math.Sqrt(6 / Tick.SecondsPerYear);
         for (var step = 0; step < 500; step++)
         {
-            var tick = new Tick(step, 500, 6, 0, Paths, PhiloxKey.Of(1, "lag"), PhiloxKey.Of(1, ""));
+            var tick = new Tick(step, 500, 6, 0, Paths, PhiloxKey.Create(1, "lag"), PhiloxKey.Create(1, ""));
             for (var i = 0; i < Paths / Vec.Width; i++)
             {
                 (decay * (Vec.Load(errors, i) - scale * tick.Normal(0, i))).Store(errors, i);

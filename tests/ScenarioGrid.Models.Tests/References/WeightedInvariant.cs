@@ -7,7 +7,7 @@ public static class WeightedInvariant
     /// <summary>Computes the product of the balances, each raised to the power of its weight.</summary>
     /// <exception cref="ArgumentException">The counts differ, a balance is not positive, or the weights do not sum to
     /// 1.</exception>
-    public static double Of(ReadOnlySpan<double> balances, ReadOnlySpan<double> weights)
+    public static double Compute(ReadOnlySpan<double> balances, ReadOnlySpan<double> weights)
     {
         if (balances.Length != weights.Length)
         {

@@ -26,7 +26,7 @@ public class OptimisticRollupTests
     {
         var p = Bare with { Disputes = Bare.Disputes with { Window = new(hold) }, PostInterval = new(1) };
         var run = new Run(p, seconds, 1, 8).Ticks(2 * hold);
-        Assert.Equal(hold, run.Rollup.Exits.ExitQueue.Mean() / run.FlowPerSecond, 0.01 * hold + seconds);
+        Assert.Equal(hold, run.Rollup.Withdrawals.ExitQueue.Mean() / run.FlowPerSecond, 0.01 * hold + seconds);
     }
 
     [Fact]
@@ -34,7 +34,7 @@ public class OptimisticRollupTests
     {
         var run = new Run(Bare with { Disputes = Bare.Disputes with { Window = new(60) }, PostInterval = new(1) }, 600,
             1, 8).Ticks(36_000);
-        Assert.Equal(600, run.Rollup.Exits.ExitQueue.Mean() / run.FlowPerSecond, 30.0);
+        Assert.Equal(600, run.Rollup.Withdrawals.ExitQueue.Mean() / run.FlowPerSecond, 30.0);
     }
 
     [Fact]
@@ -43,16 +43,16 @@ public class OptimisticRollupTests
         var run = new Run(Bare with { Disputes = Bare.Disputes with { Window = new(64_000) },
             Exits = new() { EntryRate = new(0) } },
             600, 1, 8);
-        run.Harness.Set(run.Rollup.Exits.ExitMultiple, 0);
+        run.Harness.Set(run.Rollup.Withdrawals.ExitMultiple, 0);
         run.Ticks(6000);
-        run.Harness.Set(run.Rollup.Exits.ExitMultiple, 50);
+        run.Harness.Set(run.Rollup.Withdrawals.ExitMultiple, 50);
         run.Ticks(600);
-        run.Harness.Set(run.Rollup.Exits.ExitMultiple, 0);
-        var asked = run.Rollup.Exits.ExitQueue.Span[0];
+        run.Harness.Set(run.Rollup.Withdrawals.ExitMultiple, 0);
+        var asked = run.Rollup.Withdrawals.ExitQueue.Span[0];
         run.Ticks(64_000 - 2000 - 1200);
-        Assert.Equal(asked, run.Rollup.Exits.ExitQueue.Span[0]);
+        Assert.Equal(asked, run.Rollup.Withdrawals.ExitQueue.Span[0]);
         run.Ticks(3600 + 4000 + 1200);
-        Assert.Equal(0, run.Rollup.Exits.ExitQueue.Span[0], 1e-6 * asked);
+        Assert.Equal(0, run.Rollup.Withdrawals.ExitQueue.Span[0], 1e-6 * asked);
     }
 
     [Fact]
@@ -71,22 +71,22 @@ public class OptimisticRollupTests
                     Exits = new() { ExitRate = new(rate) },
                 };
                 var run = new Run(p, seconds, 0.3, 8, seed: (ulong)seed);
-                var books = new Books(run.Rollup, "usd", 8);
+                var books = new BalanceChecker(run.Rollup, "usd", 8);
                 var random = new Random(seed);
                 run.Harness.Step(50, _ =>
                 {
                     run.Harness.Set(run.Rollup.Sequencer.ChainIsUp, random.Next(5) > 0 ? 1 : 0);
                     run.Harness.Set(run.Rollup.Disputes.FraudClaim, random.Next(5) > 0 ? 0 : 1e8);
-                    run.Harness.Set(run.Rollup.Exits.ExitMultiple, random.Next(3));
-                    run.Harness.Set(run.Rollup.Trust.Captures, random.Next(40) > 0 ? 0 : 1);
+                    run.Harness.Set(run.Rollup.Withdrawals.ExitMultiple, random.Next(3));
+                    run.Harness.Set(run.Rollup.RollupTrustAssumptions.Captures, random.Next(40) > 0 ? 0 : 1);
                     if (run.Harness.Ticks > 0)
                     {
                         books.Check();
                     }
                 });
                 books.Check();
-                Assert.All(run.Rollup.Exits.Tvl.Span.ToArray(), v => Assert.True(v >= 0));
-                Assert.All(run.Rollup.Exits.Waiting.AllRows.ToArray(), v => Assert.True(v >= 0));
+                Assert.All(run.Rollup.Withdrawals.Tvl.Span.ToArray(), v => Assert.True(v >= 0));
+                Assert.All(run.Rollup.Withdrawals.Waiting.AllRows.ToArray(), v => Assert.True(v >= 0));
             }, iter: 15);
 
     [Fact]
@@ -102,7 +102,7 @@ public class OptimisticRollupTests
         Assert.Equal((300, 700, 0), Outcome(unwatched));
         var oversized = new Run(p with { Disputes = p.Disputes with { Watchers = new(0) } }, 60, 1,
             8).Attack(5000).Ticks(660);
-        Assert.Equal((1000, 0), (oversized.Rollup.Exits.Stolen.Span[0], oversized.Rollup.Exits.Tvl.Span[0]));
+        Assert.Equal((1000, 0), (oversized.Rollup.Withdrawals.Stolen.Span[0], oversized.Rollup.Withdrawals.Tvl.Span[0]));
         var watched = new Run(p, 60, 1, 8).Attack(300).Ticks(660);
         Assert.Equal((0, 1000, 7), Outcome(watched));
         Assert.Equal(0, watched.Rollup.Disputes.BondsLocked.Span[0]);
@@ -126,8 +126,8 @@ public class OptimisticRollupTests
     {
         var p = Bare with { Exits = new() { Tvl = new(1e6), ExitRate = new(0), EntryRate = new(0) } };
         var run = new Run(p, 43_200, 1, 8);
-        run.Harness.Set(run.Rollup.Trust.Captures, 1).Step();
-        Assert.Equal((1, 1e6), (run.Fraud, run.Rollup.Exits.Stolen.Mean()));
+        run.Harness.Set(run.Rollup.RollupTrustAssumptions.Captures, 1).Step();
+        Assert.Equal((1, 1e6), (run.Fraud, run.Rollup.Withdrawals.Stolen.Mean()));
     }
 
     [Fact]
@@ -138,28 +138,28 @@ public class OptimisticRollupTests
             Sequencer = Bare.Sequencer with { SequencerUptime = new(36_000), SequencerRepair = new(5400) },
         };
         var run = new Run(p, 7200, 1, 8192).Ticks(15 * 7200);
-        AssertShare(DisputeGame.Availability(36_000, 5400), run.Rollup.Sequencer.Host.IsUp.Mean(), 8192);
+        AssertShare(DisputeGame.Availability(36_000, 5400), run.Rollup.Sequencer.ChainPorts.IsUp.Mean(), 8192);
     }
 
     [Fact]
     public void Exits_are_forced_through_when_the_sequencer_stays_down()
     {
         var run = new Run(Bare with { Disputes = Bare.Disputes with { Window = new(3600) } }, 600, 1, 8);
-        run.Harness.Set(run.Rollup.Sequencer.Host.Halted, 1);
+        run.Harness.Set(run.Rollup.Sequencer.ChainPorts.Halted, 1);
         run.Ticks(85_200);
-        Assert.True(run.Rollup.Exits.Requested.Span[0] > 0);
+        Assert.True(run.Rollup.Withdrawals.Requested.Span[0] > 0);
         run.Ticks(3600 * 6);
-        Assert.True(run.Rollup.Exits.Requested.Span[0] < 1e6);
+        Assert.True(run.Rollup.Withdrawals.Requested.Span[0] < 1e6);
     }
 
     [Fact]
     public void A_run_on_the_rollup_is_limited_by_block_space()
     {
         var run = new Run(Bare with { Disputes = Bare.Disputes with { Window = new(3600) } }, 600, 1, 8);
-        run.Harness.Set(run.Rollup.Exits.ExitMultiple, 1000);
+        run.Harness.Set(run.Rollup.Withdrawals.ExitMultiple, 1000);
         run.Ticks(86_400);
-        Assert.True(run.Rollup.Exits.Matured.Span[0] > 0.1 * 2e9);
-        Assert.True(run.Rollup.Exits.WithdrawalDelay.Span[0] > 3600 + 0.1 * 2e9 / 8300);
+        Assert.True(run.Rollup.Withdrawals.Matured.Span[0] > 0.1 * 2e9);
+        Assert.True(run.Rollup.Withdrawals.WithdrawalDelay.Span[0] > 3600 + 0.1 * 2e9 / 8300);
     }
 
     [Fact]
@@ -171,9 +171,9 @@ public class OptimisticRollupTests
             Exits = new() { FastExitShare = new(1), FastExitMargin = new(0.001) },
         };
         var run = new Run(p, 600, 1, 8).Ticks(6000);
-        var asked = run.Rollup.Exits.Tvl.Span[0] * 0.73 * 600 / Tick.YearSeconds;
-        var share = run.Rollup.Exits.FastExitFee.Span[0] / asked;
-        Assert.Equal(WindowForms.FastExitFee(0.05, 604_800 + 960 + 3000, 0, 0.001), share, 1e-5);
+        var asked = run.Rollup.Withdrawals.Tvl.Span[0] * 0.73 * 600 / Tick.SecondsPerYear;
+        var share = run.Rollup.Withdrawals.FastExitFee.Span[0] / asked;
+        Assert.Equal(ChallengeWindowFormulas.FastExitFee(0.05, 604_800 + 960 + 3000, 0, 0.001), share, 1e-5);
     }
 
     [Trait("Length", "Long")]
@@ -189,7 +189,7 @@ public class OptimisticRollupTests
             };
             var run = new Run(p, 1200, 0.02, 256, blocks: 2).Attack(1e6).Ticks(80 * 3600);
             Assert.True(run.Fraud <= lastFraud, $"{hours} h: {run.Fraud} above {lastFraud}");
-            var cost = run.Rollup.Exits.LockedCost.Mean();
+            var cost = run.Rollup.Withdrawals.LockedCost.Mean();
             Assert.True(cost >= lastCost, $"{hours} h: {cost} below {lastCost}");
             (lastFraud, lastCost) = (run.Fraud, cost);
         }
@@ -202,7 +202,7 @@ public class OptimisticRollupTests
     {
         // Systems row 1 (f): W* = ln(pVNl/c) / (Nl), here 18 h with Nl = 1 / 6 h; the grid steps by 6 h.
         const double Hazard = 1 / 21_600.0, Loss = 1e9, Cost = 2304.97, Hours = 3600;
-        var best = WindowForms.Cheapest(Loss, Hazard, Cost);
+        var best = ChallengeWindowFormulas.Cheapest(Loss, Hazard, Cost);
         Assert.Equal(18 * Hours, best, 60.0);
         double Expected(double hours)
         {
@@ -215,7 +215,7 @@ public class OptimisticRollupTests
             var queue = new Run(p with { Exits = new() { Tvl = new(1e9) } }, 1800, 1, 8).Ticks(100 * Hours);
 
             // The queue is flow x window; its cost per second of window is scaled to the one above.
-            var perSecond = queue.Rollup.Exits.ExitQueue.Mean() / queue.FlowPerSecond;
+            var perSecond = queue.Rollup.Withdrawals.ExitQueue.Mean() / queue.FlowPerSecond;
             return Loss * fraud + Cost * perSecond;
         }
 
@@ -232,7 +232,7 @@ public class OptimisticRollupTests
         const int Paths = 8192;
         var p = Bare with { Disputes = Bare.Disputes with { Window = new(3600), Watchers = new(0) } };
         var run = new Run(p, 600, 1, Paths);
-        run.Harness.Set(run.Rollup.Trust.Reaction, 3600).Set(run.Rollup.Trust.Overlooked, 0);
+        run.Harness.Set(run.Rollup.RollupTrustAssumptions.Reaction, 3600).Set(run.Rollup.RollupTrustAssumptions.Overlooked, 0);
         AssertShare(Math.Exp(-1), run.Attack(1e6).Resolve().Fraud, Paths);
     }
 
@@ -243,7 +243,7 @@ public class OptimisticRollupTests
     {
         var p = Bare with { Disputes = Bare.Disputes with { Window = new(3600), Watchers = new(0) } };
         var run = new Run(p, 600, 1, 8);
-        run.Harness.Set(run.Rollup.Trust.ForgeryCost, forgery).Step();
+        run.Harness.Set(run.Rollup.RollupTrustAssumptions.ForgeryCost, forgery).Step();
         Assert.Equal(fraud, run.Attack(1e6).Resolve().Fraud);
     }
 
@@ -256,13 +256,13 @@ public class OptimisticRollupTests
                 ClaimShare = new(0.05) },
         };
         var run = new Run(p, 600, 0.9, 8, seed: 7).Ticks(20 * 86_400);
-        Assert.Equal(377490931.25017941, run.Rollup.Exits.Stolen.Span[5]);
-        Assert.Equal(62013285.738984868, run.Rollup.Exits.ExitQueue.Span[2]);
-        Assert.Equal(98573.376628748345, run.Rollup.Exits.LockedCost.Span[1]);
+        Assert.Equal(377490931.25017941, run.Rollup.Withdrawals.Stolen.Span[5]);
+        Assert.Equal(62013285.738984868, run.Rollup.Withdrawals.ExitQueue.Span[2]);
+        Assert.Equal(98573.376628748345, run.Rollup.Withdrawals.LockedCost.Span[1]);
     }
 
     private static (double Stolen, double Tvl, double Slashed) Outcome(Run run) =>
-        (run.Rollup.Exits.Stolen.Span[0], run.Rollup.Exits.Tvl.Span[0], run.Rollup.Disputes.Slashed.Span[0]);
+        (run.Rollup.Withdrawals.Stolen.Span[0], run.Rollup.Withdrawals.Tvl.Span[0], run.Rollup.Disputes.Slashed.Span[0]);
 
     private sealed class Run
     {
@@ -277,10 +277,10 @@ public class OptimisticRollupTests
             Harness.Set(Rollup.Disputes.ParentInclusion, inclusion)
                 .Set(Rollup.Disputes.ParentBlocks, blocks > 0 ? blocks : seconds / Slot);
             Harness.Set(Rollup.Sequencer.ChainIsUp, 1).Set(Rollup.Sequencer.ChainFinality, 960)
-                .Set(Rollup.Exits.ExitMultiple, 1).Start();
+                .Set(Rollup.Withdrawals.ExitMultiple, 1).Start();
             _seconds = seconds;
             Baseline = p.Disputes.Window + p.Airgap;
-            FlowPerSecond = p.Exits.Tvl * p.Exits.ExitRate / Tick.YearSeconds;
+            FlowPerSecond = p.Exits.Tvl * p.Exits.ExitRate / Tick.SecondsPerYear;
         }
 
         public OptimisticRollup Rollup { get; }
@@ -293,7 +293,7 @@ public class OptimisticRollupTests
 
         public double FlowPerSecond { get; }
 
-        public double Fraud => Rollup.Exits.FraudAccepted.Mean();
+        public double Fraud => Rollup.Withdrawals.FraudAccepted.Mean();
 
         /// <summary>Runs one tick in which a fraudulent claim is submitted.</summary>
         public Run Attack(double value)
@@ -308,7 +308,7 @@ public class OptimisticRollupTests
             for (var tick = 0; tick < Math.Ceiling(time / _seconds); tick++)
             {
                 Harness.Step();
-                LongestDelay = Math.Max(LongestDelay, Rollup.Exits.WithdrawalDelay.Span[0]);
+                LongestDelay = Math.Max(LongestDelay, Rollup.Withdrawals.WithdrawalDelay.Span[0]);
             }
 
             return this;

@@ -30,10 +30,10 @@ public class ValidityRollupTests
             Forgeries = NoFlows.Forgeries with { ExecutionDelay = new(hours * Hour), FalseBlocks = new(100_000) },
         };
         var (rollup, harness) = Run(p, Paths);
-        Assert.Equal(expected, rollup.Forgeries.FraudOdds.Span[0], 1e-9 * expected);
-        harness.Set(rollup.Forgeries.Trust.ForgeryCost, 0).Step((int)hours + 4);
-        AssertShare(expected, rollup.Exits.FraudAccepted.Mean(), Paths);
-        Assert.Equal(Tvl * rollup.Exits.FraudAccepted.Mean(), rollup.Exits.Stolen.Mean(), 1.0);
+        Assert.Equal(expected, rollup.ForgedProofs.FraudOdds.Span[0], 1e-9 * expected);
+        harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.ForgeryCost, 0).Step((int)hours + 4);
+        AssertShare(expected, rollup.Withdrawals.FraudAccepted.Mean(), Paths);
+        Assert.Equal(Tvl * rollup.Withdrawals.FraudAccepted.Mean(), rollup.Withdrawals.Stolen.Mean(), 1.0);
     }
 
     /// <summary>
@@ -45,7 +45,7 @@ public class ValidityRollupTests
     [InlineData(21, 4.6)]
     public void A_short_delay_requires_a_fast_council(double hours, double mean)
     {
-        double Probability(double reaction) => Reprieve.Chance(hours, reaction, 0)[0];
+        double Probability(double reaction) => InterventionWindow.SuccessProbability(hours, reaction, 0)[0];
         Assert.True(Probability(0.99 * mean) < 0.01 && Probability(1.01 * mean) > 0.01,
             $"the probability is {Probability(mean)} at {mean} h");
     }
@@ -57,8 +57,8 @@ public class ValidityRollupTests
         {
             Forgeries = NoFlows.Forgeries with { FalseBlocks = new(100_000), Rationality = new(32) },
         }, 64);
-        harness.Set(rollup.Forgeries.Trust.ForgeryCost, 1e9).Set(rollup.Forgeries.Trust.Reaction, Hour).Step(100);
-        Assert.Equal((0, 0), (rollup.Exits.Stolen.Mean(), rollup.Forgeries.IsFrozen.Mean()));
+        harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.ForgeryCost, 1e9).Set(rollup.ForgedProofs.RollupTrustAssumptions.Reaction, Hour).Step(100);
+        Assert.Equal((0, 0), (rollup.Withdrawals.Stolen.Mean(), rollup.ForgedProofs.IsFrozen.Mean()));
     }
 
     [Fact]
@@ -68,15 +68,15 @@ public class ValidityRollupTests
         {
             Forgeries = new() { FalseBlocks = new(100_000), ExecutionDelay = new(10 * Hour) },
         });
-        harness.Set(rollup.Forgeries.Trust.Reaction, 1).Set(rollup.Forgeries.Trust.UpgradeWait, 48 * Hour);
-        harness.Step(20).Set(rollup.Forgeries.Trust.ForgeryCost, 0).Step(4);
-        var left = rollup.Exits.Tvl.Span[0];
-        Assert.Equal(1, rollup.Forgeries.IsFrozen.Mean());
-        harness.Set(rollup.Forgeries.Trust.ForgeryCost, 1e20).Step(46);
-        Assert.Equal(1, rollup.Forgeries.IsFrozen.Mean());
-        Assert.True(rollup.Exits.WithdrawalDelay.Span[0] > 58 * Hour);
+        harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.Reaction, 1).Set(rollup.ForgedProofs.RollupTrustAssumptions.UpgradeWait, 48 * Hour);
+        harness.Step(20).Set(rollup.ForgedProofs.RollupTrustAssumptions.ForgeryCost, 0).Step(4);
+        var left = rollup.Withdrawals.Tvl.Span[0];
+        Assert.Equal(1, rollup.ForgedProofs.IsFrozen.Mean());
+        harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.ForgeryCost, 1e20).Step(46);
+        Assert.Equal(1, rollup.ForgedProofs.IsFrozen.Mean());
+        Assert.True(rollup.Withdrawals.WithdrawalDelay.Span[0] > 58 * Hour);
         harness.Step(4);
-        Assert.Equal((0, 0), (rollup.Forgeries.IsFrozen.Mean(), rollup.Exits.Stolen.Mean()));
+        Assert.Equal((0, 0), (rollup.ForgedProofs.IsFrozen.Mean(), rollup.Withdrawals.Stolen.Mean()));
         Assert.True(left > 0.99 * 2e9);
     }
 
@@ -84,18 +84,18 @@ public class ValidityRollupTests
     public void A_hostile_upgrade_takes_everything()
     {
         var (rollup, harness) = Run(NoFlows);
-        harness.Set(rollup.Forgeries.Trust.Captures, 1).Step();
-        Assert.Equal((Tvl, 0), (rollup.Exits.Stolen.Span[0], rollup.Exits.Tvl.Span[0]));
-        Assert.Equal(1, rollup.Exits.Haircut.Span[0]);
+        harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.Captures, 1).Step();
+        Assert.Equal((Tvl, 0), (rollup.Withdrawals.Stolen.Span[0], rollup.Withdrawals.Tvl.Span[0]));
+        Assert.Equal(1, rollup.Withdrawals.Haircut.Span[0]);
     }
 
     [Fact]
     public void Blocks_settle_once_they_are_proven_and_final_on_the_parent_chain()
     {
         var (rollup, harness) = Run(NoFlows);
-        harness.Set(rollup.Forgeries.Trust.ProvingTime, 1200).Set(rollup.Sequencer.ChainFinality, 960).Step(5);
-        Assert.Equal(2160, rollup.Sequencer.Host.FinalityDelay.Span[0]);
-        Assert.Equal(2160 + 21 * Hour, rollup.Exits.WithdrawalDelay.Span[0]);
+        harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.ProvingTime, 1200).Set(rollup.Sequencer.ChainFinality, 960).Step(5);
+        Assert.Equal(2160, rollup.Sequencer.ChainPorts.FinalityDelay.Span[0]);
+        Assert.Equal(2160 + 21 * Hour, rollup.Withdrawals.WithdrawalDelay.Span[0]);
     }
 
     /// <summary>
@@ -109,21 +109,21 @@ public class ValidityRollupTests
         {
             Forgeries = NoFlows.Forgeries with { FalseBlocks = new(40), ClaimShare = new(0.01) },
         }, Paths);
-        harness.Set(rollup.Forgeries.Trust.ForgeryCost, 1e-9).Set(rollup.Forgeries.Trust.Reaction,
-            Reprieve.Never).Step();
-        Assert.Equal(-Tvl * double.ExpM1(-40 / 8760.0 * 0.01), rollup.Forgeries.Trust.ExpectedLoss.Span[0], 1.0);
+        harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.ForgeryCost, 1e-9).Set(rollup.ForgedProofs.RollupTrustAssumptions.Reaction,
+            InterventionWindow.Never).Step();
+        Assert.Equal(-Tvl * double.ExpM1(-40 / 8760.0 * 0.01), rollup.ForgedProofs.RollupTrustAssumptions.ExpectedLoss.Span[0], 1.0);
         harness.Step(Ticks - 1);
-        AssertShare(1 - Math.Exp(-40 * (Ticks - 21) / 8760.0), rollup.Exits.FraudAccepted.Mean(), Paths);
+        AssertShare(1 - Math.Exp(-40 * (Ticks - 21) / 8760.0), rollup.Withdrawals.FraudAccepted.Mean(), Paths);
     }
 
     private static (ValidityRollup Rollup, Harness Harness) Run(ValidityRollup.Parameters p, int paths = 8)
     {
         var rollup = new ValidityRollup(p);
-        var trust = rollup.Forgeries.Trust;
+        var trust = rollup.ForgedProofs.RollupTrustAssumptions;
         var harness = new Harness(rollup, paths, Hour);
         harness.Set(rollup.Sequencer.ChainIsUp, 1).Set(rollup.Sequencer.ChainFinality, 960);
         harness.Set(trust.ForgeryCost, 1e20).Set(trust.ProvingTime, 600);
-        harness.Set(trust.Reaction, 5 * Hour).Set(trust.Overlooked, 0).Set(rollup.Exits.ExitMultiple, 1);
+        harness.Set(trust.Reaction, 5 * Hour).Set(trust.Overlooked, 0).Set(rollup.Withdrawals.ExitMultiple, 1);
         return (rollup, harness.Start());
     }
 }

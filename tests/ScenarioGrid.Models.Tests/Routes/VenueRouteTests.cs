@@ -65,10 +65,10 @@ public class VenueRouteTests
         harness.Step();
         Assert.Equal(3000, Value(route.Spot), 1e-9);
         Assert.Equal(1 - Gamma * Gamma, Value(route.Fee), 1e-12);
-        var ladder = new LiquidityLadder(new Vec[LiquidityLadder.LongMemorySize], true, 3000, route.SellDepths, 0);
+        var ladder = new LiquidityLadder(new Vec[LiquidityLadder.ExtendedMemorySize], true, 3000, route.SellDepths, 0);
         foreach (var order in new[] { 0.01, 1, 50, 400 })
         {
-            var predicted = ladder.Out(order * (1 - Value(route.Fee)))[0];
+            var predicted = ladder.AmountOut(order * (1 - Value(route.Fee)))[0];
             Fill(route, harness).Set(route.Sell, order).Step();
             Assert.Equal(Value(route.Proceeds), predicted, 0.002 * predicted);
         }
@@ -95,7 +95,7 @@ public class VenueRouteTests
     {
         var (route, harness) = Make();
         harness.Set(route.SecondSales.Curve, 1);
-        for (var point = 0; point < LiquidityLadder.Points; point++)
+        for (var point = 0; point < LiquidityLadder.ExtendedBins; point++)
         {
             harness.Set(route.SecondSales.Depths, point, 50).Set(route.SecondPurchases.Depths, point, 1.5e6);
         }
@@ -120,7 +120,7 @@ public class VenueRouteTests
     {
         var (route, harness) = Make();
         harness.Set(route.FirstSales.Curve, 1).Set(route.FirstSales.Fee, 0).Set(route.SecondSales.Fee, 0);
-        for (var point = 0; point < LiquidityLadder.Points; point++)
+        for (var point = 0; point < LiquidityLadder.ExtendedBins; point++)
         {
             harness.Set(route.FirstSales.Depths, point, 500).Set(route.FirstPurchases.Depths, point, 1.5e6);
         }
@@ -183,7 +183,7 @@ public class VenueRouteTests
     {
         var route = new VenueRoute(new());
         var harness = new Harness(route);
-        harness.Set(route.MarketPrice, 3000).Set(route.MiddlePrice, Middle).Set(route.ChainIsUp, 1);
+        harness.Set(route.MarketPrice, 3000).Set(route.IntermediatePrice, Middle).Set(route.ChainIsUp, 1);
         harness.Set(route.FirstSales.Spot, 3000).Set(route.FirstSales.Reserve, 1000).Set(route.FirstPurchases.Reserve,
             100 * Middle);
         harness.Set(route.FirstSales.Fee, 1 - Gamma).Set(route.FirstSales.IsUp, 1);

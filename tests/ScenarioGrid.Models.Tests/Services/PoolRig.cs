@@ -14,11 +14,11 @@ internal static class PoolRig
     internal static readonly ServicePool.Parameters Steady = new()
     {
         Fleet = new() { Servers = new(4), Mtbf = new(3.2e9), CompromiseRate = new(0) },
-        Serving = new() { ServiceRate = new(1), QueueLimit = new(10_000), Priority = ServiceOrder.Fifo },
+        Serving = new() { ServiceRate = new(1), QueueLimit = new(10_000), Priority = QueueDiscipline.Fifo },
         Traffic = new() { BaseLoad = new(3.2), BurstMultiple = new(1) },
         Dispatch = new() { ReportDelay = new(0), LocalTrip = new(0), RegionTrip = new(0), Regions = new(1) },
         Retry = new() { Timeout = new(3600), Retries = new(0) },
-        Resolution = ServicePool.Detail.Exact,
+        Resolution = ServicePool.QueueModel.Exact,
     };
 
     internal static readonly ServicePool.Parameters Gateway = Steady with
@@ -26,12 +26,12 @@ internal static class PoolRig
         Fleet = Steady.Fleet with { Servers = new(8) },
         Serving = Steady.Serving with
         {
-            ServiceRate = new(20), QueueLimit = new(200), Priority = ServiceOrder.CriticalFirst,
+            ServiceRate = new(20), QueueLimit = new(200), Priority = QueueDiscipline.CriticalFirst,
         },
         Traffic = Steady.Traffic with { BaseLoad = new(96) },
         Retry = Steady.Retry with { Timeout = new(1), Retries = new(3) },
-        Dispatch = Steady.Dispatch with { Policy = Dispatch.PowerOfD },
-        Resolution = ServicePool.Detail.Auto,
+        Dispatch = Steady.Dispatch with { Policy = LoadBalancingPolicy.PowerOfD },
+        Resolution = ServicePool.QueueModel.Auto,
     };
 
     internal static double Total(ServicePool pool, Harness harness, int ticks, Func<ServicePool, Lane> lane)
@@ -44,7 +44,7 @@ internal static class PoolRig
     /// <summary>
     /// Returns the time average of the number of requests in the pool, and its standard error across paths.
     /// </summary>
-    internal static (double Mean, double Error) Requests(
+    internal static (double Mean, double Error) MeasureRequestCount(
         ServicePool.Parameters p, int paths = 64, int ticks = 600, double seconds = 20)
     {
         var pool = new ServicePool(p);

@@ -14,8 +14,8 @@ public class ServicePoolTests
             Fleet = Steady.Fleet with { Servers = new(8) },
             Traffic = Steady.Traffic with { BaseLoad = new(7.2) },
         };
-        var choices = Tail(p with { Dispatch = p.Dispatch with { Policy = Dispatch.PowerOfD } });
-        var random = Tail(p with { Dispatch = p.Dispatch with { Policy = Dispatch.Random } });
+        var choices = Tail(p with { Dispatch = p.Dispatch with { Policy = LoadBalancingPolicy.PowerOfD } });
+        var random = Tail(p with { Dispatch = p.Dispatch with { Policy = LoadBalancingPolicy.Random } });
         Assert.True(choices < 0.5 * random, $"{choices} against {random}");
 
         static double Tail(ServicePool.Parameters p)
@@ -60,9 +60,9 @@ public class ServicePoolTests
         {
             Fleet = Steady.Fleet with { Servers = new(1024) },
             Traffic = Steady.Traffic with { BaseLoad = new(512) },
-            Dispatch = Steady.Dispatch with { Policy = Dispatch.Random },
+            Dispatch = Steady.Dispatch with { Policy = LoadBalancingPolicy.Random },
             TailShare = new(0.001),
-            Resolution = ServicePool.Detail.MeanField,
+            Resolution = ServicePool.QueueModel.MeanField,
         });
         Run(pool, 8, 500).Step(20);
         Assert.Equal(2 * Math.Log(1000), pool.P99.Span[0], 0.5);
@@ -70,10 +70,10 @@ public class ServicePoolTests
 
     /// <summary>Pins the results of both queue models after an outage during a traffic burst.</summary>
     [Theory]
-    [InlineData(ServicePool.Detail.Exact, 1200, 0.33963331026921162, 0.088888888888888892)]
-    [InlineData(ServicePool.Detail.MeanField, 1200, 0.38186871688736873, 0.088888888888888892)]
+    [InlineData(ServicePool.QueueModel.Exact, 1200, 0.33963331026921162, 0.088888888888888892)]
+    [InlineData(ServicePool.QueueModel.MeanField, 1200, 0.38186871688736873, 0.088888888888888892)]
     public void The_same_seed_gives_the_same_results(
-        ServicePool.Detail resolution, double waiting, double criticalP99, double cost)
+        ServicePool.QueueModel resolution, double waiting, double criticalP99, double cost)
     {
         var pool = new ServicePool(new()
         {
@@ -89,9 +89,9 @@ public class ServicePoolTests
 
     /// <summary>Half of the servers fail while their queues are full.</summary>
     [Theory]
-    [InlineData(ServicePool.Detail.Exact)]
-    [InlineData(ServicePool.Detail.MeanField)]
-    public void Requests_lost_in_flight_reduce_availability(ServicePool.Detail resolution)
+    [InlineData(ServicePool.QueueModel.Exact)]
+    [InlineData(ServicePool.QueueModel.MeanField)]
+    public void Requests_lost_in_flight_reduce_availability(ServicePool.QueueModel resolution)
     {
         var pool = new ServicePool(Gateway with
         {
@@ -112,7 +112,7 @@ public class ServicePoolTests
 
     [Fact]
     public void Every_request_is_served_rejected_lost_or_queued() =>
-        Gen.Select(Gen.Enum<Dispatch>(), Gen.Double[20, 600], Gen.Double[0, 1], Gen.Bool).Sample(
+        Gen.Select(Gen.Enum<LoadBalancingPolicy>(), Gen.Double[20, 600], Gen.Double[0, 1], Gen.Bool).Sample(
             (policy, load, down, exact) =>
         {
             var pool = new ServicePool(Gateway with
@@ -121,7 +121,7 @@ public class ServicePoolTests
                 Traffic = Gateway.Traffic with { BaseLoad = new(load) },
                 Serving = Gateway.Serving with { QueueLimit = new(20) },
                 Fleet = Gateway.Fleet with { Mtbf = new(600), Mttr = new(20) },
-                Resolution = exact ? ServicePool.Detail.Exact : ServicePool.Detail.MeanField,
+                Resolution = exact ? ServicePool.QueueModel.Exact : ServicePool.QueueModel.MeanField,
             });
             var harness = Run(pool, 8);
             double arrived = 0, departed = 0;
@@ -146,7 +146,7 @@ public class ServicePoolTests
                 Fleet = Gateway.Fleet with { Servers = new(servers) },
                 Traffic = Gateway.Traffic with { BaseLoad = new(170) },
                 Serving = Gateway.Serving with { QueueLimit = new(20) },
-                Dispatch = Gateway.Dispatch with { Policy = Dispatch.JoinShortestQueue },
+                Dispatch = Gateway.Dispatch with { Policy = LoadBalancingPolicy.JoinShortestQueue },
             });
             return Total(pool, Run(pool, 32), 100, s => s.Rejected);
         }
@@ -187,7 +187,7 @@ public class ServicePoolTests
         {
             Fleet = Steady.Fleet with { Servers = new(servers) },
             Traffic = Steady.Traffic with { BaseLoad = new(load) },
-            Dispatch = Steady.Dispatch with { Policy = Dispatch.CentralQueue },
+            Dispatch = Steady.Dispatch with { Policy = LoadBalancingPolicy.CentralQueue },
         });
         var (sum, ticks) = (0.0, (int)(2000 / tick));
         var harness = Run(pool, 64, tick).Step(ticks / 10);

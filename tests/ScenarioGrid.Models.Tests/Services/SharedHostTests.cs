@@ -14,11 +14,11 @@ public class SharedHostTests
         // or compromised for 1/50 years.
         var host = new SharedHost(new()
         {
-            OutageRate = new(10), OutageTime = new(Tick.YearSeconds / 100), TakeoverRate = new(20),
-            NoticeTime = new(Tick.YearSeconds / 50),
+            OutageRate = new(10), OutageTime = new(Tick.SecondsPerYear / 100), TakeoverRate = new(20),
+            NoticeTime = new(Tick.SecondsPerYear / 50),
         });
         const int Paths = 512;
-        var ticks = (int)(4 * Tick.YearSeconds / seconds / 8);
+        var ticks = (int)(4 * Tick.SecondsPerYear / seconds / 8);
         var harness = new Harness(host, Paths, seconds).Start();
         double down = 0, compromised = 0;
         for (var tick = 0; tick < ticks; tick++)

@@ -5,17 +5,17 @@ namespace ScenarioGrid.Models.Tests.Shocks;
 public class ChainHaltTests
 {
     [Fact]
-    public void The_shock_satisfies_the_common_invariants() => ShockLaws.Check("chain-halt");
+    public void The_shock_satisfies_the_common_invariants() => ShockInvariants.Check("chain-halt");
 
     [Fact]
     public void The_halt_lasts_for_its_duration_times_the_severity()
     {
         var shock = new ChainHalt(new() { For = new(600) });
 
-        Assert.Equal(1, shock.At(0, 1));
-        Assert.Equal(1, shock.At(599, 1));
-        Assert.Equal(0, shock.At(600, 1));
-        Assert.Equal(1, shock.At(1199, 2));
-        Assert.Equal(0, shock.At(0, 0));
+        Assert.Equal(1, shock.ValueAt(0, 1));
+        Assert.Equal(1, shock.ValueAt(599, 1));
+        Assert.Equal(0, shock.ValueAt(600, 1));
+        Assert.Equal(1, shock.ValueAt(1199, 2));
+        Assert.Equal(0, shock.ValueAt(0, 0));
     }
 }

@@ -5,16 +5,16 @@ namespace ScenarioGrid.Models.Tests.Shocks;
 public class CorrelationStressTests
 {
     [Fact]
-    public void The_shock_satisfies_the_common_invariants() => ShockLaws.Check("correlation");
+    public void The_shock_satisfies_the_common_invariants() => ShockInvariants.Check("correlation");
 
     [Fact]
     public void The_weight_applies_for_its_duration_and_is_capped_at_1()
     {
         var shock = new CorrelationStress(new() { Weight = new(0.6), For = new(100) });
 
-        Assert.Equal(0.6, shock.At(99, 1));
-        Assert.Equal(1, shock.At(99, 2));
-        Assert.Equal(0, shock.At(100, 1));
+        Assert.Equal(0.6, shock.ValueAt(99, 1));
+        Assert.Equal(1, shock.ValueAt(99, 2));
+        Assert.Equal(0, shock.ValueAt(100, 1));
     }
 
     /// <summary>
@@ -23,7 +23,7 @@ public class CorrelationStressTests
     [Fact]
     public void The_default_raises_the_normal_correlation_to_that_of_the_worst_days()
     {
-        var weight = new CorrelationStress(new()).At(0, 1);
+        var weight = new CorrelationStress(new()).ValueAt(0, 1);
 
         Assert.Equal(0.8654, (1 - weight) * 0.837 + weight, 1e-3);
     }

@@ -7,18 +7,18 @@ namespace ScenarioGrid.Models.Tests.Shocks;
 public class GasDemandTests
 {
     [Fact]
-    public void The_shock_satisfies_the_common_invariants() => ShockLaws.Check("gas-demand");
+    public void The_shock_satisfies_the_common_invariants() => ShockInvariants.Check("gas-demand");
 
     [Fact]
     public void Demand_rises_during_the_ramp_and_returns_to_normal_after_the_duration()
     {
         var shock = new GasDemand(new() { Multiple = new(9), Ramp = new(100), For = new(1000) });
 
-        Assert.Equal(1, shock.At(0, 1));
-        Assert.Equal(3, shock.At(50, 1), 1e-14);
-        Assert.Equal(9, shock.At(999, 1), 1e-14);
-        Assert.Equal(81, shock.At(999, 2), 1e-12);
-        Assert.Equal(1, shock.At(1000, 1));
+        Assert.Equal(1, shock.ValueAt(0, 1));
+        Assert.Equal(3, shock.ValueAt(50, 1), 1e-14);
+        Assert.Equal(9, shock.ValueAt(999, 1), 1e-14);
+        Assert.Equal(81, shock.ValueAt(999, 2), 1e-12);
+        Assert.Equal(1, shock.ValueAt(1000, 1));
     }
 
     /// <summary>Etherscan reports 77.9 and 84.8 gwei on 12 and 13 March 2020, up from 12.9 gwei.</summary>
@@ -33,8 +33,8 @@ public class GasDemandTests
         };
         var chain = new ProofOfStakeChain(p);
         var harness = new Harness(chain, seconds: 60).Start();
-        harness.Step(600, tick => harness.Set(chain.GasMarket.DemandMultiple, shock.At(tick * 60, 1)));
+        harness.Step(600, tick => harness.Set(chain.GasMarket.DemandMultiple, shock.ValueAt(tick * 60, 1)));
 
-        Assert.InRange(chain.Host.GasPrice.Span[0], 76, 85);
+        Assert.InRange(chain.ChainPorts.GasPrice.Span[0], 76, 85);
     }
 }

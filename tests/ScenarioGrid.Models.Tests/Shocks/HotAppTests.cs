@@ -7,18 +7,18 @@ namespace ScenarioGrid.Models.Tests.Shocks;
 public class HotAppTests
 {
     [Fact]
-    public void The_shock_satisfies_the_common_invariants() => ShockLaws.Check("hot-app");
+    public void The_shock_satisfies_the_common_invariants() => ShockInvariants.Check("hot-app");
 
     [Fact]
     public void Demand_rises_during_the_ramp_and_returns_to_normal_after_the_duration()
     {
         var shock = new HotApp(new() { Multiple = new(16), Ramp = new(100), For = new(1000) });
 
-        Assert.Equal(1, shock.At(0, 1));
-        Assert.Equal(4, shock.At(50, 1), 1e-14);
-        Assert.Equal(16, shock.At(999, 1), 1e-13);
-        Assert.Equal(4, shock.At(999, 0.5), 1e-14);
-        Assert.Equal(1, shock.At(1000, 1));
+        Assert.Equal(1, shock.ValueAt(0, 1));
+        Assert.Equal(4, shock.ValueAt(50, 1), 1e-14);
+        Assert.Equal(16, shock.ValueAt(999, 1), 1e-13);
+        Assert.Equal(4, shock.ValueAt(999, 0.5), 1e-14);
+        Assert.Equal(1, shock.ValueAt(1000, 1));
     }
 
     /// <summary>
@@ -37,7 +37,7 @@ public class HotAppTests
             HotDeviation = new(0),
         });
         var harness = new Harness(chain, seconds: 60).Start();
-        harness.Step(170, tick => harness.Set(chain.HotAppMultiple, shock.At(tick * 60, 1)));
+        harness.Step(170, tick => harness.Set(chain.HotAppMultiple, shock.ValueAt(tick * 60, 1)));
 
         Assert.InRange(Math.Sqrt(chain.GasMarket.BaseFee.Span[0] / 20), 4, 7);
     }

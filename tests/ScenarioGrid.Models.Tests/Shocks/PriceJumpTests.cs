@@ -5,18 +5,18 @@ namespace ScenarioGrid.Models.Tests.Shocks;
 public class PriceJumpTests
 {
     [Fact]
-    public void The_shock_satisfies_the_common_invariants() => ShockLaws.Check("price-jump");
+    public void The_shock_satisfies_the_common_invariants() => ShockInvariants.Check("price-jump");
 
     [Fact]
     public void The_price_falls_to_its_low_and_recovers_with_the_given_half_life()
     {
         var shock = new PriceJump(new() { Size = new(-0.4), Fall = new(600), Recovery = new(1000) });
 
-        Assert.Equal(0, shock.At(0, 1));
-        Assert.Equal(Math.Log(0.6) / 2, shock.At(300, 1), 1e-15);
-        Assert.Equal(0.6, Math.Exp(shock.At(600, 1)), 1e-15);
-        Assert.Equal(Math.Log(0.6) / 8, shock.At(3600, 1), 1e-15);
-        Assert.Equal(0.36, Math.Exp(shock.At(600, 2)), 1e-15);
+        Assert.Equal(0, shock.ValueAt(0, 1));
+        Assert.Equal(Math.Log(0.6) / 2, shock.ValueAt(300, 1), 1e-15);
+        Assert.Equal(0.6, Math.Exp(shock.ValueAt(600, 1)), 1e-15);
+        Assert.Equal(Math.Log(0.6) / 8, shock.ValueAt(3600, 1), 1e-15);
+        Assert.Equal(0.36, Math.Exp(shock.ValueAt(600, 2)), 1e-15);
     }
 
     [Fact]
@@ -24,7 +24,7 @@ public class PriceJumpTests
     {
         var shock = new PriceJump(new() { Size = new(0.5), Fall = new(0), Recovery = new(0) });
 
-        Assert.Equal(1.5, Math.Exp(shock.At(0, 1)), 1e-15);
-        Assert.Equal(1.5, Math.Exp(shock.At(1e9, 1)), 1e-15);
+        Assert.Equal(1.5, Math.Exp(shock.ValueAt(0, 1)), 1e-15);
+        Assert.Equal(1.5, Math.Exp(shock.ValueAt(1e9, 1)), 1e-15);
     }
 }

@@ -5,16 +5,16 @@ namespace ScenarioGrid.Models.Tests.Shocks;
 public class ServerOutageTests
 {
     [Fact]
-    public void The_shock_satisfies_the_common_invariants() => ShockLaws.Check("server-outage");
+    public void The_shock_satisfies_the_common_invariants() => ShockInvariants.Check("server-outage");
 
     [Fact]
     public void The_outage_applies_for_its_duration_and_is_capped_at_all_servers()
     {
         var shock = new ServerOutage(new() { Fraction = new(0.6), For = new(100) });
 
-        Assert.Equal(0.6, shock.At(0, 1));
-        Assert.Equal(0.3, shock.At(99, 0.5));
-        Assert.Equal(1, shock.At(99, 2));
-        Assert.Equal(0, shock.At(100, 1));
+        Assert.Equal(0.6, shock.ValueAt(0, 1));
+        Assert.Equal(0.3, shock.ValueAt(99, 0.5));
+        Assert.Equal(1, shock.ValueAt(99, 2));
+        Assert.Equal(0, shock.ValueAt(100, 1));
     }
 }

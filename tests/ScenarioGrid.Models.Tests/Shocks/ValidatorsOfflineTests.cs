@@ -9,6 +9,6 @@ public class ValidatorsOfflineTests
     {
         var shock = new ValidatorsOffline(new() { Share = new(0.6), For = new(3600) });
         Assert.Equal(
-            [0.6, 0.3, 1, 0], new[] { shock.At(0, 1), shock.At(3599, 0.5), shock.At(0, 2), shock.At(3600, 1) });
+            [0.6, 0.3, 1, 0], new[] { shock.ValueAt(0, 1), shock.ValueAt(3599, 0.5), shock.ValueAt(0, 2), shock.ValueAt(3600, 1) });
     }
 }

@@ -5,19 +5,19 @@ namespace ScenarioGrid.Models.Tests.Shocks;
 public class VolatilityShockTests
 {
     [Fact]
-    public void The_shock_satisfies_the_common_invariants() => ShockLaws.Check("volatility");
+    public void The_shock_satisfies_the_common_invariants() => ShockInvariants.Check("volatility");
 
     [Fact]
     public void The_multiple_applies_for_its_duration_and_then_decays_in_log_terms()
     {
         var shock = new VolatilityShock(new() { Multiple = new(4), For = new(100), HalfLife = new(50) });
 
-        Assert.Equal(4, shock.At(0, 1), 1e-14);
-        Assert.Equal(4, shock.At(99, 1), 1e-14);
-        Assert.Equal(4, shock.At(100, 1), 1e-14);
-        Assert.Equal(2, shock.At(150, 1), 1e-14);
-        Assert.Equal(16, shock.At(50, 2), 1e-13);
-        Assert.Equal(2, shock.At(50, 0.5), 1e-14);
+        Assert.Equal(4, shock.ValueAt(0, 1), 1e-14);
+        Assert.Equal(4, shock.ValueAt(99, 1), 1e-14);
+        Assert.Equal(4, shock.ValueAt(100, 1), 1e-14);
+        Assert.Equal(2, shock.ValueAt(150, 1), 1e-14);
+        Assert.Equal(16, shock.ValueAt(50, 2), 1e-13);
+        Assert.Equal(2, shock.ValueAt(50, 0.5), 1e-14);
     }
 
     [Fact]
@@ -25,7 +25,7 @@ public class VolatilityShockTests
     {
         var shock = new VolatilityShock(new() { For = new(100), HalfLife = new(0) });
 
-        Assert.Equal(5.3, shock.At(99.9, 1), 1e-14);
-        Assert.Equal(1, shock.At(100, 1));
+        Assert.Equal(5.3, shock.ValueAt(99.9, 1), 1e-14);
+        Assert.Equal(1, shock.ValueAt(100, 1));
     }
 }

@@ -5,15 +5,15 @@ namespace ScenarioGrid.Models.Tests.Shocks;
 public class WhipsawShockTests
 {
     [Fact]
-    public void The_shock_satisfies_the_common_invariants() => ShockLaws.Check("whipsaw");
+    public void The_shock_satisfies_the_common_invariants() => ShockInvariants.Check("whipsaw");
 
     [Fact]
     public void The_added_volatility_applies_for_its_duration_and_then_decays()
     {
         var shock = new WhipsawShock(new() { Volatility = new(4), For = new(100), HalfLife = new(50) });
 
-        Assert.Equal(4, shock.At(99, 1), 1e-14);
-        Assert.Equal(8, shock.At(99, 2), 1e-14);
-        Assert.Equal(2, shock.At(150, 1), 1e-14);
+        Assert.Equal(4, shock.ValueAt(99, 1), 1e-14);
+        Assert.Equal(8, shock.ValueAt(99, 2), 1e-14);
+        Assert.Equal(2, shock.ValueAt(150, 1), 1e-14);
     }
 }

@@ -16,8 +16,8 @@ public class ValidatorStakeRuleTests
         double validators, double tokens, double yield)
     {
         var stake = 32 * validators;
-        Assert.Equal(yield, ValidatorStake.YieldOf(stake, Issuance, 0)[0], 1e-10 * yield);
-        Assert.Equal(tokens, stake * ValidatorStake.YieldOf(stake, Issuance, 0)[0], 1e-10 * tokens);
+        Assert.Equal(yield, ValidatorStake.ComputeYield(stake, Issuance, 0)[0], 1e-10 * yield);
+        Assert.Equal(tokens, stake * ValidatorStake.ComputeYield(stake, Issuance, 0)[0], 1e-10 * tokens);
     }
 
     /// <summary>ST-9: the total stake at which holders earn their required yield of 3 %.</summary>
@@ -27,7 +27,7 @@ public class ValidatorStakeRuleTests
     public void Holders_stake_until_the_yield_equals_their_required_yield_ST_9(double fees, double stake)
     {
         Assert.Equal(stake, ValidatorStake.StakeAt(0.03, Issuance, fees)[0], 1e-9 * stake);
-        Assert.Equal(0.03, ValidatorStake.YieldOf(stake, Issuance, fees)[0], 1e-10);
+        Assert.Equal(0.03, ValidatorStake.ComputeYield(stake, Issuance, fees)[0], 1e-10);
     }
 
     /// <summary>ST-8, Electra: the loss on 32 tokens when the given number out of 32M are slashed together.</summary>

@@ -8,7 +8,7 @@ namespace ScenarioGrid.Models.Tests.Venues;
 
 public class ConcentratedLiquidityVenueTests
 {
-    private static readonly Parameters Quiet = Still(new Parameters());
+    private static readonly Parameters Quiet = WithoutBackgroundActivity(new Parameters());
 
     /// <summary>A pool with all of its liquidity within 10 % of the anchor price.</summary>
     private static readonly Parameters Narrow = Quiet with { TailShare = new(0), Range = new(0.1) };
@@ -18,37 +18,37 @@ public class ConcentratedLiquidityVenueTests
     {
         var (venue, harness) = Make(Narrow with { Arbitrage = false });
         var depth = 1e8 / (2 - 2 * Math.Exp(-0.05)) / Math.Sqrt(Price);
-        harness.Set(venue.Exchange.Sell, sell).Step();
+        harness.Set(venue.Ports.Sell, sell).Step();
         var root = LiquidityGrid.AfterBase(Math.Sqrt(Price), depth, 0.997 * sell)[0];
-        Assert.Equal(root * root, Value(venue.Exchange.Spot), 1e-9 * Price);
+        Assert.Equal(root * root, Value(venue.Ports.Spot), 1e-9 * Price);
         var paid = LiquidityGrid.QuoteBetween(root, Math.Sqrt(Price), depth)[0];
-        Assert.Equal(paid, Value(venue.Exchange.Proceeds), 1e-9 * 1e7);
+        Assert.Equal(paid, Value(venue.Ports.Proceeds), 1e-9 * 1e7);
     });
 
     [Fact]
     public void Full_range_liquidity_trades_like_a_constant_product_pool()
     {
         var (venue, harness) = Make(Quiet with { TailShare = new(1), Arbitrage = false });
-        harness.Set(venue.Exchange.Sell, 1000).Step();
-        var paid = ConstantProduct.Out(1000, 25_000, 5e7, 0.997)[0];
-        Assert.Equal(paid, Value(venue.Exchange.Proceeds), 2e-3 * paid);
+        harness.Set(venue.Ports.Sell, 1000).Step();
+        var paid = ConstantProduct.AmountOut(1000, 25_000, 5e7, 0.997)[0];
+        Assert.Equal(paid, Value(venue.Ports.Proceeds), 2e-3 * paid);
     }
 
     [Fact]
     public void An_order_that_exhausts_the_range_is_only_partly_filled()
     {
         var (venue, harness) = Make(Narrow);
-        var quote = Value(venue.Exchange.ReserveQuote);
-        harness.Set(venue.Exchange.MarketPrice, 1500).Set(venue.Exchange.Sell, 1e6).Step();
-        Assert.Equal(quote, Value(venue.Exchange.Proceeds), 1e-3);
-        Assert.InRange(Value(venue.Exchange.SoldBase), 1, 1e6 - 1);
-        Assert.Equal((1e6 - Value(venue.Exchange.SoldBase)) * 1500, Value(venue.PoolReport.Unfilled), 1);
+        var quote = Value(venue.Ports.ReserveQuote);
+        harness.Set(venue.Ports.MarketPrice, 1500).Set(venue.Ports.Sell, 1e6).Step();
+        Assert.Equal(quote, Value(venue.Ports.Proceeds), 1e-3);
+        Assert.InRange(Value(venue.Ports.SoldBase), 1, 1e6 - 1);
+        Assert.Equal((1e6 - Value(venue.Ports.SoldBase)) * 1500, Value(venue.PoolReport.Unfilled), 1);
         Assert.Equal((1.0, 0.0), (Value(venue.Exhausted), Value(venue.InRange)));
-        Assert.Equal(Price * Math.Exp(-0.1), Value(venue.Exchange.Spot), 1e-9 * Price);
-        Assert.Equal(0, Value(venue.Exchange.SellDepths) + Value(venue.PoolReport.Depth100));
+        Assert.Equal(Price * Math.Exp(-0.1), Value(venue.Ports.Spot), 1e-9 * Price);
+        Assert.Equal(0, Value(venue.Ports.SellDepths) + Value(venue.PoolReport.Depth100));
         harness.Step();
-        Assert.Equal(0, Value(venue.Exchange.SoldBase));
-        harness.Set(venue.Exchange.Sell, 0).Set(venue.Exchange.MarketPrice, Price).Step();
+        Assert.Equal(0, Value(venue.Ports.SoldBase));
+        harness.Set(venue.Ports.Sell, 0).Set(venue.Ports.MarketPrice, Price).Step();
         Assert.Equal((0.0, 1.0), (Value(venue.Exhausted), Value(venue.InRange)));
     }
 
@@ -68,7 +68,7 @@ public class ConcentratedLiquidityVenueTests
     {
         var eager = Narrow with { Providers = new() { LiquiditySpeed = new(100), HurdleScale = new(1) } };
         var (venue, harness) = Make(eager, seconds: 86_400);
-        harness.Set(venue.Exchange.MarketVolatility, 0.8).Step();
+        harness.Set(venue.Ports.MarketVolatility, 0.8).Step();
         var rate = LiquidityPosition.LossRate(0.8, 1, Math.Exp(-0.05), Math.Exp(0.05));
         var expected = 1e8 * Math.Exp(100.0 / 365 * Math.Tanh(-rate - 0.08));
         Assert.Equal(expected, Value(venue.LiquidityPool.Tvl), 1e-9 * expected);
@@ -78,13 +78,13 @@ public class ConcentratedLiquidityVenueTests
     public void Impermanent_loss_matches_the_formula_for_a_range()
     {
         var (venue, harness) = Make(Narrow with { Fee = new(0) });
-        harness.Set(venue.Exchange.MarketPrice, Price * 0.95).Step();
+        harness.Set(venue.Ports.MarketPrice, Price * 0.95).Step();
         double root = Math.Sqrt(0.95), low = Math.Exp(-0.05), high = Math.Exp(0.05);
         var baseAmount = LiquidityGrid.BaseBetween(1, high, 1)[0];
         var held = baseAmount * 0.95 + LiquidityGrid.QuoteBetween(low, 1, 1)[0];
         Assert.Equal(LiquidityPosition.Value(root, low, high, 1) / held - 1,
             Value(venue.LiquidityPool.ImpermanentLoss), 1e-9);
-        harness.Set(venue.Exchange.MarketPrice, Price * 0.5).Step();
+        harness.Set(venue.Ports.MarketPrice, Price * 0.5).Step();
         Assert.True(Value(venue.LiquidityPool.ImpermanentLoss) < -0.2);
     }
 
@@ -92,13 +92,13 @@ public class ConcentratedLiquidityVenueTests
     public void Providers_recentre_their_range_and_pay_the_cost()
     {
         var (venue, harness) = Make(Narrow with { RecentreAt = new(0.15), RecentreGas = new(1e7) });
-        harness.Set(venue.LiquidityPool.GasBill.GasPrice, 20).Set(venue.LiquidityPool.GasBill.NativePrice, Price);
-        harness.Set(venue.Exchange.MarketPrice, Price * 0.9).Step();
+        harness.Set(venue.LiquidityPool.GasCost.GasPrice, 20).Set(venue.LiquidityPool.GasCost.NativePrice, Price);
+        harness.Set(venue.Ports.MarketPrice, Price * 0.9).Step();
 
         // Arbitrageurs act one tick before the providers do.
-        harness.Set(venue.Exchange.MarketPrice, Price * 0.8).Step();
+        harness.Set(venue.Ports.MarketPrice, Price * 0.8).Step();
         Assert.Equal(0, Value(venue.Recentred));
-        var (baseAmount, quote) = (Value(venue.Exchange.ReserveBase), Value(venue.Exchange.ReserveQuote));
+        var (baseAmount, quote) = (Value(venue.Ports.ReserveBase), Value(venue.Ports.ReserveQuote));
         harness.Step();
         Assert.Equal(1, Value(venue.Recentred));
         var value = baseAmount * Price * 0.8 + quote;
@@ -106,7 +106,7 @@ public class ConcentratedLiquidityVenueTests
         var cost = 0.001 * Math.Abs(baseAmount * Price * 0.8 - half) + 20e-9 * 1e7 * Price;
         Assert.Equal(cost, Value(venue.RecentreSpent), 1e-6 * cost);
         Assert.Equal(value - cost, Value(venue.LiquidityPool.Tvl), 1e-3);
-        Assert.Equal(Price * 0.8, Value(venue.Exchange.Spot), 1e-9 * Price);
+        Assert.Equal(Price * 0.8, Value(venue.Ports.Spot), 1e-9 * Price);
         Assert.Equal(1, Value(venue.InRange));
         harness.Step();
         Assert.Equal(0, Value(venue.Recentred));
@@ -115,12 +115,12 @@ public class ConcentratedLiquidityVenueTests
     [Fact]
     public void A_bell_shaped_distribution_is_deepest_at_the_anchor()
     {
-        var parameters = Quiet with { Shape = ConcentratedLiquidityVenue.Form.Bell, Range = new(0.05), Bins = new(64) };
+        var parameters = Quiet with { Shape = ConcentratedLiquidityVenue.LiquidityShape.Bell, Range = new(0.05), Bins = new(64) };
         var (venue, harness) = Make(parameters);
         var depths = new List<double> { Value(venue.PoolReport.Depth100) };
         for (var step = 1; step <= 3; step++)
         {
-            harness.Set(venue.Exchange.MarketPrice, Price * Math.Exp(-0.04 * step)).Step();
+            harness.Set(venue.Ports.MarketPrice, Price * Math.Exp(-0.04 * step)).Step();
             depths.Add(Value(venue.PoolReport.Depth100));
         }
 
@@ -132,12 +132,12 @@ public class ConcentratedLiquidityVenueTests
     public void A_fixed_seed_gives_the_pinned_result()
     {
         var (venue, harness) = Make(new(), seconds: 600);
-        harness.Set(venue.Exchange.MarketVolatility, 0.8).Step(
-            100, tick => harness.Set(venue.Exchange.MarketPrice, Price + 5 * tick).Set(venue.Exchange.Sell, tick));
+        harness.Set(venue.Ports.MarketVolatility, 0.8).Step(
+            100, tick => harness.Set(venue.Ports.MarketPrice, Price + 5 * tick).Set(venue.Ports.Sell, tick));
         Assert.Equal(
             [PinnedBase, PinnedQuote, PinnedFees],
-            new[] { Value(venue.Exchange.ReserveBase), Value(venue.Exchange.ReserveQuote),
-                Value(venue.Exchange.Fees) });
+            new[] { Value(venue.Ports.ReserveBase), Value(venue.Ports.ReserveQuote),
+                Value(venue.Ports.Fees) });
     }
 
     private const double PinnedBase = 2760.3304724241762, PinnedQuote = 123531094.52140617;

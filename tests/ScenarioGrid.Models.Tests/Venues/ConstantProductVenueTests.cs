@@ -11,12 +11,12 @@ public class ConstantProductVenueTests
     public void An_order_receives_the_output_of_the_curve() => Gen.Double[1e-3, 1e6].Sample(sell =>
     {
         var (venue, harness) = Make(Quiet with { Arbitrage = false });
-        harness.Set(venue.Exchange.Sell, sell).Step();
-        var paid = ConstantProduct.Out(sell, 25_000, 5e7, 0.997)[0];
-        Assert.Equal(sell, Value(venue.Exchange.SoldBase));
-        Assert.Equal(paid, Value(venue.Exchange.Proceeds), 1e-12 * paid);
-        Assert.Equal(paid / sell, Value(venue.Exchange.AverageSellPrice), 1e-12 * Price);
-        Assert.Equal(1 - paid / sell / Price, Value(venue.Exchange.Slippage), 1e-10);
+        harness.Set(venue.Ports.Sell, sell).Step();
+        var paid = ConstantProduct.AmountOut(sell, 25_000, 5e7, 0.997)[0];
+        Assert.Equal(sell, Value(venue.Ports.SoldBase));
+        Assert.Equal(paid, Value(venue.Ports.Proceeds), 1e-12 * paid);
+        Assert.Equal(paid / sell, Value(venue.Ports.AverageSellPrice), 1e-12 * Price);
+        Assert.Equal(1 - paid / sell / Price, Value(venue.Ports.Slippage), 1e-10);
     });
 
     [Fact]
@@ -26,9 +26,9 @@ public class ConstantProductVenueTests
         var product = 25_000 * 5e7;
         harness.Step(500, tick =>
         {
-            harness.Set(venue.Exchange.MarketPrice, Price * (1 + 0.2 * Math.Sin(tick / 20.0)))
-                .Set(venue.Exchange.Sell, tick % 7 * 10);
-            var now = Value(venue.Exchange.ReserveBase) * Value(venue.Exchange.ReserveQuote);
+            harness.Set(venue.Ports.MarketPrice, Price * (1 + 0.2 * Math.Sin(tick / 20.0)))
+                .Set(venue.Ports.Sell, tick % 7 * 10);
+            var now = Value(venue.Ports.ReserveBase) * Value(venue.Ports.ReserveQuote);
             Assert.True(now >= product * (1 - 1e-14), $"{now:R} < {product:R} in tick {tick}");
             product = now;
         });
@@ -43,8 +43,8 @@ public class ConstantProductVenueTests
         const int Paths = 20_000;
         const double Sigma = 0.8, Seconds = 86_400;
         var (venue, harness) = Make(Quiet with { Fee = new(0) }, Paths, Seconds);
-        var expected = 1e8 * ArbitrageLoss.ExpectedLoss(Sigma, Seconds / Tick.YearSeconds);
-        harness.Shake(venue.Exchange, Sigma, Seconds);
+        var expected = 1e8 * ArbitrageLoss.ExpectedLoss(Sigma, Seconds / Tick.SecondsPerYear);
+        harness.ApplyRandomMove(venue.Ports, Sigma, Seconds);
         harness.Step();
         AssertMean(expected, venue.LiquidityPool.LossVersusRebalancing.Span.ToArray());
     }
@@ -53,12 +53,12 @@ public class ConstantProductVenueTests
     public void A_fixed_seed_gives_the_pinned_result()
     {
         var (venue, harness) = Make(new(), seconds: 600);
-        harness.Set(venue.Exchange.MarketVolatility, 0.8)
-            .Step(100, tick => harness.Set(venue.Exchange.MarketPrice, Price + tick));
+        harness.Set(venue.Ports.MarketVolatility, 0.8)
+            .Step(100, tick => harness.Set(venue.Ports.MarketPrice, Price + tick));
         Assert.Equal(
             [PinnedBase, PinnedQuote, PinnedFees],
-            new[] { Value(venue.Exchange.ReserveBase), Value(venue.Exchange.ReserveQuote),
-                Value(venue.Exchange.Fees) });
+            new[] { Value(venue.Ports.ReserveBase), Value(venue.Ports.ReserveQuote),
+                Value(venue.Ports.Fees) });
     }
 
     private const double PinnedBase = 24605.939401949901, PinnedQuote = 51510133.793676078;

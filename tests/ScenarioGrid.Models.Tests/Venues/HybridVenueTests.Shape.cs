@@ -19,8 +19,8 @@ public partial class HybridVenueTests
                 {
                     Levels = new(64), TickGrowth = new(0), DepthPower = new(power), AmmCapital = new(share),
                 };
-                var shape = Average(p, isSell, amount);
-                var levels = Average(p with { Mode = BookMode.Levels }, isSell, amount);
+                var shape = AveragePrice(p, isSell, amount);
+                var levels = AveragePrice(p with { Mode = BookMode.Levels }, isSell, amount);
                 Assert.InRange((isSell ? 1 : -1) * (levels - shape), -1e-9, 1.01e-4 * Price);
             }, iter: 100);
 
@@ -30,17 +30,17 @@ public partial class HybridVenueTests
         {
             var p = Shaped with { DepthPower = new(power), AmmCapital = new(share) };
             var (venue, harness) = Make(p);
-            harness.Set(venue.ArbitrageOff(), 1e9).Set(venue.Exchange.MarketPrice, move * Price).Step();
+            harness.Set(venue.ArbitrageOff(), 1e9).Set(venue.Ports.MarketPrice, move * Price).Step();
             double bid = 0.9995 * Spot(venue), ask = Spot(venue) / 0.9995;
             var size = Value(venue.OrderBook.MarketMakers.DepthMultiple) * (1 - share) * 25e6 / (move * Price);
-            Assert.True(Value(venue.OrderBook.Asks.Impact) >= size * (1 - 1e-9) || bid <= Best(true) * (1 + 1e-8));
-            Assert.True(Value(venue.OrderBook.Bids.Impact) >= size * (1 - 1e-9) || ask >= Best(false) * (1 - 1e-8));
+            Assert.True(Value(venue.OrderBook.Asks.ConsumedDepth) >= size * (1 - 1e-9) || bid <= Best(true) * (1 + 1e-8));
+            Assert.True(Value(venue.OrderBook.Bids.ConsumedDepth) >= size * (1 - 1e-9) || ask >= Best(false) * (1 - 1e-8));
             Assert.True(Value(venue.UncrossProfit) >= 0);
             Assert.True(Math.Abs(move - 1) < 0.001 || Value(venue.UncrossProfit) > 0);
 
             double Best(bool isAsk)
             {
-                var used = (isAsk ? Value(venue.OrderBook.Asks.Impact) : Value(venue.OrderBook.Bids.Impact)) / size;
+                var used = (isAsk ? Value(venue.OrderBook.Asks.ConsumedDepth) : Value(venue.OrderBook.Bids.ConsumedDepth)) / size;
                 var distance = QuoteGrid.Distance(0.0001, 0.1, 32) * Math.Pow(used, 1 / power);
                 return move * Price * (isAsk ? 1.0001 * (1 + distance) : 0.9999 * (1 - distance));
             }
@@ -57,6 +57,6 @@ public partial class HybridVenueTests
                     AmmCapital = new(share), Concentration = new(concentration), Matching = (Matching)matching,
                     MakerLatency = new(5), Mode = BookMode.Shape, DepthPower = new(Powers[power]),
                 };
-                KeepsItsProduct(p, swing);
+                AssertInvariantNeverFalls(p, swing);
             }, iter: 60);
 }

@@ -32,14 +32,14 @@ public partial class HybridVenueTests
             if (isSell)
             {
                 var fill = HybridMatch.Sell(amount, pool, levels);
-                harness.Set(venue.Exchange.Sell, amount).Step();
-                Assert.Equal(fill.Value, Value(venue.Exchange.Proceeds), 1e-8 * fill.Value);
+                harness.Set(venue.Ports.Sell, amount).Step();
+                Assert.Equal(fill.Value, Value(venue.Ports.Proceeds), 1e-8 * fill.Value);
             }
             else
             {
                 var fill = HybridMatch.Buy(Math.Min(amount, 0.2 * 25_000), pool, levels);
-                harness.Set(venue.Exchange.Buy, fill.Value).Step();
-                Assert.Equal(fill.Book + fill.Curve, Value(venue.Exchange.BoughtBase), 1e-8 * (fill.Book + fill.Curve));
+                harness.Set(venue.Ports.Buy, fill.Value).Step();
+                Assert.Equal(fill.Book + fill.Curve, Value(venue.Ports.BoughtBase), 1e-8 * (fill.Book + fill.Curve));
             }
 
             Assert.Equal(0, Value(venue.OrderBook.TradeThroughs));
@@ -61,8 +61,8 @@ public partial class HybridVenueTests
                     AmmCapital = new(capital), Liquidity = new(liquidity), WithdrawalRate = new(1e6),
                     RefillHalfLife = new(0.01),
                 });
-                harness.Set(venue.Exchange.LiquidityMultiple, multiple).Step(50).Set(venue.Exchange.Sell, sell).Step();
-                return Value(venue.Exchange.Proceeds);
+                harness.Set(venue.Ports.LiquidityMultiple, multiple).Step(50).Set(venue.Ports.Sell, sell).Step();
+                return Value(venue.Ports.Proceeds);
             }
         }, iter: 100);
 
@@ -76,14 +76,14 @@ public partial class HybridVenueTests
                     AmmCapital = new(share), Concentration = new(concentration), Matching = (Matching)matching,
                     MakerLatency = new(5),
                 };
-                KeepsItsProduct(p, swing);
+                AssertInvariantNeverFalls(p, swing);
             }, iter: 30);
 
     [Fact]
     public void The_book_never_stays_crossed_with_the_pool() => Gen.Double[0.9, 1.1].Sample(move =>
     {
         var (venue, harness) = Make(Quiet with { MakerLatency = new(0) });
-        harness.Set(venue.ArbitrageOff(), 1e9).Set(venue.Exchange.MarketPrice, move * Price).Step();
+        harness.Set(venue.ArbitrageOff(), 1e9).Set(venue.Ports.MarketPrice, move * Price).Step();
         double bid = 0.9995 * Spot(venue), ask = Spot(venue) / 0.9995;
 
         // The book is quoted at the market price. The pool has traded until no remaining level crosses its price.
@@ -99,28 +99,28 @@ public partial class HybridVenueTests
     public void The_pool_keeps_trading_while_the_sequencer_is_down()
     {
         var (venue, harness) = Make(Quiet);
-        harness.Set(venue.ArbitrageOff(), 1e9).Set(venue.OrderBook.SequencerIsUp, 0).Set(venue.Exchange.Sell, 100)
+        harness.Set(venue.ArbitrageOff(), 1e9).Set(venue.OrderBook.SequencerIsUp, 0).Set(venue.Ports.Sell, 100)
             .Step();
-        var paid = ConstantProduct.Out(100, 0.2 * 12_500, 0.2 * 25e6, 0.9995)[0];
-        Assert.Equal(1, Value(venue.Exchange.IsUp));
-        Assert.Equal(paid, Value(venue.Exchange.Proceeds), 1e-9 * paid);
+        var paid = ConstantProduct.AmountOut(100, 0.2 * 12_500, 0.2 * 25e6, 0.9995)[0];
+        Assert.Equal(1, Value(venue.Ports.IsUp));
+        Assert.Equal(paid, Value(venue.Ports.Proceeds), 1e-9 * paid);
         Assert.Equal(1, Value(venue.AmmShare));
         var mid = 0.5 * Price * (0.9995 + 1 / 0.9995);
-        Assert.Equal(1 - paid / 100 / mid, Value(venue.Exchange.Slippage), 1e-9);
+        Assert.Equal(1 - paid / 100 / mid, Value(venue.Ports.Slippage), 1e-9);
         Assert.Equal(0, Value(venue.OrderBook.TimeWithoutQuotes));
 
         var (up, second) = Make(Quiet);
-        second.Set(up.Exchange.Sell, 100).Step();
-        Assert.True(Value(venue.Exchange.Slippage) > 20 * Value(up.Exchange.Slippage));
+        second.Set(up.Ports.Sell, 100).Step();
+        Assert.True(Value(venue.Ports.Slippage) > 20 * Value(up.Ports.Slippage));
     }
 
     [Fact]
     public void Nothing_trades_while_the_chain_is_down()
     {
         var (venue, harness) = Make(new());
-        harness.Set(venue.Exchange.ChainIsUp, 0).Set(venue.Exchange.Sell, 5);
-        harness.Set(venue.Exchange.MarketPrice, 0.9 * Price).Step(3);
-        Assert.Equal(0, Value(venue.Exchange.IsUp) + Value(venue.Exchange.SoldBase) + Value(venue.AmmLvr)
+        harness.Set(venue.Ports.ChainIsUp, 0).Set(venue.Ports.Sell, 5);
+        harness.Set(venue.Ports.MarketPrice, 0.9 * Price).Step(3);
+        Assert.Equal(0, Value(venue.Ports.IsUp) + Value(venue.Ports.SoldBase) + Value(venue.AmmLvr)
             + Value(venue.UncrossProfit));
         Assert.Equal(12, Value(venue.OrderBook.TimeWithoutQuotes));
     }
@@ -132,7 +132,7 @@ public partial class HybridVenueTests
         foreach (var multiple in new[] { 1, 0.5, 0.1, 0.02 })
         {
             var (venue, harness) = Make(Quiet with { WithdrawalRate = new(1e6), RefillHalfLife = new(0.01) });
-            harness.Set(venue.Exchange.LiquidityMultiple, multiple).Step(50).Set(venue.Exchange.Sell, 500).Step();
+            harness.Set(venue.Ports.LiquidityMultiple, multiple).Step(50).Set(venue.Ports.Sell, 500).Step();
             Assert.True(Value(venue.AmmShare) > before, $"{multiple}");
             before = Value(venue.AmmShare);
         }
@@ -147,8 +147,8 @@ public partial class HybridVenueTests
         static double Slippage(double multiple)
         {
             var (venue, harness) = Make(Quiet with { WithdrawalRate = new(1e6), RefillHalfLife = new(0.01) });
-            harness.Set(venue.Exchange.LiquidityMultiple, multiple).Step(50).Set(venue.Exchange.Sell, 1000).Step();
-            return Value(venue.Exchange.Slippage);
+            harness.Set(venue.Ports.LiquidityMultiple, multiple).Step(50).Set(venue.Ports.Sell, 1000).Step();
+            return Value(venue.Ports.Slippage);
         }
     }
 
@@ -174,15 +174,15 @@ public partial class HybridVenueTests
         var (hybrid, first) = Make(new Parameters { AmmCapital = new(0) });
         var book = new OrderBookVenue(new OrderBookVenue.Parameters());
         var second = new Harness(book);
-        second.Set(book.Exchange.MarketPrice, Price).Set(book.Exchange.MarketVolatility, 0.5);
-        second.Set(book.Exchange.ChainIsUp, 1);
+        second.Set(book.Ports.MarketPrice, Price).Set(book.Ports.MarketVolatility, 0.5);
+        second.Set(book.Ports.ChainIsUp, 1);
         second.Set(book.OrderBook.SequencerIsUp, 1).Start();
 
         // The two venues use different random streams, so noise trades are excluded from the comparison.
-        first.Set(hybrid.Exchange.Sell, 50).Step();
-        second.Set(book.Exchange.Sell, 50).Step();
-        Assert.Equal(Value(book.Exchange.Proceeds), Value(hybrid.Exchange.Proceeds));
-        Assert.Equal(Value(book.Exchange.Slippage), Value(hybrid.Exchange.Slippage));
+        first.Set(hybrid.Ports.Sell, 50).Step();
+        second.Set(book.Ports.Sell, 50).Step();
+        Assert.Equal(Value(book.Ports.Proceeds), Value(hybrid.Ports.Proceeds));
+        Assert.Equal(Value(book.Ports.Slippage), Value(hybrid.Ports.Slippage));
     }
 
     [Fact]
@@ -190,9 +190,9 @@ public partial class HybridVenueTests
     {
         var (one, first) = Make(Quiet);
         var (ten, second) = Make(Quiet with { Liquidity = new(500e6), TrackedSize = new(1000) });
-        first.Set(one.Exchange.Sell, 300).Step(5);
-        second.Set(ten.Exchange.Sell, 3000).Step(5);
-        Assert.Equal(Value(one.Exchange.AverageSellPrice), Value(ten.Exchange.AverageSellPrice), 1e-9 * Price);
+        first.Set(one.Ports.Sell, 300).Step(5);
+        second.Set(ten.Ports.Sell, 3000).Step(5);
+        Assert.Equal(Value(one.Ports.AverageSellPrice), Value(ten.Ports.AverageSellPrice), 1e-9 * Price);
         Assert.Equal(10 * Value(one.OrderBook.Depth100), Value(ten.OrderBook.Depth100), 1e-9
             * Value(ten.OrderBook.Depth100));
     }
@@ -208,8 +208,8 @@ public partial class HybridVenueTests
         {
             var (venue, harness) = Make(p);
             harness.Step(100, tick =>
-                harness.Set(venue.Exchange.MarketPrice, Price + tick % 7).Set(venue.Exchange.Sell, tick));
-            return [Value(venue.Exchange.ReserveBase), Value(venue.PoolQuote), Value(venue.AmmLvr)];
+                harness.Set(venue.Ports.MarketPrice, Price + tick % 7).Set(venue.Ports.Sell, tick));
+            return [Value(venue.Ports.ReserveBase), Value(venue.PoolQuote), Value(venue.AmmLvr)];
         }
     }
 
@@ -217,15 +217,15 @@ public partial class HybridVenueTests
     /// Runs the venue with oscillating prices and orders and with sequencer outages. Asserts that base and quote are
     /// conserved and that no order trades through a better price.
     /// </summary>
-    internal static void Weather(Parameters p, double swing, Action<HybridVenue, int> check)
+    internal static void RunWithOscillatingMarket(Parameters p, double swing, Action<HybridVenue, int> check)
     {
         var (venue, harness) = Make(p);
-        Books coins = new(venue, "base", 8), money = new(venue, "usd", 8);
+        BalanceChecker coins = new(venue, "base", 8), money = new(venue, "usd", 8);
         for (var tick = 0; tick < 150; tick++)
         {
-            harness.Set(venue.Exchange.MarketPrice, Price * (1 + swing * Math.Sin(tick / 9.0)));
-            harness.Set(venue.Exchange.MarketVolatility, 1 + tick % 5);
-            harness.Set(venue.Exchange.Sell, tick % 3 * 100.0 * swing).Set(venue.Exchange.Buy, tick % 4 == 0 ? 5e5 : 0);
+            harness.Set(venue.Ports.MarketPrice, Price * (1 + swing * Math.Sin(tick / 9.0)));
+            harness.Set(venue.Ports.MarketVolatility, 1 + tick % 5);
+            harness.Set(venue.Ports.Sell, tick % 3 * 100.0 * swing).Set(venue.Ports.Buy, tick % 4 == 0 ? 5e5 : 0);
             harness.Set(venue.OrderBook.SequencerIsUp, tick % 40 > 34 ? 0 : 1).Step();
             coins.Check();
             money.Check();
@@ -235,28 +235,28 @@ public partial class HybridVenueTests
         }
     }
 
-    private static void KeepsItsProduct(Parameters p, double swing)
+    private static void AssertInvariantNeverFalls(Parameters p, double swing)
     {
-        var product = Product(Make(p).Venue);
-        Weather(p, swing, (venue, tick) =>
+        var product = PoolInvariant(Make(p).Venue);
+        RunWithOscillatingMarket(p, swing, (venue, tick) =>
         {
-            Assert.True(Product(venue) >= product * (1 - 1e-13), $"tick {tick}");
-            product = Product(venue);
+            Assert.True(PoolInvariant(venue) >= product * (1 - 1e-13), $"tick {tick}");
+            product = PoolInvariant(venue);
         });
     }
 
     /// <summary>Returns the average price of an order against the pool and the book, without arbitrage.</summary>
-    internal static double Average(Parameters p, bool isSell, double amount)
+    internal static double AveragePrice(Parameters p, bool isSell, double amount)
     {
         var (venue, harness) = Make(p);
         harness.Set(venue.ArbitrageOff(), 1e9);
-        harness.Set(isSell ? venue.Exchange.Sell : venue.Exchange.Buy, isSell ? amount : amount * Price).Step();
+        harness.Set(isSell ? venue.Ports.Sell : venue.Ports.Buy, isSell ? amount : amount * Price).Step();
         Assert.Equal(0, Value(venue.OrderBook.TradeThroughs));
-        return Value(isSell ? venue.Exchange.AverageSellPrice : venue.Exchange.AverageBuyPrice);
+        return Value(isSell ? venue.Ports.AverageSellPrice : venue.Ports.AverageBuyPrice);
     }
 
-    internal static double Product(HybridVenue venue) => (Value(venue.PoolBase) + Value(venue.BaseAdded))
-        * (Value(venue.PoolQuote) + Value(venue.QuoteAdded));
+    internal static double PoolInvariant(HybridVenue venue) => (Value(venue.PoolBase) + Value(venue.VirtualBase))
+        * (Value(venue.PoolQuote) + Value(venue.VirtualQuote));
 
     internal static double Spot(HybridVenue venue) => Value(venue.PoolQuote) / Value(venue.PoolBase);
 
@@ -273,9 +273,9 @@ public partial class HybridVenueTests
     {
         var venue = new HybridVenue(p);
         var harness = new Harness(venue, paths, seconds);
-        harness.Set(venue.Exchange.MarketPrice, Price).Set(venue.Exchange.MarketVolatility, 0.5);
-        harness.Set(venue.GasBill.NativePrice, Price);
-        harness.Set(venue.Exchange.ChainIsUp, 1).Set(venue.OrderBook.SequencerIsUp, 1).Start();
+        harness.Set(venue.Ports.MarketPrice, Price).Set(venue.Ports.MarketVolatility, 0.5);
+        harness.Set(venue.GasCost.NativePrice, Price);
+        harness.Set(venue.Ports.ChainIsUp, 1).Set(venue.OrderBook.SequencerIsUp, 1).Start();
         return (venue, harness);
     }
 
@@ -285,5 +285,5 @@ public partial class HybridVenueTests
 /// <summary>Helpers that disable arbitrage by setting a prohibitive gas price.</summary>
 internal static class HybridVenueExtensions
 {
-    public static Lane ArbitrageOff(this HybridVenue venue) => venue.GasBill.GasPrice;
+    public static Lane ArbitrageOff(this HybridVenue venue) => venue.GasCost.GasPrice;
 }

@@ -25,10 +25,10 @@ public class OrderBookVenueTests
         foreach (var multiple in new[] { 4.0, 1, 0.5, 0.2, 0.1, 0.05, 0.02 })
         {
             var (venue, harness) = Make(Quiet with { WithdrawalRate = new(1e6), RefillHalfLife = new(0.01) });
-            harness.Set(venue.Exchange.LiquidityMultiple, multiple).Step(200).Set(venue.Exchange.Sell, 200).Step();
-            Assert.True(Value(venue.Exchange.Slippage) > before,
-                $"{multiple}: {Value(venue.Exchange.Slippage)} after {before}");
-            before = Value(venue.Exchange.Slippage);
+            harness.Set(venue.Ports.LiquidityMultiple, multiple).Step(200).Set(venue.Ports.Sell, 200).Step();
+            Assert.True(Value(venue.Ports.Slippage) > before,
+                $"{multiple}: {Value(venue.Ports.Slippage)} after {before}");
+            before = Value(venue.Ports.Slippage);
         }
     }
 
@@ -38,12 +38,12 @@ public class OrderBookVenueTests
         foreach (var isChain in new[] { false, true })
         {
             var (venue, harness) = Make(new());
-            harness.Set(isChain ? venue.Exchange.ChainIsUp : venue.OrderBook.SequencerIsUp, 0);
-            harness.Set(venue.Exchange.Sell, 5).Set(venue.Exchange.Buy, 5).Step(3);
-            Assert.Equal(0, Value(venue.Exchange.IsUp) + Value(venue.Exchange.SoldBase)
-                + Value(venue.Exchange.SpentQuote) + Value(venue.Exchange.Volume));
+            harness.Set(isChain ? venue.Ports.ChainIsUp : venue.OrderBook.SequencerIsUp, 0);
+            harness.Set(venue.Ports.Sell, 5).Set(venue.Ports.Buy, 5).Step(3);
+            Assert.Equal(0, Value(venue.Ports.IsUp) + Value(venue.Ports.SoldBase)
+                + Value(venue.Ports.SpentQuote) + Value(venue.Ports.Volume));
             Assert.Equal(12, Value(venue.OrderBook.TimeWithoutQuotes));
-            Assert.Equal(Price, Value(venue.Exchange.Spot), 1e-9);
+            Assert.Equal(Price, Value(venue.Ports.Spot), 1e-9);
         }
     }
 
@@ -59,21 +59,21 @@ public class OrderBookVenueTests
         };
         var (one, first) = Make(plain);
         var (two, second) = Make(twice);
-        second.Set(two.Exchange.MarketPrice, 2 * Price).Start();
-        first.Set(one.Exchange.Sell, 20).Set(one.Exchange.MarketVolatility, 2).Step(50);
-        second.Set(two.Exchange.Sell, 20).Set(two.Exchange.MarketVolatility, 2).Step(50);
+        second.Set(two.Ports.MarketPrice, 2 * Price).Start();
+        first.Set(one.Ports.Sell, 20).Set(one.Ports.MarketVolatility, 2).Step(50);
+        second.Set(two.Ports.Sell, 20).Set(two.Ports.MarketVolatility, 2).Step(50);
         foreach (var (a, b) in new (Lane, Lane)[]
         {
-            (one.Exchange.Proceeds, two.Exchange.Proceeds), (one.OrderBook.Depth100, two.OrderBook.Depth100),
-                (one.Exchange.ReserveQuote, two.Exchange.ReserveQuote),
-            (one.Exchange.Spot, two.Exchange.Spot), (one.Exchange.Volume, two.Exchange.Volume),
+            (one.Ports.Proceeds, two.Ports.Proceeds), (one.OrderBook.Depth100, two.OrderBook.Depth100),
+                (one.Ports.ReserveQuote, two.Ports.ReserveQuote),
+            (one.Ports.Spot, two.Ports.Spot), (one.Ports.Volume, two.Ports.Volume),
         })
         {
             Assert.Equal(2 * Value(a), Value(b), 1e-9 * Value(b));
         }
 
-        Assert.Equal(Value(one.Exchange.SoldBase), Value(two.Exchange.SoldBase), 1e-9);
-        Assert.Equal(Value(one.Exchange.Slippage), Value(two.Exchange.Slippage), 1e-9);
+        Assert.Equal(Value(one.Ports.SoldBase), Value(two.Ports.SoldBase), 1e-9);
+        Assert.Equal(Value(one.Ports.Slippage), Value(two.Ports.Slippage), 1e-9);
     }
 
     [Fact]
@@ -87,9 +87,9 @@ public class OrderBookVenueTests
         {
             var (venue, harness) = Make(p);
             harness.Step(100, tick =>
-                harness.Set(venue.Exchange.MarketPrice, Price + tick % 7).Set(venue.Exchange.Sell, tick));
-            return [Value(venue.Exchange.ReserveBase), Value(venue.Exchange.ReserveQuote),
-                Value(venue.OrderBook.SpreadsPaid.EffectiveHalfSpreadMedium)];
+                harness.Set(venue.Ports.MarketPrice, Price + tick % 7).Set(venue.Ports.Sell, tick));
+            return [Value(venue.Ports.ReserveBase), Value(venue.Ports.ReserveQuote),
+                Value(venue.OrderBook.EffectiveSpreads.EffectiveHalfSpreadMedium)];
         }
     }
 
@@ -107,8 +107,8 @@ public class OrderBookVenueTests
     {
         var venue = new OrderBookVenue(p);
         var harness = new Harness(venue, paths, seconds);
-        harness.Set(venue.Exchange.MarketPrice, Price).Set(venue.Exchange.MarketVolatility, 0.5);
-        harness.Set(venue.Exchange.ChainIsUp, 1).Set(venue.OrderBook.SequencerIsUp, 1).Start();
+        harness.Set(venue.Ports.MarketPrice, Price).Set(venue.Ports.MarketVolatility, 0.5);
+        harness.Set(venue.Ports.ChainIsUp, 1).Set(venue.OrderBook.SequencerIsUp, 1).Start();
         return (venue, harness);
     }
 

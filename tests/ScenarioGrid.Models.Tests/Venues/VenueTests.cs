@@ -16,9 +16,9 @@ public class VenueTests
     public void Depth_ladders_are_increasing_and_a_constant_product_pool_has_none(string kind)
     {
         var venue = Start(kind, 2000);
-        var hasLadder = venue.Exchange.Curve.Span[0] >= 0.5;
+        var hasLadder = venue.Ports.Curve.Span[0] >= 0.5;
         Assert.Equal(kind != "constant-product-venue", hasLadder);
-        foreach (var depths in new Lane[] { venue.Exchange.SellDepths, venue.Exchange.BuyDepths })
+        foreach (var depths in new Lane[] { venue.Ports.SellDepths, venue.Ports.BuyDepths })
         {
             double[] points = [.. Enumerable.Range(0, LiquidityLadder.Bins).Select(row => depths.Row(row)[3])];
             Assert.True(hasLadder ? points[0] > 0 : points[^1] == 0, $"{points[0]} to {points[^1]}");
@@ -31,11 +31,11 @@ public class VenueTests
     public void A_venue_opens_at_the_market_price_with_its_configured_liquidity(string kind)
     {
         var (one, two) = (Start(kind, 2000), Start(kind, 4000));
-        Assert.Equal(2000, one.Exchange.Spot.Span[0], 1e-6);
-        Assert.Equal(one.Exchange.ReserveQuote.Span[0], two.Exchange.ReserveQuote.Span[0], 1e-9
-            * one.Exchange.ReserveQuote.Span[0]);
-        Assert.Equal(one.Exchange.ReserveBase.Span[0], 2 * two.Exchange.ReserveBase.Span[0], 1e-9
-            * one.Exchange.ReserveBase.Span[0]);
+        Assert.Equal(2000, one.Ports.Spot.Span[0], 1e-6);
+        Assert.Equal(one.Ports.ReserveQuote.Span[0], two.Ports.ReserveQuote.Span[0], 1e-9
+            * one.Ports.ReserveQuote.Span[0]);
+        Assert.Equal(one.Ports.ReserveBase.Span[0], 2 * two.Ports.ReserveBase.Span[0], 1e-9
+            * one.Ports.ReserveBase.Span[0]);
     }
 
     [Theory]
@@ -43,11 +43,11 @@ public class VenueTests
     public void The_fill_ratios_match_the_filled_amounts(string kind)
     {
         var (venue, harness) = Open(kind, 2000);
-        double sell = 50 * venue.Exchange.ReserveBase.Span[0], buy = 0.001 * venue.Exchange.ReserveQuote.Span[0];
-        harness.Set(venue.Exchange.ChainIsUp, 1).Set(venue.Exchange.Sell, sell).Set(venue.Exchange.Buy, buy).Step();
-        Assert.InRange(venue.Exchange.SellFill.Span[0], 0.001, 1);
-        Assert.Equal(venue.Exchange.SoldBase.Span[0], sell * venue.Exchange.SellFill.Span[0], 1e-9 * sell);
-        Assert.Equal(venue.Exchange.SpentQuote.Span[0], buy * venue.Exchange.BuyFill.Span[0], 1e-9 * buy);
+        double sell = 50 * venue.Ports.ReserveBase.Span[0], buy = 0.001 * venue.Ports.ReserveQuote.Span[0];
+        harness.Set(venue.Ports.ChainIsUp, 1).Set(venue.Ports.Sell, sell).Set(venue.Ports.Buy, buy).Step();
+        Assert.InRange(venue.Ports.SellFill.Span[0], 0.001, 1);
+        Assert.Equal(venue.Ports.SoldBase.Span[0], sell * venue.Ports.SellFill.Span[0], 1e-9 * sell);
+        Assert.Equal(venue.Ports.SpentQuote.Span[0], buy * venue.Ports.BuyFill.Span[0], 1e-9 * buy);
     }
 
     [Fact]
@@ -61,7 +61,7 @@ public class VenueTests
             "latency", "proceeds", "reserveBase", "reserveQuote", "sell", "sellDepths", "sellFill", "soldBase",
             "spentQuote", "spot",
         ];
-        Assert.All(read, name => Assert.Equal(Shape(venue.Port(name)!), Shape(router.Port(name)!)));
+        Assert.All(read, name => Assert.Equal(Shape(venue.FindPort(name)!), Shape(router.FindPort(name)!)));
 
         static (LaneKind Kind, UnitInfo Unit, int Rows) Shape(PortInfo port) => (port.Kind, port.Unit, port.Rows);
     }
@@ -73,7 +73,7 @@ public class VenueTests
         var kind = BuiltInComponents.Catalog.Components[name];
         var venue = (Venue)kind.Create([.. kind.Parameters.Select(p => p.Default)]);
         var harness = new Harness(venue);
-        harness.Set(venue.Exchange.MarketPrice, price).Set(venue.Exchange.MarketVolatility, 0.5);
+        harness.Set(venue.Ports.MarketPrice, price).Set(venue.Ports.MarketVolatility, 0.5);
         if (venue is StableswapVenue stable)
         {
             harness.Set(stable.QuotePrice, 1);

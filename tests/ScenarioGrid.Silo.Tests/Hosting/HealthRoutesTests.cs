@@ -13,9 +13,9 @@ public class HealthRoutesTests
     {
         await using var front = await TestFront.Start();
         Assert.Equal(200, await Ask(front, "live"));
-        front.Health.SinceRound = TimeSpan.FromSeconds(30.1);
+        front.Health.SinceHeartbeatAttempt = TimeSpan.FromSeconds(30.1);
         Assert.Equal(503, await Ask(front, "live"));
-        front.Health.SinceRound = TimeSpan.Zero;
+        front.Health.SinceHeartbeatAttempt = TimeSpan.Zero;
         front.Health.SinceProgress = TimeSpan.FromSeconds(120.1);
         Assert.Equal(503, await Ask(front, "live"));
         front.Health.SinceProgress = TimeSpan.FromSeconds(119);
@@ -47,7 +47,7 @@ public class HealthRoutesTests
         Assert.Equal(200, await Ask(front, "ready"));
         time.Advance(TimeSpan.FromSeconds(0.1));
         Assert.Equal(503, await Ask(front, "ready"));
-        await front.Services.GetRequiredService<StoreProbe>().Ask();
+        await front.Services.GetRequiredService<StoreProbe>().AskAsync();
         Assert.Equal(200, await Ask(front, "ready"));
     }
 
@@ -55,11 +55,11 @@ public class HealthRoutesTests
     public async Task The_health_check_of_a_container_follows_the_answer()
     {
         await using var front = await TestFront.Start();
-        Assert.Equal(0, await HealthCheck.Ask($"{front.Address}health/live"));
-        front.Health.SinceRound = TimeSpan.MaxValue;
-        Assert.Equal(1, await HealthCheck.Ask($"{front.Address}health/live"));
-        Assert.Equal(1, await HealthCheck.Ask("http://127.0.0.1:1/health/live"));
-        Assert.Equal(1, await HealthCheck.Ask("not an address"));
+        Assert.Equal(0, await HealthCheck.AskAsync($"{front.Address}health/live"));
+        front.Health.SinceHeartbeatAttempt = TimeSpan.MaxValue;
+        Assert.Equal(1, await HealthCheck.AskAsync($"{front.Address}health/live"));
+        Assert.Equal(1, await HealthCheck.AskAsync("http://127.0.0.1:1/health/live"));
+        Assert.Equal(1, await HealthCheck.AskAsync("not an address"));
     }
 
     private static async Task<int> Ask(TestFront front, string what)

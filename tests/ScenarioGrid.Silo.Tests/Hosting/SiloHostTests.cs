@@ -61,8 +61,8 @@ public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
     [Fact]
     public async Task A_campaign_handed_in_at_one_silo_is_watched_and_read_at_the_other_with_the_embedded_hash()
     {
-        using var first = new HttpClient { BaseAddress = new(HttpFront.Address(_silos.First)!) };
-        using var second = new HttpClient { BaseAddress = new(HttpFront.Address(_silos.Second)!) };
+        using var first = new HttpClient { BaseAddress = new(HttpApi.Address(_silos.First)!) };
+        using var second = new HttpClient { BaseAddress = new(HttpApi.Address(_silos.Second)!) };
         using var accepted = await first.PostAsync("/api/v1/campaigns?id=small", new StringContent(Text));
         Assert.Equal(HttpStatusCode.Accepted, accepted.StatusCode);
 
@@ -93,16 +93,16 @@ public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
         using var host = builder.Build();
         await host.StartAsync();
         var grains = host.Services.GetRequiredService<IGrainFactory>();
-        var front = grains.GetGrain<IFrontGrain>(0);
-        await front.Submit(new CampaignSubmission(Text, 64, Id: "inside"), Caller.Local);
-        Assert.Equal(12, (await front.Status("inside", Caller.Local)).Cells);
-        Assert.NotNull(await front.List(Caller.Local));
+        var front = grains.GetGrain<ICampaignServiceGrain>(0);
+        await front.SubmitAsync(new CampaignSubmission(Text, 64, Id: "inside"), Caller.Local);
+        Assert.Equal(12, (await front.GetStatusAsync("inside", Caller.Local)).Cells);
+        Assert.NotNull(await front.ListAsync(Caller.Local));
 
         RequestContext.Set("role", "operator");
         await Denied(() => grains.GetGrain<IScenarioGrain>("c/w/0").Advance(CancellationToken.None));
         await Denied(() => grains
-            .GetGrain<IInstanceGrain>("c/w/0/eth", "ScenarioGrid.Grains.ProtocolGrain").View().AsTask());
-        await Denied(() => grains.GetGrain<IPartGrain>("c/w/0/0").Measures());
+            .GetGrain<IInstanceGrain>("c/w/0/eth", "ScenarioGrid.Grains.ProtocolGrain").Inspect().AsTask());
+        await Denied(() => grains.GetGrain<IPartitionGrain>("c/w/0/0").GetMeasures());
         await Denied(() => grains.GetGrain<IRetentionGrain>(0).Sweep());
         await Denied(() => grains.GetGrain<IManagementGrain>(0).GetHosts());
         await Denied(() => grains.GetGrain<IManagementGrain>(0).ForceActivationCollection(TimeSpan.FromMinutes(1)));
@@ -179,9 +179,9 @@ public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
 
     private static async Task<string?> EmbeddedHash()
     {
-        await using var grid = await EmbeddedGrid.Start(BuiltInComponents.Catalog, 2);
-        var client = new CampaignClient(grid.Front, Caller.Local);
-        var campaign = (await client.Submit(new(Text, 32))).Campaign;
+        await using var grid = await EmbeddedGrid.StartAsync(BuiltInComponents.Catalog, 2);
+        var client = new CampaignClient(grid.Service, Caller.Local);
+        var campaign = (await client.SubmitAsync(new(Text, 32))).Campaign;
         var results = new List<CellResult>();
         using var sink = new StreamingSink([], results.AddRange);
         var status = await client.FollowAsync(campaign, sink, null, CancellationToken.None);

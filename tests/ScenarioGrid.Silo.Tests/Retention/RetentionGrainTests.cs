@@ -30,24 +30,24 @@ public sealed class RetentionGrainTests(SiloHostTests.TwoSilos silos) : IClassFi
     [SkippableFact]
     public async Task What_ended_longer_ago_than_results_are_kept_is_forgotten_and_nothing_else_is()
     {
-        var front = silos.First.Services.GetRequiredService<ICampaignFront>();
-        await front.Submit(new CampaignSubmission(Text, 8, Id: "old"), Caller.Local);
-        await front.Cancel("old", "over", Caller.Local);
+        var front = silos.First.Services.GetRequiredService<ICampaignService>();
+        await front.SubmitAsync(new CampaignSubmission(Text, 8, Id: "old"), Caller.Local);
+        await front.CancelAsync("old", "over", Caller.Local);
         var retention = silos.Second.Services.GetRequiredService<IGrainFactory>().GetGrain<IRetentionGrain>(0);
         await retention.Keep(TimeSpan.FromDays(1));
         Assert.Equal(0, await retention.Sweep());
-        Assert.Equal("old", (await front.Status("old", Caller.Local)).Campaign);
+        Assert.Equal("old", (await front.GetStatusAsync("old", Caller.Local)).Campaign);
 
         await retention.Keep(TimeSpan.FromMilliseconds(1));
-        var ended = (await front.Status("old", Caller.Local)).EndedMs;
-        var store = silos.First.Services.GetRequiredService<ILedgerStore>();
-        for (var look = 0; look < 100_000 && await store.Now() <= ended + 1; look++)
+        var ended = (await front.GetStatusAsync("old", Caller.Local)).EndedMs;
+        var store = silos.First.Services.GetRequiredService<IJobStore>();
+        for (var look = 0; look < 100_000 && await store.GetTimeAsync() <= ended + 1; look++)
         {
             // The store's clock has moved on after some milliseconds.
         }
 
         Assert.Equal(1, await retention.Sweep());
-        var gone = await Assert.ThrowsAsync<GridException>(() => front.Status("old", Caller.Local));
+        var gone = await Assert.ThrowsAsync<GridException>(() => front.GetStatusAsync("old", Caller.Local));
         Assert.Equal("UNKNOWN_CAMPAIGN", gone.Code);
     }
 
@@ -55,9 +55,9 @@ public sealed class RetentionGrainTests(SiloHostTests.TwoSilos silos) : IClassFi
     public async Task Zero_days_keep_results_for_ever_whatever_was_said_before()
     {
         var services = silos.First.Services;
-        var front = services.GetRequiredService<ICampaignFront>();
-        await front.Submit(new CampaignSubmission(Text, 8, Id: "dear"), Caller.Local);
-        await front.Cancel("dear", "over", Caller.Local);
+        var front = services.GetRequiredService<ICampaignService>();
+        await front.SubmitAsync(new CampaignSubmission(Text, 8, Id: "dear"), Caller.Local);
+        await front.CancelAsync("dear", "over", Caller.Local);
         var retention = services.GetRequiredService<IGrainFactory>().GetGrain<IRetentionGrain>(0);
         await retention.Keep(TimeSpan.FromDays(30));
         var reminders = services.GetRequiredService<IReminderTable>();
@@ -70,8 +70,8 @@ public sealed class RetentionGrainTests(SiloHostTests.TwoSilos silos) : IClassFi
         await retention.Keep(TimeSpan.Zero);
         Assert.Empty((await reminders.ReadRows(retention.GetGrainId())).Reminders);
         await retention.Sweep();
-        Assert.Equal("dear", (await front.Status("dear", Caller.Local)).Campaign);
-        await front.Remove("dear", Caller.Local);
+        Assert.Equal("dear", (await front.GetStatusAsync("dear", Caller.Local)).Campaign);
+        await front.RemoveAsync("dear", Caller.Local);
     }
 
     [SkippableFact]

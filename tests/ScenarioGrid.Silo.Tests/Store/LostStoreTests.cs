@@ -15,24 +15,24 @@ public sealed class LostStoreTests(RedisServer server) : IClassFixture<RedisServ
     [Fact]
     public async Task Silos_that_start_on_the_emptied_store_still_say_that_campaigns_were_lost()
     {
-        await using var store = await RedisStore.Open(RedisOptions.Parse(server.Address), "sg:test:");
+        await using var store = await RedisStore.OpenAsync(RedisOptions.Parse(server.Address), "sg:test:");
         var (old, oldPulse) = await PlainSilo.Start(store, "old");
-        await new CampaignLedger(store, new AdmissionLimits()).Accept(new("text", 8, Id: "mine"), "n", 1, "ann", "1");
-        Assert.Equal("mine", (await old.Status("mine", s_ann)).Campaign);
+        await new CampaignRepository(store, new AdmissionLimits()).AcceptAsync(new("text", 8, Id: "mine"), "n", 1, "ann", "1");
+        Assert.Equal("mine", (await old.GetStatusAsync("mine", s_ann)).Campaign);
         await Refused("UNKNOWN_CAMPAIGN", old, "never");
 
         await using var admin = await ConnectionMultiplexer.ConnectAsync($"{server.Address},allowAdmin=true");
         await admin.GetServers()[0].FlushAllDatabasesAsync();
-        await oldPulse.Beat();
+        await oldPulse.SendAsync();
         await Refused("STORE_LOST", old, "mine");
 
         var (next, _) = await PlainSilo.Start(store, "next");
         Assert.Contains("submit it again", await Refused("STORE_LOST", next, "mine"), StringComparison.Ordinal);
-        await new CampaignLedger(store, new AdmissionLimits()).Accept(new("text", 8, Id: "mine"), "n", 1, "ann", "1");
-        Assert.Equal("mine", (await next.Status("mine", s_ann)).Campaign);
+        await new CampaignRepository(store, new AdmissionLimits()).AcceptAsync(new("text", 8, Id: "mine"), "n", 1, "ann", "1");
+        Assert.Equal("mine", (await next.GetStatusAsync("mine", s_ann)).Campaign);
 
         // Another's campaign and none at all have the same answer, so that nobody learns of either.
-        await new CampaignLedger(store, new AdmissionLimits()).Accept(new("text", 8, Id: "bobs"), "n", 1, "bob", "1");
+        await new CampaignRepository(store, new AdmissionLimits()).AcceptAsync(new("text", 8, Id: "bobs"), "n", 1, "bob", "1");
         Assert.Equal((await Refused("STORE_LOST", next, "none")).Replace("none", "bobs", StringComparison.Ordinal),
             await Refused("STORE_LOST", next, "bobs"));
     }
@@ -43,25 +43,25 @@ public sealed class LostStoreTests(RedisServer server) : IClassFixture<RedisServ
         Skip.IfNot(RedisServer.IsRedis, "needs redis-server");
         var redis = new RedisServer(redis: true, "--appendonly", "no", "--enable-debug-command", "yes");
         await redis.InitializeAsync();
-        await using var store = await RedisStore.Open(RedisOptions.Parse(redis.Address), "sg:test:");
+        await using var store = await RedisStore.OpenAsync(RedisOptions.Parse(redis.Address), "sg:test:");
         var (front, pulse) = await PlainSilo.Start(store, "silo");
-        var campaigns = new CampaignLedger(store, new AdmissionLimits());
-        await campaigns.Accept(new("text", 8, Id: "kept"), "n", 1, "ann", "1");
+        var campaigns = new CampaignRepository(store, new AdmissionLimits());
+        await campaigns.AcceptAsync(new("text", 8, Id: "kept"), "n", 1, "ann", "1");
         await using var admin = await ConnectionMultiplexer.ConnectAsync($"{redis.Address},allowAdmin=true");
         await admin.GetDatabase().ExecuteAsync("SAVE");
-        await campaigns.Accept(new("text 2", 8, Id: "late"), "n", 1, "ann", "1");
-        await pulse.Beat();
+        await campaigns.AcceptAsync(new("text 2", 8, Id: "late"), "n", 1, "ann", "1");
+        await pulse.SendAsync();
         await Refused("UNKNOWN_CAMPAIGN", front, "never");
 
         await admin.GetDatabase().ExecuteAsync("DEBUG", "RELOAD", "NOSAVE");
         Assert.Contains("submit it again", await Refused("STORE_LOST", front, "late"), StringComparison.Ordinal);
-        Assert.Equal("kept", (await front.Status("kept", s_ann)).Campaign);
+        Assert.Equal("kept", (await front.GetStatusAsync("kept", s_ann)).Campaign);
         await redis.DisposeAsync();
     }
 
-    private static async Task<string> Refused(string code, CampaignFront front, string campaign)
+    private static async Task<string> Refused(string code, CampaignService front, string campaign)
     {
-        var refused = await Assert.ThrowsAsync<GridException>(() => front.Status(campaign, s_ann));
+        var refused = await Assert.ThrowsAsync<GridException>(() => front.GetStatusAsync(campaign, s_ann));
         Assert.Equal(code, refused.Code);
         return refused.Message;
     }

@@ -11,18 +11,18 @@ namespace ScenarioGrid.Silo.Tests.Store;
 /// <summary>All of a silo that answers consoles, without Orleans and workers.</summary>
 internal static class PlainSilo
 {
-    public static async Task<(CampaignFront Front, SiloPulse Pulse)> Start(ILedgerStore store, string name)
+    public static async Task<(CampaignService Front, HeartbeatService Pulse)> Start(IJobStore store, string name)
     {
         var (fence, time) = (new SiloFence(), TimeProvider.System);
         var limits = new AdmissionLimits();
-        var campaigns = new CampaignLedger(store, limits);
+        var campaigns = new CampaignRepository(store, limits);
         var plans = new PlanCache(campaigns, BuiltInComponents.Catalog);
-        var pulse = new SiloPulse(store, name, 1, "1", time, fence, NullLogger<SiloPulse>.Instance);
-        await pulse.Start();
-        var neighbours = new Neighbours(pulse, time);
+        var pulse = new HeartbeatService(store, name, 1, "1", time, fence, NullLogger<HeartbeatService>.Instance);
+        await pulse.StartAsync();
+        var neighbours = new ClusterView(pulse, time);
         var dispatcher = new Dispatcher(store, campaigns, plans, neighbours, pulse, fence, new WorkSignal(), time,
             NullLogger<Dispatcher>.Instance);
-        return (new CampaignFront(store, campaigns, plans, neighbours, dispatcher, pulse, fence,
-            null!, NullLogger<CampaignFront>.Instance), pulse);
+        return (new CampaignService(store, campaigns, plans, neighbours, dispatcher, pulse, fence,
+            null!, NullLogger<CampaignService>.Instance), pulse);
     }
 }

@@ -45,20 +45,20 @@ public sealed class RedisAccessTests : IAsyncLifetime
     public async Task The_ledger_does_all_it_does_without_one_denial()
     {
         await using var store = await Open(Password);
-        Assert.True(await store.Apply(new("r", 0, [1], new StoreEffect.Put("p", [1]), new StoreEffect.Add("c", "x", 1),
+        Assert.True(await store.ApplyAsync(new("r", 0, [1], new StoreEffect.Put("p", [1]), new StoreEffect.Add("c", "x", 1),
             new StoreEffect.Include("s", "m"), new StoreEffect.Exclude("s", "m"), new StoreEffect.Append("l", [1], 1),
             new StoreEffect.Append("l", [2], 1), new StoreEffect.Delete("p"))));
-        Assert.True(await store.Apply(new("r", 1, null)));
-        Assert.Equal(0, await store.Take("n", 5, "taken"));
-        Assert.Equal(["0"], await store.Members("taken"));
-        Assert.Equal(1, (await store.Counters("c"))["x"]);
-        Assert.Equal([[2]], (await store.Entries("l", 0, 5)).Values);
-        await store.Beat("silo", [1]);
-        Assert.Single(await store.Beats());
-        await store.Forget("silo");
-        Assert.Equal("one", await store.Epoch("one"));
-        Assert.True(await store.Now() > 0);
-        Assert.Null((await store.Read("r"))[0].Value);
+        Assert.True(await store.ApplyAsync(new("r", 1, null)));
+        Assert.Equal(0, await store.TakeNextAsync("n", 5, "taken"));
+        Assert.Equal(["0"], await store.GetMembersAsync("taken"));
+        Assert.Equal(1, (await store.GetCountersAsync("c"))["x"]);
+        Assert.Equal([[2]], (await store.GetEntriesAsync("l", 0, 5)).Values);
+        await store.WriteHeartbeatAsync("silo", [1]);
+        Assert.Single(await store.GetHeartbeatsAsync());
+        await store.RemoveHeartbeatAsync("silo");
+        Assert.Equal("one", await store.GetOrSetEpochAsync("one"));
+        Assert.True(await store.GetTimeAsync() > 0);
+        Assert.Null((await store.ReadAsync("r"))[0].Value);
         Assert.Empty(await Denials());
     }
 
@@ -106,7 +106,7 @@ public sealed class RedisAccessTests : IAsyncLifetime
     {
         const string wrong = "canary-wrong";
         await using var store = await Open(wrong);
-        var fault = await Assert.ThrowsAsync<StoreException>(() => store.Now());
+        var fault = await Assert.ThrowsAsync<StoreException>(() => store.GetTimeAsync());
         Assert.Contains($"Redis at {server!.Address}", fault.Message, StringComparison.Ordinal);
         Assert.DoesNotContain(wrong, fault.ToString(), StringComparison.Ordinal);
     }
@@ -138,7 +138,7 @@ public sealed class RedisAccessTests : IAsyncLifetime
     private ConfigurationOptions Options(string password) =>
         RedisOptions.Parse($"{server!.Address},user=scenariogrid,password={password}");
 
-    private Task<RedisStore> Open(string password) => RedisStore.Open(Options(password), "sg:test:");
+    private Task<RedisStore> Open(string password) => RedisStore.OpenAsync(Options(password), "sg:test:");
 
     /// <summary>What Redis wrote down as denied, one text each.</summary>
     private async Task<string[]> Denials()

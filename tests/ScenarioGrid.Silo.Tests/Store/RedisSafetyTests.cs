@@ -41,9 +41,9 @@ public sealed class RedisSafetyTests
         await server.InitializeAsync();
         try
         {
-            await using (var store = await RedisStore.Open(options, "sg:test:"))
+            await using (var store = await RedisStore.OpenAsync(options, "sg:test:"))
             {
-                await store.Apply(new("record", 0, [1], new StoreEffect.Put("other", [1])));
+                await store.ApplyAsync(new("record", 0, [1], new StoreEffect.Put("other", [1])));
             }
 
             server.Kill();
@@ -52,7 +52,7 @@ public sealed class RedisSafetyTests
             await Eventually.Holds(async () =>
                 (await redis.GetServers()[0].InfoRawAsync())!.Contains("\nloading:0") ? redis : null);
 
-            Assert.Contains("users.acl", await RedisSafety.Problem(redis), StringComparison.Ordinal);
+            Assert.Contains("users.acl", await RedisSafety.ProblemAsync(redis), StringComparison.Ordinal);
         }
         finally
         {
@@ -75,16 +75,16 @@ public sealed class RedisSafetyTests
         var server = new RedisServer();
         await server.InitializeAsync();
         await using var redis = await ConnectionMultiplexer.ConnectAsync(RedisOptions.Parse(server.Address));
-        var log = new Lines<SafetyWatch>();
-        var watch = new SafetyWatch(redis, TimeProvider.System, log);
-        await watch.Look();
+        var log = new Lines<RedisSafetyMonitor>();
+        var watch = new RedisSafetyMonitor(redis, TimeProvider.System, log);
+        await watch.LookAsync();
         Assert.Empty(log.All);
         await redis.GetServers()[0].ConfigSetAsync("maxmemory-policy", "volatile-lru");
-        await watch.Look();
-        await watch.Look();
+        await watch.LookAsync();
+        await watch.LookAsync();
         Assert.StartsWith("Critical UNSAFE_STORE: ", Assert.Single(log.All), StringComparison.Ordinal);
         await redis.GetServers()[0].ConfigSetAsync("maxmemory-policy", "noeviction");
-        await watch.Look();
+        await watch.LookAsync();
         Assert.Equal(2, log.All.Count);
         await server.DisposeAsync();
     }
@@ -95,7 +95,7 @@ public sealed class RedisSafetyTests
         try
         {
             await using var redis = await ConnectionMultiplexer.ConnectAsync(RedisOptions.Parse(server.Address));
-            return await RedisSafety.Problem(redis);
+            return await RedisSafety.ProblemAsync(redis);
         }
         finally
         {

@@ -38,7 +38,7 @@ public class ConsistencyTests
             won += lead > 0 ? 1 : 0;
         }
 
-        var expected = BlockRace.Odds(share, confirmations)[0];
+        var expected = BlockRace.SuccessProbability(share, confirmations)[0];
         Assert.Equal(expected, won / (double)Trials, 4 * Math.Sqrt(expected * (1 - expected) / Trials));
     }
 
@@ -49,8 +49,8 @@ public class ConsistencyTests
         const int Paths = 4096;
         double TheftProbability(string tick)
         {
-            var campaign = Band.Read("bridge-threshold", "scenario.tick=" + tick) with { Paths = Paths };
-            return Band.Means(campaign, ("bridge.threshold", 7), ("bridge.dailyLimit", 30e6))("bridge.isDrained");
+            var campaign = CampaignRuns.Read("bridge-threshold", "scenario.tick=" + tick) with { Paths = Paths };
+            return CampaignRuns.RunMeans(campaign, ("bridge.threshold", 7), ("bridge.dailyLimit", 30e6))("bridge.isDrained");
         }
 
         var (coarse, fine) = (TheftProbability("2h"), TheftProbability("1h"));

@@ -18,13 +18,13 @@ public class LendingBandsTests
     [Fact]
     public void The_May_2021_crash_liquidates_a_few_percent_of_collateral_without_significant_bad_debt()
     {
-        var campaign = Band.Read("may-2021");
+        var campaign = CampaignRuns.Read("may-2021");
         string[] lenders = ["aave", "compound", "maker"];
         string[] ports = [.. lenders.Select(l => l + ".collateralValue"), .. lenders.Select(l => l + ".debt")];
-        var start = Band.Series(campaign, ports).Select(series => series[0].Average()).ToArray();
+        var start = CampaignRuns.RecordSeries(campaign, ports).Select(series => series[0].Average()).ToArray();
         var collateral = start[..lenders.Length].Sum();
         Assert.InRange(collateral, 20e9, 23e9);
-        var run = Band.Means(campaign);
+        var run = CampaignRuns.RunMeans(campaign);
         var maker = run("maker.recovered");
         Assert.InRange(maker, 54e6, 66e6);
         var aave = run("aave.liquidated") + run("aave.bonusPaid");

@@ -13,7 +13,7 @@ public class MarginBandsTests
     [Fact]
     public void The_fund_pays_for_positions_that_a_thin_book_cannot_close()
     {
-        var data = new ReportData(Band.Outcome(Band.Read("dydx-2023") with { Paths = 64 }));
+        var data = new ReportData(CampaignRuns.RunAllCells(CampaignRuns.Read("dydx-2023") with { Paths = 64 }));
         double Mean(long cell, string measure) =>
             data.EstimateOf(cell, data.Campaign.IndexOfMeasure(measure), "mean")!.Value.Value;
         Assert.All(data.Cells, cell =>

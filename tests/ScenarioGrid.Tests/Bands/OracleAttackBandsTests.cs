@@ -12,11 +12,11 @@ public class OracleAttackBandsTests
     private sealed record Incident(
         string Name, string Lender, double Window, double Budget, double Multiple, double Hold, double[] Multiples)
     {
-        public Campaign Read(params string[] overrides) => Band.Read(Name, overrides) with { Paths = 64 };
+        public Campaign Read(params string[] overrides) => CampaignRuns.Read(Name, overrides) with { Paths = 64 };
 
         /// <summary>Runs one attack plan and returns the means. A forced attack proceeds at any cost.</summary>
         public Func<string, double> Run(Campaign campaign, double window, double multiple, double hold, bool forced) =>
-            Band.Means(
+            CampaignRuns.RunMeans(
                 campaign, ("twap.window", window), (Attack("rational"), forced ? 0 : 1),
                 (Attack("budget"), forced ? 1e9 : Budget), (Attack("targetMultiple"), multiple),
                 (Attack("holdTime"), hold));

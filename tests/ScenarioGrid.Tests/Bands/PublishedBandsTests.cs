@@ -12,11 +12,11 @@ public class PublishedBandsTests
     [Fact]
     public void Zero_bids_win_a_third_of_flip_auctions_and_no_clip_auctions_on_Black_Thursday()
     {
-        var campaign = Band.Read("collateral-balancing") with { Paths = 64 };
-        var flip = Band.Means(campaign, ("vaults.liquidationRatio", 1.5), ("vaults.auction", 0));
+        var campaign = CampaignRuns.Read("collateral-balancing") with { Paths = 64 };
+        var flip = CampaignRuns.RunMeans(campaign, ("vaults.liquidationRatio", 1.5), ("vaults.auction", 0));
         Assert.InRange(flip("vaults.zeroBidShare"), 0.31, 0.41);
         Assert.InRange(flip("vaults.badDebt") / flip("vaults.zeroBidCollateral"), 0.5, 0.9);
-        var clip = Band.Means(campaign, ("vaults.liquidationRatio", 1.5), ("vaults.auction", 1));
+        var clip = CampaignRuns.RunMeans(campaign, ("vaults.liquidationRatio", 1.5), ("vaults.auction", 1));
         Assert.Equal(0, clip("vaults.zeroBidShare"));
     }
 
@@ -29,8 +29,8 @@ public class PublishedBandsTests
     public void A_78_minute_outage_takes_52_minutes_to_clear_with_a_mean_delay_of_39_minutes()
     {
         const double Tick = 12, Onset = 30 * 60, End = Onset + 78 * 60;
-        var campaign = Band.Read("arbitrum-2023");
-        var series = Band.Series(campaign, ["sequencer.waiting", "sequencer.arrivals"]);
+        var campaign = CampaignRuns.Read("arbitrum-2023");
+        var series = CampaignRuns.RecordSeries(campaign, ["sequencer.waiting", "sequencer.arrivals"]);
         var (waiting, arrivals) = (series[0], series[1]);
         var (drain, delay) = (0.0, 0.0);
         for (var path = 0; path < campaign.Paths; path++)
@@ -64,8 +64,8 @@ public class PublishedBandsTests
     [InlineData(491_000, 111_300, 0.9373817574)]
     public void A_pool_at_the_published_balances_shows_the_published_discount(double steth, double eth, double price)
     {
-        var campaign = Band.Read("steth-2022");
-        var series = Band.Series(
+        var campaign = CampaignRuns.Read("steth-2022");
+        var series = CampaignRuns.RecordSeries(
             campaign, ["curve.reserveBase", "curve.reserveQuote", "curve.spot", "steth.price"]);
         for (var path = 0; path < campaign.Paths; path++)
         {
@@ -84,10 +84,10 @@ public class PublishedBandsTests
     [Fact]
     public void Sales_into_an_empty_book_cost_twenty_times_as_much()
     {
-        var campaign = Band.Read("october-2025");
+        var campaign = CampaignRuns.Read("october-2025");
         string[] ports = ["book.slippage", "book.soldBase", "book.depth"];
-        var (calm, empty) = (Band.Series(campaign, ports, ("flight.severity", 0)),
-            Band.Series(campaign, ports, ("flight.severity", 1)));
+        var (calm, empty) = (CampaignRuns.RecordSeries(campaign, ports, ("flight.severity", 0)),
+            CampaignRuns.RecordSeries(campaign, ports, ("flight.severity", 1)));
         for (var path = 0; path < campaign.Paths; path++)
         {
             var worst = Enumerable.Range(0, campaign.Ticks).Where(t => calm[1][t][path] > 0)
@@ -108,9 +108,9 @@ public class PublishedBandsTests
     public void Winners_are_deleveraged_where_the_gap_is_wider_than_the_maintenance_margin(
         double initial, bool isExpected)
     {
-        var campaign = Band.Read(
+        var campaign = CampaignRuns.Read(
             "october-2025", FormattableString.Invariant($"perps.initialMargin={100 * initial} %"));
-        var series = Band.Series(campaign, ["feed.price", "perps.adlNotional", "perps.insuranceDraw"],
+        var series = CampaignRuns.RecordSeries(campaign, ["feed.price", "perps.adlNotional", "perps.insuranceDraw"],
             ("flight.severity", 1));
         var last = campaign.Ticks - 1;
         for (var path = 0; path < campaign.Paths; path++)
@@ -128,7 +128,7 @@ public class PublishedBandsTests
     [Fact]
     public void The_share_of_liquidated_positions_matches_October_2025()
     {
-        var means = Band.Means(Band.Read("october-2025"), ("flight.severity", 1));
+        var means = CampaignRuns.RunMeans(CampaignRuns.Read("october-2025"), ("flight.severity", 1));
         Assert.InRange(means("perps.longsClosed"), 0.05, 0.15);
     }
 }

@@ -21,8 +21,8 @@ public class PushSizingTests
         Assert.InRange(adaptive("twap-manipulation.profit"), 0.9 * fixedProfits.Max(), double.MaxValue);
     }
 
-    private static Func<string, double> Simulate(params string[] overrides) => Band.Means(
-        Band.Read("oracle-window", overrides) with { Paths = 8 },
+    private static Func<string, double> Simulate(params string[] overrides) => CampaignRuns.RunMeans(
+        CampaignRuns.Read("oracle-window", overrides) with { Paths = 8 },
         ("twap.window", 300),
         ("vaults.liquidationThreshold", 0.7));
 }

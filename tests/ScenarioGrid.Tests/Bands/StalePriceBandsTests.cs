@@ -13,12 +13,12 @@ public class StalePriceBandsTests
     [Fact]
     public void The_lender_loses_its_cash_only_if_the_feed_has_a_floor()
     {
-        var campaign = Band.Read("luna-2022");
-        var cash = Band.Series(campaign with { Paths = 8 }, ["venus.cash"], ("feed.minAnswer", 0.107))[0][0][0];
-        var clamped = Band.Means(campaign, ("feed.minAnswer", 0.107));
+        var campaign = CampaignRuns.Read("luna-2022");
+        var cash = CampaignRuns.RecordSeries(campaign with { Paths = 8 }, ["venus.cash"], ("feed.minAnswer", 0.107))[0][0][0];
+        var clamped = CampaignRuns.RunMeans(campaign, ("feed.minAnswer", 0.107));
         Assert.InRange(clamped("venus.badDebt") / (LoanToValue * cash), 0.9, 1.1);
         Assert.True(clamped("thieves.profit") > 0);
-        var free = Band.Means(campaign, ("feed.minAnswer", 0));
+        var free = CampaignRuns.RunMeans(campaign, ("feed.minAnswer", 0));
         Assert.InRange(free("venus.badDebt") / (LoanToValue * cash), 0, 0.01);
         Assert.Equal(0, free("thieves.engaged"));
     }
@@ -26,8 +26,8 @@ public class StalePriceBandsTests
     [Fact]
     public void Without_a_supply_cap_all_of_the_cash_is_lost()
     {
-        var campaign = Band.Read("luna-2022", "venus.supplyCap=none");
-        var cash = Band.Series(campaign with { Paths = 8 }, ["venus.cash"], ("feed.minAnswer", 0.107))[0][0][0];
-        Assert.InRange(Band.Means(campaign, ("feed.minAnswer", 0.107))("venus.badDebt") / cash, 0.9, 1.1);
+        var campaign = CampaignRuns.Read("luna-2022", "venus.supplyCap=none");
+        var cash = CampaignRuns.RecordSeries(campaign with { Paths = 8 }, ["venus.cash"], ("feed.minAnswer", 0.107))[0][0][0];
+        Assert.InRange(CampaignRuns.RunMeans(campaign, ("feed.minAnswer", 0.107))("venus.badDebt") / cash, 0.9, 1.1);
     }
 }

@@ -74,7 +74,7 @@ public class CheckFileTests
     [InlineData("invariants:", "  b(i in 1..N): on[i] -> x = i\nsymmetry: [on]\ninvariants:", "cannot be verified")]
     public void A_model_error_is_reported_with_its_location(string original, string replacement, string problem)
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
 
         var bytes = Encoding.UTF8.GetBytes(Text.Replace(original, replacement, StringComparison.Ordinal));
         var model = CheckFile.Read("m", bytes, new Dictionary<string, BigInteger>(), problems);
@@ -86,13 +86,13 @@ public class CheckFileTests
     [Fact]
     public void Overriding_an_unknown_constant_is_an_error()
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
 
         Assert.Null(CheckFile.Read(
             "m", Encoding.UTF8.GetBytes(Text), new Dictionary<string, BigInteger> { ["M"] = 4 }, problems));
         Assert.Contains(
             "there is no constant 'M'", Assert.Single(problems.Sorted()).ToString(), StringComparison.Ordinal);
-        var sweep = CheckConstants.Sweep("m", "sweep: {N: [many]}"u8.ToArray(), problems);
+        var sweep = CheckConstants.ReadSweep("m", "sweep: {N: [many]}"u8.ToArray(), problems);
         Assert.Equal([BigInteger.Zero], sweep.Single().Values);
     }
 

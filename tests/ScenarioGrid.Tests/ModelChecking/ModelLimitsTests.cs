@@ -37,7 +37,7 @@ public class ModelLimitsTests
     [MemberData(nameof(Names))]
     public void A_model_that_expands_too_far_is_rejected_with_bounded_work(string name)
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         var before = GC.GetAllocatedBytesForCurrentThread();
 
         var model = ModelTests.TryRead(Models[name], "", problems);
@@ -62,9 +62,9 @@ public class ModelLimitsTests
     {
         var axes = Enumerable.Range(0, 70).Select(i => $"c{i}: [0, 1]");
         var bytes = System.Text.Encoding.UTF8.GetBytes($"sweep: {{{string.Join(", ", axes)}}}");
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
 
-        CheckConstants.Sweep("m", bytes, problems);
+        CheckConstants.ReadSweep("m", bytes, problems);
 
         Assert.Equal("RANGE", Assert.Single(problems.Sorted()).Code);
     }

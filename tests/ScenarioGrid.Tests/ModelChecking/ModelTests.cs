@@ -132,13 +132,13 @@ public class ModelTests
 
     internal static CheckModel Read(string text, string constants = "")
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         var model = TryRead(text, constants, problems);
-        Assert.True(!problems.Any, $"{problems}\n{text}");
+        Assert.True(!problems.HasErrors, $"{problems}\n{text}");
         return model!;
     }
 
-    internal static CheckModel? TryRead(string text, string constants, Problems problems)
+    internal static CheckModel? TryRead(string text, string constants, DiagnosticBag problems)
     {
         var values = constants.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(c => c.Split('='))
             .ToDictionary(c => c[0], c => BigInteger.Parse(c[1], CultureInfo.InvariantCulture));

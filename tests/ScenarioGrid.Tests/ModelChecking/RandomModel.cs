@@ -13,7 +13,7 @@ public enum SymmetryUse
     Valid,
 
     /// <summary>Symmetry is declared, but a few formulas single out an element.</summary>
-    Doubtful,
+    PossiblyBroken,
 }
 
 internal sealed record RandomVariable(
@@ -220,7 +220,7 @@ internal sealed class RandomModel
     private bool MayBreakSymmetry() => Symmetry switch
     {
         SymmetryUse.None => true,
-        SymmetryUse.Doubtful => Next(10) == 0,
+        SymmetryUse.PossiblyBroken => Next(10) == 0,
         _ => false,
     };
 

@@ -18,7 +18,7 @@ public class RandomModelTests(ITestOutputHelper output)
     [Theory]
     [InlineData(SymmetryUse.None)]
     [InlineData(SymmetryUse.Valid)]
-    [InlineData(SymmetryUse.Doubtful)]
+    [InlineData(SymmetryUse.PossiblyBroken)]
     public void The_checker_agrees_with_the_reference_interpreter(SymmetryUse symmetry)
     {
         var seen = new List<string>();
@@ -45,7 +45,7 @@ public class RandomModelTests(ITestOutputHelper output)
             symmetry == SymmetryUse.None ? "index BROKEN" : "states merged",
         ];
         Assert.Empty(required.Except(seen));
-        Assert.Equal(symmetry == SymmetryUse.Doubtful, seen.Contains("symmetry rejected"));
+        Assert.Equal(symmetry == SymmetryUse.PossiblyBroken, seen.Contains("symmetry rejected"));
     }
 
     [Fact]
@@ -94,7 +94,7 @@ public class RandomModelTests(ITestOutputHelper output)
         ImmutableSortedDictionary.CreateRange(
             StringComparer.Ordinal,
             variables.SelectMany(variable => variable.Keys.Select((key, i) =>
-                KeyValuePair.Create(key, (BigInteger)model.Layout.Value(state, variable.Name, i + 1)))));
+                KeyValuePair.Create(key, (BigInteger)model.Layout.GetValue(state, variable.Name, i + 1)))));
 
     /// <summary>Asserts that both checkers agree, and returns the kinds of result that occurred.</summary>
     private static List<string> Compare(RandomModel source, int threads)
@@ -105,11 +105,11 @@ public class RandomModelTests(ITestOutputHelper output)
             return ["too many states"];
         }
 
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         if (ModelTests.TryRead(source.Text, "", problems) is not { } model)
         {
             Assert.All(problems.Sorted(), problem => Assert.Contains("cannot be verified", problem.Message));
-            Assert.Equal(SymmetryUse.Doubtful, source.Symmetry);
+            Assert.Equal(SymmetryUse.PossiblyBroken, source.Symmetry);
             return ["symmetry rejected"];
         }
 

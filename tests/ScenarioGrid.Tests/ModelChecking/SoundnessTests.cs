@@ -70,7 +70,7 @@ public class SoundnessTests
     public void Wide_states_with_the_same_hash_stay_distinct(long initial, int threads)
     {
         var colliding = unchecked(initial - (long)0x9E3779B97F4A7C15);
-        Assert.Equal(StateSet.KeyOf((ulong)initial, 0), StateSet.KeyOf((ulong)colliding, 1));
+        Assert.Equal(StateSet.ComputeKey((ulong)initial, 0), StateSet.ComputeKey((ulong)colliding, 1));
         var text = $$"""
             variables: {x: 0..9223372036854775807 = {{initial}}, unused: false, lost: false}
             actions: {lose: "true -> x = {{colliding}}, lost = true"}

@@ -3,26 +3,26 @@ using ScenarioGrid.Kernel.Components;
 namespace ScenarioGrid.Tests.Properties;
 
 /// <summary>The property that a step does not allocate, measured after a warm-up run.</summary>
-internal sealed class StepAllocatesNothing : Law
+internal sealed class StepAllocatesNothing : ComponentProperty
 {
     public override string Name => "no allocation in a step";
 
     public override int Scenarios => 6;
 
-    public override string? BrokenBy(ComponentKind kind, int seed)
+    public override string? Check(ComponentKind kind, int seed)
     {
         // The runtime may allocate occasionally on this thread, so the minimum over several runs is used.
-        var testCase = Trials.Of(kind, seed).Case;
+        var testCase = TrialCache.Get(kind, seed).Case;
         var runs = Enumerable.Range(0, 4).Select(_ => Measure(testCase)).ToArray();
         var (bytes, first) = runs.Skip(1).MinBy(r => r.Bytes);
         return bytes == 0 ? null
             : $"  {bytes} bytes over {testCase.Ticks} ticks, the first in tick {first}\n{testCase.Describe()}";
     }
 
-    private static (long Bytes, int First) Measure(LawCase testCase)
+    private static (long Bytes, int First) Measure(PropertyCase testCase)
     {
         var (bytes, first) = (0L, -1);
-        new LawRun(testCase, testCase.Paths)
+        new PropertyRun(testCase, testCase.Paths)
         {
             Stepping = (component, tick) =>
             {

@@ -6,7 +6,7 @@ namespace ScenarioGrid.Tests.Properties;
 /// <summary>Tests that each property check detects a deliberately broken component.</summary>
 public class BrokenComponentsTests
 {
-    private static readonly ComponentCatalog Catalog = new(typeof(Sound).Assembly);
+    private static readonly ComponentCatalog Catalog = new(typeof(ValidComponent).Assembly);
 
     // One defect can violate several properties. For example, shared state also makes block sizes matter.
     [Theory]
@@ -25,7 +25,7 @@ public class BrokenComponentsTests
     [InlineData("broken-parameters", "every parameter matters")]
     public void Each_property_check_detects_its_broken_component(string kind, params string[] properties)
     {
-        var caught = Law.All.Where(l => l.Breach(Catalog.Components[kind]) is not null).Select(l => l.Name);
+        var caught = ComponentProperty.All.Where(l => l.FindViolation(Catalog.Components[kind]) is not null).Select(l => l.Name);
         Assert.Equal(properties, caught);
     }
 
@@ -36,14 +36,14 @@ public class BrokenComponentsTests
         "no allocation", "every parameter matters")]
     public void Each_property_check_detects_its_broken_shock(string kind, params string[] properties)
     {
-        var caught = ShockLaws.All.Where(l => l.Value(Catalog.Shocks[kind], Catalog) is not null).Select(l => l.Key);
+        var caught = ShockProperties.All.Where(l => l.Value(Catalog.Shocks[kind], Catalog) is not null).Select(l => l.Key);
         Assert.Equal(properties, caught);
     }
 
     [Fact]
     public void A_violation_names_the_kind_the_property_the_location_and_how_to_reproduce_it()
     {
-        var breach = Law.Named("outputs within declared bounds").Breach(Catalog.Components["broken-bounds"])!;
+        var breach = ComponentProperty.Get("outputs within declared bounds").FindViolation(Catalog.Components["broken-bounds"])!;
         Assert.StartsWith(
             "broken-bounds violates the property \"outputs within declared bounds\"\n  share = 1.00", breach,
             StringComparison.Ordinal);
@@ -56,7 +56,7 @@ public class BrokenComponentsTests
     [Fact]
     public void An_unused_parameter_and_equivalent_choices_are_reported()
     {
-        var breach = Law.Named("every parameter matters").Breach(Catalog.Components["broken-parameters"])!;
+        var breach = ComponentProperty.Get("every parameter matters").FindViolation(Catalog.Components["broken-parameters"])!;
         Assert.Contains("parameter rate affects no output or push", breach, StringComparison.Ordinal);
         Assert.Contains("parameter policy: trebles and also-trebles never differ", breach, StringComparison.Ordinal);
         Assert.DoesNotContain("doubles and", breach, StringComparison.Ordinal);

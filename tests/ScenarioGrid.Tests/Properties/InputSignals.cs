@@ -30,9 +30,9 @@ internal sealed class InputSignals
         ComponentKind kind, int[] listCounts, int seed, int ticks, double seconds, int paths)
     {
         var random = new Random(seed);
-        var slots = kind.Ports.Where(p => p.Route is not null).Select(p => SlotOf(p)).Distinct()
+        var slots = kind.Ports.Where(p => p.Route is not null).Select(p => GetSlotPath(p)).Distinct()
             .ToDictionary(s => s, _ => random.Next(10) < 7, StringComparer.Ordinal);
-        var present = kind.Ports.Select(p => p.Kind != LaneKind.Input || p.Absent is null || slots[SlotOf(p)])
+        var present = kind.Ports.Select(p => p.Kind != LaneKind.Input || p.Fallback is null || slots[GetSlotPath(p)])
             .ToArray();
         var latency = 1 + random.Next(2);
         var calm = random.NextDouble();
@@ -45,7 +45,7 @@ internal sealed class InputSignals
         for (var path = 0; path < paths; path++)
         {
             var pathRandom = new Random(unchecked(seed * 7919 + path));
-            var generator = new SignalWorld(pathRandom, seconds, calm, latency, common);
+            var generator = new SignalGenerator(pathRandom, seconds, calm, latency, common);
             for (var tick = 0; tick < ticks; tick++)
             {
                 generator.Advance();
@@ -88,7 +88,7 @@ internal sealed class InputSignals
     }
 
     /// <summary>Returns a copy that is rotated to start the given number of paths later.</summary>
-    public InputSignals Later(int paths)
+    public InputSignals Rotate(int paths)
     {
         var later = _values.Select(port => port.Select(lane => lane.Select((_, i) =>
             lane[i / _paths * _paths + (i + paths) % _paths]).ToArray()).ToArray()).ToArray();
@@ -101,7 +101,7 @@ internal sealed class InputSignals
             FormattableString.Invariant($"{_kind.Ports[p].Name} = {_values[p][0][tick * _paths + path]:R}")));
 
     private static bool IsFed(PortInfo port) =>
-        port.Kind is LaneKind.Input or LaneKind.Inbox or LaneKind.Dial or LaneKind.Factor;
+        port.Kind is LaneKind.Input or LaneKind.Inbox or LaneKind.StressInput or LaneKind.Factor;
 
-    private static string SlotOf(PortInfo port) => string.Join('/', port.Route!.Slots);
+    private static string GetSlotPath(PortInfo port) => string.Join('/', port.Route!.Slots);
 }

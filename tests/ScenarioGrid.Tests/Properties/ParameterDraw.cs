@@ -8,7 +8,7 @@ namespace ScenarioGrid.Tests.Properties;
 internal static class ParameterDraw
 {
     /// <summary>Maximum excess of a size parameter over its minimum, which keeps the tests fast.</summary>
-    private const int RowsMore = 8;
+    private const int MaxExtraRows = 8;
 
     private static readonly ConcurrentDictionary<Type, double[]> Caps = new();
 
@@ -35,7 +35,7 @@ internal static class ParameterDraw
     }
 
     /// <summary>Returns a copy with one parameter redrawn, or null if no other valid value is found.</summary>
-    public static double[]? Other(ComponentKind kind, double[] values, int parameter, Random random)
+    public static double[]? Redraw(ComponentKind kind, double[] values, int parameter, Random random)
     {
         for (var attempt = 0; attempt < 30; attempt++)
         {
@@ -87,7 +87,7 @@ internal static class ParameterDraw
             _ => random.Next(2) == 0 ? p.Low : high,
         };
         value = Math.Clamp(value, p.Low, high);
-        return p.Whole ? Math.Round(value) : value;
+        return p.IsInteger ? Math.Round(value) : value;
     }
 
     private static double Near(double value, double low, double high, Random random)
@@ -113,10 +113,10 @@ internal static class ParameterDraw
     private static double[] StructuralCaps(ComponentKind kind)
     {
         double[] defaults = [.. kind.Parameters.Select(p => p.Default)];
-        return [.. kind.Parameters.Select((p, i) => IsStructural(p, i) ? Math.Min(p.High, p.Low + RowsMore) : p.High)];
+        return [.. kind.Parameters.Select((p, i) => IsStructural(p, i) ? Math.Min(p.High, p.Low + MaxExtraRows) : p.High)];
 
         bool IsStructural(ParameterInfo p, int i) =>
-            p.Whole && p.Unit is not null && kind.Shock is null && Rows(i, p.Low) != Rows(i, p.High);
+            p.IsInteger && p.Unit is not null && kind.Shock is null && Rows(i, p.Low) != Rows(i, p.High);
 
         int Rows(int i, double value)
         {

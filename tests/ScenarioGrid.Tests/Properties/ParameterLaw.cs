@@ -3,7 +3,7 @@ using ScenarioGrid.Kernel.Components;
 namespace ScenarioGrid.Tests.Properties;
 
 /// <summary>The property that every parameter affects the outputs in at least one scenario.</summary>
-internal sealed class EveryParameterMatters : Law
+internal sealed class EveryParameterMatters : ComponentProperty
 {
     private const int Attempts = 320, Ticks = 60, Paths = 16, LongestTick = 21_600;
 
@@ -11,22 +11,22 @@ internal sealed class EveryParameterMatters : Law
 
     public override int Scenarios => 1;
 
-    public override string? BrokenBy(ComponentKind kind, int seed)
+    public override string? Check(ComponentKind kind, int seed)
     {
         // One scenario with a difference is enough, so the slow scenarios are tried last.
-        var attempts = Enumerable.Range(seed * 1000, Attempts).OrderBy(n => LawCase.HasLongest(kind, n)).Select(n =>
-            new Trial(() => LawCase.Draw(kind, n, Ticks, Paths, LongestTick))).ToArray();
-        var unused = Enumerable.Range(0, kind.Parameters.Count).SelectMany(p => Dead(kind, p, attempts)).ToArray();
+        var attempts = Enumerable.Range(seed * 1000, Attempts).OrderBy(n => PropertyCase.UsesExtraTickLength(kind, n)).Select(n =>
+            new Trial(() => PropertyCase.Draw(kind, n, Ticks, Paths, LongestTick))).ToArray();
+        var unused = Enumerable.Range(0, kind.Parameters.Count).SelectMany(p => DescribeIfUnused(kind, p, attempts)).ToArray();
         return unused.Length == 0 ? null
             : $"  {string.Join("\n  ", unused)}\n  tried in {Attempts} random scenarios";
     }
 
-    private static IEnumerable<string> Dead(ComponentKind kind, int parameter, Trial[] attempts)
+    private static IEnumerable<string> DescribeIfUnused(ComponentKind kind, int parameter, Trial[] attempts)
     {
         var p = kind.Parameters[parameter];
         if (p.Choices is null)
         {
-            return attempts.Any(a => Moves(a, parameter)) ? []
+            return attempts.Any(a => AffectsOutputs(a, parameter)) ? []
                 : [$"parameter {p.Name} affects no output or push"];
         }
 
@@ -37,7 +37,7 @@ internal sealed class EveryParameterMatters : Law
                select $"parameter {p.Name}: {p.Choices[first]} and {p.Choices[second]} never differ";
     }
 
-    private static bool Moves(Trial attempt, int parameter)
+    private static bool AffectsOutputs(Trial attempt, int parameter)
     {
         // The bounds usually have the largest effect. Other values are tried too, as a bound may disable a feature.
         var testCase = attempt.Case;
@@ -45,10 +45,10 @@ internal sealed class EveryParameterMatters : Law
         var value = testCase.Seed % 3 == 0 ? p.Low : p.High;
         var values = testCase.Seed % 3 == 2 || value == testCase.Values[parameter]
             || ParameterDraw.IsStructural(testCase.Kind, parameter)
-            ? ParameterDraw.Other(testCase.Kind, testCase.Values, parameter, testCase.Random(parameter))
+            ? ParameterDraw.Redraw(testCase.Kind, testCase.Values, parameter, testCase.Random(parameter))
             : ParameterDraw.With(testCase.Kind, testCase.Values, parameter, value);
         return values is not null
-            && new LawRun(testCase with { Values = values }, Paths).IsSeenToPartFrom(attempt.Recording);
+            && new PropertyRun(testCase with { Values = values }, Paths).OutputsDifferFrom(attempt.Recording);
     }
 
     private static bool Differ(Trial attempt, int parameter, int first, int second)
@@ -63,7 +63,7 @@ internal sealed class EveryParameterMatters : Law
         // If the scenario already uses one of the two choices, its recording can be reused.
         (one, two) = testCase.Values[parameter] == second ? (two, one) : (one, two);
         var recording = one.SequenceEqual(testCase.Values) ? attempt.Recording
-            : new LawRun(testCase with { Values = one }, Paths).Record();
-        return new LawRun(testCase with { Values = two }, Paths).IsSeenToPartFrom(recording);
+            : new PropertyRun(testCase with { Values = one }, Paths).Record();
+        return new PropertyRun(testCase with { Values = two }, Paths).OutputsDifferFrom(recording);
     }
 }

@@ -10,12 +10,12 @@ internal static class PortRanges
         .SelectMany(k => k.Ports).Where(p => p.Kind == LaneKind.Output).ToLookup(p => p.Name, StringComparer.Ordinal);
 
     /// <summary>Returns the lowest and highest valid value of a port that is fed externally.</summary>
-    public static (double Low, double High) Of(string name, PortInfo port)
+    public static (double Low, double High) Get(string name, PortInfo port)
     {
         var (low, high) = (port.Low, port.High);
         if (port.Kind == LaneKind.Input)
         {
-            foreach (var output in Outputs[name].Where(o => o.Unit.Fits(port.Unit)))
+            foreach (var output in Outputs[name].Where(o => o.Unit.IsCompatibleWith(port.Unit)))
             {
                 (low, high) = (Math.Max(low, output.Low), Math.Min(high, output.High));
             }

@@ -9,10 +9,10 @@ internal sealed class Recording
     private readonly double[][] _ticks;
     private readonly int[] _publicRows;
 
-    public Recording(LawCase testCase, Instance instance)
+    public Recording(PropertyCase testCase, Instance instance)
     {
         Paths = testCase.Paths;
-        Rows = [.. RowsOf(instance)];
+        Rows = [.. GetRows(instance)];
         _publicRows = [.. Enumerable.Range(0, Rows.Length).Where(r => Rows[r].Info.Kind != LaneKind.State)];
         _ticks = [.. Enumerable.Range(0, testCase.Ticks + 1).Select(_ => new double[Rows.Length * testCase.Paths])];
     }
@@ -31,7 +31,7 @@ internal sealed class Recording
     public ReadOnlySpan<double> At(int record, int row) => _ticks[record].AsSpan(row * Paths, Paths);
 
     /// <summary>Records the current lane values of a block.</summary>
-    public void Take(int record, Instance instance, int firstPath)
+    public void Capture(int record, Instance instance, int firstPath)
     {
         for (var row = 0; row < Rows.Length; row++)
         {
@@ -45,7 +45,7 @@ internal sealed class Recording
     /// <param name="other">A recording of the same ticks and paths.</param>
     /// <param name="pathStep">1 to compare every path, 2 for the even ones only.</param>
     /// <param name="shift">The number of the path at which the other recording starts.</param>
-    public Difference? Against(Recording other, int pathStep = 1, int shift = 0)
+    public Difference? FindDifference(Recording other, int pathStep = 1, int shift = 0)
     {
         if (!Rows.Select(r => (r.Port, r.Item, r.Index))
             .SequenceEqual(other.Rows.Select(r => (r.Port, r.Item, r.Index))))
@@ -63,7 +63,7 @@ internal sealed class Recording
                 {
                     if (BitConverter.DoubleToInt64Bits(mine[i]) != BitConverter.DoubleToInt64Bits(others[i]))
                     {
-                        return new Difference(record - 1, NameOf(row), i + shift, mine[i], others[i]);
+                        return new Difference(record - 1, GetRowName(row), i + shift, mine[i], others[i]);
                     }
                 }
             }
@@ -73,7 +73,7 @@ internal sealed class Recording
     }
 
     /// <summary>Returns true if the outputs and pushes of an instance that holds all paths equal a record.</summary>
-    public bool IsSeenAs(int record, Instance instance)
+    public bool OutputsMatch(int record, Instance instance)
     {
         var next = 0;
         for (var port = 0; port < instance.Lanes.Length; port++)
@@ -100,9 +100,9 @@ internal sealed class Recording
     }
 
     /// <summary>Returns the name of a row for messages.</summary>
-    public string NameOf(int row) => Rows[row] is var r && r.Index > 0 ? $"{r.Info.Name}[{r.Index}]" : r.Info.Name;
+    public string GetRowName(int row) => Rows[row] is var r && r.Index > 0 ? $"{r.Info.Name}[{r.Index}]" : r.Info.Name;
 
-    private static IEnumerable<Row> RowsOf(Instance instance) =>
+    private static IEnumerable<Row> GetRows(Instance instance) =>
         from port in instance.Lanes.Index()
         let info = instance.Kind.Ports[port.Index]
         where info.Kind is LaneKind.State or LaneKind.Output or LaneKind.Push

@@ -4,27 +4,27 @@ using ScenarioGrid.Kernel.Components;
 namespace ScenarioGrid.Tests.Properties;
 
 /// <summary>The property that no lane is ever infinite or NaN.</summary>
-internal sealed class ValuesAreFinite : Law
+internal sealed class ValuesAreFinite : ComponentProperty
 {
     public override string Name => "values are finite";
 
     public override int Scenarios => 24;
 
-    public override string? BrokenBy(ComponentKind kind, int seed)
+    public override string? Check(ComponentKind kind, int seed)
     {
-        return ValueScan.First(Trials.Of(kind, seed), (_, value) => !double.IsFinite(value), _ => "is not finite");
+        return ValueScan.First(TrialCache.Get(kind, seed), (_, value) => !double.IsFinite(value), _ => "is not finite");
     }
 }
 
 /// <summary>The property that outputs stay within their declared bounds, including their initial values.</summary>
-internal sealed class OutputsWithinBounds : Law
+internal sealed class OutputsWithinBounds : ComponentProperty
 {
     public override string Name => "outputs within declared bounds";
 
     public override int Scenarios => 24;
 
-    public override string? BrokenBy(ComponentKind kind, int seed) => ValueScan.First(
-        Trials.Of(kind, seed), (port, value) => !(value >= port.Low && value <= port.High), DescribeBounds, IsBounded);
+    public override string? Check(ComponentKind kind, int seed) => ValueScan.First(
+        TrialCache.Get(kind, seed), (port, value) => !(value >= port.Low && value <= port.High), DescribeBounds, IsBounded);
 
     private static string DescribeBounds(PortInfo port) =>
         FormattableString.Invariant($"is outside [{port.Low:R}, {port.High:R}]");
@@ -33,25 +33,25 @@ internal sealed class OutputsWithinBounds : Law
 }
 
 /// <summary>The property that balances change by exactly their inflows minus outflows, per tick and path.</summary>
-internal sealed class ValueIsConserved : Law
+internal sealed class ValueIsConserved : ComponentProperty
 {
     public override string Name => "value is conserved";
 
     public override int Scenarios => 24;
 
-    public override string? BrokenBy(ComponentKind kind, int seed)
+    public override string? Check(ComponentKind kind, int seed)
     {
-        var testCase = Trials.Of(kind, seed).Case;
-        Ledger[] checks = [];
-        LawRun? run = null;
-        run = new LawRun(testCase, testCase.Paths)
+        var testCase = TrialCache.Get(kind, seed).Case;
+        ConservationCheck[] checks = [];
+        PropertyRun? run = null;
+        run = new PropertyRun(testCase, testCase.Paths)
         {
             AfterStart = () =>
             {
-                checks = [.. Ledger.Of(run!.Instance)];
+                checks = [.. ConservationCheck.CreateAll(run!.Instance)];
                 foreach (var check in checks)
                 {
-                    check.Open();
+                    check.RecordOpeningBalances();
                 }
             },
             Stepping = (component, tick) =>
@@ -68,7 +68,7 @@ internal sealed class ValueIsConserved : Law
             run.Record();
             return null;
         }
-        catch (ScenarioFault fault)
+        catch (ScenarioFaultException fault)
         {
             return $"  {fault.Message}\n{testCase.Describe(fault.TickIndex, fault.Path)}";
         }
@@ -95,7 +95,7 @@ internal static class ValueScan
                     if (isWrong(port, values[path]))
                     {
                         var location = record == 0 ? "the start" : $"tick {record - 1}";
-                        return FormattableString.Invariant($"  {recording.NameOf(row)} = {values[path]:R}")
+                        return FormattableString.Invariant($"  {recording.GetRowName(row)} = {values[path]:R}")
                             + $" at {location}, path {path}, {describe(port)}\n"
                             + testCase.Describe(Math.Max(record - 1, 0), path);
                     }

@@ -28,12 +28,12 @@ public class AdjacentFailureTests
     private static ReportData Chosen(bool passes, Verdict verdict)
     {
         var outcome = SampleOutcome.TwoAxes();
-        MeasuredCell Judged(int index, Verdict judged)
+        EvaluatedCell Judged(int index, Verdict judged)
         {
             var cell = outcome.Frontier.Cells[index];
             return cell with
             {
-                Thresholds = [.. cell.Thresholds.Select((t, i) => t with
+                Limits = [.. cell.Limits.Select((t, i) => t with
                 {
                     Verdict = i == 0 ? judged : Verdict.Pass, Margin = i == 0 && judged == Verdict.Fail ? -0.5 : 0.5,
                 })],

@@ -9,7 +9,7 @@ public class BlockedAttackTests
     [Fact]
     public void A_threshold_that_nobody_could_break_is_said_to_prove_nothing()
     {
-        var data = new ReportData(Band.Outcome(Band.Read("disarmed-venue")));
+        var data = new ReportData(CampaignRuns.RunAllCells(CampaignRuns.Read("disarmed-venue")));
         Assert.Equal((0, true), (data.Judged!.Index, data.Judged.Passes));
         Assert.Equal(["pump never began: arbitrage answers within the tick, so no block shows the pushed price; set "
             + "pool.arbitrageTiming: next-tick to test it."], GetSentences(data));
@@ -20,7 +20,7 @@ public class BlockedAttackTests
     [Fact]
     public void A_plan_reckons_with_the_arbitrage_that_there_is()
     {
-        var data = new ReportData(Band.Outcome(Band.Read("disarmed-plan")));
+        var data = new ReportData(CampaignRuns.RunAllCells(CampaignRuns.Read("disarmed-plan")));
         Assert.False(data.Judged!.Passes);
         Assert.Empty(GetSentences(data));
         Assert.Equal(1, Mean(data, cell: 0, "pump.success"));
@@ -32,7 +32,7 @@ public class BlockedAttackTests
     [Fact]
     public void To_hold_the_price_for_the_whole_window_is_cheapest()
     {
-        double Cost(string hold) => Mean(new ReportData(Band.Outcome(Band.Read("disarmed-venue",
+        double Cost(string hold) => Mean(new ReportData(CampaignRuns.RunAllCells(CampaignRuns.Read("disarmed-venue",
             $"pump.holdTime={hold}"))), cell: 1, "pump.expectedCost");
         Assert.Equal(Cost("10m"), Cost("0s"));
         Assert.True(Cost("0s") < Cost("5m"));
@@ -41,7 +41,7 @@ public class BlockedAttackTests
     [Fact]
     public void An_attack_that_cannot_end_in_time_says_so()
     {
-        var data = new ReportData(Band.Outcome(Band.Read("disarmed-plan", "scenario.horizon=35m")));
+        var data = new ReportData(CampaignRuns.RunAllCells(CampaignRuns.Read("disarmed-plan", "scenario.horizon=35m")));
         Assert.Equal(["pump could not succeed: the scenario ends before it is over; set a longer horizon to test it."],
             GetSentences(data));
     }
@@ -50,7 +50,7 @@ public class BlockedAttackTests
     [Fact]
     public void Whoever_nobody_can_reach_is_named()
     {
-        var data = new ReportData(Band.Outcome(Written.Campaign("""
+        var data = new ReportData(CampaignRuns.RunAllCells(TestCampaigns.Parse("""
             version: 1
             campaign: votes
             about: Test.
@@ -78,7 +78,7 @@ public class BlockedAttackTests
     [Fact]
     public void Next_to_nothing_is_said_in_words()
     {
-        var data = new ReportData(Band.Outcome(Written.Campaign("""
+        var data = new ReportData(CampaignRuns.RunAllCells(TestCampaigns.Parse("""
             version: 1
             campaign: miner
             about: Test.
@@ -105,7 +105,7 @@ public class BlockedAttackTests
     [Fact]
     public void A_recorded_attack_takes_what_it_took_or_says_which_setting_prevents_it()
     {
-        var data = new ReportData(Band.Outcome(Band.Read("thin-pool")));
+        var data = new ReportData(CampaignRuns.RunAllCells(CampaignRuns.Read("thin-pool")));
         Assert.InRange(Mean(data, cell: 0, "lender.badDebtOfAttacks"), 110e6 / 3, 116e6 * 3);
         Assert.NotEqual(0, data.Judged!.Index);
         var finding = Assert.Single(data.Assessment.Findings, found => found.Code == FindingCode.AttackOverBudget);

@@ -37,7 +37,7 @@ public class BoundaryOptimumTests
             var axes = outcome.Campaign.Sweep.Axes;
             var sweep = outcome.Campaign.Sweep with
             {
-                Axes = [axes[0] with { Listed = [lowest, .. axes[0].Listed![1..]] }, axes[1]],
+                Axes = [axes[0] with { ListedLevels = [lowest, .. axes[0].ListedLevels![1..]] }, axes[1]],
             };
             outcome = outcome with
             {

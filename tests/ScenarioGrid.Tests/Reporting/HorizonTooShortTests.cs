@@ -12,7 +12,7 @@ public class HorizonTooShortTests
     [InlineData("governance: dao", "A decision by dao takes ")]
     public void What_the_scenario_ends_too_early_for_is_named(string guard, string? told)
     {
-        var sentences = GetSentences(new ReportData(Band.Outcome(Written.Campaign($$"""
+        var sentences = GetSentences(new ReportData(CampaignRuns.RunAllCells(TestCampaigns.Parse($$"""
             version: 1
             campaign: unfinished
             paths: 32

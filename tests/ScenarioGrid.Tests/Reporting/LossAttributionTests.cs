@@ -9,7 +9,7 @@ public class LossAttributionTests
     [Fact]
     public void A_sum_is_told_by_its_terms_the_largest_first()
     {
-        var data = new ReportData(Band.Outcome(Written.Campaign("""
+        var data = new ReportData(CampaignRuns.RunAllCells(TestCampaigns.Parse("""
             version: 1
             campaign: causes
             paths: 32

@@ -14,7 +14,7 @@ public class MissingStressTests
         "Not simulated: a halt of l1.")]
     public void What_does_not_strike_is_named(string stress, string told)
     {
-        var campaign = Written.Campaign($$"""
+        var campaign = TestCampaigns.Parse($$"""
             version: 1
             campaign: calm
             paths: 512
@@ -29,7 +29,7 @@ public class MissingStressTests
             objectives: {cost: minimise pool.slippage.mean}
             thresholds: [eth.drawdown.p95 < 99 %]
             """);
-        Assert.Equal([told], GetSentences(new ReportData(Band.Outcome(campaign))));
+        Assert.Equal([told], GetSentences(new ReportData(CampaignRuns.RunAllCells(campaign))));
     }
 
     private static List<string> GetSentences(ReportData data) => data.GetSentences(

@@ -25,10 +25,10 @@ public class PackagesTests
     [Fact]
     public void A_package_that_is_recommended_is_named_first()
     {
-        var sentence = FirstSentences.Of(new ReportData(Chosen(54)))[0];
+        var sentence = ExecutiveSummary.Of(new ReportData(Chosen(54)))[0];
         Assert.Equal("Take preset between: set the window of vaults to 20 minutes and the liquidation threshold to "
             + "78 %.", sentence);
-        Assert.StartsWith("Take preset known: set ", FirstSentences.Of(new ReportData(Chosen(9)))[0],
+        Assert.StartsWith("Take preset known: set ", ExecutiveSummary.Of(new ReportData(Chosen(9)))[0],
             StringComparison.Ordinal);
     }
 
@@ -46,8 +46,8 @@ public class PackagesTests
     {
         var data = new ReportData(Outcome);
         Assert.Equal([55, 9, 54], data.Named.Select(c => c.Index));
-        Assert.Contains("; today, with ", FirstSentences.Of(data)[1], StringComparison.Ordinal);
-        Assert.Contains("; with preset known (the ", FirstSentences.Of(data)[1], StringComparison.Ordinal);
+        Assert.Contains("; today, with ", ExecutiveSummary.Of(data)[1], StringComparison.Ordinal);
+        Assert.Contains("; with preset known (the ", ExecutiveSummary.Of(data)[1], StringComparison.Ordinal);
         Assert.Contains(data.Others, o =>
             o.Sentence.StartsWith("Cell 54, preset between (", StringComparison.Ordinal));
     }
@@ -72,7 +72,7 @@ public class PackagesTests
     public void Each_has_a_bar_of_its_own_below_the_levels()
     {
         var data = new ReportData(Outcome);
-        var chart = ChartJson.Of(VerdictChart.Of(data, CellTable.Of(data))!.Patches["0"]);
+        var chart = ChartJson.Of(VerdictChart.Of(data, ChartData.Of(data))!.Patches["0"]);
         Assert.Contains("\"12h\",\"current\",\"preset known\",\"preset between\"]", chart, StringComparison.Ordinal);
     }
 

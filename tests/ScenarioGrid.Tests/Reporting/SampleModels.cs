@@ -25,10 +25,10 @@ public sealed class SampleMarket(SampleMarket.Parameters p) : Component
     }
 
     /// <summary>Price that turns with the shock.</summary>
-    public Lane<Number> PriceFactor { get; } = Lane.Dial<Number>(1);
+    public Lane<Number> PriceFactor { get; } = Lane.StressInput<Number>(1);
 
     /// <summary>Price of the base asset.</summary>
-    public Lane<UsdPerToken> Price { get; } = Lane.Output<UsdPerToken>(194, Over.Min);
+    public Lane<UsdPerToken> Price { get; } = Lane.Output<UsdPerToken>(194, Aggregation.Min);
 
     public override void Step(in Tick tick) => Price.Span.Fill(p.Spot);
 }
@@ -65,22 +65,22 @@ public sealed class SampleVaults(SampleVaults.Parameters p) : Component
     public Lane<UsdPerToken> Price { get; } = Lane.Input<UsdPerToken>("market.price");
 
     /// <summary>Debt that no collateral covers, at its largest.</summary>
-    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> BadDebt { get; } = Lane.Output<Usd>(0, Over.Max);
+    [Bounds(0, double.PositiveInfinity)] public Lane<Usd> BadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Time by which the reported price is behind.</summary>
-    public Lane<Second> Lag { get; } = Lane.Output<Second>(0, Over.Mean);
+    public Lane<Second> Lag { get; } = Lane.Output<Second>(0, Aggregation.Mean);
 
     /// <summary>Debt over collateral.</summary>
-    public Lane<Fraction> CapitalEfficiency { get; } = Lane.Output<Fraction>(0, Over.Mean);
+    public Lane<Fraction> CapitalEfficiency { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Sales that a fall of the price by its window brings, over those that move it by as much.</summary>
-    public Lane<Number> SaleGain { get; } = Lane.Output<Number>(0, Over.Max);
+    public Lane<Number> SaleGain { get; } = Lane.Output<Number>(0, Aggregation.Max);
 
     /// <summary>Late prices borrowed against, over what it costs to make them late.</summary>
-    public Lane<Number> LoanGain { get; } = Lane.Output<Number>(0, Over.Max);
+    public Lane<Number> LoanGain { get; } = Lane.Output<Number>(0, Aggregation.Max);
 
     /// <summary>Equity of the vaults; negative when they are under water.</summary>
-    public Lane<Usd> Equity { get; } = Lane.Output<Usd>(0, Over.Final);
+    public Lane<Usd> Equity { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     public override void Step(in Tick tick) => BadDebt.Span.Fill(p.KeeperCapital);
 }
@@ -95,5 +95,5 @@ public sealed class SampleCrash(SampleCrash.Parameters p) : Shock
         [Bounds(0, 1)] public Quantity<Fraction> Depth { get; init; } = new(0.4);
     }
 
-    public override double At(double seconds, double severity) => 1 - severity * p.Depth;
+    public override double ValueAt(double seconds, double severity) => 1 - severity * p.Depth;
 }

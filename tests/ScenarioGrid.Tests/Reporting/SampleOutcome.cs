@@ -38,13 +38,13 @@ internal static class SampleOutcome
         var choice = outcome.Frontier.Recommendation!;
         var cell = choice.Cell with
         {
-            Worlds = [.. worlds.Select(w => new MeasuredWorld(w.Name, choice.Cell.Objectives,
+            StressCases = [.. worlds.Select(w => new StressCaseResult(w.Name, choice.Cell.Objectives,
             [
-                choice.Cell.Thresholds[0] with
+                choice.Cell.Limits[0] with
                 {
                     Margin = w.Margin, Verdict = w.Margin < 0 ? Verdict.Fail : Verdict.Pass,
                 },
-                choice.Cell.Thresholds[1],
+                choice.Cell.Limits[1],
             ], w.Margin >= 0))],
         };
         return outcome with
@@ -56,7 +56,7 @@ internal static class SampleOutcome
             },
             Campaign = outcome.Campaign with
             {
-                Worlds = new Worlds([], [], [.. worlds.Select(w => new World(w.Name, []))], IsAsked: false),
+                StressCases = new StressCaseSet([], [], [.. worlds.Select(w => new StressCase(w.Name, []))], IsUserDefined: false),
             },
         };
     }
@@ -102,7 +102,7 @@ internal static class SampleOutcome
             Current = 55,
             Sweep = campaign.Sweep with
             {
-                Beside = [[1200, 0.78], [1800, 0.95]], Packages = [new Package("known", 9), new Package("between", 54)],
+                ExtraCells = [[1200, 0.78], [1800, 0.95]], Presets = [new Preset("known", 9), new Preset("between", 54)],
             },
         };
         var grid = new CellGrid(campaign.Sweep, campaign.Seed);
@@ -112,7 +112,7 @@ internal static class SampleOutcome
                 ? new CellResult(c, [], $"{owner}: equity is not a number on path 17 at tick 204")
                 : new CellResult(c, Estimates(campaign, grid, c), null)),
         ];
-        var frontier = Frontier.Of(campaign, grid, results);
+        var frontier = Frontier.Compute(campaign, grid, results);
         return new RunOutcome(
             campaign, grid, results, frontier, Series(campaign, frontier, owner),
             new Provenance(
@@ -134,7 +134,7 @@ internal static class SampleOutcome
         ];
         MeasureSpec[] measures =
         [
-            .. instances.SelectMany((s, i) => s.Kind.Ports.Where(p => p.Over != Over.None)
+            .. instances.SelectMany((s, i) => s.Kind.Ports.Where(p => p.Aggregation != Aggregation.None)
                 .Select(p => new MeasureSpec($"{s.Name}.{p.Name}", i, p))),
         ];
         int At(string port) => Array.FindIndex(measures, m => m.Name == $"{owner}.{port}");
@@ -142,7 +142,7 @@ internal static class SampleOutcome
         {
             Catalog = BuiltInComponents.Catalog,
             Name = name,
-            About = about,
+            Description = about,
             Seed = 20_200_312,
             Paths = 4096,
             TickSeconds = 60,
@@ -162,12 +162,12 @@ internal static class SampleOutcome
                     new ObjectiveSpec("efficiency", At("capitalEfficiency"), "mean", true),
                 ]
                 : [],
-            Thresholds =
+            Limits =
             [
-                new ThresholdSpec(
+                new LimitSpec(
                     At("badDebt"), "p99", "<", limit,
                     $"{owner}.badDebt.p99 < {QuantityFormat.Text(limit, Usd.Info)}"),
-                new ThresholdSpec(
+                new LimitSpec(
                     At("capitalEfficiency"), "mean", ">", 0.6, $"{owner}.capitalEfficiency.mean > 60 %"),
             ],
             Measures = measures,
@@ -198,7 +198,7 @@ internal static class SampleOutcome
             {
                 From = 60, To = 43_200, Levels = range, Scale = AxisScale.Log, Suffix = new UnitSuffix("m", 60),
             }
-            : axis with { Listed = seconds[..levels], Written = written[..levels] };
+            : axis with { ListedLevels = seconds[..levels], LevelLabels = written[..levels] };
     }
 
     private static Axis Threshold(int levels) => Swept("liquidationThreshold", Fraction.Info, levels) with
@@ -212,9 +212,9 @@ internal static class SampleOutcome
     };
 
     private static Axis Sale() =>
-        Swept("sale", null, 2) with { Listed = [0, 1], Written = ["english", "dutch-linear"] };
+        Swept("sale", null, 2) with { ListedLevels = [0, 1], LevelLabels = ["english", "dutch-linear"] };
 
-    private static Axis Breaker() => Swept("breaker", null, 2) with { Listed = [0, 1], Written = ["off", "on"] };
+    private static Axis Breaker() => Swept("breaker", null, 2) with { ListedLevels = [0, 1], LevelLabels = ["off", "on"] };
 
     private static Axis Swept(string parameter, UnitInfo? unit, int levels) => new()
     {

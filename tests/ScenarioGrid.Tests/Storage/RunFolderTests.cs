@@ -70,7 +70,7 @@ public sealed class RunFolderTests : IDisposable
             folder.End("interrupted", 1);
         }
 
-        using var again = await RunFolder.Open(Path.Combine(_root, "run"), BuiltInComponents.Catalog);
+        using var again = await RunFolder.OpenAsync(Path.Combine(_root, "run"), BuiltInComponents.Catalog);
         Assert.Equal(299, again.Results.Count(r => r.Error is null));
         Assert.Equal(299, Assert.Single(again.Results, r => r.Error is not null).Cell);
     }
@@ -84,7 +84,7 @@ public sealed class RunFolderTests : IDisposable
             folder.Add([Good(3)]);
         }
 
-        using var again = await RunFolder.Open(Path.Combine(_root, "run"), BuiltInComponents.Catalog);
+        using var again = await RunFolder.OpenAsync(Path.Combine(_root, "run"), BuiltInComponents.Catalog);
         Assert.Equal([3L, 4L], again.Results.Select(r => r.Cell));
         Assert.All(again.Results, r => Assert.Null(r.Error));
     }
@@ -101,11 +101,11 @@ public sealed class RunFolderTests : IDisposable
         var bytes = await File.ReadAllBytesAsync(journal);
         bytes[(int)(bytes.Length * 0.5)] ^= 1;
         await File.WriteAllBytesAsync(journal, bytes);
-        using var again = await RunFolder.Open(Path.Combine(_root, "run"), BuiltInComponents.Catalog);
+        using var again = await RunFolder.OpenAsync(Path.Combine(_root, "run"), BuiltInComponents.Catalog);
         Assert.Equal([0L, 1L, 3L, 4L], again.Results.Select(r => r.Cell));
         again.Resume(DateTime.UnixEpoch);
         again.Add([Good(2)]);
-        using var last = await RunFolder.Open(Path.Combine(_root, "run"), BuiltInComponents.Catalog);
+        using var last = await RunFolder.OpenAsync(Path.Combine(_root, "run"), BuiltInComponents.Catalog);
         Assert.Equal(5, last.Count);
     }
 
@@ -123,10 +123,10 @@ public sealed class RunFolderTests : IDisposable
         var bytes = await File.ReadAllBytesAsync(part);
         bytes[bytes.Length / 3] ^= 1;
         await File.WriteAllBytesAsync(part, bytes);
-        using var damaged = await RunFolder.Open(path, BuiltInComponents.Catalog);
+        using var damaged = await RunFolder.OpenAsync(path, BuiltInComponents.Catalog);
         Assert.Throws<RunFolderException>(() => damaged.Read().Count());
         Assert.Throws<RunFolderException>(() => damaged.Files("cells"));
-        using var mended = await RunFolder.Open(path, BuiltInComponents.Catalog, isMended: true);
+        using var mended = await RunFolder.OpenAsync(path, BuiltInComponents.Catalog, isMended: true);
         Assert.Equal(256, mended.Count);
         mended.Resume(DateTime.UnixEpoch);
         Assert.Equal(256, mended.Read().Count());
@@ -155,7 +155,7 @@ public sealed class RunFolderTests : IDisposable
             folder.Add([Good(7)]);
         }
 
-        using var again = await RunFolder.Open(Path.Combine(_root, "large"), BuiltInComponents.Catalog);
+        using var again = await RunFolder.OpenAsync(Path.Combine(_root, "large"), BuiltInComponents.Catalog);
         Assert.Equal(258, again.Count);
         Assert.Equal([.. Enumerable.Range(0, 256).Select(c => (long)c), 300L, 512L], again.Read().Select(r => r.Cell));
         Assert.All(again.Read(), r => Assert.Equal(Good(r.Cell).ToBytes(), r.ToBytes()));
@@ -171,7 +171,7 @@ public sealed class RunFolderTests : IDisposable
         return new CellResult(cell, estimates, null);
     }
 
-    private static Campaign Read(long cells) => Written.Campaign(FormattableString.Invariant($$"""
+    private static Campaign Read(long cells) => TestCampaigns.Parse(FormattableString.Invariant($$"""
             version: 1
             campaign: many
             seed: 1

@@ -54,10 +54,10 @@ public static class CheckCommand
             var path = parsed.GetValue(file)!;
             var bytes = CampaignInput.ReadBounded(path);
             var terminal = new Terminal(parsed.GetValue(noColor));
-            var (constants, problems) = (Constants(parsed.GetValue(set) ?? []), new Problems());
+            var (constants, problems) = (Constants(parsed.GetValue(set) ?? []), new DiagnosticBag());
             var printer = new CheckPrinter(terminal, parsed.GetValue(output) == "json");
             await using var link = parsed.GetValue(cluster) is { } address
-                ? await ClusterLink.Open(ClusterOption.Need(address), terminal, stop) : null;
+                ? await ClusterLink.OpenAsync(ClusterOption.Need(address), terminal, stop) : null;
             foreach (var point in Points(path, bytes, constants))
             {
                 var values = new Dictionary<string, BigInteger>(constants, StringComparer.Ordinal);
@@ -73,7 +73,7 @@ public static class CheckCommand
                 var (outcome, time) = link is not null
                     ? await new ClusterCheck(link, terminal).RunAsync(
                         model, Question(bytes, values, parsed.GetValue(states)), Show, stop)
-                    : (await RunEnding.Promptly(() => Exploration.Run(
+                    : (await RunCompletion.PromptlyAsync(() => Exploration.Run(
                         model, CommonOptions.CheckWorkers(parsed.GetValue(threads)), parsed.GetValue(states),
                         parsed.GetValue(memory) * 1024L * 1024, Show, stop), stop), clock.Elapsed);
                 terminal.ClearLive();
@@ -91,7 +91,7 @@ public static class CheckCommand
         return command;
     }
 
-    private static CheckQuestion Question(byte[] text, Dictionary<string, BigInteger> constants, long states) => new(
+    private static CheckRequest Question(byte[] text, Dictionary<string, BigInteger> constants, long states) => new(
         Encoding.UTF8.GetString(text),
         [.. constants.Select(c => FormattableString.Invariant($"{c.Key}={c.Value}"))], states);
 
@@ -100,9 +100,9 @@ public static class CheckCommand
     {
         CommonOptions.Check(model.Replay is not null, $"--replay: {model.Name} has no 'replay' section; add one that "
             + "maps its actions to shocks and attacks, or remove --replay");
-        var problems = new Problems();
-        _ = Replay.Of(model, [], BuiltInComponents.Catalog, problems);
-        if (problems.Any)
+        var problems = new DiagnosticBag();
+        _ = Replay.CreateCampaign(model, [], BuiltInComponents.Catalog, problems);
+        if (problems.HasErrors)
         {
             throw new CommandException(problems);
         }
@@ -112,10 +112,10 @@ public static class CheckCommand
     /// </summary>
     private static void Write(CheckModel model, RuleOutcome broken, string to, Terminal terminal)
     {
-        var problems = new Problems();
-        if (Replay.Of(model, broken.Trace, BuiltInComponents.Catalog, problems) is not { } campaign)
+        var problems = new DiagnosticBag();
+        if (Replay.CreateCampaign(model, broken.Trace, BuiltInComponents.Catalog, problems) is not { } campaign)
         {
-            var reason = problems.Any
+            var reason = problems.HasErrors
                 ? problems.ToString()
                 : $"no action of the counterexample to {broken.Name} is listed under replay.actions";
             terminal.Note($"{to} was not written: {reason}");
@@ -141,8 +141,8 @@ public static class CheckCommand
         var constants = new Dictionary<string, BigInteger>(StringComparer.Ordinal);
         foreach (var text in set)
         {
-            var (name, value) = CheckConstants.Of(text)
-                ?? throw new CommandException(Exit.Usage, $"'{text}' is no constant; write name=number");
+            var (name, value) = CheckConstants.ParseOverride(text)
+                ?? throw new CommandException(ExitCode.Usage, $"'{text}' is no constant; write name=number");
             CommonOptions.Check(constants.TryAdd(name, value), $"--set gives {name} twice; remove one");
         }
 
@@ -153,9 +153,9 @@ public static class CheckCommand
     private static IEnumerable<List<(string Constant, BigInteger Value)>> Points(
         string path, byte[] bytes, Dictionary<string, BigInteger> set)
     {
-        var problems = new Problems();
-        var sweep = CheckConstants.Sweep(path, bytes, problems);
-        return problems.Any ? throw new CommandException(problems)
+        var problems = new DiagnosticBag();
+        var sweep = CheckConstants.ReadSweep(path, bytes, problems);
+        return problems.HasErrors ? throw new CommandException(problems)
             : sweep.Where(s => !set.ContainsKey(s.Constant)).Aggregate(
                 (IEnumerable<List<(string, BigInteger)>>)[[]], (points, axis) => points.SelectMany(
                     p => axis.Values.Select(v => new List<(string, BigInteger)>(p) { (axis.Constant, v) })));

@@ -45,7 +45,7 @@ public static class ExplainCommand
             }
 
             var page = parsed.GetValue(name) is { Length: > 0 } asked
-                ? glossary.Find(asked) ?? throw new CommandException(Exit.NotFound, glossary.Missing(asked))
+                ? glossary.Find(asked) ?? throw new CommandException(ExitCode.NotFound, glossary.Missing(asked))
                 : glossary.All();
             page.Print(parsed.GetValue(output)!, new Terminal(parsed.GetValue(noColor)));
         });

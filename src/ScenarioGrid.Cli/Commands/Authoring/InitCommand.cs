@@ -37,13 +37,13 @@ public static class InitCommand
             var name = parsed.GetValue(template)!;
             if (!ExampleCampaigns.Names.Contains(name))
             {
-                throw new CommandException(Exit.NotFound,
+                throw new CommandException(ExitCode.NotFound,
                     $"there is no template '{name}'{Suggestion.Text(name, ExampleCampaigns.Names)}; "
                     + $"known: {string.Join(", ", ExampleCampaigns.Names)}");
             }
 
             Write(name, parsed.GetValue(folder)!);
-            return Exit.Ok;
+            return ExitCode.Ok;
         });
         return command;
     }
@@ -59,7 +59,7 @@ public static class InitCommand
         }
 
         Directory.CreateDirectory(folder);
-        AtomicFile.Write(schema, s => s.Write(System.Text.Encoding.UTF8.GetBytes(Documents.CreateSchema(BuiltInComponents.Catalog) + "\n")));
+        AtomicFile.Write(schema, s => s.Write(System.Text.Encoding.UTF8.GetBytes(XmlDocs.CreateSchema(BuiltInComponents.Catalog) + "\n")));
         AtomicFile.Write(campaign, s => s.Write(ExampleCampaigns.Read(template)));
         Terminal.Line(campaign);
         Terminal.Line(schema);

@@ -30,12 +30,12 @@ public static class PlanCommand
         CommonOptions.AddTo(command, workers, output, noColor);
         command.SetAction(async (parsed, _) =>
         {
-            var campaign = await input.Read(parsed);
+            var campaign = await input.ReadAsync(parsed);
             var count = CommonOptions.CheckWorkers(parsed.GetValue(workers));
             var plan = new ScenarioPlan(campaign);
-            var cost = RunCost.Of(plan);
+            var cost = RunCost.Measure(plan);
             Print(plan, cost, count, parsed.GetValue(output)!, new Terminal(parsed.GetValue(noColor)));
-            return Exit.Ok;
+            return ExitCode.Ok;
         });
         return command;
     }
@@ -43,7 +43,7 @@ public static class PlanCommand
     private static void Print(ScenarioPlan plan, RunCost cost, int workers, string output, Terminal terminal)
     {
         var parallel = Math.Min(workers, Environment.ProcessorCount);
-        var seconds = cost.SecondsOf(plan) / parallel;
+        var seconds = cost.EstimateSeconds(plan) / parallel;
         if (output == "json")
         {
             PrintJson(plan, cost, parallel, seconds);
@@ -62,8 +62,8 @@ public static class PlanCommand
     {
         var campaign = plan.Campaign;
         var names = string.Join(", ", plan.Cells.SweptAxes.Select(a => a.Name));
-        var named = Enumerable.Range(0, (int)(plan.Cells.Count - plan.Cells.Swept))
-            .Select(c => $", {campaign.NameOf(plan.Cells.Swept + c)}").ToList();
+        var named = Enumerable.Range(0, (int)(plan.Cells.Count - plan.Cells.SweptCount))
+            .Select(c => $", {campaign.GetCellName(plan.Cells.SweptCount + c)}").ToList();
         var design = campaign.Sweep.Design switch
         {
             Design.Sobol => $"Sobol points over {names}",

@@ -13,7 +13,7 @@ public static class SchemaCommand
         var command = new Command("schema",
             "Print the JSON Schema (draft-07) of campaign files, for completion in editors.\n\n"
             + "Example: scenariogrid schema > scenariogrid.schema.json");
-        command.SetAction(_ => Terminal.Line(Documents.CreateSchema(BuiltInComponents.Catalog)));
+        command.SetAction(_ => Terminal.Line(XmlDocs.CreateSchema(BuiltInComponents.Catalog)));
         return command;
     }
 }

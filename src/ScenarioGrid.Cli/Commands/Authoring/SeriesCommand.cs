@@ -43,10 +43,10 @@ public static class SeriesCommand
             }
             catch (PriceFileException e)
             {
-                throw new CommandException(Exit.Usage, e.Message);
+                throw new CommandException(ExitCode.Usage, e.Message);
             }
 
-            return Exit.Ok;
+            return ExitCode.Ok;
         });
         return command;
     }
@@ -91,31 +91,31 @@ public static class SeriesCommand
             Console.Out, output, ["statistic", .. files.Select((_, i) => $"file{i + 1}")], terminal);
         foreach (var (name, values) in table)
         {
-            rows.Add([new Shown(name, name), .. values]);
+            rows.Add([new FormattedValue(name, name), .. values]);
         }
     }
 
-    private static IEnumerable<(string Name, Func<PriceBars, Shown> Value)> Statistics(List<PriceBars> all)
+    private static IEnumerable<(string Name, Func<PriceBars, FormattedValue> Value)> Statistics(List<PriceBars> all)
     {
         var returns = all.ToDictionary(b => b, b => new Sample(b.Returns()));
-        yield return ("file", b => new Shown(b.File, b.File));
+        yield return ("file", b => new FormattedValue(b.File, b.File));
         yield return ("first bar", b => Time(b.Rows[0]));
         yield return ("last bar", b => Time(b.Rows[^1]));
         yield return ("bar seconds", b => Number(b.Step));
         yield return ("bars", b => Number(b.Rows.Count));
-        yield return ("missing bars", b => Number(b.Missing));
+        yield return ("missing bars", b => Number(b.MissingBarCount));
         yield return ("returns", b => Number(returns[b].Paths));
         yield return ("mean", b => Number(returns[b].Mean));
-        yield return ("volatility a year", b => Number(Math.Sqrt(returns[b].Variance * (Tick.YearSeconds / b.Step))));
-        yield return ("lowest", b => Number(returns[b].Least));
-        yield return ("highest", b => Number(returns[b].Greatest));
+        yield return ("volatility a year", b => Number(Math.Sqrt(returns[b].Variance * (Tick.SecondsPerYear / b.Step))));
+        yield return ("lowest", b => Number(returns[b].Min));
+        yield return ("highest", b => Number(returns[b].Max));
         yield return ("excess kurtosis", b => Number(returns[b].ExcessKurtosis));
         if (all.Count == 1)
         {
             yield break;
         }
 
-        Shown With(PriceBars bars, bool overGaps)
+        FormattedValue With(PriceBars bars, bool overGaps)
         {
             var (own, others) = all[0].CommonReturns(bars, overGaps);
             return Number(Moments.Correlation(own, others));
@@ -126,11 +126,11 @@ public static class SeriesCommand
         yield return ("correlation over gaps", b => With(b, overGaps: true));
     }
 
-    private static Shown Number(double value) => new(value, value.ToString("G12", CultureInfo.InvariantCulture));
+    private static FormattedValue Number(double value) => new(value, value.ToString("G12", CultureInfo.InvariantCulture));
 
-    private static Shown Time(PriceBar bar)
+    private static FormattedValue Time(PriceBar bar)
     {
-        var text = PriceBars.Date(bar.Time);
-        return new Shown(text, text);
+        var text = PriceBars.FormatTime(bar.Time);
+        return new FormattedValue(text, text);
     }
 }

@@ -24,30 +24,30 @@ public static class ValidateCommand
             var isJson = parsed.GetValue(output) == "json";
             try
             {
-                var campaign = await input.Read(parsed);
+                var campaign = await input.ReadAsync(parsed);
                 var cells = new CellGrid(campaign.Sweep, campaign.Seed).Count;
                 if (isJson)
                 {
                     PrintJson([], campaign.Warnings, cells);
-                    return Exit.Ok;
+                    return ExitCode.Ok;
                 }
 
                 Terminal.Line(FormattableString.Invariant(
                     $"{parsed.GetValue(input.File)}: valid: {campaign.Instances.Count} instances, ")
                     + FormattableString.Invariant($"{campaign.Shocks.Count} shocks, {cells} cells ")
                     + FormattableString.Invariant($"x {campaign.PathsText} paths x {campaign.Ticks} ticks"));
-                return Exit.Ok;
+                return ExitCode.Ok;
             }
             catch (CommandException e) when (isJson && e.Problems is not null)
             {
                 PrintJson(e.Problems.Sorted(), e.Problems.Warnings, null);
-                return Exit.Usage;
+                return ExitCode.Usage;
             }
         });
         return command;
     }
 
-    private static void PrintJson(IReadOnlyList<Problem> problems, IReadOnlyList<Problem> warnings, long? cells) =>
+    private static void PrintJson(IReadOnlyList<Diagnostic> problems, IReadOnlyList<Diagnostic> warnings, long? cells) =>
         JsonOut.Print(json =>
         {
             json.WriteBoolean("valid", problems.Count == 0);
@@ -60,7 +60,7 @@ public static class ValidateCommand
             Write(json, "warnings", warnings);
         });
 
-    private static void Write(Utf8JsonWriter json, string name, IReadOnlyList<Problem> problems)
+    private static void Write(Utf8JsonWriter json, string name, IReadOnlyList<Diagnostic> problems)
     {
         json.WriteStartArray(name);
         foreach (var problem in problems)

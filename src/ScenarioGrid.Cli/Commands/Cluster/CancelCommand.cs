@@ -26,13 +26,13 @@ public static class CancelCommand
             {
                 var job = await link.Cluster.Client.CancelCheckAsync(name, parsed.GetValue(reason)!);
                 Terminal.Line($"{job.Id} {job.State.ToString().ToLowerInvariant()}");
-                return Exit.Ok;
+                return ExitCode.Ok;
             }
 
-            var id = (await link.Find(name)).Campaign;
-            var status = await link.Front.Cancel(id, parsed.GetValue(reason)!, ClusterLink.Caller);
-            Terminal.Line(CampaignLine.Summary(status));
-            return Exit.Ok;
+            var id = (await link.FindAsync(name)).Campaign;
+            var status = await link.Front.CancelAsync(id, parsed.GetValue(reason)!, ClusterLink.Caller);
+            Terminal.Line(ClusterProgress.Summary(status));
+            return ExitCode.Ok;
         }, reason);
     }
 }

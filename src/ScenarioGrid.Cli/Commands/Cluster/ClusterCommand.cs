@@ -54,12 +54,12 @@ public static class ClusterCommand
             var path = parsed.GetValue(folder)!;
             var terminal = new Terminal(noColor: true);
             terminal.Note($"starting a store and {count} silos; logs are in {path}");
-            var state = await new LaptopCluster(path, terminal).Up(count, first, stop);
+            var state = await new DevClusterManager(path, terminal).UpAsync(count, first, stop);
             Print(state);
             var flag = path == ClusterState.DefaultFolder ? "" : $" --cluster {state.Address?.Text}";
             terminal.Note($"next: scenariogrid submit examples/coupled-crisis.yaml{flag} | scenariogrid cluster status"
                 + (flag.Length > 0 ? $" --dir {path}" : ""));
-            return Exit.Ok;
+            return ExitCode.Ok;
         });
         return command;
     }
@@ -75,9 +75,9 @@ public static class ClusterCommand
         command.SetAction(async parsed =>
         {
             var path = parsed.GetValue(folder)!;
-            return await new LaptopCluster(path, new Terminal(noColor: true)).Down()
-                ? Exit.Ok
-                : throw new CommandException(Exit.NotFound, $"no cluster was started in {path}");
+            return await new DevClusterManager(path, new Terminal(noColor: true)).DownAsync()
+                ? ExitCode.Ok
+                : throw new CommandException(ExitCode.NotFound, $"no cluster was started in {path}");
         });
         return command;
     }

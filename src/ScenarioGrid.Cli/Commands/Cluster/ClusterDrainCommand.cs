@@ -32,14 +32,14 @@ public static class ClusterDrainCommand
         };
         command.SetAction(async (parsed, stop) =>
         {
-            await using var link = await ClusterLink.Open(
+            await using var link = await ClusterLink.OpenAsync(
                 ClusterOption.Need(parsed.GetValue(cluster)), new Terminal(noColor: true), stop);
-            var status = await link.Front.Cluster(ClusterLink.Caller);
+            var status = await link.Front.GetClusterStatusAsync(ClusterLink.Caller);
             var found = Find(status.Silos, parsed.GetValue(silo)!);
-            await link.Front.Drain(found.Silo, ClusterLink.Caller);
-            var left = await Gone(link, found.Silo, stop);
+            await link.Front.DrainAsync(found.Silo, ClusterLink.Caller);
+            var left = await GoneAsync(link, found.Silo, stop);
             Terminal.Line(FormattableString.Invariant($"{found.Silo} has left; {left} silos work"));
-            return Exit.Ok;
+            return ExitCode.Ok;
         });
         return command;
     }
@@ -51,15 +51,15 @@ public static class ClusterDrainCommand
         return found.Count switch
         {
             1 => found[0],
-            0 => throw new CommandException(Exit.NotFound,
+            0 => throw new CommandException(ExitCode.NotFound,
                 $"there is no silo '{name}'{Suggestion.Text(name, silos.Select(s => s.Silo))}"),
             _ => throw new CommandException(
-                Exit.NotFound, $"'{name}' may be {string.Join(" or ", found.Select(s => s.Silo))}"),
+                ExitCode.NotFound, $"'{name}' may be {string.Join(" or ", found.Select(s => s.Silo))}"),
         };
     }
 
     /// <summary>Waits until a silo has said goodbye; the number of silos that work then.</summary>
-    private static async Task<int> Gone(ClusterLink link, string silo, CancellationToken stop)
+    private static async Task<int> GoneAsync(ClusterLink link, string silo, CancellationToken stop)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
         limit.CancelAfter(Patience);
@@ -67,10 +67,10 @@ public static class ClusterDrainCommand
         {
             while (true)
             {
-                var silos = (await link.Front.Cluster(ClusterLink.Caller)).Silos;
+                var silos = (await link.Front.GetClusterStatusAsync(ClusterLink.Caller)).Silos;
                 if (silos.All(s => s.Silo != silo))
                 {
-                    return silos.Count(s => s.State == SiloPulse.Working);
+                    return silos.Count(s => s.State == HeartbeatService.Working);
                 }
 
                 await Task.Delay(Every, limit.Token);
@@ -78,7 +78,7 @@ public static class ClusterDrainCommand
         }
         catch (OperationCanceledException) when (!stop.IsCancellationRequested)
         {
-            throw new CommandException(Exit.TimedOut, FormattableString.Invariant(
+            throw new CommandException(ExitCode.TimedOut, FormattableString.Invariant(
                 $"{silo} has not left within {Patience.TotalSeconds:0} s; see it with: scenariogrid cluster status"));
         }
     }

@@ -39,13 +39,13 @@ public static class ClusterStatusCommand
             {
                 NoteProcesses(state, terminal);
                 address = ClusterOption.Local(state)
-                    ?? throw new CommandException(Exit.Unreachable, "no silo lives; start: scenariogrid cluster up");
+                    ?? throw new CommandException(ExitCode.Unreachable, "no silo lives; start: scenariogrid cluster up");
             }
 
-            await using var link = await ClusterLink.Open(
+            await using var link = await ClusterLink.OpenAsync(
                 address ?? ClusterOption.Need(parsed.GetValue(cluster)), terminal, stop);
-            Print(await link.Front.Cluster(ClusterLink.Caller), parsed.GetValue(output)!, terminal);
-            return Exit.Ok;
+            Print(await link.Front.GetClusterStatusAsync(ClusterLink.Caller), parsed.GetValue(output)!, terminal);
+            return ExitCode.Ok;
         });
         return command;
     }
@@ -94,8 +94,8 @@ public static class ClusterStatusCommand
         return
         [
             silo.Silo, silo.Host, silo.State, silo.Slots.Count(s => s != "idle"), silo.Slots.Length, silo.Cells,
-            new Shown(silo.PathTicksPerSecond, Terminal.Short(silo.PathTicksPerSecond)), silo.SilentMs, silo.Engine,
-            new Shown(started.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture),
+            new FormattedValue(silo.PathTicksPerSecond, Terminal.Short(silo.PathTicksPerSecond)), silo.SilentMs, silo.Engine,
+            new FormattedValue(started.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture),
                 Terminal.Duration(Math.Max(0, (nowMs - silo.StartedMs) / 1000.0)) + " ago"),
         ];
     }

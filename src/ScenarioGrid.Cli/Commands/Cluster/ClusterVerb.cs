@@ -32,7 +32,7 @@ public sealed class ClusterVerb
         command.SetAction(async (parsed, stop) =>
         {
             var terminal = new Terminal(parsed.GetValue(noColor));
-            await using var link = await ClusterLink.Open(
+            await using var link = await ClusterLink.OpenAsync(
                 ClusterOption.Need(parsed.GetValue(Cluster)), terminal, stop);
             return await act(link, parsed, terminal, stop);
         });

@@ -18,27 +18,27 @@ public static class LogsCommand
         return verb.Create("logs", "Print what happened to a campaign: accepted, repeated, failed, ended.\n\n"
             + "Example: scenariogrid logs coupled-crisis-01 --follow", async (link, parsed, _, stop) =>
         {
-            var id = (await link.Find(parsed.GetValue(verb.Campaign)!)).Campaign;
+            var id = (await link.FindAsync(parsed.GetValue(verb.Campaign)!)).Campaign;
             for (var next = 0L; ; await Task.Delay(Every, stop))
             {
                 // The state first: what it calls ended has all its lines in the log.
                 var hasEnded = !parsed.GetValue(follow)
-                    || (await link.Front.Status(id, ClusterLink.Caller)).HasEnded;
-                next = await Print(link, id, next);
+                    || (await link.Front.GetStatusAsync(id, ClusterLink.Caller)).HasEnded;
+                next = await PrintAsync(link, id, next);
                 if (hasEnded)
                 {
-                    return Exit.Ok;
+                    return ExitCode.Ok;
                 }
             }
         }, follow);
     }
 
-    private static async Task<long> Print(ClusterLink link, string id, long next)
+    private static async Task<long> PrintAsync(ClusterLink link, string id, long next)
     {
         LogPage page;
         do
         {
-            page = await link.Front.Log(id, next, ClusterLink.Caller);
+            page = await link.Front.GetLogAsync(id, next, ClusterLink.Caller);
             foreach (var line in page.Lines)
             {
                 var time = DateTimeOffset.FromUnixTimeMilliseconds(line.Ms).UtcDateTime;

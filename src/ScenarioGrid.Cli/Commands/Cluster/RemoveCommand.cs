@@ -40,13 +40,13 @@ public static class RemoveCommand
             {
                 // A wrong name is told before anything is removed.
                 var paths = named.Select(name => CommonOptions.Need(parsed.GetValue(runs)!, name)).Distinct().ToList();
-                return paths.Select(path => Here(path, isSure)).FirstOrDefault(exit => exit != Exit.Ok, Exit.Ok);
+                return paths.Select(path => Here(path, isSure)).FirstOrDefault(exit => exit != ExitCode.Ok, ExitCode.Ok);
             }
 
-            var ended = Exit.Ok;
-            for (var i = 0; i < named.Length && ended == Exit.Ok; i++)
+            var ended = ExitCode.Ok;
+            for (var i = 0; i < named.Length && ended == ExitCode.Ok; i++)
             {
-                ended = await There(ClusterOption.Need(parsed.GetValue(cluster)), named[i], isSure, stop);
+                ended = await ThereAsync(ClusterOption.Need(parsed.GetValue(cluster)), named[i], isSure, stop);
             }
 
             return ended;
@@ -58,7 +58,7 @@ public static class RemoveCommand
     {
         if (RunFolder.IsHeld(path))
         {
-            throw new CommandException(Exit.Usage, $"{path} is being written by another process right now");
+            throw new CommandException(ExitCode.Usage, $"{path} is being written by another process right now");
         }
 
         // A folder that holds something else than a run is somebody's who mistook a path.
@@ -66,26 +66,26 @@ public static class RemoveCommand
             $"{path} is no run folder: it has no manifest.json");
         if (!isSure && !Confirms($"remove {path}?"))
         {
-            return Exit.Interrupted;
+            return ExitCode.Interrupted;
         }
 
         Directory.Delete(path, recursive: true);
         Terminal.Line($"removed {path}");
-        return Exit.Ok;
+        return ExitCode.Ok;
     }
 
-    private static async Task<int> There(ClusterAddress address, string name, bool isSure, CancellationToken stop)
+    private static async Task<int> ThereAsync(ClusterAddress address, string name, bool isSure, CancellationToken stop)
     {
-        await using var link = await ClusterLink.Open(address, new Terminal(noColor: true), stop);
-        var id = (await link.Find(name)).Campaign;
+        await using var link = await ClusterLink.OpenAsync(address, new Terminal(noColor: true), stop);
+        var id = (await link.FindAsync(name)).Campaign;
         if (!isSure && !Confirms($"remove {id} and its results from {link.Address}?"))
         {
-            return Exit.Interrupted;
+            return ExitCode.Interrupted;
         }
 
-        await link.Front.Remove(id, ClusterLink.Caller);
+        await link.Front.RemoveAsync(id, ClusterLink.Caller);
         Terminal.Line($"removed {id} from {link.Address}");
-        return Exit.Ok;
+        return ExitCode.Ok;
     }
 
     /// <summary>Asks on a terminal; where nobody can answer, --yes must have said it.</summary>

@@ -15,14 +15,14 @@ public static class RetryCommand
             + "Example: scenariogrid retry coupled-crisis-01",
             async (link, parsed, terminal, _) =>
         {
-            var before = await link.Find(parsed.GetValue(verb.Campaign)!);
+            var before = await link.FindAsync(parsed.GetValue(verb.Campaign)!);
             var id = before.Campaign;
-            await link.Front.Retry(id, ClusterLink.Caller);
+            await link.Front.RetryAsync(id, ClusterLink.Caller);
             Terminal.Line(before.Failed > 0
                 ? FormattableString.Invariant($"{id}: {before.Failed} cells are computed again")
                 : $"{id}: no cell failed; all results are checked, and damaged ones are computed again");
             terminal.Note($"next: scenariogrid watch {id} | scenariogrid show {id}");
-            return Exit.Ok;
+            return ExitCode.Ok;
         });
     }
 }

@@ -26,5 +26,5 @@ public static class SiloCommand
     public static bool IsMeant(string[] args) => args is [Name, ..];
 
     /// <summary>Runs the silo.</summary>
-    public static Task<int> Run(string[] args) => SiloProgram.Run(args[1..], BuiltInComponents.Catalog);
+    public static Task<int> RunAsync(string[] args) => SiloProgram.RunAsync(args[1..], BuiltInComponents.Catalog);
 }

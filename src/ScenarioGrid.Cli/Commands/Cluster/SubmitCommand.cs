@@ -45,19 +45,19 @@ public static class SubmitCommand
         {
             var paths = CommonOptions.CheckBlock(parsed.GetValue(block));
             CommonOptions.CheckName(parsed.GetValue(id));
-            var campaign = await input.Read(parsed);
+            var campaign = await input.ReadAsync(parsed);
             var terminal = new Terminal(parsed.GetValue(noColor));
             var address = ClusterOption.Need(parsed.GetValue(cluster));
             var submission = new CampaignSubmission(campaign.Text, paths, parsed.GetValue(spread),
                 Enum.Parse<Priority>(parsed.GetValue(priority)!, ignoreCase: true), parsed.GetValue(id));
             var chosenId = SubmissionId.Choose(submission, campaign.Name, parsed.GetValue(runs)!);
             submission = submission with { Id = chosenId };
-            await using var link = await ClusterLink.Open(address, terminal, stop);
-            var answer = await link.Cluster.Client.Submit(submission, campaign.Tables);
+            await using var link = await ClusterLink.OpenAsync(address, terminal, stop);
+            var answer = await link.Cluster.Client.SubmitAsync(submission, campaign.Tables);
             CommonOptions.CheckCampaign(answer.Campaign);
             var isAlone = parsed.GetValue(noWait);
             Say(campaign, answer, parsed.GetValue(output)!, isAlone, terminal);
-            return isAlone ? Exit.Ok : await Collect(
+            return isAlone ? ExitCode.Ok : await CollectAsync(
                 link, answer.Campaign, parsed.GetValue(runs)!, parsed.GetValue(output)!, terminal, stop);
         });
         return command;
@@ -65,7 +65,7 @@ public static class SubmitCommand
 
     /// <summary>The id goes to standard output, unless data for programs follow there.</summary>
     private static void Say(
-        Campaign campaign, SubmitAnswer answer, string output, bool isAlone, Terminal terminal)
+        Campaign campaign, SubmitResponse answer, string output, bool isAlone, Terminal terminal)
     {
         var known = answer.IsNew ? "" : ", accepted before";
         terminal.Note(FormattableString.Invariant($"{answer.Campaign}: {answer.Cells} cells ")
@@ -96,31 +96,31 @@ public static class SubmitCommand
     }
 
     /// <summary>Takes results into a run folder until the campaign ends, and shows what it came to.</summary>
-    private static async Task<int> Collect(
+    private static async Task<int> CollectAsync(
         ClusterLink link, string id, string runs, string output, Terminal terminal, CancellationToken stop)
     {
         try
         {
-            using var folder = await RemoteRun.Open(link.Cluster, id, runs);
+            using var folder = await RemoteRun.OpenAsync(link.Cluster, id, runs);
             folder.Go(DateTime.UtcNow);
-            var (line, silos) = (new CampaignLine(terminal), new SiloCount(link));
+            var (line, silos) = (new ClusterProgress(terminal), new SiloCount(link));
             var run = new RemoteRun(link.Cluster.Client, folder);
-            var status = await run.Follow(Pipeline.Finish, async s => line.Show(s, await silos.Now()), stop);
+            var status = await run.FollowAsync(Pipeline.Finish, async s => line.Show(s, await silos.NowAsync()), stop);
             terminal.ClearLive();
-            var exit = await RunEnding.Show(folder, run.Outcome, output, terminal, stop);
-            RunEnding.NoteNext(folder, CampaignLine.Summary(status), terminal);
+            var exit = await RunCompletion.ShowAsync(folder, run.Outcome, output, terminal, stop);
+            RunCompletion.NoteNext(folder, ClusterProgress.Summary(status), terminal);
             return exit;
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
             terminal.Note($"{id} goes on without being watched; see it with: scenariogrid watch {id} | "
                 + $"scenariogrid show {id} | end it with: scenariogrid cancel {id}");
-            return Exit.Interrupted;
+            return ExitCode.Interrupted;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             terminal.Note($"cannot write: {e.Message}; {id} goes on; free space, then: scenariogrid show {id}");
-            return Exit.CannotWrite;
+            return ExitCode.CannotWrite;
         }
     }
 }

@@ -44,7 +44,7 @@ public static class TokenCommand
             KeepToOwner();
             Terminal.Line(token);
             Console.Error.WriteLine(line);
-            return Exit.Ok;
+            return ExitCode.Ok;
         });
         return new Command("token", "Tokens for the HTTP front of a cluster.") { make };
     }

@@ -39,47 +39,47 @@ public static class WaitCommand
             var terminal = new Terminal(noColor: true);
             try
             {
-                await using var link = await ClusterLink.Open(
+                await using var link = await ClusterLink.OpenAsync(
                     ClusterOption.Need(parsed.GetValue(cluster)), terminal, limit.Token);
-                return await All(link, parsed.GetValue(ids)!, terminal, limit.Token);
+                return await AllAsync(link, parsed.GetValue(ids)!, terminal, limit.Token);
             }
             catch (OperationCanceledException) when (limit.IsCancellationRequested && !stop.IsCancellationRequested)
             {
                 terminal.Note($"not ended within {parsed.GetValue(timeout)}; waiting changed nothing");
-                return Exit.TimedOut;
+                return ExitCode.TimedOut;
             }
         });
         return command;
     }
 
-    private static async Task<int> All(
+    private static async Task<int> AllAsync(
         ClusterLink link, string[] names, Terminal terminal, CancellationToken stop)
     {
         var open = new List<string>();
         foreach (var name in names)
         {
-            open.Add((await link.Find(name)).Campaign);
+            open.Add((await link.FindAsync(name)).Campaign);
         }
 
-        var line = new CampaignLine(terminal);
+        var line = new ClusterProgress(terminal);
         var statuses = new List<RunStatus>();
         while (true)
         {
             foreach (var id in open.ToList())
             {
-                var status = await link.Front.Status(id, ClusterLink.Caller);
+                var status = await link.Front.GetStatusAsync(id, ClusterLink.Caller);
                 line.NoteTrouble(status);
                 if (status.HasEnded)
                 {
                     open.Remove(id);
-                    Terminal.Line(CampaignLine.Summary(status));
+                    Terminal.Line(ClusterProgress.Summary(status));
                     statuses.Add(status.Status);
                 }
             }
 
             if (open.Count == 0)
             {
-                return Exit.FromStatuses(statuses);
+                return ExitCode.FromStatuses(statuses);
             }
 
             await Task.Delay(Every, stop);

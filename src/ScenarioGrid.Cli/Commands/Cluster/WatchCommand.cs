@@ -18,37 +18,37 @@ public static class WatchCommand
             + "disputed.\n\n"
             + "Example: scenariogrid watch coupled-crisis-01", async (link, parsed, terminal, stop) =>
         {
-            var id = (await link.Find(parsed.GetValue(verb.Campaign)!)).Campaign;
+            var id = (await link.FindAsync(parsed.GetValue(verb.Campaign)!)).Campaign;
             try
             {
-                var status = await Until(link, id, terminal, stop);
+                var status = await UntilAsync(link, id, terminal, stop);
                 terminal.ClearLive();
-                Terminal.Line(CampaignLine.Summary(status));
-                return Exit.FromStatus(status.Status);
+                Terminal.Line(ClusterProgress.Summary(status));
+                return ExitCode.FromStatus(status.Status);
             }
             catch (OperationCanceledException) when (stop.IsCancellationRequested)
             {
                 terminal.Note($"{id} goes on; see it with: scenariogrid watch {id} | end it with: "
                     + $"scenariogrid cancel {id}");
-                return Exit.Interrupted;
+                return ExitCode.Interrupted;
             }
         });
     }
 
-    private static async Task<CampaignStatus> Until(
+    private static async Task<CampaignStatus> UntilAsync(
         ClusterLink link, string id, Terminal terminal, CancellationToken stop)
     {
-        var (line, silos) = (new CampaignLine(terminal), new SiloCount(link));
+        var (line, silos) = (new ClusterProgress(terminal), new SiloCount(link));
         while (true)
         {
-            var status = await link.Front.Status(id, ClusterLink.Caller);
+            var status = await link.Front.GetStatusAsync(id, ClusterLink.Caller);
             if (status.HasEnded)
             {
                 line.NoteTrouble(status);
                 return status;
             }
 
-            line.Show(status, await silos.Now());
+            line.Show(status, await silos.NowAsync());
             await Task.Delay(Every, stop);
         }
     }

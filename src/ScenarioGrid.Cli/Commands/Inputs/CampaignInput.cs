@@ -52,7 +52,7 @@ public sealed class CampaignInput
     }
 
     /// <summary>The campaign, or all problems on standard error and exit code 2.</summary>
-    public async Task<Campaign> Read(ParseResult parsed)
+    public async Task<Campaign> ReadAsync(ParseResult parsed)
     {
         var source = Open(parsed.GetValue(File)!, parsed.GetValue(Prices));
         var overrides = (parsed.GetValue(Set) ?? []).ToList();
@@ -70,9 +70,9 @@ public sealed class CampaignInput
         var filters = parsed.GetValue(Cells) ?? [];
         if (filters.Length > 0)
         {
-            var problems = new Problems();
-            overrides.AddRange(CellFilter.Overrides(campaign, filters, problems));
-            campaign = problems.Any ? throw new CommandException(problems) : await BindAsync(source, overrides);
+            var problems = new DiagnosticBag();
+            overrides.AddRange(CellFilter.CreateOverrides(campaign, filters, problems));
+            campaign = problems.HasErrors ? throw new CommandException(problems) : await BindAsync(source, overrides);
         }
 
         foreach (var warning in campaign.Warnings)
@@ -92,12 +92,12 @@ public sealed class CampaignInput
     }
 
     /// <summary>The campaign of a file as it stands, but for some settings.</summary>
-    public static Task<Campaign> Read(string path, params string[] overrides) =>
+    public static Task<Campaign> ReadAsync(string path, params string[] overrides) =>
         BindAsync(Open(path, null), overrides);
 
     private static CampaignSource Open(string path, string? prices)
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         return CampaignSource.Open(path, ReadBounded(path), BuiltInComponents.Catalog, problems, prices)
             ?? throw new CommandException(problems);
     }
@@ -105,7 +105,7 @@ public sealed class CampaignInput
     /// <summary>Binds a campaign on a pool thread, because reading its price files can take seconds.</summary>
     private static async Task<Campaign> BindAsync(CampaignSource source, IReadOnlyList<string> overrides)
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         return await Task.Run(() => source.Bind(overrides, problems)) ?? throw new CommandException(problems);
     }
 
@@ -115,18 +115,18 @@ public sealed class CampaignInput
         var isInput = path == "-";
         if (!isInput && !System.IO.File.Exists(path))
         {
-            throw new CommandException(Exit.Usage, $"there is no file {path}");
+            throw new CommandException(ExitCode.Usage, $"there is no file {path}");
         }
 
         if (!isInput && new FileInfo(path).Length == 0)
         {
             // Pipes and devices have no length either, and whoever writes into them would be waited for.
             return !path.StartsWith("/dev/", StringComparison.Ordinal) ? [] : throw new CommandException(
-                Exit.Usage, $"{path} is no regular file; write - to read from standard input");
+                ExitCode.Usage, $"{path} is no regular file; write - to read from standard input");
         }
 
         using var file = isInput ? Console.OpenStandardInput() : System.IO.File.OpenRead(path);
-        var bytes = new byte[SpecText.BytesMax * 4];
+        var bytes = new byte[SpecText.MaxBytes * 4];
         return bytes[..file.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false)];
     }
 }

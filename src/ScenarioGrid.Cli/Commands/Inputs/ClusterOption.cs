@@ -31,7 +31,7 @@ public static class ClusterOption
 
     /// <summary>The cluster of a verb that needs one.</summary>
     /// <exception cref="CommandException">There is none.</exception>
-    public static ClusterAddress Need(string? flag) => Find(flag) ?? throw new CommandException(Exit.Usage,
+    public static ClusterAddress Need(string? flag) => Find(flag) ?? throw new CommandException(ExitCode.Usage,
         "no cluster is named and none is up here; use --cluster, or start one: scenariogrid cluster up");
 
     /// <summary>The cluster that the flag, the environment or the state of 'cluster up' names, or null.</summary>
@@ -46,7 +46,7 @@ public static class ClusterOption
     private static string? Named(string? flag) => flag ?? Environment.GetEnvironmentVariable(Variable);
 
     private static ClusterAddress Parse(string text) => text == ClusterAddress.Local
-        ? Local(ClusterState.DefaultFolder) ?? throw new CommandException(Exit.NotFound,
+        ? Local(ClusterState.DefaultFolder) ?? throw new CommandException(ExitCode.NotFound,
             $"no silo of a local cluster is up in {ClusterState.DefaultFolder}; start one: scenariogrid cluster up")
         : ClusterAddress.Parse(text);
 

@@ -32,11 +32,11 @@ public sealed class RunChoice
 
     /// <summary>Opens the run, with all results that the cluster has of it.</summary>
     /// <exception cref="CommandException">There is none, or several; the cluster does not answer.</exception>
-    public Task<RunFolder> Open(ParseResult parsed, Terminal terminal, CancellationToken stop) =>
-        Open(parsed, parsed.GetValue(Run)!, terminal, stop);
+    public Task<RunFolder> OpenAsync(ParseResult parsed, Terminal terminal, CancellationToken stop) =>
+        OpenAsync(parsed, parsed.GetValue(Run)!, terminal, stop);
 
     /// <summary>Opens another run from the same place.</summary>
-    public async Task<RunFolder> Open(ParseResult parsed, string id, Terminal terminal, CancellationToken stop)
+    public async Task<RunFolder> OpenAsync(ParseResult parsed, string id, Terminal terminal, CancellationToken stop)
     {
         var root = parsed.GetValue(Runs)!;
         var flag = parsed.GetValue(Cluster);
@@ -44,7 +44,7 @@ public sealed class RunChoice
         var isHere = here is not null;
         if (id.Contains('/', StringComparison.Ordinal) || ClusterOption.Find(flag) is not { } address)
         {
-            return await CommonOptions.Open(root, id);
+            return await CommonOptions.OpenAsync(root, id);
         }
 
         // A run of this machine is not asked for elsewhere, unless somebody says so.
@@ -54,36 +54,36 @@ public sealed class RunChoice
         {
             terminal.Note($"{id} is a run of this machine; for a campaign of that id on the cluster, add --cluster "
                 + $"{address}");
-            return await CommonOptions.Open(root, id);
+            return await CommonOptions.OpenAsync(root, id);
         }
 
         try
         {
-            await using var link = await ClusterLink.Open(
+            await using var link = await ClusterLink.OpenAsync(
                 address, terminal, stop, isHere && !isWanted ? ShortPatience : null);
-            return await Fetch(link, await link.Find(id), root, terminal, stop);
+            return await FetchAsync(link, await link.FindAsync(id), root, terminal, stop);
         }
-        catch (Exception e) when (isHere && !isWanted && e is CommandException { ExitCode: Exit.NotFound }
+        catch (Exception e) when (isHere && !isWanted && e is CommandException { Code: ExitCode.NotFound }
             or ClusterConnectionException { Failure: ConnectionFailure.Unreachable })
         {
             terminal.Note($"{e.Message}; this is what was fetched before");
-            return await CommonOptions.Open(root, id);
+            return await CommonOptions.OpenAsync(root, id);
         }
         catch (GridException e) when (isHere && !isWanted && e.Code is "UNAUTHENTICATED" or "FORBIDDEN")
         {
             terminal.Note($"{e.Code}: {e.Message}; this is what was fetched before");
-            return await CommonOptions.Open(root, id);
+            return await CommonOptions.OpenAsync(root, id);
         }
     }
-    private static async Task<RunFolder> Fetch(
+    private static async Task<RunFolder> FetchAsync(
         ClusterLink link, CampaignStatus status, string root, Terminal terminal, CancellationToken stop)
     {
         if (!status.HasEnded)
         {
-            new CampaignLine(terminal).NoteTrouble(status);
+            new ClusterProgress(terminal).NoteTrouble(status);
         }
 
-        var folder = await RemoteRun.Fetch(link.Cluster, status, root, Pipeline.Finish, cells =>
+        var folder = await RemoteRun.FetchAsync(link.Cluster, status, root, Pipeline.Finish, cells =>
         {
             if (terminal.IsLive && cells > 0)
             {

@@ -35,24 +35,24 @@ public static class BalanceCommand
         command.SetAction(async (parsed, stop) =>
         {
             CommonOptions.CheckName(parsed.GetValue(id));
-            var campaign = await input.Read(parsed);
+            var campaign = await input.ReadAsync(parsed);
             CommonOptions.Check(campaign is { Objectives.Count: > 0, Sweep: { Axes.Count: > 0, Only: null } },
                 "a search needs objectives and a sweep without 'only'");
-            return await search.Run(parsed, campaign, async (rounds, terminal) =>
+            return await search.RunAsync(parsed, campaign, async (rounds, terminal) =>
             {
                 var clock = Stopwatch.StartNew();
-                var (asked, found, breaking) = await rounds.SearchAsync(() => Search(rounds, campaign, stop), stop);
+                var (asked, found, breaking) = await rounds.SearchAsync(() => SearchAsync(rounds, campaign, stop), stop);
                 using var folder = RunFolder.Create(
                     parsed.GetValue(search.Runs)!, parsed.GetValue(id),
                     SearchRounds.Only(asked, found.Select(r => r.Cell)), parsed.GetValue(search.Block),
                     DateTime.UtcNow, rounds.Origin);
                 folder.Add([.. found.Select((result, index) => result with { Cell = index })]);
                 RunNotes.Write(folder, breaking);
-                var outcome = await RunEnding.Write(folder, stop);
+                var outcome = await RunCompletion.WriteAsync(folder, stop);
                 folder.End("completed", clock.Elapsed.TotalSeconds);
                 rounds.MarkSucceeded();
-                var exit = await RunEnding.Show(folder, outcome, parsed.GetValue(output)!, terminal, stop);
-                RunEnding.NoteNext(folder, FormattableString.Invariant(
+                var exit = await RunCompletion.ShowAsync(folder, outcome, parsed.GetValue(output)!, terminal, stop);
+                RunCompletion.NoteNext(folder, FormattableString.Invariant(
                     $"{found.Count} of {campaign.Sweep.Cells} cells, {Terminal.Short(rounds.PathTicks)} path-ticks in ")
                     + Terminal.Duration(clock.Elapsed.TotalSeconds), terminal);
                 return exit;
@@ -64,29 +64,29 @@ public static class BalanceCommand
     /// <summary>Searches, and breaks what it finds: a choice that breaks in a world no harder than those which the
     /// campaign names was not found yet, and that world joins them.</summary>
     private static async Task<(Campaign Asked, IReadOnlyCollection<CellResult> Found, IReadOnlyList<string> Breaking)>
-        Search(SearchRounds rounds, Campaign campaign, CancellationToken stop)
+        SearchAsync(SearchRounds rounds, Campaign campaign, CancellationToken stop)
     {
         var mixed = new List<string>();
         while (true)
         {
             var (asked, grid) = (campaign, new CellGrid(campaign.Sweep, campaign.Seed));
             var rough = SearchRounds.With(
-                asked, FormattableString.Invariant($"paths={BalanceSearch.RoughPaths(asked)}"));
-            var found = await new BalanceSearch(asked, (cells, isRough, why) =>
-                rounds.RunAsync(isRough ? rough : asked, cells, why, stop)).Run();
-            if (Frontier.Choice(asked, grid, found).Recommendation is not { Passes: true, Cell: var choice }
-                || await Breaking.Of(rounds, asked, choice.Settings, stop) is not { } breaking)
+                asked, FormattableString.Invariant($"paths={AdaptiveSearch.GetScreeningPaths(asked)}"));
+            var found = await new AdaptiveSearch(asked, (cells, isRough, why) =>
+                rounds.RunAsync(isRough ? rough : asked, cells, why, stop)).RunAsync();
+            if (Frontier.Recommend(asked, grid, found).Recommendation is not { Passes: true, Cell: var choice }
+                || await ReverseStressResult.OfAsync(rounds, asked, choice.Settings, stop) is not { } breaking)
             {
                 return (asked, found, []);
             }
 
-            if (mixed.Count == WorldsMost || !asked.Worlds.All.Any(w => w.Settings is null)
-                || breaking.Nearest is not { } nearest || nearest.World.Shares.Any(s => s > 1))
+            if (mixed.Count == WorldsMost || !asked.StressCases.All.Any(w => w.Settings is null)
+                || breaking.Nearest is not { } nearest || nearest.Evaluation.Severities.Any(s => s > 1))
             {
                 return (asked, found, breaking.Describe("These settings"));
             }
 
-            mixed.Add($"{{{string.Join(", ", Breaking.WorldOf(asked, breaking.Hardships, nearest.World.Shares))}}}");
+            mixed.Add($"{{{string.Join(", ", ReverseStressResult.WorldOf(asked, breaking.Hardships, nearest.Evaluation.Severities))}}}");
             campaign = SearchRounds.With(asked, $"across.worlds=[{string.Join(", ", mixed)}]");
         }
     }

@@ -29,18 +29,18 @@ public static class BreakCommand
         CommonOptions.AddTo(command, cell, output);
         command.SetAction(async (parsed, stop) =>
         {
-            var campaign = await input.Read(parsed);
+            var campaign = await input.ReadAsync(parsed);
             var grid = new CellGrid(campaign.Sweep, campaign.Seed);
             var number = parsed.GetValue(cell) ?? campaign.Current ?? (grid.Count == 1 ? 0 : null);
             CommonOptions.Check(number is null || (number >= 0 && number < grid.Count),
                 FormattableString.Invariant($"--cell must be 0 to {grid.Count - 1}"));
-            return await search.Run(parsed, campaign, async (rounds, terminal) =>
+            return await search.RunAsync(parsed, campaign, async (rounds, terminal) =>
             {
                 var found = await rounds.SearchAsync(() => SearchAsync(rounds, campaign, number, stop), stop);
                 CommonOptions.Check(found is not null,
                     "there is nothing to break: set thresholds, and name under 'across' what may get worse");
                 rounds.MarkSucceeded();
-                if (campaign.Worlds.Axes.Where((_, a) => found!.Hardships.All(h => h.Steps[a] == 0)).Select(a => a.Name)
+                if (campaign.StressCases.Axes.Where((_, a) => found!.Hardships.All(h => h.Steps[a] == 0)).Select(a => a.Name)
                     .ToList() is [_, ..] left)
                 {
                     terminal.Note($"not varied by the search, because it cannot be scaled: {string.Join(", ", left)}");
@@ -49,21 +49,21 @@ public static class BreakCommand
                 var who = number is null ? "The settings as written" : number == campaign.Current ? "Today's settings"
                     : FormattableString.Invariant($"The settings of cell {number}");
                 Print(found!, who, rounds.Engine!, parsed.GetValue(output) == "json", terminal);
-                return Exit.FromStatus(found!.Status);
+                return ExitCode.FromStatus(found!.Status);
             }, stop);
         });
         return command;
     }
 
-    private static async Task<Breaking?> SearchAsync(
+    private static async Task<ReverseStressResult?> SearchAsync(
         SearchRounds rounds, Campaign campaign, long? cell, CancellationToken stop)
     {
         var settings = cell is { } number ? new CellGrid(campaign.Sweep, campaign.Seed).Settings(number) : null;
-        var found = await Breaking.Of(rounds, campaign, settings, stop);
+        var found = await ReverseStressResult.OfAsync(rounds, campaign, settings, stop);
         return found is null ? null : await found.AssessRequiredCasesAsync(rounds, campaign, cell, stop);
     }
 
-    private static void Print(Breaking found, string who, string engine, bool isJson, Terminal terminal)
+    private static void Print(ReverseStressResult found, string who, string engine, bool isJson, Terminal terminal)
     {
         var (words, hardships, alone) = (found.Words, found.Hardships, found.Alone);
         var sentences = found.Describe(who);
@@ -79,15 +79,15 @@ public static class BreakCommand
                 foreach (var point in alone.Append(found.Together).OfType<BreakingPoint>())
                 {
                     json.WriteStartObject();
-                    foreach (var (h, hardship) in hardships.Index().Where(h => point.World.Shares[h.Index] > 0))
+                    foreach (var (h, hardship) in hardships.Index().Where(h => point.Evaluation.Severities[h.Index] > 0))
                     {
-                        json.NumberOrNull(hardship.Name, point.World.Shares[h]);
+                        json.NumberOrNull(hardship.Name, point.Evaluation.Severities[h]);
                     }
 
-                    json.NumberOrNull("distance", point.World.Distance);
-                    json.NumberOrNull("holds", point.Holds);
-                    json.NumberOrNull("fails", point.Fails);
-                    json.WriteString("breaks", words.Missed(point.World));
+                    json.NumberOrNull("distance", point.Evaluation.Distance);
+                    json.NumberOrNull("holds", point.LastPassDistance);
+                    json.NumberOrNull("fails", point.FirstFailureDistance);
+                    json.WriteString("breaks", words.Missed(point.Evaluation));
                     json.WriteEndObject();
                 }
 
@@ -109,10 +109,10 @@ public static class BreakCommand
                 [.. hardships.Select((h, i) => (IReadOnlyList<string>)
                 [
                     h.Name, words.Value(i, 0), words.Value(i, 1),
-                    words.Value(i, alone[i]?.Holds ?? Math.Min(h.Most, BreakSearch.Farthest)),
-                    alone[i] is { } point ? words.Value(i, point.World.Distance) : "never",
-                    alone[i] is { Fails: < double.PositiveInfinity } broken ? words.Value(i, broken.Fails) : "",
-                    alone[i] is { } why ? words.Missed(why.World) : "",
+                    words.Value(i, alone[i]?.LastPassDistance ?? Math.Min(h.MaxSeverity, ReverseStressSearch.MaxDistance)),
+                    alone[i] is { } point ? words.Value(i, point.Evaluation.Distance) : "never",
+                    alone[i] is { FirstFailureDistance: < double.PositiveInfinity } broken ? words.Value(i, broken.FirstFailureDistance) : "",
+                    alone[i] is { } why ? words.Missed(why.Evaluation) : "",
                 ])]);
         }
     }

@@ -41,20 +41,20 @@ public static class CompareCommand
         {
             var terminal = new Terminal(parsed.GetValue(noColor));
             var (known, other) = (Split(parsed.GetValue(from.Run)!), Split(parsed.GetValue(to)!));
-            using var first = await from.Open(parsed, known.Run, terminal, stop);
-            using var second = known.Run == other.Run ? null : await from.Open(parsed, other.Run, terminal, stop);
+            using var first = await from.OpenAsync(parsed, known.Run, terminal, stop);
+            using var second = known.Run == other.Run ? null : await from.OpenAsync(parsed, other.Run, terminal, stop);
             var (a, b) = (Read(first, known.Cell), Read(second ?? first, other.Cell));
-            var problems = new Problems();
+            var problems = new DiagnosticBag();
             var wanted = (parsed.GetValue(limits) ?? [])
                 .Select(l => ChangeLimit.Read(l, b.Campaign, problems)).ToList();
             foreach (var limit in wanted.OfType<ChangeLimit>().Where(l => a.Find(l.Measure, l.Statistic) is null))
             {
-                var name = Problem.Quote($"{limit.Measure}.{limit.Statistic}");
+                var name = Diagnostic.Quote($"{limit.Measure}.{limit.Statistic}");
                 problems.Add("--fail-if", 1, 1, "UNKNOWN_MEASURE",
                     $"the run {known.Run} has no {name}; name a measure that both runs have");
             }
 
-            if (problems.Any)
+            if (problems.HasErrors)
             {
                 throw new CommandException(problems);
             }
@@ -71,9 +71,9 @@ public static class CompareCommand
 
             return comparison.Verdict switch
             {
-                Verdict.Fail => Exit.Threshold,
-                Verdict.Undecided => Exit.Undecided,
-                _ => Exit.Ok,
+                Verdict.Fail => ExitCode.Threshold,
+                Verdict.Undecided => ExitCode.Undecided,
+                _ => ExitCode.Ok,
             };
         });
         return command;
@@ -98,7 +98,7 @@ public static class CompareCommand
         if (folder.Manifest.Doubtful > 0)
         {
             throw new CommandException(
-                Exit.Failed, $"{folder.Id}: {CampaignLine.Doubt(folder.Id, folder.Manifest.Doubtful)}");
+                ExitCode.Failed, $"{folder.Id}: {ClusterProgress.Doubt(folder.Id, folder.Manifest.Doubtful)}");
         }
 
         var number = long.TryParse(cell, NumberStyles.None, CultureInfo.InvariantCulture, out var given)
@@ -107,15 +107,15 @@ public static class CompareCommand
         CommonOptions.Check(number < folder.Grid.Count, string.Create(CultureInfo.InvariantCulture,
             $"{folder.Id} has no cell {number}; its cells are 0 to {folder.Grid.Count - 1}"));
         var result = folder.Read().FirstOrDefault(r => r.Cell == number) ?? throw new CommandException(
-            Exit.NotFound, FormattableString.Invariant($"cell {number} of {folder.Id} has no result yet"));
+            ExitCode.NotFound, FormattableString.Invariant($"cell {number} of {folder.Id} has no result yet"));
         return result.Error is null ? new ComparedCell(folder.Campaign, folder.Grid, result)
             : throw new CommandException(
-                Exit.Failed, FormattableString.Invariant($"cell {number} of {folder.Id} failed: {result.Error}"));
+                ExitCode.Failed, FormattableString.Invariant($"cell {number} of {folder.Id} failed: {result.Error}"));
     }
 
     private static long Named(RunFolder folder, string cell)
     {
-        if (folder.Campaign.Sweep.Packages.FirstOrDefault(p => p.Name == cell) is { } package)
+        if (folder.Campaign.Sweep.Presets.FirstOrDefault(p => p.Name == cell) is { } package)
         {
             return package.Cell;
         }
@@ -132,7 +132,7 @@ public static class CompareCommand
         CommonOptions.Check(
             !folder.IsLarge, $"{folder.Id} is too large for a recommendation; name a cell by its number");
         return ComparedCell.Recommended(folder) ?? throw new CommandException(
-            Exit.Usage, $"{folder.Id} recommends no cell; name one by its number");
+            ExitCode.Usage, $"{folder.Id} recommends no cell; name one by its number");
     }
 
     private static string Title(string run, ComparedCell cell) =>

@@ -36,7 +36,7 @@ public static class ExportCommand
         CommonOptions.AddTo(command, format, to);
         command.SetAction(async (parsed, stop) =>
         {
-            using var folder = await run.Open(parsed, new Terminal(noColor: true), stop);
+            using var folder = await run.OpenAsync(parsed, new Terminal(noColor: true), stop);
             var results = Stoppable(folder.Read(), stop);
             var file = parsed.GetValue(to) ?? "-";
             if (parsed.GetValue(format) == "parquet")
@@ -61,7 +61,7 @@ public static class ExportCommand
             }
 
             ShowCommand.NoteUnreliable(folder, new Terminal(noColor: true));
-            return Exit.Ok;
+            return ExitCode.Ok;
         });
         return command;
     }
@@ -77,20 +77,20 @@ public static class ExportCommand
 
     private static void WriteParquet(RunFolder folder, IReadOnlyList<CellResult> results, string file)
     {
-        var table = new CellTable(folder.Campaign, folder.Grid);
+        var table = new ResultTable(folder.Campaign, folder.Grid);
         if (file != "-")
         {
-            OutputFile.Write(file, stream => table.Write(stream, results).GetAwaiter().GetResult());
+            OutputFile.Write(file, stream => table.WriteAsync(stream, results).GetAwaiter().GetResult());
             return;
         }
 
         using var stdout = Console.OpenStandardOutput();
-        table.Write(stdout, results).GetAwaiter().GetResult();
+        table.WriteAsync(stdout, results).GetAwaiter().GetResult();
     }
 
     private static void WriteRows(RunFolder folder, IEnumerable<CellResult> results, string format, TextWriter to)
     {
-        var table = new CellTable(folder.Campaign, folder.Grid);
+        var table = new ResultTable(folder.Campaign, folder.Grid);
         using var rows = new RowWriter(to, format, table.Columns, new Terminal(noColor: true));
         foreach (var result in results)
         {

@@ -40,17 +40,17 @@ public static class ListCommand
             var terminal = new Terminal(parsed.GetValue(noColor));
             if (parsed.GetValue(checks))
             {
-                await using var link = await ClusterLink.Open(
+                await using var link = await ClusterLink.OpenAsync(
                     ClusterOption.Need(parsed.GetValue(cluster)), terminal, stop);
                 await ListChecksAsync(link, parsed.GetValue(output)!, terminal);
-                return Exit.Ok;
+                return ExitCode.Ok;
             }
 
             if (ClusterOption.FindNamed(parsed.GetValue(cluster)) is { } address)
             {
-                await using var link = await ClusterLink.Open(address, terminal, stop);
-                await CampaignRows(link, parsed.GetValue(output)!, terminal);
-                return Exit.Ok;
+                await using var link = await ClusterLink.OpenAsync(address, terminal, stop);
+                await CampaignRowsAsync(link, parsed.GetValue(output)!, terminal);
+                return ExitCode.Ok;
             }
 
             var ids = RunFolder.ListIds(root);
@@ -58,7 +58,7 @@ public static class ListCommand
             {
                 foreach (var id in ids)
                 {
-                    var run = await RunLine.Read(Path.Combine(root, id), BuiltInComponents.Catalog, DateTime.UtcNow);
+                    var run = await RunListItem.ReadAsync(Path.Combine(root, id), BuiltInComponents.Catalog, DateTime.UtcNow);
                     rows.Add(Row(run, DateTime.UtcNow));
                 }
             }
@@ -73,27 +73,27 @@ public static class ListCommand
                 terminal.Note("a cluster is up here; its campaigns: scenariogrid list --cluster local");
             }
 
-            return Exit.Ok;
+            return ExitCode.Ok;
         });
         return command;
     }
 
     private static async Task ListChecksAsync(ClusterLink link, string output, Terminal terminal)
     {
-        var checks = await link.Front.ListChecks(ClusterLink.Caller);
+        var checks = await link.Front.ListChecksAsync(ClusterLink.Caller);
         using var rows = new RowWriter(Console.Out, output, ["id", "owner", "state", "submitted"], terminal);
         foreach (var check in checks)
         {
             var submitted = DateTimeOffset.FromUnixTimeMilliseconds(check.SubmittedMs).UtcDateTime;
             var text = submitted.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture);
             rows.Add(check.Id, check.Owner, check.State.ToString().ToLowerInvariant(),
-                new Shown(text, Age(text, DateTime.UtcNow)));
+                new FormattedValue(text, Age(text, DateTime.UtcNow)));
         }
     }
 
-    private static async Task CampaignRows(ClusterLink link, string output, Terminal terminal)
+    private static async Task CampaignRowsAsync(ClusterLink link, string output, Terminal terminal)
     {
-        var campaigns = await link.Front.List(ClusterLink.Caller);
+        var campaigns = await link.Front.ListAsync(ClusterLink.Caller);
         var now = DateTime.UtcNow;
         using (var rows = new RowWriter(Console.Out, output, CampaignColumns, terminal))
         {
@@ -101,13 +101,13 @@ public static class ListCommand
             {
                 var submitted = DateTimeOffset.FromUnixTimeMilliseconds(campaign.SubmittedMs).UtcDateTime;
                 var text = submitted.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture);
-                rows.Add(campaign.Campaign, campaign.Owner, CampaignLine.StateText(campaign.State), campaign.Cells,
+                rows.Add(campaign.Campaign, campaign.Owner, ClusterProgress.StateText(campaign.State), campaign.Cells,
                     campaign.Done, campaign.Failed, campaign.Priority.ToString().ToLowerInvariant(),
-                    new Shown(text, Age(text, now)), campaign.Status.ToCode());
+                    new FormattedValue(text, Age(text, now)), campaign.Status.ToCode());
             }
         }
 
-        var line = new CampaignLine(terminal);
+        var line = new ClusterProgress(terminal);
         Array.ForEach(campaigns, line.NoteTrouble);
         if (campaigns.Length == 0)
         {
@@ -115,10 +115,10 @@ public static class ListCommand
         }
     }
 
-    private static object?[] Row(RunLine run, DateTime nowUtc) =>
+    private static object?[] Row(RunListItem run, DateTime nowUtc) =>
         [run.Id, run.Campaign, run.State, run.Cells, run.Done, run.Paths,
-            new Shown(run.StartedUtc, Age(run.StartedUtc, nowUtc)), run.Status.ToCode(), run.Verdict];
+            new FormattedValue(run.StartedUtc, Age(run.StartedUtc, nowUtc)), run.Status.ToCode(), run.Verdict];
 
     private static string Age(string started, DateTime nowUtc) =>
-        RunLine.Age(started, nowUtc) is { } seconds ? Terminal.Duration(seconds) + " ago" : "";
+        RunListItem.Age(started, nowUtc) is { } seconds ? Terminal.Duration(seconds) + " ago" : "";
 }

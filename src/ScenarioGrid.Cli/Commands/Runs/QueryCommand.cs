@@ -49,22 +49,22 @@ public static partial class QueryCommand
             {
                 return await Interruption.RunAsync(async () =>
                 {
-                    using var folder = await run.Open(parsed, terminal, stopOrTimeout);
+                    using var folder = await run.OpenAsync(parsed, terminal, stopOrTimeout);
                     var tables = await GetTablesAsync(folder, scratch, statement, terminal, stopOrTimeout);
                     using var query = new RunQuery(tables, MemoryBytes, Names(folder));
                     Query(query, statement, parsed.GetValue(output)!, terminal, stopOrTimeout);
                     ShowCommand.NoteUnreliable(folder, terminal);
-                    return Exit.Ok;
+                    return ExitCode.Ok;
                 }, s_grace, stopOrTimeout);
             }
             catch (OperationCanceledException) when (!stop.IsCancellationRequested)
             {
-                throw new CommandException(Exit.TimedOut, $"QUERY: not ended within {parsed.GetValue(timeout)}; "
+                throw new CommandException(ExitCode.TimedOut, $"QUERY: not ended within {parsed.GetValue(timeout)}; "
                     + "ask for less, or allow more time with --timeout");
             }
             catch (QueryException e)
             {
-                throw new CommandException(Exit.Usage, "QUERY: " + e.Message);
+                throw new CommandException(ExitCode.Usage, "QUERY: " + e.Message);
             }
             finally
             {
@@ -76,8 +76,8 @@ public static partial class QueryCommand
 
     /// <summary>Choices, switches and slots are asked for by name, as an export has them.</summary>
     private static IEnumerable<(string, IEnumerable<(double, string)>)> Names(RunFolder folder) =>
-        folder.Grid.Axes.Where(a => a.Unit is null).Select(a => (CellTable.Column(a.Name, null),
-            (a.Listed ?? []).Concat(a.Beside.Keys).Select(v => (v, ReportData.Label(a, v)))));
+        folder.Grid.Axes.Where(a => a.Unit is null).Select(a => (ResultTable.Column(a.Name, null),
+            (a.ListedLevels ?? []).Concat(a.ExtraLabels.Keys).Select(v => (v, ReportData.Label(a, v)))));
 
     private static void Query(RunQuery query, string sql, string output, Terminal terminal, CancellationToken stop)
     {
@@ -136,7 +136,7 @@ public static partial class QueryCommand
     private static async Task<IReadOnlyList<string>> GetCellFilesAsync(
         RunFolder folder, string scratch, string sql, CancellationToken stop)
     {
-        var table = new CellTable(folder.Campaign, folder.Grid);
+        var table = new ResultTable(folder.Campaign, folder.Grid);
         var usesParts = !table.IsWide && (folder.Manifest.State == "completed" || folder.IsLarge);
         if (usesParts && folder.Files("cells") is { Count: > 0 } parts)
         {

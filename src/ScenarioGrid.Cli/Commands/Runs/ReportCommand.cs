@@ -33,16 +33,16 @@ public static class ReportCommand
         CommonOptions.AddTo(command, format, to);
         command.SetAction(async (parsed, stop) =>
         {
-            using var folder = await run.Open(parsed, new Terminal(noColor: true), stop);
+            using var folder = await run.OpenAsync(parsed, new Terminal(noColor: true), stop);
             CommonOptions.Check(!folder.IsLarge, FormattableString.Invariant(
                 $"{folder.Id} has {folder.Grid.Count} cells; reports are made of up to {RunFolder.KeptCellsMost}: ")
                 + $"ask with: scenariogrid query {folder.Id} \"select ...\"");
             var writer = ReportFormats.Find(parsed.GetValue(format)!);
-            var outcome = await RunEnding.Promptly(() => Pipeline.Outcome(folder, withSeries: true), stop);
+            var outcome = await RunCompletion.PromptlyAsync(() => Pipeline.Outcome(folder, withSeries: true), stop);
             var file = parsed.GetValue(to) ?? Path.Combine(folder.FullPath, writer.FileName);
             OutputFile.Write(file, stream => writer.Write(outcome, stream));
             ShowCommand.NoteUnfinished(folder, new Terminal(noColor: true));
-            return Exit.Ok;
+            return ExitCode.Ok;
         });
         return command;
     }

@@ -33,11 +33,11 @@ public static class ResumeCommand
         command.SetAction(async (parsed, stop) =>
         {
             var count = CommonOptions.CheckWorkers(parsed.GetValue(workers));
-            using var folder = await CommonOptions.Open(
+            using var folder = await CommonOptions.OpenAsync(
                 parsed.GetValue(runs)!, parsed.GetValue(run)!, isMended: true);
             if (!EngineVersion.Matches(folder.Manifest.Engine, folder.Campaign.Catalog))
             {
-                throw new CommandException(Exit.Usage,
+                throw new CommandException(ExitCode.Usage,
                     $"{folder.Id} was begun by version {folder.Manifest.Engine}, this is {EngineVersion.Compute(BuiltInComponents.Catalog)}: "
                     + "mixing would break reproducibility; start a new run");
             }
@@ -45,8 +45,8 @@ public static class ResumeCommand
             var terminal = new Terminal(parsed.GetValue(noColor));
             if (parsed.GetValue(paths) is { } most)
             {
-                using var more = await More(folder, most, count, parsed.GetValue(runs)!, terminal);
-                return await RunCommand.Execute(more, count, parsed.GetValue(output)!, terminal, stop, folder);
+                using var more = await MoreAsync(folder, most, count, parsed.GetValue(runs)!, terminal);
+                return await RunCommand.ExecuteAsync(more, count, parsed.GetValue(output)!, terminal, stop, folder);
             }
 
             CommonOptions.CheckMemory(new ScenarioPlan(folder.Campaign, folder.Manifest.BlockPaths), count);
@@ -57,18 +57,18 @@ public static class ResumeCommand
             }
 
             folder.Resume(DateTime.UtcNow);
-            return await RunCommand.Execute(folder, count, parsed.GetValue(output)!, terminal, stop);
+            return await RunCommand.ExecuteAsync(folder, count, parsed.GetValue(output)!, terminal, stop);
         });
         return command;
     }
 
     /// <summary>A new run of the same campaign with more paths.</summary>
-    private static async Task<RunFolder> More(
+    private static async Task<RunFolder> MoreAsync(
         RunFolder folder, int paths, int workers, string runs, Terminal terminal)
     {
         if (paths <= folder.Campaign.Paths)
         {
-            throw new CommandException(Exit.Usage, FormattableString.Invariant(
+            throw new CommandException(ExitCode.Usage, FormattableString.Invariant(
                 $"--paths {paths}: {folder.Id} has {folder.Campaign.PathsText} already; ask for more"));
         }
 
@@ -78,7 +78,7 @@ public static class ResumeCommand
                 + "earlier version): all are run");
         }
 
-        var campaign = await CampaignInput.Read(
+        var campaign = await CampaignInput.ReadAsync(
             Path.Combine(folder.FullPath, "campaign.yaml"), FormattableString.Invariant($"paths={paths}"));
         CommonOptions.CheckMemory(new ScenarioPlan(campaign, folder.Manifest.BlockPaths), workers);
         return RunFolder.Create(runs, null, campaign, folder.Manifest.BlockPaths, DateTime.UtcNow);

@@ -37,12 +37,12 @@ public static class RunCommand
             var paths = CommonOptions.CheckBlock(parsed.GetValue(block));
             var count = CommonOptions.CheckWorkers(parsed.GetValue(workers));
             CommonOptions.CheckName(parsed.GetValue(id));
-            var campaign = await input.Read(parsed);
+            var campaign = await input.ReadAsync(parsed);
             CommonOptions.CheckMemory(new ScenarioPlan(campaign, paths), count);
             using var folder = RunFolder.Create(
                 parsed.GetValue(runs)!, parsed.GetValue(id), campaign, paths, DateTime.UtcNow);
             var terminal = new Terminal(parsed.GetValue(noColor));
-            return await Execute(folder, count, parsed.GetValue(output)!, terminal, stop);
+            return await ExecuteAsync(folder, count, parsed.GetValue(output)!, terminal, stop);
         });
         return command;
     }
@@ -54,7 +54,7 @@ public static class RunCommand
     /// <param name="terminal">For people.</param>
     /// <param name="stop">Stops.</param>
     /// <param name="earlier">A run of the same campaign whose paths are not run again, or null.</param>
-    public static async Task<int> Execute(
+    public static async Task<int> ExecuteAsync(
         RunFolder folder, int workers, string output, Terminal terminal, CancellationToken stop,
         RunFolder? earlier = null)
     {
@@ -67,12 +67,12 @@ public static class RunCommand
             + FormattableString.Invariant($"{folder.Campaign.Ticks} ticks, {workers} workers{knownText}"));
         try
         {
-            var outcome = await Compute(folder, workers, progress.Show, stop, earlier);
+            var outcome = await ComputeAsync(folder, workers, progress.Show, stop, earlier);
             terminal.ClearLive();
-            var exit = await RunEnding.Show(folder, outcome, output, terminal, stop);
+            var exit = await RunCompletion.ShowAsync(folder, outcome, output, terminal, stop);
             var took = Terminal.Duration(clock.Elapsed.TotalSeconds);
             var what = FormattableString.Invariant($"{folder.Count - known} cells in {took}");
-            RunEnding.NoteNext(folder, what, terminal);
+            RunCompletion.NoteNext(folder, what, terminal);
             return exit;
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
@@ -80,12 +80,12 @@ public static class RunCommand
             terminal.Note(FormattableString.Invariant(
                 $"interrupted with {folder.Count} of {folder.Grid.Count} cells; ")
                 + $"go on with: scenariogrid resume {folder.Id}");
-            return Exit.Interrupted;
+            return ExitCode.Interrupted;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             terminal.Note($"cannot write: {e.Message}; free space, then: scenariogrid resume {folder.Id}");
-            return Exit.CannotWrite;
+            return ExitCode.CannotWrite;
         }
         catch (Exception)
         {
@@ -95,16 +95,16 @@ public static class RunCommand
     }
     /// <summary>Computes what is missing in a folder and writes its report; the folder says how it ended.</summary>
     /// <returns>What it came to; null for a large run.</returns>
-    public static async Task<RunOutcome?> Compute(
+    public static async Task<RunOutcome?> ComputeAsync(
         RunFolder folder, int workers, Action<RunProgress> progress, CancellationToken stop, RunFolder? earlier = null)
     {
         var clock = Stopwatch.StartNew();
         try
         {
-            var cells = new EmbeddedCells(
+            var cells = new EmbeddedCellSource(
                 BuiltInComponents.Catalog, folder.Id, workers, new PathTable(folder, earlier));
-            await Pipeline.Run(folder, cells, progress, stop);
-            var outcome = await RunEnding.Write(folder, stop);
+            await Pipeline.RunAsync(folder, cells, progress, stop);
+            var outcome = await RunCompletion.WriteAsync(folder, stop);
             folder.End("completed", clock.Elapsed.TotalSeconds);
             return outcome;
         }

@@ -30,7 +30,7 @@ public sealed class SearchOptions
     /// <param name="campaign">What is searched.</param>
     /// <param name="search">The search.</param>
     /// <param name="stop">Stops it; the same command goes on.</param>
-    public async Task<int> Run(
+    public async Task<int> RunAsync(
         ParseResult parsed, Campaign campaign, Func<SearchRounds, Terminal, Task<int>> search, CancellationToken stop)
     {
         var (block, workers) = (CommonOptions.CheckBlock(parsed.GetValue(Block)),
@@ -46,18 +46,18 @@ public sealed class SearchOptions
         {
             if (parsed.GetValue(_cluster) is { } address)
             {
-                await using var link = await ClusterLink.Open(ClusterOption.Need(address), terminal, stop);
+                await using var link = await ClusterLink.OpenAsync(ClusterOption.Need(address), terminal, stop);
                 return await RunOnAsync(SearchGrid.FromCluster(link));
             }
 
             CommonOptions.CheckMemory(new ScenarioPlan(campaign, block), workers);
-            await using var embedded = await EmbeddedGrid.Start(BuiltInComponents.Catalog, workers);
+            await using var embedded = await EmbeddedGrid.StartAsync(BuiltInComponents.Catalog, workers);
             return await RunOnAsync(SearchGrid.FromEmbedded(embedded));
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
             terminal.Note("interrupted; the same command goes on");
-            return Exit.Interrupted;
+            return ExitCode.Interrupted;
         }
     }
 }

@@ -22,10 +22,10 @@ public static class ShowCommand
         command.SetAction(async (parsed, stop) =>
         {
             var terminal = new Terminal(parsed.GetValue(noColor));
-            using var folder = await run.Open(parsed, terminal, stop);
-            await RunEnding.Show(folder, null, parsed.GetValue(output)!, terminal, stop);
+            using var folder = await run.OpenAsync(parsed, terminal, stop);
+            await RunCompletion.ShowAsync(folder, null, parsed.GetValue(output)!, terminal, stop);
             NoteUnfinished(folder, terminal);
-            return Exit.Ok;
+            return ExitCode.Ok;
         });
         return command;
     }
@@ -47,7 +47,7 @@ public static class ShowCommand
     {
         if (folder.Manifest.Doubtful > 0)
         {
-            terminal.Note($"{folder.Id}: {CampaignLine.Doubt(folder.Id, folder.Manifest.Doubtful)}");
+            terminal.Note($"{folder.Id}: {ClusterProgress.Doubt(folder.Id, folder.Manifest.Doubtful)}");
         }
 
         if (folder.Count < folder.Grid.Count)

@@ -53,16 +53,16 @@ public static class TraceCommand
         command.SetAction(async (parsed, stop) =>
         {
             var terminal = new Terminal(parsed.GetValue(noColor));
-            var (plan, known) = await Plan(run, parsed, parsed.GetValue(cell), terminal, stop);
+            var (plan, known) = await PlanAsync(run, parsed, parsed.GetValue(cell), terminal, stop);
             var number = CheckCell(plan, parsed.GetValue(cell));
-            if (plan.Campaign.Rare is not null)
+            if (plan.Campaign.RareEvent is not null)
             {
                 terminal.Note(PathChoice.NotLed);
             }
 
             var window = Window(parsed.GetValue(ticks), plan.Campaign.Ticks);
             var columns = Columns(plan, number, parsed.GetValue(instance), parsed.GetValue(state));
-            var traced = await RunEnding.Promptly(
+            var traced = await RunCompletion.PromptlyAsync(
                 () => PathOf(plan, number, parsed.GetValue(path)!, known), stop);
             Option[] ofTicks = [ticks, instance, state, output];
             if (!ofTicks.Any(o => parsed.GetResult(o) is { Implicit: false }))
@@ -81,15 +81,15 @@ public static class TraceCommand
     }
 
     /// <summary>The campaign, and what the run has kept of the paths of the cell to rank them by.</summary>
-    private static async Task<(ScenarioPlan Plan, double[]? Known)> Plan(
+    private static async Task<(ScenarioPlan Plan, double[]? Known)> PlanAsync(
         RunChoice run, ParseResult parsed, long cell, Terminal terminal, CancellationToken stop)
     {
         if (parsed.GetValue(run.Run) is { } what && File.Exists(what))
         {
-            return (new ScenarioPlan(await CampaignInput.Read(what)), null);
+            return (new ScenarioPlan(await CampaignInput.ReadAsync(what)), null);
         }
 
-        using var folder = await run.Open(parsed, terminal, stop);
+        using var folder = await run.OpenAsync(parsed, terminal, stop);
         return (new ScenarioPlan(folder.Campaign, folder.Manifest.BlockPaths), PathTable.Ranking(folder, cell));
     }
 
@@ -98,7 +98,7 @@ public static class TraceCommand
         var settings = OutcomePrinter.Settings(plan.Cells, plan.Cells.Settings(cell));
         Terminal.Line(terminal.Bold(string.Create(CultureInfo.InvariantCulture, $"cell {cell}"))
             + string.Create(CultureInfo.InvariantCulture, $" ({settings}), path {traced.Path}{traced.Why}"));
-        var story = PathStory.Of(plan, cell, traced.Path, stop);
+        var story = PathTimeline.Of(plan, cell, traced.Path, stop);
         foreach (var line in story.Lines)
         {
             Terminal.Line(line);
@@ -106,11 +106,11 @@ public static class TraceCommand
 
         if (story.Fault is null)
         {
-            return Exit.Ok;
+            return ExitCode.Ok;
         }
 
         terminal.Note(story.Fault.Message);
-        return Exit.Failed;
+        return ExitCode.Failed;
     }
 
     private static int Replay(
@@ -118,7 +118,7 @@ public static class TraceCommand
             Terminal terminal, CancellationToken stop)
     {
         double[]? measures = null;
-        var exit = Exit.Ok;
+        var exit = ExitCode.Ok;
         using (var rows = new RowWriter(
             Console.Out, output, ["tick", "seconds", .. columns.Select(c => c.Name)], terminal))
         {
@@ -134,10 +134,10 @@ public static class TraceCommand
                     }
                 });
             }
-            catch (ScenarioFault fault)
+            catch (ScenarioFaultException fault)
             {
                 terminal.Note(fault.Message);
-                exit = Exit.Failed;
+                exit = ExitCode.Failed;
             }
         }
 
@@ -164,7 +164,7 @@ public static class TraceCommand
 
     private static long CheckCell(ScenarioPlan plan, long cell) => cell >= 0 && cell < plan.Cells.Count
         ? cell
-        : throw new CommandException(Exit.NotFound,
+        : throw new CommandException(ExitCode.NotFound,
             FormattableString.Invariant($"there is no cell {cell}; cells are 0 to {plan.Cells.Count - 1}"));
 
     private static (int First, int Last) Window(string? text, int ticks)
@@ -189,7 +189,7 @@ public static class TraceCommand
     {
         CommonOptions.Check(text is not (PathChoice.Worst or PathChoice.Median) || PathChoice.IsRanked(plan.Campaign),
             $"the campaign has no objective to find the {text} path by; give its number");
-        return PathChoice.Of(plan, cell, text, known) ?? throw new CommandException(Exit.NotFound,
+        return PathChoice.Of(plan, cell, text, known) ?? throw new CommandException(ExitCode.NotFound,
             FormattableString.Invariant(
                 $"there is no path '{text}'; paths are 0 to {plan.Campaign.Paths - 1}, worst or median"));
     }
@@ -201,11 +201,11 @@ public static class TraceCommand
         if (instance is not null && !names.Contains(instance))
         {
             throw new CommandException(
-                Exit.NotFound, $"there is no instance '{instance}'{Suggestion.Text(instance, names)}");
+                ExitCode.NotFound, $"there is no instance '{instance}'{Suggestion.Text(instance, names)}");
         }
 
-        var bound = ScenarioFactory.Instances(plan);
-        ScenarioFactory.Bind(plan, plan.Cells.Settings(cell), bound, Vec.Widest);
+        var bound = ScenarioFactory.CreateInstances(plan);
+        ScenarioFactory.Bind(plan, plan.Cells.Settings(cell), bound, Vec.MaxWidth);
         var columns = new List<Column>();
         for (var i = 0; i < campaign.Instances.Count; i++)
         {
@@ -230,14 +230,14 @@ public static class TraceCommand
         return
             from item in Enumerable.Range(0, lanes.Length)
             from row in Enumerable.Range(0, rows)
-            let ofList = port.IsList ? $"[{spec.Written[port.Route!.Slots[0]][item]}]" : ""
+            let ofList = port.IsList ? $"[{spec.DeclaredSlots[port.Route!.Slots[0]][item]}]" : ""
             let ofRow = rows > 1 ? $"[{row}]" : ""
             select new Column($"{spec.Name}.{port.Name}{ofList}{ofRow}", at with { Item = item }, row, port.Unit);
     }
 
     private sealed record Column(string Name, LaneAddress At, int Row, UnitInfo Unit)
     {
-        public Shown Read(IReadOnlyList<Instance> instances, int path)
+        public FormattedValue Read(IReadOnlyList<Instance> instances, int path)
         {
             var lane = instances[At.Instance].Lanes[At.Port][At.Item];
             return CellValues.Quantity(lane.AllRows[Row * lane.Paths + path], Unit);

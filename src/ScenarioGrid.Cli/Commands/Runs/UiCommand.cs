@@ -37,14 +37,14 @@ public static class UiCommand
             CommonOptions.Check(wanted is >= 0 and <= ushort.MaxValue, "--port must be between 0 and 65535");
             if (parsed.GetValue(cluster) is { } address)
             {
-                await using var link = await ClusterLink.Open(
+                await using var link = await ClusterLink.OpenAsync(
                     ClusterOption.Need(address), new Terminal(noColor: true), stop);
                 var campaigns = new ClusterRuns(link.Front, BuiltInComponents.Catalog, link.Address, TimeProvider.System);
-                return await Serve(campaigns, wanted, stop);
+                return await ServeAsync(campaigns, wanted, stop);
             }
 
             await using var folder = OpenFolder(parsed.GetValue(runs)!);
-            return await Serve(folder, wanted, stop);
+            return await ServeAsync(folder, wanted, stop);
         });
         return command;
     }
@@ -52,11 +52,11 @@ public static class UiCommand
     /// <summary>Returns the runs of a folder as a source for the pages. New runs use all cores.</summary>
     public static FolderRuns OpenFolder(string root) => new(
         root, BuiltInComponents.Catalog,
-        (folder, stop) => RunCommand.Compute(folder, Environment.ProcessorCount, _ => { }, stop));
+        (folder, stop) => RunCommand.ComputeAsync(folder, Environment.ProcessorCount, _ => { }, stop));
 
-    private static async Task<int> Serve(IRunSource source, int wanted, CancellationToken stop)
+    private static async Task<int> ServeAsync(IRunSource source, int wanted, CancellationToken stop)
     {
-        using var board = new RunBoard(source, TimeProvider.System);
+        using var board = new RunCache(source, TimeProvider.System);
         var terminal = new Terminal(noColor: true);
         var address = "";
         string GetUrl(string secret) => $"{address}/?{PageAccess.Parameter}={secret}";
@@ -68,15 +68,15 @@ public static class UiCommand
         }
         catch (IOException e) when (e.InnerException is AddressInUseException)
         {
-            throw new CommandException(Exit.Usage, FormattableString.Invariant(
+            throw new CommandException(ExitCode.Usage, FormattableString.Invariant(
                 $"port {wanted} is taken; choose another one with --port, or 0 for a free one"));
         }
 
-        address = HttpFront.Address(app)!;
+        address = HttpApi.Address(app)!;
         Terminal.Line(GetUrl(access.Secret));
         terminal.Note("This URL works once. Ctrl-C stops the server.");
         await Task.Delay(Timeout.Infinite, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await app.StopAsync(CancellationToken.None);
-        return Exit.Ok;
+        return ExitCode.Ok;
     }
 }

@@ -35,25 +35,25 @@ public static class VerifyCommand
         command.SetAction(async (parsed, stop) =>
         {
             var terminal = new Terminal(noColor: true);
-            using var folder = await run.Open(parsed, terminal, stop);
+            using var folder = await run.OpenAsync(parsed, terminal, stop);
             CheckEngine(folder, terminal);
             var only = parsed.GetValue(cell);
             var count = Count(parsed.GetValue(cells), folder.Count);
-            var sample = only is null ? Recheck.Sample(folder.Campaign.Seed, folder.Read(), count)
+            var sample = only is null ? ReproducibilityCheck.Sample(folder.Campaign.Seed, folder.Read(), count)
                 : [.. folder.Read().Where(r => r.Cell == only).Take(1)];
             if (sample.Count == 0)
             {
-                throw new CommandException(Exit.NotFound, only is null ? $"{folder.Id} has no results to check"
+                throw new CommandException(ExitCode.NotFound, only is null ? $"{folder.Id} has no results to check"
                     : FormattableString.Invariant($"{folder.Id} has no result of cell {only}"));
             }
 
-            var plan = new ScenarioPlan(folder.Campaign, Recheck.OtherBlockPaths(folder.Manifest.BlockPaths));
+            var plan = new ScenarioPlan(folder.Campaign, ReproducibilityCheck.GetAlternativeBlockSize(folder.Manifest.BlockPaths));
             var done = 0;
-            var different = Recheck.Different(plan, sample, () =>
+            var different = ReproducibilityCheck.FindMismatches(plan, sample, () =>
                 ShowProgress(terminal, Interlocked.Increment(ref done), sample.Count), stop);
             terminal.ClearLive();
             Print(folder, sample.Count, different, parsed.GetValue(output)!);
-            return different.Count > 0 ? Exit.Failed : Exit.Ok;
+            return different.Count > 0 ? ExitCode.Failed : ExitCode.Ok;
         });
         return command;
     }

@@ -23,14 +23,14 @@ public static class ConstantProduct
     /// Returns the output of a swap, which is at least 0 and below <paramref name="reserveOut"/>. Each amount is in the
     /// units of its reserve.
     /// </summary>
-    public static Vec Out(Vec input, Vec reserveIn, Vec reserveOut, Vec gamma)
+    public static Vec AmountOut(Vec input, Vec reserveIn, Vec reserveOut, Vec gamma)
     {
         var net = gamma * input;
         return net * reserveOut / (reserveIn + net);
     }
 
     /// <summary>Returns the input needed for an output below <paramref name="reserveOut"/>.</summary>
-    public static Vec In(Vec output, Vec reserveIn, Vec reserveOut, Vec gamma) =>
+    public static Vec AmountIn(Vec output, Vec reserveIn, Vec reserveOut, Vec gamma) =>
         reserveIn * output / (gamma * (reserveOut - output));
 
     /// <summary>
@@ -76,7 +76,7 @@ public static class ConstantProduct
         var baseIn = baseNet / gamma;
         var baseOut = quoteNet * reserveBase / (reserveQuote + quoteNet);
         var quoteOut = baseNet * reserveQuote / (reserveBase + baseNet);
-        return Arbitrage.At(fair, quoteIn, baseOut, baseIn, quoteOut);
+        return Arbitrage.Create(fair, quoteIn, baseOut, baseIn, quoteOut);
     }
 
     /// <summary>
@@ -95,13 +95,13 @@ public static class ConstantProduct
 public readonly record struct Arbitrage(Vec QuoteIn, Vec BaseOut, Vec BaseIn, Vec QuoteOut, Vec Profit)
 {
     /// <summary>Returns the paths on which the fair price is outside the no-arbitrage band [g spot, spot/g].</summary>
-    public static Mask Pays(Vec spot, Vec gamma, Vec fair) => (gamma * fair > spot) | (fair < gamma * spot);
+    public static Mask IsProfitable(Vec spot, Vec gamma, Vec fair) => (gamma * fair > spot) | (fair < gamma * spot);
 
     /// <summary>Returns this trade on the selected paths and a zero trade on the others.</summary>
     public Arbitrage Where(Mask selected) => new(Vec.Where(selected, QuoteIn), Vec.Where(selected, BaseOut),
         Vec.Where(selected, BaseIn), Vec.Where(selected, QuoteOut), Vec.Where(selected, Profit));
 
     /// <summary>Creates a trade and values its profit at the fair price.</summary>
-    public static Arbitrage At(Vec fair, Vec quoteIn, Vec baseOut, Vec baseIn, Vec quoteOut) =>
+    public static Arbitrage Create(Vec fair, Vec quoteIn, Vec baseOut, Vec baseIn, Vec quoteOut) =>
         new(quoteIn, baseOut, baseIn, quoteOut, (baseOut - baseIn) * fair + (quoteOut - quoteIn));
 }

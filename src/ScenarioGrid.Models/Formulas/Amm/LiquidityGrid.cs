@@ -61,10 +61,10 @@ public sealed class LiquidityGrid
     public double High { get; }
 
     /// <summary>Base held at the lowest edge.</summary>
-    public double BaseMax => _base.All;
+    public double MaxBase => _base.All;
 
     /// <summary>Quote held at the highest edge.</summary>
-    public double QuoteMax => _quote.All;
+    public double MaxQuote => _quote.All;
 
     /// <summary>Returns the square-root price after base is paid into a bin.</summary>
     public static Vec AfterBase(Vec root, Vec depth, Vec baseIn) =>
@@ -133,7 +133,7 @@ public sealed class LiquidityGrid
     }
 
     /// <summary>Swaps for an exact output of one token, or for all of it if the pool holds less.</summary>
-    public GridSwap Take(bool isBase, Vec root, Vec amount)
+    public GridSwap SwapExactOutput(bool isBase, Vec root, Vec amount)
     {
         Vec held = HeldAt(isBase, root), target = Vec.Max(held - amount, 0);
         var reached = RootOf(isBase, target, isOut: true);
@@ -144,7 +144,7 @@ public sealed class LiquidityGrid
 
     /// <summary>Trades to a target square-root price, or as far as there is liquidity.</summary>
     /// <returns>A swap of base for quote where the price falls, and of quote for base where it rises.</returns>
-    public GridSwap To(Vec root, Vec target)
+    public GridSwap SwapToPrice(Vec root, Vec target)
     {
         var end = Vec.Clamp(target, Low, High);
         var bin = BinAt(root);
@@ -223,7 +223,7 @@ public sealed class LiquidityGrid
     /// <summary>Computes a swap on the paths where it leaves its starting bin.</summary>
     private GridSwap SwapAcrossBins(bool isSell, Vec root, Vec input, Mask staysInBin, in GridSwap inBin)
     {
-        Vec held = HeldAt(isSell, root), target = Vec.Min(held + input, isSell ? BaseMax : QuoteMax);
+        Vec held = HeldAt(isSell, root), target = Vec.Min(held + input, isSell ? MaxBase : MaxQuote);
         var reached = RootOf(isSell, target, isOut: false);
         var far = isSell ? Vec.Min(reached, root) : Vec.Max(reached, root);
         var given = HeldAt(!isSell, root) - HeldAt(!isSell, far);

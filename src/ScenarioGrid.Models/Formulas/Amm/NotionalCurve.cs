@@ -24,7 +24,7 @@ namespace ScenarioGrid.Models.Formulas.Amm;
 public struct NotionalCurve(Vec tokens, Vec asset, Vec rate, Vec years, Vec scalarRoot)
 {
     /// <summary>Maximum share of tokens in the pool after a trade.</summary>
-    public const double ShareMax = 0.96;
+    public const double MaxTokenShare = 0.96;
 
     private const int Iterations = 8;
     private const double MaxExponent = 60;
@@ -43,9 +43,9 @@ public struct NotionalCurve(Vec tokens, Vec asset, Vec rate, Vec years, Vec scal
     public Vec Rate { get; private set; } = rate;
 
     /// <summary>Current exchange rate, in tokens per unit of the asset.</summary>
-    public readonly Vec Exchange => LaneMath.Exp(Rate * years);
+    public readonly Vec ExchangeRate => LaneMath.Exp(Rate * years);
 
-    private readonly Vec Anchor => Exchange - LaneMath.Log(Tokens / Asset) / _scalar;
+    private readonly Vec Anchor => ExchangeRate - LaneMath.Log(Tokens / Asset) / _scalar;
 
     /// <summary>
     /// Returns the scalar root for a range of rates. If tokens are half of the pool at the expected rate, they are at
@@ -54,14 +54,14 @@ public struct NotionalCurve(Vec tokens, Vec asset, Vec rate, Vec years, Vec scal
     /// <param name="expected">Exchange rate at the expected interest rate, above 1.</param>
     /// <param name="highest">Exchange rate at the highest interest rate that the pool is designed for.</param>
     /// <param name="years">Time to maturity.</param>
-    public static Vec RootFor(Vec expected, Vec highest, Vec years) =>
+    public static Vec ComputeScalarRoot(Vec expected, Vec highest, Vec years) =>
         years * LogNine / Vec.Max(Vec.Max(highest - expected, expected - 1), 1e-9);
 
     /// <summary>
     /// Returns the exchange rate for a trade that sells the given number of tokens to the pool, or buys them if
     /// negative.
     /// </summary>
-    public readonly Vec ExchangeFor(Vec sold) =>
+    public readonly Vec ExchangeRateFor(Vec sold) =>
         LaneMath.Log((Tokens + sold) / (Asset - sold)) / _scalar + Anchor;
 
     /// <summary>
@@ -71,7 +71,7 @@ public struct NotionalCurve(Vec tokens, Vec asset, Vec rate, Vec years, Vec scal
     public readonly Vec SoldAt(Vec exchange)
     {
         var share = 1 / (1 + LaneMath.Exp(-Exponent(exchange)));
-        return Vec.Min(share, ShareMax) * (Tokens + Asset) - Tokens;
+        return Vec.Min(share, MaxTokenShare) * (Tokens + Asset) - Tokens;
     }
 
     /// <summary>
@@ -80,11 +80,11 @@ public struct NotionalCurve(Vec tokens, Vec asset, Vec rate, Vec years, Vec scal
     public readonly Vec BoughtFor(Vec paid, Vec maxTokens)
     {
         // Newton's method on d = paid E(-d), from above.
-        var bought = Vec.Min(paid * Exchange, maxTokens);
+        var bought = Vec.Min(paid * ExchangeRate, maxTokens);
         for (var k = 0; k < Iterations; k++)
         {
             var slope = 1 + paid / _scalar * (1 / (Tokens - bought) + 1 / (Asset + bought));
-            bought = Vec.Clamp(bought - (bought - paid * ExchangeFor(-bought)) / slope, 0, maxTokens);
+            bought = Vec.Clamp(bought - (bought - paid * ExchangeRateFor(-bought)) / slope, 0, maxTokens);
         }
 
         return bought;
@@ -96,9 +96,9 @@ public struct NotionalCurve(Vec tokens, Vec asset, Vec rate, Vec years, Vec scal
     /// </summary>
     public readonly (Vec Sold, Vec Price) MoveTo(Vec exchange)
     {
-        var price = 0.5 / Exchange + 0.5 / exchange;
+        var price = 0.5 / ExchangeRate + 0.5 / exchange;
         var ratio = LaneMath.Exp(Exponent(exchange));
-        var maxTokens = ShareMax * (Tokens + Asset) - Tokens;
+        var maxTokens = MaxTokenShare * (Tokens + Asset) - Tokens;
         return (Vec.Min((ratio * Asset - Tokens) / (1 + ratio * price), maxTokens), price);
     }
 

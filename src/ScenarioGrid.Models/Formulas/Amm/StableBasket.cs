@@ -24,17 +24,17 @@ public readonly struct StableBasket(double ann, int coins) : IStableCurve<Stable
     private readonly int _others = coins - 1;
     private readonly double _even = coins / (coins - 1.0);
 
-    public static StableBasket Of(double ann, int coins) => new(ann, coins);
+    public static StableBasket Create(double ann, int coins) => new(ann, coins);
 
     public Vec Invariant(Vec x, Vec y, Vec guess)
     {
         Vec sum = ann * (x + y), d = guess;
         var isActive = x > 0;
-        for (var step = 0; step < StableSwap.IterationsMax && isActive.Any; step++)
+        for (var step = 0; step < StableSwap.MaxIterations && isActive.Any; step++)
         {
             var dp = d * Product(x, y, d);
             var next = (sum + coins * dp) * d / ((ann - 1) * d + (coins + 1) * dp);
-            var isLast = Vec.Abs(next - d) <= StableSwap.LastStep * next;
+            var isLast = Vec.Abs(next - d) <= StableSwap.Tolerance * next;
             d = Vec.Select(isActive, next, d);
             isActive &= !isLast;
         }
@@ -48,20 +48,20 @@ public readonly struct StableBasket(double ann, int coins) : IStableCurve<Stable
         return (ann + dp / x) / (ann + dp * _others / y);
     }
 
-    public Vec First(Vec y, Vec d) => StableSwap.PositiveRoot(y + d * (1 / ann) - d, Constant(y, d));
+    public Vec FirstBalance(Vec y, Vec d) => StableSwap.PositiveRoot(y + d * (1 / ann) - d, Constant(y, d));
 
-    public Vec Others(Vec x, Vec d)
+    public Vec OtherBalances(Vec x, Vec d)
     {
         // With y the balance of one other coin in units of D, solve rise y + shift - c / y^m = 0, which is concave.
         var share = x / d;
         Vec rise = ann * _others, shift = ann * (share - 1) + 1, c = 1 / (share * Power(coins, coins));
         var y = LowerBound(rise, shift, c);
         var isActive = x > 0;
-        for (var step = 0; step < StableSwap.IterationsMax && isActive.Any; step++)
+        for (var step = 0; step < StableSwap.MaxIterations && isActive.Any; step++)
         {
             var pull = c / Power(y, _others);
             var next = y - (rise * y + shift - pull) / (rise + _others * pull / y);
-            var isLast = Vec.Abs(next - y) <= StableSwap.LastStep * next;
+            var isLast = Vec.Abs(next - y) <= StableSwap.Tolerance * next;
             y = Vec.Select(isActive, next, y);
             isActive &= !isLast;
         }
@@ -74,7 +74,7 @@ public readonly struct StableBasket(double ann, int coins) : IStableCurve<Stable
         // The share s that is paid out solves s = input (Ann + DG/(x + input)) / weight(s). One fixed-point step
         // recovers the digits lost in the subtraction.
         var after = x + input;
-        var left = Others(after, d);
+        var left = OtherBalances(after, d);
         Vec share = 1 - left / y, kept = 1 - share, dp = d * Product(x, y, d);
         var weight = ann * y + dp * x * Series(kept) / (after * Power(kept, _others));
         var smallOutput = input * (ann + dp / after) / weight * y;
@@ -87,23 +87,23 @@ public readonly struct StableBasket(double ann, int coins) : IStableCurve<Stable
         var after = y + input;
         var paid = StableSwap.SmallRoot(
             2 * x + after + d * (1 / ann) - d, input * (x + Constant(y, d) * Series(y / after) / after));
-        var (isSmall, left) = (paid < 0.5 * x, First(after, d));
+        var (isSmall, left) = (paid < 0.5 * x, FirstBalance(after, d));
         return (Vec.Select(isSmall, paid, x - left), Vec.Select(isSmall, x - paid, left));
     }
 
     /// <inheritdoc/>
     /// <remarks>The ratio is G, which is 1 where the pool is balanced.</remarks>
-    public (Vec First, Vec Others) At(Vec price, ref Vec ratio)
+    public (Vec First, Vec Others) BalancesAtPrice(Vec price, ref Vec ratio)
     {
-        price = Vec.Clamp(price, StableSwap.PriceMin, StableSwap.PriceMax);
+        price = Vec.Clamp(price, StableSwap.MinPrice, StableSwap.MaxPrice);
         var g = ratio;
         var isActive = price > 0;
-        for (var step = 0; step < StableSwap.IterationsMax && isActive.Any; step++)
+        for (var step = 0; step < StableSwap.MaxIterations && isActive.Any; step++)
         {
             var (x, y, slope) = ComputeTrialPoint(price, g);
             var change = LaneMath.Log(Product(x, y, 1) / g) / slope;
             g = Vec.Select(isActive, g * LaneMath.Exp(change), g);
-            isActive &= Vec.Abs(change) > StableSwap.LastStep;
+            isActive &= Vec.Abs(change) > StableSwap.Tolerance;
         }
 
         ratio = g;

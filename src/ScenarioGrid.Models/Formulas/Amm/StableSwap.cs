@@ -14,7 +14,7 @@ namespace ScenarioGrid.Models.Formulas.Amm;
 /// <para>
 /// A follows Curve's convention and is stored as A n^(n-1). The contract solves the quadratic for y by Newton's method,
 /// and the closed form used here gives the same result. The iteration for D is above the root after at most one step
-/// and then converges from above. If it has not converged after <see cref="IterationsMax"/> steps, the result is NaN.
+/// and then converges from above. If it has not converged after <see cref="MaxIterations"/> steps, the result is NaN.
 /// </para>
 /// <para>Source: Egorov, "StableSwap" (2019); curve-contract @574f4402, tests/simulation.py.</para>
 /// </remarks>
@@ -23,15 +23,15 @@ public static class StableSwap
     /// <summary>
     /// Maximum number of steps of any iteration. A dozen suffice while no coin exceeds 99.9 % of the pool.
     /// </summary>
-    public const int IterationsMax = 100;
+    public const int MaxIterations = 100;
 
     /// <summary>
     /// Relative step size at which an iteration stops. The next Newton step would be of the order of its square.
     /// </summary>
-    internal const double LastStep = 1e-8;
+    internal const double Tolerance = 1e-8;
 
     /// <summary>Range to which prices are clamped. Outside it, there is effectively nothing left to trade.</summary>
-    internal const double PriceMin = 1e-12, PriceMax = 1e12;
+    internal const double MinPrice = 1e-12, MaxPrice = 1e12;
 
     /// <summary>Returns the positive root of y^2 + b y = c.</summary>
     public static Vec PositiveRoot(Vec b, Vec c)
@@ -70,7 +70,7 @@ public interface IStableCurve<TSelf>
     where TSelf : struct, IStableCurve<TSelf>
 {
     /// <summary>Creates the curve for an Ann above 1 and a total number of coins, including the first.</summary>
-    static abstract TSelf Of(double ann, int coins);
+    static abstract TSelf Create(double ann, int coins);
 
     /// <summary>
     /// Computes the invariant D of positive balances, or NaN if the iteration does not converge. As the guess, pass the
@@ -82,10 +82,10 @@ public interface IStableCurve<TSelf>
     Vec Price(Vec x, Vec y, Vec d);
 
     /// <summary>Returns the balance of the first coin, given the total balance of the others.</summary>
-    Vec First(Vec y, Vec d);
+    Vec FirstBalance(Vec y, Vec d);
 
     /// <summary>Returns the total balance of the other coins, given the balance of the first.</summary>
-    Vec Others(Vec x, Vec d);
+    Vec OtherBalances(Vec x, Vec d);
 
     /// <summary>
     /// Swaps the first coin for the others, before fees. Returns the output and the remaining balance of the others,
@@ -108,7 +108,7 @@ public interface IStableCurve<TSelf>
     /// Warm start for the search. Pass 1 at first and then keep the updated value, so that nearby prices need fewer
     /// steps.
     /// </param>
-    (Vec First, Vec Others) At(Vec price, ref Vec ratio);
+    (Vec First, Vec Others) BalancesAtPrice(Vec price, ref Vec ratio);
 
     /// <summary>
     /// Returns the amount of the first coin that the pool absorbs per unit fall in its log price, along the curve. The
@@ -122,17 +122,17 @@ public interface IStableCurve<TSelf>
 /// </summary>
 public readonly struct StablePair(double ann) : IStableCurve<StablePair>
 {
-    public static StablePair Of(double ann, int coins) => new(ann);
+    public static StablePair Create(double ann, int coins) => new(ann);
 
     public Vec Invariant(Vec x, Vec y, Vec guess)
     {
         Vec sum = ann * (x + y), quarter = 0.25 / (x * y), d = guess;
         var isActive = x > 0;
-        for (var step = 0; step < StableSwap.IterationsMax && isActive.Any; step++)
+        for (var step = 0; step < StableSwap.MaxIterations && isActive.Any; step++)
         {
             var dp = d * d * d * quarter;
             var next = Vec.Fma(2, dp, sum) * d / Vec.Fma(3, dp, (ann - 1) * d);
-            var isLast = Vec.Abs(next - d) <= StableSwap.LastStep * next;
+            var isLast = Vec.Abs(next - d) <= StableSwap.Tolerance * next;
             d = Vec.Select(isActive, next, d);
             isActive &= !isLast;
         }
@@ -147,9 +147,9 @@ public readonly struct StablePair(double ann) : IStableCurve<StablePair>
         return first / second * (y / x);
     }
 
-    public Vec First(Vec y, Vec d) => StableSwap.PositiveRoot(y + d * (1 / ann) - d, d * d * d / (4 * ann * y));
+    public Vec FirstBalance(Vec y, Vec d) => StableSwap.PositiveRoot(y + d * (1 / ann) - d, d * d * d / (4 * ann * y));
 
-    public Vec Others(Vec x, Vec d) => First(x, d);
+    public Vec OtherBalances(Vec x, Vec d) => FirstBalance(x, d);
 
     /// <inheritdoc/>
     /// <remarks>With o paid out and i paid in, o^2 - o B + q = 0 for B = 2 y + b + i, q = i (y + c/(x + i)).</remarks>
@@ -158,7 +158,7 @@ public readonly struct StablePair(double ann) : IStableCurve<StablePair>
         var after = x + input;
         var paid = StableSwap.SmallRoot(
             2 * y + after + d * (1 / ann) - d, input * (y + d * d * d / (4 * ann * x * after)));
-        var (isSmall, left) = (paid < 0.5 * y, Others(after, d));
+        var (isSmall, left) = (paid < 0.5 * y, OtherBalances(after, d));
         return (Vec.Select(isSmall, paid, y - left), Vec.Select(isSmall, y - paid, left));
     }
 
@@ -172,9 +172,9 @@ public readonly struct StablePair(double ann) : IStableCurve<StablePair>
     /// = v sqrt(2/Ann + e/Ann^2 + 1/g), by Newton's method with bisection whenever a step leaves the bracket. The
     /// method was derived for this project.
     /// </remarks>
-    public (Vec First, Vec Others) At(Vec price, ref Vec ratio)
+    public (Vec First, Vec Others) BalancesAtPrice(Vec price, ref Vec ratio)
     {
-        price = Vec.Clamp(price, StableSwap.PriceMin, StableSwap.PriceMax);
+        price = Vec.Clamp(price, StableSwap.MinPrice, StableSwap.MaxPrice);
         var slope = (1 - price) / (1 + price);
         var v = Solve(Vec.Abs(slope), ref ratio);
         var e = v * v;
@@ -205,7 +205,7 @@ public readonly struct StablePair(double ann) : IStableCurve<StablePair>
         var v = guess * ratio;
         Vec low = 0, high = double.PositiveInfinity;
         var isActive = k > 0;
-        for (var step = 0; step < StableSwap.IterationsMax && isActive.Any; step++)
+        for (var step = 0; step < StableSwap.MaxIterations && isActive.Any; step++)
         {
             var e = v * v;
             Vec inverse = 1 / (1 + e), squared = inverse * inverse, s = 1 + e * share;
@@ -217,7 +217,7 @@ public readonly struct StablePair(double ann) : IStableCurve<StablePair>
             var next = v - gap * w / rise;
             var middle = Vec.Select(high < double.PositiveInfinity, 0.5 * (low + high), 2 * v);
             next = Vec.Select((next >= low) & (next <= high), next, middle);
-            var isLast = (Vec.Abs(next - v) <= StableSwap.LastStep * v) | Vec.Equal(gap, 0);
+            var isLast = (Vec.Abs(next - v) <= StableSwap.Tolerance * v) | Vec.Equal(gap, 0);
             v = Vec.Select(isActive, next, v);
             isActive &= !isLast;
         }

@@ -26,13 +26,13 @@ public static class WeightedPool
     /// Returns the output for an input of at least 0 that includes the fee. The output is below the reserve. The
     /// reserves must be positive, and the power is w_i/w_o.
     /// </summary>
-    public static Vec Out(Vec input, Vec reserveIn, Vec reserveOut, double power, Vec gamma) =>
+    public static Vec AmountOut(Vec input, Vec reserveIn, Vec reserveOut, double power, Vec gamma) =>
         -reserveOut * LaneMath.Expm1(-power * LaneMath.Log1p(gamma * input / reserveIn));
 
     /// <summary>
     /// Returns the input, including the fee, needed for an output below <paramref name="reserveOut"/>.
     /// </summary>
-    public static Vec In(Vec output, Vec reserveIn, Vec reserveOut, double power, Vec gamma) =>
+    public static Vec AmountIn(Vec output, Vec reserveIn, Vec reserveOut, double power, Vec gamma) =>
         reserveIn / gamma * LaneMath.Expm1(-(1 / power) * LaneMath.Log1p(-output / reserveOut));
 
     /// <summary>Returns the price of the base before fees.</summary>
@@ -53,7 +53,7 @@ public static class WeightedPool
         var baseChange = reserveBase * LaneMath.Expm1((weightBase - 1) * log);
         Vec quoteIn = Vec.Where(isUp, quoteChange / gamma), baseOut = Vec.Where(isUp, -baseChange);
         Vec baseIn = Vec.Where(!isUp, baseChange / gamma), quoteOut = Vec.Where(!isUp, -quoteChange);
-        return Arbitrage.At(fair, quoteIn, baseOut, baseIn, quoteOut);
+        return Arbitrage.Create(fair, quoteIn, baseOut, baseIn, quoteOut);
     }
 
     /// <summary>

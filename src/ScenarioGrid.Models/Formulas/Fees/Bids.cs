@@ -18,7 +18,7 @@ public static class Bids
     /// </summary>
     /// <param name="logOverPrice">ln(bid / price).</param>
     /// <param name="spread">Standard deviation across blocks of the log of the lowest included bid; above 0.</param>
-    public static Vec Included(Vec logOverPrice, double spread) => Gaussian.Cdf(logOverPrice * (1 / spread));
+    public static Vec InclusionProbability(Vec logOverPrice, double spread) => Gaussian.Cdf(logOverPrice * (1 / spread));
 
     /// <summary>
     /// Returns the percentage fall in the share of included bids when the price rises by one percent.
@@ -39,7 +39,7 @@ public static class Bids
     /// <remarks><code>
     /// sum over n >= 2 of e^-l l^n/n! 2/(n+1) = (2/l) (1 - e^-l (1 + l + l^2/2)), divided by 1 - e^-l (1 + l)
     /// </code></remarks>
-    public static Vec SecondMargin(Vec bidders)
+    public static Vec ExpectedSecondLowestMargin(Vec bidders)
     {
         var l = Vec.Max(bidders, 0.01);
         var noBidders = LaneMath.Exp(-l);

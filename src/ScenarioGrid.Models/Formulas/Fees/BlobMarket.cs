@@ -42,7 +42,7 @@ public sealed class BlobMarket(
 
     /// <summary>Returns the log of the equilibrium fee in wei, at which demand equals the target.</summary>
     /// <param name="demand">Demand for blobs at the reference fee, divided by the target; above 0.</param>
-    public double AtLevel(double demand) => Math.Max(_logReference + LaneMath.Log(demand) / elasticity, 0);
+    public double EquilibriumLogFee(double demand) => Math.Max(_logReference + LaneMath.Log(demand) / elasticity, 0);
 
     /// <summary>Returns the log of the fee in wei after the slots of a tick.</summary>
     /// <param name="logFee">Log of the fee in wei before the tick, at least 0.</param>

@@ -15,7 +15,7 @@ namespace ScenarioGrid.Models.Formulas.Fees;
 /// Q'   = (want - used) min(1, (b'/b)^-e) keep       all other unserved demand is dropped
 /// </code>
 /// <para>
-/// Ticks of up to <see cref="SlotsExact"/> slots simulate every slot. In longer ticks, a path with no backlog whose
+/// Ticks of up to <see cref="MaxExactSlots"/> slots simulate every slot. In longer ticks, a path with no backlog whose
 /// usage is within 0.5 % of the target covers its remaining slots in one step. Near equilibrium, the ratio u of usage
 /// to target satisfies u' - 1 = (u - 1)(1 - e p/denominator) to first order, which gives the fee to 1e-4. A path that
 /// stays at the minimum fee is also advanced in one step.
@@ -29,22 +29,22 @@ namespace ScenarioGrid.Models.Formulas.Fees;
 /// <param name="demandElasticity">The exponent e.</param>
 /// <param name="reference">The fee b0 in gwei.</param>
 /// <param name="keep">Share of the backlog that is still waiting after a slot.</param>
-/// <param name="feeMin">Minimum base fee in gwei, at least <see cref="FeeMin"/>.</param>
+/// <param name="feeMin">Minimum base fee in gwei, at least <see cref="ProtocolMinFee"/>.</param>
 public sealed class FeeMarket(
     double elasticity, double denominator, double demandElasticity, double reference, double keep,
-    double feeMin = FeeMarket.FeeMin)
+    double feeMin = FeeMarket.ProtocolMinFee)
 {
     /// <summary>Largest number of slots per tick for which every slot is simulated.</summary>
-    public const int SlotsExact = 25;
+    public const int MaxExactSlots = 25;
 
     /// <summary>
     /// The protocol's minimum base fee in gwei. Its integer arithmetic cannot lower a fee that is below 8 wei.
     /// </summary>
-    public const double FeeMin = 7e-9;
+    public const double ProtocolMinFee = 7e-9;
 
     private const double EquilibriumTolerance = 0.005, MinDemand = 1e-12;
 
-    private readonly double[] _series = PowerSeries.Of(-demandElasticity);
+    private readonly double[] _series = PowerSeries.ComputeCoefficients(-demandElasticity);
     private readonly double _maxWilling = LaneMath.Pow(feeMin / reference, -demandElasticity);
     private readonly double _step = 1 / denominator;
 
@@ -55,7 +55,7 @@ public sealed class FeeMarket(
         public Vec Fee;
 
         /// <summary>Demand at the current fee, relative to demand at the reference fee.</summary>
-        public Vec Willing;
+        public Vec DemandFactor;
 
         /// <summary>Gas in the backlog.</summary>
         public Vec Waiting;
@@ -64,27 +64,27 @@ public sealed class FeeMarket(
         public Vec Used;
 
         /// <summary>Total gas demanded.</summary>
-        public Vec Want;
+        public Vec Demanded;
 
         /// <summary>Total of gas used times base fee.</summary>
         public Vec Paid;
 
         /// <summary>
         /// Gas demanded that was neither used nor added to the backlog. Of the methods of this class, only
-        /// <see cref="ClearToLevel"/> counts it.
+        /// <see cref="ClearWithFastForward"/> counts it.
         /// </summary>
         public Vec Dropped;
     }
 
     /// <summary>Returns the equilibrium state, in which demand equals the gas target and there is no backlog.</summary>
     /// <param name="demand">Demand at the reference fee, in gas targets per slot; at least 0.</param>
-    public State AtLevel(Vec demand)
+    public State Equilibrium(Vec demand)
     {
         var positiveDemand = Vec.Max(demand, MinDemand);
         return new State
         {
             Fee = Vec.Max(reference * LaneMath.Pow(positiveDemand, 1 / demandElasticity), feeMin),
-            Willing = Vec.Min(1 / positiveDemand, _maxWilling),
+            DemandFactor = Vec.Min(1 / positiveDemand, _maxWilling),
         };
     }
 
@@ -95,13 +95,13 @@ public sealed class FeeMarket(
     /// <param name="proposing">Share of slots with a block; 0 in a halt.</param>
     public void Clear(ref State state, int slots, Vec demand, Vec proposing)
     {
-        if (slots > SlotsExact)
+        if (slots > MaxExactSlots)
         {
-            ClearToLevel(ref state, slots, demand, proposing);
+            ClearWithFastForward(ref state, slots, demand, proposing);
             return;
         }
 
-        Vec fee = state.Fee, willing = state.Willing, waiting = state.Waiting;
+        Vec fee = state.Fee, willing = state.DemandFactor, waiting = state.Waiting;
         Vec used = 0, want = 0, paid = 0;
         for (var slot = 0; slot < slots; slot++)
         {
@@ -112,18 +112,18 @@ public sealed class FeeMarket(
             paid += before * filled;
         }
 
-        (state.Fee, state.Willing, state.Waiting) = (fee, willing, waiting);
-        (state.Used, state.Want, state.Paid) = (used, want, paid);
+        (state.Fee, state.DemandFactor, state.Waiting) = (fee, willing, waiting);
+        (state.Used, state.Demanded, state.Paid) = (used, want, paid);
     }
 
     /// <summary>Clears the slots of a tick. A path near equilibrium covers its remaining slots in one step.</summary>
     /// <inheritdoc cref="Clear"/>
-    public void ClearToLevel(ref State state, int slots, Vec demand, Vec proposing)
+    public void ClearWithFastForward(ref State state, int slots, Vec demand, Vec proposing)
     {
         var (running, slotsLeft, hasBlocks) = (proposing >= 0, Vec.Zero, proposing > 0);
         for (var slot = 1; slot <= slots && running.Any; slot++)
         {
-            Vec fee = state.Fee, willing = state.Willing, waiting = state.Waiting;
+            Vec fee = state.Fee, willing = state.DemandFactor, waiting = state.Waiting;
             ClearSlot(ref fee, ref willing, ref waiting, demand, proposing, out var filled, out var demanded);
 
             // Usage that is near the target only because a backlog was cleared does not indicate equilibrium.
@@ -133,16 +133,16 @@ public sealed class FeeMarket(
             {
                 var times = Vec.Where(atMinFee, slots - slot);
                 state.Used += filled * times;
-                state.Want += demanded * times;
+                state.Demanded += demanded * times;
                 state.Paid += fee * filled * times;
             }
 
             state.Used += Vec.Where(running, filled);
-            state.Want += Vec.Where(running, demanded);
+            state.Demanded += Vec.Where(running, demanded);
             state.Paid += Vec.Where(running, state.Fee * filled);
             state.Dropped += Vec.Where(running, demanded - filled - waiting);
             state.Fee = Vec.Select(running, fee, state.Fee);
-            state.Willing = Vec.Select(running, willing, state.Willing);
+            state.DemandFactor = Vec.Select(running, willing, state.DemandFactor);
             state.Waiting = Vec.Select(running, waiting, state.Waiting);
             var near = noBacklog & (Vec.Abs(filled - proposing) <= EquilibriumTolerance * proposing);
             slotsLeft = Vec.Select(near, slots - slot, slotsLeft);
@@ -159,7 +159,7 @@ public sealed class FeeMarket(
         demanded = Vec.Fma(demand, willing, waiting);
         filled = Vec.Min(proposing * elasticity, demanded);
         var z = (filled - proposing) * _step;
-        var demandFactor = PowerSeries.At(_series, z);
+        var demandFactor = PowerSeries.Evaluate(_series, z);
         fee = Vec.Max(Vec.Fma(fee, z, fee), feeMin);
         willing = Vec.Min(willing * demandFactor, _maxWilling);
         waiting = (demanded - filled) * Vec.Min(demandFactor, 1) * keep;
@@ -176,7 +176,7 @@ public sealed class FeeMarket(
 
         var fall = proposing * (demandElasticity * _step);
         var power = LaneMath.Pow(1 - fall, slotsLeft);
-        var u = demand * state.Willing / proposing;
+        var u = demand * state.DemandFactor / proposing;
         var ratio = (1 + (u - 1) * power) / u;
         var fee = state.Fee * LaneMath.Pow(ratio, -1 / demandElasticity);
 
@@ -187,9 +187,9 @@ public sealed class FeeMarket(
         var level = (fee - state.Fee * power) / (1 - power);
         var paid = proposing * (level * (slotsLeft + surplus) + (state.Fee - level) * slotsAway);
         state.Used += Vec.Where(skips, used);
-        state.Want += Vec.Where(skips, used);
+        state.Demanded += Vec.Where(skips, used);
         state.Paid += Vec.Where(skips, paid);
         state.Fee = Vec.Select(skips, Vec.Max(fee, feeMin), state.Fee);
-        state.Willing = Vec.Select(skips, Vec.Min(state.Willing * ratio, _maxWilling), state.Willing);
+        state.DemandFactor = Vec.Select(skips, Vec.Min(state.DemandFactor * ratio, _maxWilling), state.DemandFactor);
     }
 }

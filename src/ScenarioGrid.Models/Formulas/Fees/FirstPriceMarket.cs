@@ -23,7 +23,7 @@ public sealed class FirstPriceMarket(double demandElasticity, double reference, 
     private readonly double _logKeep = LaneMath.Log(keep);
 
     /// <summary>
-    /// Clears the slots of a tick and sets the totals of the state. <see cref="FeeMarket.State.Willing"/> is not used.
+    /// Clears the slots of a tick and sets the totals of the state. <see cref="FeeMarket.State.DemandFactor"/> is not used.
     /// </summary>
     /// <param name="state">State to update. Its fee is the lowest price that is included.</param>
     /// <param name="slots">Number of slots, at least 1.</param>
@@ -43,8 +43,8 @@ public sealed class FirstPriceMarket(double demandElasticity, double reference, 
         Vec firstUsed = Vec.Min(firstDemand, proposing), steadyUsed = Vec.Min(steadyDemand, proposing);
         state.Used = Vec.Where(hasBlocks, firstUsed + (slots - 1) * steadyUsed);
         state.Paid = Vec.Where(hasBlocks, first * firstUsed + (slots - 1) * (steady * steadyUsed));
-        state.Want = Vec.Select(hasBlocks, state.Used, state.Waiting + slots * willing);
-        state.Dropped = Vec.Where(!hasBlocks, state.Want - halted);
+        state.Demanded = Vec.Select(hasBlocks, state.Used, state.Waiting + slots * willing);
+        state.Dropped = Vec.Where(!hasBlocks, state.Demanded - halted);
         state.Fee = Vec.Select(hasBlocks, slots > 1 ? steady : first, state.Fee);
         state.Waiting = Vec.Where(!hasBlocks, halted);
     }
@@ -54,5 +54,5 @@ public sealed class FirstPriceMarket(double demandElasticity, double reference, 
     /// the minimum fee.
     /// </summary>
     private Vec ClearingPrice(Vec from, Vec ratio) =>
-        Vec.Max(from * LaneMath.Pow(Vec.Max(ratio, MinDemand), 1 / demandElasticity), FeeMarket.FeeMin);
+        Vec.Max(from * LaneMath.Pow(Vec.Max(ratio, MinDemand), 1 / demandElasticity), FeeMarket.ProtocolMinFee);
 }

@@ -67,7 +67,7 @@ public readonly record struct DeriveAccount(
 /// </remarks>
 public sealed class DeriveMargin(DeriveMarginRules rules)
 {
-    private const double SettlementYears = 1800 / Tick.YearSeconds;
+    private const double SettlementYears = 1800 / Tick.SecondsPerYear;
 
     /// <summary>Replaces a standard deviation of 0, at which an option has its intrinsic value.</summary>
     private const double MinStdDev = 1e-12;

@@ -7,7 +7,7 @@ namespace ScenarioGrid.Models.Formulas.Options;
 /// <param name="Mean">Long-run variance m, per year.</param>
 /// <param name="Volatility">Volatility x of the variance; 0 makes the variance deterministic.</param>
 /// <param name="Correlation">Correlation r between the shocks to the price and to the variance.</param>
-public readonly record struct VarianceLaw(double Speed, double Mean, double Volatility, double Correlation);
+public readonly record struct HestonParameters(double Speed, double Mean, double Volatility, double Correlation);
 
 /// <summary>
 /// European option prices in the Heston stochastic volatility model, with optional jumps (the Bates model).
@@ -45,7 +45,7 @@ public sealed class HestonOption
     /// <param name="minVariance">
     /// Smallest variance per year at which options will be priced. A smaller value needs more integration nodes.
     /// </param>
-    public HestonOption(double years, VarianceLaw variance, double intensity, NormalJumps jumps, double minVariance)
+    public HestonOption(double years, HestonParameters variance, double intensity, NormalJumps jumps, double minVariance)
     {
         for (var n = 0; n < MaxNodes; n++)
         {
@@ -84,7 +84,7 @@ public sealed class HestonOption
     }
 
     /// <summary>Returns the log of the characteristic function in the form constant + slope v.</summary>
-    private static (ComplexNumber Constant, ComplexNumber Slope) Exponent(double years, ComplexNumber z, VarianceLaw p)
+    private static (ComplexNumber Constant, ComplexNumber Slope) Exponent(double years, ComplexNumber z, HestonParameters p)
     {
         var square = p.Volatility * p.Volatility;
         ComplexNumber n = z - z * z, b = p.Speed - p.Correlation * p.Volatility * z;

@@ -40,7 +40,7 @@ public static class ImpliedVolatility
     /// 0 if the price equals the intrinsic value, infinity if it equals the option's upper bound, and NaN if no
     /// volatility gives that price.
     /// </returns>
-    public static Vec Deviation(Vec price, Vec forward, Vec strike, Vec sign)
+    public static Vec ComputeStdDev(Vec price, Vec forward, Vec strike, Vec sign)
     {
         var low = Vec.Min(forward, strike);
         var timeValue = price - Vec.Max(sign * (forward - strike), 0);

@@ -57,7 +57,7 @@ public static class OnChainBlack76
     /// to a year, volatilities from 20 to 200 % and strikes from half to twice the forward. An error below 1e-15 is not
     /// measurable and is returned as 0.
     /// </summary>
-    public static double WorstError(OnChainLibrary library) => Errors[library].Value;
+    public static double MaxError(OnChainLibrary library) => Errors[library].Value;
 
     /// <summary>
     /// Computes the prices of a call and a put, and the delta of the call. Apart from the time, all numbers have 18

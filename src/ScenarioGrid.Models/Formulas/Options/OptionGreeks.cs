@@ -28,7 +28,7 @@ public readonly record struct OptionGreeks(
     /// <param name="rate">Interest rate r, continuously compounded.</param>
     /// <param name="yield">Yield q of the underlying, continuously compounded.</param>
     /// <param name="sign">w: 1 for a call, -1 for a put.</param>
-    public static OptionGreeks Of(Vec price, Vec strike, Vec years, Vec volatility, Vec rate, Vec yield, Vec sign)
+    public static OptionGreeks Compute(Vec price, Vec strike, Vec years, Vec volatility, Vec rate, Vec yield, Vec sign)
     {
         var sqrtYears = Vec.Sqrt(years);
         var stdDev = volatility * sqrtYears;

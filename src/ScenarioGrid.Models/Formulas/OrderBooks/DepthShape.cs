@@ -115,7 +115,7 @@ public readonly struct ShapedSide
     public Vec PriceAt(Vec u) => Vec.Fma(Top * _shape.SignedReach, u, Top);
 
     /// <summary>Returns the share of the reach that corresponds to a price, clamped to [From, 1].</summary>
-    public Vec At(Vec price) => Vec.Clamp((price / Top - 1) * (1 / _shape.SignedReach), From, 1);
+    public Vec DistanceAt(Vec price) => Vec.Clamp((price / Top - 1) * (1 / _shape.SignedReach), From, 1);
 
     /// <summary>Returns the remaining base amount up to a share of the reach; at least 0.</summary>
     public Vec BaseTo(Vec u) =>

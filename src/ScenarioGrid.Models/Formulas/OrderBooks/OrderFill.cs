@@ -20,13 +20,13 @@ public static class OrderFill
     public static Vec Share(Vec filled, Vec offered) =>
         Vec.Select(
             filled >= offered * CompleteShare,
-            (offered > 0).AsOne(),
+            (offered > 0).ToIndicator(),
             Vec.Where(offered > 0, filled / offered));
 
     /// <summary>
     /// Returns the amounts paid and received for an order. A sale is sized in tokens and a purchase in dollars.
     /// </summary>
-    public static (Vec Given, Vec Got) Of(bool isSale, Vec order, Vec share, Vec price)
+    public static (Vec Given, Vec Got) Compute(bool isSale, Vec order, Vec share, Vec price)
     {
         var given = order * share;
         return (given, isSale ? given * price : Vec.Where(given > 0, given / price));

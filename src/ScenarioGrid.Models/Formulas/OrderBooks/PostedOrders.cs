@@ -39,15 +39,15 @@ public readonly struct PostedOrders
     {
         (_origin, _product, _gamma, _count) = (origin, product, gamma, count);
         _step = 0.5 * LaneMath.Log1p(spacing);
-        Most = Vec.Min(origin * LaneMath.Exp(_step * count), maxReserveIn);
+        MaxReserveIn = Vec.Min(origin * LaneMath.Exp(_step * count), maxReserveIn);
     }
 
     /// <summary>Input reserve at which all orders are filled.</summary>
-    public Vec Most { get; }
+    public Vec MaxReserveIn { get; }
 
     /// <summary>Returns the output per input of the next order, including the fee, or 0 after the last order.</summary>
     public Vec NextRate(Vec reserve) =>
-        Vec.Where(reserve < Most * (1 - 1e-12), RateOf(Vec.Floor(IndexOf(reserve) + IndexTolerance)));
+        Vec.Where(reserve < MaxReserveIn * (1 - 1e-12), RateOf(Vec.Floor(IndexOf(reserve) + IndexTolerance)));
 
     /// <summary>Returns the output per input of the most recently filled order, including the fee.</summary>
     public Vec LastRate(Vec reserve) => RateOf(-Vec.Floor(IndexTolerance - IndexOf(reserve)) - 1);
@@ -55,11 +55,11 @@ public readonly struct PostedOrders
     /// <summary>
     /// Returns the input reserve at which all orders with a better rate than the given one are filled.
     /// </summary>
-    public Vec TargetOf(Vec rate)
+    public Vec ReserveAtRate(Vec rate)
     {
         var halves = LaneMath.Log(_gamma * _product / (rate * _origin * _origin)) * (1 / _step);
         var orders = Vec.Clamp(-Vec.Floor(IndexTolerance - 0.5 * (halves - 1)), 0, _count);
-        return Vec.Min(NodeOf(orders), Most);
+        return Vec.Min(NodeOf(orders), MaxReserveIn);
     }
 
     /// <summary>Returns the output for a net input.</summary>

@@ -15,5 +15,5 @@ public static class StaleQuote
     /// <param name="volatility">Annualised volatility.</param>
     /// <param name="seconds">Latency of the quote, at least 0.</param>
     public static Vec MeanMove(Vec volatility, Vec seconds) =>
-        RootTwoOverPi * volatility * Vec.Sqrt(seconds * (1 / Tick.YearSeconds));
+        RootTwoOverPi * volatility * Vec.Sqrt(seconds * (1 / Tick.SecondsPerYear));
 }

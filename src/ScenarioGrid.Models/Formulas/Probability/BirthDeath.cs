@@ -16,7 +16,7 @@ public static class BirthDeath
     /// so there is no cancellation. Source: Karlin and Taylor, "A First Course in Stochastic Processes", chapter 4,
     /// section 7.
     /// </remarks>
-    public static double MeanTime(int n, int k, double failureRate, double repairRate)
+    public static double MeanFirstPassageTime(int n, int k, double failureRate, double repairRate)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(k);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(k, n);

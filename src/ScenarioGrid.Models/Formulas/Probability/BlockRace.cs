@@ -25,7 +25,7 @@ public static class BlockRace
     /// </summary>
     /// <param name="share">The attacker's share of all blocks, from 0 to 1.</param>
     /// <param name="confirmations">Number of confirmations, at least 0.</param>
-    public static Vec Odds(Vec share, int confirmations)
+    public static Vec SuccessProbability(Vec share, int confirmations)
     {
         Vec q = Vec.Min(share, 0.5), p = 1 - q;
         var term = 2 * q * LastTerm(p * q, confirmations);
@@ -43,13 +43,13 @@ public static class BlockRace
     /// Returns the largest attacker share for which the given confirmations keep the success probability within a
     /// limit.
     /// </summary>
-    public static double ShareHeld(int confirmations, double maxProbability) =>
+    public static double MaxToleratedShare(int confirmations, double maxProbability) =>
         (1 - Math.Sqrt(1 - IncompleteBeta.Inverse(confirmations, 0.5, maxProbability))) / 2;
 
     /// <summary>Returns the mean duration of a majority attack, in mean intervals between honest blocks.</summary>
     /// <param name="ratio">Attacker blocks per honest block, above 1.</param>
     /// <param name="confirmations">Number of confirmations, at least 0.</param>
-    public static double MajorityTime(double ratio, int confirmations)
+    public static double MajorityAttackDuration(double ratio, int confirmations)
     {
         ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(ratio, 1);
         ArgumentOutOfRangeException.ThrowIfNegative(confirmations);
@@ -72,7 +72,7 @@ public static class BlockRace
     /// <summary>Returns the attacker's effective share when honest blocks propagate with a delay.</summary>
     /// <param name="share">The attacker's share of all blocks produced.</param>
     /// <param name="blocksPerDelay">Mean number of blocks that both sides produce during one propagation delay.</param>
-    public static Vec AfterDelay(Vec share, Vec blocksPerDelay)
+    public static Vec EffectiveShare(Vec share, Vec blocksPerDelay)
     {
         var honest = 1 - share;
         return share / (share + honest / (1 + honest * blocksPerDelay));

@@ -26,16 +26,16 @@ public readonly record struct NormalJumps(double Mean, double Deviation)
     /// Returns true if no path in the vector can have a jump. It tests u &lt;= 1 - mean - 1e-15, a bound that is below
     /// e^-mean even after rounding.
     /// </summary>
-    public static bool AreNone(Vec mean, Vec uniform) => (uniform <= 1 - mean - 1e-15).All;
+    public static bool HasNoJumps(Vec mean, Vec uniform) => (uniform <= 1 - mean - 1e-15).All;
 
     /// <summary>
     /// Draws the number of jumps in a tick from a random stream that all markets share. A market with a higher mean has
     /// at least as many jumps.
     /// </summary>
-    public static Vec Together(in Tick tick, int i, Vec mean)
+    public static Vec DrawSharedCount(in Tick tick, int i, Vec mean)
     {
         var uniform = tick.SharedUniform(SharedStream, i);
-        return AreNone(mean, uniform) ? 0 : Counts.Poisson(mean, uniform);
+        return HasNoJumps(mean, uniform) ? 0 : Counts.Poisson(mean, uniform);
     }
 
     /// <summary>
@@ -45,7 +45,7 @@ public readonly record struct NormalJumps(double Mean, double Deviation)
     /// <param name="deviation">Standard deviation of the diffusion over the tick.</param>
     /// <param name="jumps">Number of jumps.</param>
     /// <param name="normal">Standard normal of the tick.</param>
-    public Vec Return(Vec deviation, Vec jumps, Vec normal)
+    public Vec LogReturn(Vec deviation, Vec jumps, Vec normal)
     {
         var any = jumps > 0;
         if (any.None)
@@ -60,10 +60,10 @@ public readonly record struct NormalJumps(double Mean, double Deviation)
     /// <summary>Draws the sum of the log jump sizes in a tick.</summary>
     /// <param name="words">Random bits. The first uniform determines the count, and the second the sum.</param>
     /// <param name="count">Expected count, at least 0.</param>
-    public Vec Sum(Words4 words, Vec count)
+    public Vec Sum(RandomWords words, Vec count)
     {
         var uniform = words.Uniform0;
-        if (AreNone(count, uniform))
+        if (HasNoJumps(count, uniform))
         {
             return 0;
         }

@@ -18,7 +18,7 @@ public static class PowerSeries
 
     /// <summary>Computes the coefficients of the series, starting with the constant term.</summary>
     /// <param name="exponent">The exponent a.</param>
-    public static double[] Of(double exponent)
+    public static double[] ComputeCoefficients(double exponent)
     {
         var coefficients = new double[Terms];
         coefficients[0] = 1;
@@ -31,11 +31,11 @@ public static class PowerSeries
     }
 
     /// <summary>
-    /// Evaluates (1 + z)^a for |z| at most 1/8, using the coefficients from <see cref="Of"/>. Estrin's scheme shortens
+    /// Evaluates (1 + z)^a for |z| at most 1/8, using the coefficients from <see cref="ComputeCoefficients"/>. Estrin's scheme shortens
     /// the chain of dependent operations.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static Vec At(double[] coefficients, Vec z)
+    public static Vec Evaluate(double[] coefficients, Vec z)
     {
         var c = coefficients.AsSpan(0, Terms);
         Vec z2 = z * z, z4 = z2 * z2, z8 = z4 * z4;

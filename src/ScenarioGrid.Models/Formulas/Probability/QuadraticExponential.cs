@@ -61,7 +61,7 @@ public readonly struct QuadraticExponential
     /// <param name="normal">Standard normal variate Z.</param>
     /// <param name="jumpVariance">Variance of the tick's jumps, which Z also drives.</param>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public Vec Move(ref Vec variance, Vec uniform, Vec multiple, Vec normal, Vec jumpVariance = default)
+    public Vec Advance(ref Vec variance, Vec uniform, Vec multiple, Vec normal, Vec jumpVariance = default)
     {
         var v = variance;
         var varianceMultiple = multiple * multiple;

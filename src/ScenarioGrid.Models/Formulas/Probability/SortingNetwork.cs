@@ -11,7 +11,7 @@ public static class SortingNetwork
     /// Returns the comparisons for a number of rows, as a flat list of pairs of a lower and a higher row index.
     /// </summary>
     /// <param name="rows">Rows to sort, at least 1.</param>
-    public static int[] Of(int rows)
+    public static int[] CreateComparisons(int rows)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(rows, 1);
         var pairs = new List<int>();
@@ -48,7 +48,7 @@ public static class SortingNetwork
 
     /// <summary>Sorts the rows in ascending order on every path.</summary>
     /// <param name="rows">The rows.</param>
-    /// <param name="comparisons">The result of <see cref="Of"/> for this number of rows.</param>
+    /// <param name="comparisons">The result of <see cref="CreateComparisons"/> for this number of rows.</param>
     public static void Sort(Span<Vec> rows, ReadOnlySpan<int> comparisons)
     {
         for (var k = 0; k + 1 < comparisons.Length; k += 2)

@@ -27,32 +27,32 @@ public readonly struct PhaseService
         ArgumentOutOfRangeException.ThrowIfLessThan(variability, 0.05);
         if (variability <= 1)
         {
-            More = Math.Ceiling(1 / variability - 1e-9);
-            Less = Math.Max(More - 1, 1);
-            var root = Math.Sqrt(Math.Max(More * (1 + variability) - More * More * variability, 0));
-            ChanceOfMore = More > 1 ? 1 - (More * variability - root) / (1 + variability) : 1;
+            MaxPhases = Math.Ceiling(1 / variability - 1e-9);
+            MinPhases = Math.Max(MaxPhases - 1, 1);
+            var root = Math.Sqrt(Math.Max(MaxPhases * (1 + variability) - MaxPhases * MaxPhases * variability, 0));
+            MaxPhasesProbability = MaxPhases > 1 ? 1 - (MaxPhases * variability - root) / (1 + variability) : 1;
         }
         else
         {
             var c = variability + 1;
             var extra = Math.Ceiling(4 * c);
-            (Less, More) = (1, 1 + extra);
+            (MinPhases, MaxPhases) = (1, 1 + extra);
             var b = extra + 3 - 2 * c;
-            ChanceOfMore = (b - Math.Sqrt(b * b - 4 * c * (c - 2))) / (2 * c * extra);
+            MaxPhasesProbability = (b - Math.Sqrt(b * b - 4 * c * (c - 2))) / (2 * c * extra);
         }
 
-        Mean = Less + ChanceOfMore * (More - Less);
+        MeanPhases = MinPhases + MaxPhasesProbability * (MaxPhases - MinPhases);
     }
 
     /// <summary>The smaller number of phases.</summary>
-    public double Less { get; }
+    public double MinPhases { get; }
 
     /// <summary>The larger number of phases.</summary>
-    public double More { get; }
+    public double MaxPhases { get; }
 
     /// <summary>Probability of the larger number of phases.</summary>
-    public double ChanceOfMore { get; }
+    public double MaxPhasesProbability { get; }
 
     /// <summary>Mean number of phases, which is also the ratio of the phase rate to the service rate.</summary>
-    public double Mean { get; }
+    public double MeanPhases { get; }
 }

@@ -21,7 +21,7 @@ public static class RoundRobin
     /// <param name="load">Arrival rate divided by total capacity.</param>
     /// <param name="servers">Number of servers, at least 1.</param>
     /// <param name="steps">Number of Newton steps. Twelve give an accuracy of 1e-9 for loads up to 0.99.</param>
-    public static Vec Root(Vec load, double servers, int steps = 12)
+    public static Vec BusyProbability(Vec load, double servers, int steps = 12)
     {
         var rate = load * servers;
         Vec root = 0;

@@ -49,7 +49,7 @@ public sealed class JumpTail
     }
 
     /// <summary>Returns the expected shortfall of the log return for a tail probability q, such as 0.01.</summary>
-    public double Shortfall(double tailProbability)
+    public double ExpectedShortfall(double tailProbability)
     {
         var x = -ValueAtRisk(tailProbability);
         return -_parts.Sum(part =>
@@ -79,10 +79,10 @@ public sealed class JumpTail
     /// <summary>
     /// Returns the expected shortfall divided by that of a normal return, or 1 if the return has no variance.
     /// </summary>
-    public double Multiple(double tailProbability)
+    public double ShortfallRatio(double tailProbability)
     {
         var normal = _deviation * Gaussian.Density(Gaussian.Inverse(tailProbability))[0] / tailProbability - _mean;
-        return _deviation > 0 && normal > 0 ? Shortfall(tailProbability) / normal : 1;
+        return _deviation > 0 && normal > 0 ? ExpectedShortfall(tailProbability) / normal : 1;
     }
 
     /// <summary>The normal distribution of the return for one number of jumps, with its Poisson weight.</summary>

@@ -20,7 +20,7 @@ namespace ScenarioGrid.Models.Formulas.Risk;
 public static class MintSpiral
 {
     /// <summary>Largest q at which the market clears: 1/e.</summary>
-    public const double Most = 0.36787944117144233;
+    public const double MaxPressure = 0.36787944117144233;
 
     private const int Iterations = 20;
 
@@ -28,9 +28,9 @@ public static class MintSpiral
     /// <param name="q">
     /// Impact times the value redeemed, divided by the value of the supply. It is clamped to [0, 1/e].
     /// </param>
-    public static Vec LogFall(Vec q)
+    public static Vec LogPriceChange(Vec q)
     {
-        var pressure = Vec.Clamp(q, 0, Most);
+        var pressure = Vec.Clamp(q, 0, MaxPressure);
         var z = Vec.Zero;
         if (!(pressure > 0).Any)
         {

@@ -20,7 +20,7 @@ namespace ScenarioGrid.Models.Formulas.Risk;
 public static class RiskBudget
 {
     /// <summary>Maximum number of tokens in a portfolio.</summary>
-    public const int TokensMax = 6;
+    public const int MaxTokens = 6;
 
     private const int MaxSteps = 60;
     private const double DampingThreshold = 0.25, Tolerance = 1e-8;
@@ -59,7 +59,7 @@ public static class RiskBudget
                 gradient[a] = step[a] = budgets[a] / x[a] - MultiplyRow(covariance, x, a);
             }
 
-            Eliminate(hessian, step);
+            SolveLinearSystem(hessian, step);
             var decrement = Vec.Sqrt(Vec.Max(Dot(gradient, step), 0) / minBudget);
             var damping = Vec.Where(!isDone, Vec.Select(decrement > DampingThreshold, 1 / (1 + decrement), 1));
             for (var a = 0; a < n; a++)
@@ -76,7 +76,7 @@ public static class RiskBudget
     /// <summary>Solves a symmetric positive definite linear system by Gaussian elimination.</summary>
     /// <param name="matrix">The matrix, [n * n]. It is overwritten.</param>
     /// <param name="right">The right-hand side on entry, and the solution on return.</param>
-    public static void Eliminate(Span<Vec> matrix, Span<Vec> right)
+    public static void SolveLinearSystem(Span<Vec> matrix, Span<Vec> right)
     {
         var n = right.Length;
         for (var k = 0; k < n; k++)
@@ -119,7 +119,7 @@ public static class RiskBudget
     /// <summary>
     /// Returns the largest risk contribution w_a (Sw)_a of any token, as a share of the portfolio's variance.
     /// </summary>
-    public static Vec LargestPart(ReadOnlySpan<Vec> covariance, ReadOnlySpan<Vec> weights)
+    public static Vec MaxRiskContribution(ReadOnlySpan<Vec> covariance, ReadOnlySpan<Vec> weights)
     {
         Vec variance = 0, largest = 0;
         for (var a = 0; a < weights.Length; a++)

@@ -57,7 +57,7 @@ public readonly ref struct InputCurves
         }
 
         _limit[venue] = double.PositiveInfinity;
-        Usable[venue] = isUsable.AsOne();
+        Usable[venue] = isUsable.ToIndicator();
     }
 
     /// <summary>
@@ -76,7 +76,7 @@ public readonly ref struct InputCurves
             slope = Vec.Select(isLadder, Vec.Where(isUsable, ladder.Liquidity[bin] * scale), slope);
         }
 
-        Usable[venue] = Vec.Select(isLadder, isUsable.AsOne(), Usable[venue]);
+        Usable[venue] = Vec.Select(isLadder, isUsable.ToIndicator(), Usable[venue]);
     }
 
     /// <summary>Sets the maximum input that a venue accepts from this order, at least 0.</summary>
@@ -104,7 +104,7 @@ public readonly ref struct InputCurves
     }
 
     /// <summary>Returns the output of one venue for an input of at least 0, ignoring its input limit.</summary>
-    public Vec Out(int venue, Vec amount)
+    public Vec AmountOut(int venue, Vec amount)
     {
         Vec total = 0, remaining = amount;
         for (var bin = 0; bin < Bins && (remaining > 0).Any; bin++)
@@ -135,7 +135,7 @@ public readonly ref struct InputCurves
     /// Returns the values of w at which the last unit of an input is filled and the next unit would be filled. The
     /// second value is infinite if the venue accepts no more.
     /// </summary>
-    public (Vec Last, Vec Next) Around(int venue, Vec amount)
+    public (Vec Last, Vec Next) MarginalRoots(int venue, Vec amount)
     {
         Vec remaining = amount, last = 0, next = double.PositiveInfinity;
         var slack = 1e-12 * amount;
@@ -178,7 +178,7 @@ public readonly ref struct InputCurves
     /// <summary>
     /// Returns the lowest and highest breakpoints of the usable venues. Above the highest, all curves are linear.
     /// </summary>
-    public (Vec Low, Vec High) Ends()
+    public (Vec Low, Vec High) BreakpointRange()
     {
         Vec low = double.PositiveInfinity, high = 0;
         for (var v = 0; v < Venues; v++)

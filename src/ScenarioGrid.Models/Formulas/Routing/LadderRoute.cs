@@ -20,7 +20,7 @@ namespace ScenarioGrid.Models.Formulas.Routing;
 /// </remarks>
 public static class LadderRoute
 {
-    private const int Bins = LiquidityLadder.Points, Ends = 2 * Bins + 1;
+    private const int Bins = LiquidityLadder.ExtendedBins, Ends = 2 * Bins + 1;
 
     /// <summary>Computes the net input to the first ladder that moves the price of the route to each point.</summary>
     /// <param name="first">Extended ladder that receives the input.</param>

@@ -32,16 +32,16 @@ public readonly ref struct LiquidityLadder
     public const int Bins = 5;
 
     /// <summary>Number of points of an extended ladder. Venues publish all of them.</summary>
-    public const int Points = 8;
+    public const int ExtendedBins = 8;
 
     /// <summary>Index of the point at a 1 % price move.</summary>
-    public const int Percent = 2;
+    public const int OnePercentIndex = 2;
 
     /// <summary>Vectors of memory that one ladder needs.</summary>
     public const int MemorySize = 2 + 3 * Bins;
 
     /// <summary>Vectors of memory that an extended ladder needs.</summary>
-    public const int LongMemorySize = 2 + 3 * Points;
+    public const int ExtendedMemorySize = 2 + 3 * ExtendedBins;
 
     private static readonly double[] Moves = [10e-4, 50e-4, 100e-4, 200e-4, 1000e-4];
     private static readonly double[] SellPriceTable = [.. Moves.Select(m => 1 - m), 1 / 1.25, 1 / 2.0, 1 / 10.0];
@@ -53,7 +53,7 @@ public readonly ref struct LiquidityLadder
     private readonly bool _isSell;
 
     /// <param name="memory">
-    /// <see cref="MemorySize"/> vectors with any content, or <see cref="LongMemorySize"/> vectors for an extended
+    /// <see cref="MemorySize"/> vectors with any content, or <see cref="ExtendedMemorySize"/> vectors for an extended
     /// ladder.
     /// </param>
     /// <param name="isSell">
@@ -120,7 +120,7 @@ public readonly ref struct LiquidityLadder
     public Vec Capacity => Vec.Select(_liquidity[^1] > 0, double.PositiveInfinity, _filled[^1]);
 
     /// <summary>Returns the output for a net input of at least 0.</summary>
-    public Vec Out(Vec input)
+    public Vec AmountOut(Vec input)
     {
         var total = Vec.Zero;
         for (var bin = 0; bin < _liquidity.Length; bin++)
@@ -171,7 +171,7 @@ public readonly ref struct LiquidityLadder
     }
 
     /// <summary>Returns the net input that moves the marginal price to <paramref name="price"/>.</summary>
-    public Vec Until(Vec price) => InputUntil(RootOf(price));
+    public Vec InputUntilPrice(Vec price) => InputUntil(RootOf(price));
 
     private Vec RootOf(Vec price) => _isSell ? 1 / Vec.Sqrt(price) : Vec.Sqrt(price);
 

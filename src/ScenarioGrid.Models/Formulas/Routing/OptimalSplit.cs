@@ -90,7 +90,7 @@ public readonly ref struct OptimalSplit
         _reserveIn[venue] = Vec.Select(isUsable, reserveIn, 1);
         _reserveOut[venue] = Vec.Where(isUsable, reserveOut);
         _gamma[venue] = gamma;
-        _usable[venue] = isUsable.AsOne();
+        _usable[venue] = isUsable.ToIndicator();
         _weight[venue] = Vec.Where(isUsable, reserveIn / gamma);
         _root[venue] = Vec.Where(isUsable, Vec.Sqrt(reserveIn * reserveOut / gamma));
         if (_isGeneral)
@@ -108,8 +108,8 @@ public readonly ref struct OptimalSplit
     {
         _filling.Curves.SetLadder(venue, ladder, gamma, isLadder);
         _usable[venue] = Vec.Select(isLadder, _filling.Curves.Usable[venue], _usable[venue]);
-        _isLadder[venue] = isLadder.AsOne();
-        _needsFilling[venue] = Vec.Max(_needsFilling[venue], isLadder.AsOne());
+        _isLadder[venue] = isLadder.ToIndicator();
+        _needsFilling[venue] = Vec.Max(_needsFilling[venue], isLadder.ToIndicator());
     }
 
     /// <summary>Sets the maximum input that a venue accepts from this order. Call <see cref="Set"/> first.</summary>
@@ -120,11 +120,11 @@ public readonly ref struct OptimalSplit
     }
 
     /// <summary>Returns the output of one venue for an input.</summary>
-    public Vec Out(int venue, Vec amount)
+    public Vec AmountOut(int venue, Vec amount)
     {
-        var pool = ConstantProduct.Out(amount, _reserveIn[venue], _reserveOut[venue], _gamma[venue]);
+        var pool = ConstantProduct.AmountOut(amount, _reserveIn[venue], _reserveOut[venue], _gamma[venue]);
         return _isGeneral
-            ? Vec.Select(_isLadder[venue] > 0, _filling.Curves.Out(venue, amount), pool)
+            ? Vec.Select(_isLadder[venue] > 0, _filling.Curves.AmountOut(venue, amount), pool)
             : pool;
     }
 
@@ -148,23 +148,23 @@ public readonly ref struct OptimalSplit
         var total = Vec.Zero;
         for (var v = 0; v < Venues; v++)
         {
-            total += Out(v, Amounts[v]);
+            total += AmountOut(v, Amounts[v]);
         }
 
         return total;
     }
 
     /// <summary>Returns the sum of <see cref="Amounts"/>.</summary>
-    public Vec TotalIn() => Among.Total(Amounts);
+    public Vec TotalIn() => VecReduce.Sum(Amounts);
 
     /// <summary>
     /// Computes the optimal split of an order of at least 0. Returns the common marginal price mu, or 0 where no venue
     /// is usable.
     /// </summary>
-    public Vec Optimal(Vec order) => NeedsWaterFilling().None ? SolvePools(order) : SolvePerPath(order, null);
+    public Vec Solve(Vec order) => NeedsWaterFilling().None ? SolvePools(order) : SolvePerPath(order, null);
 
     /// <summary>Computes the optimal split when every leg costs the same gas, in units of the output.</summary>
-    public Vec Optimal(Vec order, Vec gas) =>
+    public Vec Solve(Vec order, Vec gas) =>
         NeedsWaterFilling().None ? SolvePools(order, gas) : SolvePerPath(order, gas);
 
     /// <summary>
@@ -174,7 +174,7 @@ public readonly ref struct OptimalSplit
     /// <param name="order">Input to split, at least 0.</param>
     /// <param name="gas">Cost of the leg to each venue, in units of the output.</param>
     /// <param name="retainedShare">Share of each venue's output left after the cost of its delay, in (0, 1].</param>
-    public Vec OptimalNet(Vec order, ReadOnlySpan<Vec> gas, ReadOnlySpan<Vec> retainedShare)
+    public Vec SolveNetOfCosts(Vec order, ReadOnlySpan<Vec> gas, ReadOnlySpan<Vec> retainedShare)
     {
         for (var v = 0; v < Venues; v++)
         {
@@ -197,14 +197,14 @@ public readonly ref struct OptimalSplit
         {
             var (sumRoot, sumWeight) = SumActiveVenues();
             Vec depth = order + sumWeight, legs = 0;
-            var worst = new Among.Largest();
+            var worst = new VecReduce.ArgMax();
             for (var v = 0; v < Venues; v++)
             {
                 var active = Amounts[v] > 0;
                 var moved = sumRoot * Amounts[v];
                 var benefit = moved * moved / (_weight[v] * depth * (depth - _weight[v]));
-                worst.See(v, Vec.Where(active, gas - benefit));
-                legs += active.AsOne();
+                worst.Add(v, Vec.Where(active, gas - benefit));
+                legs += active.ToIndicator();
             }
 
             var dropped = Vec.Select(legs > 1, worst.Index, -1.0);
@@ -226,7 +226,7 @@ public readonly ref struct OptimalSplit
 
     /// <summary>
     /// Returns the largest relative violation of the optimality conditions at the common marginal price mu. It is only
-    /// meaningful if <see cref="Limit"/> has not changed the amounts since the split.
+    /// meaningful if <see cref="ApplySlippageLimit"/> has not changed the amounts since the split.
     /// </summary>
     public Vec Residual(Vec mu)
     {
@@ -251,7 +251,7 @@ public readonly ref struct OptimalSplit
     /// Caps each leg at the venue's input limit, and at the point where its marginal price falls to (1 - limit) times
     /// the best price before the trade.
     /// </summary>
-    public void Limit(double limit)
+    public void ApplySlippageLimit(double limit)
     {
         var best = Vec.Zero;
         for (var v = 0; v < Venues; v++)
@@ -274,7 +274,7 @@ public readonly ref struct OptimalSplit
     }
 
     /// <summary>Returns the paths on which the closed form for pools does not apply.</summary>
-    private Mask NeedsWaterFilling() => Among.Total(_needsFilling) > 0;
+    private Mask NeedsWaterFilling() => VecReduce.Sum(_needsFilling) > 0;
 
     /// <summary>
     /// Solves each path by the method that it needs, so that no result depends on other paths in the vector.
@@ -295,7 +295,7 @@ public readonly ref struct OptimalSplit
     /// <summary>Solves the split by water-filling and sets the amounts on the selected paths. Returns mu.</summary>
     private Vec SolveWaterFilling(Vec order, ReadOnlySpan<Vec> gas, Mask where)
     {
-        var w = gas.IsEmpty ? _filling.Optimal(order) : _filling.Optimal(order, gas);
+        var w = gas.IsEmpty ? _filling.Solve(order) : _filling.Solve(order, gas);
         for (var v = 0; v < Venues; v++)
         {
             Amounts[v] = Vec.Select(where, _filling.Amounts[v], Amounts[v]);

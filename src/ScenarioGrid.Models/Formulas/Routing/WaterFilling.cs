@@ -60,7 +60,7 @@ public readonly ref struct WaterFilling
         var worst = Vec.Zero;
         for (var v = 0; v < Venues; v++)
         {
-            var (last, next) = Curves.Around(v, Amounts[v]);
+            var (last, next) = Curves.MarginalRoots(v, Amounts[v]);
             Vec above = w / next, below = w / last;
             above = Vec.Where((Curves.Usable[v] > 0) & (next < w), above * above - 1);
             below = Vec.Where(last > w, 1 - below * below);
@@ -75,7 +75,7 @@ public readonly ref struct WaterFilling
     /// the whole order, each amount is the venue's maximum.
     /// </summary>
     /// <param name="order">Input to split, at least 0.</param>
-    public Vec Optimal(Vec order)
+    public Vec Solve(Vec order)
     {
         var w = FindWaterLevel(order);
         Span<Vec> open = stackalloc Vec[Venues];
@@ -112,10 +112,10 @@ public readonly ref struct WaterFilling
     /// <summary>Computes the optimal split when legs cost gas.</summary>
     /// <param name="order">Input to split, at least 0.</param>
     /// <param name="gas">Cost of the leg to each venue, in units of the output.</param>
-    public Vec Optimal(Vec order, ReadOnlySpan<Vec> gas)
+    public Vec Solve(Vec order, ReadOnlySpan<Vec> gas)
     {
         Span<Vec> kept = stackalloc Vec[Venues];
-        var w = Optimal(order);
+        var w = Solve(order);
         var netOutput = NetOutput(gas);
         var done = order <= 0;
         for (var pass = 1; pass < Venues; pass++)
@@ -134,7 +134,7 @@ public readonly ref struct WaterFilling
             }
 
             // WorstLeg only estimates the gain from the current bins, so solve again to check that dropping it helps.
-            var (wWithout, netWithout) = (Optimal(order), NetOutput(gas));
+            var (wWithout, netWithout) = (Solve(order), NetOutput(gas));
             var isWorse = netWithout < netOutput;
             done |= isWorse;
             for (var v = 0; v < Venues; v++)
@@ -156,7 +156,7 @@ public readonly ref struct WaterFilling
         var total = Vec.Zero;
         for (var v = 0; v < Venues; v++)
         {
-            total += Curves.Out(v, Amounts[v]);
+            total += Curves.AmountOut(v, Amounts[v]);
         }
 
         for (var v = 0; v < Venues; v++)
@@ -173,7 +173,7 @@ public readonly ref struct WaterFilling
     /// </summary>
     private Vec WorstLeg(Vec w, ReadOnlySpan<Vec> gas)
     {
-        var worst = new Among.Largest();
+        var worst = new VecReduce.ArgMax();
         Vec all = Curves.At(w).Slope, legs = 0;
         for (var v = 0; v < Venues; v++)
         {
@@ -181,8 +181,8 @@ public readonly ref struct WaterFilling
             var active = amount > 0;
             var others = all - Curves.At(v, w).Slope;
             var elsewhere = Vec.Where(others > 0, amount / (w * (w + amount / others)));
-            worst.See(v, Vec.Where(active, gas[v] - (Curves.Out(v, amount) - elsewhere)));
-            legs += active.AsOne();
+            worst.Add(v, Vec.Where(active, gas[v] - (Curves.AmountOut(v, amount) - elsewhere)));
+            legs += active.ToIndicator();
         }
 
         return Vec.Select(legs > 1, worst.Index, -1.0);
@@ -194,7 +194,7 @@ public readonly ref struct WaterFilling
     /// </summary>
     private Vec FindWaterLevel(Vec order)
     {
-        var (low, high) = Curves.Ends();
+        var (low, high) = Curves.BreakpointRange();
         var (filled, _, slopeBeyond) = Curves.At(high);
 
         // Beyond the last breakpoint the total is linear. A slope of zero means that no more input is accepted.

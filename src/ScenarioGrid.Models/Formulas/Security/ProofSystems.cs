@@ -20,7 +20,7 @@ public enum ProofSystem
 }
 
 /// <summary>The cryptographic primitive that an attacker must break to forge a proof.</summary>
-public enum Hardness
+public enum HardnessAssumption
 {
     /// <summary>The curve BN254.</summary>
     Bn254,
@@ -33,13 +33,13 @@ public enum Hardness
 }
 
 /// <summary>The security level and on-chain cost of a proof system.</summary>
-/// <param name="Rests">Primitive on which its security depends.</param>
+/// <param name="Assumption">Primitive on which its security depends.</param>
 /// <param name="Bits">Security level: log2 of the number of operations needed to forge a proof.</param>
 /// <param name="VerifyGas">Gas of the verification.</param>
 /// <param name="Bytes">Size of a proof's calldata.</param>
 /// <param name="WrapSeconds">Time from proving the last block until the proof can be posted.</param>
 public sealed record ProofScheme(
-    Hardness Rests, double Bits, double VerifyGas, double Bytes, double WrapSeconds)
+    HardnessAssumption Assumption, double Bits, double VerifyGas, double Bytes, double WrapSeconds)
 {
     private const double TransactionGas = 21_000, Selector = 4, InputBytes = 32;
 
@@ -54,14 +54,14 @@ public sealed record ProofScheme(
     /// multiplications: EIP-1108 and EIP-2537; PLONK, STARK (200 KiB, 2.5M gas, 50 to 128 bits proven) and the times to
     /// wrap a proof: unverified.
     /// </remarks>
-    public static ProofScheme Of(ProofSystem system) => system switch
+    public static ProofScheme From(ProofSystem system) => system switch
     {
-        ProofSystem.Groth => new(Hardness.Bn254, 100, Groth16Gas(1), Selector + 256 + InputBytes, 30),
+        ProofSystem.Groth => new(HardnessAssumption.Bn254, 100, Groth16Gas(1), Selector + 256 + InputBytes, 30),
         ProofSystem.GrothBls =>
-            new(Hardness.Bls12381, 120, BlsPairingGas(4) + 12_000 + 375, Selector + 512 + InputBytes, 60),
-        ProofSystem.Plonk => new(Hardness.Bn254, 100, 300_000, Selector + 800 + InputBytes, 300),
-        ProofSystem.Stark => new(Hardness.Hash, 96, 2_500_000, Selector + 204_800 + InputBytes, 0),
-        _ => new(Hardness.Hash, 0, 0, 0, 0),
+            new(HardnessAssumption.Bls12381, 120, BlsPairingGas(4) + 12_000 + 375, Selector + 512 + InputBytes, 60),
+        ProofSystem.Plonk => new(HardnessAssumption.Bn254, 100, 300_000, Selector + 800 + InputBytes, 300),
+        ProofSystem.Stark => new(HardnessAssumption.Hash, 96, 2_500_000, Selector + 204_800 + InputBytes, 0),
+        _ => new(HardnessAssumption.Hash, 0, 0, 0, 0),
     };
 
     /// <summary>Gas of the transaction that verifies a proof, assuming that all calldata bytes are non-zero.</summary>

@@ -24,16 +24,16 @@ namespace ScenarioGrid.Models.Formulas.Security;
 public sealed class RestakingGraph(double[] stakes, RestakedService[] services)
 {
     /// <summary>Maximum number of operators.</summary>
-    public const int OperatorsMost = 12;
+    public const int MaxOperators = 12;
 
     /// <summary>
     /// Lowest ratio of attacking stake to value captured, over all groups. No attack is profitable if this exceeds the
     /// total value divided by the total stake.
     /// </summary>
-    public double Cheapest { get; } = FindCheapest(stakes, services);
+    public double MinAttackCostRatio { get; } = FindCheapest(stakes, services);
 
     /// <summary>Returns an upper bound on the share of the stake lost in a cascade after an initial loss.</summary>
-    public static Vec Bound(Vec buffer, double initialLoss) =>
+    public static Vec CascadeLossBound(Vec buffer, double initialLoss) =>
         Vec.Select(buffer > 0, Vec.Min((1 + 1 / Vec.Max(buffer, 1e-12)) * initialLoss, 1), 1);
 
     /// <summary>Runs the cascade, in which groups attack one after another while an attack is profitable.</summary>
@@ -79,7 +79,7 @@ public sealed class RestakingGraph(double[] stakes, RestakedService[] services)
 
     private static double FindCheapest(double[] stakes, RestakedService[] services)
     {
-        ArgumentOutOfRangeException.ThrowIfGreaterThan(stakes.Length, OperatorsMost);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(stakes.Length, MaxOperators);
         var cheapest = double.PositiveInfinity;
         for (var group = 1; group < 1 << stakes.Length; group++)
         {

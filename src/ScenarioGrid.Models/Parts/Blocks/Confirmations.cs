@@ -7,13 +7,13 @@ public sealed record ConfirmationParameters : PartParameters
     /// Number of blocks, including the deposit's own, after which a deposit on the source chain is credited. A final
     /// deposit is credited immediately, so a large number means waiting for finality.
     /// </summary>
-    [Bounds(1, 100_000, Whole = true)] public Quantity<Block> Confirmations { get; init; } = new(100_000);
+    [Bounds(1, 100_000, IsInteger = true)] public Quantity<Block> Confirmations { get; init; } = new(100_000);
 
     /// <summary>
     /// Value that an attacker deposits and then spends again on the branch that replaces the deposit (Ethereum Classic,
     /// August 2020: 5.6M USD).
     /// </summary>
-    [Bounds(0, 1e12), Chance("larger double spends", Worse.Higher)]
+    [Bounds(0, 1e12), Uncertain("larger double spends", AdverseDirection.Higher)]
     public Quantity<Usd> SpentTwice { get; init; } = new(5.6e6);
 }
 
@@ -29,7 +29,7 @@ public sealed record ConfirmationParameters : PartParameters
 /// Honest deposits that a reorg removes are resubmitted. An attacker who sees both branches deposits on one and spends
 /// the same funds on the other.
 /// </para>
-/// <para>Source: see <see cref="Reversals"/>. The loss formula is derived for this model.</para>
+/// <para>Source: see <see cref="Reorgs"/>. The loss formula is derived for this model.</para>
 /// </remarks>
 public sealed class Confirmations(ConfirmationParameters p) : Part
 {
@@ -43,19 +43,19 @@ public sealed class Confirmations(ConfirmationParameters p) : Part
     public Lane<Block> ReorgDepth { get; } = Lane.Input<Block>("chain.reorgDepth", fallback: 0);
 
     /// <summary>Cumulative value paid out for credited deposits that a reorg later removed.</summary>
-    [Harm] [Called("value lost to reorgs")] [Bounds(0)]
-    public Lane<Usd> Undone { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Loss] [DisplayName("value lost to reorgs")] [Bounds(0)]
+    public Lane<Usd> Undone { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Returns the time until a deposit is credited.</summary>
-    public Vec Wait(int i) => Vec.Min((p.Confirmations - 1) * BlockInterval[i], ChainFinality[i]);
+    public Vec ConfirmationTime(int i) => Vec.Min((p.Confirmations - 1) * BlockInterval[i], ChainFinality[i]);
 
     /// <summary>
     /// Records and returns the tick's reorg loss on paths where deposits are accepted. The loss is capped at
     /// <paramref name="maxPayout"/>.
     /// </summary>
-    public Vec Undo(int i, Mask isOpen, Vec maxPayout)
+    public Vec ApplyReorg(int i, Mask isOpen, Vec maxPayout)
     {
-        var isReorganised = isOpen & (ReorgDepth[i] * BlockInterval[i] > Wait(i));
+        var isReorganised = isOpen & (ReorgDepth[i] * BlockInterval[i] > ConfirmationTime(i));
         var lost = Vec.Where(isReorganised, Vec.Min(maxPayout, p.SpentTwice));
         Undone[i] += lost;
         return lost;

@@ -19,7 +19,7 @@ public sealed class DailyMedian<TUnit>(bool isEnabled = true) : Part
     private const double Hour = 3600;
 
     /// <summary>The value at the end of each of the last 24 hours.</summary>
-    public Ring<TUnit> Hours { get; } = new(isEnabled ? Samples : 1);
+    public RingBuffer<TUnit> Hours { get; } = new(isEnabled ? Samples : 1);
 
     /// <summary>Median of the hourly values.</summary>
     public Lane<TUnit> MedianOfDay { get; } = Lane.State<TUnit>();
@@ -34,7 +34,7 @@ public sealed class DailyMedian<TUnit>(bool isEnabled = true) : Part
     /// <summary>Records the end-of-tick value for each hour that ends within the tick.</summary>
     public void Record(int i, Vec value)
     {
-        if (isEnabled && Hours.Opened > 0)
+        if (isEnabled && Hours.OpenedCount > 0)
         {
             Hours.Open(i, value);
             MedianOfDay[i] = MedianOf(Hours.Slots, i);
@@ -51,7 +51,7 @@ public sealed class DailyMedian<TUnit>(bool isEnabled = true) : Part
             for (var other = 0; other < Samples; other++)
             {
                 var against = samples[other, i];
-                rank += (other < sample ? against <= value : against < value).AsOne();
+                rank += (other < sample ? against <= value : against < value).ToIndicator();
             }
 
             sum += Vec.Where(Vec.Equal(rank, Samples / 2 - 1) | Vec.Equal(rank, Samples / 2), value);

@@ -3,7 +3,7 @@ using ScenarioGrid.Models.Formulas.Fees;
 namespace ScenarioGrid.Models.Parts.Blocks;
 
 /// <summary>Parameters of <see cref="GasMarket"/>.</summary>
-public sealed record GasMarketParameters : PartParameters, IChecked
+public sealed record GasMarketParameters : PartParameters, IConstrainedParameters
 {
     /// <summary>Slot time.</summary>
     [Bounds(0.01, 3600)] public Quantity<Second> Slot { get; init; } = new(12);
@@ -59,11 +59,11 @@ public sealed record GasMarketParameters : PartParameters, IChecked
     [Bounds(0.01, 5)] public Quantity<Number> BidDeviation { get; init; } = new(1);
 
     /// <summary>Share of the backlog that is still pending after one slot.</summary>
-    internal double Keep => LaneMath.Exp(-Slot / BacklogLife);
+    internal double BacklogRetention => LaneMath.Exp(-Slot / BacklogLife);
 
     /// <summary>Creates the base fee rule with the given minimum fee.</summary>
-    internal FeeMarket MarketAbove(double feeMin) =>
-        new(Elasticity, FeeDenominator, DemandElasticity, ReferenceBaseFee, Keep, feeMin);
+    internal FeeMarket CreateFeeMarket(double feeMin) =>
+        new(Elasticity, FeeDenominator, DemandElasticity, ReferenceBaseFee, BacklogRetention, feeMin);
 
     /// <inheritdoc/>
     public IEnumerable<(string Parameter, string Message)> Check()
@@ -93,7 +93,7 @@ public sealed class GasMarket(GasMarketParameters p) : Part
     private const double MinIncludedShare = 1e-4;
 
     /// <summary>Random fluctuations of demand in calm markets.</summary>
-    public DemandSwings DemandSwings { get; } = new(p.DemandHalfLife, p.DemandDeviation, draw: 0);
+    public DemandFluctuations DemandFluctuations { get; } = new(p.DemandHalfLife, p.DemandDeviation, draw: 0);
 
     /// <summary>Price of the token that pays for gas.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price", fallback: 2000);
@@ -105,7 +105,7 @@ public sealed class GasMarket(GasMarketParameters p) : Part
     public Lane<Number> MarketDemand { get; } = Lane.Input<Number>("market.demandScale", fallback: 1);
 
     /// <summary>Multiplier on the demand for gas.</summary>
-    public Lane<Number> DemandMultiple { get; } = Lane.Dial<Number>(1);
+    public Lane<Number> DemandMultiple { get; } = Lane.StressInput<Number>(1);
 
     /// <summary>Protocol gas that is waiting for the current slot to end.</summary>
     public Lane<Gas> ProtocolGasWaiting { get; } = Lane.State<Gas>();
@@ -126,14 +126,14 @@ public sealed class GasMarket(GasMarketParameters p) : Part
     public void Begin(in Tick tick)
     {
         Slots = (int)(SlotsUntil(tick.Start + tick.Seconds) - SlotsUntil(tick.Start));
-        DemandSwings.Begin(tick);
+        DemandFluctuations.Begin(tick);
     }
 
     /// <summary>
     /// Returns demand as a multiple of its normal level. Volatility, the market regime and shocks describe the same
     /// surge, so only the largest increase applies. Decreases are multiplied in.
     /// </summary>
-    public Vec Rush(int i)
+    public Vec SurgeMultiplier(int i)
     {
         var external = DemandMultiple[i] * MarketDemand[i];
         var excess = Vec.Max(MarketVolatility[i] * (1 / p.CalmVolatility) - 1, 0);

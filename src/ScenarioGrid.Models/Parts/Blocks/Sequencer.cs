@@ -4,7 +4,7 @@ using ScenarioGrid.Models.Parts.Trading;
 namespace ScenarioGrid.Models.Parts.Blocks;
 
 /// <summary>Location at which a rollup posts its data.</summary>
-public enum DataPlace
+public enum DataLocation
 {
     /// <summary>Calldata of transactions on the parent chain.</summary>
     Calldata,
@@ -17,7 +17,7 @@ public enum DataPlace
 }
 
 /// <summary>Parameters of <see cref="Sequencer"/>.</summary>
-public sealed record SequencerParameters : PartParameters, IChecked
+public sealed record SequencerParameters : PartParameters, IConstrainedParameters
 {
     /// <summary>Time between blocks of the rollup (Arbitrum One: 0.25 s).</summary>
     [Bounds(0.01, 60)] public Quantity<Second> BlockTime { get; init; } = new(0.25);
@@ -47,7 +47,7 @@ public sealed record SequencerParameters : PartParameters, IChecked
     [Bounds(21_000, 1e8)] public Quantity<Gas> BatchGas { get; init; } = new(200_000);
 
     /// <summary>Location at which the rollup posts its data.</summary>
-    public DataPlace Data { get; init; } = DataPlace.Blobs;
+    public DataLocation Data { get; init; } = DataLocation.Blobs;
 
     /// <summary>Mean time between failures of the sequencer: 720 h (unverified).</summary>
     [Bounds(60, 315_360_000)] public Quantity<Second> SequencerUptime { get; init; } = new(2_592_000);
@@ -115,10 +115,10 @@ public sealed class Sequencer(SequencerParameters p) : Part
     public Hosting Hosting { get; } = new();
 
     /// <summary>Ports that protocols on the rollup read.</summary>
-    public Host Host { get; } = new(Over.Mean);
+    public ChainPorts ChainPorts { get; } = new(Aggregation.Mean);
 
     /// <summary>Cost of gas on the parent chain.</summary>
-    public GasBill Parent { get; } = new();
+    public GasCost Parent { get; } = new();
 
     /// <summary>1 while the parent chain produces blocks.</summary>
     public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp");
@@ -130,10 +130,10 @@ public sealed class Sequencer(SequencerParameters p) : Part
     public Lane<Gwei> BlobFee { get; } = Lane.Input<Gwei>("dataLayer.blobFee", fallback: 1e-9);
 
     /// <summary>Multiplier on the demand for gas on the rollup.</summary>
-    public Lane<Number> DemandMultiple { get; } = Lane.Dial<Number>(1);
+    public Lane<Number> DemandMultiple { get; } = Lane.StressInput<Number>(1);
 
     /// <summary>1 while the sequencer is operational.</summary>
-    public Lane<Fraction> Works { get; } = Lane.State<Fraction>(1);
+    public Lane<Fraction> IsOperational { get; } = Lane.State<Fraction>(1);
 
     /// <summary>Time since the rollup stopped, while the parent chain was up.</summary>
     public Lane<Second> DownFor { get; } = Lane.State<Second>();
@@ -145,7 +145,7 @@ public sealed class Sequencer(SequencerParameters p) : Part
     public Lane<Count> Bytes { get; } = Lane.State<Count>();
 
     /// <summary>Gas demanded in the tick.</summary>
-    public Lane<Gas> Asked { get; } = Lane.State<Gas>();
+    public Lane<Gas> GasDemanded { get; } = Lane.State<Gas>();
 
     /// <summary>Number of transactions in the batches posted in the tick.</summary>
     public Lane<Count> Posted { get; } = Lane.State<Count>();
@@ -154,21 +154,21 @@ public sealed class Sequencer(SequencerParameters p) : Part
     [Bounds(0)] public Lane<Gas> Queue { get; } = Lane.Output<Gas>();
 
     /// <summary>Gas executed, divided by the capacity.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> Utilisation { get; } = Lane.Output<Fraction>(0, Over.Mean);
+    [Bounds(0, 1)] public Lane<Fraction> Utilisation { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Number of transactions abandoned in the tick.</summary>
-    [Bounds(0)] public Lane<Count> DroppedTransactions { get; } = Lane.Output<Count>(0, Over.Total);
+    [Bounds(0)] public Lane<Count> DroppedTransactions { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <summary>
     /// Age of the oldest transaction that has not been posted. This much history is lost if the sequencer is lost.
     /// </summary>
-    [Bounds(0)] public Lane<Second> UnpostedAge { get; } = Lane.Output<Second>(0, Over.Max);
+    [Bounds(0)] public Lane<Second> UnpostedAge { get; } = Lane.Output<Second>(0, Aggregation.Max);
 
     /// <summary>Cost of the batches posted in the tick.</summary>
-    [Bounds(0)] public Lane<Usd> BatchCost { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> BatchCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Cost per transaction of the last batch.</summary>
-    [Bounds(0)] [MeanOver(nameof(Posted))] public Lane<Usd> TransactionCost { get; } = Lane.Output<Usd>(0, Over.Mean);
+    [Bounds(0)] [MeanOver(nameof(Posted))] public Lane<Usd> TransactionCost { get; } = Lane.Output<Usd>(0, Aggregation.Mean);
 
     /// <summary>Computes the per-tick values that all paths share.</summary>
     public void Begin(in Tick tick)
@@ -183,15 +183,15 @@ public sealed class Sequencer(SequencerParameters p) : Part
     /// <returns>The paths on which the parent chain produces blocks.</returns>
     public Mask Step(in Tick tick, int i, Vec uniform)
     {
-        var works = uniform < Vec.Select(Works[i] > 0, _staysUp, _recovers);
-        Works[i] = works.AsOne();
+        var works = uniform < Vec.Select(IsOperational[i] > 0, _staysUp, _recovers);
+        IsOperational[i] = works.ToIndicator();
         Hosting.Pay(i);
         var chainUp = ChainIsUp[i] >= 0.5;
-        var up = works & chainUp & (Host.Halted[i] < 0.5) & Hosting.IsUp(i);
+        var up = works & chainUp & (ChainPorts.Halted[i] < 0.5) & Hosting.IsUp(i);
         var running = Vec.Where(chainUp, tick.Seconds);
         DownFor[i] = Vec.Where(!up, DownFor[i] + running);
         Buffer[i] = NextBuffer(Buffer[i], running, DownFor[i], p.BufferThreshold, p.BufferMost, p.BufferReplenish);
-        Host.Run(i, up, tick.Seconds);
+        ChainPorts.UpdateStatus(i, up, tick.Seconds);
         Serve(tick, i, up, chainUp);
         return chainUp;
     }
@@ -200,7 +200,7 @@ public sealed class Sequencer(SequencerParameters p) : Part
     /// Returns the time until users can force inclusion. It is 0 once they can, and while the sequencer is up.
     /// </summary>
     public Vec ForcedWait(int i) =>
-        Vec.Where(Host.IsUp[i] <= 0, Vec.Max(Vec.Min(Buffer[i], p.ForcedDelay) - DownFor[i], 0));
+        Vec.Where(ChainPorts.IsUp[i] <= 0, Vec.Max(Vec.Min(Buffer[i], p.ForcedDelay) - DownFor[i], 0));
 
     /// <summary>Returns the gas executed in the tick.</summary>
     public Vec Executed(int i, double seconds) => Utilisation[i] * (p.CapacityPerSecond * seconds);
@@ -209,8 +209,8 @@ public sealed class Sequencer(SequencerParameters p) : Part
     private void Serve(in Tick tick, int i, Mask up, Mask isPosting)
     {
         var capacity = p.CapacityPerSecond * tick.Seconds;
-        Asked[i] = p.DemandPerSecond * tick.Seconds * DemandMultiple[i] + Host.ProtocolGas[i];
-        var pending = Queue[i] + Asked[i];
+        GasDemanded[i] = p.DemandPerSecond * tick.Seconds * DemandMultiple[i] + ChainPorts.ProtocolGas[i];
+        var pending = Queue[i] + GasDemanded[i];
         var done = Vec.Where(up, Vec.Min(pending, capacity));
         var waits = Vec.Max(pending - done, 0);
         Queue[i] = waits * _queueRetention;
@@ -219,14 +219,14 @@ public sealed class Sequencer(SequencerParameters p) : Part
         Bytes[i] += done * (p.TransactionBytes / p.TransactionGas);
         Post(i, isPosting, tick.Seconds);
 
-        Host.Blocks[i] = Vec.Where(up, tick.Seconds / p.BlockTime);
-        Host.GasPrice[i] = Host.GasPriceMax[i] =
+        ChainPorts.Blocks[i] = Vec.Where(up, tick.Seconds / p.BlockTime);
+        ChainPorts.GasPrice[i] = ChainPorts.GasPriceMax[i] =
             p.GasFloor + p.TransactionBytes / p.TransactionGas * DataCost(GasPerByte * Parent.GasPrice[i], BlobFee[i]);
-        Host.NativePrice[i] = Parent.NativePrice[i];
-        Host.QueueTime[i] = Vec.Min(Queue[i] * (1 / p.CapacityPerSecond), Host.DelayLimit);
-        Host.Delay[i] = Vec.Min(p.BlockTime + Host.QueueTime[i], Host.DelayLimit);
-        Host.Inclusion[i] = Host.StaticInclusion[i] = Vec.Where(up, p.BlockTime / Host.Delay[i]);
-        Host.Wait(i, up, p.BlockTime);
+        ChainPorts.NativePrice[i] = Parent.NativePrice[i];
+        ChainPorts.QueueTime[i] = Vec.Min(Queue[i] * (1 / p.CapacityPerSecond), ChainPorts.MaxDelay);
+        ChainPorts.Delay[i] = Vec.Min(p.BlockTime + ChainPorts.QueueTime[i], ChainPorts.MaxDelay);
+        ChainPorts.Inclusion[i] = ChainPorts.StaticInclusion[i] = Vec.Where(up, p.BlockTime / ChainPorts.Delay[i]);
+        ChainPorts.PublishDelay(i, up, p.BlockTime);
     }
 
     /// <summary>Computes the next delay buffer as the contract does, but without rounding to whole blocks.</summary>
@@ -246,8 +246,8 @@ public sealed class Sequencer(SequencerParameters p) : Part
     /// <summary>Selects the data cost for the configured data location.</summary>
     private Vec DataCost(Vec calldata, Vec blobs) => p.Data switch
     {
-        DataPlace.Calldata => calldata,
-        DataPlace.Blobs => blobs,
+        DataLocation.Calldata => calldata,
+        DataLocation.Blobs => blobs,
         _ => Vec.Min(calldata, blobs),
     };
 
@@ -259,7 +259,7 @@ public sealed class Sequencer(SequencerParameters p) : Part
         var calldata = GasPerByte * waiting * price;
         var blobs = -Vec.Floor(-waiting * (1 / BlobBytes)) * BlobBytes * BlobFee[i];
         var batches = Math.Max(1, Math.Floor(seconds / p.BatchInterval));
-        var paid = GasBill.Of(batches * p.BatchGas * price + DataCost(calldata, blobs), Parent.NativePrice[i], 1);
+        var paid = GasCost.Compute(batches * p.BatchGas * price + DataCost(calldata, blobs), Parent.NativePrice[i], 1);
         BatchCost[i] = Vec.Where(posts, paid);
         TransactionCost[i] = Vec.Select(posts, paid / waiting * p.TransactionBytes, TransactionCost[i]);
         Posted[i] = Vec.Where(posts, waiting * (1 / p.TransactionBytes));

@@ -22,13 +22,13 @@ public enum Assignment
 }
 
 /// <summary>Parameters of <see cref="ShardBalancer"/>.</summary>
-public sealed record ShardBalancerParameters : PartParameters, IChecked
+public sealed record ShardBalancerParameters : PartParameters, IConstrainedParameters
 {
     /// <summary>Number of shards (64 were planned for Ethereum; unverified).</summary>
-    [Bounds(1, 64, Whole = true)] public Quantity<Count> Shards { get; init; } = new(8);
+    [Bounds(1, 64, IsInteger = true)] public Quantity<Count> Shards { get; init; } = new(8);
 
     /// <summary>Number of apps whose traffic is assigned to shards (assumed, not calibrated).</summary>
-    [Bounds(2, 256, Whole = true)] public Quantity<Count> Apps { get; init; } = new(64);
+    [Bounds(2, 256, IsInteger = true)] public Quantity<Count> Apps { get; init; } = new(64);
 
     /// <summary>
     /// Zipf exponent s. An app's share of traffic is proportional to rank^-s, and 1 gives Zipf's law (assumed, not
@@ -67,10 +67,10 @@ public sealed record ShardBalancerParameters : PartParameters, IChecked
     /// <summary>
     /// Rank of the home app, whose fees and delays the chain reports. Rank 0 is the busiest app, called the hot app.
     /// </summary>
-    [Bounds(1, 255, Whole = true)] public Quantity<Count> HomeApp { get; init; } = new(5);
+    [Bounds(1, 255, IsInteger = true)] public Quantity<Count> HomeApp { get; init; } = new(5);
 
     /// <summary>Initial shard of the home app. The hot app starts on shard 0.</summary>
-    [Bounds(0, 63, Whole = true)] public Quantity<Count> HomeShard { get; init; } = new(0);
+    [Bounds(0, 63, IsInteger = true)] public Quantity<Count> HomeShard { get; init; } = new(0);
 
     /// <inheritdoc/>
     public IEnumerable<(string Parameter, string Message)> Check()
@@ -128,7 +128,7 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
         /// <summary>
         /// The hot app's total traffic, the part that stays with its account, and the shard of that account.
         /// </summary>
-        public Vec Hot, HotAccount, HotAt;
+        public Vec Hot, HotAccount, HotShard;
 
         /// <summary>The split traffic on each shard, and the total traffic.</summary>
         public Vec Even, Sum;
@@ -137,7 +137,7 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
     /// <summary>The most and least loaded shards and their traffic. Ties go to the first shard.</summary>
     public struct Extremes
     {
-        public Vec Most, MostAt, Least, LeastAt;
+        public Vec MaxLoad, MaxShard, MinLoad, MinShard;
     }
 
     /// <summary>Share of normal traffic assigned to each shard, excluding the hot app and split traffic.</summary>
@@ -168,16 +168,16 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
     /// Highest shard load divided by the mean load, at the reference fee. 1 means an even load. Gas used does not show
     /// the imbalance, because fees push it towards the target on every shard.
     /// </summary>
-    [Bounds(1, 64)] public Lane<Number> Imbalance { get; } = Lane.Output<Number>(1, Over.Mean);
+    [Bounds(1, 64)] public Lane<Number> Imbalance { get; } = Lane.Output<Number>(1, Aggregation.Mean);
 
     /// <summary>Highest shard load divided by the mean load. The measure is its maximum over the ticks.</summary>
-    [Bounds(1, 64)] public Lane<Number> ImbalanceMax { get; } = Lane.Output<Number>(1, Over.Max);
+    [Bounds(1, 64)] public Lane<Number> ImbalanceMax { get; } = Lane.Output<Number>(1, Aggregation.Max);
 
     /// <summary>Apps that the balancer began to move or split in this tick.</summary>
-    [Bounds(0)] public Lane<Count> Migrations { get; } = Lane.Output<Count>(0, Over.Total);
+    [Bounds(0)] public Lane<Count> Migrations { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <summary>Cost of the moves and splits started in this tick.</summary>
-    [Bounds(0)] public Lane<Usd> MigrationCost { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> MigrationCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>
     /// Places the hot app on shard 0, the home app on its home shard and every other app on a random shard. Then
@@ -212,7 +212,7 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
         }
     }
 
-    public Traffic Weigh(int i, Vec demand, Vec hotMultiple)
+    public Traffic ComputeTraffic(int i, Vec demand, Vec hotMultiple)
     {
         var hot = _shares[0] * hotMultiple;
         var split = p.Assignment == Assignment.Split ? IsSplit[0, i] * p.Divisible * hot : 0;
@@ -221,33 +221,33 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
             Demand = demand,
             Hot = hot,
             HotAccount = hot - split,
-            HotAt = Placement[0, i],
+            HotShard = Placement[0, i],
             Even = (Spread[i] + split) * (1.0 / _shards),
             Sum = 1 - _shares[0] + hot,
         };
     }
 
     public Vec ShareOf(in Traffic traffic, int shard, int i) =>
-        ShardShare[shard, i] + traffic.Even + Vec.Where(Vec.Equal(traffic.HotAt, shard), traffic.HotAccount);
+        ShardShare[shard, i] + traffic.Even + Vec.Where(Vec.Equal(traffic.HotShard, shard), traffic.HotAccount);
 
     public Extremes FindExtremes(int i, in Traffic traffic)
     {
         var first = ShareOf(traffic, 0, i);
-        var found = new Extremes { Most = first, Least = first };
+        var found = new Extremes { MaxLoad = first, MinLoad = first };
         for (var shard = 1; shard < _shards; shard++)
         {
             var share = ShareOf(traffic, shard, i);
-            Mask above = share > found.Most, below = share < found.Least;
-            (found.Most, found.MostAt) = (Vec.Select(above, share, found.Most), Vec.Select(above, shard, found.MostAt));
-            (found.Least, found.LeastAt) =
-                (Vec.Select(below, share, found.Least), Vec.Select(below, shard, found.LeastAt));
+            Mask above = share > found.MaxLoad, below = share < found.MinLoad;
+            (found.MaxLoad, found.MaxShard) = (Vec.Select(above, share, found.MaxLoad), Vec.Select(above, shard, found.MaxShard));
+            (found.MinLoad, found.MinShard) =
+                (Vec.Select(below, share, found.MinLoad), Vec.Select(below, shard, found.MinShard));
         }
 
         return found;
     }
 
     private Vec ImbalanceOf(in Extremes extremes, in Traffic traffic) =>
-        Vec.Clamp(extremes.Most * _shards / traffic.Sum, 1, _shards);
+        Vec.Clamp(extremes.MaxLoad * _shards / traffic.Sum, 1, _shards);
 
     /// <summary>
     /// Balances the load before the first tick, at no cost and without moving the hot app or the home app.
@@ -256,7 +256,7 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
     {
         for (var round = 0; round < 4 * _shares.Length && p.Assignment != Assignment.StaticHash; round++)
         {
-            var traffic = Weigh(i, 1, 1);
+            var traffic = ComputeTraffic(i, 1, 1);
             var extremes = FindExtremes(i, traffic);
             var starts = UpdateActivity(i, ImbalanceOf(extremes, traffic));
             var chosen = Choose(i, starts, traffic, extremes, pinsApps: true, out _);
@@ -286,7 +286,7 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
 
         var starts = UpdateActivity(i, ImbalanceOf(extremes, traffic)) & up & !isMoving;
         var chosen = Choose(i, starts, traffic, extremes, pinsApps: false, out var share);
-        Migrations[i] = chosen.AsOne();
+        Migrations[i] = chosen.ToIndicator();
         MigrationCost[i] = Vec.Where(chosen, share * (p.CostPerApp * _shares.Length));
         MovingTime[i] = Vec.Select(chosen, p.MigrationDelay, MovingTime[i]);
         if (p.MigrationDelay == 0 && chosen.Any)
@@ -299,7 +299,7 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
     private Mask UpdateActivity(int i, Vec imbalance)
     {
         var isActive = (imbalance > p.Threshold) | ((imbalance > p.Release) & (IsBalancing[i] > 0));
-        IsBalancing[i] = isActive.AsOne();
+        IsBalancing[i] = isActive.ToIndicator();
         return isActive;
     }
 
@@ -316,7 +316,7 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
         }
 
         var isSplitting = p.Assignment == Assignment.Split;
-        var gap = (extremes.Most - extremes.Least) * (1 - MinImprovement);
+        var gap = (extremes.MaxLoad - extremes.MinLoad) * (1 - MinImprovement);
         var divides = !isSplitting || p.Divisible > 0;
         Vec chosen = -1.0;
         for (var app = _shares.Length - 1; app >= 0 && divides; app--)
@@ -327,7 +327,7 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
             }
 
             var size = app == 0 ? traffic.Hot : _shares[app];
-            var isEligible = starts & Vec.Equal(Placement[app, i], extremes.MostAt) & (size > share);
+            var isEligible = starts & Vec.Equal(Placement[app, i], extremes.MaxShard) & (size > share);
             isEligible &= isSplitting ? IsSplit[app, i] <= 0 : size < gap;
             chosen = Vec.Select(isEligible, app, chosen);
             share = Vec.Select(isEligible, _shares[app], share);
@@ -335,7 +335,7 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
 
         var found = starts & (chosen >= 0);
         MovingApp[i] = Vec.Select(found, chosen, MovingApp[i]);
-        MovingTo[i] = Vec.Select(found, extremes.LeastAt, MovingTo[i]);
+        MovingTo[i] = Vec.Select(found, extremes.MinShard, MovingTo[i]);
         return found;
     }
 

@@ -1,7 +1,7 @@
 namespace ScenarioGrid.Models.Parts.Claims;
 
 /// <summary>Parameters of <see cref="Disputes"/>.</summary>
-public sealed record DisputesParameters : PartParameters, IChecked
+public sealed record DisputesParameters : PartParameters, IConstrainedParameters
 {
     /// <summary>
     /// Challenge window: the time on the honest party's clock, after which an undisputed claim is final (302,400 s in
@@ -13,7 +13,7 @@ public sealed record DisputesParameters : PartParameters, IChecked
     /// Number of moves that the honest party must get included to refute a claim: 37 of the 73 levels in the OP Stack,
     /// 72 in BoLD.
     /// </summary>
-    [Bounds(1, 1000, Whole = true)] public Quantity<Count> Moves { get; init; } = new(37);
+    [Bounds(1, 1000, IsInteger = true)] public Quantity<Count> Moves { get; init; } = new(37);
 
     /// <summary>
     /// Minimum time on the honest party's clock at the start of each later turn (10,800 s in the OP Stack).
@@ -24,7 +24,7 @@ public sealed record DisputesParameters : PartParameters, IChecked
     [Bounds(0, 604_800)] public Quantity<Second> StallTime { get; init; } = new(3600);
 
     /// <summary>Number of watchers that would challenge a fraudulent claim (unverified).</summary>
-    [Bounds(0, 1000, Whole = true)] public Quantity<Count> Watchers { get; init; } = new(5);
+    [Bounds(0, 1000, IsInteger = true)] public Quantity<Count> Watchers { get; init; } = new(5);
 
     /// <summary>Share of time each watcher is online (unverified).</summary>
     [Bounds(0, 1)] public Quantity<Fraction> Availability { get; init; } = new(0.95);
@@ -66,7 +66,7 @@ public sealed record DisputesParameters : PartParameters, IChecked
     /// Maximum number of fraudulent claims per year, reached when fraud is clearly profitable. Typically 0.01 to 0.1
     /// (unverified).
     /// </summary>
-    [Bounds(0, 100_000), Chance("more fraud", Worse.Higher)]
+    [Bounds(0, 100_000), Uncertain("more fraud", AdverseDirection.Higher)]
     public Quantity<PerYear> FraudRate { get; init; } = new(0.05);
 
     /// <summary>
@@ -150,7 +150,7 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
     private readonly double _griefTime = Math.Min(p.Window, p.Moves * p.StallTime);
 
     private readonly double _fraudCost =
-        (1 - ComputeFraudProbability(p)) * p.Bond + p.Bond * capitalCost * p.Window / Tick.YearSeconds;
+        (1 - ComputeFraudProbability(p)) * p.Bond + p.Bond * capitalCost * p.Window / Tick.SecondsPerYear;
 
     private readonly double _censoredShare = InitialCensorshipProbability(p);
 
@@ -175,25 +175,25 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
     public Lane<Second> Clock { get; } = Lane.State<Second>();
 
     /// <summary>Time until a watcher detects the open fraudulent claim.</summary>
-    public Lane<Second> Unseen { get; } = Lane.State<Second>();
+    public Lane<Second> TimeToDetection { get; } = Lane.State<Second>();
 
     /// <summary>Number of honest moves still needed to refute the claim.</summary>
     public Lane<Count> MovesLeft { get; } = Lane.State<Count>();
 
     /// <summary>Time until the claimant has made its move.</summary>
-    public Lane<Second> Reply { get; } = Lane.State<Second>();
+    public Lane<Second> TimeToReply { get; } = Lane.State<Second>();
 
     /// <summary>1 while builders censor challenges to the open claim.</summary>
     public Lane<Fraction> IsCensored { get; } = Lane.State<Fraction>();
 
     /// <summary>1 if the dispute game will reach the wrong verdict.</summary>
-    public Lane<Fraction> IsBugged { get; } = Lane.State<Fraction>();
+    public Lane<Fraction> HasDisputeError { get; } = Lane.State<Fraction>();
 
     /// <summary>
     /// 1 if a success of the latest claim is not covered by <see cref="FraudOdds"/>. This is the case if an attack in
     /// the scenario made the claim, or if it can only succeed through censorship or congestion.
     /// </summary>
-    public Lane<Fraction> IsOutsideOdds { get; } = Lane.State<Fraction>();
+    public Lane<Fraction> IsOutsideFraudProbability { get; } = Lane.State<Fraction>();
 
     /// <summary>1 if the open claim has been challenged.</summary>
     public Lane<Fraction> IsDisputed { get; } = Lane.State<Fraction>();
@@ -202,10 +202,10 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
     public Lane<Fraction> IsGriefed { get; } = Lane.State<Fraction>();
 
     /// <summary>Time until the griefing challenge ends.</summary>
-    public Lane<Second> GriefLeft { get; } = Lane.State<Second>();
+    public Lane<Second> GriefTimeRemaining { get; } = Lane.State<Second>();
 
     /// <summary>Bonds of open claims and challenges.</summary>
-    [Holds("usd")] [Bounds(0)] public Lane<Usd> BondsLocked { get; } = Lane.Output<Usd>(0, Over.Max);
+    [Balance("usd")] [Bounds(0)] public Lane<Usd> BondsLocked { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>1 while a fraudulent claim is open.</summary>
     [Bounds(0, 1)] public Lane<Fraction> ClaimIsLive { get; } = Lane.Output<Fraction>();
@@ -223,25 +223,25 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
     [Bounds(0)] public Lane<Usd> Claimable { get; } = Lane.Output<Usd>();
 
     /// <summary>Number of fraudulent claims made in the tick.</summary>
-    [Bounds(0, 1)] public Lane<Count> FalseClaims { get; } = Lane.Output<Count>(0, Over.Total);
+    [Bounds(0, 1)] public Lane<Count> FalseClaims { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <summary>Number of open disputes, including griefing challenges.</summary>
-    [Bounds(0, 2)] public Lane<Count> OpenDisputes { get; } = Lane.Output<Count>(0, Over.Mean);
+    [Bounds(0, 2)] public Lane<Count> OpenDisputes { get; } = Lane.Output<Count>(0, Aggregation.Mean);
 
     /// <summary>Cumulative bonds slashed from refuted claims.</summary>
-    [Bounds(0)] public Lane<Usd> Slashed { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> Slashed { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Cumulative bonds lost by griefing challenges.</summary>
-    [Bounds(0)] public Lane<Usd> GriefBurn { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> GriefBurn { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Bonds posted in the tick.</summary>
-    [Enters("usd")] public Lane<Usd> BondsIn { get; } = Lane.State<Usd>();
+    [Inflow("usd")] public Lane<Usd> BondsIn { get; } = Lane.State<Usd>();
 
     /// <summary>Bonds returned, paid out or burned in the tick.</summary>
-    [Leaves("usd")] public Lane<Usd> BondsOut { get; } = Lane.State<Usd>();
+    [Outflow("usd")] public Lane<Usd> BondsOut { get; } = Lane.State<Usd>();
 
     /// <summary>Probability that a fraudulent claim succeeds, as estimated by the attacker.</summary>
-    public double Odds => FraudOdds.Initial;
+    public double EstimatedFraudProbability => FraudOdds.Initial;
 
     /// <summary>Computes the per-tick values that all paths share.</summary>
     public void Begin(in Tick tick)
@@ -251,8 +251,8 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
     }
 
     /// <summary>Returns the share of potential attackers who would make a fraudulent claim.</summary>
-    public Vec Tempted(Vec total, Vec forgeryCost) =>
-        Temptation.Share(_fraudCost + forgeryCost, Odds * p.ClaimShare * total, p.Rationality);
+    public Vec AttackerShare(Vec total, Vec forgeryCost) =>
+        LogitAttackChoice.Share(_fraudCost + forgeryCost, EstimatedFraudProbability * p.ClaimShare * total, p.Rationality);
 
     /// <summary>Opens a fraudulent claim, either at random or because an attacker has submitted one.</summary>
     /// <param name="tick">The current tick.</param>
@@ -269,23 +269,23 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
         var spontaneous = free & !attacked & (uniform < _fraudProbability);
         if (spontaneous.Any)
         {
-            spontaneous &= Temptation.Yields(
-                tick.Uniform(2, i), _fraudCost + forgeryCost, Odds * p.ClaimShare * total, p.Rationality);
+            spontaneous &= LogitAttackChoice.Attacks(
+                tick.Uniform(2, i), _fraudCost + forgeryCost, EstimatedFraudProbability * p.ClaimShare * total, p.Rationality);
         }
 
         var starts = attacked | spontaneous;
-        FalseClaims[i] = starts.AsOne();
+        FalseClaims[i] = starts.ToIndicator();
         if (starts.Any)
         {
             StartClaim(tick, i, starts, Vec.Min(total, Vec.Select(attacked, FraudClaim[i], p.ClaimShare * total)));
-            var isCoveredByProbability = spontaneous & ((IsBugged[i] > 0) | (Unseen[i] >= p.Window));
-            IsOutsideOdds[i] = Vec.Select(starts, (!isCoveredByProbability).AsOne(), IsOutsideOdds[i]);
+            var isCoveredByProbability = spontaneous & ((HasDisputeError[i] > 0) | (TimeToDetection[i] >= p.Window));
+            IsOutsideFraudProbability[i] = Vec.Select(starts, (!isCoveredByProbability).ToIndicator(), IsOutsideFraudProbability[i]);
         }
     }
 
     private void StartClaim(in Tick tick, int i, Mask starts, Vec value)
     {
-        Words4 first = tick.Words(3, i), second = tick.Words(4, i), third = tick.Words(5, i);
+        RandomWords first = tick.Words(3, i), second = tick.Words(4, i), third = tick.Words(5, i);
         var online = Counts.Binomial(p.Watchers, p.Availability, first.Uniform0);
         online = Vec.Where(!(first.Uniform1 < p.CommonCause), online);
         var seen = -LaneMath.Log(second.Uniform0) * p.DetectionTime / Vec.Max(online, 1);
@@ -294,18 +294,18 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
         ClaimIsLive[i] = Vec.Select(starts, 1, ClaimIsLive[i]);
         Claim[i] = Vec.Select(starts, value, Claim[i]);
         Clock[i] = Vec.Select(starts, p.Window, Clock[i]);
-        Unseen[i] = Vec.Select(starts, wait, Unseen[i]);
+        TimeToDetection[i] = Vec.Select(starts, wait, TimeToDetection[i]);
         MovesLeft[i] = Vec.Select(starts, p.Moves, MovesLeft[i]);
-        Reply[i] = Vec.Where(!starts, Reply[i]);
-        IsCensored[i] = Vec.Select(starts, isCensored.AsOne(), IsCensored[i]);
-        IsBugged[i] = Vec.Select(starts, (second.Uniform1 < p.Bug).AsOne(), IsBugged[i]);
+        TimeToReply[i] = Vec.Where(!starts, TimeToReply[i]);
+        IsCensored[i] = Vec.Select(starts, isCensored.ToIndicator(), IsCensored[i]);
+        HasDisputeError[i] = Vec.Select(starts, (second.Uniform1 < p.Bug).ToIndicator(), HasDisputeError[i]);
         BondsIn[i] += Vec.Where(starts, p.Bond);
     }
 
     /// <summary>
     /// Simulates the dispute for each block of the tick. Returns the paths on which the fraudulent claim is accepted.
     /// </summary>
-    public Mask Play(in Tick tick, int i, Mask up)
+    public Mask SimulateDispute(in Tick tick, int i, Mask up)
     {
         if ((ClaimIsLive[i] > 0).None)
         {
@@ -313,9 +313,9 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
         }
 
         var time = Clock[i];
-        var timeToDetection = Unseen[i];
+        var timeToDetection = TimeToDetection[i];
         var movesLeft = MovesLeft[i];
-        var replying = Reply[i];
+        var replying = TimeToReply[i];
         var censored = IsCensored[i];
         var stall = Math.Min(p.StallTime, p.Window / p.Moves);
         var extension = Math.Min(p.ClockExtension, p.Window);
@@ -344,7 +344,7 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
             time -= Vec.Where(isHonestTurn, slot);
             var inclusion = Vec.Select(censored > 0, censoredInclusion, openInclusion);
             var included = isHonestTurn & (timeToDetection <= tolerance) & (draw.Uniform0 < inclusion);
-            movesLeft -= included.AsOne();
+            movesLeft -= included.ToIndicator();
             var won = included & (movesLeft <= 0);
             var continues = included & !won;
             replying = Vec.Select(continues, stall, replying);
@@ -358,9 +358,9 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
         }
 
         Clock[i] = time;
-        Unseen[i] = timeToDetection;
+        TimeToDetection[i] = timeToDetection;
         MovesLeft[i] = movesLeft;
-        Reply[i] = replying;
+        TimeToReply[i] = replying;
         IsCensored[i] = censored;
         return Settle(i, refuted, expired);
     }
@@ -376,7 +376,7 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
             return ends;
         }
 
-        var accepted = expired | (refuted & (IsBugged[i] > 0));
+        var accepted = expired | (refuted & (HasDisputeError[i] > 0));
         Slashed[i] += Vec.Where(ends & !accepted, p.Bond);
         BondsOut[i] += Vec.Where(ends, p.Bond + IsDisputed[i] * p.ChallengeBond);
         ClaimIsLive[i] = Vec.Where(!ends, ClaimIsLive[i]);
@@ -387,18 +387,18 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
     /// <summary>
     /// Advances griefing challenges. Each one delays all withdrawals and loses its bond when it ends.
     /// </summary>
-    public void Grief(int i, Vec uniform, Vec running)
+    public void StepGriefing(int i, Vec uniform, Vec running)
     {
         var open = IsGriefed[i] > 0;
         var starts = !open & (uniform < _griefProbability) & (GriefBurn[i] + p.ChallengeBond <= p.GriefBudget);
         open |= starts;
-        var rest = Vec.Select(starts, _griefTime, GriefLeft[i] - Vec.Where(open, running));
+        var rest = Vec.Select(starts, _griefTime, GriefTimeRemaining[i] - Vec.Where(open, running));
         var ends = open & !starts & (rest <= 0);
         BondsIn[i] += Vec.Where(starts, p.ChallengeBond);
         BondsOut[i] += Vec.Where(ends, p.ChallengeBond);
         GriefBurn[i] += Vec.Where(ends, p.ChallengeBond);
-        IsGriefed[i] = (open & !ends).AsOne();
-        GriefLeft[i] = Vec.Where(open & !ends, rest);
+        IsGriefed[i] = (open & !ends).ToIndicator();
+        GriefTimeRemaining[i] = Vec.Where(open & !ends, rest);
     }
 
     /// <summary>Publishes the locked bonds and the number of open disputes.</summary>

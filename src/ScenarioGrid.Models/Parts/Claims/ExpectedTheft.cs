@@ -16,13 +16,13 @@ namespace ScenarioGrid.Models.Parts.Claims;
 public sealed class ExpectedTheft : Part
 {
     /// <summary>Probability that no random attack has taken the value yet.</summary>
-    public Lane<Fraction> Untaken { get; } = Lane.State<Fraction>(1);
+    public Lane<Fraction> SurvivalProbability { get; } = Lane.State<Fraction>(1);
 
     /// <summary>
     /// Expected value lost to attacks. Random attacks are counted at their rate, and thefts on the path as simulated.
     /// It already includes the stolen value, so do not add the two.
     /// </summary>
-    [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Computes the expected loss of one tick.</summary>
     /// <param name="i">The vector of paths.</param>
@@ -30,10 +30,10 @@ public sealed class ExpectedTheft : Part
     /// <param name="rate">Random attacks per year, each of which takes the whole value.</param>
     /// <param name="years">Length of the tick, in years.</param>
     /// <param name="stolen">Value that the path lost in this tick, in USD.</param>
-    public void Count(int i, Vec value, Vec rate, double years, Vec stolen = default)
+    public void Accumulate(int i, Vec value, Vec rate, double years, Vec stolen = default)
     {
-        var theftProbability = Untaken[i] * -LaneMath.Expm1(rate * -years);
-        ExpectedLoss[i] = theftProbability * value + Untaken[i] * stolen;
-        Untaken[i] -= theftProbability;
+        var theftProbability = SurvivalProbability[i] * -LaneMath.Expm1(rate * -years);
+        ExpectedLoss[i] = theftProbability * value + SurvivalProbability[i] * stolen;
+        SurvivalProbability[i] -= theftProbability;
     }
 }

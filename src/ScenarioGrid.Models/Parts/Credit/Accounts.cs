@@ -43,7 +43,7 @@ public sealed class Accounts(int cohorts) : Part
     /// Quote balance of each cohort, excluding funding: margin minus entry value for longs, and margin plus entry value
     /// for shorts.
     /// </summary>
-    [Holds("usd")] public Lane<Usd> CohortBalance { get; } = Lane.State<Usd>(0, 2 * cohorts);
+    [Balance("usd")] public Lane<Usd> CohortBalance { get; } = Lane.State<Usd>(0, 2 * cohorts);
 
     /// <summary>Size of each cohort's liquidation order in the previous tick.</summary>
     public Lane<Token> Ordered { get; } = Lane.State<Token>(0, 2 * cohorts);
@@ -57,56 +57,56 @@ public sealed class Accounts(int cohorts) : Part
     /// <summary>
     /// 1 if the cohort met its maintenance margin at the market price of its latest liquidation order.
     /// </summary>
-    public Lane<Fraction> OrderIsWrongful { get; } = Lane.State<Fraction>(0, 2 * cohorts);
+    public Lane<Fraction> OrderIsFalseLiquidation { get; } = Lane.State<Fraction>(0, 2 * cohorts);
 
     /// <summary>Net signed size of the takers, which took over liquidated positions on the venue.</summary>
     public Lane<Token> TakerSize { get; } = Lane.State<Token>();
 
     /// <summary>Quote balance of the takers, excluding funding.</summary>
-    [Holds("usd")] public Lane<Usd> TakerBalance { get; } = Lane.State<Usd>();
+    [Balance("usd")] public Lane<Usd> TakerBalance { get; } = Lane.State<Usd>();
 
     /// <summary>Cumulative funding paid per long token.</summary>
     public Lane<UsdPerToken> Funding { get; } = Lane.State<UsdPerToken>();
 
     /// <summary>Initial mark price, which is the entry price of all positions.</summary>
-    public Lane<UsdPerToken> PriceStart { get; } = Lane.State<UsdPerToken>(1);
+    public Lane<UsdPerToken> InitialPrice { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Bad debt borne by profitable traders through auto-deleveraging (ADL) at the bankruptcy price.</summary>
-    [Harm(IsLost = false)] [Called("loss by deleveraging")]
-    [Bounds(0)] public Lane<Usd> AdlLoss { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Loss(CountsAsLoss = false)] [DisplayName("loss by deleveraging")]
+    [Bounds(0)] public Lane<Usd> AdlLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Bad debt deducted pro rata from the profits of all profitable traders.</summary>
-    [Harm(IsLost = false)] [Bounds(0)] public Lane<Usd> SocialisedLoss { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Loss(CountsAsLoss = false)] [Bounds(0)] public Lane<Usd> SocialisedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
     /// Bad debt that remains after all other loss absorbers. It is borne by the counterparties that took over
     /// liquidated positions.
     /// </summary>
-    [Bounds(0)] public Lane<Usd> UnpaidLoss { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> UnpaidLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Market value of the profitable positions closed by auto-deleveraging.</summary>
-    [Called("positions deleveraged")]
-    [Bounds(0)] public Lane<Usd> AdlNotional { get; } = Lane.Output<Usd>(0, Over.Total);
+    [DisplayName("positions deleveraged")]
+    [Bounds(0)] public Lane<Usd> AdlNotional { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Share of long positions closed by liquidation or auto-deleveraging.</summary>
-    [Called("share of long positions closed")]
-    [Bounds(0, 1)] public Lane<Fraction> LongsClosed { get; } = Lane.Output<Fraction>(0, Over.Final);
+    [DisplayName("share of long positions closed")]
+    [Bounds(0, 1)] public Lane<Fraction> LongsClosed { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Share of short positions closed by liquidation or auto-deleveraging.</summary>
-    [Called("share of short positions closed")]
-    [Bounds(0, 1)] public Lane<Fraction> ShortsClosed { get; } = Lane.Output<Fraction>(0, Over.Final);
+    [DisplayName("share of short positions closed")]
+    [Bounds(0, 1)] public Lane<Fraction> ShortsClosed { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Share of traders' equity lost to uninsured bad debt.</summary>
     [Bounds(0, 1)] public Lane<Fraction> Haircut { get; } = Lane.Output<Fraction>();
 
     /// <summary>Smallest relative price move that makes a position liquidatable, or 1 if there is none.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> NearestLiquidation { get; } = Lane.Output<Fraction>(1, Over.Min);
+    [Bounds(0, 1)] public Lane<Fraction> NearestLiquidation { get; } = Lane.Output<Fraction>(1, Aggregation.Min);
 
     /// <summary>Opens the positions of a cohort at the mark price, with the given notional value and margin.</summary>
     public void Open(int row, double value, double margin, int i)
     {
         var signed = row < cohorts ? value : -value;
-        PriceStart[i] = OraclePrice[i];
+        InitialPrice[i] = OraclePrice[i];
         CohortSize[row, i] = signed / OraclePrice[i];
         CohortBalance[row, i] = margin - signed;
     }
@@ -114,7 +114,7 @@ public sealed class Accounts(int cohorts) : Part
     /// <summary>
     /// Publishes the share of positions closed, the distance to the nearest liquidation and the haircut.
     /// </summary>
-    public void Survey(double maintenance, double value, int i)
+    public void PublishMeasures(double maintenance, double value, int i)
     {
         Vec price = OraclePrice[i], perPrice = 1 / price, closest = 1, totalEquity = 0;
         var marketPrice = MarketPrice(i);
@@ -132,7 +132,7 @@ public sealed class Accounts(int cohorts) : Part
                 totalEquity += Vec.Max(quote + size * marketPrice, 0);
             }
 
-            (side == 0 ? LongsClosed : ShortsClosed)[i] = Vec.Max(1 - open / (value / PriceStart[i]), 0);
+            (side == 0 ? LongsClosed : ShortsClosed)[i] = Vec.Max(1 - open / (value / InitialPrice[i]), 0);
         }
 
         NearestLiquidation[i] = closest;
@@ -170,23 +170,23 @@ public sealed class Accounts(int cohorts) : Part
     /// Records the market price and the health of a cohort on the paths where a liquidation order is placed. The loss
     /// from the closure is measured against these values when the order is filled.
     /// </summary>
-    public void NoteOrder(int row, Mask isOrdered, double maintenance, int i)
+    public void RecordOrder(int row, Mask isOrdered, double maintenance, int i)
     {
         var marketPrice = MarketPrice(i);
         var isHealthy = MarketEquity(row, i) >= Vec.Abs(CohortSize[row, i]) * marketPrice * maintenance;
         OrderMarketPrice[row, i] = Vec.Select(isOrdered, marketPrice, OrderMarketPrice[row, i]);
-        OrderIsWrongful[row, i] = Vec.Select(isOrdered, isHealthy.AsOne(), OrderIsWrongful[row, i]);
+        OrderIsFalseLiquidation[row, i] = Vec.Select(isOrdered, isHealthy.ToIndicator(), OrderIsFalseLiquidation[row, i]);
     }
 
     /// <summary>Returns the price per token that a forced seller can expect on a venue.</summary>
-    public Vec SaleValue(Orders<Token> venue, int i) => Valuation.At(venue, OraclePrice[i], i);
+    public Vec SaleValue(Orders<Token> venue, int i) => Valuation.SaleValue(venue, OraclePrice[i], i);
 
     /// <summary>Transfers part of a cohort's positions to the takers on the venue.</summary>
-    public void HandOver(int row, Vec closed, Vec quote, Vec fee, int i)
+    public void TransferToTakers(int row, Vec closed, Vec quote, Vec fee, int i)
     {
         var marketPrice = OrderMarketPrice[row, i];
         var equityLost = closed * (marketPrice - Funding[i]) - (quote - fee);
-        ForcedClosures.Record(Vec.Abs(closed) * marketPrice, equityLost, OrderIsWrongful[row, i] > 0.5, i);
+        ForcedClosures.Record(Vec.Abs(closed) * marketPrice, equityLost, OrderIsFalseLiquidation[row, i] > 0.5, i);
         CohortSize[row, i] -= closed;
 
         // Adding the change, instead of recomputing the balance, leaves paths that close nothing bit-for-bit unchanged.
@@ -198,10 +198,10 @@ public sealed class Accounts(int cohorts) : Part
     /// <summary>
     /// Allocates a loss to the reserve, the insurance fund, profitable traders and takers, in that order.
     /// </summary>
-    public void Bear(Vec loss, ref Vec reserve, int i) => Bear(loss, NetPrice(i), ref reserve, i);
+    public void AllocateLoss(Vec loss, ref Vec reserve, int i) => AllocateLoss(loss, NetPrice(i), ref reserve, i);
 
     /// <summary>Allocates a loss, valuing traders' profits at the given price net of funding.</summary>
-    private void Bear(Vec loss, Vec price, ref Vec reserve, int i)
+    private void AllocateLoss(Vec loss, Vec price, ref Vec reserve, int i)
     {
         if ((loss > 0).None)
         {
@@ -209,7 +209,7 @@ public sealed class Accounts(int cohorts) : Part
         }
 
         Waterfall.BadDebt[i] += loss;
-        Waterfall.Bear(ref loss, ref reserve, 1, i);
+        Waterfall.AllocateLoss(ref loss, ref reserve, 1, i);
         if ((loss > 0).None)
         {
             return;
@@ -245,12 +245,12 @@ public sealed class Accounts(int cohorts) : Part
             loss += deficit;
         }
 
-        Bear(loss, price, ref reserve, i);
+        AllocateLoss(loss, price, ref reserve, i);
     }
 
     /// <summary>Returns the unrealised profit of a cohort, capped at its equity.</summary>
     private Vec Profit(int row, Vec price, int i) =>
-        Vec.Max(Vec.Min(CohortSize[row, i] * (price - PriceStart[i]), Equity(row, price, i)), 0);
+        Vec.Max(Vec.Min(CohortSize[row, i] * (price - InitialPrice[i]), Equity(row, price, i)), 0);
 
     /// <summary>
     /// Closes bankrupt positions against profitable positions on the other side, at the mean bankruptcy price.
@@ -277,11 +277,11 @@ public sealed class Accounts(int cohorts) : Part
 
         var marketPrice = MarketPrice(i);
         var signed = first == 0 ? amount : -amount;
-        var matchedShare = CloseWinners(cohorts - first, amount, Vec.Where(amount > 0, quote / signed), i);
+        var matchedShare = CloseProfitablePositions(cohorts - first, amount, Vec.Where(amount > 0, quote / signed), i);
         for (var k = 0; k < cohorts; k++)
         {
             var share = ShareOf(first + k, bankruptSizes[k], i) * matchedShare;
-            var isWrongful = OrderIsWrongful[first + k, i] > 0.5;
+            var isWrongful = OrderIsFalseLiquidation[first + k, i] > 0.5;
             var closedValue = bankruptSizes[k] * matchedShare * marketPrice;
             ForcedClosures.Record(closedValue, share * MarketEquity(first + k, i), isWrongful, i);
             CohortBalance[first + k, i] -= share * CohortBalance[first + k, i];
@@ -298,10 +298,10 @@ public sealed class Accounts(int cohorts) : Part
 
     /// <summary>Closes profitable positions in descending order of their auto-deleveraging rank.</summary>
     /// <returns>The share of the amount that was matched.</returns>
-    private Vec CloseWinners(int first, Vec amount, Vec price, int i)
+    private Vec CloseProfitablePositions(int first, Vec amount, Vec price, int i)
     {
         Span<Vec> open = stackalloc Vec[cohorts], remaining = stackalloc Vec[cohorts], ranks = stackalloc Vec[cohorts];
-        Vec entry = PriceStart[i], mark = OraclePrice[i], net = NetPrice(i);
+        Vec entry = InitialPrice[i], mark = OraclePrice[i], net = NetPrice(i);
         var gain = first == 0 ? mark / entry : entry / mark;
         for (var k = 0; k < cohorts; k++)
         {

@@ -1,7 +1,7 @@
 namespace ScenarioGrid.Models.Parts.Credit;
 
 /// <summary>Price decay function of a Dutch auction.</summary>
-public enum AuctionPrice
+public enum AuctionPriceDecay
 {
     /// <summary>Stair-step exponential decay: top cut^floor(t / step).</summary>
     Stair,
@@ -23,11 +23,11 @@ public enum AuctionPrice
 public static class AuctionRules
 {
     /// <summary>Returns the price of a Dutch auction at a given time after its start.</summary>
-    public static Vec PriceAt(AuctionPrice form, Vec top, Vec seconds, double cut, double step, double tau) =>
+    public static Vec PriceAt(AuctionPriceDecay form, Vec top, Vec seconds, double cut, double step, double tau) =>
         form switch
         {
-            AuctionPrice.Stair => top * LaneMath.Pow(cut, Vec.Floor(seconds / step)),
-            AuctionPrice.Linear => top * Vec.Max(1 - seconds / tau, 0),
+            AuctionPriceDecay.Stair => top * LaneMath.Pow(cut, Vec.Floor(seconds / step)),
+            AuctionPriceDecay.Linear => top * Vec.Max(1 - seconds / tau, 0),
             _ => top * LaneMath.Pow(cut, seconds / step),
         };
 

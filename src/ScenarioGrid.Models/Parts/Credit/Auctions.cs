@@ -42,7 +42,7 @@ public enum AuctionKind
 public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepers) : Part
 {
     private const int Slots = 16;
-    private const int SaleDraw = Loans.OwnDraw;
+    private const int SaleDraw = Loans.FirstProtocolDraw;
     private const int NoBidDraw = SaleDraw + 1;
     private const int SingleBidDraw = NoBidDraw + Slots;
 
@@ -85,7 +85,7 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
         [Bounds(0.5, 3)] public Quantity<Number> TopMultiple { get; init; } = new(1.2);
 
         /// <summary>Price decay function of a clip auction.</summary>
-        public AuctionPrice PriceForm { get; init; }
+        public AuctionPriceDecay PriceForm { get; init; }
 
         /// <summary>Factor by which the price of a clip auction is multiplied per step (99 %).</summary>
         [Bounds(0.5, 0.99999)] public Quantity<Fraction> Cut { get; init; } = new(0.99);
@@ -126,15 +126,15 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
     public struct Sale
     {
         public Vec X, Y, Gamma, Capital, Sold;
-        public Vec Taken, Paid, Gas, Back, Lost, Surplus;
-        public Mask Acts;
+        public Vec Taken, Paid, Gas, Returned, Lost, Surplus;
+        public Mask CanAct;
 
         public void Add(Vec taken, Vec paid, Vec returned, Vec gas)
         {
             Taken += taken;
             Sold += taken;
             Paid += paid;
-            Back += returned;
+            Returned += returned;
             Gas += gas;
             Capital = Vec.Max(Capital - paid, 0);
         }
@@ -158,33 +158,33 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
     public Lane<Second> AuctionAge { get; } = Lane.State<Second>(0, Slots);
 
     /// <summary>Time since each batch of flip auctions started.</summary>
-    public Lane<Second> AuctionRun { get; } = Lane.State<Second>(0, Slots);
+    public Lane<Second> AuctionDuration { get; } = Lane.State<Second>(0, Slots);
 
     /// <summary>Number of lots in each batch.</summary>
     public Lane<Count> AuctionCount { get; } = Lane.State<Count>(0, Slots);
 
     /// <summary>Collateral in all auctions.</summary>
-    [Holds("base")] public Lane<Token> AuctionCollateral { get; } = Lane.State<Token>();
+    [Balance("base")] public Lane<Token> AuctionCollateral { get; } = Lane.State<Token>();
 
     /// <summary>Cumulative number of lots sold, including those sold for a zero bid.</summary>
     public Lane<Count> LotsSold { get; } = Lane.State<Count>();
 
     /// <summary>Cumulative number of lots sold to a single bidder for a zero bid.</summary>
-    public Lane<Count> LotsFree { get; } = Lane.State<Count>();
+    public Lane<Count> ZeroBidLots { get; } = Lane.State<Count>();
 
     /// <summary>Number of lots in open auctions.</summary>
-    [Bounds(0)] public Lane<Count> AuctionsOpen { get; } = Lane.Output<Count>(0, Over.Max);
+    [Bounds(0)] public Lane<Count> AuctionsOpen { get; } = Lane.Output<Count>(0, Aggregation.Max);
 
     /// <summary>Amount that open auctions still have to raise.</summary>
-    [Bounds(0)] public Lane<Usd> InAuction { get; } = Lane.Output<Usd>(0, Over.Max);
+    [Bounds(0)] public Lane<Usd> InAuction { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Share of all lots sold that went to a single bidder for a zero bid.</summary>
-    [Called("share of lots sold for a zero bid")]
-    [Bounds(0, 1)] [OnlyWith(nameof(LotsSold))]
-    public Lane<Fraction> ZeroBidShare { get; } = Lane.Output<Fraction>(0, Over.Final);
+    [DisplayName("share of lots sold for a zero bid")]
+    [Bounds(0, 1)] [DefinedWhen(nameof(LotsSold))]
+    public Lane<Fraction> ZeroBidShare { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Cumulative value of collateral sold for a zero bid, at the venue's spot price.</summary>
-    [Bounds(0)] public Lane<Usd> ZeroBidCollateral { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> ZeroBidCollateral { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Returns the loss on open auctions if their lots were sold at a price.</summary>
     public Vec LossAt(Vec price, int i)
@@ -212,7 +212,7 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
     }
 
     /// <summary>Starts auctions for the collateral seized in this tick.</summary>
-    public void Put(Loans loans, in Desk context, double penalty, int i)
+    public void StartAuctions(Loans loans, in LiquidationContext context, double penalty, int i)
     {
         var pending = context.Seized > 0;
         AuctionCollateral[i] += context.Seized;
@@ -224,7 +224,7 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
         var tab = context.Absorbed * (1 + penalty);
         if (isClip)
         {
-            Reward(loans, lots, tab, i);
+            PayKeeperReward(loans, lots, tab, i);
         }
 
         // The first pass looks for a free batch. If there is none, the second pass adds to the most recent batch.
@@ -233,7 +233,7 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
         {
             var at = slot % Slots;
             ref Vec lot = ref AuctionLot[at, i], top = ref AuctionTop[at, i];
-            ref Vec age = ref AuctionAge[at, i], run = ref AuctionRun[at, i];
+            ref Vec age = ref AuctionAge[at, i], run = ref AuctionDuration[at, i];
             var joins = pending & (slot < Slots ? !(lot > 0) : age <= youngest);
             youngest = Vec.Min(youngest, age);
             pending &= !joins;
@@ -250,7 +250,7 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
     }
 
     /// <summary>Pays keepers from the reserve for starting auctions.</summary>
-    private void Reward(Loans loans, Vec lots, Vec tab, int i)
+    private void PayKeeperReward(Loans loans, Vec lots, Vec tab, int i)
     {
         var reward = lots * p.Tip + tab * p.Chip;
         loans.LoanPool.Reserve[i] -= reward;
@@ -258,23 +258,23 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
     }
 
     /// <summary>Advances all open auctions by one tick.</summary>
-    public void Proceed(in Tick tick, Loans loans, out Sale sale, int i)
+    public void Advance(in Tick tick, Loans loans, out Sale sale, int i)
     {
-        var (x, y) = loans.Liquidators.Depth(i);
+        var (x, y) = loans.Liquidators.GetExpectedReserves(i);
         var sales = loans.Liquidators.Sales;
         var capital = loans.Liquidators.CapitalLeft(i);
         var canAct = loans.Liquidators.Keepers.IsOpen(i) & (sales.IsUp[i] > 0.5);
         sale = new Sale
         {
-            X = x, Y = y, Gamma = 1 - sales.Fee[i], Capital = capital, Sold = sales.Order[i], Acts = canAct,
+            X = x, Y = y, Gamma = 1 - sales.Fee[i], Capital = capital, Sold = sales.Order[i], CanAct = canAct,
         };
         if (p.Auction == AuctionKind.Flip)
         {
-            Flip(tick, loans, ref sale, i);
+            AdvanceEnglishAuctions(tick, loans, ref sale, i);
         }
         else
         {
-            Clip(tick, loans, ref sale, i);
+            AdvanceDutchAuctions(tick, loans, ref sale, i);
         }
 
         Vec tabs = 0, lots = 0, counts = 0;
@@ -286,13 +286,13 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
         }
 
         (InAuction[i], AuctionCollateral[i], AuctionsOpen[i]) = (tabs, lots, counts);
-        ZeroBidShare[i] = Vec.Where(LotsSold[i] > 0, LotsFree[i] / LotsSold[i]);
+        ZeroBidShare[i] = Vec.Where(LotsSold[i] > 0, ZeroBidLots[i] / LotsSold[i]);
     }
 
     /// <summary>Advances Dutch auctions. Prices fall, and keepers buy as much as is profitable.</summary>
-    private void Clip(in Tick tick, Loans loans, ref Sale sale, int i)
+    private void AdvanceDutchAuctions(in Tick tick, Loans loans, ref Sale sale, int i)
     {
-        var acts = sale.Acts & (tick.Uniform(SaleDraw, i) < loans.Liquidators.Chance(tick, i));
+        var acts = sale.CanAct & (tick.Uniform(SaleDraw, i) < loans.Liquidators.ActionProbability(tick, i));
         var gas = loans.Liquidators.GasCost(i);
         for (var slot = 0; slot < Slots; slot++)
         {
@@ -310,7 +310,7 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
             var restarts = isOver & acts & loans.PriceCheck.IsAccepted(i);
             if (restarts.Any)
             {
-                Reward(loans, Vec.Where(restarts, count), Vec.Where(restarts, tab), i);
+                PayKeeperReward(loans, Vec.Where(restarts, count), Vec.Where(restarts, tab), i);
                 age = Vec.Where(!restarts, age);
                 top = Vec.Select(restarts, loans.OraclePrice[i] * p.TopMultiple, top);
             }
@@ -342,30 +342,30 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
     }
 
     /// <summary>Advances English auctions. Lots whose bidding time has expired go to the highest bidder.</summary>
-    private void Flip(in Tick tick, Loans loans, ref Sale sale, int i)
+    private void AdvanceEnglishAuctions(in Tick tick, Loans loans, ref Sale sale, int i)
     {
         // The auction may expire before the bidding time does.
         var (ableBidders, isKnown, window) = (Vec.Zero, false, Math.Min(p.BidTime, p.AuctionTime));
         for (var slot = 0; slot < Slots; slot++)
         {
-            ref Vec age = ref AuctionAge[slot, i], run = ref AuctionRun[slot, i];
+            ref Vec age = ref AuctionAge[slot, i], run = ref AuctionDuration[slot, i];
             var open = AuctionLot[slot, i] > 0;
-            age = Vec.Where(open, age + Vec.Where(sale.Acts, tick.Seconds));
+            age = Vec.Where(open, age + Vec.Where(sale.CanAct, tick.Seconds));
             run += Vec.Where(open, tick.Seconds);
             var isOver = open & (run - age >= p.AuctionTime);
             if (isOver.Any)
             {
                 // Keepers restart auctions that expired without a bid.
-                var starts = isOver & sale.Acts & (tick.Uniform(SaleDraw, i) < loans.Liquidators.Chance(tick, i));
+                var starts = isOver & sale.CanAct & (tick.Uniform(SaleDraw, i) < loans.Liquidators.ActionProbability(tick, i));
                 sale.Gas += Vec.Where(starts, AuctionCount[slot, i] * loans.Liquidators.GasCost(i));
                 age = Vec.Where(!starts, age);
                 run = Vec.Where(!starts, run);
             }
 
-            var due = open & !isOver & sale.Acts & (age >= window);
+            var due = open & !isOver & sale.CanAct & (age >= window);
             if (due.Any)
             {
-                ableBidders = isKnown ? ableBidders : BiddersAt(tick, loans.Liquidators, window, i);
+                ableBidders = isKnown ? ableBidders : ComputeMeanBidders(tick, loans.Liquidators, window, i);
                 isKnown = true;
                 Award(tick, loans, ref sale, due, ableBidders, slot, i);
             }
@@ -373,11 +373,11 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
     }
 
     /// <summary>Returns the mean number of bidders per lot, before their capital constraint is applied.</summary>
-    private Vec BiddersAt(in Tick tick, Liquidators liquidators, double window, int i)
+    private Vec ComputeMeanBidders(in Tick tick, Liquidators liquidators, double window, int i)
     {
         var blocks = Vec.Max(liquidators.Keepers.Blocks[i], 0) * Math.Max(window / tick.Seconds, 1);
-        return p.Bidders * liquidators.BidsThatClear(i) * liquidators.Included(blocks, i)
-            * liquidators.Keepers.Reacting(window, i) * liquidators.LetThrough(i);
+        return p.Bidders * liquidators.SufficientBidShare(i) * liquidators.InclusionProbability(blocks, i)
+            * liquidators.Keepers.ReactionProbability(window, i) * liquidators.GatewayPassShare(i);
     }
 
     private void Award(in Tick tick, Loans loans, ref Sale sale, Mask due, Vec ableBidders, int slot, int i)
@@ -395,20 +395,20 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
 
         // Bidders value the lot at the venue's average price for everything sold in this tick.
         var depth = sale.X + sale.Gamma * (sale.Sold + (freeShare + wonShare) * lot);
-        var value = Vec.Where(depth > 0, sale.Gamma * sale.Y / depth) * (1 - p.BidMargin * Bids.SecondMargin(bidders));
+        var value = Vec.Where(depth > 0, sale.Gamma * sale.Y / depth) * (1 - p.BidMargin * Bids.ExpectedSecondLowestMargin(bidders));
         Vec wonLot = wonShare * lot, freeLot = freeShare * lot;
         var (taken, paid) = AuctionRules.Settle(wonShare * tab, wonLot, value, 1 + p.BidStep);
         sale.Add(taken + freeLot, paid, wonLot - taken, (n - unsold) * loans.Liquidators.GasCost(i));
         sale.Lost += freeShare * owed + Vec.Max(wonShare * owed - paid, 0);
         sale.Surplus += Vec.Max(paid - wonShare * owed, 0);
         LotsSold[i] += n - unsold;
-        LotsFree[i] += free;
+        ZeroBidLots[i] += free;
         ZeroBidCollateral[i] += freeLot * loans.SaleValue(i);
 
         var ends = due & !(unsold > 0);
         var unsoldShare = 1 - (freeShare + wonShare);
         AuctionAge[slot, i] = Vec.Where(!due, AuctionAge[slot, i]);
-        AuctionRun[slot, i] = Vec.Where(!ends, AuctionRun[slot, i]);
+        AuctionDuration[slot, i] = Vec.Where(!ends, AuctionDuration[slot, i]);
         count = Vec.Select(due, unsold, count);
         lot = Vec.Where(!ends, lot * unsoldShare);
         tab = Vec.Where(!ends, tab * unsoldShare);

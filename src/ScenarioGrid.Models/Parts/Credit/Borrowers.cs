@@ -38,10 +38,10 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
     public sealed record Parameters : PartParameters
     {
         /// <summary>Number of cohorts of identical positions per path.</summary>
-        [Bounds(2, 128, Whole = true)] public Quantity<Count> Cohorts { get; init; } = new(64);
+        [Bounds(2, 128, IsInteger = true)] public Quantity<Count> Cohorts { get; init; } = new(64);
 
         /// <summary>Initial debt of all borrowers.</summary>
-        [Bounds(1e3, 1e12), Chance("more debt", Worse.Higher)]
+        [Bounds(1e3, 1e12), Uncertain("more debt", AdverseDirection.Higher)]
         public Quantity<Usd> Debt { get; init; } = new(100e6);
 
         /// <summary>
@@ -63,7 +63,7 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         [Bounds(100, 1e9)] public Quantity<Usd> PositionSize { get; init; } = new(50_000);
 
         /// <summary>Number of whales: borrowers with one large position each, in addition to the cohorts.</summary>
-        [Bounds(0, 8, Whole = true)] public Quantity<Count> Whales { get; init; } = new(0);
+        [Bounds(0, 8, IsInteger = true)] public Quantity<Count> Whales { get; init; } = new(0);
 
         /// <summary>
         /// Share of the debt owed by whales, split equally between them. It is ignored if there are no whales.
@@ -118,19 +118,19 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
     public Lane<Usd> CohortSize { get; } = Lane.State<Usd>(0, p.Whales > 0 ? p.Rows : 1);
 
     /// <summary>Debt index of the cohorts.</summary>
-    public Lane<Number> Index { get; } = Lane.State<Number>(1);
+    public Lane<Number> DebtIndex { get; } = Lane.State<Number>(1);
 
     /// <summary>Debt of all cohorts.</summary>
     public Lane<Usd> BorrowersDebt { get; } = Lane.State<Usd>();
 
     /// <summary>Collateral of all cohorts.</summary>
-    [Holds("base")] public Lane<Token> Collateral { get; } = Lane.State<Token>();
+    [Balance("base")] public Lane<Token> Collateral { get; } = Lane.State<Token>();
 
     /// <summary>Price, per unit of the debt index, below which a cohort becomes liquidatable or acts.</summary>
     public Lane<UsdPerToken> Trigger { get; } = Lane.State<UsdPerToken>();
 
     /// <summary>Price, per unit of the debt index, above which a bot borrows more.</summary>
-    public Lane<UsdPerToken> BoostTrigger { get; } = Lane.State<UsdPerToken>(UnreachablePrice);
+    public Lane<UsdPerToken> ReleverageTrigger { get; } = Lane.State<UsdPerToken>(UnreachablePrice);
 
     /// <summary>
     /// Mean price, per unit of the debt index, at which defended positions would otherwise have been liquidated.
@@ -145,12 +145,12 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
     /// <summary>
     /// Dollar value of the collateral added and debt repaid by borrowers in this tick to avoid liquidation.
     /// </summary>
-    [Bounds(0)] public Lane<Usd> Defended { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> Defended { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>
     /// Cumulative liquidation penalties that borrowers avoided by acting, less their bots' swap costs.
     /// </summary>
-    public Lane<Usd> PenaltySaved { get; } = Lane.Output<Usd>(0, Over.Final);
+    public Lane<Usd> PenaltySaved { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Number of cohorts plus the number of whales.</summary>
     public int Rows => _initialCohorts.Length;
@@ -189,11 +189,11 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         }
 
         Sort(i);
-        Aim(i);
+        UpdateTriggerPrices(i);
     }
 
     /// <summary>Returns the balances of a cohort, or zeros for the row after the last cohort.</summary>
-    public CohortBalances At(int row, int i)
+    public CohortBalances GetCohort(int row, int i)
     {
         if (row == Rows)
         {
@@ -201,17 +201,17 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         }
 
         var positionSize = p.Whales > 0 ? CohortSize[row, i] : p.PositionSize;
-        return new CohortBalances(CohortCollateral[row, i], CohortDebt[row, i] * Index[i], positionSize);
+        return new CohortBalances(CohortCollateral[row, i], CohortDebt[row, i] * DebtIndex[i], positionSize);
     }
 
     /// <summary>Moves cohorts below actHealth, and bots above boostHealth, towards targetHealth.</summary>
-    public void Defend(in Tick tick, ref BorrowerMoves moves, Mask open, Vec included, int i)
+    public void Defend(in Tick tick, ref BorrowerActions moves, Mask open, Vec included, int i)
     {
-        var scaled = moves.Price / Index[i];
+        var scaled = moves.Price / DebtIndex[i];
 
         // Count the penalties as saved once the price reaches the level at which they would have been charged.
         var isReached = scaled < RescuedPrice[i];
-        PenaltySaved[i] += Vec.Where(isReached, RescuedPenalty[i]) * moves.Worth;
+        PenaltySaved[i] += Vec.Where(isReached, RescuedPenalty[i]) * moves.DebtUnitPrice;
         RescuedPenalty[i] = Vec.Where(!isReached, RescuedPenalty[i]);
         RescuedPrice[i] = Vec.Where(!isReached, RescuedPrice[i]);
 
@@ -225,12 +225,12 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
                 break;
             }
 
-            var (collateral, debt, _) = At(row, i);
+            var (collateral, debt, _) = GetCohort(row, i);
             var isWorthRescuing = moves.IsWorthRescuing(p.Policy, collateral, debt, CohortCash[row, i], p.BotCost);
             var canAct = isWeak & open & isWorthRescuing;
             if (canAct.Any)
             {
-                Strengthen(ref moves, canAct & (tick.Uniform(FirstDraw + row, i) < acts), row, i);
+                RestoreHealth(ref moves, canAct & (tick.Uniform(FirstDraw + row, i) < acts), row, i);
             }
         }
 
@@ -246,37 +246,37 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
             var canAct = isStrong & open & (CohortCash[row, i] > 0) & (CohortDebt[row, i] > 0);
             if (canAct.Any)
             {
-                Boost(ref moves, canAct & (tick.Uniform(FirstDraw + row, i) < acts), row, i);
+                Releverage(ref moves, canAct & (tick.Uniform(FirstDraw + row, i) < acts), row, i);
             }
         }
 
         Collateral[i] += moves.Pledged - moves.Withdrawn;
         BorrowersDebt[i] = Vec.Max(BorrowersDebt[i] + (moves.Borrowed + moves.Fees) - moves.Repaid, 0);
-        PenaltySaved[i] -= moves.Spent * moves.Worth;
+        PenaltySaved[i] -= moves.SwapCost * moves.DebtUnitPrice;
         Defended[i] = (moves.Repaid + Vec.Where(!(moves.Borrowed > 0), moves.Pledged * moves.MarketPrice))
-            * moves.Worth;
+            * moves.DebtUnitPrice;
     }
 
-    private void Strengthen(ref BorrowerMoves moves, Mask acts, int row, int i)
+    private void RestoreHealth(ref BorrowerActions moves, Mask acts, int row, int i)
     {
         ref Vec collateral = ref CohortCollateral[row, i], scaledDebt = ref CohortDebt[row, i];
-        Vec debt = scaledDebt * Index[i], value = collateral * moves.Price, cash = CohortCash[row, i];
-        acts &= p.Policy == BorrowerPolicy.TopUp ? moves.Room > 0 : acts;
-        Rescue(acts, collateral, scaledDebt, debt, i);
+        Vec debt = scaledDebt * DebtIndex[i], value = collateral * moves.Price, cash = CohortCash[row, i];
+        acts &= p.Policy == BorrowerPolicy.TopUp ? moves.SupplyCapacity > 0 : acts;
+        RecordAvoidedPenalty(acts, collateral, scaledDebt, debt, i);
         var target = p.TargetHealth / rules.Threshold;
         switch (p.Policy)
         {
             case BorrowerPolicy.TopUp:
                 var premium = moves.OraclePremium;
-                var added = Vec.Where(acts, Vec.Min(target * debt - value, Vec.Min(cash * premium, moves.Room)));
+                var added = Vec.Where(acts, Vec.Min(target * debt - value, Vec.Min(cash * premium, moves.SupplyCapacity)));
                 collateral += added / moves.Price;
                 CohortCash[row, i] = Vec.Select(added < cash * premium, cash - added / premium, 0);
                 moves.Pledged += added / moves.Price;
-                moves.Room -= added;
+                moves.SupplyCapacity -= added;
                 break;
             case BorrowerPolicy.Repay:
                 var repaid = Vec.Where(acts, Vec.Min(debt - value * (1 / target), cash));
-                scaledDebt -= repaid / Index[i];
+                scaledDebt -= repaid / DebtIndex[i];
                 CohortCash[row, i] -= repaid;
                 moves.Repaid += repaid;
                 break;
@@ -285,26 +285,26 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
                 var swapped = Vec.Where(acts, Vec.Min(FixedSpread.RebalanceDown(value, debt, target, saleCost), debt));
                 var sold = Vec.Min(swapped / (moves.MarketPrice * (1 - p.BotCost)), collateral);
                 collateral -= sold;
-                scaledDebt = Vec.Max(scaledDebt - swapped / Index[i], 0);
+                scaledDebt = Vec.Max(scaledDebt - swapped / DebtIndex[i], 0);
                 moves.Repaid += swapped;
                 moves.Withdrawn += sold;
-                moves.Spent += Vec.Max(sold * moves.MarketPrice - swapped, 0);
+                moves.SwapCost += Vec.Max(sold * moves.MarketPrice - swapped, 0);
                 break;
         }
     }
 
-    private void Boost(ref BorrowerMoves moves, Mask acts, int row, int i)
+    private void Releverage(ref BorrowerActions moves, Mask acts, int row, int i)
     {
-        Vec debt = CohortDebt[row, i] * Index[i], value = CohortCollateral[row, i] * moves.Price, fee = moves.LoanFee;
+        Vec debt = CohortDebt[row, i] * DebtIndex[i], value = CohortCollateral[row, i] * moves.Price, fee = moves.LoanFee;
         var wanted = moves.LoanToReach(p.TargetHealth / rules.Threshold, value, debt, p.BotCost);
-        var available = Vec.Min(moves.Cash, moves.Room / moves.OraclePremium);
+        var available = Vec.Min(moves.Cash, moves.SupplyCapacity / moves.OraclePremium);
         var room = Vec.Min((value * rules.LoanToValue - debt) / (1 + fee), available);
         var borrowed = Vec.Where(acts, Vec.Max(Vec.Min(wanted, room), 0));
         var bought = borrowed * (1 - p.BotCost) / moves.MarketPrice;
         CohortCollateral[row, i] += bought;
-        CohortDebt[row, i] += borrowed * (1 + fee) / Index[i];
+        CohortDebt[row, i] += borrowed * (1 + fee) / DebtIndex[i];
         moves.Cash -= borrowed;
-        moves.Room -= borrowed * moves.OraclePremium;
+        moves.SupplyCapacity -= borrowed * moves.OraclePremium;
         moves.Borrowed += borrowed;
         moves.Fees += borrowed * fee;
         moves.Pledged += bought;
@@ -317,7 +317,7 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
     /// <remarks>
     /// All these prices lie within a factor of actHealth of the lowest price so far, so one mean price is enough.
     /// </remarks>
-    private void Rescue(Mask acts, Vec collateral, Vec scaledDebt, Vec debt, int i)
+    private void RecordAvoidedPenalty(Mask acts, Vec collateral, Vec scaledDebt, Vec debt, int i)
     {
         var avoided = Vec.Where(acts, debt * rules.PenaltyPerDebt);
         var totalPenalty = RescuedPenalty[i] + avoided;
@@ -327,11 +327,11 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
     }
 
     /// <summary>Adds to a loss the debt that positions owe in excess of their collateral value at a price.</summary>
-    public Vec AddMissing(Vec loss, Vec price, int i)
+    public Vec AddShortfall(Vec loss, Vec price, int i)
     {
         for (var row = 0; row < Rows; row++)
         {
-            var shortfall = CohortDebt[row, i] * Index[i] - CohortCollateral[row, i] * price;
+            var shortfall = CohortDebt[row, i] * DebtIndex[i] - CohortCollateral[row, i] * price;
 
             // Cohorts are sorted by ascending ratio, so no later cohort has a shortfall.
             if ((shortfall > 0).None)
@@ -385,7 +385,7 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
     /// <summary>
     /// Updates the prices, per unit of the debt index, at which a borrower or keeper next has reason to act.
     /// </summary>
-    public void Aim(int i)
+    public void UpdateTriggerPrices(int i)
     {
         var liquidatable = 1 / rules.Threshold * (1 + 1e-12);
         Vec first = CohortCollateral[0, i];
@@ -400,7 +400,7 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         {
             var strongest = DebtPerToken(Rows - 1, -1, i);
             var rise = strongest * (p.BoostHealth / rules.Threshold * (1 - 1e-12));
-            BoostTrigger[i] = Vec.Select(strongest > 0, rise, UnreachablePrice);
+            ReleverageTrigger[i] = Vec.Select(strongest > 0, rise, UnreachablePrice);
         }
     }
 

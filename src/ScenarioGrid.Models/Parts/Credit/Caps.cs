@@ -40,10 +40,10 @@ public sealed class Caps(Caps.Parameters p) : Part
     }
 
     /// <summary>Multiplier applied to the supply cap.</summary>
-    [Scales("supplyCap")] public Lane<Number> SupplyCapMultiple { get; } = Lane.Dial<Number>(1);
+    [Scales("supplyCap")] public Lane<Number> SupplyCapMultiple { get; } = Lane.StressInput<Number>(1);
 
     /// <summary>Multiplier applied to the borrow cap.</summary>
-    [Scales("borrowCap")] public Lane<Number> BorrowCapMultiple { get; } = Lane.Dial<Number>(1);
+    [Scales("borrowCap")] public Lane<Number> BorrowCapMultiple { get; } = Lane.StressInput<Number>(1);
 
     /// <summary>Tokens of collateral that the market still accepts.</summary>
     [Bounds(0)] public Lane<Token> SupplyRoom { get; } = Lane.Output<Token>(Unlimited);
@@ -54,7 +54,7 @@ public sealed class Caps(Caps.Parameters p) : Part
     /// <summary>
     /// Returns the cash that can be lent in addition to the existing debt. All amounts are in units of debt.
     /// </summary>
-    public Vec Lend(Vec cash, Vec debt, int i) => p.BorrowCap.IsNone
+    public Vec GetLendable(Vec cash, Vec debt, int i) => p.BorrowCap.IsNone
         ? cash
         : Vec.Min(cash, Vec.Max(p.BorrowCap * BorrowCapMultiple[i] - debt, 0));
 

@@ -14,16 +14,16 @@ public sealed class CollateralMeasures(double liquidationThreshold) : Part
     private const double MinHaircut = 1e-3;
 
     /// <summary>Value of all collateral at the market price.</summary>
-    [Bounds(0)] public Lane<Usd> CollateralValue { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> CollateralValue { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
     /// Idle capital: the share of collateral value that is not needed to back debt at the liquidation threshold.
     /// </summary>
-    [Bounds(0, 1)] public Lane<Fraction> IdleCollateral { get; } = Lane.Output<Fraction>(0, Over.Mean);
+    [Bounds(0, 1)] public Lane<Fraction> IdleCollateral { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Oracle premium over the lower of venue and market price, divided by the break-even premium
     /// (1 - LTV) / LTV. Above 1, borrowing and defaulting is profitable.</summary>
-    [Bounds(0)] public Lane<Number> MispricingGain { get; } = Lane.Output<Number>(0, Over.Max);
+    [Bounds(0)] public Lane<Number> MispricingGain { get; } = Lane.Output<Number>(0, Aggregation.Max);
 
     /// <summary>Publishes the market value of the collateral and its idle share. Both arguments are dollars.</summary>
     public void PublishValue(Vec marketValue, Vec debt, int i)

@@ -56,25 +56,25 @@ public sealed class Depositors(Depositors.Parameters p) : Part
     }
 
     /// <summary>Deposits made this tick.</summary>
-    [Enters("usd")] public Lane<Usd> Joined { get; } = Lane.State<Usd>();
+    [Inflow("usd")] public Lane<Usd> Deposited { get; } = Lane.State<Usd>();
 
     /// <summary>Deposits withdrawn in this tick.</summary>
-    [Leaves("usd")] public Lane<Usd> Withdrawn { get; } = Lane.State<Usd>();
+    [Outflow("usd")] public Lane<Usd> Withdrawn { get; } = Lane.State<Usd>();
 
     /// <summary>Requested withdrawals that are waiting for cash.</summary>
-    [Bounds(0)] public Lane<Usd> WithdrawalQueue { get; } = Lane.Output<Usd>(0, Over.Max);
+    [Bounds(0)] public Lane<Usd> WithdrawalQueue { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Net share of the initial deposits that has been withdrawn.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> DepositFlight { get; } = Lane.Output<Fraction>(0, Over.Max);
+    [Bounds(0, 1)] public Lane<Fraction> DepositFlight { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     public void Start(Loans loans, int i) =>
-        loans.LoanPool.SupplyRate[i] = _isEnabled ? loans.LoanPool.SupplyRateStart : 0;
+        loans.LoanPool.SupplyRate[i] = _isEnabled ? loans.LoanPool.InitialSupplyRate : 0;
 
     /// <summary>Processes the deposits and withdrawals of one tick.</summary>
     /// <remarks>
     /// <paramref name="inventoryLoss"/> is the unrealised loss on seized collateral that the protocol holds.
     /// </remarks>
-    public void Move(in Tick tick, Loans loans, Vec inventoryLoss, int i)
+    public void ProcessFlows(in Tick tick, Loans loans, Vec inventoryLoss, int i)
     {
         if (!_isEnabled)
         {
@@ -82,26 +82,26 @@ public sealed class Depositors(Depositors.Parameters p) : Part
         }
 
         var pool = loans.LoanPool;
-        Vec deposits = pool.Deposits[i], lockInStart = p.LockInUtilisation, rateStart = pool.SupplyRateStart;
-        var unrealisedLoss = loans.Missing(loans.MarketPrice(i) / loans.Worth(i), i) + inventoryLoss;
-        var insured = (pool.Insurance[i] + pool.Backstop[i] + pool.Cover.CoverLeft[i]) / loans.Worth(i);
-        var lost = Vec.Max(pool.Uncovered[i] - pool.Cover.CoverPaid[i] / loans.Worth(i), 0)
+        Vec deposits = pool.Deposits[i], lockInStart = p.LockInUtilisation, rateStart = pool.InitialSupplyRate;
+        var unrealisedLoss = loans.Shortfall(loans.MarketPrice(i) / loans.DebtUnitPrice(i), i) + inventoryLoss;
+        var insured = (pool.Insurance[i] + pool.Backstop[i] + pool.Cover.CoverLeft[i]) / loans.DebtUnitPrice(i);
+        var lost = Vec.Max(pool.Uncovered[i] - pool.Cover.CoverPaid[i] / loans.DebtUnitPrice(i), 0)
             + Vec.Max(unrealisedLoss - insured, 0);
         var loss = Vec.Where(lost > 0, Vec.Min(lost / deposits, 1));
         var lockedIn = Vec.Max(pool.Utilisation[i] - lockInStart, 0) / (1 - lockInStart);
         var speed = p.DepositTurnover + p.DepositRunSpeed * (loss + p.LockInLoss * lockedIn);
-        var newRequests = Vec.Max(deposits - pool.Waiting[i], 0) * -LaneMath.Expm1(speed * -tick.Years);
+        var newRequests = Vec.Max(deposits - pool.QueuedWithdrawals[i], 0) * -LaneMath.Expm1(speed * -tick.Years);
         var relativeYield = Vec.Select(
-            rateStart > 0, Vec.Max(pool.SupplyRate[i] - loss, 0) / rateStart, (loss <= 0).AsOne());
+            rateStart > 0, Vec.Max(pool.SupplyRate[i] - loss, 0) / rateStart, (loss <= 0).ToIndicator());
         var isUp = loans.Liquidators.Keepers.IsOpen(i);
-        Joined[i] = Vec.Where(isUp, relativeYield * (p.DepositTurnover * tick.Years * pool.DepositsStart));
-        var requested = pool.Waiting[i] + newRequests;
-        var payable = Vec.Max(Vec.Min(pool.Cash[i] + Joined[i], deposits - pool.Uncovered[i]), 0);
+        Deposited[i] = Vec.Where(isUp, relativeYield * (p.DepositTurnover * tick.Years * pool.InitialDeposits));
+        var requested = pool.QueuedWithdrawals[i] + newRequests;
+        var payable = Vec.Max(Vec.Min(pool.Cash[i] + Deposited[i], deposits - pool.Uncovered[i]), 0);
         var paid = Withdrawn[i] = Vec.Where(isUp, Vec.Min(requested, payable));
-        pool.Waiting[i] = requested - paid;
-        pool.Cash[i] = Vec.Max(pool.Cash[i] + Joined[i] - paid, 0);
-        pool.Deposits[i] += Joined[i] - paid;
-        WithdrawalQueue[i] = pool.Waiting[i] * loans.Worth(i);
-        DepositFlight[i] = Vec.Clamp(1 - pool.Deposits[i] * (1 / pool.DepositsStart), 0, 1);
+        pool.QueuedWithdrawals[i] = requested - paid;
+        pool.Cash[i] = Vec.Max(pool.Cash[i] + Deposited[i] - paid, 0);
+        pool.Deposits[i] += Deposited[i] - paid;
+        WithdrawalQueue[i] = pool.QueuedWithdrawals[i] * loans.DebtUnitPrice(i);
+        DepositFlight[i] = Vec.Clamp(1 - pool.Deposits[i] * (1 / pool.InitialDeposits), 0, 1);
     }
 }

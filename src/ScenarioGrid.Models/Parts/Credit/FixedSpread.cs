@@ -17,7 +17,7 @@ public static class FixedSpread
     /// <summary>
     /// Computes the largest allowed liquidation: closeFactor times the debt, limited by the collateral.
     /// </summary>
-    public static LiquidationAmounts Largest(Vec collateral, Vec price, Vec debt, Vec closeFactor, Vec bonus)
+    public static LiquidationAmounts ComputeMaxLiquidation(Vec collateral, Vec price, Vec debt, Vec closeFactor, Vec bonus)
     {
         Vec value = collateral * price, maxRepayment = closeFactor * debt;
         var exhausts = maxRepayment * bonus >= value;

@@ -13,11 +13,11 @@ public sealed class ForcedClosures : Part
     /// Market value of positions that were closed only because of an oracle error. They met their margin requirement at
     /// the market price.
     /// </summary>
-    [Harm(IsLost = false)] [Bounds(0)] public Lane<Usd> FalseLiquidations { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Loss(CountsAsLoss = false)] [Bounds(0)] public Lane<Usd> FalseLiquidations { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Equity that traders lost to liquidations, at the market price and including fees.</summary>
-    [Called("equity lost to liquidations")]
-    [Bounds(0)] public Lane<Usd> LiquidationLoss { get; } = Lane.Output<Usd>(0, Over.Total);
+    [DisplayName("equity lost to liquidations")]
+    [Bounds(0)] public Lane<Usd> LiquidationLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Resets both measures at the start of a tick.</summary>
     public void Reset(int i)

@@ -16,7 +16,7 @@ public sealed class Keepers(Keepers.Parameters p, string gatewayDelay) : Part
     public sealed record Parameters : PartParameters
     {
         /// <summary>Mean reaction time of keepers (assumed).</summary>
-        [Bounds(0, 86_400), Chance("slower keepers", Worse.Higher)]
+        [Bounds(0, 86_400), Uncertain("slower keepers", AdverseDirection.Higher)]
         public Quantity<Second> KeeperLatency { get; init; } = new(12);
 
         /// <summary>Gas used by one liquidation (350k for a loan; assumed for a margin position).</summary>
@@ -24,7 +24,7 @@ public sealed class Keepers(Keepers.Parameters p, string gatewayDelay) : Part
     }
 
     /// <summary>Gas cost of a transaction.</summary>
-    public GasBill GasBill { get; } = new();
+    public GasCost GasBill { get; } = new();
 
     /// <summary>Probability per block that a standard bid is included.</summary>
     public Lane<Fraction> Inclusion { get; } = Lane.Input<Fraction>("chain.inclusion", fallback: 1);
@@ -36,7 +36,7 @@ public sealed class Keepers(Keepers.Parameters p, string gatewayDelay) : Part
     /// Pause flag of the protocol. At 0.5 or above, liquidations, borrowing, deposits and withdrawals stop, but
     /// interest and funding still accrue.
     /// </summary>
-    public Lane<Fraction> Halted { get; } = Lane.Dial<Fraction>(0);
+    public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Number of blocks produced in this tick, or 1 if no chain is connected.</summary>
     public Lane<Block> Blocks { get; } = Lane.Input<Block>("chain.blocks", fallback: 1);
@@ -51,15 +51,15 @@ public sealed class Keepers(Keepers.Parameters p, string gatewayDelay) : Part
     public Mask IsOpen(int i) => (ChainIsUp[i] > 0.5) & (Halted[i] < 0.5);
 
     /// <summary>Returns the gas cost of one liquidation in dollars.</summary>
-    public Vec Cost(int i) => GasBill.Of(i, p.LiquidationGas);
+    public Vec Cost(int i) => GasBill.Compute(i, p.LiquidationGas);
 
     /// <summary>Returns the share of keepers that react within the given time.</summary>
-    public Vec Reacting(double seconds, int i)
+    public Vec ReactionProbability(double seconds, int i)
     {
         var latency = p.KeeperLatency + GatewayDelay[i];
         return Vec.Select(latency > 0, -LaneMath.Expm1(-seconds / latency), 1);
     }
 
     /// <summary>Returns the probability that a standard bid is included within a number of blocks.</summary>
-    public Vec Included(Vec blocks, int i) => 1 - LaneMath.Pow(1 - Vec.Clamp(Inclusion[i], 0, 1), blocks);
+    public Vec InclusionProbability(Vec blocks, int i) => 1 - LaneMath.Pow(1 - Vec.Clamp(Inclusion[i], 0, 1), blocks);
 }

@@ -5,7 +5,7 @@ using ScenarioGrid.Models.Parts.Trading;
 namespace ScenarioGrid.Models.Parts.Credit;
 
 /// <summary>Policy by which keepers set the gas price of their transactions.</summary>
-public enum KeeperGas
+public enum KeeperGasPolicy
 {
     /// <summary>
     /// Keepers follow the current gas price, and their transactions are included like a standard bid.
@@ -45,15 +45,15 @@ public sealed class Liquidators(Liquidators.Parameters p) : Part
         [Bounds(0, 0.05)] public Quantity<Fraction> FlashFee { get; init; } = new(0.0005);
 
         /// <summary>Total capital that keepers can commit to unsettled liquidations (assumed).</summary>
-        [Bounds(1e3, 1e12), Chance("slower keepers", Worse.Lower)]
+        [Bounds(1e3, 1e12), Uncertain("slower keepers", AdverseDirection.Lower)]
         public Quantity<Usd> KeeperCapital { get; init; } = new(50e6);
 
         /// <summary>Maximum number of liquidations per block (30M gas / 350k).</summary>
-        [Bounds(0.1, 10_000), Chance("slower keepers", Worse.Lower)]
+        [Bounds(0.1, 10_000), Uncertain("slower keepers", AdverseDirection.Lower)]
         public Quantity<Count> LiquidationsPerBlock { get; init; } = new(85);
 
         /// <summary>Policy by which keepers set the gas price of their transactions.</summary>
-        public KeeperGas GasPolicy { get; init; }
+        public KeeperGasPolicy GasPolicy { get; init; }
 
         /// <summary>
         /// Gas bid of keepers with the static policy, as a multiple of the mean gas price. With 3, a quarter of them
@@ -77,7 +77,7 @@ public sealed class Liquidators(Liquidators.Parameters p) : Part
     /// <summary>
     /// Collateral sales by keepers and borrowers' bots. The open amount includes only keepers' tokens.
     /// </summary>
-    [Loop(nameof(Loans.Liquidated), nameof(Waterfall.BadDebt))]
+    [FeedbackLoop(nameof(Loans.Liquidated), nameof(Waterfall.BadDebt))]
     public Orders<Token> Sales { get; } = new("router");
 
     /// <summary>Quote reserve of the venue on which collateral is sold.</summary>
@@ -101,7 +101,7 @@ public sealed class Liquidators(Liquidators.Parameters p) : Part
     /// <summary>
     /// Initial price of the borrowed token, which defines the unit of debt. It is 1 for minted stablecoins.
     /// </summary>
-    public Lane<UsdPerToken> DebtPriceStart { get; } = Lane.State<UsdPerToken>(1);
+    public Lane<UsdPerToken> InitialDebtPrice { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Moving average of the gas price, used by keepers with the static policy.</summary>
     public Lane<Gwei> GasMean { get; } = Lane.State<Gwei>();
@@ -121,16 +121,16 @@ public sealed class Liquidators(Liquidators.Parameters p) : Part
     /// <summary>
     /// Keepers' sale proceeds less repayments, flash-loan fees and gas, recorded when the sale settles.
     /// </summary>
-    public Lane<Usd> KeeperProfit { get; } = Lane.Output<Usd>(0, Over.Total);
+    public Lane<Usd> KeeperProfit { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>
     /// Gain of the gas price feedback loop: the percentage fall in the share of keepers that get included when
     /// liquidations use 1 % more gas. It is 0 for keepers that follow the current gas price.
     /// </summary>
-    [Bounds(0)] public Lane<Number> GasGain { get; } = Lane.Output<Number>(0, Over.Max);
+    [Bounds(0)] public Lane<Number> GasGain { get; } = Lane.Output<Number>(0, Aggregation.Max);
 
     /// <summary>Returns the market price of a unit of debt in dollars.</summary>
-    public Vec DebtCost(int i) => DebtPrice[i] / DebtPriceStart[i];
+    public Vec DebtCost(int i) => DebtPrice[i] / InitialDebtPrice[i];
 
     /// <summary>Returns the gas cost of one liquidation in units of debt.</summary>
     public Vec GasCost(int i) => Keepers.Cost(i) / DebtCost(i);
@@ -155,21 +155,21 @@ public sealed class Liquidators(Liquidators.Parameters p) : Part
     }
 
     /// <summary>Offers unfilled tokens again, updates the mean gas price and publishes the gas loop gain.</summary>
-    public void Close(in Tick tick, int i)
+    public void EndTick(in Tick tick, int i)
     {
         Sales.Order[i] += Vec.Where(Sales.Latency[i] < 1.5, Unsold[i]);
-        if (p.GasPolicy == KeeperGas.Static)
+        if (p.GasPolicy == KeeperGasPolicy.Static)
         {
             GasMean[i] += (Keepers.GasBill.GasPrice[i] - GasMean[i]) * -LaneMath.Expm1(-tick.Seconds / p.BidMemory);
         }
 
-        if (p.GasPolicy == KeeperGas.Dynamic || (FeeResponse[i] > 0).None)
+        if (p.GasPolicy == KeeperGasPolicy.Dynamic || (FeeResponse[i] > 0).None)
         {
             GasGain[i] = 0;
             return;
         }
 
-        var includedShare = p.GasPolicy == KeeperGas.Static ? BidsThatClear(i) : StaticInclusion[i];
+        var includedShare = p.GasPolicy == KeeperGasPolicy.Static ? SufficientBidShare(i) : StaticInclusion[i];
         GasGain[i] = FeeResponse[i] * Bids.Elasticity(includedShare, p.BidSpread);
     }
 
@@ -181,11 +181,11 @@ public sealed class Liquidators(Liquidators.Parameters p) : Part
     /// Returns the constant-product reserves that keepers expect after pending sales have executed. For a venue with a
     /// liquidity ladder, these are the reserves of a pool with the same depth down to 10 % below the spot price.
     /// </summary>
-    public (Vec Base, Vec Quote) Depth(int i)
+    public (Vec Base, Vec Quote) GetExpectedReserves(int i)
     {
         Vec cost = DebtCost(i), x = Sales.Reserve[i], y = ReserveQuote[i] / cost, waiting = Unsold[i];
         var hasLadder = Sales.Curve[i] >= 0.5;
-        var pool = Vec.Max(Sales.Pool(i, LiquidityLadder.Bins - 1), 1e-9);
+        var pool = Vec.Max(Sales.EquivalentReserve(i, LiquidityLadder.Bins - 1), 1e-9);
         x = Vec.Select(hasLadder, pool, x);
         y = Vec.Select(hasLadder, pool * Sales.Spot[i] / cost, y);
         var after = x + waiting * (1 - Sales.Fee[i]);
@@ -193,29 +193,29 @@ public sealed class Liquidators(Liquidators.Parameters p) : Part
     }
 
     /// <summary>Returns the probability that keepers react and are included in a block in this tick.</summary>
-    public Vec Chance(in Tick tick, int i) =>
-        Keepers.Reacting(tick.Seconds, i) * Included(Keepers.Blocks[i], i) * LetThrough(i) * BidsThatClear(i);
+    public Vec ActionProbability(in Tick tick, int i) =>
+        Keepers.ReactionProbability(tick.Seconds, i) * InclusionProbability(Keepers.Blocks[i], i) * GatewayPassShare(i) * SufficientBidShare(i);
 
     /// <summary>Returns the share of keepers' requests that reach the chain.</summary>
-    public Vec LetThrough(int i) => 1 - Vec.Clamp(GatewayRejects[i], 0, 1);
+    public Vec GatewayPassShare(int i) => 1 - Vec.Clamp(GatewayRejects[i], 0, 1);
 
     /// <summary>
     /// Returns the probability that a keeper's transaction is included within a number of blocks. Under the chain's
     /// fixed bidding rule it does not increase with more blocks.
     /// </summary>
-    public Vec Included(Vec blocks, int i) => p.GasPolicy == KeeperGas.ChainRule
+    public Vec InclusionProbability(Vec blocks, int i) => p.GasPolicy == KeeperGasPolicy.ChainRule
         ? Vec.Clamp(StaticInclusion[i], 0, 1)
-        : Keepers.Included(blocks, i);
+        : Keepers.InclusionProbability(blocks, i);
 
     /// <summary>
     /// Returns the share of keepers whose gas bid is high enough. For the static policy this is Phi(ln(bid / gas price)
     /// / spread).
     /// </summary>
-    public Vec BidsThatClear(int i)
+    public Vec SufficientBidShare(int i)
     {
         var gas = Keepers.GasBill.GasPrice[i];
-        return p.GasPolicy != KeeperGas.Static || (gas > 0).None
+        return p.GasPolicy != KeeperGasPolicy.Static || (gas > 0).None
             ? 1
-            : Vec.Select(gas > 0, Bids.Included(LaneMath.Log(p.StaticBid * GasMean[i] / gas), p.BidSpread), 1);
+            : Vec.Select(gas > 0, Bids.InclusionProbability(LaneMath.Log(p.StaticBid * GasMean[i] / gas), p.BidSpread), 1);
     }
 }

@@ -51,7 +51,7 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     public Waterfall Waterfall { get; } = new();
 
     /// <summary>Depositors' shortfall and the external insurance that covers it.</summary>
-    public Cover Cover { get; } = new();
+    public InsuranceCover Cover { get; } = new();
 
     /// <summary>Interest retained by the protocol. It is a claim on the pool, not cash.</summary>
     public Lane<Usd> Reserve { get; } = Lane.State<Usd>();
@@ -60,7 +60,7 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     public Lane<Usd> Deposits { get; } = Lane.State<Usd>();
 
     /// <summary>Withdrawals requested but not yet paid.</summary>
-    public Lane<Usd> Waiting { get; } = Lane.State<Usd>();
+    public Lane<Usd> QueuedWithdrawals { get; } = Lane.State<Usd>();
 
     /// <summary>Realised bad debt that the reserve and the insurance fund did not cover.</summary>
     public Lane<Usd> Uncovered { get; } = Lane.State<Usd>();
@@ -72,56 +72,56 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     public Lane<Usd> MintLeft { get; } = Lane.State<Usd>(p.MintCapacity);
 
     /// <summary>Dollars repaid this tick.</summary>
-    [Enters("usd")] public Lane<Usd> UsdIn { get; } = Lane.State<Usd>();
+    [Inflow("usd")] public Lane<Usd> UsdIn { get; } = Lane.State<Usd>();
 
     /// <summary>Dollars lent this tick.</summary>
-    [Leaves("usd")] public Lane<Usd> UsdOut { get; } = Lane.State<Usd>();
+    [Outflow("usd")] public Lane<Usd> UsdOut { get; } = Lane.State<Usd>();
 
     /// <summary>Cash available to borrow, valued at the initial price of the borrowed token.</summary>
-    [Bounds(0)] [Holds("usd")] public Lane<Usd> Cash { get; } = Lane.Output<Usd>();
+    [Bounds(0)] [Balance("usd")] public Lane<Usd> Cash { get; } = Lane.Output<Usd>();
 
     /// <summary>Debt divided by the sum of debt and cash. At 1, depositors cannot withdraw.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> Utilisation { get; } = Lane.Output<Fraction>(0, Over.Max);
+    [Bounds(0, 1)] public Lane<Fraction> Utilisation { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>1 while withdrawals are queued or utilisation is too high to withdraw or borrow.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> WithdrawalsBlocked { get; } = Lane.Output<Fraction>(0, Over.Mean);
+    [Bounds(0, 1)] public Lane<Fraction> WithdrawalsBlocked { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Interest rate paid by borrowers.</summary>
-    [Bounds(0)] public Lane<PerYear> BorrowRate { get; } = Lane.Output<PerYear>(0, Over.Mean);
+    [Bounds(0)] public Lane<PerYear> BorrowRate { get; } = Lane.Output<PerYear>(0, Aggregation.Mean);
 
     /// <summary>Interest rate earned by depositors.</summary>
-    [Bounds(0)] public Lane<PerYear> SupplyRate { get; } = Lane.Output<PerYear>(0, Over.Mean);
+    [Bounds(0)] public Lane<PerYear> SupplyRate { get; } = Lane.Output<PerYear>(0, Aggregation.Mean);
 
     /// <summary>Bad debt of liquidated positions, before reserve and insurance.</summary>
-    [Bounds(0)] public Lane<Usd> BadDebtRealised { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> BadDebtRealised { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Combined balance of the reserve and the insurance fund.</summary>
-    [Bounds(0)] public Lane<Usd> Insurance { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> Insurance { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Amount that selling the slashable stake and the mintable tokens would raise now.</summary>
-    [Reserve] [Bounds(0)] public Lane<Usd> Backstop { get; } = Lane.Output<Usd>(0, Over.Min);
+    [Reserve] [Bounds(0)] public Lane<Usd> Backstop { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
     /// <summary>Cumulative losses covered by minting governance tokens.</summary>
-    [Bounds(0)] public Lane<Usd> Minted { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> Minted { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Share of deposits lost after reserve and insurance.</summary>
-    [Bounds(0)] public Lane<Fraction> Haircut { get; } = Lane.Output<Fraction>(0, Over.Final);
+    [Bounds(0)] public Lane<Fraction> Haircut { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>
     /// 1 until a loss falls on depositors or stablecoin holders. Its mean multiplied by the horizon is the time to
     /// insolvency.
     /// </summary>
-    [Called("share of time covered")]
-    [Bounds(0, 1)] public Lane<Fraction> IsCovered { get; } = Lane.Output<Fraction>(1, Over.Mean);
+    [DisplayName("share of time covered")]
+    [Bounds(0, 1)] public Lane<Fraction> IsCovered { get; } = Lane.Output<Fraction>(1, Aggregation.Mean);
 
     /// <summary>True if there is stake to slash or there are tokens to mint.</summary>
-    public bool HasTokens { get; } = p.SafetyStake * p.SafetyShare + p.MintCapacity > 0;
+    public bool HasBackstopTokens { get; } = p.SafetyStake * p.SafetyShare + p.MintCapacity > 0;
 
     /// <summary>Initial deposits.</summary>
-    public double DepositsStart { get; } = initialDebt / p.UtilisationStart;
+    public double InitialDeposits { get; } = initialDebt / p.UtilisationStart;
 
     /// <summary>Initial interest rate earned by depositors.</summary>
-    public Vec SupplyRateStart => rules.SupplyAt(p.UtilisationStart, rules.Borrow.At(p.UtilisationStart));
+    public Vec InitialSupplyRate => rules.SupplyRateAt(p.UtilisationStart, rules.Borrow.At(p.UtilisationStart));
 
     public void Start(int i)
     {
@@ -135,7 +135,7 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     /// Starts a tick by recording net new lending, which is negative for repayments, and payments from external
     /// insurance.
     /// </summary>
-    public void Open(Vec lent, Vec debtUnitPrice, int i)
+    public void BeginTick(Vec lent, Vec debtUnitPrice, int i)
     {
         var covered = Cover.CoverPaid[i] / debtUnitPrice;
         Cash[i] += covered - lent;
@@ -148,9 +148,9 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     /// <returns>The relative growth of each debt.</returns>
     public Vec Accrue(Vec debt, double seconds, int i)
     {
-        var utilisation = UtilisationOf(debt, i);
+        var utilisation = ComputeUtilisation(debt, i);
         BorrowRate[i] = rules.Borrow.At(utilisation);
-        SupplyRate[i] = rules.SupplyAt(utilisation, BorrowRate[i]);
+        SupplyRate[i] = rules.SupplyRateAt(utilisation, BorrowRate[i]);
         var growth = RateCurve.Growth(BorrowRate[i], seconds);
         var interest = debt * growth;
         if (rules.Supply is null)
@@ -166,7 +166,7 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
         return growth;
     }
 
-    public void TakeBack(Vec amount, int i)
+    public void Receive(Vec amount, int i)
     {
         Cash[i] += amount;
         UsdIn[i] += amount;
@@ -175,15 +175,15 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     /// <summary>
     /// Allocates a loss to the reserve, the insurance fund, the stake, minted tokens and depositors, in that order.
     /// </summary>
-    public void Bear(Vec loss, Vec debtUnitPrice, Vec priceRatio, int i)
+    public void AllocateLoss(Vec loss, Vec debtUnitPrice, Vec priceRatio, int i)
     {
-        Cash[i] += Waterfall.Bear(ref loss, ref Reserve[i], debtUnitPrice, i);
-        if (HasTokens && (loss > 0).Any)
+        Cash[i] += Waterfall.AllocateLoss(ref loss, ref Reserve[i], debtUnitPrice, i);
+        if (HasBackstopTokens && (loss > 0).Any)
         {
             var (byStake, byMint) = SellTokens(loss, TokenPrice(priceRatio) / debtUnitPrice, i);
             Waterfall.InsuranceDraw[i] += byStake * debtUnitPrice;
             Minted[i] += byMint * debtUnitPrice;
-            TakeBack(byStake + byMint, i);
+            Receive(byStake + byMint, i);
             loss -= byStake + byMint;
         }
 
@@ -207,10 +207,10 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     }
 
     /// <summary>Publishes the utilisation and whether withdrawals are blocked.</summary>
-    public void PublishUse(Vec debt, int i)
+    public void PublishUtilisation(Vec debt, int i)
     {
-        Utilisation[i] = UtilisationOf(debt, i);
-        WithdrawalsBlocked[i] = ((Utilisation[i] >= BlockedUtilisation) | (Waiting[i] > 0)).AsOne();
+        Utilisation[i] = ComputeUtilisation(debt, i);
+        WithdrawalsBlocked[i] = ((Utilisation[i] >= BlockedUtilisation) | (QueuedWithdrawals[i] > 0)).ToIndicator();
         Deposits[i] = rules.Mints ? debt + Uncovered[i] : Deposits[i];
     }
 
@@ -219,15 +219,15 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     {
         Insurance[i] = Vec.Max(Waterfall.Fund[i] + Reserve[i], 0) * debtUnitPrice;
         Cover.Shortfall[i] = Uncovered[i] * debtUnitPrice;
-        IsCovered[i] = (Uncovered[i] <= 0).AsOne();
+        IsCovered[i] = (Uncovered[i] <= 0).ToIndicator();
         Haircut[i] = Vec.Where((Uncovered[i] > 0) & (Deposits[i] > 0), Uncovered[i] / Deposits[i]);
-        if (HasTokens)
+        if (HasBackstopTokens)
         {
             Backstop[i] = (Stake[i] + MintLeft[i]) * TokenPrice(priceRatio);
         }
     }
 
-    private Vec UtilisationOf(Vec debt, int i)
+    private Vec ComputeUtilisation(Vec debt, int i)
     {
         var total = debt + Cash[i];
         return Vec.Where(total > 0, debt / total);

@@ -19,7 +19,7 @@ namespace ScenarioGrid.Models.Parts.Credit;
 public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
 {
     /// <summary>First random draw number that is free for the protocol's use.</summary>
-    public const int OwnDraw = 1000;
+    public const int FirstProtocolDraw = 1000;
 
     private const int KeeperDraw = 0;
 
@@ -89,7 +89,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     public Lane<Usd> Buy { get; } = Lane.Push<Usd>("router.buy");
 
     /// <summary>Collateral of the attacker.</summary>
-    [Holds("base")] public Lane<Token> AttackerCollateral { get; } = Lane.State<Token>();
+    [Balance("base")] public Lane<Token> AttackerCollateral { get; } = Lane.State<Token>();
 
     /// <summary>Debt of the attacker.</summary>
     public Lane<Usd> AttackerDebt { get; } = Lane.State<Usd>();
@@ -98,45 +98,45 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     public Lane<Fraction> LoanFee { get; } = Lane.State<Fraction>();
 
     /// <summary>Initial market price of the collateral.</summary>
-    public Lane<UsdPerToken> PriceStart { get; } = Lane.State<UsdPerToken>();
+    public Lane<UsdPerToken> InitialPrice { get; } = Lane.State<UsdPerToken>();
 
     /// <summary>Collateral pledged this tick.</summary>
-    [Enters("base")] public Lane<Token> BaseIn { get; } = Lane.State<Token>();
+    [Inflow("base")] public Lane<Token> BaseIn { get; } = Lane.State<Token>();
 
     /// <summary>Collateral seized by keepers or sold by bots this tick.</summary>
-    [Leaves("base")] public Lane<Token> BaseOut { get; } = Lane.State<Token>();
+    [Outflow("base")] public Lane<Token> BaseOut { get; } = Lane.State<Token>();
 
     /// <summary>
     /// Unrealised bad debt: debt in excess of the sale value of its collateral, for loans that are not fully liquidated
     /// at the end of the run.
     /// </summary>
-    [Bounds(0)] public Lane<Usd> BadDebtMarked { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> BadDebtMarked { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
     /// Bad debt from manipulation: attackers' debt in excess of their collateral, at liquidation or at the end of the
     /// run. Total bad debt can be lower if the price recovers before the collateral is sold.
     /// </summary>
-    [Bounds(0)] public Lane<Usd> BadDebtOfAttacks { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> BadDebtOfAttacks { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Bad debt as a share of the initial debt.</summary>
-    [Bounds(0)] public Lane<Fraction> ShortfallShare { get; } = Lane.Output<Fraction>(0, Over.Final);
+    [Bounds(0)] public Lane<Fraction> ShortfallShare { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Debt that liquidations closed: repaid, absorbed, redistributed or written off.</summary>
-    [Harm(IsLost = false)] [Bounds(0)] public Lane<Usd> Liquidated { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Loss(CountsAsLoss = false)] [Bounds(0)] public Lane<Usd> Liquidated { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Cumulative liquidated debt as a share of the initial debt.</summary>
-    [Bounds(0)] public Lane<Fraction> LiquidatedShare { get; } = Lane.Output<Fraction>(0, Over.Final);
+    [Bounds(0)] public Lane<Fraction> LiquidatedShare { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>
     /// Debt liquidated only because of an oracle error. The positions were healthy at the market price.
     /// </summary>
-    [Harm(IsLost = false)] [Bounds(0)] public Lane<Usd> FalseLiquidations { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Loss(CountsAsLoss = false)] [Bounds(0)] public Lane<Usd> FalseLiquidations { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Liquidatable debt that was not liquidated in the tick.</summary>
-    [Bounds(0)] public Lane<Usd> LateLiquidations { get; } = Lane.Output<Usd>(0, Over.Max);
+    [Bounds(0)] public Lane<Usd> LateLiquidations { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Number of consecutive ticks with liquidations.</summary>
-    [Bounds(0)] public Lane<Count> CascadeDepth { get; } = Lane.Output<Count>(0, Over.Max);
+    [Bounds(0)] public Lane<Count> CascadeDepth { get; } = Lane.Output<Count>(0, Aggregation.Max);
 
     /// <summary>
     /// Borrowers' loss from liquidations: seized collateral at the market price, less refunds and the debt it repaid.
@@ -145,16 +145,16 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     /// </summary>
     /// <remarks>Debt that a stability pool or other borrowers take over counts as repaid. Collateral that is unsold at
     /// the end counts as sold at the market price.</remarks>
-    [Called("collateral lost to liquidators")]
-    public Lane<Usd> BonusPaid { get; } = Lane.Output<Usd>(0, Over.Total);
+    [DisplayName("collateral lost to liquidators")]
+    public Lane<Usd> BonusPaid { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Total debt, including interest.</summary>
-    [Bounds(0)] public Lane<Usd> Debt { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> Debt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
     /// Amount that can be borrowed per dollar of collateral: the loan-to-value ratio, or 0 while lending is closed.
     /// </summary>
-    [Bounds(0, 1)] public Lane<Fraction> CapitalEfficiency { get; } = Lane.Output<Fraction>(0, Over.Mean);
+    [Bounds(0, 1)] public Lane<Fraction> CapitalEfficiency { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>
     /// Loan-to-value ratio currently offered. It is 0 while the oracle price is rejected, the chain is down or lending
@@ -163,7 +163,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     [Bounds(0, 1)] public Lane<Fraction> BorrowLimit { get; } = Lane.Output<Fraction>();
 
     /// <summary>Loan granted to attackers this tick.</summary>
-    [Bounds(0)] public Lane<Usd> AttackBorrowed { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> AttackBorrowed { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>
     /// Total loans requested by attackers in this tick. The granted amount is shared in proportion to the requests.
@@ -173,22 +173,22 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     /// <summary>
     /// Returns the protocol's dollar price for a unit of debt. It is always 1 if the protocol mints the token.
     /// </summary>
-    public Vec Worth(int i) => rules.Mints ? 1 : Liquidators.DebtCost(i);
+    public Vec DebtUnitPrice(int i) => rules.Mints ? 1 : Liquidators.DebtCost(i);
 
     /// <summary>Returns the oracle price of the collateral in units of debt.</summary>
-    public Vec Price(int i) => OraclePrice[i] / Worth(i);
+    public Vec Price(int i) => OraclePrice[i] / DebtUnitPrice(i);
 
     /// <summary>Returns the market price of the collateral in dollars.</summary>
     public Vec MarketPrice(int i) => Valuation.MarketPrice(OraclePrice[i], i);
 
     /// <summary>Returns the dollars per token that a forced seller of collateral can expect.</summary>
-    public Vec SaleValue(int i) => Valuation.At(Liquidators.Sales, OraclePrice[i], i);
+    public Vec SaleValue(int i) => Valuation.SaleValue(Liquidators.Sales, OraclePrice[i], i);
 
     /// <summary>Returns the total debt of borrowers and attackers.</summary>
-    public Vec AllDebt(int i) => Borrowers.BorrowersDebt[i] + AttackerDebt[i];
+    public Vec TotalDebt(int i) => Borrowers.BorrowersDebt[i] + AttackerDebt[i];
 
     /// <summary>Returns the tokens that borrowers and attackers have pledged.</summary>
-    public Vec AllCollateral(int i) => Borrowers.Collateral[i] + AttackerCollateral[i];
+    public Vec TotalCollateral(int i) => Borrowers.Collateral[i] + AttackerCollateral[i];
 
     /// <summary>Returns the paths on which borrowing, defending positions and liquidating are possible.</summary>
     public Mask IsOpen(int i) => PriceCheck.IsAccepted(i) & Liquidators.Keepers.IsOpen(i);
@@ -197,17 +197,17 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     {
         if (!rules.Mints)
         {
-            Liquidators.DebtPriceStart[i] = Liquidators.DebtPrice[i];
+            Liquidators.InitialDebtPrice[i] = Liquidators.DebtPrice[i];
         }
 
         Borrowers.Start(tick, Price(i), i);
         LoanPool.Start(i);
-        PriceStart[i] = MarketPrice(i);
+        InitialPrice[i] = MarketPrice(i);
         Liquidators.GasMean[i] = Liquidators.Keepers.GasBill.GasPrice[i];
         Debt[i] = p.Borrowers.Debt;
-        CollateralMeasures.PublishValue(Borrowers.Collateral[i] * PriceStart[i], Debt[i], i);
+        CollateralMeasures.PublishValue(Borrowers.Collateral[i] * InitialPrice[i], Debt[i], i);
         BorrowLimit[i] = CapitalEfficiency[i] = rules.LoanToValue / (1 + LoanFee[i]);
-        Caps.Publish(AllCollateral(i), PriceStart[i], Lendable(i) * Worth(i), i);
+        Caps.Publish(TotalCollateral(i), InitialPrice[i], Lendable(i) * DebtUnitPrice(i), i);
     }
 
     /// <summary>Starts a tick: settles earlier sales, accrues interest and lends to attackers.</summary>
@@ -228,10 +228,10 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         var change = Vec.Max(-p.RateElasticity * tick.Years * excess * borrowed, -borrowed);
         change = Vec.Where(isUp & (!(change > 0) | PriceCheck.IsAccepted(i)), Vec.Min(change, Lendable(i)));
         var newDebt = borrowed * growth + (change + Vec.Max(change, 0) * LoanFee[i]) + borrowed;
-        Borrowers.Index[i] *= Vec.Select(borrowed > 0, newDebt / borrowed, 1);
+        Borrowers.DebtIndex[i] *= Vec.Select(borrowed > 0, newDebt / borrowed, 1);
         Borrowers.BorrowersDebt[i] = newDebt;
 
-        LoanPool.Open(change, Worth(i), i);
+        LoanPool.BeginTick(change, DebtUnitPrice(i), i);
         AttackerDebt[i] += AttackerDebt[i] * growth;
         var price = Price(i);
         if (((AttackCollateral[i] > 0) | (AttackDebt[i] > 0)).Any)
@@ -239,13 +239,13 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
             LendToAttacker(price, i);
         }
 
-        var scaled = price / Borrowers.Index[i];
-        return ((scaled < Borrowers.Trigger[i]) | (scaled > Borrowers.BoostTrigger[i])
+        var scaled = price / Borrowers.DebtIndex[i];
+        return ((scaled < Borrowers.Trigger[i]) | (scaled > Borrowers.ReleverageTrigger[i])
             | (AttackerCollateral[i] * price * rules.Threshold < AttackerDebt[i])).Any;
     }
 
     /// <summary>Returns the amount that can be lent now.</summary>
-    private Vec Lendable(int i) => Caps.Lend(LoanPool.Cash[i], AllDebt(i), i);
+    private Vec Lendable(int i) => Caps.GetLendable(LoanPool.Cash[i], TotalDebt(i), i);
 
     /// <summary>Accepts an attacker's collateral and lends as much as it supports at the oracle price.</summary>
     private void LendToAttacker(Vec price, int i)
@@ -254,10 +254,10 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         AttackerCollateral[i] += BaseIn[i];
         var debtPerUnitLent = 1 + LoanFee[i];
         var room = (AttackerCollateral[i] * price * rules.LoanToValue - AttackerDebt[i]) / debtPerUnitLent;
-        var wanted = Vec.Min(AttackDebt[i] / Worth(i), Vec.Min(room, Lendable(i)));
+        var wanted = Vec.Min(AttackDebt[i] / DebtUnitPrice(i), Vec.Min(room, Lendable(i)));
         var lent = Vec.Where(IsOpen(i), Vec.Max(wanted, 0));
         AttackerDebt[i] += lent * debtPerUnitLent;
-        AttackBorrowed[i] = lent * Worth(i);
+        AttackBorrowed[i] = lent * DebtUnitPrice(i);
         LoanPool.Cash[i] -= lent;
         LoanPool.UsdOut[i] += lent;
     }
@@ -266,12 +266,12 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     private void Defend(in Tick tick, int i)
     {
         var keepers = Liquidators.Keepers;
-        var moves = new BorrowerMoves
+        var moves = new BorrowerActions
         {
-            Price = Price(i), Worth = Worth(i), LoanFee = LoanFee[i], Cash = Lendable(i),
-            Room = Caps.SupplyRoom[i] * Price(i), MarketPrice = MarketPrice(i) / Worth(i),
+            Price = Price(i), DebtUnitPrice = DebtUnitPrice(i), LoanFee = LoanFee[i], Cash = Lendable(i),
+            SupplyCapacity = Caps.SupplyRoom[i] * Price(i), MarketPrice = MarketPrice(i) / DebtUnitPrice(i),
         };
-        Borrowers.Defend(tick, ref moves, IsOpen(i), keepers.Included(keepers.Blocks[i], i), i);
+        Borrowers.Defend(tick, ref moves, IsOpen(i), keepers.InclusionProbability(keepers.Blocks[i], i), i);
 
         // Loans that use all the cash can exceed it by a rounding error.
         LoanPool.Cash[i] = Vec.Max(LoanPool.Cash[i] + (moves.Repaid - moves.Borrowed), 0);
@@ -289,22 +289,22 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     /// <summary>
     /// Lets borrowers defend their positions, then returns keepers' liquidation capacity for this tick.
     /// </summary>
-    public Desk Open(in Tick tick, int i)
+    public LiquidationContext BeginLiquidations(in Tick tick, int i)
     {
         if (p.Borrowers.Policy != BorrowerPolicy.Passive)
         {
             Defend(tick, i);
         }
 
-        var isIncluded = tick.Uniform(KeeperDraw, i) < Liquidators.Chance(tick, i);
+        var isIncluded = tick.Uniform(KeeperDraw, i) < Liquidators.ActionProbability(tick, i);
         var canAct = IsOpen(i) & (Liquidators.Sales.IsUp[i] > 0.5) & isIncluded;
         return new()
         {
             CanAct = canAct,
             Price = Price(i),
-            MarketPrice = MarketPrice(i) / Worth(i),
+            MarketPrice = MarketPrice(i) / DebtUnitPrice(i),
             GasCost = Liquidators.GasCost(i),
-            Slots = Liquidators.Keepers.Blocks[i] * p.Liquidators.LiquidationsPerBlock,
+            RemainingBlockCapacity = Liquidators.Keepers.Blocks[i] * p.Liquidators.LiquidationsPerBlock,
         };
     }
 
@@ -313,23 +313,23 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     /// first, followed by the cohorts from the weakest to the strongest.
     /// </summary>
     /// <returns>False if no liquidatable position remains.</returns>
-    public bool Next(ref Position position, ref Desk context, int i)
+    public bool MoveToNextLiquidatable(ref Position position, ref LiquidationContext context, int i)
     {
         if (position.Number == 1)
         {
             (AttackerCollateral[i], AttackerDebt[i]) = (position.Collateral, position.Debt);
-            BadDebtOfAttacks[i] += Vec.Max(context.BadDebt, context.Uncovered) * Worth(i);
-            (context.SeizedOfAttacks, context.GoneOfAttacks) = (context.Seized, context.Gone);
+            BadDebtOfAttacks[i] += Vec.Max(context.BadDebt, context.Uncovered) * DebtUnitPrice(i);
+            (context.SeizedFromAttackers, context.ClosedAttackerDebt) = (context.Seized, context.ClosedDebt);
         }
         else if (position.Number > 1)
         {
             ref var collateral = ref Borrowers.CohortCollateral[position.Number - 2, i];
             ref var debt = ref Borrowers.CohortDebt[position.Number - 2, i];
-            var owed = debt * Borrowers.Index[i];
-            var isFalse = position.Under & !context.IsLiquidatableAtMarket(collateral, owed, rules.Threshold);
-            FalseLiquidations[i] += Vec.Where(isFalse, owed - position.Debt) * Worth(i);
+            var owed = debt * Borrowers.DebtIndex[i];
+            var isFalse = position.IsLiquidatable & !context.IsLiquidatableAtMarket(collateral, owed, rules.Threshold);
+            FalseLiquidations[i] += Vec.Where(isFalse, owed - position.Debt) * DebtUnitPrice(i);
             var isUnchanged = Vec.Equal(position.Collateral, collateral);
-            debt = Vec.Select(isUnchanged, debt, position.Debt / Borrowers.Index[i]);
+            debt = Vec.Select(isUnchanged, debt, position.Debt / Borrowers.DebtIndex[i]);
             collateral = position.Collateral;
         }
 
@@ -338,42 +338,42 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
             position.Number++;
             var balances = position.Number == 1
                 ? new CohortBalances(AttackerCollateral[i], AttackerDebt[i], p.Borrowers.PositionSize)
-                : Borrowers.At(position.Number - 2, i);
+                : Borrowers.GetCohort(position.Number - 2, i);
             position.Collateral = balances.Collateral;
             position.Debt = balances.Debt;
             position.Size = balances.Size;
             var value = position.Collateral * context.Price;
-            var isUnhealthy = (value * rules.Threshold < position.Debt) | (value < position.Debt * context.Ratio);
-            position.Under = isUnhealthy & (position.Collateral > 0);
+            var isUnhealthy = (value * rules.Threshold < position.Debt) | (value < position.Debt * context.RecoveryRatio);
+            position.IsLiquidatable = isUnhealthy & (position.Collateral > 0);
         }
-        while (position.Under.None && position.Number == 1);
+        while (position.IsLiquidatable.None && position.Number == 1);
 
-        if (position.Under.None)
+        if (position.IsLiquidatable.None)
         {
-            var seizedFromBorrowers = context.Seized - context.SeizedOfAttacks;
-            var closedBorrowerDebt = context.Gone - context.GoneOfAttacks;
+            var seizedFromBorrowers = context.Seized - context.SeizedFromAttackers;
+            var closedBorrowerDebt = context.ClosedDebt - context.ClosedAttackerDebt;
             Borrowers.Collateral[i] = Vec.Max(Borrowers.Collateral[i] - seizedFromBorrowers, 0);
             Borrowers.BorrowersDebt[i] = Vec.Max(Borrowers.BorrowersDebt[i] - closedBorrowerDebt, 0);
         }
 
-        return position.Under.Any;
+        return position.IsLiquidatable.Any;
     }
 
     /// <summary>Records the results of this tick's liquidations: cash, collateral, losses and the sell order.</summary>
-    public void Book(in Desk context, int i)
+    public void EndLiquidations(in LiquidationContext context, int i)
     {
         Borrowers.Sort(i);
-        Borrowers.Aim(i);
+        Borrowers.UpdateTriggerPrices(i);
         var keeperCost = context.Repaid * (1 + p.Liquidators.FlashFee) + context.Gas;
-        Resell(context.Sold, context.Sold, context.Repaid, keeperCost, i);
+        RecordKeeperPurchase(context.Sold, context.Sold, context.Repaid, keeperCost, i);
         Liquidators.Keepers.GasUsed[i] = context.Positions * p.Liquidators.Keepers.LiquidationGas;
         var debtRepaid = context.Repaid + context.Absorbed;
-        var debtUnitPrice = Worth(i);
-        Liquidated[i] = context.Gone * debtUnitPrice;
-        LiquidatedShare[i] += context.Gone / p.Borrowers.Debt;
+        var debtUnitPrice = DebtUnitPrice(i);
+        Liquidated[i] = context.ClosedDebt * debtUnitPrice;
+        LiquidatedShare[i] += context.ClosedDebt / p.Borrowers.Debt;
         BonusPaid[i] += (context.Seized * context.MarketPrice - debtRepaid) * debtUnitPrice;
         LateLiquidations[i] = context.Late * debtUnitPrice;
-        Lose(context.BadDebt, i);
+        RealiseLoss(context.BadDebt, i);
     }
 
     /// <summary>
@@ -381,9 +381,9 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     /// sell <paramref name="sold"/> of them. Keepers spend <paramref name="cost"/>, of which the protocol receives
     /// <paramref name="paid"/>.
     /// </summary>
-    public void Resell(Vec taken, Vec sold, Vec paid, Vec cost, int i)
+    public void RecordKeeperPurchase(Vec taken, Vec sold, Vec paid, Vec cost, int i)
     {
-        LoanPool.TakeBack(paid, i);
+        LoanPool.Receive(paid, i);
         BaseOut[i] += taken;
         Liquidators.Sales.Order[i] += sold;
         Liquidators.Sold[i] += sold;
@@ -391,14 +391,14 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     }
 
     /// <summary>Returns the debt of attackers and borrowers in excess of their collateral value at a price.</summary>
-    public Vec Missing(Vec price, int i) =>
-        Borrowers.AddMissing(Vec.Max(AttackerDebt[i] - AttackerCollateral[i] * price, 0), price, i);
+    public Vec Shortfall(Vec price, int i) =>
+        Borrowers.AddShortfall(Vec.Max(AttackerDebt[i] - AttackerCollateral[i] * price, 0), price, i);
 
     /// <summary>Realises a loss.</summary>
-    public void Lose(Vec loss, int i)
+    public void RealiseLoss(Vec loss, int i)
     {
-        LoanPool.BadDebtRealised[i] += loss * Worth(i);
-        LoanPool.Bear(loss, Worth(i), MarketPrice(i) / PriceStart[i], i);
+        LoanPool.BadDebtRealised[i] += loss * DebtUnitPrice(i);
+        LoanPool.AllocateLoss(loss, DebtUnitPrice(i), MarketPrice(i) / InitialPrice[i], i);
     }
 
     /// <summary>Ends a tick and publishes the market's measures.</summary>
@@ -408,40 +408,40 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     /// </remarks>
     public void End(in Tick tick, Vec inventoryLoss, int i)
     {
-        Liquidators.Close(tick, i);
+        Liquidators.EndTick(tick, i);
         CascadeDepth[i] = Vec.Where(Liquidated[i] > 0, CascadeDepth[i] + 1);
-        Vec debt = AllDebt(i), debtUnitPrice = Worth(i);
+        Vec debt = TotalDebt(i), debtUnitPrice = DebtUnitPrice(i);
         Debt[i] = debt * debtUnitPrice;
         BorrowLimit[i] = CapitalEfficiency[i] = Vec.Where(IsOpen(i), rules.LoanToValue / (1 + LoanFee[i]));
         var marketPrice = MarketPrice(i);
         var purchasePrice = Vec.Min(Liquidators.Sales.Spot[i], marketPrice);
-        CollateralMeasures.PublishValue(AllCollateral(i) * marketPrice, Debt[i], i);
+        CollateralMeasures.PublishValue(TotalCollateral(i) * marketPrice, Debt[i], i);
         CollateralMeasures.PublishMispricing(OraclePrice[i], purchasePrice, BorrowLimit[i], i);
 
         // A borrower who gains from an oracle that is too high does not compensate those who lose at other times.
         BonusPaid[i] = Vec.Max(BonusPaid[i], 0);
         LoanPool.Waterfall.BadDebt[i] = LoanPool.BadDebtRealised[i];
         ShortfallShare[i] = LoanPool.BadDebtRealised[i] * (1 / p.Borrowers.Debt);
-        LoanPool.PublishUse(debt, i);
-        Caps.Publish(AllCollateral(i), PriceStart[i], Lendable(i) * Worth(i), i);
+        LoanPool.PublishUtilisation(debt, i);
+        Caps.Publish(TotalCollateral(i), InitialPrice[i], Lendable(i) * DebtUnitPrice(i), i);
         if (tick.IsLast)
         {
             MarkToMarket(inventoryLoss, i);
         }
 
-        LoanPool.PublishCover(debtUnitPrice, marketPrice / PriceStart[i], i);
+        LoanPool.PublishCover(debtUnitPrice, marketPrice / InitialPrice[i], i);
     }
 
     /// <summary>Values open positions and keepers' unsettled sales at the sale price at the end of the run.</summary>
     private void MarkToMarket(Vec inventoryLoss, int i)
     {
-        Vec debtUnitPrice = Worth(i), value = SaleValue(i), salePrice = value / debtUnitPrice;
+        Vec debtUnitPrice = DebtUnitPrice(i), value = SaleValue(i), salePrice = value / debtUnitPrice;
         BadDebtOfAttacks[i] += Vec.Max(AttackerDebt[i] - AttackerCollateral[i] * salePrice, 0) * debtUnitPrice;
-        var marked = Missing(salePrice, i) + inventoryLoss;
+        var marked = Shortfall(salePrice, i) + inventoryLoss;
         BadDebtMarked[i] = marked * debtUnitPrice;
         LoanPool.Waterfall.BadDebt[i] += BadDebtMarked[i];
         ShortfallShare[i] = LoanPool.Waterfall.BadDebt[i] / p.Borrowers.Debt;
-        LoanPool.Bear(marked, debtUnitPrice, MarketPrice(i) / PriceStart[i], i);
+        LoanPool.AllocateLoss(marked, debtUnitPrice, MarketPrice(i) / InitialPrice[i], i);
         Liquidators.MarkToMarket(value, i);
     }
 }

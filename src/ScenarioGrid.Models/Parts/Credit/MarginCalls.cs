@@ -21,7 +21,7 @@ public sealed class MarginCalls(int rows, double callMargin, double initialMargi
     public Lane<Usd> CohortCash { get; } = Lane.State<Usd>(0, rows);
 
     /// <summary>Margin that traders added in response to margin calls.</summary>
-    [Enters("usd")] [Bounds(0)] public Lane<Usd> MarginAdded { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Inflow("usd")] [Bounds(0)] public Lane<Usd> MarginAdded { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Adds the margin that called owners pay in this tick.</summary>
     /// <param name="tick">The tick.</param>
@@ -29,7 +29,7 @@ public sealed class MarginCalls(int rows, double callMargin, double initialMargi
     /// <param name="isOpen">Paths on which the exchange takes deposits.</param>
     /// <param name="reactionProbability">Probability that a called owner answers within the tick.</param>
     /// <param name="i">Index of the vector of paths.</param>
-    public void Answer(in Tick tick, Accounts accounts, Mask isOpen, double reactionProbability, int i)
+    public void MeetCalls(in Tick tick, Accounts accounts, Mask isOpen, double reactionProbability, int i)
     {
         MarginAdded[i] = 0;
         var oraclePrice = accounts.OraclePrice[i];

@@ -36,7 +36,7 @@ public readonly record struct RateCurve(double Base, double Kink, double Slope, 
     {
         var second = seconds * Math.Max(seconds - 1, 0) / 2;
         var third = second * Math.Max(seconds - 2, 0) / 3;
-        var r = rate * (1 / Tick.YearSeconds);
+        var r = rate * (1 / Tick.SecondsPerYear);
         return r * (seconds + r * (second + r * third));
     }
 }

@@ -32,6 +32,6 @@ public sealed class Valuation(string marketRoute = "router/market.price", bool a
     }
 
     /// <summary>Returns the dollars per token that a forced seller can expect at a venue.</summary>
-    public Vec At(Orders<Token> venue, Vec oraclePrice, int i) =>
-        venue.IsStuck(i).Any ? venue.Value(i, MarketPrice(oraclePrice, i)) : venue.Spot[i];
+    public Vec SaleValue(Orders<Token> venue, Vec oraclePrice, int i) =>
+        venue.IsSpotStale(i).Any ? venue.ValuationPrice(i, MarketPrice(oraclePrice, i)) : venue.Spot[i];
 }

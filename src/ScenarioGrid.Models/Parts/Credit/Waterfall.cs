@@ -7,23 +7,23 @@ namespace ScenarioGrid.Models.Parts.Credit;
 public sealed class Waterfall : Part
 {
     /// <summary>Balance of the insurance fund, which pays after the reserve.</summary>
-    [Holds("usd")] public Lane<Usd> Fund { get; } = Lane.State<Usd>();
+    [Balance("usd")] public Lane<Usd> Fund { get; } = Lane.State<Usd>();
 
     /// <summary>
     /// Cumulative losses in excess of the debtors' margin or collateral, regardless of who bears them. At the end of
     /// the run it includes open positions, valued at the venue price.
     /// </summary>
-    [Harm] [Bounds(0)] public Lane<Usd> BadDebt { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Loss] [Bounds(0)] public Lane<Usd> BadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Bad debt paid by the reserve and the insurance funds.</summary>
-    [Bounds(0)] public Lane<Usd> InsuranceDraw { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> InsuranceDraw { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
     /// Pays a loss from the reserve and then from the fund, and leaves the unpaid remainder in <paramref name="loss"/>.
     /// A negative reserve pays nothing.
     /// </summary>
     /// <returns>The amount paid by the fund.</returns>
-    public Vec Bear(ref Vec loss, ref Vec reserve, Vec dollarsPerUnit, int i)
+    public Vec AllocateLoss(ref Vec loss, ref Vec reserve, Vec dollarsPerUnit, int i)
     {
         var byReserve = Pay(ref loss, Vec.Max(reserve, 0));
         var byFund = Pay(ref loss, Fund[i]);

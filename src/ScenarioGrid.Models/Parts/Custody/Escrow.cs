@@ -6,7 +6,7 @@ using ScenarioGrid.Models.Parts.Time;
 namespace ScenarioGrid.Models.Parts.Custody;
 
 /// <summary>Rule that allocates the shortfall after a theft.</summary>
-public enum Hole
+public enum LossAllocation
 {
     /// <summary>
     /// First come, first served. Withdrawals are paid in full until the funds run out, so the last holders bear the
@@ -36,11 +36,11 @@ public sealed record EscrowParameters : PartParameters
     [Bounds(0, 1e12)] public Quantity<Usd> Tvl { get; init; } = new(300_000_000);
 
     /// <summary>Mean value deposited per second (unverified).</summary>
-    [Bounds(0, 1e9), Chance("more traffic", Worse.Higher)]
+    [Bounds(0, 1e9), Uncertain("more traffic", AdverseDirection.Higher)]
     public Quantity<UsdPerSecond> Inflow { get; init; } = new(50);
 
     /// <summary>Mean value of withdrawal requests per second (unverified).</summary>
-    [Bounds(0, 1e9), Chance("more traffic", Worse.Higher)]
+    [Bounds(0, 1e9), Uncertain("more traffic", AdverseDirection.Higher)]
     public Quantity<UsdPerSecond> Outflow { get; init; } = new(50);
 
     /// <summary>
@@ -50,7 +50,7 @@ public sealed record EscrowParameters : PartParameters
     [Bounds(0, 1e4)] public Quantity<Number> Race { get; init; } = new(20);
 
     /// <summary>Rule that allocates the shortfall after a theft.</summary>
-    public Hole Hole { get; init; }
+    public LossAllocation Hole { get; init; }
 
     /// <summary>Mean size of a transfer (unverified).</summary>
     [Bounds(1, 1e12)] public Quantity<Usd> TransferSize { get; init; } = new(20_000);
@@ -86,13 +86,13 @@ public sealed record EscrowParameters : PartParameters
 public sealed class Escrow(EscrowParameters p) : Part
 {
     // With pro rata loss allocation, withdrawing early gains nothing, so there is no run.
-    private readonly double _runMultiplier = p.Hole == Hole.LastOnes ? p.Race : 0;
+    private readonly double _runMultiplier = p.Hole == LossAllocation.LastOnes ? p.Race : 0;
 
     /// <summary>Rate limits on the value that leaves the bridge.</summary>
     public OutflowLimit OutflowLimit { get; } = new(p.Limits);
 
     /// <summary>Normal-sized transfers requested in the last 24 hours.</summary>
-    public DayWindow Asked { get; } = new();
+    public DayWindow RecentRequests { get; } = new();
 
     /// <summary>Large transfers that the governor is holding.</summary>
     public DayWindow Large { get; } = new();
@@ -104,7 +104,7 @@ public sealed class Escrow(EscrowParameters p) : Part
     public Confirmations Confirmations { get; } = new(p.Confirmations);
 
     /// <summary>The claim holders' shortfall and the insurance that covers it.</summary>
-    public Cover Cover { get; } = new();
+    public InsuranceCover Cover { get; } = new();
 
     /// <summary>1 while the source chain produces blocks.</summary>
     public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", 1);
@@ -116,22 +116,22 @@ public sealed class Escrow(EscrowParameters p) : Part
     public Lane<Second> RollupFinality { get; } = Lane.Input<Second>("rollup.finalityDelay", 0);
 
     /// <summary>External pause of the bridge, active at values of 0.5 and above.</summary>
-    public Lane<Fraction> Halted { get; } = Lane.Dial<Fraction>(0);
+    public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Multiplier on withdrawal demand, used to model a run on the bridge.</summary>
-    public Lane<Number> OutflowMultiple { get; } = Lane.Dial<Number>(1);
+    public Lane<Number> OutflowMultiple { get; } = Lane.StressInput<Number>(1);
 
     /// <summary>Time until the pause ends.</summary>
-    public Lane<Second> PauseLeft { get; } = Lane.State<Second>();
+    public Lane<Second> PauseRemaining { get; } = Lane.State<Second>();
 
     /// <summary>Requested transfers that are waiting for the rate limiter.</summary>
-    public Lane<Usd> Line { get; } = Lane.State<Usd>();
+    public Lane<Usd> AwaitingLimiter { get; } = Lane.State<Usd>();
 
     /// <summary>Transfers whose hold is over.</summary>
     public Lane<Usd> Ready { get; } = Lane.State<Usd>();
 
     /// <summary>Price of the locked asset in the previous tick.</summary>
-    public Lane<UsdPerToken> PriceLast { get; } = Lane.State<UsdPerToken>(1);
+    public Lane<UsdPerToken> PreviousPrice { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>
     /// Value lost in the tick that no rate accounts for: reorganised deposits, and thefts by the scenario's attacks and
@@ -140,71 +140,71 @@ public sealed class Escrow(EscrowParameters p) : Part
     public Lane<Usd> ScenarioLoss { get; } = Lane.State<Usd>();
 
     /// <summary>Inflow during the tick: deposits, and the revaluation of the locked asset.</summary>
-    [Enters("usd")] public Lane<Usd> Entered { get; } = Lane.State<Usd>();
+    [Inflow("usd")] public Lane<Usd> Entered { get; } = Lane.State<Usd>();
 
     /// <summary>Outflow during the tick: transfers, stolen funds and reorg losses.</summary>
-    [Leaves("usd")] [Bounds(0)] public Lane<Usd> Outgoing { get; } = Lane.Output<Usd>();
+    [Outflow("usd")] [Bounds(0)] public Lane<Usd> Outgoing { get; } = Lane.Output<Usd>();
 
     /// <summary>Value locked.</summary>
-    [Holds("usd")]
-    [Bounds(0)] public Lane<Usd> Locked { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Balance("usd")]
+    [Bounds(0)] public Lane<Usd> Locked { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Value of the claims minted on the other chain.</summary>
-    [Bounds(0)] public Lane<Usd> Minted { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> Minted { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Locked value divided by minted value. It is 1 while every claim is fully backed.</summary>
-    [Reserve] [Bounds(0, 1)] public Lane<Fraction> Backing { get; } = Lane.Output<Fraction>(1, Over.Min);
+    [Reserve] [Bounds(0, 1)] public Lane<Fraction> Backing { get; } = Lane.Output<Fraction>(1, Aggregation.Min);
 
     /// <summary>Publicly known backing ratio. It reflects a theft only after the theft is detected.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> KnownBacking { get; } = Lane.Output<Fraction>(1, Over.Min);
+    [Bounds(0, 1)] public Lane<Fraction> KnownBacking { get; } = Lane.Output<Fraction>(1, Aggregation.Min);
 
     /// <summary>
     /// Loop gain of a run: the further loss of backing, per unit of initial loss, that informed holders cause by
     /// withdrawing at par during one transfer delay.
     /// </summary>
-    [Bounds(0)] public Lane<Number> RunGain { get; } = Lane.Output<Number>(0, Over.Max);
+    [Bounds(0)] public Lane<Number> RunGain { get; } = Lane.Output<Number>(0, Aggregation.Max);
 
     /// <summary>Stolen value divided by the value locked at the start.</summary>
-    [Bounds(0)] public Lane<Fraction> LossRate { get; } = Lane.Output<Fraction>(0, Over.Final);
+    [Bounds(0)] public Lane<Fraction> LossRate { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Time until a transfer requested now arrives, including finality, signing and queueing.</summary>
-    [Bounds(0)] public Lane<Second> Delay { get; } = Lane.Output<Second>(0, Over.Mean);
+    [Bounds(0)] public Lane<Second> Delay { get; } = Lane.Output<Second>(0, Aggregation.Mean);
 
     /// <summary>Longest transfer delay on the path.</summary>
-    [Bounds(0)] public Lane<Second> DelayMax { get; } = Lane.Output<Second>(0, Over.Max);
+    [Bounds(0)] public Lane<Second> DelayMax { get; } = Lane.Output<Second>(0, Aggregation.Max);
 
     /// <summary>Value of waiting transfers, including large transfers on hold.</summary>
-    [Bounds(0)] public Lane<Usd> Queue { get; } = Lane.Output<Usd>(0, Over.Max);
+    [Bounds(0)] public Lane<Usd> Queue { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Value of large transfers on hold.</summary>
-    [Bounds(0)] public Lane<Usd> Held { get; } = Lane.Output<Usd>(0, Over.Max);
+    [Bounds(0)] public Lane<Usd> Held { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Seconds of the tick in which no transfer could leave.</summary>
-    [Bounds(0)] public Lane<Second> Downtime { get; } = Lane.Output<Second>(0, Over.Total);
+    [Bounds(0)] public Lane<Second> Downtime { get; } = Lane.Output<Second>(0, Aggregation.Total);
 
     /// <summary>1 while the bridge is paused.</summary>
-    [Called("share of time paused")]
-    [Bounds(0, 1)] public Lane<Fraction> IsPaused { get; } = Lane.Output<Fraction>(0, Over.Mean);
+    [DisplayName("share of time paused")]
+    [Bounds(0, 1)] public Lane<Fraction> IsPaused { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Cumulative capital cost of waiting transfers.</summary>
-    [Called("cost of waiting capital")]
-    [Bounds(0)] public Lane<Usd> LivenessCost { get; } = Lane.Output<Usd>(0, Over.Final);
+    [DisplayName("cost of waiting capital")]
+    [Bounds(0)] public Lane<Usd> LivenessCost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Cost of verifying transfers, such as keys, block headers and proofs.</summary>
-    [Called("cost of running the bridge")]
-    [Bounds(0)] public Lane<Usd> RunningCost { get; } = Lane.Output<Usd>(0, Over.Total);
+    [DisplayName("cost of running the bridge")]
+    [Bounds(0)] public Lane<Usd> RunningCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Sets the initial locked and minted value.</summary>
     public void Start(int i)
     {
         Locked[i] = Minted[i] = p.Tvl;
-        PriceLast[i] = Price[i];
+        PreviousPrice[i] = Price[i];
     }
 
     /// <summary>Prepares the rolling windows and rate limits for the tick.</summary>
     public void Begin(in Tick tick)
     {
-        Asked.Begin(tick);
+        RecentRequests.Begin(tick);
         Large.Begin(tick);
         OutflowLimit.Begin(tick);
     }
@@ -215,41 +215,41 @@ public sealed class Escrow(EscrowParameters p) : Part
         (Entered[i], Outgoing[i]) = (Cover.CoverPaid[i], 0);
         ScenarioLoss[i] = 0;
         Locked[i] += Cover.CoverPaid[i];
-        Asked.Turn(i);
-        Ready[i] += Large.Turn(i);
+        RecentRequests.RemoveExpired(i);
+        Ready[i] += Large.RemoveExpired(i);
         Revalue(i);
         OutflowLimit.Refill(i);
-        var isOpen = !(PauseLeft[i] > 0) & (Halted[i] < 0.5);
-        PauseLeft[i] = Vec.Max(PauseLeft[i] - tick.Seconds, 0);
+        var isOpen = !(PauseRemaining[i] > 0) & (Halted[i] < 0.5);
+        PauseRemaining[i] = Vec.Max(PauseRemaining[i] - tick.Seconds, 0);
         return isOpen;
     }
 
     /// <summary>Removes lost value from the escrow.</summary>
-    public void Lose(int i, Vec value)
+    public void RealiseLoss(int i, Vec value)
     {
         Locked[i] -= value;
         Outgoing[i] += value;
     }
 
     /// <summary>Returns the most that one forged message can steal, before the tick's transfers.</summary>
-    public Vec Reach(in Tick tick, int i)
+    public Vec MaxTheft(in Tick tick, int i)
     {
-        var available = Vec.Min(OutflowLimit.Within(i, 0, tick.Seconds), OutflowLimit.Today(i));
+        var available = Vec.Min(OutflowLimit.BucketAllowance(i, 0, tick.Seconds), OutflowLimit.DailyAllowance(i));
         return Vec.Min(Locked[i], Vec.Max(available, 0));
     }
 
     /// <summary>Applies a theft by a forged message and pauses the bridge. Returns the value stolen.</summary>
-    public Vec Rob(in Tick tick, int i, Mask where, Vec value)
+    public Vec Steal(in Tick tick, int i, Mask where, Vec value)
     {
         if (where.None)
         {
             return 0;
         }
 
-        var taken = Vec.Where(where, Vec.Min(value, Reach(tick, i)));
+        var taken = Vec.Where(where, Vec.Min(value, MaxTheft(tick, i)));
         OutflowLimit.Tokens[i] -= taken;
-        OutflowLimit.Count(i, taken);
-        Lose(i, taken);
+        OutflowLimit.RecordOutflow(i, taken);
+        RealiseLoss(i, taken);
         Pause(i, where);
         return taken;
     }
@@ -258,24 +258,24 @@ public sealed class Escrow(EscrowParameters p) : Part
     /// Applies a theft on paths where all of the verifiers' nodes are compromised and report transfers that never
     /// happened. Returns the value stolen.
     /// </summary>
-    public Vec Deceive(in Tick tick, int i, Mask isOpen)
+    public Vec StealViaCompromisedNodes(in Tick tick, int i, Mask isOpen)
     {
-        var stolen = Rob(tick, i, isOpen & (ChainIsUp[i] >= 0.5) & Hosting.IsDeceived(i), Locked[i]);
+        var stolen = Steal(tick, i, isOpen & (ChainIsUp[i] >= 0.5) & Hosting.IsDeceived(i), Locked[i]);
         ScenarioLoss[i] += Vec.Where(Hosting.IsOutsideRate(i), stolen);
         return stolen;
     }
 
     /// <summary>Pauses the bridge after a theft.</summary>
-    public void Pause(int i, Mask where) => PauseLeft[i] = Vec.Select(where, p.PauseTime, PauseLeft[i]);
+    public void Pause(int i, Mask where) => PauseRemaining[i] = Vec.Select(where, p.PauseTime, PauseRemaining[i]);
 
     /// <summary>
     /// Processes the tick's transfers on paths where they can be verified. Arrivals use one random draw.
     /// </summary>
     public void Transfer(in Tick tick, int i, int draw, Mask isServed)
     {
-        var isPaused = (PauseLeft[i] > 0) | (Halted[i] >= 0.5);
+        var isPaused = (PauseRemaining[i] > 0) | (Halted[i] >= 0.5);
         var up = !isPaused & (ChainIsUp[i] >= 0.5) & isServed;
-        IsPaused[i] = isPaused.AsOne();
+        IsPaused[i] = isPaused.ToIndicator();
         Downtime[i] = Vec.Where(!up, tick.Seconds);
         var arrivals = tick.Words(draw, i);
         var mean = p.Inflow * tick.Seconds / p.TransferSize;
@@ -287,11 +287,11 @@ public sealed class Escrow(EscrowParameters p) : Part
         var demandMultiplier = 1 + _runMultiplier * Vec.Max(1 - KnownBacking[i] - coveredShare, 0);
         var normalRequests = p.Outflow * tick.Seconds / p.TransferSize;
         var expectedRequests = normalRequests * demandMultiplier * Vec.Max(OutflowMultiple[i], 0);
-        var notRequested = Vec.Max(Minted[i] - Line[i] - Ready[i] - Large.Sum[i], 0);
+        var notRequested = Vec.Max(Minted[i] - AwaitingLimiter[i] - Ready[i] - Large.Sum[i], 0);
         Enqueue(i, Vec.Min(Counts.Poisson(expectedRequests, arrivals.Uniform1) * p.TransferSize, notRequested));
         Pay(i, up);
-        var reorgLoss = Confirmations.Undo(i, up, Locked[i]);
-        Lose(i, reorgLoss);
+        var reorgLoss = Confirmations.ApplyReorg(i, up, Locked[i]);
+        RealiseLoss(i, reorgLoss);
         ScenarioLoss[i] += reorgLoss;
     }
 
@@ -306,10 +306,10 @@ public sealed class Escrow(EscrowParameters p) : Part
         KnownBacking[i] = Vec.Select(isHidden, KnownBacking[i], Backing[i]);
         Cover.Shortfall[i] = Minted[i] * (1 - (tick.IsLast ? Backing[i] : KnownBacking[i]));
         Held[i] = Large.Sum[i];
-        Queue[i] = Line[i] + Ready[i] + Held[i];
+        Queue[i] = AwaitingLimiter[i] + Ready[i] + Held[i];
         var perDollar = p.Outflow > 0 ? 1 / p.Outflow : 0;
-        var wait = Vec.Max((Line[i] + Ready[i]) * perDollar, PauseLeft[i]);
-        Delay[i] = DelayMax[i] = Confirmations.Wait(i) + RollupFinality[i] + verificationTime + wait;
+        var wait = Vec.Max((AwaitingLimiter[i] + Ready[i]) * perDollar, PauseRemaining[i]);
+        Delay[i] = DelayMax[i] = Confirmations.ConfirmationTime(i) + RollupFinality[i] + verificationTime + wait;
         RunGain[i] = Vec.Where(Minted[i] > 0, _runMultiplier * p.Outflow * Delay[i] * (1 - Backing[i]) / minted);
         LossRate[i] = stolen * (p.Tvl > 0 ? 1 / p.Tvl : 0);
         RunningCost[i] = Hosting.Pay(i);
@@ -318,46 +318,46 @@ public sealed class Escrow(EscrowParameters p) : Part
 
     private void Revalue(int i)
     {
-        var gain = Price[i] / Vec.Max(PriceLast[i], 1e-300) - 1;
+        var gain = Price[i] / Vec.Max(PreviousPrice[i], 1e-300) - 1;
         var change = Locked[i] * gain;
         Locked[i] += change;
         Minted[i] += Minted[i] * gain;
         Entered[i] += change;
-        PriceLast[i] = Price[i];
+        PreviousPrice[i] = Price[i];
     }
 
     private void Enqueue(int i, Vec requested)
     {
         if (!OutflowLimit.HasGovernor)
         {
-            Line[i] += requested;
+            AwaitingLimiter[i] += requested;
             return;
         }
 
         var large = requested * p.LargeShare;
         var small = requested - large;
         Large.Add(i, large);
-        Asked.Add(i, small);
+        RecentRequests.Add(i, small);
 
         // Transfers are served in order, so any queue beyond the last 24 hours of demand is over 24 hours old.
-        var overdue = Vec.Max(Line[i] + small - Asked.Sum[i], 0);
-        Line[i] += small - overdue;
+        var overdue = Vec.Max(AwaitingLimiter[i] + small - RecentRequests.Sum[i], 0);
+        AwaitingLimiter[i] += small - overdue;
         Ready[i] += overdue;
     }
 
     private void Pay(int i, Mask up)
     {
-        var payoutRatio = p.Hole == Hole.Everybody ? Vec.Max(KnownBacking[i], 1e-9) : 1;
+        var payoutRatio = p.Hole == LossAllocation.Everybody ? Vec.Max(KnownBacking[i], 1e-9) : 1;
         var available = Vec.Where(up, Vec.Min(OutflowLimit.Tokens[i], Vec.Min(Locked[i] / payoutRatio, Minted[i])));
         var first = Vec.Min(Ready[i], available);
-        var second = Vec.Min(Vec.Min(Line[i], available - first), OutflowLimit.Today(i));
+        var second = Vec.Min(Vec.Min(AwaitingLimiter[i], available - first), OutflowLimit.DailyAllowance(i));
         var paid = first + second;
         Ready[i] -= first;
-        Line[i] = Vec.Max(Line[i] - second, 0);
+        AwaitingLimiter[i] = Vec.Max(AwaitingLimiter[i] - second, 0);
         Locked[i] = Vec.Max(Locked[i] - paid * payoutRatio, 0);
         Minted[i] = Vec.Max(Minted[i] - paid, 0);
         Outgoing[i] += paid * payoutRatio;
-        OutflowLimit.Count(i, second);
+        OutflowLimit.RecordOutflow(i, second);
         OutflowLimit.Take(i, paid);
     }
 }

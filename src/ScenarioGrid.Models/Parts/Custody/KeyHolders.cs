@@ -3,19 +3,19 @@ using ScenarioGrid.Models.Parts.Time;
 namespace ScenarioGrid.Models.Parts.Custody;
 
 /// <summary>Parameters of <see cref="KeyHolders"/>.</summary>
-public sealed record KeyParameters : PartParameters, IChecked
+public sealed record KeyParameters : PartParameters, IConstrainedParameters
 {
     /// <summary>Number of keys n: 19 at Wormhole, 9 at Ronin, 5 at Harmony.</summary>
-    [Bounds(1, 64, Whole = true)] public Quantity<Count> Signers { get; init; } = new(19);
+    [Bounds(1, 64, IsInteger = true)] public Quantity<Count> Signers { get; init; } = new(19);
 
     /// <summary>Signatures needed k: 13 at Wormhole, 5 at Ronin, 2 at Harmony.</summary>
-    [Bounds(1, 64, Whole = true)] public Quantity<Count> Threshold { get; init; } = new(13);
+    [Bounds(1, 64, IsInteger = true)] public Quantity<Count> Threshold { get; init; } = new(13);
 
     /// <summary>Keys held by the largest organisation: 4 of 9 at Ronin.</summary>
-    [Bounds(1, 64, Whole = true)] public Quantity<Count> LargestOrganisation { get; init; } = new(1);
+    [Bounds(1, 64, IsInteger = true)] public Quantity<Count> LargestOrganisation { get; init; } = new(1);
 
     /// <summary>Keys held by each other organisation.</summary>
-    [Bounds(1, 64, Whole = true)] public Quantity<Count> KeysPerOrganisation { get; init; } = new(1);
+    [Bounds(1, 64, IsInteger = true)] public Quantity<Count> KeysPerOrganisation { get; init; } = new(1);
 
     /// <summary>
     /// Probability that a breach of an organisation also compromises each further key that it holds. Typically 0.1 to
@@ -24,11 +24,11 @@ public sealed record KeyParameters : PartParameters, IChecked
     [Bounds(0, 1)] public Quantity<Fraction> Correlation { get; init; } = new(0.2);
 
     /// <summary>Breaches per year of each organisation (unverified).</summary>
-    [Bounds(0, 1000), Chance("weaker keys", Worse.Higher)]
+    [Bounds(0, 1000), Uncertain("weaker keys", AdverseDirection.Higher)]
     public Quantity<PerYear> KeyCompromise { get; init; } = new(0.1);
 
     /// <summary>Key rotations per year of a breached organisation. Typically 1 to 4 (unverified).</summary>
-    [Bounds(0, 1000), Chance("weaker keys", Worse.Lower)]
+    [Bounds(0, 1000), Uncertain("weaker keys", AdverseDirection.Lower)]
     public Quantity<PerYear> KeyRotation { get; init; } = new(2);
 
     /// <summary>Cost of one key rotation for one organisation (assumed, not calibrated).</summary>
@@ -47,7 +47,7 @@ public sealed record KeyParameters : PartParameters, IChecked
         1 + (int)Math.Ceiling(Math.Max(Signers - LargestOrganisation, 0) / KeysPerOrganisation);
 
     /// <summary>Mean number of keys compromised per breach, averaged over the organisations.</summary>
-    internal double PerBreach => 1 + Math.Max(Signers / Organisations - 1, 0) * Correlation;
+    internal double KeysPerBreach => 1 + Math.Max(Signers / Organisations - 1, 0) * Correlation;
 
     /// <summary>Returns the number of keys that an organisation holds. The last one holds the remainder.</summary>
     internal double HeldBy(int organisation)
@@ -121,11 +121,11 @@ public sealed class KeyHolders(KeyParameters p) : Part
     public Lane<Fraction> IsAttacked { get; } = Lane.State<Fraction>();
 
     /// <summary>Number of compromised keys.</summary>
-    [Bounds(0, 64)] public Lane<Count> KeysCompromised { get; } = Lane.Output<Count>(0, Over.Max);
+    [Bounds(0, 64)] public Lane<Count> KeysCompromised { get; } = Lane.Output<Count>(0, Aggregation.Max);
 
     /// <summary>1 once the number of compromised keys has reached the signature threshold.</summary>
-    [Called("a compromised signing quorum", IsEvent = true)]
-    [Bounds(0, 1)] public Lane<Fraction> IsCompromised { get; } = Lane.Output<Fraction>(0, Over.Final);
+    [DisplayName("a compromised signing quorum", IsEvent = true)]
+    [Bounds(0, 1)] public Lane<Fraction> IsCompromised { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>
     /// Number of further breaches needed to reach the signature threshold, if each compromises the mean number of keys.
@@ -136,12 +136,12 @@ public sealed class KeyHolders(KeyParameters p) : Part
     public Lane<PerYear> Renewals { get; } = Lane.Output<PerYear>(p.KeyRotation);
 
     /// <summary>Long-run annual rate at which a signing quorum is compromised without a targeted attack.</summary>
-    [Called("annual rate of quorum compromise")] [Bounds(0)]
-    public Lane<PerYear> KeyTheftRate { get; } = Lane.Output<PerYear>(KeyOdds.TheftsPerYear(p), Over.Final);
+    [DisplayName("annual rate of quorum compromise")] [Bounds(0)]
+    public Lane<PerYear> KeyTheftRate { get; } = Lane.Output<PerYear>(KeyCompromiseRate.TheftsPerYear(p), Aggregation.Final);
 
     /// <summary>Cost of scheduled key rotation for all organisations, whether breached or not.</summary>
-    [Called("cost of renewing keys")] [Bounds(0)]
-    public Lane<Usd> KeyCost { get; } = Lane.Output<Usd>(0, Over.Total);
+    [DisplayName("cost of renewing keys")] [Bounds(0)]
+    public Lane<Usd> KeyCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Returns the paths on which the attacker holds enough keys to sign.</summary>
     public Mask CanSign(int i) => KeysCompromised[i] >= p.Threshold;
@@ -159,11 +159,11 @@ public sealed class KeyHolders(KeyParameters p) : Part
         KeyCost[i] = p.Organisations * p.KeyRotation * p.RenewalCost * tick.Years;
         var breach = p.KeyCompromise + Vec.Max(CompromiseRate[i], 0);
         Vec left = tick.Years;
-        for (var draw = FirstDraw; draw < FirstDraw + 2 * HazardClock.EventsMost; draw += 2)
+        for (var draw = FirstDraw; draw < FirstDraw + 2 * HazardClock.MaxEvents; draw += 2)
         {
             Vec attacks = Sound[i] * breach, renewals = Breached[i] * p.KeyRotation;
             var hazard = attacks + renewals + p.CommonCause;
-            var fires = KeyClock.Next(tick, i, draw, hazard, ref left, out var eventDraw);
+            var fires = KeyClock.NextEvent(tick, i, draw, hazard, ref left, out var eventDraw);
             if (fires.None)
             {
                 return;
@@ -214,8 +214,8 @@ public sealed class KeyHolders(KeyParameters p) : Part
             Mask hasIntactKey = lost < held, isBreached = lost > 0;
             var hit = breach & hasIntactKey & (intactIndex >= intact) & (intactIndex < intact + 1);
             var renewed = renewal & isBreached & (breachedIndex >= breached) & (breachedIndex < breached + 1);
-            intact += hasIntactKey.AsOne();
-            breached += isBreached.AsOne();
+            intact += hasIntactKey.ToIndicator();
+            breached += isBreached.ToIndicator();
             if (hit.Any)
             {
                 var others = Vec.Max(held - lost - 1, 0);
@@ -235,13 +235,13 @@ public sealed class KeyHolders(KeyParameters p) : Part
         for (var organisation = 0; organisation < Keys.Rows; organisation++)
         {
             var lost = Keys[organisation, i];
-            Sound[i] += (lost < p.HeldBy(organisation)).AsOne();
-            Breached[i] += (lost > 0).AsOne();
+            Sound[i] += (lost < p.HeldBy(organisation)).ToIndicator();
+            Breached[i] += (lost > 0).ToIndicator();
             KeysCompromised[i] += lost;
         }
 
         IsAttacked[i] = Vec.Where(KeysCompromised[i] > 0, IsAttacked[i]);
         IsCompromised[i] = Vec.Select(CanSign(i), 1, IsCompromised[i]);
-        BreachesMissing[i] = -Vec.Floor(-Vec.Max(p.Threshold - KeysCompromised[i], 0) / p.PerBreach);
+        BreachesMissing[i] = -Vec.Floor(-Vec.Max(p.Threshold - KeysCompromised[i], 0) / p.KeysPerBreach);
     }
 }

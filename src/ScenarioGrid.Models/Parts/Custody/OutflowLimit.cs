@@ -45,7 +45,7 @@ public sealed record OutflowLimitParameters : PartParameters
 public sealed class OutflowLimit(OutflowLimitParameters p) : Part
 {
     /// <summary>Allowance that stands for no limit.</summary>
-    public const double Endless = 1e300;
+    public const double Unlimited = 1e300;
 
     private const double DaySeconds = 86_400;
 
@@ -75,21 +75,21 @@ public sealed class OutflowLimit(OutflowLimitParameters p) : Part
     /// </summary>
     public void Refill(int i)
     {
-        Counted.Turn(i);
-        Tokens[i] = HasBucket ? Tokens[i] + _refill : Endless;
+        Counted.RemoveExpired(i);
+        Tokens[i] = HasBucket ? Tokens[i] + _refill : Unlimited;
     }
 
     /// <summary>Returns the unused part of the daily limit.</summary>
-    public Vec Today(int i) => HasGovernor ? Vec.Max(p.DailyLimit - Counted.Sum[i], 0) : Endless;
+    public Vec DailyAllowance(int i) => HasGovernor ? Vec.Max(p.DailyLimit - Counted.Sum[i], 0) : Unlimited;
 
     /// <summary>
     /// Returns the value that the bucket allows in the first <paramref name="time"/> seconds of the tick.
     /// </summary>
-    public Vec Within(int i, Vec time, double seconds) =>
-        HasBucket ? Tokens[i] - p.BucketRate * (seconds - time) : Endless;
+    public Vec BucketAllowance(int i, Vec time, double seconds) =>
+        HasBucket ? Tokens[i] - p.BucketRate * (seconds - time) : Unlimited;
 
     /// <summary>Counts an outflow against the daily limit.</summary>
-    public void Count(int i, Vec value)
+    public void RecordOutflow(int i, Vec value)
     {
         if (HasGovernor)
         {
@@ -101,7 +101,7 @@ public sealed class OutflowLimit(OutflowLimitParameters p) : Part
     public void Take(int i, Vec value) => Tokens[i] = Vec.Min(Vec.Max(Tokens[i] - value, 0), p.BucketCapacity);
 
     /// <summary>Returns the maximum value that can leave within the given time.</summary>
-    public double Most(double seconds) => Math.Min(
-        HasBucket ? p.BucketCapacity + p.BucketRate * seconds : Endless,
-        HasGovernor && seconds < DaySeconds ? p.DailyLimit : Endless);
+    public double MaxOutflow(double seconds) => Math.Min(
+        HasBucket ? p.BucketCapacity + p.BucketRate * seconds : Unlimited,
+        HasGovernor && seconds < DaySeconds ? p.DailyLimit : Unlimited);
 }

@@ -42,7 +42,7 @@ public sealed class Theft(TheftParameters p) : Part
     private const double DaySeconds = 86_400;
 
     /// <summary>Funds stolen so far.</summary>
-    public Loot Loot { get; } = new();
+    public StolenFunds StolenFunds { get; } = new();
 
     /// <summary>1 while a theft is in progress.</summary>
     [Bounds(0, 1)] public Lane<Fraction> IsDraining { get; } = Lane.Output<Fraction>();
@@ -51,7 +51,7 @@ public sealed class Theft(TheftParameters p) : Part
     public Lane<Second> DrainAge { get; } = Lane.State<Second>();
 
     /// <summary>Time until the theft is stopped.</summary>
-    public Lane<Second> DrainLeft { get; } = Lane.State<Second>();
+    public Lane<Second> TimeToStop { get; } = Lane.State<Second>();
 
     /// <summary>Attacker's net gain from a theft that is detected after the mean detection time.</summary>
     [Bounds(0)] public Lane<Usd> Prize { get; } = Lane.Output<Usd>();
@@ -61,7 +61,7 @@ public sealed class Theft(TheftParameters p) : Part
     /// rates, and all other losses as simulated, including the scenario's attacks. It already includes the stolen value
     /// and the reorg loss, so do not add them.
     /// </summary>
-    [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>
     /// Starts a theft where the attacker holds enough keys, funds can leave and the attacker decides to act. Returns
@@ -76,29 +76,29 @@ public sealed class Theft(TheftParameters p) : Part
                 & (tick.Uniform(0, i) < -LaneMath.Expm1(-p.LaunchRate * tick.Years));
             if (starts.Any)
             {
-                starts &= Temptation.Yields(tick.Uniform(1, i), p.TheftCost, value, p.Rationality);
+                starts &= LogitAttackChoice.Attacks(tick.Uniform(1, i), p.TheftCost, value, p.Rationality);
                 var timeToStop = -LaneMath.Log(tick.Uniform(2, i)) * p.DetectionTime + p.ResponseTime;
-                DrainLeft[i] = Vec.Select(starts, timeToStop, DrainLeft[i]);
+                TimeToStop[i] = Vec.Select(starts, timeToStop, TimeToStop[i]);
                 DrainAge[i] = Vec.Where(!starts, DrainAge[i]);
                 drains |= starts;
             }
         }
 
-        IsDraining[i] = drains.AsOne();
+        IsDraining[i] = drains.ToIndicator();
         return drains;
     }
 
     /// <summary>Steals as much as the rate limits allow in the tick, and returns that value.</summary>
     public Vec Take(in Tick tick, int i, Mask takes, OutflowLimit limit, Vec value)
     {
-        var active = Vec.Min(Vec.Max(DrainLeft[i], 0), tick.Seconds);
+        var active = Vec.Min(Vec.Max(TimeToStop[i], 0), tick.Seconds);
         var isLate = DrainAge[i] + active >= DaySeconds;
-        var maxTheft = Vec.Min(limit.Within(i, active, tick.Seconds),
-            Vec.Select(isLate, OutflowLimit.Endless, limit.Today(i)));
+        var maxTheft = Vec.Min(limit.BucketAllowance(i, active, tick.Seconds),
+            Vec.Select(isLate, OutflowLimit.Unlimited, limit.DailyAllowance(i)));
         var taken = Vec.Where(takes, Vec.Min(value, Vec.Max(maxTheft, 0)));
         limit.Tokens[i] -= taken;
-        limit.Count(i, Vec.Where(!isLate, taken));
-        Loot.Add(i, taken);
+        limit.RecordOutflow(i, Vec.Where(!isLate, taken));
+        StolenFunds.Add(i, taken);
         return taken;
     }
 
@@ -106,11 +106,11 @@ public sealed class Theft(TheftParameters p) : Part
     /// Advances the detection timer and returns the paths on which the theft is stopped. It is stopped immediately
     /// where operations are already halted for an investigation.
     /// </summary>
-    public Mask Notice(in Tick tick, int i, Mask drains, Mask isInvestigated)
+    public Mask AdvanceDetection(in Tick tick, int i, Mask drains, Mask isInvestigated)
     {
         DrainAge[i] += Vec.Where(drains, tick.Seconds);
-        DrainLeft[i] -= Vec.Where(drains, tick.Seconds);
-        var ends = drains & ((DrainLeft[i] <= 0) | isInvestigated);
+        TimeToStop[i] -= Vec.Where(drains, tick.Seconds);
+        var ends = drains & ((TimeToStop[i] <= 0) | isInvestigated);
         IsDraining[i] = Vec.Where(!ends, IsDraining[i]);
         return ends;
     }
@@ -121,7 +121,7 @@ public sealed class Theft(TheftParameters p) : Part
     /// </summary>
     public void Publish(in Tick tick, int i, OutflowLimit limit, Vec value, Vec rate)
     {
-        var maxTheft = Vec.Min(value, limit.Most(p.DetectionTime + p.ResponseTime));
+        var maxTheft = Vec.Min(value, limit.MaxOutflow(p.DetectionTime + p.ResponseTime));
         Prize[i] = Vec.Max(maxTheft - p.TheftCost, 0);
         ExpectedLoss[i] = rate * maxTheft * tick.Years;
     }

@@ -9,9 +9,9 @@ public readonly record struct StressPoint(double Move, int Volatility, double We
 /// <summary>Volatility shocks of a margin grid. Relative shocks are smaller for longer expiries.</summary>
 /// <param name="Up">Relative increase in volatility for a 30-day expiry.</param>
 /// <param name="Down">Relative decrease in volatility for a 30-day expiry.</param>
-/// <param name="Least">Minimum volatility after an upward shock.</param>
+/// <param name="MinVolatility">Minimum volatility after an upward shock.</param>
 /// <param name="Added">Absolute change in volatility, applied in addition to the relative one.</param>
-public readonly record struct VolatilityMove(double Up, double Down, double Least = 0, double Added = 0);
+public readonly record struct VolatilityMove(double Up, double Down, double MinVolatility = 0, double Added = 0);
 
 /// <summary>Scenario-based margin: the worst loss of a portfolio over a grid of price and volatility moves.</summary>
 /// <remarks>
@@ -54,7 +54,7 @@ public sealed class MarginGrid(StressPoint[] points, VolatilityMove move)
     public static MarginGrid Create35(double range, double shock = 0.5) => new(
     [
         .. Enumerable.Range(-4, 9).SelectMany(k => new[] { 1, 0, -1 }.Select(v => new StressPoint(range * k / 4, v))),
-        .. Far(range, -0.66, -0.33, 0.5, 1, 2, 3, 4, 5),
+        .. CreateExtremePoints(range, -0.66, -0.33, 0.5, 1, 2, 3, 4, 5),
     ], new(shock, 0.5 * shock, 0.5));
 
     /// <summary>Precomputes the volatility shifts for each expiry. They are the same on all paths.</summary>
@@ -62,13 +62,13 @@ public sealed class MarginGrid(StressPoint[] points, VolatilityMove move)
     {
         for (var e = 0; e < book.Expiries; e++)
         {
-            var (years, days) = (book.Years(e), Math.Max(book.Years(e) * 365, 1));
+            var (years, days) = (book.YearsToExpiry(e), Math.Max(book.YearsToExpiry(e) * 365, 1));
             var (root, scale) = (Math.Sqrt(years), LaneMath.Pow(30 / days, days < 30 ? 0.3 : 0.13));
             for (var s = 0; s < points.Length; s++)
             {
                 _shifts[s * MaxExpiries + e] = points[s].Volatility switch
                 {
-                    1 => new StdDevShift(1 + move.Up * scale, move.Added * root, move.Least * root),
+                    1 => new StdDevShift(1 + move.Up * scale, move.Added * root, move.MinVolatility * root),
                     -1 => new StdDevShift(Math.Max(1 - move.Down * scale, 0), -move.Added * root, 0),
                     _ => new StdDevShift(1, 0, 0),
                 };
@@ -80,7 +80,7 @@ public sealed class MarginGrid(StressPoint[] points, VolatilityMove move)
     /// Computes the largest weighted loss, floored at 0, of each portfolio of options and tokens or perpetuals. Each
     /// contract is priced once per scenario for all portfolios.
     /// </summary>
-    public void Scan(OptionBook book, int i, Vec price, double[][] options, ReadOnlySpan<Vec> tokens, Span<Vec> worst)
+    public void ComputeWorstLosses(OptionBook book, int i, Vec price, double[][] options, ReadOnlySpan<Vec> tokens, Span<Vec> worst)
     {
         Span<Vec> profit = stackalloc Vec[worst.Length], value = stackalloc Vec[worst.Length];
         worst.Clear();
@@ -94,7 +94,7 @@ public sealed class MarginGrid(StressPoint[] points, VolatilityMove move)
             for (var e = 0; e < book.Expiries; e++)
             {
                 value.Clear();
-                Value(book, i, price, options, s, e, value, profit);
+                AddExpiryValue(book, i, price, options, s, e, value, profit);
                 for (var k = 0; k < worst.Length; k++)
                 {
                     profit[k] += value[k];
@@ -112,14 +112,14 @@ public sealed class MarginGrid(StressPoint[] points, VolatilityMove move)
     /// Adds the scenario value of one expiry to <paramref name="value"/> and subtracts its mark value from
     /// <paramref name="profit"/>.
     /// </summary>
-    private void Value(OptionBook book, int i, Vec price, double[][] options, int scenario, int expiry,
+    private void AddExpiryValue(OptionBook book, int i, Vec price, double[][] options, int scenario, int expiry,
         Span<Vec> value, Span<Vec> profit)
     {
         var moved = price * (1 + points[scenario].Move);
         var (multiple, added, floor) = _shifts[scenario * MaxExpiries + expiry];
         for (var c = expiry * book.Strikes; c < (expiry + 1) * book.Strikes; c++)
         {
-            var stdDev = Vec.Max(book.Deviation[c, i] * multiple + added, Math.Max(floor, 1e-6));
+            var stdDev = Vec.Max(book.StdDev[c, i] * multiple + added, Math.Max(floor, 1e-6));
             var scenarioValue = book.ValueAt(c, i, moved, _logMoves[scenario], stdDev);
             for (var k = 0; k < value.Length; k++)
             {
@@ -129,7 +129,7 @@ public sealed class MarginGrid(StressPoint[] points, VolatilityMove move)
         }
     }
 
-    private static IEnumerable<StressPoint> Far(double weight, params double[] moves) =>
+    private static IEnumerable<StressPoint> CreateExtremePoints(double weight, params double[] moves) =>
         moves.Select(x => new StressPoint(x, 1, Math.Min(weight / Math.Abs(x), 1)));
 
     /// <summary>Shift of the standard deviation to expiry: max(stdDev Multiple + Added, Floor).</summary>

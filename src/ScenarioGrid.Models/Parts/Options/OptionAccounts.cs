@@ -60,10 +60,10 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
     /// <summary>
     /// Tokens per dollar at the initial price. It converts position sizes from initial dollars to tokens.
     /// </summary>
-    public Lane<Token> Unit { get; } = Lane.State<Token>();
+    public Lane<Token> TokensPerInitialDollar { get; } = Lane.State<Token>();
 
     /// <summary>Cash balance of each account.</summary>
-    [Holds("usd")] public Lane<Usd> Balance { get; } = Lane.State<Usd>(0, traders.Kinds * levels);
+    [Balance("usd")] public Lane<Usd> Balance { get; } = Lane.State<Usd>(0, traders.Kinds * levels);
 
     /// <summary>Initial token collateral of each account.</summary>
     public Lane<Token> Tokens { get; } = Lane.State<Token>(0, traders.Kinds * levels);
@@ -75,7 +75,7 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
     /// Cash balance of the external counterparties, which take the other side of perpetuals and take over liquidated
     /// accounts.
     /// </summary>
-    [Holds("usd")] public Lane<Usd> Outside { get; } = Lane.State<Usd>();
+    [Balance("usd")] public Lane<Usd> CounterpartyBalance { get; } = Lane.State<Usd>();
 
     /// <summary>Tokens of the insurance fund.</summary>
     public Lane<Token> FundTokens { get; } = Lane.State<Token>();
@@ -86,7 +86,7 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
     public Lane<Number> Perpetuals { get; } = Lane.State<Number>(0, traders.Kinds);
 
     /// <summary>
-    /// Value of each trader type's options at the oracle price, before scaling by <see cref="Unit"/>.
+    /// Value of each trader type's options at the oracle price, before scaling by <see cref="TokensPerInitialDollar"/>.
     /// </summary>
     public Lane<Number> OptionValue { get; } = Lane.State<Number>(0, traders.Kinds);
 
@@ -97,26 +97,26 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
     public Lane<Number> OptionDelta { get; } = Lane.State<Number>(0, traders.Kinds);
 
     /// <summary>Value of the insurance fund's cash and tokens.</summary>
-    [Reserve] [Bounds(0)] public Lane<Usd> InsuranceFund { get; } = Lane.Output<Usd>(0, Over.Min);
+    [Reserve] [Bounds(0)] public Lane<Usd> InsuranceFund { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
     /// <summary>Bad debt deducted pro rata from all accounts with positive equity.</summary>
-    [Harm(IsLost = false)] [Bounds(0)] public Lane<Usd> SocialisedLoss { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Loss(CountsAsLoss = false)] [Bounds(0)] public Lane<Usd> SocialisedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Bad debt deducted from the gains of profitable perpetual positions.</summary>
-    [Harm(IsLost = false)] [Called("loss by deleveraging")]
-    [Bounds(0)] public Lane<Usd> AdlLoss { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Loss(CountsAsLoss = false)] [DisplayName("loss by deleveraging")]
+    [Bounds(0)] public Lane<Usd> AdlLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Value of the profitable perpetual positions closed by auto-deleveraging.</summary>
-    [Harm(IsLost = false)] [Called("positions deleveraged")]
-    [Bounds(0)] public Lane<Usd> AdlNotional { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Loss(CountsAsLoss = false)] [DisplayName("positions deleveraged")]
+    [Bounds(0)] public Lane<Usd> AdlNotional { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Opens all positions. The accounts are not funded yet.</summary>
     public void Start(int i, OptionBook book)
     {
-        Unit[i] = 1 / OraclePrice[i];
-        FundTokens[i] = p.TokenCollateral * p.InsuranceStart * Unit[i];
+        TokensPerInitialDollar[i] = 1 / OraclePrice[i];
+        FundTokens[i] = p.TokenCollateral * p.InsuranceStart * TokensPerInitialDollar[i];
         Waterfall.Fund[i] = (1 - p.TokenCollateral) * p.InsuranceStart;
-        Outside[i] = 0;
+        CounterpartyBalance[i] = 0;
         InsuranceFund[i] = p.InsuranceStart;
         Revalue(i, book);
         for (var k = 0; k < traders.Kinds; k++)
@@ -130,8 +130,8 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
     /// </summary>
     public void Open(int i, int account, Vec collateral)
     {
-        Tokens[account, i] = p.TokenCollateral * collateral * Unit[i];
-        Balance[account, i] = (1 - p.TokenCollateral) * collateral - Positions(i, account / levels);
+        Tokens[account, i] = p.TokenCollateral * collateral * TokensPerInitialDollar[i];
+        Balance[account, i] = (1 - p.TokenCollateral) * collateral - PositionValue(i, account / levels);
         Share[account, i] = 1;
     }
 
@@ -155,7 +155,7 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
     }
 
     /// <summary>Publishes the current value of the insurance fund.</summary>
-    public void Report(int i) => InsuranceFund[i] = Waterfall.Fund[i] + FundTokens[i] * MarketPrice(i);
+    public void PublishFund(int i) => InsuranceFund[i] = Waterfall.Fund[i] + FundTokens[i] * MarketPrice(i);
 
     /// <summary>Returns the market price of the underlying.</summary>
     public Vec MarketPrice(int i) => Valuation.MarketPrice(OraclePrice[i], i);
@@ -165,29 +165,29 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
     {
         var kind = account / levels;
         var price = MarketPrice(i);
-        var positions = Unit[i] * (OptionMarketValue[kind, i] + Perpetuals[kind, i] * price);
+        var positions = TokensPerInitialDollar[i] * (OptionMarketValue[kind, i] + Perpetuals[kind, i] * price);
         return Balance[account, i] + Share[account, i] * (positions + Tokens[account, i] * price);
     }
 
     /// <summary>Returns the equity of an account at the oracle price.</summary>
     public Vec Equity(int i, int account) => Balance[account, i]
-        + Share[account, i] * (Positions(i, account / levels) + Tokens[account, i] * OraclePrice[i]);
+        + Share[account, i] * (PositionValue(i, account / levels) + Tokens[account, i] * OraclePrice[i]);
 
     /// <summary>Returns the delta of an account in tokens.</summary>
     public Vec Delta(int i, int account) => Share[account, i]
-        * (Unit[i] * (OptionDelta[account / levels, i] + Perpetuals[account / levels, i]) + Tokens[account, i]);
+        * (TokensPerInitialDollar[i] * (OptionDelta[account / levels, i] + Perpetuals[account / levels, i]) + Tokens[account, i]);
 
     /// <summary>
     /// Allocates the loss from liquidating positions of a given notional value. The fund's tokens and cash pay first,
     /// then profitable perpetuals if deleveraging applies, then all accounts.
     /// </summary>
     /// <returns>The tokens that liquidators need not sell, because deleveraging has offset them.</returns>
-    public Vec Bear(int i, Vec loss, Vec liquidatedValue)
+    public Vec AllocateLoss(int i, Vec loss, Vec liquidatedValue)
     {
         Waterfall.BadDebt[i] += loss;
         Vec tokens = FundTokens[i] * MarketPrice(i), remaining = tokens, initialLoss = loss, matched = 0;
-        Waterfall.Bear(ref loss, ref remaining, 1, i);
-        Outside[i] -= tokens - remaining;
+        Waterfall.AllocateLoss(ref loss, ref remaining, 1, i);
+        CounterpartyBalance[i] -= tokens - remaining;
         FundTokens[i] = Vec.Max(FundTokens[i] - (tokens - remaining) / MarketPrice(i), 0);
         if (p.Shortfall is ShortfallRule.Deleveraged && (loss > 0).Any)
         {
@@ -201,7 +201,7 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
         }
 
         SocialisedLoss[i] += Collect(i, equities, ref loss);
-        Outside[i] -= loss;
+        CounterpartyBalance[i] -= loss;
         return matched;
     }
 
@@ -212,7 +212,7 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
     private Vec Deleverage(int i, Vec value, ref Vec loss)
     {
         Span<Vec> gains = stackalloc Vec[Balance.Rows];
-        var (move, open) = (OraclePrice[i] * Unit[i] - 1, Vec.Zero);
+        var (move, open) = (OraclePrice[i] * TokensPerInitialDollar[i] - 1, Vec.Zero);
         for (var a = 0; a < gains.Length; a++)
         {
             var held = Share[a, i] * Perpetuals[a / levels, i];
@@ -221,14 +221,14 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
         }
 
         AdlLoss[i] += Collect(i, gains, ref loss);
-        var total = Vec.Abs(open) * Unit[i] * OraclePrice[i];
+        var total = Vec.Abs(open) * TokensPerInitialDollar[i] * OraclePrice[i];
         var share = Vec.Where(total > 0, Vec.Min(value / total, 1));
         for (var a = 0; a < gains.Length; a++)
         {
             var held = Share[a, i] * Perpetuals[a / levels, i];
-            var paid = Vec.Where(held * move > 0, share * held) * Unit[i] * OraclePrice[i];
+            var paid = Vec.Where(held * move > 0, share * held) * TokensPerInitialDollar[i] * OraclePrice[i];
             Balance[a, i] += paid;
-            Outside[i] -= paid;
+            CounterpartyBalance[i] -= paid;
         }
 
         for (var k = 0; k < traders.Kinds; k++)
@@ -236,8 +236,8 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
             Perpetuals[k, i] *= 1 - Vec.Where(Perpetuals[k, i] * move > 0, share);
         }
 
-        AdlNotional[i] += share * Vec.Abs(open) * Unit[i] * MarketPrice(i);
-        return -share * open * Unit[i];
+        AdlNotional[i] += share * Vec.Abs(open) * TokensPerInitialDollar[i] * MarketPrice(i);
+        return -share * open * TokensPerInitialDollar[i];
     }
 
     /// <summary>
@@ -245,7 +245,7 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
     /// </summary>
     private Vec Collect(int i, ReadOnlySpan<Vec> weights, ref Vec loss)
     {
-        var total = Among.Total(weights);
+        var total = VecReduce.Sum(weights);
         var paid = Waterfall.Pay(ref loss, total);
         var share = Vec.Where(paid > 0, paid / total);
         for (var a = 0; a < weights.Length; a++)
@@ -257,15 +257,15 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
     }
 
     /// <summary>Returns the value of the positions of a full-size account.</summary>
-    private Vec Positions(int i, int kind) => Unit[i] * (OptionValue[kind, i] + Perpetuals[kind, i] * OraclePrice[i]);
+    private Vec PositionValue(int i, int kind) => TokensPerInitialDollar[i] * (OptionValue[kind, i] + Perpetuals[kind, i] * OraclePrice[i]);
 
     private void Pay(int i, OptionBook book, int expiry, double sign)
     {
         for (var a = 0; a < traders.Options.Length * levels; a++)
         {
-            var paid = sign * Share[a, i] * Unit[i] * traders.Sum(a / levels, book, book.Mark, i, expiry, expiry + 1);
+            var paid = sign * Share[a, i] * TokensPerInitialDollar[i] * traders.Sum(a / levels, book, book.Mark, i, expiry, expiry + 1);
             Balance[a, i] += paid;
-            Outside[i] -= paid;
+            CounterpartyBalance[i] -= paid;
         }
     }
 

@@ -3,13 +3,13 @@ using ScenarioGrid.Models.Formulas.Options;
 namespace ScenarioGrid.Models.Parts.Options;
 
 /// <summary>Parameters of <see cref="OptionBook"/>.</summary>
-public sealed record OptionBookParameters : PartParameters, IChecked
+public sealed record OptionBookParameters : PartParameters, IConstrainedParameters
 {
     /// <summary>Number of expiries listed at a time. Each has twice the tenor of the previous one.</summary>
-    [Bounds(1, 8, Whole = true)] public Quantity<Count> Expiries { get; init; } = new(4);
+    [Bounds(1, 8, IsInteger = true)] public Quantity<Count> Expiries { get; init; } = new(4);
 
     /// <summary>Number of strikes per expiry. The lower half are puts and the upper half are calls.</summary>
-    [Bounds(2, 40, Whole = true)] public Quantity<Count> Strikes { get; init; } = new(10);
+    [Bounds(2, 40, IsInteger = true)] public Quantity<Count> Strikes { get; init; } = new(10);
 
     /// <summary>Tenor of the shortest expiry.</summary>
     [Bounds(3600, 31_536_000)] public Quantity<Second> Tenor { get; init; } = new(7 * 86_400);
@@ -58,10 +58,10 @@ public sealed class OptionBook(OptionBookParameters p) : Part
     public Lane<UsdPerToken> Strike { get; } = Lane.State<UsdPerToken>(1, p.Contracts);
 
     /// <summary>ln(price / strike) at the last mark.</summary>
-    public Lane<Number> Moneyness { get; } = Lane.State<Number>(0, p.Contracts);
+    public Lane<Number> LogMoneyness { get; } = Lane.State<Number>(0, p.Contracts);
 
     /// <summary>Standard deviation of the log price at expiry, from the smile at the last mark.</summary>
-    public Lane<Number> Deviation { get; } = Lane.State<Number>(1, p.Contracts);
+    public Lane<Number> StdDev { get; } = Lane.State<Number>(1, p.Contracts);
 
     /// <summary>Value of each contract.</summary>
     public Lane<UsdPerToken> Mark { get; } = Lane.State<UsdPerToken>(0, p.Contracts);
@@ -77,7 +77,7 @@ public sealed class OptionBook(OptionBookParameters p) : Part
     public int Strikes { get; } = (int)p.Strikes;
 
     /// <summary>Returns 1 for a call and -1 for a put.</summary>
-    public double Sign(int contract) => contract % Strikes * 2 < Strikes ? -1 : 1;
+    public double CallPutSign(int contract) => contract % Strikes * 2 < Strikes ? -1 : 1;
 
     /// <summary>Returns the index of a contract's expiry.</summary>
     public int ExpiryOf(int contract) => contract / Strikes;
@@ -85,10 +85,10 @@ public sealed class OptionBook(OptionBookParameters p) : Part
     /// <summary>
     /// Returns the signed number of strike steps between a contract's strike and the price at listing.
     /// </summary>
-    public double Distance(int contract) => contract % Strikes - (Strikes - 1) / 2.0;
+    public double StrikeOffset(int contract) => contract % Strikes - (Strikes - 1) / 2.0;
 
     /// <summary>Returns the time to an expiry in years, measured at the end of the tick.</summary>
-    public double Years(int expiry) => _years[expiry];
+    public double YearsToExpiry(int expiry) => _years[expiry];
 
     /// <summary>Returns true if the contracts of an expiry expire or roll in this tick.</summary>
     public bool Ends(int expiry) => _ends[expiry];
@@ -99,10 +99,10 @@ public sealed class OptionBook(OptionBookParameters p) : Part
         _tickSeconds = tick.Seconds;
         for (var e = 0; e < Expiries; e++)
         {
-            var holdingPeriod = Life(e) - p.RollTime;
+            var holdingPeriod = TenorSeconds(e) - p.RollTime;
             var end = (tick.Index + 1) * tick.Seconds;
-            _ends[e] = tick.Ends(holdingPeriod);
-            _years[e] = Math.Max(Math.Floor(end / holdingPeriod) * holdingPeriod + Life(e) - end, 1) / Tick.YearSeconds;
+            _ends[e] = tick.CompletesInterval(holdingPeriod);
+            _years[e] = Math.Max(Math.Floor(end / holdingPeriod) * holdingPeriod + TenorSeconds(e) - end, 1) / Tick.SecondsPerYear;
         }
     }
 
@@ -112,7 +112,7 @@ public sealed class OptionBook(OptionBookParameters p) : Part
         _tickSeconds = tick.Seconds;
         for (var e = 0; e < Expiries; e++)
         {
-            _years[e] = Life(e) / Tick.YearSeconds;
+            _years[e] = TenorSeconds(e) / Tick.SecondsPerYear;
             List(i, e, price);
             Value(i, e, price);
         }
@@ -123,7 +123,7 @@ public sealed class OptionBook(OptionBookParameters p) : Part
     {
         for (var c = expiry * Strikes; c < (expiry + 1) * Strikes; c++)
         {
-            Strike[c, i] = price * LaneMath.Exp(Distance(c) * p.StrikeSpacing * Math.Sqrt(Life(expiry) / Month));
+            Strike[c, i] = price * LaneMath.Exp(StrikeOffset(c) * p.StrikeSpacing * Math.Sqrt(TenorSeconds(expiry) / Month));
         }
     }
 
@@ -144,13 +144,13 @@ public sealed class OptionBook(OptionBookParameters p) : Part
     {
         if (p.RollTime > 0)
         {
-            Value(i, expiry, price, p.RollTime / Tick.YearSeconds);
+            Value(i, expiry, price, p.RollTime / Tick.SecondsPerYear);
             return;
         }
 
         for (var c = expiry * Strikes; c < (expiry + 1) * Strikes; c++)
         {
-            Mark[c, i] = Vec.Max(Sign(c) * (price - Strike[c, i]), 0);
+            Mark[c, i] = Vec.Max(CallPutSign(c) * (price - Strike[c, i]), 0);
         }
     }
 
@@ -159,17 +159,17 @@ public sealed class OptionBook(OptionBookParameters p) : Part
     /// deviation to expiry.
     /// </summary>
     public Vec ValueAt(int contract, int i, Vec price, double logMove, Vec stdDev) => Black76.Price(
-        price, Strike[contract, i], Moneyness[contract, i] + logMove, stdDev, Sign(contract), out _);
+        price, Strike[contract, i], LogMoneyness[contract, i] + logMove, stdDev, CallPutSign(contract), out _);
 
     private void Value(int i, int expiry, Vec price, double years)
     {
         var slice = Smile.At(i, years);
         for (var c = expiry * Strikes; c < (expiry + 1) * Strikes; c++)
         {
-            var logMoneyness = Moneyness[c, i] = LaneMath.Log(price / Strike[c, i]);
-            Deviation[c, i] = Vec.Sqrt(slice.Variance(-logMoneyness));
+            var logMoneyness = LogMoneyness[c, i] = LaneMath.Log(price / Strike[c, i]);
+            StdDev[c, i] = Vec.Sqrt(slice.Variance(-logMoneyness));
             Mark[c, i] = Black76.Price(
-                price, Strike[c, i], logMoneyness, Deviation[c, i], Sign(c), out Delta[c, i]);
+                price, Strike[c, i], logMoneyness, StdDev[c, i], CallPutSign(c), out Delta[c, i]);
         }
     }
 
@@ -177,5 +177,5 @@ public sealed class OptionBook(OptionBookParameters p) : Part
     /// Returns the tenor of an expiry in seconds. A contract is held for at least one tick, because it would otherwise
     /// carry more risk than its price reflects.
     /// </summary>
-    private double Life(int expiry) => Math.Max(p.Tenor * LaneMath.Pow(2, expiry), p.RollTime + _tickSeconds);
+    private double TenorSeconds(int expiry) => Math.Max(p.Tenor * LaneMath.Pow(2, expiry), p.RollTime + _tickSeconds);
 }

@@ -128,15 +128,15 @@ public sealed class OptionMargin(OptionMarginParameters p) : Part
     /// reward for the whole account covers their costs. The share is limited by chain capacity and by the amount that
     /// restores the margin plus the buffer.
     /// </summary>
-    public Vec Takes(int i, Vec equity, Vec margin, Vec reward, Vec size) => Vec.Where(
+    public Vec GetLiquidationShare(int i, Vec equity, Vec margin, Vec reward, Vec size) => Vec.Where(
         (equity < margin) & (reward >= CostShare[i] * size),
-        Vec.Min(Reach[i], Mending((1 + p.LiquidationBuffer) * margin - equity, equity - reward)));
+        Vec.Min(Reach[i], ShareToRestoreMargin((1 + p.LiquidationBuffer) * margin - equity, equity - reward)));
 
     /// <summary>
     /// Returns the share of an account that must be sold to remove a margin deficit: deficit / (deficit + proceeds),
     /// where proceeds are those from selling the whole account.
     /// </summary>
-    public static Vec Mending(Vec deficit, Vec proceeds) => deficit / (deficit + Vec.Max(proceeds, 0));
+    public static Vec ShareToRestoreMargin(Vec deficit, Vec proceeds) => deficit / (deficit + Vec.Max(proceeds, 0));
 
     /// <summary>
     /// Precomputes the values that depend on the time to each expiry. They are the same on all paths.
@@ -153,25 +153,25 @@ public sealed class OptionMargin(OptionMarginParameters p) : Part
     /// <param name="positions">Positions and token collateral of the accounts.</param>
     /// <param name="initial">Receives the initial margin of each account.</param>
     /// <param name="maintenance">Receives the maintenance margin of each account.</param>
-    public void Ask(
+    public void ComputeMargins(
         OptionBook book, int i, Vec price, in MarginPositions positions, Span<Vec> initial, Span<Vec> maintenance)
     {
         var optionKinds = positions.Options.Length;
         if (_derive is not null)
         {
-            AskByDerive(_derive, book, i, price, positions, initial, maintenance);
+            ComputeDeriveMargins(_derive, book, i, price, positions, initial, maintenance);
         }
 
         Span<Vec> worstLosses = stackalloc Vec[optionKinds];
         worstLosses.Clear();
-        _grid?.Scan(book, i, price, positions.Options, positions.Perpetuals[..optionKinds], worstLosses);
+        _grid?.ComputeWorstLosses(book, i, price, positions.Options, positions.Perpetuals[..optionKinds], worstLosses);
         for (var kind = _derive is null ? 0 : optionKinds; kind < positions.Perpetuals.Length; kind++)
         {
             var notional = Vec.Abs(positions.Perpetuals[kind]) * price;
             var options = kind < optionKinds ? positions.Options[kind] : null;
             var margins = _grid is not null && options is not null
-                ? AskByGrid(worstLosses[kind], notional, Sold(options) * price)
-                : AskByStandard(book, i, price, notional, options);
+                ? ComputeGridMargins(worstLosses[kind], notional, TotalShortSize(options) * price)
+                : ComputeStandardMargins(book, i, price, notional, options);
             for (var a = kind * positions.Levels; a < (kind + 1) * positions.Levels; a++)
             {
                 var collateral = HasCollateralHaircut ? positions.Collateral[a] * price : 0;
@@ -189,19 +189,19 @@ public sealed class OptionMargin(OptionMarginParameters p) : Part
     }
 
     /// <summary>Computes the margins of the accounts that hold options by Derive's portfolio margin.</summary>
-    private static void AskByDerive(DeriveMargin derive, OptionBook book, int i, Vec price,
+    private static void ComputeDeriveMargins(DeriveMargin derive, OptionBook book, int i, Vec price,
         in MarginPositions positions, Span<Vec> initial, Span<Vec> maintenance)
     {
         Span<DeriveExpiry> expiries = stackalloc DeriveExpiry[book.Expiries];
         for (var e = 0; e < expiries.Length; e++)
         {
-            expiries[e] = new DeriveExpiry(e * book.Strikes, book.Strikes, book.Years(e), Forward: price);
+            expiries[e] = new DeriveExpiry(e * book.Strikes, book.Strikes, book.YearsToExpiry(e), Forward: price);
         }
 
         Span<DeriveOption> options = stackalloc DeriveOption[book.Contracts];
         for (var c = 0; c < options.Length; c++)
         {
-            options[c] = new DeriveOption(book.Strike[c, i], book.Moneyness[c, i], book.Deviation[c, i], book.Sign(c));
+            options[c] = new DeriveOption(book.Strike[c, i], book.LogMoneyness[c, i], book.StdDev[c, i], book.CallPutSign(c));
         }
 
         Span<DeriveAccount> accounts = stackalloc DeriveAccount[positions.Options.Length * positions.Levels];
@@ -216,18 +216,18 @@ public sealed class OptionMargin(OptionMarginParameters p) : Part
         derive.Compute(new DeriveMarket(price, expiries, options), positions.Options, accounts, initial, maintenance);
     }
 
-    private static (Vec Initial, Vec Maintenance) AskByGrid(Vec worstLoss, Vec perpetuals, Vec shortOptions) => (
+    private static (Vec Initial, Vec Maintenance) ComputeGridMargins(Vec worstLoss, Vec perpetuals, Vec shortOptions) => (
         worstLoss + (0.02 * perpetuals + 0.005 * shortOptions),
         0.8 * worstLoss + (0.015 * perpetuals + 0.003 * shortOptions));
 
-    private (Vec Initial, Vec Maintenance) AskByStandard(
+    private (Vec Initial, Vec Maintenance) ComputeStandardMargins(
         OptionBook book, int i, Vec price, Vec perpetuals, double[]? options)
     {
         var initial = 0.1 * perpetuals;
         var maintenance = 0.065 * perpetuals;
         for (var e = 0; options is not null && e < book.Expiries; e++)
         {
-            var legs = _standard.Of(book, i, price, options, e, p.MarginModel == MarginModel.Cross);
+            var legs = _standard.Compute(book, i, price, options, e, p.MarginModel == MarginModel.Cross);
             initial += legs.Initial;
             maintenance += legs.Maintenance;
         }
@@ -235,7 +235,7 @@ public sealed class OptionMargin(OptionMarginParameters p) : Part
         return (initial, maintenance);
     }
 
-    private static double Sold(double[] held)
+    private static double TotalShortSize(double[] held)
     {
         var sold = 0.0;
         foreach (var size in held)

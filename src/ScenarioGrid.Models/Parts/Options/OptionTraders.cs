@@ -10,7 +10,7 @@ public sealed record OptionTraderParameters : PartParameters
     [Bounds(0.01, 0.99)] public Quantity<Fraction> OptionShare { get; init; } = new(0.6);
 
     /// <summary>Number of accounts per kind of trader, each with a different collateral buffer.</summary>
-    [Bounds(1, 16, Whole = true)] public Quantity<Count> Levels { get; init; } = new(4);
+    [Bounds(1, 16, IsInteger = true)] public Quantity<Count> Levels { get; init; } = new(4);
 
     /// <summary>
     /// Collateral of the median account in excess of its initial margin, as a share of that margin (assumed, not
@@ -53,12 +53,12 @@ public sealed class OptionTraders
         }
 
         double NearMoneyWeight(int c, double sign) =>
-            book.Sign(c) == sign ? LaneMath.Exp(-0.4 * Math.Abs(book.Distance(c))) : 0;
+            book.CallPutSign(c) == sign ? LaneMath.Exp(-0.4 * Math.Abs(book.StrikeOffset(c))) : 0;
 
         // A put spread is short the puts near the money and long the next two strikes below them.
-        double PutSpreadWeight(int c) => book.Distance(c) switch
+        double PutSpreadWeight(int c) => book.StrikeOffset(c) switch
         {
-            _ when book.Sign(c) > 0 => 0,
+            _ when book.CallPutSign(c) > 0 => 0,
             > -2 => -1,
             > -4 => 1,
             _ => 0,

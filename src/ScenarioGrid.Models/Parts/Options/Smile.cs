@@ -17,16 +17,16 @@ namespace ScenarioGrid.Models.Parts.Options;
 public sealed class Smile(string slot = "surface") : Part
 {
     /// <summary>Current short-term annual variance.</summary>
-    public Lane<PerYear> Now { get; } = Lane.Input<PerYear>(slot + ".varianceNow");
+    public Lane<PerYear> CurrentVariance { get; } = Lane.Input<PerYear>(slot + ".varianceNow");
 
     /// <summary>Long-run annual variance.</summary>
-    public Lane<PerYear> Later { get; } = Lane.Input<PerYear>(slot + ".varianceLater");
+    public Lane<PerYear> LongRunVariance { get; } = Lane.Input<PerYear>(slot + ".varianceLater");
 
     /// <summary>Speed k at which the variance reverts to its long-run level.</summary>
-    public Lane<PerYear> Return { get; } = Lane.Input<PerYear>(slot + ".varianceReturn");
+    public Lane<PerYear> ReversionSpeed { get; } = Lane.Input<PerYear>(slot + ".varianceReturn");
 
     /// <summary>Annual variance added by a shock.</summary>
-    public Lane<PerYear> Added { get; } = Lane.Input<PerYear>(slot + ".varianceAdded");
+    public Lane<PerYear> ShockVariance { get; } = Lane.Input<PerYear>(slot + ".varianceAdded");
 
     /// <summary>Speed n at which market makers expect the shock to fade.</summary>
     public Lane<PerYear> Fading { get; } = Lane.Input<PerYear>(slot + ".shockFading");
@@ -43,7 +43,7 @@ public sealed class Smile(string slot = "surface") : Part
     /// <summary>Returns the smile for a positive time to expiry in years.</summary>
     public SmileSlice At(int i, double years)
     {
-        var variance = AtTheMoney(Now[i], Later[i], Return[i], Added[i], Fading[i], years);
+        var variance = AtTheMoney(CurrentVariance[i], LongRunVariance[i], ReversionSpeed[i], ShockVariance[i], Fading[i], years);
         var phi = Curvature[i] * LaneMath.Exp(
             -Decay[i] * LaneMath.Log(variance) - (1 - Decay[i]) * LaneMath.Log1p(variance));
         return new SmileSlice(variance, phi, Skew[i]);
@@ -51,10 +51,10 @@ public sealed class Smile(string slot = "surface") : Part
 
     /// <summary>Returns the total at-the-money variance up to an expiry.</summary>
     public static Vec AtTheMoney(Vec now, Vec later, Vec speed, Vec added, Vec fading, double years) =>
-        later * years + (now - later) * Held(speed, years) + added * Held(fading, years);
+        later * years + (now - later) * IntegratedDecay(speed, years) + added * IntegratedDecay(fading, years);
 
     /// <summary>Returns the integral of exp(-k t) up to T: (1 - exp(-k T)) / k.</summary>
-    private static Vec Held(Vec speed, double years) => LaneMath.Expm1(speed * -years) / -speed;
+    private static Vec IntegratedDecay(Vec speed, double years) => LaneMath.Expm1(speed * -years) / -speed;
 }
 
 /// <summary>Volatility smile of one expiry for a vector of paths.</summary>

@@ -18,52 +18,52 @@ namespace ScenarioGrid.Models.Parts.Options;
 /// (v2-core).
 /// </para>
 /// </remarks>
-/// <param name="First">Initial margin of a short at-the-money option, as a share of P.</param>
-/// <param name="Least">Minimum initial margin of a short option, as a share of P.</param>
-/// <param name="Kept">Maintenance margin of a short option, as a share of P.</param>
-/// <param name="FirstBeyond">Initial margin per unpaired short call, as a multiple of P.</param>
-/// <param name="KeptBeyond">Maintenance margin per unpaired short call, as a multiple of P.</param>
+/// <param name="InitialRate">Initial margin of a short at-the-money option, as a share of P.</param>
+/// <param name="MinInitialRate">Minimum initial margin of a short option, as a share of P.</param>
+/// <param name="MaintenanceRate">Maintenance margin of a short option, as a share of P.</param>
+/// <param name="UnpairedInitialScale">Initial margin per unpaired short call, as a multiple of P.</param>
+/// <param name="UnpairedMaintenanceScale">Maintenance margin per unpaired short call, as a multiple of P.</param>
 public sealed record StandardMargin(
-    double First = 0.15,
-    double Least = 0.13,
-    double Kept = 0.09,
-    double FirstBeyond = 1.2,
-    double KeptBeyond = 1.1)
+    double InitialRate = 0.15,
+    double MinInitialRate = 0.13,
+    double MaintenanceRate = 0.09,
+    double UnpairedInitialScale = 1.2,
+    double UnpairedMaintenanceScale = 1.1)
 {
     /// <summary>
     /// Computes the initial and maintenance margin of the positions in one expiry, at the book's marks. If
     /// <paramref name="offsetsSpreads"/> is true, the legs of a spread offset each other.
     /// </summary>
-    public (Vec Initial, Vec Maintenance) Of(
+    public (Vec Initial, Vec Maintenance) Compute(
         OptionBook book, int i, Vec price, double[] held, int expiry, bool offsetsSpreads)
     {
         Vec initial = 0, maintenance = 0, value = 0;
         var netCalls = 0.0;
         for (var c = expiry * book.Strikes; c < (expiry + 1) * book.Strikes; c++)
         {
-            var (shortInitial, shortMaintenance) = Short(book.Mark[c, i], book.Strike[c, i], price, book.Sign(c));
+            var (shortInitial, shortMaintenance) = ComputeShortMargin(book.Mark[c, i], book.Strike[c, i], price, book.CallPutSign(c));
             var (size, sold) = (Math.Max(held[c], 0) * book.Mark[c, i], Math.Max(-held[c], 0));
             initial += size + sold * shortInitial;
             maintenance += size + sold * shortMaintenance;
             value += held[c] * book.Mark[c, i];
-            netCalls += book.Sign(c) > 0 ? held[c] : 0;
+            netCalls += book.CallPutSign(c) > 0 ? held[c] : 0;
         }
 
         if (offsetsSpreads)
         {
-            var worst = value + Owed(book, i, held, expiry);
-            initial = Vec.Min(initial, worst + FirstBeyond * Math.Max(-netCalls, 0) * price);
-            maintenance = Vec.Min(maintenance, worst + KeptBeyond * Math.Max(-netCalls, 0) * price);
+            var worst = value + MaxPayoutOwed(book, i, held, expiry);
+            initial = Vec.Min(initial, worst + UnpairedInitialScale * Math.Max(-netCalls, 0) * price);
+            maintenance = Vec.Min(maintenance, worst + UnpairedMaintenanceScale * Math.Max(-netCalls, 0) * price);
         }
 
         return (initial, maintenance);
     }
 
-    private (Vec Initial, Vec Maintenance) Short(Vec mark, Vec strike, Vec price, double sign)
+    private (Vec Initial, Vec Maintenance) ComputeShortMargin(Vec mark, Vec strike, Vec price, double sign)
     {
-        var initial = Vec.Max(First * price - Vec.Max(sign * (strike - price), 0), Least * price);
+        var initial = Vec.Max(InitialRate * price - Vec.Max(sign * (strike - price), 0), MinInitialRate * price);
         var isPut = sign < 0;
-        var maintenance = Kept * (isPut ? Vec.Max(price, mark) : price);
+        var maintenance = MaintenanceRate * (isPut ? Vec.Max(price, mark) : price);
         return (isPut ? Vec.Max(initial, 1.05 * maintenance + 0.05 * mark) : initial, maintenance);
     }
 
@@ -71,7 +71,7 @@ public sealed record StandardMargin(
     /// Returns the largest payout that the options of an expiry can owe, evaluated at a price of 0 and at every strike.
     /// A negative result means that they always pay the holder.
     /// </summary>
-    private static Vec Owed(OptionBook book, int i, double[] held, int expiry)
+    private static Vec MaxPayoutOwed(OptionBook book, int i, double[] held, int expiry)
     {
         var (start, end) = (expiry * book.Strikes, (expiry + 1) * book.Strikes);
         Vec maxOwed = double.NegativeInfinity;
@@ -80,7 +80,7 @@ public sealed record StandardMargin(
             var (x, owed) = (at < start ? Vec.Zero : book.Strike[at, i], Vec.Zero);
             for (var c = start; c < end; c++)
             {
-                owed -= held[c] * Vec.Max(book.Sign(c) * (x - book.Strike[c, i]), 0);
+                owed -= held[c] * Vec.Max(book.CallPutSign(c) * (x - book.Strike[c, i]), 0);
             }
 
             maxOwed = Vec.Max(maxOwed, owed);

@@ -9,9 +9,9 @@ namespace ScenarioGrid.Models.Parts.Prices;
 /// Growth of the expected price from convexity and jumps, which is subtracted from the log drift. It is 0 if the
 /// process applies this compensation itself.
 /// </param>
-/// <param name="Start">Initial variance, if it differs from <paramref name="Variance"/>.</param>
-/// <param name="Return">Mean-reversion speed of the variance, if the process has one.</param>
-public readonly record struct OwnRisk(double Variance, double Growth = 0, double? Start = null, double? Return = null);
+/// <param name="InitialVariance">Initial variance, if it differs from <paramref name="Variance"/>.</param>
+/// <param name="MeanReversion">Mean-reversion speed of the variance, if the process has one.</param>
+public readonly record struct ProcessRisk(double Variance, double Growth = 0, double? InitialVariance = null, double? MeanReversion = null);
 
 /// <summary>The inputs from which a price process starts a tick.</summary>
 /// <param name="X">Log price, with the drift and the compensation added.</param>
@@ -23,7 +23,7 @@ public readonly record struct PriceStepInputs(Vec X, Vec V, Vec Z);
 /// Parameters that all markets share: initial price, systemic jumps, price impact and the half-life of realised
 /// volatility.
 /// </summary>
-public sealed record MarketParameters : PartParameters, IChecked
+public sealed record MarketParameters : PartParameters, IConstrainedParameters
 {
     /// <summary>Initial price, in dollars per token.</summary>
     [Bounds(1e-9, 1e9)] public Quantity<UsdPerToken> Spot { get; init; } = new(2000);
@@ -140,16 +140,16 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
     public Lane<Usd> NetFlow { get; } = Lane.Inbox<Usd>();
 
     /// <summary>Shift that shocks apply to the log price. It is reversed when the shock is reversed.</summary>
-    public Lane<Number> LogShift { get; } = Lane.Dial<Number>(0);
+    public Lane<Number> LogShift { get; } = Lane.StressInput<Number>(0);
 
     /// <summary>Multiplier that shocks apply to the volatility, including jumps.</summary>
-    public Lane<Number> VolatilityMultiple { get; } = Lane.Dial<Number>(1);
+    public Lane<Number> VolatilityMultiple { get; } = Lane.StressInput<Number>(1);
 
     /// <summary>Extra volatility from transient price swings, which revert within hours.</summary>
-    public Lane<Volatility> Whipsaw { get; } = Lane.Dial<Volatility>(0);
+    public Lane<Volatility> Whipsaw { get; } = Lane.StressInput<Volatility>(0);
 
     /// <summary>Weight of the all-ones matrix in the correlation of the diffusions, clamped to [0, 1].</summary>
-    public Lane<Fraction> CorrelationStress { get; } = Lane.Dial<Fraction>(0);
+    public Lane<Fraction> CorrelationStress { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Log of the price divided by the initial price, excluding shifts and swings.</summary>
     public Lane<Number> LogPrice { get; } = Lane.State<Number>();
@@ -169,15 +169,15 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
     public Lane<UsdPerToken> Peak { get; } = Lane.State<UsdPerToken>();
 
     /// <summary>Price of the token in dollars.</summary>
-    [Bounds(0)] public Lane<UsdPerToken> Price { get; } = Lane.Output<UsdPerToken>(0, Over.Final);
+    [Bounds(0)] public Lane<UsdPerToken> Price { get; } = Lane.Output<UsdPerToken>(0, Aggregation.Final);
 
     /// <summary>Exponentially weighted realised volatility. As a measure, the average over time.</summary>
-    [Bounds(0)] public Lane<Volatility> Volatility { get; } = Lane.Output<Volatility>(0, Over.Mean);
+    [Bounds(0)] public Lane<Volatility> Volatility { get; } = Lane.Output<Volatility>(0, Aggregation.Mean);
 
     /// <summary>
     /// Fall of the price from its running peak, as a share of that peak. As a measure, the maximum over time.
     /// </summary>
-    [Bounds(0, 1)] public Lane<Fraction> Drawdown { get; } = Lane.Output<Fraction>(0, Over.Max);
+    [Bounds(0, 1)] public Lane<Fraction> Drawdown { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>
     /// Multiplier for the liquidity of this market's venues. It is 1 if the price process has no regimes.
@@ -213,19 +213,19 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
         * new NormalJumps(p.SystemicMean, p.SystemicVolatility).Variance;
 
     /// <summary>Sets the price to its initial value, optionally offset by <paramref name="logPrice"/>.</summary>
-    public void Start(int i, in OwnRisk risk, double logPrice = 0)
+    public void Start(int i, in ProcessRisk risk, double logPrice = 0)
     {
         Price[i] = Peak[i] = p.Spot * LaneMath.Exp(logPrice);
         LogPrice[i] = LogShifted[i] = logPrice;
-        Variance[i] = VarianceNow[i] = (risk.Start ?? risk.Variance) + SystemicVariance;
+        Variance[i] = VarianceNow[i] = (risk.InitialVariance ?? risk.Variance) + SystemicVariance;
         Volatility[i] = Vec.Sqrt(Variance[i]);
         VarianceLater[i] = risk.Variance + SystemicVariance;
 
         // If the process has no mean-reversion speed, use the decay rate of the realised variance.
-        VarianceReturn[i] = risk.Return ?? LaneMath.Log(2) * Tick.YearSeconds / p.VolatilityHalfLife;
+        VarianceReturn[i] = risk.MeanReversion ?? LaneMath.Log(2) * Tick.SecondsPerYear / p.VolatilityHalfLife;
     }
 
-    public void Begin(in Tick tick, in OwnRisk risk)
+    public void Begin(in Tick tick, in ProcessRisk risk)
     {
         _compensation = -(risk.Growth + _systemicGrowth) * tick.Years;
         _impact = p.Feedback > 0
@@ -240,18 +240,18 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
         _returnWeight = (1 - _varianceDecay) / tick.Years;
         var rate = LaneMath.Log(2) / SwingHalfLife;
         _swingDecay = LaneMath.Exp(-rate * tick.Seconds);
-        _swingScale = Math.Sqrt(-LaneMath.Expm1(-2 * rate * tick.Seconds) / (2 * rate * Tick.YearSeconds));
+        _swingScale = Math.Sqrt(-LaneMath.Expm1(-2 * rate * tick.Seconds) / (2 * rate * Tick.SecondsPerYear));
     }
 
     /// <summary>Returns the inputs from which the price process starts this tick.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public PriceStepInputs Before(in Tick tick, int i) => Before(tick, i, CorrelationStress[i]);
+    public PriceStepInputs BeginStep(in Tick tick, int i) => BeginStep(tick, i, CorrelationStress[i]);
 
     /// <summary>
     /// Returns the inputs from which the price process starts this tick, using the given correlation stress.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public PriceStepInputs Before(in Tick tick, int i, Vec stress)
+    public PriceStepInputs BeginStep(in Tick tick, int i, Vec stress)
     {
         Vec v = VolatilityMultiple[i], w = Vec.Clamp(stress, 0, 1);
         var z = (w > 0).Any
@@ -287,7 +287,7 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
     private Vec SystemicJump(in Tick tick, int i, Vec mean)
     {
         var uniform = tick.SharedUniform(SystemicCount, i);
-        if (NormalJumps.AreNone(mean, uniform))
+        if (NormalJumps.HasNoJumps(mean, uniform))
         {
             return 0;
         }

@@ -41,10 +41,10 @@ public readonly record struct OracleStatus
 public sealed class OracleAnswer(OracleAnswerParameters p) : Part
 {
     /// <summary>Oracle halt. At 0.5 or above, the oracle stops updating and keeps returning its last price.</summary>
-    public Lane<Fraction> Halted { get; } = Lane.Dial<Fraction>(0);
+    public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Price that the oracle reports.</summary>
-    [Bounds(0)] public Lane<UsdPerToken> Price { get; } = Lane.Output<UsdPerToken>(1, Over.Final);
+    [Bounds(0)] public Lane<UsdPerToken> Price { get; } = Lane.Output<UsdPerToken>(1, Aggregation.Final);
 
     /// <summary>1 while the oracle returns a price of any age, 0 while a call to it reverts.</summary>
     [Bounds(0, 1)] public Lane<Fraction> IsValid { get; } = Lane.Output<Fraction>(1);
@@ -66,7 +66,7 @@ public sealed class OracleAnswer(OracleAnswerParameters p) : Part
     [Bounds(0, 1)] public Lane<Fraction> IsHalted { get; } = Lane.Output<Fraction>();
 
     /// <summary>Age of the data on which the price is based.</summary>
-    [Bounds(0)] public Lane<Second> Age { get; } = Lane.Output<Second>(0, Over.Max);
+    [Bounds(0)] public Lane<Second> Age { get; } = Lane.Output<Second>(0, Aggregation.Max);
 
     /// <summary>
     /// Log of the oracle price divided by the market price, or by the venue's spot price if there is no market.
@@ -74,22 +74,22 @@ public sealed class OracleAnswer(OracleAnswerParameters p) : Part
     public Lane<Number> Error { get; } = Lane.Output<Number>();
 
     /// <summary>Absolute log deviation from the market price, averaged over time.</summary>
-    [Called("oracle lag")]
-    public Lane<Fraction> Lag { get; } = Lane.Output<Fraction>(0, Over.Mean);
+    [DisplayName("oracle lag")]
+    public Lane<Fraction> Lag { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Largest absolute log deviation from the market price.</summary>
-    [Called("largest oracle lag")]
-    public Lane<Fraction> LagMax { get; } = Lane.Output<Fraction>(0, Over.Max);
+    [DisplayName("largest oracle lag")]
+    public Lane<Fraction> LagMax { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>Time in which the price is not up to date.</summary>
-    public Lane<Second> StaleTime { get; } = Lane.Output<Second>(0, Over.Total);
+    public Lane<Second> StaleTime { get; } = Lane.Output<Second>(0, Aggregation.Total);
 
     /// <summary>Time during which a guard of the oracle rejected the price.</summary>
-    public Lane<Second> FrozenTime { get; } = Lane.Output<Second>(0, Over.Total);
+    public Lane<Second> FrozenTime { get; } = Lane.Output<Second>(0, Aggregation.Total);
 
     /// <summary>Share of time with a valid price that is further from the market than falseLimit.</summary>
-    [Called("share of time with a false price")]
-    [Bounds(0, 1)] public Lane<Fraction> FalseShare { get; } = Lane.Output<Fraction>(0, Over.Mean);
+    [DisplayName("share of time with a false price")]
+    [Bounds(0, 1)] public Lane<Fraction> FalseShare { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Returns the paths on which the oracle is not halted.</summary>
     public Mask IsOpen(int i) => Halted[i] < 0.5;
@@ -106,16 +106,16 @@ public sealed class OracleAnswer(OracleAnswerParameters p) : Part
         var isActive = IsOpen(i);
         Price[i] = Vec.Select(status.Updates & isActive, price, Price[i]);
         Age[i] = Vec.Select(status.Updates & isActive, age, Age[i] + tick.Seconds);
-        IsValid[i] = (!status.Reverts).AsOne();
-        IsFresh[i] = (status.IsFresh & isActive).AsOne();
-        IsHalted[i] = (!isActive).AsOne();
+        IsValid[i] = (!status.Reverts).ToIndicator();
+        IsFresh[i] = (status.IsFresh & isActive).ToIndicator();
+        IsHalted[i] = (!isActive).ToIndicator();
         Error[i] = LaneMath.Log(Price[i] / fair);
         Lag[i] = LagMax[i] = Vec.Abs(Error[i]);
         StaleTime[i] = (1 - IsFresh[i]) * tick.Seconds;
         FrozenTime[i] = Vec.Where(status.IsFrozen, tick.Seconds);
         var isOffMarket = Lag[i] > p.FalseLimit;
         TicksOffMarket[i] = Vec.Where(isOffMarket, TicksOffMarket[i] + 1);
-        IsAccurate[i] = (TicksOffMarket[i] <= PriceCheck.MinResolvedAgeInTicks).AsOne();
+        IsAccurate[i] = (TicksOffMarket[i] <= PriceCheck.MinResolvedAgeInTicks).ToIndicator();
         FalseShare[i] = Vec.Where(isOffMarket, IsValid[i]);
     }
 }

@@ -41,14 +41,14 @@ public sealed class PriceCheck(PriceCheckParameters p, bool acceptsMarket = fals
         Lane.Input<Second>(acceptsMarket ? "oracle.age?" : "oracle.age", fallback: 0);
 
     /// <summary>1 while the contract accepts the oracle price. As a measure, the share of time.</summary>
-    [Called("share of time with an accepted price")]
-    [Bounds(0, 1)] public Lane<Fraction> PriceAccepted { get; } = Lane.Output<Fraction>(1, Over.Mean);
+    [DisplayName("share of time with an accepted price")]
+    [Bounds(0, 1)] public Lane<Fraction> PriceAccepted { get; } = Lane.Output<Fraction>(1, Aggregation.Mean);
 
     /// <summary>Checks the price of this tick. Call it once per tick, before <see cref="IsAccepted"/>.</summary>
     public void Update(in Tick tick, int i)
     {
         var maxAge = Math.Max(p.MaxPriceAge, MinResolvedAgeInTicks * tick.Seconds);
-        PriceAccepted[i] = ((OracleIsValid[i] > 0.5) & (OracleAge[i] <= maxAge)).AsOne();
+        PriceAccepted[i] = ((OracleIsValid[i] > 0.5) & (OracleAge[i] <= maxAge)).ToIndicator();
     }
 
     /// <summary>Returns the paths on which the contract accepts the price of this tick.</summary>

@@ -11,7 +11,7 @@ public sealed class RecordedBars(double scale) : Part
     private const int FirstNodeDraw = 8007, SecondNodeDraw = 8008;
 
     private PriceSeries? _series;
-    private BarBridge _bridge;
+    private IntrabarBrownianBridge _bridge;
     private int _ticksPerBar, _barsPerTick, _tickInBar;
     private bool _barSpansTicks;
 
@@ -26,7 +26,7 @@ public sealed class RecordedBars(double scale) : Part
     public Lane<Count> Bar { get; } = Lane.State<Count>(-1);
 
     /// <summary>Log return since the start of the current bar.</summary>
-    public Lane<Number> Inside { get; } = Lane.State<Number>();
+    public Lane<Number> IntrabarReturn { get; } = Lane.State<Number>();
 
     /// <summary>Log return of the current bar, or of all bars in the tick.</summary>
     public Lane<Number> BarReturn { get; } = Lane.State<Number>();
@@ -44,10 +44,10 @@ public sealed class RecordedBars(double scale) : Part
     public Lane<Count> SecondNode { get; } = Lane.State<Count>();
 
     /// <summary>Risk figures of the price process that the bars define.</summary>
-    public OwnRisk Risk => new(scale * scale * Series.MeanSquare * Tick.YearSeconds / Series.BarSeconds);
+    public ProcessRisk Risk => new(scale * scale * Series.MeanSquare * Tick.SecondsPerYear / Series.BarSeconds);
 
     /// <summary>Number of bars that start in this tick.</summary>
-    public int Due
+    public int BarsDue
     {
         get
         {
@@ -73,7 +73,7 @@ public sealed class RecordedBars(double scale) : Part
         _barSpansTicks = Series.BarSeconds >= tick.Seconds;
         _ticksPerBar = _barSpansTicks ? (int)Math.Round(Series.BarSeconds / tick.Seconds) : 1;
         _barsPerTick = _barSpansTicks ? 1 : (int)Math.Round(tick.Seconds / Series.BarSeconds);
-        _bridge = new BarBridge(Series, _ticksPerBar);
+        _bridge = new IntrabarBrownianBridge(Series, _ticksPerBar);
         var elapsedTicks = tick.Index - (int)Math.Ceiling(delaySeconds / tick.Seconds - 1e-9);
         _tickInBar = elapsedTicks < 0 ? -1 : elapsedTicks % _ticksPerBar;
     }
@@ -81,15 +81,15 @@ public sealed class RecordedBars(double scale) : Part
     /// <summary>
     /// Starts a bar. <paramref name="number"/> is its zero-based position among the bars that start in this tick.
     /// </summary>
-    public void Enter(in Tick tick, int i, int number, Vec bar)
+    public void StartBar(in Tick tick, int i, int number, Vec bar)
     {
         Bar[i] = bar;
         var (read, moves) = (BarVec.Read(Series, Vec.Max(bar, 0)), bar >= 0);
         BarReturn[i] = (number > 0 ? BarReturn[i] : 0) + Vec.Where(moves, read.Return);
         if (_barSpansTicks)
         {
-            (BarHigh[i], BarLow[i], Inside[i]) = (Vec.Where(moves, read.High), Vec.Where(moves, read.Low), Vec.Zero);
-            (FirstNode[i], SecondNode[i]) = _bridge.Nodes(
+            (BarHigh[i], BarLow[i], IntrabarReturn[i]) = (Vec.Where(moves, read.High), Vec.Where(moves, read.Low), Vec.Zero);
+            (FirstNode[i], SecondNode[i]) = _bridge.DrawNodes(
                 tick.SharedUniform(FirstNodeDraw, i), tick.SharedUniform(SecondNodeDraw, i));
         }
     }
@@ -107,10 +107,10 @@ public sealed class RecordedBars(double scale) : Part
 
     private Vec WithinBar(int i, Vec normal)
     {
-        var before = Inside[i];
+        var before = IntrabarReturn[i];
         var bar = new BarVec(BarReturn[i], BarHigh[i], BarLow[i]);
         var next = _bridge.Next(before, _tickInBar, bar, (FirstNode[i], SecondNode[i]), normal);
-        Inside[i] = Vec.Where(Bar[i] >= 0, next);
-        return Inside[i] - before;
+        IntrabarReturn[i] = Vec.Where(Bar[i] >= 0, next);
+        return IntrabarReturn[i] - before;
     }
 }

@@ -4,7 +4,7 @@ namespace ScenarioGrid.Models.Parts.Response;
 public sealed record ResponderParameters : PartParameters
 {
     /// <summary>Working time from an alarm until enough guardians have signed, or until a vote is proposed.</summary>
-    [Bounds(0, 31_536_000), Chance("slower guardians", Worse.Higher)]
+    [Bounds(0, 31_536_000), Uncertain("slower guardians", AdverseDirection.Higher)]
     public Quantity<Second> Reaction { get; init; } = new(900);
 
     /// <summary>Time from the last decision to pause until operations resume.</summary>
@@ -13,10 +13,10 @@ public sealed record ResponderParameters : PartParameters
     /// <summary>
     /// Number of regions in which guardians work eight hours a day. Three regions cover the whole day.
     /// </summary>
-    [Bounds(1, 3, Whole = true)] public Quantity<Count> Regions { get; init; } = new(3);
+    [Bounds(1, 3, IsInteger = true)] public Quantity<Count> Regions { get; init; } = new(3);
 
     /// <summary>Cost of one region: five people, 1M USD a year (assumed, not calibrated).</summary>
-    [Bounds(0, 100)] public Quantity<UsdPerSecond> RegionCost { get; init; } = new(1e6 / Tick.YearSeconds);
+    [Bounds(0, 100)] public Quantity<UsdPerSecond> RegionCost { get; init; } = new(1e6 / Tick.SecondsPerYear);
 
     /// <summary>Cost of a pause to waiting users: 20,000 USD an hour (assumed, not calibrated).</summary>
     [Bounds(0, 1e6)] public Quantity<UsdPerSecond> PauseCost { get; init; } = new(20_000 / 3600.0);
@@ -46,26 +46,26 @@ public sealed class Responders(ResponderParameters p) : Part
     public Lane<Second> Waited { get; } = Lane.State<Second>();
 
     /// <summary>Time until the pause ends.</summary>
-    public Lane<Second> HoldLeft { get; } = Lane.State<Second>();
+    public Lane<Second> PauseRemaining { get; } = Lane.State<Second>();
 
     /// <summary>Pause signal for each target: 1 while it is paused.</summary>
     public LaneList<Fraction> Halted { get; } = Lane.Pushes<Fraction>("targets.halted");
 
     /// <summary>1 while all of the guard's targets are paused.</summary>
-    [Called("share of time paused")] [Bounds(0, 1)]
-    public Lane<Fraction> IsPaused { get; } = Lane.Output<Fraction>(0, Over.Mean);
+    [DisplayName("share of time paused")] [Bounds(0, 1)]
+    public Lane<Fraction> IsPaused { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>
     /// 1 if the scenario ends during a pause. The effects of resuming are then not simulated on that path.
     /// </summary>
-    [Bounds(0, 1)] public Lane<Fraction> StillPaused { get; } = Lane.Output<Fraction>(0, Over.Final);
+    [Bounds(0, 1)] public Lane<Fraction> StillPaused { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Number of pauses started.</summary>
-    [Bounds(0)] public Lane<Count> Pauses { get; } = Lane.Output<Count>(0, Over.Total);
+    [Bounds(0)] public Lane<Count> Pauses { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <summary>Cost of guardians and pauses.</summary>
-    [Called("cost of guardians and pauses")] [Bounds(0)]
-    public Lane<Usd> GuardCost { get; } = Lane.Output<Usd>(0, Over.Total);
+    [DisplayName("cost of guardians and pauses")] [Bounds(0)]
+    public Lane<Usd> GuardCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Computes the working time within the tick.</summary>
     public void Begin(in Tick tick)
@@ -78,16 +78,16 @@ public sealed class Responders(ResponderParameters p) : Part
     /// <summary>Responds to alarms.</summary>
     public void Step(in Tick tick, int i, Mask alarm)
     {
-        var wasPaused = HoldLeft[i] > 0;
+        var wasPaused = PauseRemaining[i] > 0;
         var passed = Vec.Select(Waited[i] >= p.Reaction, tick.Seconds, _workingSeconds);
         Waited[i] = Vec.Where(alarm | (Waited[i] > 0), Waited[i] + passed);
         var decides = Waited[i] > p.Reaction + DecisionTime[i];
         Waited[i] = Vec.Where(!decides, Waited[i]);
-        HoldLeft[i] = Vec.Select(decides, p.Hold, Vec.Max(HoldLeft[i] - tick.Seconds, 0));
+        PauseRemaining[i] = Vec.Select(decides, p.Hold, Vec.Max(PauseRemaining[i] - tick.Seconds, 0));
 
-        var isPaused = HoldLeft[i] > 0;
-        IsPaused[i] = StillPaused[i] = isPaused.AsOne();
-        Pauses[i] = (isPaused & !wasPaused).AsOne();
+        var isPaused = PauseRemaining[i] > 0;
+        IsPaused[i] = StillPaused[i] = isPaused.ToIndicator();
+        Pauses[i] = (isPaused & !wasPaused).ToIndicator();
         GuardCost[i] = (p.Regions * p.RegionCost + IsPaused[i] * p.PauseCost) * tick.Seconds;
         for (var target = 0; target < Halted.Count; target++)
         {

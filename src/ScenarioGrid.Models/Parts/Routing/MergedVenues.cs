@@ -10,7 +10,7 @@ namespace ScenarioGrid.Models.Parts.Routing;
 /// </remarks>
 public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Part
 {
-    private const int Bins = LiquidityLadder.Bins, Points = LiquidityLadder.Points;
+    private const int Bins = LiquidityLadder.Bins, Points = LiquidityLadder.ExtendedBins;
 
     /// <summary>
     /// Market price against which dispersion is measured. If it is absent, each venue's own market price is used.
@@ -55,7 +55,7 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
     /// Largest absolute log deviation |ln spot/reference| of any venue. The reference is the router's market price or,
     /// without one, the venue's own market price.
     /// </summary>
-    public Lane<Number> Dispersion { get; } = Lane.Output<Number>(0, Over.Max);
+    public Lane<Number> Dispersion { get; } = Lane.Output<Number>(0, Aggregation.Max);
 
     /// <summary>Ticks until arbitrageurs respond to an order.</summary>
     public Lane<Count> ArbitrageLag { get; } = Lane.Output<Count>(1);
@@ -127,7 +127,7 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
     private Mask IsEligible(int venue, int i, Mask allDown)
     {
         var up = venues.IsUp[venue][i] >= 0.5;
-        if (!policy.IsBlind)
+        if (!policy.IgnoresPrices)
         {
             return allDown | up;
         }
@@ -135,7 +135,7 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
         Vec before = 0, all = 0;
         for (var v = 0; v < venues.Count; v++)
         {
-            var one = (venues.IsUp[v][i] >= 0.5).AsOne();
+            var one = (venues.IsUp[v][i] >= 0.5).ToIndicator();
             before += v < venue ? one : 0;
             all += one;
         }
@@ -153,10 +153,10 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
         {
             var isEligible = IsEligible(v, i, allDown);
             var isLadder = venues.Curve[v][i] >= 0.5;
-            any = Vec.Max(any, Vec.Where(isEligible, isLadder.AsOne()));
+            any = Vec.Max(any, Vec.Where(isEligible, isLadder.ToIndicator()));
             var pool = venues.Quote[v][i] * ConstantProduct.SellDepth(1);
             var spot = venues.Spot[v][i];
-            var depth = venues.SellDepths[v][LiquidityLadder.Percent, i] * spot;
+            var depth = venues.SellDepths[v][LiquidityLadder.OnePercentIndex, i] * spot;
             var weight = Vec.Where(isEligible, Vec.Select(isLadder, depth, pool));
             weights += weight;
             sum += weight * spot;

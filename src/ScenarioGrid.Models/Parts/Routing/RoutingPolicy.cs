@@ -24,10 +24,10 @@ public abstract record RoutingParameters
     [Bounds(0, 1e7)] public Quantity<Gas> LegGas { get; init; } = new(120_000);
 
     /// <summary>Number of venues that the power-of-d policy samples.</summary>
-    [Bounds(1, 16, Whole = true)] public Quantity<Count> Choices { get; init; } = new(2);
+    [Bounds(1, 16, IsInteger = true)] public Quantity<Count> Choices { get; init; } = new(2);
 
     /// <summary>Number of slices under the greedy policy, or of clients under the sticky policy.</summary>
-    [Bounds(1, 100, Whole = true)] public Quantity<Count> Slices { get; init; } = new(10);
+    [Bounds(1, 100, IsInteger = true)] public Quantity<Count> Slices { get; init; } = new(10);
 
     /// <summary>
     /// Maximum load of a venue under the sticky policy, as a multiple of its share of the reserves. HAProxy's default
@@ -40,7 +40,7 @@ public abstract record RoutingParameters
 public sealed class RoutingPolicy(RoutingParameters p) : Part
 {
     /// <summary>Gas cost of the legs.</summary>
-    public GasBill GasBill { get; } = new();
+    public GasCost GasCost { get; } = new();
 
     /// <summary>Volatility of the market of each venue.</summary>
     public LaneList<Volatility> Volatility { get; } =
@@ -60,7 +60,7 @@ public sealed class RoutingPolicy(RoutingParameters p) : Part
     public Lane<Count> Turn { get; } = Lane.State<Count>();
 
     /// <summary>True if each order goes to a single venue regardless of its price.</summary>
-    public bool IsBlind => p.Policy is SplitRule.Single or SplitRule.RoundRobin;
+    public bool IgnoresPrices => p.Policy is SplitRule.Single or SplitRule.RoundRobin;
 
     /// <summary>
     /// Splits an order according to the policy and the known quotes. For the optimal policy, it returns the residual
@@ -89,14 +89,14 @@ public sealed class RoutingPolicy(RoutingParameters p) : Part
                 split.Greedy(order, (int)p.Slices);
                 break;
             case SplitRule.Single:
-                split.Turn(order, 0);
+                split.RoundRobin(order, 0);
                 break;
             case SplitRule.RoundRobin:
-                split.Turn(order, Turn[i]);
-                Turn[i] += (order > 0).AsOne();
+                split.RoundRobin(order, Turn[i]);
+                Turn[i] += (order > 0).ToIndicator();
                 break;
             case SplitRule.DepthWeighted:
-                split.DepthWeighted(order, LiquidityLadder.SellRoots[LiquidityLadder.Percent]);
+                split.DepthWeighted(order, LiquidityLadder.SellRoots[LiquidityLadder.OnePercentIndex]);
                 break;
             case SplitRule.CongestionAware:
                 AvoidCongestion(split, i, isSell, spot, order);
@@ -105,8 +105,8 @@ public sealed class RoutingPolicy(RoutingParameters p) : Part
                 SplitSticky(split, tick, i, order);
                 break;
             default:
-                var legCost = ToOutputUnits(GasBill.Of(i, p.LegGas), isSell, spot);
-                var residual = split.Residual(split.Optimal(order, legCost));
+                var legCost = ToOutputUnits(GasCost.Compute(i, p.LegGas), isSell, spot);
+                var residual = split.Residual(split.Solve(order, legCost));
                 return Vec.Where(order > 0, residual);
         }
 
@@ -125,7 +125,7 @@ public sealed class RoutingPolicy(RoutingParameters p) : Part
             uniforms[v] = isSell ? words.Uniform0 : words.Uniform1;
         }
 
-        split.PowerOf(order, (int)p.Choices, uniforms);
+        split.PowerOfD(order, (int)p.Choices, uniforms);
     }
 
     /// <summary>
@@ -134,15 +134,15 @@ public sealed class RoutingPolicy(RoutingParameters p) : Part
     private void AvoidCongestion(in OptimalSplit split, int i, bool isSell, Vec spot, Vec order)
     {
         Span<Vec> gas = stackalloc Vec[split.Venues], priceFactors = stackalloc Vec[split.Venues];
-        var defaultGasCost = GasBill.Of(i, p.LegGas);
+        var defaultGasCost = GasCost.Compute(i, p.LegGas);
         for (var v = 0; v < split.Venues; v++)
         {
             priceFactors[v] = Vec.Clamp(1 - StaleQuote.MeanMove(Volatility[v][i], Vec.Max(Delay[v][i], 0)), 0.01, 1);
-            var venueGasCost = GasBill.Of(GasPrice[v][i], NativePrice[v][i], p.LegGas);
+            var venueGasCost = GasCost.Compute(GasPrice[v][i], NativePrice[v][i], p.LegGas);
             gas[v] = ToOutputUnits(Vec.Select(venueGasCost > 0, venueGasCost, defaultGasCost), isSell, spot);
         }
 
-        split.OptimalNet(order, gas, priceFactors);
+        split.SolveNetOfCosts(order, gas, priceFactors);
     }
 
     private void SplitSticky(in OptimalSplit split, in Tick tick, int i, Vec order)

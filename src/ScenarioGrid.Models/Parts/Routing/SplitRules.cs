@@ -81,9 +81,9 @@ public static class SplitRules
     /// Sends the whole order to the next usable venue in rotation. <paramref name="turn"/> is the number of earlier
     /// orders.
     /// </summary>
-    public static void Turn(this in OptimalSplit split, Vec order, Vec turn)
+    public static void RoundRobin(this in OptimalSplit split, Vec order, Vec turn)
     {
-        var count = Among.Total(split.Usable);
+        var count = VecReduce.Sum(split.Usable);
         var remaining = turn - count * Vec.Floor(turn / Vec.Max(count, 1));
         for (var v = 0; v < split.Venues; v++)
         {
@@ -118,8 +118,8 @@ public static class SplitRules
                 var v = step % split.Venues;
                 var reached = step < split.Venues ? home <= v : home > v;
                 var takes = reached & (unassigned > 0) & (split.Amounts[v] < maxClients[v]);
-                split.Amounts[v] += takes.AsOne();
-                unassigned -= takes.AsOne();
+                split.Amounts[v] += takes.ToIndicator();
+                unassigned -= takes.ToIndicator();
             }
         }
 
@@ -133,7 +133,7 @@ public static class SplitRules
     /// <summary>Sends an equal amount to every usable venue.</summary>
     public static void Uniform(this in OptimalSplit split, Vec order)
     {
-        var count = Among.Total(split.Usable);
+        var count = VecReduce.Sum(split.Usable);
         for (var v = 0; v < split.Venues; v++)
         {
             split.Amounts[v] = Vec.Where(split.Usable[v] > 0, order / count);
@@ -158,7 +158,7 @@ public static class SplitRules
     {
         for (var v = 0; v < split.Venues; v++)
         {
-            split.Amounts[v] = split.Out(v, order);
+            split.Amounts[v] = split.AmountOut(v, order);
         }
 
         AllToHighest(split, order);
@@ -168,9 +168,9 @@ public static class SplitRules
     /// Samples d usable venues without replacement and sends the whole order to the best quote among them. It needs one
     /// uniform number in (0, 1) per venue.
     /// </summary>
-    public static void PowerOf(this in OptimalSplit split, Vec order, int d, ReadOnlySpan<Vec> uniforms)
+    public static void PowerOfD(this in OptimalSplit split, Vec order, int d, ReadOnlySpan<Vec> uniforms)
     {
-        var remaining = Among.Total(split.Usable);
+        var remaining = VecReduce.Sum(split.Usable);
 
         // Selection sampling: taking each venue with probability needed / remaining makes every subset equally likely.
         var needed = Vec.Min(d, remaining);
@@ -179,7 +179,7 @@ public static class SplitRules
             var taken = Vec.Where(uniforms[v] * remaining < needed, split.Usable[v]);
             remaining -= split.Usable[v];
             needed -= taken;
-            split.Amounts[v] = Vec.Where(taken > 0, split.Out(v, order));
+            split.Amounts[v] = Vec.Where(taken > 0, split.AmountOut(v, order));
         }
 
         AllToHighest(split, order);
@@ -195,10 +195,10 @@ public static class SplitRules
         var slice = order / slices;
         for (var s = 0; s < slices; s++)
         {
-            var best = new Among.Largest();
+            var best = new VecReduce.ArgMax();
             for (var v = 0; v < split.Venues; v++)
             {
-                best.See(v, split.Out(v, split.Amounts[v] + slice) - split.Out(v, split.Amounts[v]));
+                best.Add(v, split.AmountOut(v, split.Amounts[v] + slice) - split.AmountOut(v, split.Amounts[v]));
             }
 
             for (var v = 0; v < split.Venues; v++)
@@ -226,10 +226,10 @@ public static class SplitRules
     /// </summary>
     private static void AllToHighest(in OptimalSplit split, Vec order)
     {
-        var best = new Among.Largest();
+        var best = new VecReduce.ArgMax();
         for (var v = 0; v < split.Venues; v++)
         {
-            best.See(v, split.Amounts[v]);
+            best.Add(v, split.Amounts[v]);
         }
 
         for (var v = 0; v < split.Venues; v++)

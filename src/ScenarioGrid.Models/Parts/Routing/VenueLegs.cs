@@ -22,5 +22,5 @@ public sealed class VenueLegs<TInput>(string slot) : Part
 
     /// <summary>Returns the filled input and the output of the last leg sent to a venue.</summary>
     public (Vec Given, Vec Got) Filled(int venue, int i) =>
-        OrderFill.Of(IsSale, Order[venue][i], Fill[venue][i], AveragePrice[venue][i]);
+        OrderFill.Compute(IsSale, Order[venue][i], Fill[venue][i], AveragePrice[venue][i]);
 }

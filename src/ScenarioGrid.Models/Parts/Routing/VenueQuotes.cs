@@ -6,7 +6,7 @@ namespace ScenarioGrid.Models.Parts.Routing;
 public sealed class VenueQuotes(RoutingParameters p) : Part
 {
     /// <summary>Maximum number of venues.</summary>
-    public const int VenuesMax = 16;
+    public const int MaxVenues = 16;
 
     private const int Bins = LiquidityLadder.Bins, QuotesPerVenue = 1 + 2 * Bins;
 
@@ -31,10 +31,10 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
     public LaneList<Number> Curve { get; } = Lane.Inputs<Number>("venues.curve");
 
     /// <summary>Base, net of the fee, that lowers each venue's price to each point of its depth ladder.</summary>
-    public LaneList<Token> SellDepths { get; } = Lane.Inputs<Token>("venues.sellDepths", rows: LiquidityLadder.Points);
+    public LaneList<Token> SellDepths { get; } = Lane.Inputs<Token>("venues.sellDepths", rows: LiquidityLadder.ExtendedBins);
 
     /// <summary>Quote, net of the fee, that raises each venue's price to each point of its depth ladder.</summary>
-    public LaneList<Usd> BuyDepths { get; } = Lane.Inputs<Usd>("venues.buyDepths", rows: LiquidityLadder.Points);
+    public LaneList<Usd> BuyDepths { get; } = Lane.Inputs<Usd>("venues.buyDepths", rows: LiquidityLadder.ExtendedBins);
 
     /// <summary>Market price of each venue.</summary>
     public LaneList<UsdPerToken> Market { get; } = Lane.Inputs<UsdPerToken>("venues/market.price");
@@ -43,14 +43,14 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
     public LaneList<Fraction> Inclusion { get; } = Lane.Inputs<Fraction>("venues/chain.inclusion", fallback: 1);
 
     /// <summary>Base reserves at the last refresh of the quotes.</summary>
-    public Lane<Token> QuotedBase { get; } = Lane.State<Token>(rows: p.QuoteInterval > 0 ? VenuesMax : 1);
+    public Lane<Token> QuotedBase { get; } = Lane.State<Token>(rows: p.QuoteInterval > 0 ? MaxVenues : 1);
 
     /// <summary>Quote reserves at the last refresh of the quotes.</summary>
-    public Lane<Usd> QuotedQuote { get; } = Lane.State<Usd>(rows: p.QuoteInterval > 0 ? VenuesMax : 1);
+    public Lane<Usd> QuotedQuote { get; } = Lane.State<Usd>(rows: p.QuoteInterval > 0 ? MaxVenues : 1);
 
     /// <summary>Spot prices and depth ladders at the last refresh of the quotes.</summary>
     public Lane<Number> QuotedLadder { get; } =
-        Lane.State<Number>(rows: p.QuoteInterval > 0 ? VenuesMax * QuotesPerVenue : 1);
+        Lane.State<Number>(rows: p.QuoteInterval > 0 ? MaxVenues * QuotesPerVenue : 1);
 
     /// <summary>Number of venues.</summary>
     public int Count => Base.Count;
@@ -64,7 +64,7 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
     public void Begin(in Tick tick)
     {
         IsFresh = p.QuoteInterval <= tick.Seconds;
-        _refreshes = p.QuoteInterval > 0 && (IsFresh || tick.Index == 0 || tick.Ends(p.QuoteInterval));
+        _refreshes = p.QuoteInterval > 0 && (IsFresh || tick.Index == 0 || tick.CompletesInterval(p.QuoteInterval));
         var largest = Vec.Zero;
         for (var v = 0; v < Count; v++)
         {
@@ -96,7 +96,7 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
     /// Loads the venues into a split. It uses their current state if <paramref name="isLatest"/> is true, and the
     /// quotes of the last refresh otherwise.
     /// </summary>
-    public void Tell(in OptimalSplit split, int i, bool isSell, bool isLatest)
+    public void LoadInto(in OptimalSplit split, int i, bool isSell, bool isLatest)
     {
         for (var v = 0; v < split.Venues; v++)
         {
@@ -119,7 +119,7 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
     }
 
     /// <summary>Returns the value of all reserves at the given price.</summary>
-    public Vec Value(int i, Vec price)
+    public Vec TotalValue(int i, Vec price)
     {
         var value = Vec.Zero;
         for (var v = 0; v < Count; v++)

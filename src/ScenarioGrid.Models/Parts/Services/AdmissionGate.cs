@@ -70,18 +70,18 @@ public sealed class AdmissionGate(AdmissionParameters p, double exempt) : Part
     /// Counts over the moving window. The rows hold all requests, successful requests, and requests that failed after
     /// admission.
     /// </summary>
-    public Lane<Count> Counted { get; } = Lane.State<Count>(0, 3);
+    public Lane<Count> WindowCounts { get; } = Lane.State<Count>(0, 3);
 
     /// <summary>
     /// State of the circuit breaker. The rows hold the time until it is half-open and the number of consecutive trips.
     /// </summary>
-    public Lane<Number> Breaking { get; } = Lane.State<Number>(0, 2);
+    public Lane<Number> BreakerState { get; } = Lane.State<Number>(0, 2);
 
     /// <summary>Sets the length of a step.</summary>
-    public void Begin(double seconds) => (_seconds, _decay) = (seconds, Remembered(seconds));
+    public void Begin(double seconds) => (_seconds, _decay) = (seconds, DecayFactor(seconds));
 
     /// <summary>Returns the factor by which the window counts decay over the given time.</summary>
-    public double Remembered(double seconds) => LaneMath.Exp(-seconds / p.Window);
+    public double DecayFactor(double seconds) => LaneMath.Exp(-seconds / p.Window);
 
     /// <summary>
     /// Returns the share of ordinary attempts that are admitted in a step, and sets <paramref name="exemptAdmitted"/>
@@ -90,8 +90,8 @@ public sealed class AdmissionGate(AdmissionParameters p, double exempt) : Part
     public Vec Admit(int i, Vec attempts, out Vec exemptAdmitted)
     {
         var gate = !p.Breaker ? 1
-            : Vec.Select(Breaking[0, i] > 0, 0, Vec.Select(Breaking[1, i] > 0, ProbeShare, 1));
-        var shared = !p.Throttle ? 1 : 1 - Throttled(Counted[0, i], Counted[1, i], p.ThrottleMultiple);
+            : Vec.Select(BreakerState[0, i] > 0, 0, Vec.Select(BreakerState[1, i] > 0, ProbeShare, 1));
+        var shared = !p.Throttle ? 1 : 1 - ThrottledShare(WindowCounts[0, i], WindowCounts[1, i], p.ThrottleMultiple);
         if (!p.RateLimit.IsNone)
         {
             // Tokens added in a step can be used within it. The bucket is capped only between steps.
@@ -106,27 +106,27 @@ public sealed class AdmissionGate(AdmissionParameters p, double exempt) : Part
     /// <summary>
     /// Returns the share of requests that the clients reject locally. The multiple is K in the equation.
     /// </summary>
-    public static Vec Throttled(Vec requested, Vec accepted, double multiple) =>
+    public static Vec ThrottledShare(Vec requested, Vec accepted, double multiple) =>
         Vec.Max((requested - multiple * accepted) / (requested + 1), 0);
 
     /// <summary>
     /// Updates the state from the outcome of a step: the number of attempts, and how many were admitted, used a token,
     /// and failed before or after admission.
     /// </summary>
-    public void Learn(int i, Vec attempts, Vec admitted, Vec tokens, Vec failed)
+    public void RecordOutcome(int i, Vec attempts, Vec admitted, Vec tokens, Vec failed)
     {
         // Random admission can slightly exceed the available tokens. The excess is carried as a negative balance.
         Bucket[i] = Vec.Min(Bucket[i] - tokens, p.BucketSize);
 
         // The probing phase lasts until at least one request has been admitted. Until the breaker closes, the throttle
         // counts only admitted requests, because it would otherwise reject the probes.
-        ref Vec pause = ref Breaking[0, i], trips = ref Breaking[1, i];
+        ref Vec pause = ref BreakerState[0, i], trips = ref BreakerState[1, i];
         var isOpen = pause > 0;
         var isProbing = !isOpen & (trips > 0);
         var decay = Vec.Select(isProbing, 1, _decay);
-        var requested = Counted[0, i] * decay + Vec.Select(trips > 0, admitted, attempts);
-        var succeeded = Counted[1, i] * decay + Vec.Max(attempts - failed, 0);
-        var serverFailures = Counted[2, i] * decay + Vec.Max(failed - (attempts - admitted), 0);
+        var requested = WindowCounts[0, i] * decay + Vec.Select(trips > 0, admitted, attempts);
+        var succeeded = WindowCounts[1, i] * decay + Vec.Max(attempts - failed, 0);
+        var serverFailures = WindowCounts[2, i] * decay + Vec.Max(failed - (attempts - admitted), 0);
         var resets = isOpen & !isOpen;
         if (p.Breaker)
         {
@@ -138,8 +138,8 @@ public sealed class AdmissionGate(AdmissionParameters p, double exempt) : Part
             trips = Vec.Select(opens, Vec.Min(trips + 1, MaxTrips), Vec.Where(!resets, trips));
         }
 
-        Counted[0, i] = Vec.Where(!resets, requested);
-        Counted[1, i] = Vec.Where(!resets, succeeded);
-        Counted[2, i] = Vec.Where(!resets, serverFailures);
+        WindowCounts[0, i] = Vec.Where(!resets, requested);
+        WindowCounts[1, i] = Vec.Where(!resets, succeeded);
+        WindowCounts[2, i] = Vec.Where(!resets, serverFailures);
     }
 }

@@ -15,68 +15,68 @@ namespace ScenarioGrid.Models.Parts.Services;
 public sealed class Hosting : Part
 {
     /// <summary>Primary host.</summary>
-    public HostView First { get; } = new("host", isUp: 1, falseShare: 0, hostId: 0);
+    public HostPorts First { get; } = new("host", isUp: 1, falseShare: 0, hostId: 0);
 
     /// <summary>Optional second host. Without it, the system trusts all data from the primary host.</summary>
-    public HostView Second { get; } = new("secondHost", isUp: 0, falseShare: 1, hostId: -1);
+    public HostPorts Second { get; } = new("secondHost", isUp: 0, falseShare: 1, hostId: -1);
 
     /// <summary>Fees paid to the hosts. A host that is named twice is paid once.</summary>
-    [Bounds(0)] public Lane<Usd> HostingCost { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> HostingCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Returns the paths on which at least one host is up.</summary>
     public Mask IsUp(int i) => First.IsUp[i] + Second.IsUp[i] > 0;
 
     /// <summary>Returns the paths on which at least one host is up and the hosts do not disagree.</summary>
     public Mask Agrees(int i) =>
-        IsUp(i) & !(Vec.Equal(First.IsUp[i], Second.IsUp[i]) & (Vec.Abs(First.IsFalse[i] - Second.IsFalse[i]) > 0.5));
+        IsUp(i) & !(Vec.Equal(First.IsUp[i], Second.IsUp[i]) & (Vec.Abs(First.IsReportingFalseData[i] - Second.IsReportingFalseData[i]) > 0.5));
 
     /// <summary>Returns the paths on which all hosts that are up report false data.</summary>
-    public Mask IsDeceived(int i) => Agrees(i) & (First.IsFalse[i] + Second.IsFalse[i] > 0);
+    public Mask IsDeceived(int i) => Agrees(i) & (First.IsReportingFalseData[i] + Second.IsReportingFalseData[i] > 0);
 
     /// <summary>Returns a price as the hosts report it, including any error from a compromise.</summary>
-    public Vec Tell(int i, Vec price)
+    public Vec GetReportedPrice(int i, Vec price)
     {
         var isDeceived = IsDeceived(i);
         return isDeceived.None ? price : price * LaneMath.Exp(
-            Vec.Where(isDeceived, Vec.Select(First.IsFalse[i] > 0, First.PriceError[i], Second.PriceError[i])));
+            Vec.Where(isDeceived, Vec.Select(First.IsReportingFalseData[i] > 0, First.PriceError[i], Second.PriceError[i])));
     }
 
     /// <summary>Returns the expected number of times per year that all hosts are compromised at once.</summary>
-    public Vec Deceptions(int i)
+    public Vec DeceptionRate(int i)
     {
-        var both = First.Takeovers[i] * Second.FalseShare[i] + Second.Takeovers[i] * First.FalseShare[i];
+        var both = First.Takeovers[i] * Second.FalseDataShare[i] + Second.Takeovers[i] * First.FalseDataShare[i];
         return Vec.Select(IsSameHost(i), First.Takeovers[i], both);
     }
 
     /// <summary>
-    /// Returns the paths on which a deception is not covered by the rate of <see cref="Deceptions"/>. This is the case
+    /// Returns the paths on which a deception is not covered by the rate of <see cref="DeceptionRate"/>. This is the case
     /// if a shock has compromised a host, or if one of two hosts is down.
     /// </summary>
     public Mask IsOutsideRate(int i)
     {
         var isAttacked = First.IsAttacked[i] + Second.IsAttacked[i] > 0;
-        var hasTwoHosts = (Second.Mark[i] >= 0) & !IsSameHost(i);
+        var hasTwoHosts = (Second.HostId[i] >= 0) & !IsSameHost(i);
         return isAttacked | (hasTwoHosts & (First.IsUp[i] + Second.IsUp[i] < 2));
     }
 
     /// <summary>Records and returns the hosting fees of the tick.</summary>
     public Vec Pay(int i) => HostingCost[i] = First.Price[i] + Vec.Where(!IsSameHost(i), Second.Price[i]);
 
-    private Mask IsSameHost(int i) => Vec.Equal(First.Mark[i], Second.Mark[i]);
+    private Mask IsSameHost(int i) => Vec.Equal(First.HostId[i], Second.HostId[i]);
 }
 
 /// <summary>The inputs that a system reads from the shared host in one of its slots.</summary>
 /// <param name="slot">Name of the slot.</param>
 /// <param name="isUp">Value of <see cref="IsUp"/> if the slot is not set.</param>
-/// <param name="falseShare">Value of <see cref="FalseShare"/> if the slot is not set.</param>
-/// <param name="hostId">Value of <see cref="Mark"/> if the slot is not set.</param>
-public sealed class HostView(string slot, double isUp, double falseShare, double hostId) : Part
+/// <param name="falseShare">Value of <see cref="FalseDataShare"/> if the slot is not set.</param>
+/// <param name="hostId">Value of <see cref="HostId"/> if the slot is not set.</param>
+public sealed class HostPorts(string slot, double isUp, double falseShare, double hostId) : Part
 {
     /// <summary>1 while the host is up.</summary>
     public Lane<Fraction> IsUp { get; } = Lane.Input<Fraction>(slot + ".isUp", fallback: isUp);
 
     /// <summary>1 while the host reports false data.</summary>
-    public Lane<Fraction> IsFalse { get; } = Lane.Input<Fraction>(slot + ".isFalse", fallback: 0);
+    public Lane<Fraction> IsReportingFalseData { get; } = Lane.Input<Fraction>(slot + ".isFalse", fallback: 0);
 
     /// <summary>1 while the host is compromised by a shock of the scenario.</summary>
     public Lane<Fraction> IsAttacked { get; } = Lane.Input<Fraction>(slot + ".isAttacked", fallback: 0);
@@ -88,10 +88,10 @@ public sealed class HostView(string slot, double isUp, double falseShare, double
     public Lane<PerYear> Takeovers { get; } = Lane.Input<PerYear>(slot + ".takeovers", fallback: 0);
 
     /// <summary>Expected share of time in which the host reports false data.</summary>
-    public Lane<Fraction> FalseShare { get; } = Lane.Input<Fraction>(slot + ".falseShare", fallback: falseShare);
+    public Lane<Fraction> FalseDataShare { get; } = Lane.Input<Fraction>(slot + ".falseShare", fallback: falseShare);
 
     /// <summary>Identifier that distinguishes the host from other hosts.</summary>
-    public Lane<Number> Mark { get; } = Lane.Input<Number>(slot + ".mark", fallback: hostId);
+    public Lane<Number> HostId { get; } = Lane.Input<Number>(slot + ".mark", fallback: hostId);
 
     /// <summary>Fee of the host for one tick.</summary>
     public Lane<Usd> Price { get; } = Lane.Input<Usd>(slot + ".price", fallback: 0);

@@ -17,7 +17,7 @@ namespace ScenarioGrid.Models.Parts.Services;
 /// </para>
 /// </remarks>
 public sealed class RequestQueues(
-    ServingParameters p, RetryParameters r, ServerFleet fleet, Dispatcher dispatcher, AdmissionGate gate,
+    ServingParameters p, RetryParameters r, ServerFleet fleet, LoadBalancer dispatcher, AdmissionGate gate,
     RetryQueue retries) : Part
 {
     private const int StepDraw = 1000, StepDraws = 16, SplitDraw = 12, FirstSlotDraw = 3000;
@@ -34,11 +34,11 @@ public sealed class RequestQueues(
 
     private readonly PhaseService _service = new(p.ServiceVariability);
     private readonly double[] _paces = [.. fleet.Speeds.Select(speed => speed / (1 + fleet.Spread))];
-    private readonly double _rate = p.Rate, _urgent = p.UrgentShare, _exempt = p.ExemptShare;
+    private readonly double _rate = p.EffectiveRate, _urgent = p.PriorityShare, _exempt = p.ExemptShare;
     private readonly double _speedStep = 2 * fleet.Spread / Math.Max(fleet.Speeds.Length - 1, 1);
     private readonly int _rows = fleet.Speeds.Length;
     private readonly Lane<Count> _jobs = dispatcher.Jobs;
-    private readonly Lane<Number> _down = fleet.Down;
+    private readonly Lane<Number> _down = fleet.Status;
     private int _steps, _slots;
     private double _seconds, _slotSteps, _predrawnShare, _phases, _windowDecay;
 
@@ -49,10 +49,10 @@ public sealed class RequestQueues(
     public Lane<Number> Phases { get; } = Lane.State<Number>(0, fleet.Speeds.Length);
 
     /// <summary>Number of service phases drawn in advance for each time slot of the next timeout period.</summary>
-    public Lane<Count> Coming { get; } = Lane.State<Count>(0, RetryQueue.SlotsMost + 1);
+    public Lane<Count> UpcomingPhases { get; } = Lane.State<Count>(0, RetryQueue.MaxSlots + 1);
 
     /// <summary>Central queue. The rows hold the number of all requests and the number of priority requests.</summary>
-    public Lane<Count> Line { get; } = Lane.State<Count>(0, 2);
+    public Lane<Count> CentralQueue { get; } = Lane.State<Count>(0, 2);
 
     /// <summary>Number of requests sent to each server during the moving window.</summary>
     public Lane<Count> Sent { get; } = Lane.State<Count>(0, fleet.Speeds.Length);
@@ -60,33 +60,33 @@ public sealed class RequestQueues(
     /// <summary>
     /// Returns the expected number of service phases that a server of mean speed completes in a tick.
     /// </summary>
-    public double ServicesOf(in Tick tick) => _rate * _service.Mean * tick.Seconds;
+    public double ServicePhasesPerTick(in Tick tick) => _rate * _service.MeanPhases * tick.Seconds;
 
     /// <summary>Divides the tick into steps, and the client timeout into time slots of whole steps.</summary>
     public void Begin(in Tick tick, int steps)
     {
         (_steps, _seconds) = (steps, tick.Seconds / steps);
-        _slotSteps = Math.Max(Math.Ceiling(r.Timeout / _seconds / RetryQueue.SlotsMost - 1e-9), 1);
-        _slots = (int)Math.Clamp(Math.Round(r.Timeout / _seconds / _slotSteps), 1, RetryQueue.SlotsMost);
+        _slotSteps = Math.Max(Math.Ceiling(r.Timeout / _seconds / RetryQueue.MaxSlots - 1e-9), 1);
+        _slots = (int)Math.Clamp(Math.Round(r.Timeout / _seconds / _slotSteps), 1, RetryQueue.MaxSlots);
         _predrawnShare = Math.Min(r.Timeout / (_slots * _slotSteps * _seconds), 1);
-        _phases = _rows * (_rate * _service.Mean * (1 + fleet.Spread)) * _seconds;
-        _windowDecay = gate.Remembered(tick.Seconds);
+        _phases = _rows * (_rate * _service.MeanPhases * (1 + fleet.Spread)) * _seconds;
+        _windowDecay = gate.DecayFactor(tick.Seconds);
         gate.Begin(_seconds);
         dispatcher.Begin(_seconds);
     }
 
     /// <summary>Returns the row of the time slot in which a tick starts.</summary>
-    public int SlotOf(in Tick tick) => SlotOf((double)tick.Index * _steps, 0);
+    public int GetSlot(in Tick tick) => GetSlot((double)tick.Index * _steps, 0);
 
     /// <summary>Returns the row of the time slot that lies a given number of slots after that of a step.</summary>
-    private int SlotOf(double step, int after) => (int)((Math.Floor(step / _slotSteps) + after) % (_slots + 1));
+    private int GetSlot(double step, int after) => (int)((Math.Floor(step / _slotSteps) + after) % (_slots + 1));
 
     /// <summary>
     /// Clears the queue of a server that fails or is repaired. Requests at a failed server hang until the failure is
     /// detected.
     /// </summary>
     /// <returns>Number of requests that were in flight, on the paths where the server fails.</returns>
-    public Vec Empty(int i, int row, Mask fails, Mask repaired, Mask detected)
+    public Vec ClearServer(int i, int row, Mask fails, Mask repaired, Mask detected)
     {
         var jobs = _jobs[row, i];
         _jobs[row, i] = Vec.Where(!(repaired | detected), jobs);
@@ -97,18 +97,18 @@ public sealed class RequestQueues(
 
     /// <summary>Advances the queues by one tick.</summary>
     /// <returns>Number of requests that are queued or in service at the end of the tick.</returns>
-    public Vec Follow(in Tick tick, int i, Mask isUp, ref ServiceFlow flow)
+    public Vec Simulate(in Tick tick, int i, Mask isUp, ref ServiceFlow flow)
     {
         Span<Vec> ranks = stackalloc Vec[_rows], remaining = stackalloc Vec[2 + (int)r.Retries];
         Vec count = RankServers(i, ranks, ref flow), waiting = 0;
         for (var step = 0; step < _steps; step++)
         {
             var state = new StepState { Now = (double)tick.Index * _steps + step, Count = count };
-            state.Slot = SlotOf(state.Now, 0);
+            state.Slot = GetSlot(state.Now, 0);
             var attempts = DrawEvents(tick, i, step, isUp, remaining, ref state, ref flow);
-            dispatcher.Report(i);
+            dispatcher.RefreshLoadReport(i);
             state.Admit = gate.Admit(i, attempts, out state.AdmitCritical);
-            var (passed, tokens, failed) = (flow.Passed, flow.Tokens, flow.Failed);
+            var (passed, tokens, failed) = (flow.Admitted, flow.Tokens, flow.Failed);
             var total = attempts + remaining[0];
             for (var number = 0; number < MaxEvents && (total > 0.5).Any; number++)
             {
@@ -116,7 +116,7 @@ public sealed class RequestQueues(
                 ProcessEvent(tick, i, draw, ranks, remaining, ref total, state, ref flow);
             }
 
-            gate.Learn(i, attempts, flow.Passed - passed, flow.Tokens - tokens, flow.Failed - failed);
+            gate.RecordOutcome(i, attempts, flow.Admitted - passed, flow.Tokens - tokens, flow.Failed - failed);
             waiting = RecordStatistics(i, ranks, count, isUp, ref flow);
         }
 
@@ -140,10 +140,10 @@ public sealed class RequestQueues(
         Vec count = 0;
         for (var row = 0; row < ranks.Length; row++)
         {
-            var isUsable = fleet.IsListed(i, row);
+            var isUsable = fleet.IsInRotation(i, row);
             ranks[row] = Vec.Select(isUsable, count, -1.0);
-            count += isUsable.AsOne();
-            flow.Capacity += Vec.Where(isUsable & (_down[row, i] <= 0), fleet.Speeds[row] * fleet.Size);
+            count += isUsable.ToIndicator();
+            flow.Capacity += Vec.Where(isUsable & (_down[row, i] <= 0), fleet.Speeds[row] * fleet.RackSize);
             Sent[row, i] *= _windowDecay;
         }
 
@@ -159,20 +159,20 @@ public sealed class RequestQueues(
         pending[0] = Vec.Where(isUp, DrawServicePhases(tick, i, draw, ref state));
         var room = new Vec(Math.Ceiling(MaxAttemptsPerService * _phases) + 32);
         var fresh = Counts.Poisson(flow.Rate * _seconds, tick.Uniform(draw + 1, i));
-        retries.Earn(i, fresh, flow.Rate);
+        retries.AccrueBudget(i, fresh, flow.Rate);
         pending[1] = Vec.Min(fresh, room);
         var surplus = fresh - pending[1];
         var critical = p.CriticalShare * surplus;
-        flow.Fresh += fresh;
-        flow.Tries += surplus;
+        flow.NewRequests += fresh;
+        flow.Attempts += surplus;
         flow.Rejected += surplus;
         flow.Failed += surplus;
-        flow.CriticalTries += critical;
+        flow.CriticalAttempts += critical;
         flow.CriticalUnanswered += critical;
         flow.CriticalFailed += critical;
         retries.Add(i, 0, surplus, state.Slot);
-        var retried = retries.Take(tick, i, draw + 2, _seconds, room - pending[1], isExact: true, pending[2..]);
-        flow.Again += retried;
+        var retried = retries.TakeDue(tick, i, draw + 2, _seconds, room - pending[1], isExact: true, pending[2..]);
+        flow.Retries += retried;
         return pending[1] + retried;
     }
 
@@ -187,25 +187,25 @@ public sealed class RequestQueues(
         var expected = _phases * _slotSteps;
         for (var slot = 0; now <= 0 && slot < _slots; slot++)
         {
-            Coming[slot, i] = Counts.Poisson(expected, tick.Uniform(FirstSlotDraw + slot, i));
+            UpcomingPhases[slot, i] = Counts.Poisson(expected, tick.Uniform(FirstSlotDraw + slot, i));
         }
 
-        ref var last = ref Coming[SlotOf(now, _slots), i];
+        ref var last = ref UpcomingPhases[GetSlot(now, _slots), i];
         if (before <= 0)
         {
             last = Counts.Poisson(expected, tick.Uniform(draw, i));
-            retries.Return(i, SlotOf(now, 1));
+            retries.StartBackoff(i, GetSlot(now, 1));
         }
 
         var window = last * (before / _slotSteps);
         for (var slot = 0; slot < _slots; slot++)
         {
-            window += Coming[SlotOf(now, slot), i];
+            window += UpcomingPhases[GetSlot(now, slot), i];
         }
 
         // An attempt times out if more requests are ahead of it than are served. The 0.5 is a continuity correction.
         state.Pace = (window + 0.5) * (1 / (expected * _slots));
-        ref var current = ref Coming[state.Slot, i];
+        ref var current = ref UpcomingPhases[state.Slot, i];
         var steps = _slotSteps - before;
         var served = steps > 1 ? Counts.Binomial(current, 1 / steps, tick.Uniform(draw + SplitDraw, i)) : current;
         current -= served;
@@ -222,17 +222,17 @@ public sealed class RequestQueues(
         var serves = active & (at < pending[0]);
         var position = at / Vec.Max(pending[0], 1) * _rows;
         Vec stream = -1.0, below = pending[0];
-        pending[0] -= serves.AsOne();
-        total -= active.AsOne();
+        pending[0] -= serves.ToIndicator();
+        total -= active.ToIndicator();
         for (var k = 1; k < pending.Length; k++)
         {
             var hit = active & (at >= below) & (at < below + pending[k]);
             below += pending[k];
             stream = Vec.Select(hit, k - 1, stream);
-            pending[k] -= hit.AsOne();
+            pending[k] -= hit.ToIndicator();
         }
 
-        var phases = Vec.Select(words.Coarse3 < _service.ChanceOfMore, _service.More, _service.Less);
+        var phases = Vec.Select(words.Coarse3 < _service.MaxPhasesProbability, _service.MaxPhases, _service.MinPhases);
         if (serves.Any)
         {
             CompletePhase(i, serves, position, phases, ref flow);
@@ -253,28 +253,28 @@ public sealed class RequestQueues(
     {
         var target = Vec.Floor(position);
         var part = position - target;
-        var waits = Line[i] > 0;
+        var waits = CentralQueue[i] > 0;
         Vec served = 0, refilled = 0, compromised = 0;
         for (int row = 0, at = i; row < _rows; row++, at += _jobs.Vectors)
         {
             Vec jobs = _jobs[at], urgent = Urgent[at];
             var hit = serves & Vec.Equal(target, row) & (part < _paces[row]) & (jobs > 0) & (_down[at] <= 0);
-            var rest = Phases[at] - hit.AsOne();
+            var rest = Phases[at] - hit.ToIndicator();
             var done = hit & (rest < 0.5);
             var refills = done & waits;
-            jobs -= (done & !refills).AsOne();
+            jobs -= (done & !refills).ToIndicator();
             _jobs[at] = jobs;
-            Urgent[at] = urgent - (done & (urgent > 0)).AsOne();
+            Urgent[at] = urgent - (done & (urgent > 0)).ToIndicator();
             Phases[at] = Vec.Select(done, Vec.Where(jobs > 0, phases), rest);
-            served += done.AsOne();
-            refilled += refills.AsOne();
-            compromised += Vec.Where(done, fleet.Bad[at]);
+            served += done.ToIndicator();
+            refilled += refills.ToIndicator();
+            compromised += Vec.Where(done, fleet.IsCompromised[at]);
         }
 
-        Line[0, i] -= refilled;
-        Line[1, i] -= Vec.Min(Line[1, i], refilled);
+        CentralQueue[0, i] -= refilled;
+        CentralQueue[1, i] -= Vec.Min(CentralQueue[1, i], refilled);
         flow.Served += served;
-        flow.Tainted += compromised;
+        flow.Compromised += compromised;
     }
 
     /// <summary>
@@ -282,39 +282,39 @@ public sealed class RequestQueues(
     /// </summary>
     private void ProcessArrival(
         in Tick tick, int i, int draw, ReadOnlySpan<Vec> ranks, Mask arrives, Vec stream, Vec phases,
-        in Words4 words, in StepState state, ref ServiceFlow flow)
+        in RandomWords words, in StepState state, ref ServiceFlow flow)
     {
         var more = tick.Words(draw + 1, i);
         Mask isCritical = words.Coarse2 < p.CriticalShare, isUrgent = words.Coarse2 < _urgent;
         var admitted = arrives & (words.Coarse1 < Vec.Select(isCritical, state.AdmitCritical, state.Admit));
-        var origin = dispatcher.OriginOf(more.Coarse2);
-        var target = dispatcher.Choose(tick, i, draw + 2, ranks, state.Count, admitted, more.Coarse0, origin);
+        var origin = dispatcher.SampleOrigin(more.Coarse2);
+        var target = dispatcher.SelectServer(tick, i, draw + 2, ranks, state.Count, admitted, more.Coarse0, origin);
 
         // Under the central-queue policy, an attempt that finds no idle server joins that queue unless it is full.
-        var inQueue = admitted & (target < 0) & (state.Count > 0) & (Line[0, i] < state.Count * (p.QueueLimit - 1));
+        var inQueue = admitted & (target < 0) & (state.Count > 0) & (CentralQueue[0, i] < state.Count * (p.QueueLimit - 1));
         var joined = Enqueue(i, admitted, target, isUrgent, phases, out var dead, out var ahead);
         var latency = ComputeLatency(
             i, target, ahead, isUrgent, inQueue, state.Count, flow.Utilisation, out var variance);
-        var trip = dispatcher.TripTo(target, origin, inQueue);
+        var trip = dispatcher.RoundTripTime(target, origin, inQueue);
         var accepted = joined | inQueue;
         var late = IsLate(state.Pace, latency, variance, trip, accepted, inQueue, more.Coarse1);
         var rejected = arrives & !(accepted | dead);
         var failed = rejected | dead | late;
-        flow.Tries += arrives.AsOne();
-        flow.Passed += admitted.AsOne();
-        flow.Tokens += (admitted & (words.Coarse2 >= _exempt)).AsOne();
-        flow.Rejected += rejected.AsOne();
-        flow.Lost += dead.AsOne();
-        flow.Late += (late | dead).AsOne();
-        flow.Failed += failed.AsOne();
-        flow.CriticalTries += (arrives & isCritical).AsOne();
-        flow.CriticalUnanswered += ((rejected | dead) & isCritical).AsOne();
-        flow.CriticalFailed += (failed & isCritical).AsOne();
-        flow.Times.Add(accepted, latency + trip, variance);
-        flow.CriticalTimes.Add(accepted & isCritical, latency + trip, variance);
+        flow.Attempts += arrives.ToIndicator();
+        flow.Admitted += admitted.ToIndicator();
+        flow.Tokens += (admitted & (words.Coarse2 >= _exempt)).ToIndicator();
+        flow.Rejected += rejected.ToIndicator();
+        flow.Lost += dead.ToIndicator();
+        flow.Late += (late | dead).ToIndicator();
+        flow.Failed += failed.ToIndicator();
+        flow.CriticalAttempts += (arrives & isCritical).ToIndicator();
+        flow.CriticalUnanswered += ((rejected | dead) & isCritical).ToIndicator();
+        flow.CriticalFailed += (failed & isCritical).ToIndicator();
+        flow.Latency.Add(accepted, latency + trip, variance);
+        flow.CriticalLatency.Add(accepted & isCritical, latency + trip, variance);
         for (var k = 0; k < r.Retries && failed.Any; k++)
         {
-            retries.Add(i, k, (failed & Vec.Equal(stream, k)).AsOne(), state.Slot);
+            retries.Add(i, k, (failed & Vec.Equal(stream, k)).ToIndicator(), state.Slot);
         }
     }
 
@@ -335,9 +335,9 @@ public sealed class RequestQueues(
             var joins = hit & !isDead & (jobs < limit);
             ahead += Vec.Where(hit, Vec.Select(isUrgent, urgent, jobs));
             Phases[at] = Vec.Select(joins & (jobs <= 0), phases, Phases[at]);
-            _jobs[at] = jobs + (joins | isDead).AsOne();
-            Urgent[at] = urgent + (joins & isUrgent).AsOne();
-            Sent[at] += hit.AsOne();
+            _jobs[at] = jobs + (joins | isDead).ToIndicator();
+            Urgent[at] = urgent + (joins & isUrgent).ToIndicator();
+            Sent[at] += hit.ToIndicator();
             (joined, dead) = (joined | joins, dead | isDead);
         }
 
@@ -363,10 +363,10 @@ public sealed class RequestQueues(
         variance = (ahead * slower * slower + 1) * variability * service * service;
         if (inQueue.Any)
         {
-            Line[0, i] += inQueue.AsOne();
-            Line[1, i] += (inQueue & isUrgent).AsOne();
+            CentralQueue[0, i] += inQueue.ToIndicator();
+            CentralQueue[1, i] += (inQueue & isUrgent).ToIndicator();
             var share = 1 / (_rate * Vec.Max(count, 1));
-            var place = Vec.Select(isUrgent, Line[1, i], Line[0, i]);
+            var place = Vec.Select(isUrgent, CentralQueue[1, i], CentralQueue[0, i]);
             wait = Vec.Select(inQueue, place * share * slower * ((1 + variability) / 2), wait);
             variance = Vec.Select(inQueue, (place * share * share + service * service) * variability, variance);
         }
@@ -381,7 +381,7 @@ public sealed class RequestQueues(
     private Mask IsLate(Vec pace, Vec latency, Vec variance, Vec trip, Mask accepted, Mask inQueue, Vec u)
     {
         // The services drawn in advance cover all servers, so they explain only a share of one server's variance.
-        var explainedShare = _predrawnShare / (_service.Mean * p.ServiceVariability);
+        var explainedShare = _predrawnShare / (_service.MeanPhases * p.ServiceVariability);
         var (mean, rest) = (latency / pace, variance * (1 - explainedShare * Vec.Select(inQueue, 1, 1.0 / _rows)));
         var mayBeLate = accepted & (GammaTime.Quantile(mean, rest, MaxNormalQuantile) + trip > r.Timeout);
         return mayBeLate.None ? mayBeLate
@@ -394,7 +394,7 @@ public sealed class RequestQueues(
     /// <returns>Number of requests that are queued or in service.</returns>
     private Vec RecordStatistics(int i, ReadOnlySpan<Vec> ranks, Vec count, Mask isUp, ref ServiceFlow flow)
     {
-        Vec sum = 0, squares = 0, busy = 0, totalSent = 0, maxSent = 0, waiting = Line[0, i];
+        Vec sum = 0, squares = 0, busy = 0, totalSent = 0, maxSent = 0, waiting = CentralQueue[0, i];
         for (var row = 0; row < ranks.Length; row++)
         {
             var jobs = Vec.Where(ranks[row] >= 0, _jobs[row, i]);
@@ -408,9 +408,9 @@ public sealed class RequestQueues(
         }
 
         var servers = Vec.Max(count, 1);
-        flow.Herd += ServiceFlow.HerdOf(sum / servers, squares / servers) * (1.0 / _steps);
+        flow.HerdIndex += ServiceFlow.ComputeHerdIndex(sum / servers, squares / servers) * (1.0 / _steps);
         flow.Busy += Vec.Where(isUp, Vec.Min(busy / Vec.Max(flow.Capacity, 1e-9), 1)) * (1.0 / _steps);
-        flow.Fairness = Vec.Select(totalSent > 0, maxSent * count / Vec.Max(totalSent, 1), 1);
+        flow.LoadImbalance = Vec.Select(totalSent > 0, maxSent * count / Vec.Max(totalSent, 1), 1);
         return waiting;
     }
 }

@@ -7,7 +7,7 @@ public sealed record RetryParameters : PartParameters
     [Bounds(0.001, 3600)] public Quantity<Second> Timeout { get; init; } = new(1);
 
     /// <summary>Maximum number of retries after the first attempt.</summary>
-    [Bounds(0, 8, Whole = true)] public Quantity<Count> Retries { get; init; } = new(3);
+    [Bounds(0, 8, IsInteger = true)] public Quantity<Count> Retries { get; init; } = new(3);
 
     /// <summary>Backoff before the first retry. It doubles for each further retry.</summary>
     [Bounds(0.001, 3600)] public Quantity<Second> Backoff { get; init; } = new(0.1);
@@ -38,18 +38,18 @@ public sealed record RetryParameters : PartParameters
 public sealed class RetryQueue(RetryParameters p) : Part
 {
     /// <summary>Maximum number of retries per request.</summary>
-    public const int TriesMost = 8;
+    public const int MaxRetries = 8;
 
     /// <summary>Maximum number of time slots into which the timeout is divided.</summary>
-    public const int SlotsMost = 15;
+    public const int MaxSlots = 15;
 
-    private const int BackoffRow = SlotsMost + 1, RowsPerRetry = BackoffRow + 1;
+    private const int BackoffRow = MaxSlots + 1, RowsPerRetry = BackoffRow + 1;
 
     /// <summary>
     /// Pending retries, grouped by retry number. Each group has one row per time slot for clients that are waiting for
     /// their timeout, and one row for clients that are backing off.
     /// </summary>
-    public Lane<Count> Pending { get; } = Lane.State<Count>(0, TriesMost * RowsPerRetry);
+    public Lane<Count> Pending { get; } = Lane.State<Count>(0, MaxRetries * RowsPerRetry);
 
     /// <summary>Number of retries left in the retry budget.</summary>
     public Lane<Count> Budget { get; } = Lane.State<Count>();
@@ -58,7 +58,7 @@ public sealed class RetryQueue(RetryParameters p) : Part
     /// Returns the mean time from an attempt to the retry with the given zero-based number, which is the timeout plus
     /// the backoff.
     /// </summary>
-    public double PauseOf(int retry) => p.Timeout + GetBackoff(retry);
+    public double GetRetryDelay(int retry) => p.Timeout + GetBackoff(retry);
 
     private double GetBackoff(int retry) => p.Backoff * (1 << retry);
 
@@ -78,14 +78,14 @@ public sealed class RetryQueue(RetryParameters p) : Part
     /// <summary>
     /// Adds to the retry budget in proportion to new requests. Up to ten seconds of unused budget can accumulate.
     /// </summary>
-    public void Earn(int i, Vec newRequests, Vec rate)
+    public void AccrueBudget(int i, Vec newRequests, Vec rate)
     {
         double share = p.RetryBudget;
         Budget[i] = Vec.Min(Budget[i] + share * newRequests, Vec.Max(share * rate * 10, 1) + share * newRequests);
     }
 
     /// <summary>Moves the clients whose timeout has expired from a time slot into backoff.</summary>
-    public void Return(int i, int slot)
+    public void StartBackoff(int i, int slot)
     {
         for (var retry = 0; retry < p.Retries; retry++)
         {
@@ -102,7 +102,7 @@ public sealed class RetryQueue(RetryParameters p) : Part
     /// mean-field model treats timeout and backoff as one delay and takes the expected number.
     /// </remarks>
     /// <returns>Total number of retries that are due.</returns>
-    public Vec Take(in Tick tick, int i, int draw, double seconds, Vec room, bool isExact, Span<Vec> due)
+    public Vec TakeDue(in Tick tick, int i, int draw, double seconds, Vec room, bool isExact, Span<Vec> due)
     {
         Vec sum = 0;
         for (var retry = 0; retry < p.Retries; retry++)
@@ -111,7 +111,7 @@ public sealed class RetryQueue(RetryParameters p) : Part
             due[retry] = 0;
             if ((pending > 0).Any)
             {
-                var share = -LaneMath.Expm1(-seconds / (isExact ? GetBackoff(retry) : PauseOf(retry)));
+                var share = -LaneMath.Expm1(-seconds / (isExact ? GetBackoff(retry) : GetRetryDelay(retry)));
                 due[retry] = !isExact ? pending * share
                     : Vec.Min(Counts.Binomial(pending, share, tick.Uniform(draw + retry, i)), room - sum);
                 pending -= due[retry];
@@ -139,7 +139,7 @@ public sealed class RetryQueue(RetryParameters p) : Part
     /// </summary>
     /// <param name="requestRate">New requests per second and server.</param>
     /// <param name="timeoutShare">Share of attempts that time out.</param>
-    public Vec Gain(Vec requestRate, Vec timeoutShare)
+    public Vec LoopGain(Vec requestRate, Vec timeoutShare)
     {
         Vec slope = 0, power = 1;
         for (var k = 1; k <= p.Retries; k++)

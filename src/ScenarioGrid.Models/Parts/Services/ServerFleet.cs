@@ -1,10 +1,10 @@
 namespace ScenarioGrid.Models.Parts.Services;
 
 /// <summary>Parameters of a server fleet: its size, failures, repairs, health checks and autoscaling.</summary>
-public sealed record ServerFleetParameters : PartParameters, IChecked
+public sealed record ServerFleetParameters : PartParameters, IConstrainedParameters
 {
     /// <summary>Initial number of servers.</summary>
-    [Bounds(1, 4096, Whole = true)] public Quantity<Count> Servers { get; init; } = new(8);
+    [Bounds(1, 4096, IsInteger = true)] public Quantity<Count> Servers { get; init; } = new(8);
 
     /// <summary>
     /// Spread of server speeds. Speeds are evenly spaced from 1 - spread to 1 + spread times the mean.
@@ -24,13 +24,13 @@ public sealed record ServerFleetParameters : PartParameters, IChecked
     [Bounds(0.1, 3600)] public Quantity<Second> HealthInterval { get; init; } = new(5);
 
     /// <summary>Number of consecutive health checks needed to mark a server as down or up.</summary>
-    [Bounds(1, 100, Whole = true)] public Quantity<Count> HealthThreshold { get; init; } = new(3);
+    [Bounds(1, 100, IsInteger = true)] public Quantity<Count> HealthThreshold { get; init; } = new(3);
 
     /// <summary>Timeout of a health check.</summary>
     [Bounds(0, 3600)] public Quantity<Second> HealthTimeout { get; init; } = new(1);
 
     /// <summary>Number of compromises per server and year (assumed, not calibrated).</summary>
-    [Bounds(0, 1e5), Chance("weaker keys", Worse.Higher)]
+    [Bounds(0, 1e5), Uncertain("weaker keys", AdverseDirection.Higher)]
     public Quantity<PerYear> CompromiseRate { get; init; } = new(0.05);
 
     /// <summary>Mean time until a compromised server is detected and removed (assumed, not calibrated).</summary>
@@ -59,10 +59,10 @@ public sealed record ServerFleetParameters : PartParameters, IChecked
     [Bounds(0.05, 0.95)] public Quantity<Fraction> TargetUtilisation { get; init; } = new(0.6);
 
     /// <summary>Minimum number of servers under autoscaling.</summary>
-    [Bounds(1, 4096, Whole = true)] public Quantity<Count> ServersLeast { get; init; } = new(1);
+    [Bounds(1, 4096, IsInteger = true)] public Quantity<Count> ServersLeast { get; init; } = new(1);
 
     /// <summary>Maximum number of servers under autoscaling.</summary>
-    [Bounds(1, 4096, Whole = true)] public Quantity<Count> ServersMost { get; init; } = new(16);
+    [Bounds(1, 4096, IsInteger = true)] public Quantity<Count> ServersMost { get; init; } = new(16);
 
     /// <summary>Time from requesting new servers until they are in service.</summary>
     [Bounds(0, 86_400)] public Quantity<Second> ScaleOutDelay { get; init; } = new(120);
@@ -111,7 +111,7 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
     private double _averageWeight;
 
     /// <summary>Number of servers in a rack.</summary>
-    public double Size { get; } = MaxFleetSize(p) / RowCount(p);
+    public double RackSize { get; } = MaxFleetSize(p) / RowCount(p);
 
     /// <summary>Speed of each row, as a multiple of the mean speed.</summary>
     public double[] Speeds { get; } = [.. Enumerable.Range(0, RowCount(p)).Select(
@@ -123,25 +123,25 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
     /// <summary>
     /// Share of servers that a shock takes down, starting from the first. It is rounded to the nearest whole server.
     /// </summary>
-    public Lane<Fraction> ServersDown { get; } = Lane.Dial<Fraction>(0);
+    public Lane<Fraction> ServersDown { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>
     /// Status of each server: 0 up, 1 failed, 2 being cleaned, 3 down because of a shock, 4 failing over to its
     /// standby.
     /// </summary>
-    public Lane<Number> Down { get; } = Lane.State<Number>(0, RowCount(p));
+    public Lane<Number> Status { get; } = Lane.State<Number>(0, RowCount(p));
 
     /// <summary>1 while the server is compromised.</summary>
-    public Lane<Fraction> Bad { get; } = Lane.State<Fraction>(0, RowCount(p));
+    public Lane<Fraction> IsCompromised { get; } = Lane.State<Fraction>(0, RowCount(p));
 
     /// <summary>1 while the server is in the load balancer's rotation.</summary>
-    public Lane<Fraction> Listed { get; } = Lane.State<Fraction>(1, RowCount(p));
+    public Lane<Fraction> InRotation { get; } = Lane.State<Fraction>(1, RowCount(p));
 
     /// <summary>Time until the health checks detect that the server has failed or recovered.</summary>
-    public Lane<Second> Alarm { get; } = Lane.State<Second>(0, RowCount(p));
+    public Lane<Second> TimeToDetection { get; } = Lane.State<Second>(0, RowCount(p));
 
     /// <summary>Number of failovers in the tick that did not succeed.</summary>
-    [Bounds(0)] public Lane<Count> FailoversFailed { get; } = Lane.Output<Count>(0, Over.Total);
+    [Bounds(0)] public Lane<Count> FailoversFailed { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <summary>
     /// Autoscaling state. The rows hold the racks in use, the racks requested, the time until they arrive and the
@@ -150,18 +150,18 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
     public Lane<Number> Scaling { get; } = Lane.State<Number>(0, 4);
 
     /// <summary>Utilisation as a 60 s moving average.</summary>
-    public Lane<Fraction> Busy { get; } = Lane.State<Fraction>();
+    public Lane<Fraction> AverageUtilisation { get; } = Lane.State<Fraction>();
 
     /// <summary>Number of servers in use.</summary>
-    [Bounds(0, 4096)] public Lane<Count> ServersInUse { get; } = Lane.Output<Count>(p.Servers, Over.Mean);
+    [Bounds(0, 4096)] public Lane<Count> ServersInUse { get; } = Lane.Output<Count>(p.Servers, Aggregation.Mean);
 
     /// <summary>Cumulative cost of the servers.</summary>
-    [Bounds(0)] public Lane<Usd> ServerCost { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Bounds(0)] public Lane<Usd> ServerCost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     public void Start(int i, Vec busy)
     {
-        Busy[i] = busy;
-        Scaling[0, i] = Math.Max(Math.Round(p.Servers / Size), 1);
+        AverageUtilisation[i] = busy;
+        Scaling[0, i] = Math.Max(Math.Round(p.Servers / RackSize), 1);
     }
 
     public void Begin(in Tick tick)
@@ -171,16 +171,16 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
         (_fail, _repair, _clean) = (Probability(p.Mtbf), Probability(p.Mttr), Probability(p.CleanTime));
         (_failover, _detect) = (Probability(p.FailoverTime), Probability(p.CompromiseDetection));
         _averageWeight = Probability(60);
-        _compromise = -LaneMath.Expm1(-p.CompromiseRate * seconds / Tick.YearSeconds);
+        _compromise = -LaneMath.Expm1(-p.CompromiseRate * seconds / Tick.SecondsPerYear);
         FailoversFailed.Span.Clear();
     }
 
     /// <summary>Draws the failure, compromise and recovery of a server in one tick.</summary>
     /// <returns>Paths on which the server goes down.</returns>
-    public Mask Change(in Tick tick, int i, int row, out Mask repaired)
+    public Mask UpdateStatus(in Tick tick, int i, int row, out Mask repaired)
     {
         var words = tick.Words(FirstServerDraw + row, i);
-        Vec state = Down[row, i], compromised = Bad[row, i];
+        Vec state = Status[row, i], compromised = IsCompromised[row, i];
         Mask isUp = Vec.Equal(state, 0), isFailingOver = Vec.Equal(state, FailingOver), isClean = compromised < 0.5;
         var isShocked = ServersDown[i] * Scaling[0, i] >= row + 0.5;
         var repair = Vec.Select(Vec.Equal(state, Cleaning), _clean, Vec.Select(isFailingOver, _failover, _repair));
@@ -189,19 +189,19 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
         var detected = toggles & !isClean;
         var goesDown = detected | (isUp & (isShocked | (words.Uniform0 < _fail)));
         var next = Vec.Select(isShocked, Shocked, Vec.Select(detected, Cleaning, Failed));
-        Bad[row, i] = Vec.Select(toggles, 1 - compromised, compromised);
-        Down[row, i] = Vec.Select(goesDown | isShocked, next, Vec.Where(!repaired, state));
-        Listed[row, i] = Vec.Where(!detected, Vec.Select(repaired & isFailingOver, 1, Listed[row, i]));
+        IsCompromised[row, i] = Vec.Select(toggles, 1 - compromised, compromised);
+        Status[row, i] = Vec.Select(goesDown | isShocked, next, Vec.Where(!repaired, state));
+        InRotation[row, i] = Vec.Where(!detected, Vec.Select(repaired & isFailingOver, 1, InRotation[row, i]));
         return goesDown;
     }
 
     /// <summary>Advances the health checks of a server whose status differs from the load balancer's view.</summary>
     /// <returns>Paths on which the server is detected as down.</returns>
-    public Mask Notice(in Tick tick, int i, int row)
+    public Mask RunHealthChecks(in Tick tick, int i, int row)
     {
-        var isDown = Down[row, i] > 0;
-        var differs = Vec.Equal(isDown.AsOne(), Listed[row, i]);
-        if (!differs.Any && !(Alarm[row, i] > 0).Any)
+        var isDown = Status[row, i] > 0;
+        var differs = Vec.Equal(isDown.ToIndicator(), InRotation[row, i]);
+        if (!differs.Any && !(TimeToDetection[row, i] > 0).Any)
         {
             return differs;
         }
@@ -209,23 +209,23 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
         // Health checks are staggered across servers. The count starts with the first check after the change.
         var phase = (tick.Start / p.HealthInterval + (double)row / Speeds.Length) % 1;
         var needed = p.HealthInterval * (1 - phase) + (p.HealthInterval * (p.HealthThreshold - 1) + p.HealthTimeout);
-        var rest = Vec.Where(differs, Vec.Select(Alarm[row, i] > 0, Alarm[row, i], needed) - tick.Seconds);
+        var rest = Vec.Where(differs, Vec.Select(TimeToDetection[row, i] > 0, TimeToDetection[row, i], needed) - tick.Seconds);
         var flips = differs & (rest <= 0);
-        Alarm[row, i] = Vec.Max(rest, 0);
-        Listed[row, i] = Vec.Select(flips, 1 - Listed[row, i], Listed[row, i]);
+        TimeToDetection[row, i] = Vec.Max(rest, 0);
+        InRotation[row, i] = Vec.Select(flips, 1 - InRotation[row, i], InRotation[row, i]);
         if (p.Standby && flips.Any)
         {
-            var needsFailover = flips & Vec.Equal(Down[row, i], Failed);
+            var needsFailover = flips & Vec.Equal(Status[row, i], Failed);
             var works = tick.Uniform(FirstFailoverDraw + row, i) < p.FailoverSuccess;
-            Down[row, i] = Vec.Select(needsFailover & works, FailingOver, Down[row, i]);
-            FailoversFailed[i] += (needsFailover & !works).AsOne();
+            Status[row, i] = Vec.Select(needsFailover & works, FailingOver, Status[row, i]);
+            FailoversFailed[i] += (needsFailover & !works).ToIndicator();
         }
 
         return flips & isDown;
     }
 
     /// <summary>Returns the paths on which a server is in use and in rotation.</summary>
-    public Mask IsListed(int i, int row) => (Listed[row, i] > 0.5) & (Scaling[0, i] > row);
+    public Mask IsInRotation(int i, int row) => (InRotation[row, i] > 0.5) & (Scaling[0, i] > row);
 
     /// <summary>Returns the number of racks that are in rotation and up.</summary>
     /// <param name="i">Index of the vector of paths.</param>
@@ -234,17 +234,17 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
     /// Number of failed racks still in rotation, each weighted by the share of the tick until its failure is detected.
     /// </param>
     /// <param name="badShare">Share of the running racks that are compromised.</param>
-    public Vec Working(int i, double seconds, out Vec undetected, out Vec badShare)
+    public Vec CountWorkingRacks(int i, double seconds, out Vec undetected, out Vec badShare)
     {
         Vec up = 0, compromised = 0, all = 0;
         undetected = 0;
         for (var row = 0; row < Speeds.Length; row++)
         {
-            Mask isListed = IsListed(i, row), isUp = Down[row, i] <= 0;
-            up += (isListed & isUp).AsOne();
-            undetected += Vec.Where(isListed & !isUp, Vec.Min(Alarm[row, i] * (1 / seconds) + 1e-3, 1));
-            compromised += Vec.Where(isUp, Bad[row, i]);
-            all += isUp.AsOne();
+            Mask isListed = IsInRotation(i, row), isUp = Status[row, i] <= 0;
+            up += (isListed & isUp).ToIndicator();
+            undetected += Vec.Where(isListed & !isUp, Vec.Min(TimeToDetection[row, i] * (1 / seconds) + 1e-3, 1));
+            compromised += Vec.Where(isUp, IsCompromised[row, i]);
+            all += isUp.ToIndicator();
         }
 
         badShare = compromised / Vec.Max(all, 1);
@@ -259,7 +259,7 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
             Autoscale(tick, i, utilisation);
         }
 
-        ServersInUse[i] = Scaling[0, i] * Size;
+        ServersInUse[i] = Scaling[0, i] * RackSize;
         ServerCost[i] += ServersInUse[i] * (p.ServerPrice * tick.Seconds);
     }
 
@@ -267,9 +267,9 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
     {
         ref Vec racks = ref Scaling[0, i], ordered = ref Scaling[1, i];
         ref Vec arrival = ref Scaling[2, i], cooldown = ref Scaling[3, i];
-        Busy[i] += (utilisation - Busy[i]) * _averageWeight;
-        var target = -Vec.Floor(-(racks * Busy[i] / p.TargetUtilisation) + 1e-9);
-        target = Vec.Clamp(target, Math.Ceiling(p.ServersLeast / Size), Math.Max(Math.Floor(p.ServersMost / Size), 1));
+        AverageUtilisation[i] += (utilisation - AverageUtilisation[i]) * _averageWeight;
+        var target = -Vec.Floor(-(racks * AverageUtilisation[i] / p.TargetUtilisation) + 1e-9);
+        target = Vec.Clamp(target, Math.Ceiling(p.ServersLeast / RackSize), Math.Max(Math.Floor(p.ServersMost / RackSize), 1));
         var arrives = (ordered > 0) & (arrival <= tick.Seconds);
         racks += Vec.Where(arrives, ordered);
         ordered = Vec.Where(!arrives, ordered);

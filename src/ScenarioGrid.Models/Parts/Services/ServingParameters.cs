@@ -1,7 +1,7 @@
 namespace ScenarioGrid.Models.Parts.Services;
 
 /// <summary>A queue discipline, which determines the order in which requests are served.</summary>
-public enum ServiceOrder
+public enum QueueDiscipline
 {
     /// <summary>First come, first served.</summary>
     Fifo,
@@ -14,7 +14,7 @@ public enum ServiceOrder
 }
 
 /// <summary>Parameters of service times and request priorities.</summary>
-public sealed record ServingParameters : PartParameters, IChecked
+public sealed record ServingParameters : PartParameters, IConstrainedParameters
 {
     /// <summary>Requests that a server completes per second while busy.</summary>
     [Bounds(0.001, 1e6)] public Quantity<PerSecond> ServiceRate { get; init; } = new(100);
@@ -26,7 +26,7 @@ public sealed record ServingParameters : PartParameters, IChecked
     [Bounds(0.05, 25)] public Quantity<Number> ServiceVariability { get; init; } = new(1);
 
     /// <summary>Maximum number of requests at one server. Further requests are rejected.</summary>
-    [Bounds(1, 1_000_000, Whole = true)] public Quantity<Count> QueueLimit { get; init; } = new(200);
+    [Bounds(1, 1_000_000, IsInteger = true)] public Quantity<Count> QueueLimit { get; init; } = new(200);
 
     /// <summary>
     /// Share of requests that are critical, such as liquidations, oracle updates and withdrawals (assumed, not
@@ -38,7 +38,7 @@ public sealed record ServingParameters : PartParameters, IChecked
     [Bounds(0, 0.99)] public Quantity<Fraction> CancelShare { get; init; } = new(0.1);
 
     /// <summary>Order in which requests are served.</summary>
-    public ServiceOrder Priority { get; init; } = ServiceOrder.CriticalFirst;
+    public QueueDiscipline Priority { get; init; } = QueueDiscipline.CriticalFirst;
 
     /// <summary>
     /// Share of requests that are hedged. The slowest requests are also sent to a second server. 0 disables hedging.
@@ -46,18 +46,18 @@ public sealed record ServingParameters : PartParameters, IChecked
     [Bounds(0, 0.5)] public Quantity<Fraction> Hedge { get; init; } = new(0);
 
     /// <summary>Requests per second that a server completes, net of the cost of hedged copies.</summary>
-    public double Rate => ServiceRate / (1 + Hedge);
+    public double EffectiveRate => ServiceRate / (1 + Hedge);
 
     /// <summary>Share of requests that have priority.</summary>
-    public double UrgentShare => Priority switch
+    public double PriorityShare => Priority switch
     {
-        ServiceOrder.CriticalFirst => CriticalShare,
-        ServiceOrder.CancelsFirst => CriticalShare + CancelShare,
+        QueueDiscipline.CriticalFirst => CriticalShare,
+        QueueDiscipline.CancelsFirst => CriticalShare + CancelShare,
         _ => 0,
     };
 
     /// <summary>Share of requests that bypass the rate limit and the throttle.</summary>
-    public double ExemptShare => Priority == ServiceOrder.Fifo ? 0 : CriticalShare;
+    public double ExemptShare => Priority == QueueDiscipline.Fifo ? 0 : CriticalShare;
 
     /// <inheritdoc/>
     public IEnumerable<(string Parameter, string Message)> Check()

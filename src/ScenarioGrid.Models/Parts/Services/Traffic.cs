@@ -4,7 +4,7 @@ namespace ScenarioGrid.Models.Parts.Services;
 public sealed record TrafficParameters : PartParameters
 {
     /// <summary>New requests per second in a calm market. The default is 60 % of the default capacity.</summary>
-    [Bounds(0, 1e7), Chance("more traffic", Worse.Higher)]
+    [Bounds(0, 1e7), Uncertain("more traffic", AdverseDirection.Higher)]
     public Quantity<PerSecond> BaseLoad { get; init; } = new(480);
 
     /// <summary>
@@ -45,7 +45,7 @@ public sealed class Traffic(TrafficParameters p) : Part
     public Lane<Volatility> MarketVolatility { get; } = Lane.Input<Volatility>("market.volatility", 0);
 
     /// <summary>Multiplier on the rate of new requests.</summary>
-    public Lane<Number> LoadMultiple { get; } = Lane.Dial<Number>(1);
+    public Lane<Number> LoadMultiple { get; } = Lane.StressInput<Number>(1);
 
     /// <summary>1 during a burst.</summary>
     public Lane<Fraction> IsBurst { get; } = Lane.State<Fraction>();
@@ -62,7 +62,7 @@ public sealed class Traffic(TrafficParameters p) : Part
     }
 
     /// <summary>Advances the burst state and returns the rate of new requests per second.</summary>
-    public Vec Next(in Tick tick, int i, int draw)
+    public Vec NextRate(in Tick tick, int i, int draw)
     {
         var switches = tick.Uniform(draw, i) < Vec.Select(IsBurst[i] > 0.5, _endProbability, _startProbability);
         IsBurst[i] = Vec.Select(switches, 1 - IsBurst[i], IsBurst[i]);

@@ -6,7 +6,7 @@ namespace ScenarioGrid.Models.Parts.Time;
 public sealed class DayWindow : Part
 {
     /// <summary>Amounts added in the current hour and in each of the previous 24.</summary>
-    public Ring<Usd> Hours { get; } = new(25);
+    public RingBuffer<Usd> Hours { get; } = new(25);
 
     /// <summary>Sum of all hourly buckets.</summary>
     public Lane<Usd> Sum { get; } = Lane.State<Usd>();
@@ -15,9 +15,9 @@ public sealed class DayWindow : Part
     public void Begin(in Tick tick) => Hours.Begin(tick, 3600);
 
     /// <summary>Removes the amounts that are more than 24 hours old, and returns their sum.</summary>
-    public Vec Turn(int i)
+    public Vec RemoveExpired(int i)
     {
-        for (var age = 0; age < Hours.Opened; age++)
+        for (var age = 0; age < Hours.OpenedCount; age++)
         {
             Sum[i] = Vec.Max(Sum[i] - Hours[age, i], 0);
         }

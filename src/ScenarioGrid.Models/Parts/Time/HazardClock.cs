@@ -11,13 +11,13 @@ namespace ScenarioGrid.Models.Parts.Time;
 public sealed class HazardClock : Part
 {
     /// <summary>Maximum number of events per path and tick. No further events occur in the rest of that tick.</summary>
-    public const int EventsMost = 1000;
+    public const int MaxEvents = 1000;
 
     /// <summary>Integrated hazard that remains until the next event.</summary>
-    [Memoryless] public Lane<Number> Left { get; } = Lane.State<Number>();
+    [Memoryless] public Lane<Number> RemainingHazard { get; } = Lane.State<Number>();
 
     /// <summary>Draws the exponential variate for the first event.</summary>
-    public void Start(in Tick tick, int i, int draw) => Left[i] = -LaneMath.Log(tick.PathUniform(draw, i));
+    public void Start(in Tick tick, int i, int draw) => RemainingHazard[i] = -LaneMath.Log(tick.PathUniform(draw, i));
 
     /// <summary>
     /// Advances the clock to the next event, and returns the paths on which it occurs within the remaining time.
@@ -31,21 +31,21 @@ public sealed class HazardClock : Part
     /// on paths without one.
     /// </param>
     /// <param name="selector">Uniform variate with which the caller can choose the type of the event.</param>
-    public Mask Next(in Tick tick, int i, int draw, Vec hazard, ref Vec time, out Vec selector)
+    public Mask NextEvent(in Tick tick, int i, int draw, Vec hazard, ref Vec time, out Vec selector)
     {
         var integratedHazard = hazard * time;
-        var fires = integratedHazard > Left[i];
+        var fires = integratedHazard > RemainingHazard[i];
         selector = 0;
         if (fires.None)
         {
-            Left[i] -= integratedHazard;
+            RemainingHazard[i] -= integratedHazard;
             return fires;
         }
 
         var words = tick.Words(draw, i);
         selector = words.Uniform0;
-        time = Vec.Where(fires, time - Left[i] / Vec.Max(hazard, 1e-300));
-        Left[i] = Vec.Select(fires, -LaneMath.Log(words.Uniform1), Left[i] - integratedHazard);
+        time = Vec.Where(fires, time - RemainingHazard[i] / Vec.Max(hazard, 1e-300));
+        RemainingHazard[i] = Vec.Select(fires, -LaneMath.Log(words.Uniform1), RemainingHazard[i] - integratedHazard);
         return fires;
     }
 }

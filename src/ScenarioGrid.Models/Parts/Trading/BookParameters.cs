@@ -29,7 +29,7 @@ public enum BookMode
 }
 
 /// <summary>Parameters of an order book and its market makers.</summary>
-public abstract record BookParameters : PartParameters, IChecked
+public abstract record BookParameters : PartParameters, IConstrainedParameters
 {
     /// <summary>Maximum relative distance from the best level to the end of the last level.</summary>
     private const double MaxPriceRange = 0.5;
@@ -37,7 +37,7 @@ public abstract record BookParameters : PartParameters, IChecked
     /// <summary>
     /// Total capital behind the bids and asks in calm markets, including the pool if the venue has one.
     /// </summary>
-    [Bounds(1e3, 1e11), Chance("thinner pools", Worse.Lower)]
+    [Bounds(1e3, 1e11), Uncertain("thinner pools", AdverseDirection.Lower)]
     public Quantity<Usd> Liquidity { get; init; } = new(50e6);
 
     /// <summary>
@@ -47,7 +47,7 @@ public abstract record BookParameters : PartParameters, IChecked
     public BookMode Mode { get; init; } = BookMode.Levels;
 
     /// <summary>Number of price levels on each side of the book.</summary>
-    [Bounds(4, 64, Whole = true)] public Quantity<Count> Levels { get; init; } = new(32);
+    [Bounds(4, 64, IsInteger = true)] public Quantity<Count> Levels { get; init; } = new(32);
 
     /// <summary>Relative distance between the best level and the second level. The default is 1 bp.</summary>
     [Bounds(0.000001, 0.01)] public Quantity<Fraction> TickSize { get; init; } = new(0.0001);
@@ -128,7 +128,7 @@ public abstract record BookParameters : PartParameters, IChecked
     [Bounds(0, 365_000)] public Quantity<PerYear> Turnover { get; init; } = new(5 * 365);
 
     /// <summary>Noise traders who trade only at this venue.</summary>
-    public UserParameters Users { get; init; } = new() { Excitation = new(0.6) };
+    public NoiseTraderParameters Users { get; init; } = new() { Excitation = new(0.6) };
 
     /// <summary>
     /// Largest order that counts as small in the effective spread measures. All orders of a tick are netted and count
@@ -140,15 +140,15 @@ public abstract record BookParameters : PartParameters, IChecked
     [Bounds(1, 1e11)] public Quantity<Usd> SizeLarge { get; init; } = new(250_000);
 
     /// <summary>Relative distance from the best price to the end of the last level.</summary>
-    internal double Reach => QuoteGrid.Distance(TickSize, TickGrowth, (int)Levels);
+    internal double PriceRange => QuoteGrid.Distance(TickSize, TickGrowth, (int)Levels);
 
     /// <inheritdoc/>
     public virtual IEnumerable<(string Parameter, string Message)> Check()
     {
-        if (Reach > MaxPriceRange)
+        if (PriceRange > MaxPriceRange)
         {
             yield return ("tickGrowth", $"tickGrowth is {TickGrowth.Value:0.####}: {Levels.Value} levels with a "
-                + $"tickSize of {TickSize.Value:0.######} span a price range of {Reach:0.####}, but the maximum is "
+                + $"tickSize of {TickSize.Value:0.######} span a price range of {PriceRange:0.####}, but the maximum is "
                 + $"{MaxPriceRange}; reduce tickGrowth, tickSize or levels");
         }
 

@@ -15,29 +15,29 @@ public struct BookPool
     public Vec Quote;
 
     /// <summary>Virtual reserves, which concentrated liquidity adds to the real ones.</summary>
-    public Vec BaseAdded;
-    public Vec QuoteAdded;
+    public Vec VirtualBase;
+    public Vec VirtualQuote;
     public Vec Gamma;
-    public Vec PerGamma;
+    public Vec InverseGamma;
 
     /// <summary>Total reserves (real and virtual) when the orders were last placed.</summary>
     public Vec PlacedBase;
     public Vec PlacedQuote;
 
     /// <summary>Base reserve implied by the fills of the posted bids alone.</summary>
-    public Vec BidAt;
+    public Vec BidReserve;
 
     /// <summary>Quote reserve implied by the fills of the posted asks alone.</summary>
-    public Vec AskAt;
+    public Vec AskReserve;
 
     /// <summary>Relative price spacing of the posted orders, or 0 if the pool trades along its curve.</summary>
     public double Spacing;
 
     /// <summary>Number of posted orders on each side.</summary>
-    public double Count;
+    public double OrdersPerSide;
 
     /// <summary>True if the pool refreshes its orders after every trade.</summary>
-    public bool IsPrompt;
+    public bool RefreshesAfterEveryTrade;
 
     /// <summary>
     /// Totals for the tick: taker volume, fees earned, loss to arbitrage at the market price, and profit from
@@ -49,18 +49,18 @@ public struct BookPool
     public Vec UncrossProfit;
 
     /// <summary>False if the venue has no pool.</summary>
-    public bool IsThere;
+    public bool Exists;
 
     /// <summary>The state of a venue that has no pool.</summary>
-    public static BookPool None => new() { Gamma = 1.0, PerGamma = 1.0 };
+    public static BookPool None => new() { Gamma = 1.0, InverseGamma = 1.0 };
 
-    public readonly Vec X => Base + BaseAdded;
+    public readonly Vec X => Base + VirtualBase;
 
-    public readonly Vec Y => Quote + QuoteAdded;
+    public readonly Vec Y => Quote + VirtualQuote;
 
     public readonly Vec Product => X * Y;
 
-    public readonly bool IsPosted => Spacing > 0;
+    public readonly bool PostsOrders => Spacing > 0;
 
     /// <summary>
     /// Marginal price before the fee. The pool buys at gamma times this price and sells at this price divided by gamma.
@@ -70,27 +70,27 @@ public struct BookPool
     /// <summary>
     /// Returns the input reserve at which the output reserve is exhausted. It is infinite for a full-range pool.
     /// </summary>
-    public readonly Vec Most(bool isBaseIn) => Product / (isBaseIn ? QuoteAdded : BaseAdded);
+    public readonly Vec MaxInputReserve(bool isBaseIn) => Product / (isBaseIn ? VirtualQuote : VirtualBase);
 
     /// <summary>
     /// Returns the input reserve at which the pool's best price, including the fee, equals the given price.
     /// </summary>
-    public readonly Vec Target(bool isBaseIn, Vec price)
+    public readonly Vec InputReserveAtPrice(bool isBaseIn, Vec price)
     {
-        if (IsPosted)
+        if (PostsOrders)
         {
-            return Orders(isBaseIn).TargetOf(isBaseIn ? price : 1 / price);
+            return Orders(isBaseIn).ReserveAtRate(isBaseIn ? price : 1 / price);
         }
 
-        return Vec.Min(Vec.Sqrt(isBaseIn ? Gamma * Product / price : Gamma * Product * price), Most(isBaseIn));
+        return Vec.Min(Vec.Sqrt(isBaseIn ? Gamma * Product / price : Gamma * Product * price), MaxInputReserve(isBaseIn));
     }
 
     /// <summary>Returns the input reserve after the trades so far.</summary>
-    public readonly Vec At(bool isBaseIn)
+    public readonly Vec InputReserve(bool isBaseIn)
     {
-        if (IsPosted)
+        if (PostsOrders)
         {
-            return isBaseIn ? BidAt : AskAt;
+            return isBaseIn ? BidReserve : AskReserve;
         }
 
         return isBaseIn ? X : Y;
@@ -100,19 +100,19 @@ public struct BookPool
     public readonly PostedOrders Orders(bool isBaseIn)
     {
         var product = PlacedBase * PlacedQuote;
-        var maxReserve = product / (isBaseIn ? QuoteAdded : BaseAdded);
-        return new PostedOrders(isBaseIn ? PlacedBase : PlacedQuote, product, Gamma, maxReserve, Spacing, Count);
+        var maxReserve = product / (isBaseIn ? VirtualQuote : VirtualBase);
+        return new PostedOrders(isBaseIn ? PlacedBase : PlacedQuote, product, Gamma, maxReserve, Spacing, OrdersPerSide);
     }
 
     /// <summary>Returns the best bid and ask including the fee, even if a side has no liquidity left.</summary>
-    public readonly (Vec Bid, Vec Ask) Prices() => IsPosted
-        ? (Orders(isBaseIn: true).NextRate(BidAt), 1 / Orders(isBaseIn: false).NextRate(AskAt))
-        : (Price * Gamma, Price * PerGamma);
+    public readonly (Vec Bid, Vec Ask) Prices() => PostsOrders
+        ? (Orders(isBaseIn: true).NextRate(BidReserve), 1 / Orders(isBaseIn: false).NextRate(AskReserve))
+        : (Price * Gamma, Price * InverseGamma);
 
     /// <summary>
     /// Returns the best bid and ask including the fee. An empty side has a bid of 0 or an infinite ask.
     /// </summary>
-    public readonly (Vec Bid, Vec Ask) Best(Mask up)
+    public readonly (Vec Bid, Vec Ask) BestAvailablePrices(Mask up)
     {
         var (bid, ask) = Prices();
         return (Vec.Where(up & (Quote > EmptyTolerance * Y), bid),
@@ -120,26 +120,26 @@ public struct BookPool
     }
 
     /// <summary>Starts the execution of an order against the book and this pool.</summary>
-    public readonly HybridWalk Walk(Vec amount, bool isBaseIn)
+    public readonly HybridExecution BeginWalk(Vec amount, bool isBaseIn)
     {
-        if (IsPosted)
+        if (PostsOrders)
         {
-            return new HybridWalk(amount, Orders(isBaseIn), At(isBaseIn), Gamma);
+            return new HybridExecution(amount, Orders(isBaseIn), InputReserve(isBaseIn), Gamma);
         }
 
-        return new HybridWalk(amount, isBaseIn ? X : Y, isBaseIn ? Y : X, Gamma, IsThere ? Most(isBaseIn) : 0);
+        return new HybridExecution(amount, isBaseIn ? X : Y, isBaseIn ? Y : X, Gamma, Exists ? MaxInputReserve(isBaseIn) : 0);
     }
 
     /// <summary>Returns the points of the curve that <see cref="DepthTo"/> needs.</summary>
-    public readonly CurvePoints Curve(Vec spot, bool isBaseIn)
+    public readonly CurvePoints GetCurvePoints(Vec spot, bool isBaseIn)
     {
-        if (!IsThere)
+        if (!Exists)
         {
             return new CurvePoints(Vec.Zero, Vec.Zero, Vec.Zero);
         }
 
         var net = Gamma * Product;
-        return new CurvePoints(isBaseIn ? X : Y, Vec.Sqrt(isBaseIn ? net / spot : net * spot), Most(isBaseIn));
+        return new CurvePoints(isBaseIn ? X : Y, Vec.Sqrt(isBaseIn ? net / spot : net * spot), MaxInputReserve(isBaseIn));
     }
 
     /// <summary>
@@ -148,54 +148,54 @@ public struct BookPool
     /// </summary>
     public readonly Vec DepthTo(CurvePoints curve, bool isBaseIn, Vec price, double root)
     {
-        var netInput = IsPosted
-            ? Target(isBaseIn, price) - At(isBaseIn)
+        var netInput = PostsOrders
+            ? InputReserveAtPrice(isBaseIn, price) - InputReserve(isBaseIn)
             : Vec.Min(curve.AtSpot * root, curve.AtExhaustion) - curve.Current;
-        return Vec.Max(netInput, 0) * PerGamma;
+        return Vec.Max(netInput, 0) * InverseGamma;
     }
 
     /// <summary>Returns the output for an input that is net of the fee.</summary>
     public readonly Vec Output(bool isBaseIn, Vec net)
     {
-        if (IsPosted)
+        if (PostsOrders)
         {
-            return Orders(isBaseIn).Output(At(isBaseIn), net);
+            return Orders(isBaseIn).Output(InputReserve(isBaseIn), net);
         }
 
-        return net * (isBaseIn ? Y : X) / (At(isBaseIn) + net);
+        return net * (isBaseIn ? Y : X) / (InputReserve(isBaseIn) + net);
     }
 
     /// <summary>
     /// Returns the quote, net of the fee, that buys the given amount of base. It is infinite if the pool holds less
     /// than that.
     /// </summary>
-    public readonly Vec Input(Vec size) => IsPosted
-        ? Orders(isBaseIn: false).Input(AskAt, size)
+    public readonly Vec Input(Vec size) => PostsOrders
+        ? Orders(isBaseIn: false).Input(AskReserve, size)
         : Vec.Select(size < X, Y * size / (X - size), double.PositiveInfinity);
 
     /// <summary>Replaces all posted orders on the given paths.</summary>
-    public void Place(Mask paths)
+    public void PlaceOrders(Mask paths)
     {
         PlacedBase = Vec.Select(paths, X, PlacedBase);
         PlacedQuote = Vec.Select(paths, Y, PlacedQuote);
-        BidAt = Vec.Select(paths, X, BidAt);
-        AskAt = Vec.Select(paths, Y, AskAt);
+        BidReserve = Vec.Select(paths, X, BidReserve);
+        AskReserve = Vec.Select(paths, Y, AskReserve);
     }
 
     /// <summary>Replaces the posted orders if the pool refreshes them after every trade.</summary>
-    public void Renew(Mask up)
+    public void RefreshAfterTrade(Mask up)
     {
-        if (IsPrompt)
+        if (RefreshesAfterEveryTrade)
         {
-            Place(up);
+            PlaceOrders(up);
         }
     }
 
     /// <summary>Records how far the posted orders of one side have been filled.</summary>
-    public void Fill(bool isBaseIn, Vec reserve)
+    public void RecordFill(bool isBaseIn, Vec reserve)
     {
-        BidAt = isBaseIn ? reserve : BidAt;
-        AskAt = isBaseIn ? AskAt : reserve;
+        BidReserve = isBaseIn ? reserve : BidReserve;
+        AskReserve = isBaseIn ? AskReserve : reserve;
     }
 
     /// <summary>
@@ -205,7 +205,7 @@ public struct BookPool
     public Vec Uncross(bool isBaseIn, Vec net, Vec requestedOut, Vec price, Vec size, Vec fair, ref Flows flows)
     {
         var amountOut = Swap(isBaseIn, net, requestedOut);
-        var gross = net * PerGamma;
+        var gross = net * InverseGamma;
         var moved = Vec.Min(isBaseIn ? gross : amountOut, size);
         UncrossProfit += isBaseIn ? amountOut - moved * price : moved * price - gross;
         Fees += (gross - net) * (isBaseIn ? fair : 1.0);
@@ -221,12 +221,12 @@ public struct BookPool
         var amountOut = Vec.Min(requestedOut, isBaseIn ? Quote : Base);
         if (isBaseIn)
         {
-            Quote = After(isBase: false, ref amountOut, X + net);
+            Quote = ReserveAfterPayout(isBase: false, ref amountOut, X + net);
             Base += net;
         }
         else
         {
-            Base = After(isBase: true, ref amountOut, Y + net);
+            Base = ReserveAfterPayout(isBase: true, ref amountOut, Y + net);
             Quote += net;
         }
 
@@ -238,10 +238,10 @@ public struct BookPool
     /// is the new total reserve of the other asset. A full-range pool is never exhausted. If the subtraction loses its
     /// precision, the remainder and the payout are recomputed from the invariant.
     /// </summary>
-    public readonly Vec After(bool isBase, ref Vec amountOut, Vec other)
+    public readonly Vec ReserveAfterPayout(bool isBase, ref Vec amountOut, Vec other)
     {
         Vec held = isBase ? Base : Quote, remainder = held - amountOut;
-        var isFullRange = Vec.Equal(isBase ? BaseAdded : QuoteAdded, 0);
+        var isFullRange = Vec.Equal(isBase ? VirtualBase : VirtualQuote, 0);
         var losesPrecision = (remainder <= CancellationTolerance * held) & (amountOut > 0) & isFullRange;
         if (losesPrecision.Any)
         {

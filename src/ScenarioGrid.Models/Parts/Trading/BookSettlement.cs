@@ -11,20 +11,20 @@ public sealed class BookSettlement(BookParameters p) : Part
 {
     private const double MaxStdDevs = 10;
 
-    private readonly double _sqrtLatency = Math.Sqrt(p.SettlementLatency / Tick.YearSeconds);
+    private readonly double _sqrtLatency = Math.Sqrt(p.SettlementLatency / Tick.SecondsPerYear);
     private double _decay;
 
     /// <summary>Value of the book's matches that failed to settle.</summary>
-    [Bounds(0)] public Lane<Usd> FailedSettlements { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> FailedSettlements { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Value of the book's matches that have not yet settled on the chain.</summary>
-    [Bounds(0)] public Lane<Usd> Unsettled { get; } = Lane.Output<Usd>(0, Over.Max);
+    [Bounds(0)] public Lane<Usd> Unsettled { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     public void Begin(in Tick tick) =>
         _decay = p.SettlementLatency > 0 ? LaneMath.Exp(-tick.Seconds / p.SettlementLatency) : 0;
 
     /// <summary>Returns the probability that this tick's matches fail to settle.</summary>
-    public Vec Failure(Vec sigma)
+    public Vec FailureProbability(Vec sigma)
     {
         if (_sqrtLatency == 0)
         {

@@ -44,29 +44,29 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
     private const double EmptyTolerance = 1e-12;
 
     private readonly QuoteGrid _grid = new(p, IsAsk);
-    private readonly DepthShape? _shape = p.Mode == BookMode.Shape ? new(p.Reach, p.DepthPower, IsAsk) : null;
+    private readonly DepthShape? _shape = p.Mode == BookMode.Shape ? new(p.PriceRange, p.DepthPower, IsAsk) : null;
 
     /// <summary>Base quoted at each level, best level first. A shape has a single value for the whole side.</summary>
     public Lane<Token> Sizes { get; } = Lane.State<Token>(0, p.Mode == BookMode.Shape ? 1 : (int)p.Levels);
 
     /// <summary>Base that trades have consumed from a shape and that market makers have not yet replenished.</summary>
-    [Bounds(0)] public Lane<Token> Impact { get; } = Lane.State<Token>();
+    [Bounds(0)] public Lane<Token> ConsumedDepth { get; } = Lane.State<Token>();
 
     /// <summary>Best price that market makers quote, even if no size is left at that price.</summary>
-    public Vec Top { get; set; }
+    public Vec TopPrice { get; set; }
 
     /// <summary>Base that the side would show without any trades.</summary>
-    public Vec Shown { get; set; }
+    public Vec TargetSize { get; set; }
 
     private static bool IsAsk => TSide.IsAsk;
 
     /// <summary>Returns the share of the depth that lies within a relative distance of the best price.</summary>
-    public double Within(double distance) => _shape?.Within(distance) ?? _grid.Within(distance);
+    public double DepthShareWithin(double distance) => _shape?.Within(distance) ?? _grid.DepthShareWithin(distance);
 
     /// <summary>Fills the side with base worth the given value at the given price.</summary>
     public void Start(int i, double value, Vec price)
     {
-        (Shown, Impact[i]) = (value / price, 0);
+        (TargetSize, ConsumedDepth[i]) = (value / price, 0);
         for (var j = 0; j < Sizes.Rows; j++)
         {
             Sizes[j, i] = (_shape is null ? _grid.Weight[j] : 1) * value / price;
@@ -77,7 +77,7 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
     /// Returns the share of the consumed depth that is replenished in one tick. For a shape, it returns the share that
     /// remains consumed.
     /// </summary>
-    public Vec Healing(Vec logDecay) => _shape is null ? -LaneMath.Expm1(logDecay) : LaneMath.Exp(logDecay);
+    public Vec ReplenishmentFactor(Vec logDecay) => _shape is null ? -LaneMath.Expm1(logDecay) : LaneMath.Exp(logDecay);
 
     /// <summary>
     /// Moves the quoted sizes towards the market makers' target. For the asks, it returns the change in base. For the
@@ -88,13 +88,13 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
         if (_shape is not null)
         {
             var before = Sizes[i];
-            Impact[i] = Vec.Select(sequencer, Vec.Min(replenishment * Impact[i], Shown), Shown);
-            Sizes[i] = Shown - Impact[i];
-            return IsAsk ? Sizes[i] - before : new ShapedSide(_shape, 1, Shown, Sizes[i]).Value;
+            ConsumedDepth[i] = Vec.Select(sequencer, Vec.Min(replenishment * ConsumedDepth[i], TargetSize), TargetSize);
+            Sizes[i] = TargetSize - ConsumedDepth[i];
+            return IsAsk ? Sizes[i] - before : new ShapedSide(_shape, 1, TargetSize, Sizes[i]).Value;
         }
 
         // All quotes are removed while the sequencer is down.
-        Vec weight = Vec.Select(sequencer, replenishment, 1), target = Vec.Where(sequencer, Shown), sum = 0;
+        Vec weight = Vec.Select(sequencer, replenishment, 1), target = Vec.Where(sequencer, TargetSize), sum = 0;
         for (var j = 0; j < _grid.Levels; j++)
         {
             ref var size = ref Sizes[j, i];
@@ -117,7 +117,7 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
     {
         if (_shape is not null)
         {
-            return SnipeShape(i, up, new ShapedSide(_shape, top, Shown, Sizes[i]), fair, shareAfterFee);
+            return SnipeShape(i, up, new ShapedSide(_shape, top, TargetSize, Sizes[i]), fair, shareAfterFee);
         }
 
         Vec taken = 0, loss = 0;
@@ -140,25 +140,25 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
     }
 
     /// <summary>Executes an order against this side and the pool, best price first.</summary>
-    public void Walk(ref HybridWalk walk, in BookPool pool, int i)
+    public void Walk(ref HybridExecution walk, in BookPool pool, int i)
     {
         if (_shape is not null)
         {
-            Consume(i, walk.Shape(GetShape(i)));
+            Consume(i, walk.FillShapedSide(GetShape(i)));
             return;
         }
 
-        var orders = pool.IsPosted ? pool.Orders(!IsAsk) : default;
-        var inverseTop = 1 / Top;
-        var root = Vec.Sqrt(pool.Gamma * pool.Product * (IsAsk ? Top : inverseTop));
-        for (var j = 0; j < _grid.Levels && (walk.Left > 0).Any; j++)
+        var orders = pool.PostsOrders ? pool.Orders(!IsAsk) : default;
+        var inverseTop = 1 / TopPrice;
+        var root = Vec.Sqrt(pool.Gamma * pool.Product * (IsAsk ? TopPrice : inverseTop));
+        for (var j = 0; j < _grid.Levels && (walk.Remaining > 0).Any; j++)
         {
             ref var size = ref Sizes[j, i];
-            Vec price = Top * _grid.Factor[j], capacity = IsAsk ? size * price : size;
-            var rate = OutputPerInput(j, price, inverseTop, pool.IsPosted);
+            Vec price = TopPrice * _grid.Factor[j], capacity = IsAsk ? size * price : size;
+            var rate = OutputPerInput(j, price, inverseTop, pool.PostsOrders);
             var levelRoot = IsAsk ? _grid.Root[j] : _grid.InverseRoot[j];
-            var target = pool.IsPosted ? orders.TargetOf(rate) : root * levelRoot;
-            var fill = walk.Level(target, rate, capacity);
+            var target = pool.PostsOrders ? orders.ReserveAtRate(rate) : root * levelRoot;
+            var fill = walk.FillLevel(target, rate, capacity);
             size = Vec.Where(fill < capacity, Vec.Max(size - (IsAsk ? fill * rate : fill), 0));
         }
     }
@@ -177,15 +177,15 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
             return;
         }
 
-        var orders = pool.IsPosted ? pool.Orders(IsAsk) : default;
-        Vec maxReserve = pool.Most(IsAsk), root = Vec.Sqrt(pool.Gamma * pool.Product * (IsAsk ? 1 / Top : Top));
+        var orders = pool.PostsOrders ? pool.Orders(IsAsk) : default;
+        Vec maxReserve = pool.MaxInputReserve(IsAsk), root = Vec.Sqrt(pool.Gamma * pool.Product * (IsAsk ? 1 / TopPrice : TopPrice));
         for (var j = 0; j < _grid.Levels; j++)
         {
             // The level supplies the pool's input and receives the pool's output at the level's price.
-            Vec price = Top * _grid.Factor[j], at = pool.At(IsAsk);
+            Vec price = TopPrice * _grid.Factor[j], at = pool.InputReserve(IsAsk);
             var rate = IsAsk ? price : 1 / price;
             var levelRoot = IsAsk ? _grid.InverseRoot[j] : _grid.Root[j];
-            var target = pool.IsPosted ? orders.TargetOf(rate) : Vec.Min(root * levelRoot, maxReserve);
+            var target = pool.PostsOrders ? orders.ReserveAtRate(rate) : Vec.Min(root * levelRoot, maxReserve);
             var room = Vec.Where(crossed, Vec.Max(target - at, 0));
             if ((room > 0).None)
             {
@@ -195,26 +195,26 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
             ref var size = ref Sizes[j, i];
             var net = Vec.Min(room, IsAsk ? pool.Gamma * size : pool.Input(size));
             size -= pool.Uncross(IsAsk, net, pool.Output(IsAsk, net), price, size, fair, ref flows);
-            pool.Fill(IsAsk, at + net);
+            pool.RecordFill(IsAsk, at + net);
         }
     }
 
     /// <summary>
     /// Returns the best price that has size left. An empty side returns 0 for bids and infinity for asks.
     /// </summary>
-    public Vec Best(int i, Mask up)
+    public Vec BestAvailablePrice(int i, Mask up)
     {
         Vec best = IsAsk ? double.PositiveInfinity : 0;
         if (_shape is not null)
         {
             var side = GetShape(i);
-            return Vec.Select(up & (side.Base > EmptyTolerance * Shown), side.PriceAt(side.From), best);
+            return Vec.Select(up & (side.Base > EmptyTolerance * TargetSize), side.PriceAt(side.From), best);
         }
 
         for (var j = 0; j < _grid.Levels && up.Any; j++)
         {
             var hasSize = up & (Sizes[j, i] > 0);
-            best = Vec.Select(hasSize, Top * _grid.Factor[j], best);
+            best = Vec.Select(hasSize, TopPrice * _grid.Factor[j], best);
             up &= !hasSize;
         }
 
@@ -224,8 +224,8 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
     /// <summary>
     /// Returns the size at the best quoted price. For a shape, this is the depth that corresponds to the first level.
     /// </summary>
-    public Vec Touch(int i) =>
-        _shape is null ? Sizes[i] : Vec.Max(_grid.Weight[0] * Shown - Impact[i], 0);
+    public Vec SizeAtTouch(int i) =>
+        _shape is null ? Sizes[i] : Vec.Max(_grid.Weight[0] * TargetSize - ConsumedDepth[i], 0);
 
     /// <summary>
     /// Writes the combined depth of this side and the pool at each point of the liquidity ladder. Returns the total
@@ -236,15 +236,15 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
         var prices = IsAsk ? LiquidityLadder.BuyPrices : LiquidityLadder.SellPrices;
         var roots = IsAsk ? LiquidityLadder.BuyRoots : LiquidityLadder.SellRoots;
         var side = _shape is null ? default : GetShape(i);
-        var curve = pool.Curve(spot, !IsAsk);
-        Vec within = 0, sum = 0, end = spot / Top;
+        var curve = pool.GetCurvePoints(spot, !IsAsk);
+        Vec within = 0, sum = 0, end = spot / TopPrice;
         var level = 0;
-        for (var point = 0; point < LiquidityLadder.Points; point++)
+        for (var point = 0; point < LiquidityLadder.ExtendedBins; point++)
         {
             var poolDepth = pool.DepthTo(curve, !IsAsk, spot * prices[point], roots[point]);
             if (_shape is not null)
             {
-                var to = side.At(spot * prices[point]);
+                var to = side.DistanceAt(spot * prices[point]);
                 depths[point, i] = Vec.Where(up, IsAsk ? side.ValueTo(to) : side.BaseTo(to)) + poolDepth;
                 continue;
             }
@@ -260,10 +260,10 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
             Vec depthAtPoint = within, unused = 0;
             for (var j = level; j < _grid.Levels && IsWithinLimit(j, limit) is { Any: true } inRange; j++)
             {
-                Add(j, i, inRange.AsOne(), ref depthAtPoint, ref unused);
+                Add(j, i, inRange.ToIndicator(), ref depthAtPoint, ref unused);
             }
 
-            depths[point, i] = Vec.Where(up, IsAsk ? depthAtPoint * Top : depthAtPoint) + poolDepth;
+            depths[point, i] = Vec.Where(up, IsAsk ? depthAtPoint * TopPrice : depthAtPoint) + poolDepth;
         }
 
         if (_shape is not null)
@@ -276,7 +276,7 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
             Add(level, i, 1, ref within, ref sum);
         }
 
-        return IsAsk ? sum : sum * Top;
+        return IsAsk ? sum : sum * TopPrice;
     }
 
     /// <summary>Returns the output that a taker receives per unit of input at a level.</summary>
@@ -290,18 +290,18 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
         return poolPostsOrders ? 1 / price : inverseTop * _grid.Inverse[level];
     }
 
-    private ShapedSide GetShape(int i) => new(_shape!, Top, Shown, Sizes[i]);
+    private ShapedSide GetShape(int i) => new(_shape!, TopPrice, TargetSize, Sizes[i]);
 
     /// <summary>Removes traded base from a shape.</summary>
     private void Consume(int i, Vec traded)
     {
         Sizes[i] = Vec.Max(Sizes[i] - traded, 0);
-        Impact[i] = Vec.Select(traded > 0, Shown - Sizes[i], Impact[i]);
+        ConsumedDepth[i] = Vec.Select(traded > 0, TargetSize - Sizes[i], ConsumedDepth[i]);
     }
 
     private (Vec Taken, Vec Loss) SnipeShape(int i, Mask up, in ShapedSide side, Vec fair, double shareAfterFee)
     {
-        var end = side.At(fair * (IsAsk ? shareAfterFee : 1 / shareAfterFee));
+        var end = side.DistanceAt(fair * (IsAsk ? shareAfterFee : 1 / shareAfterFee));
         var taken = Vec.Where(up, side.BaseTo(end));
         if ((taken > 0).None)
         {
@@ -320,7 +320,7 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
     private void UncrossShape(ref BookPool pool, int i, Mask crossed, Vec fair, ref Flows flows)
     {
         var side = GetShape(i);
-        Vec low = side.From, high = 1, maxReserve = pool.Most(IsAsk), net = pool.Gamma * pool.Product;
+        Vec low = side.From, high = 1, maxReserve = pool.MaxInputReserve(IsAsk), net = pool.Gamma * pool.Product;
         for (var n = 0; n < 60; n++)
         {
             // Asks sell to the pool until its bid falls to their price. Bids buy from the pool until its ask rises to
@@ -336,7 +336,7 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
 
         Vec end = side.PriceAt(high), moved = side.BaseTo(high);
         var target = Vec.Min(Vec.Sqrt(IsAsk ? net / end : net * end), maxReserve);
-        var room = Vec.Where(crossed, Vec.Max(target - pool.At(IsAsk), 0));
+        var room = Vec.Where(crossed, Vec.Max(target - pool.InputReserve(IsAsk), 0));
         var taken = Vec.Min(room, IsAsk ? pool.Gamma * moved : pool.Input(moved));
         var given = pool.Output(IsAsk, taken);
         Consume(i, pool.Uncross(IsAsk, taken, given, side.MeanPrice(high), moved, fair, ref flows));

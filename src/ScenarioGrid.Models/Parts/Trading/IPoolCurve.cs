@@ -30,10 +30,10 @@ public interface IPoolCurve
     Vec Spot { get; }
 
     /// <summary>Converts a dollar value to base at the spot price.</summary>
-    Vec Coins(Vec value);
+    Vec ToBase(Vec value);
 
     /// <summary>Returns the current depth divided by the initial depth.</summary>
-    Vec Depth();
+    Vec RelativeDepth();
 
     /// <summary>
     /// Returns the annual loss-versus-rebalancing at the given volatility, as a share of the pool's value.
@@ -64,12 +64,12 @@ public interface IPoolCurve
     (Vec Out, Vec Fee) Buy(Vec spent);
 
     /// <summary>Adds the fees on buys and sells that were matched with each other to the reserves.</summary>
-    void Add(Vec baseFee, Vec quoteFee);
+    void AddFees(Vec baseFee, Vec quoteFee);
 
     /// <summary>
     /// Returns the paths on which the fair price is outside the no-arbitrage band [gamma spot, spot/gamma].
     /// </summary>
-    Mask IsOutside(Vec fair);
+    Mask IsOutsideFeeBand(Vec fair);
 
     /// <summary>Returns the most profitable arbitrage trade at the fair price.</summary>
     Arbitrage ArbitrageTo(Vec fair);

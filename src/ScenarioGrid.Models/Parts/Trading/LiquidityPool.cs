@@ -4,7 +4,7 @@ namespace ScenarioGrid.Models.Parts.Trading;
 public abstract record PoolParameters : PartParameters
 {
     /// <summary>Initial value of both reserves together, at the market price.</summary>
-    [Bounds(1e3, 1e11), Chance("thinner pools", Worse.Lower)]
+    [Bounds(1e3, 1e11), Uncertain("thinner pools", AdverseDirection.Lower)]
     public Quantity<Usd> Liquidity { get; init; } = new(1e8);
 
     /// <summary>
@@ -25,7 +25,7 @@ public abstract record PoolParameters : PartParameters
     public bool Arbitrage { get; init; } = true;
 
     /// <summary>Timing of the arbitrageurs' response to a tick's orders.</summary>
-    public Timing ArbitrageTiming { get; init; } = Timing.WithinTick;
+    public ArbitrageTiming ArbitrageTiming { get; init; } = ArbitrageTiming.WithinTick;
 
     /// <summary>Gas used by one arbitrage trade. The default is 120k, for a two-leg swap.</summary>
     [Bounds(0, 1e7)] public Quantity<Gas> ArbitrageGas { get; init; } = new(120_000);
@@ -43,25 +43,25 @@ public abstract record PoolParameters : PartParameters
     [Bounds(0.001, 1)] public Quantity<Fraction> OutflowLimit { get; init; } = new(1);
 
     /// <summary>Noise traders who trade at the pool.</summary>
-    public UserParameters Users { get; init; } = new();
+    public NoiseTraderParameters Users { get; init; } = new();
 
     /// <summary>Liquidity providers who own the pool.</summary>
     public ProviderParameters Providers { get; init; } = new();
 
     /// <summary>Circuit breaker that can halt the pool.</summary>
-    public BreakerParameters Breaker { get; init; } = new();
+    public CircuitBreakerParameters Breaker { get; init; } = new();
 
     /// <summary>Ticks until arbitrageurs respond to an order, or -1 if there is no arbitrage.</summary>
     internal int ArbitrageLag => (Arbitrage, ArbitrageTiming) switch
     {
         (false, _) => -1,
-        (true, Timing.WithinTick) => 0,
+        (true, ArbitrageTiming.WithinTick) => 0,
         _ => 1,
     };
 }
 
 /// <summary>The timing of the arbitrageurs' response to a tick's orders.</summary>
-public enum Timing
+public enum ArbitrageTiming
 {
     /// <summary>In the same tick, after the orders.</summary>
     WithinTick,
@@ -98,31 +98,31 @@ public enum Timing
 /// <param name="p">Parameters of the pool.</param>
 /// <param name="exchange">Ports of the venue.</param>
 /// <param name="report">Extra measures for pools that publish a depth ladder.</param>
-public sealed class LiquidityPool(PoolParameters p, Exchange exchange, PoolReport? report = null) : Part
+public sealed class LiquidityPool(PoolParameters p, VenuePorts exchange, PoolReport? report = null) : Part
 {
-    private static readonly double SqrtBlockYears = Math.Sqrt(12 / Tick.YearSeconds);
+    private static readonly double SqrtBlockYears = Math.Sqrt(12 / Tick.SecondsPerYear);
 
     private readonly double _maxFee = Math.Max(p.Fee, p.FeeMax);
     private Flows _flows;
     private Vec _loss;
 
     /// <summary>Gas cost of arbitrage trades.</summary>
-    public GasBill GasBill { get; } = new();
+    public GasCost GasCost { get; } = new();
 
     /// <summary>Queueing delay on the chain that a higher gas bid cannot shorten, or 0 without a chain.</summary>
     public Lane<Second> QueueTime { get; } = Lane.Input<Second>("chain.queueTime", fallback: 0);
 
     /// <summary>Time that arbitrageurs have spent in the chain's queue.</summary>
-    public Lane<Second> Queued { get; } = Lane.State<Second>();
+    public Lane<Second> TimeInQueue { get; } = Lane.State<Second>();
 
     /// <summary>Noise traders who trade only at this pool.</summary>
-    public Users Users { get; } = new(p.Users);
+    public NoiseTraders NoiseTraders { get; } = new(p.Users);
 
     /// <summary>Liquidity providers who own the reserves.</summary>
     public LiquidityProviders LiquidityProviders { get; } = new(p.Providers);
 
     /// <summary>Circuit breaker that can halt trading.</summary>
-    public Breaker Breaker { get; } = new(p.Breaker);
+    public CircuitBreaker CircuitBreaker { get; } = new(p.Breaker);
 
     /// <summary>Fee on the input in this tick.</summary>
     [Bounds(0, 0.5)] public Lane<Fraction> Fee { get; } = Lane.Output<Fraction>();
@@ -130,20 +130,20 @@ public sealed class LiquidityPool(PoolParameters p, Exchange exchange, PoolRepor
     /// <summary>
     /// Loss of the pool to arbitrageurs, valued at the market price and excluding the fees that they pay.
     /// </summary>
-    public Lane<Usd> LossVersusRebalancing { get; } = Lane.Output<Usd>(0, Over.Total);
+    public Lane<Usd> LossVersusRebalancing { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Loss relative to holding the initial reserves, excluding fees.</summary>
-    [Bounds(-1, 0)] public Lane<Fraction> ImpermanentLoss { get; } = Lane.Output<Fraction>(0, Over.Final);
+    [Bounds(-1, 0)] public Lane<Fraction> ImpermanentLoss { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Absolute log deviation |ln spot/market| at the end of each tick, averaged over time.</summary>
-    public Lane<Number> Mispricing { get; } = Lane.Output<Number>(0, Over.Mean);
+    public Lane<Number> Mispricing { get; } = Lane.Output<Number>(0, Aggregation.Mean);
 
     /// <summary>Largest absolute log deviation |ln spot/market| at the end of a tick.</summary>
-    public Lane<Number> MispricingMax { get; } = Lane.Output<Number>(0, Over.Max);
+    public Lane<Number> MispricingMax { get; } = Lane.Output<Number>(0, Aggregation.Max);
 
     /// <summary>Total value locked: the value of both reserves at the spot price.</summary>
-    [Called("value locked")]
-    public Lane<Usd> Tvl { get; } = Lane.Output<Usd>(0, Over.Final);
+    [DisplayName("value locked")]
+    public Lane<Usd> Tvl { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Opens the pool at the market price.</summary>
     public void Start<TCurve>(int i, TCurve curve)
@@ -152,7 +152,7 @@ public sealed class LiquidityPool(PoolParameters p, Exchange exchange, PoolRepor
         var price = exchange.MarketPrice[i];
         Fee[i] = p.Fee;
         LiquidityProviders.Start(i, p.Turnover * p.Fee);
-        Breaker.Start(i, price);
+        CircuitBreaker.Start(i, price);
         _flows = default;
         _loss = 0;
         Publish(i, ref curve);
@@ -166,9 +166,9 @@ public sealed class LiquidityPool(PoolParameters p, Exchange exchange, PoolRepor
     /// </summary>
     public void Begin(in Tick tick, double quote)
     {
-        Users.Begin(tick, quote, 0.5 * p.Turnover * p.Liquidity * tick.Years);
+        NoiseTraders.Begin(tick, quote, 0.5 * p.Turnover * p.Liquidity * tick.Years);
         LiquidityProviders.Begin(tick);
-        Breaker.Begin(tick);
+        CircuitBreaker.Begin(tick);
     }
 
     /// <summary>Advances the pool by one tick on the given curve.</summary>
@@ -178,14 +178,14 @@ public sealed class LiquidityPool(PoolParameters p, Exchange exchange, PoolRepor
         Fee[i] = Vec.Min(p.Fee + p.FeeVolatilityGain * SqrtBlockYears * exchange.MarketVolatility[i], _maxFee);
         curve.Gamma = 1 - Fee[i];
         var isUp = exchange.IsOpen(i);
-        var up = isUp & Breaker.IsOpen(i);
-        exchange.IsUp[i] = up.AsOne();
+        var up = isUp & CircuitBreaker.AllowsTrading(i);
+        exchange.IsUp[i] = up.ToIndicator();
         _flows = default;
         _loss = 0;
         MoveLiquidity(tick, i, ref curve, up);
         Vec baseAmount = curve.Base, quote = curve.Quote;
-        var isServed = Queued[i] + tick.Seconds >= QueueTime[i];
-        Queued[i] = Vec.Where(!isServed, Queued[i] + tick.Seconds);
+        var isServed = TimeInQueue[i] + tick.Seconds >= QueueTime[i];
+        TimeInQueue[i] = Vec.Where(!isServed, TimeInQueue[i] + tick.Seconds);
         if (p.ArbitrageLag == 1)
         {
             Arbitrage(i, ref curve, up & isServed);
@@ -200,15 +200,15 @@ public sealed class LiquidityPool(PoolParameters p, Exchange exchange, PoolRepor
 
         Publish(i, ref curve);
         report?.Publish(exchange, i, (baseAmount, quote), TCurve.KeepsFees ? 0 : _flows.Fees);
-        LiquidityProviders.Earn(i, _flows.Fees, Tvl[i]);
-        Breaker.Watch(tick, i, exchange.Spot[i], exchange.MarketPrice[i], isUp);
+        LiquidityProviders.RecordFees(i, _flows.Fees, Tvl[i]);
+        CircuitBreaker.Observe(tick, i, exchange.Spot[i], exchange.MarketPrice[i], isUp);
     }
 
     private void MoveLiquidity<TCurve>(in Tick tick, int i, ref TCurve curve, Mask up)
         where TCurve : struct, IPoolCurve
     {
-        var loss = LiquidityProviders.Choose ? curve.LossRate(exchange.MarketVolatility[i]) : 0;
-        Scale(ref curve, LiquidityProviders.Growth(tick, i, up, exchange.LiquidityWanted(i), loss));
+        var loss = LiquidityProviders.RespondToYield ? curve.LossRate(exchange.MarketVolatility[i]) : 0;
+        Scale(ref curve, LiquidityProviders.Growth(tick, i, up, exchange.TargetLiquidityMultiple(i), loss));
         if (Vec.Equal(LiquidityProviders.LiquidityFlow[i], 0).All)
         {
             LiquidityProviders.LiquidityMoved[i] = 0;
@@ -216,7 +216,7 @@ public sealed class LiquidityPool(PoolParameters p, Exchange exchange, PoolRepor
         }
 
         var value = curve.Base * curve.Spot + curve.Quote;
-        Scale(ref curve, 1 + LiquidityProviders.Moved(i, up, value, p.Liquidity) / value);
+        Scale(ref curve, 1 + LiquidityProviders.ApplyExternalFlow(i, up, value, p.Liquidity) / value);
     }
 
     private void Scale<TCurve>(ref TCurve curve, Vec factor)
@@ -255,12 +255,12 @@ public sealed class LiquidityPool(PoolParameters p, Exchange exchange, PoolRepor
     private Vec ExecuteNoiseTrades<TCurve>(in Tick tick, int i, ref TCurve curve, Mask up)
         where TCurve : struct, IPoolCurve
     {
-        if ((Users.Ask(tick, i, up, exchange.MarketVolatility[i], out var buy, out var sell) > 0).None)
+        if ((NoiseTraders.DrawOrders(tick, i, up, exchange.MarketVolatility[i], out var buy, out var sell) > 0).None)
         {
             return 0;
         }
 
-        var depth = Vec.Min(curve.Depth(), 1);
+        var depth = Vec.Min(curve.RelativeDepth(), 1);
         buy *= depth;
         sell *= depth;
         var crossed = Vec.Min(buy, sell);
@@ -268,7 +268,7 @@ public sealed class LiquidityPool(PoolParameters p, Exchange exchange, PoolRepor
         var spent = buy - crossed;
         spent = TCurve.IsBounded ? Vec.Min(spent, curve.BuyLimit(1)) : spent;
         BuyBase(ref curve, spent);
-        var sold = curve.Coins(sell - crossed);
+        var sold = curve.ToBase(sell - crossed);
         sold = TCurve.IsBounded ? Vec.Min(sold, curve.SellLimit(1)) : sold;
         return spent - SellBase(ref curve, sold);
     }
@@ -303,7 +303,7 @@ public sealed class LiquidityPool(PoolParameters p, Exchange exchange, PoolRepor
     private void Cross<TCurve>(ref TCurve curve, Vec value)
         where TCurve : struct, IPoolCurve
     {
-        Vec fee = (1 - curve.Gamma) * value, baseAmount = curve.Coins(value), baseFee = (1 - curve.Gamma) * baseAmount;
+        Vec fee = (1 - curve.Gamma) * value, baseAmount = curve.ToBase(value), baseFee = (1 - curve.Gamma) * baseAmount;
         _flows.BaseIn += baseAmount;
         _flows.QuoteIn += value;
         _flows.BaseOut += TCurve.KeepsFees ? baseAmount - baseFee : baseAmount;
@@ -312,7 +312,7 @@ public sealed class LiquidityPool(PoolParameters p, Exchange exchange, PoolRepor
         _flows.Fees += 2 * fee;
         if (TCurve.KeepsFees)
         {
-            curve.Add(baseFee, fee);
+            curve.AddFees(baseFee, fee);
         }
     }
 
@@ -320,14 +320,14 @@ public sealed class LiquidityPool(PoolParameters p, Exchange exchange, PoolRepor
         where TCurve : struct, IPoolCurve
     {
         var fair = exchange.MarketPrice[i];
-        var outside = up & curve.IsOutside(fair);
+        var outside = up & curve.IsOutsideFeeBand(fair);
         if (outside.None)
         {
             return;
         }
 
         var best = curve.ArbitrageTo(fair);
-        var acts = outside & (best.Profit > GasBill.Of(i, p.ArbitrageGas));
+        var acts = outside & (best.Profit > GasCost.Compute(i, p.ArbitrageGas));
         if (acts.None)
         {
             return;
@@ -365,24 +365,24 @@ public sealed class LiquidityPool(PoolParameters p, Exchange exchange, PoolRepor
 public sealed class PoolReport : Part
 {
     /// <summary>Quote that sellers can receive before the spot price falls by 100 bps, minimum over time.</summary>
-    [Called("depth within 1 %")]
-    [Reserve] [Bounds(0)] public Lane<Usd> Depth100 { get; } = Lane.Output<Usd>(0, Over.Min);
+    [DisplayName("depth within 1 %")]
+    [Reserve] [Bounds(0)] public Lane<Usd> Depth100 { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
     /// <summary>
     /// Return of the liquidity providers in excess of holding the same assets and trading them at the market price. It
     /// is their gain from noise traders, orders and arbitrageurs, divided by the pool's value.
     /// </summary>
-    [Called("return of liquidity providers")]
-    public Lane<Fraction> LpReturn { get; } = Lane.Output<Fraction>(0, Over.Total);
+    [DisplayName("return of liquidity providers")]
+    public Lane<Fraction> LpReturn { get; } = Lane.Output<Fraction>(0, Aggregation.Total);
 
     /// <summary>Largest value of orders that the pool left unfilled in one tick.</summary>
-    [Bounds(0)] public Lane<Usd> Unfilled { get; } = Lane.Output<Usd>(0, Over.Max);
+    [Bounds(0)] public Lane<Usd> Unfilled { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>
     /// Publishes the tick's measures. <paramref name="before"/> holds the reserves after liquidity changes and before
     /// any trades.
     /// </summary>
-    public void Publish(Exchange exchange, int i, (Vec Base, Vec Quote) before, Vec feesPaid)
+    public void Publish(VenuePorts exchange, int i, (Vec Base, Vec Quote) before, Vec feesPaid)
     {
         var market = exchange.MarketPrice[i];
         var gain = (exchange.ReserveBase[i] - before.Base) * market + (exchange.ReserveQuote[i] - before.Quote)

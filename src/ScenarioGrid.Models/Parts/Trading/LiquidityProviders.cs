@@ -54,13 +54,13 @@ public sealed class LiquidityProviders(ProviderParameters p) : Part
     public Lane<Usd> LiquidityMoved { get; } = Lane.Output<Usd>();
 
     /// <summary>Liquidity multiplier that has been applied to the reserves so far.</summary>
-    public Lane<Number> Multiple { get; } = Lane.State<Number>(1);
+    public Lane<Number> AppliedMultiple { get; } = Lane.State<Number>(1);
 
     /// <summary>Smoothed annual fee income, divided by the pool's value.</summary>
     public Lane<PerYear> FeeYield { get; } = Lane.State<PerYear>();
 
     /// <summary>True if providers move liquidity in response to their net yield.</summary>
-    public bool Choose => p.LiquiditySpeed > 0;
+    public bool RespondToYield => p.LiquiditySpeed > 0;
 
     public void Start(int i, double yield) => FeeYield[i] = yield;
 
@@ -76,15 +76,15 @@ public sealed class LiquidityProviders(ProviderParameters p) : Part
     /// </summary>
     public Vec Growth(in Tick tick, int i, Mask up, Vec targetMultiple, Vec lossRate)
     {
-        var factor = targetMultiple / Multiple[i];
-        if (Choose)
+        var factor = targetMultiple / AppliedMultiple[i];
+        if (RespondToYield)
         {
             var excess = FeeYield[i] - lossRate - p.Hurdle;
             var exp2x = LaneMath.Exp(Vec.Clamp(excess * (2 / p.HurdleScale), -40.0, 40));
             factor *= LaneMath.Exp(p.LiquiditySpeed * tick.Years * ((exp2x - 1) / (exp2x + 1)));
         }
 
-        Multiple[i] = Vec.Select(up, targetMultiple, Multiple[i]);
+        AppliedMultiple[i] = Vec.Select(up, targetMultiple, AppliedMultiple[i]);
         return Vec.Select(up, factor, 1);
     }
 
@@ -92,13 +92,13 @@ public sealed class LiquidityProviders(ProviderParameters p) : Part
     /// Returns the value that other components add to the pool (negative for a withdrawal), within the withdrawal
     /// limits.
     /// </summary>
-    public Vec Moved(int i, Mask up, Vec value, double initialValue)
+    public Vec ApplyExternalFlow(int i, Mask up, Vec value, double initialValue)
     {
         var minFlow = Vec.Max(-MaxWithdrawalShare * value, MinRemainingShare * initialValue - value);
         return LiquidityMoved[i] = Vec.Where(up, Vec.Max(LiquidityFlow[i], Vec.Min(minFlow, 0)));
     }
 
     /// <summary>Updates the smoothed fee yield with a tick's fees.</summary>
-    public void Earn(int i, Vec fees, Vec value) =>
+    public void RecordFees(int i, Vec fees, Vec value) =>
         FeeYield[i] = FeeYield[i] * (1 - _weight) + _perYear * fees / value;
 }

@@ -49,13 +49,13 @@ public sealed class MarketMakers(BookParameters p) : Part
     /// and sales becoming more expensive. It is withdrawalByDrawdown times the sellers' slippage times the share that
     /// carries over to the market price.
     /// </summary>
-    [Bounds(0)] public Lane<Number> FlightGain { get; } = Lane.Output<Number>(0, Over.Max);
+    [Bounds(0)] public Lane<Number> FlightGain { get; } = Lane.Output<Number>(0, Aggregation.Max);
 
     /// <summary>Half-spread that market makers quote.</summary>
-    [Bounds(0, 0.25)] public Lane<Fraction> QuotedHalfSpread { get; } = Lane.Output<Fraction>(0, Over.Mean);
+    [Bounds(0, 0.25)] public Lane<Fraction> QuotedHalfSpread { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Depth that market makers aim to show, as a multiple of the calm depth, minimum over time.</summary>
-    [Bounds(0)] public Lane<Number> DepthMultiple { get; } = Lane.Output<Number>(1, Over.Min);
+    [Bounds(0)] public Lane<Number> DepthMultiple { get; } = Lane.Output<Number>(1, Aggregation.Min);
 
     /// <summary>Reference price around which market makers quote.</summary>
     public Lane<UsdPerToken> Anchor { get; } = Lane.State<UsdPerToken>(1);
@@ -64,7 +64,7 @@ public sealed class MarketMakers(BookParameters p) : Part
     public Lane<Number> LogDepth { get; } = Lane.State<Number>();
 
     /// <summary>Highest price in each of the last eight three-hour periods.</summary>
-    public Ring<UsdPerToken> Highs { get; } = new(8, 1);
+    public RingBuffer<UsdPerToken> Highs { get; } = new(8, 1);
 
     public void Start(int i, Vec price)
     {
@@ -85,11 +85,11 @@ public sealed class MarketMakers(BookParameters p) : Part
     /// Updates the market makers' depth from the market price, its volatility and the liquidity multiplier of shocks
     /// and regimes. Returns the depth as a multiple of the calm depth.
     /// </summary>
-    public Vec Depth(int i, Vec price, Vec sigma, Vec liquidityMultiple)
+    public Vec UpdateDepth(int i, Vec price, Vec sigma, Vec liquidityMultiple)
     {
         _excessVolatility = Vec.Max(sigma / p.Users.CalmVolatility - 1, 0);
         var drawdown = 1 - price / UpdateHigh(i, price);
-        var target = LogDepthWanted(_excessVolatility, drawdown, p.WithdrawalByVolatility, p.WithdrawalByDrawdown);
+        var target = TargetLogDepth(_excessVolatility, drawdown, p.WithdrawalByVolatility, p.WithdrawalByDrawdown);
         if (!Vec.Equal(liquidityMultiple, 1).All)
         {
             // Shocks and regimes describe the same withdrawal that the market makers model themselves, so only the
@@ -103,7 +103,7 @@ public sealed class MarketMakers(BookParameters p) : Part
     }
 
     /// <summary>Returns the target log depth, given the excess volatility (s/s0 - 1) and the drawdown.</summary>
-    public static Vec LogDepthWanted(Vec excess, Vec drawdown, double bySigma, double byDrawdown) =>
+    public static Vec TargetLogDepth(Vec excess, Vec drawdown, double bySigma, double byDrawdown) =>
         -bySigma * excess - byDrawdown * drawdown;
 
     /// <summary>
@@ -116,7 +116,7 @@ public sealed class MarketMakers(BookParameters p) : Part
     }
 
     /// <summary>Returns the price around which the stale quotes are centred.</summary>
-    public Vec Behind(int i, Vec price)
+    public Vec StalePrice(int i, Vec price)
     {
         var delay = GatewayDelay[i];
         _gap = LaneMath.Log(price / Anchor[i]);
@@ -127,7 +127,7 @@ public sealed class MarketMakers(BookParameters p) : Part
     /// <summary>
     /// Updates the quotes. Returns the paths on which the quoted prices, and therefore the queues, are unchanged.
     /// </summary>
-    public Mask Quote(int i, Vec price, Vec sigma)
+    public Mask UpdateQuotes(int i, Vec price, Vec sigma)
     {
         var before = Anchor[i];
         Anchor[i] = (_lag.Residual > 0).Any ? price * LaneMath.Exp(-_gap * _lag.Residual) : price;
@@ -138,7 +138,7 @@ public sealed class MarketMakers(BookParameters p) : Part
     }
 
     /// <summary>Publishes the loop gain of liquidity withdrawal, given the sellers' slippage.</summary>
-    public void Flee(int i, Vec slippage) => FlightGain[i] = p.WithdrawalByDrawdown * OnChainShare[i] * slippage;
+    public void PublishLoopGain(int i, Vec slippage) => FlightGain[i] = p.WithdrawalByDrawdown * OnChainShare[i] * slippage;
 
     /// <summary>Records the price and returns the 24-hour high.</summary>
     private Vec UpdateHigh(int i, Vec price)

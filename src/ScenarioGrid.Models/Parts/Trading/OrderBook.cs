@@ -36,7 +36,7 @@ public sealed class OrderBook : Part
     private const double CalmDepthPerReserve = 0.0049875621120890;
 
     private readonly BookParameters _p;
-    private readonly Exchange _exchange;
+    private readonly VenuePorts _exchange;
     private readonly double _perSide, _bookDepth, _poolDepth, _calmDepth, _shareAfterFee;
     private double _refillLogDecay;
     private Vec _fair, _askTouch, _bidTouch;
@@ -46,17 +46,17 @@ public sealed class OrderBook : Part
     /// Creates a book whose market makers hold the share <paramref name="capital"/> of the liquidity.
     /// <paramref name="poolDepth"/> is the depth of the accompanying pool at 100 bps.
     /// </summary>
-    public OrderBook(BookParameters p, Exchange exchange, double capital, double poolDepth = 0)
+    public OrderBook(BookParameters p, VenuePorts exchange, double capital, double poolDepth = 0)
     {
         (_p, _exchange, _poolDepth, _shareAfterFee) = (p, exchange, poolDepth, 1 - p.TakerFee);
         (Asks, Bids) = (new BookSide<Ask>(p), new BookSide<Bid>(p));
-        Users = new Users(p.Users);
+        NoiseTraders = new NoiseTraders(p.Users);
         MarketMakers = new MarketMakers(p);
         TrackedOrders = new TrackedOrders(p);
-        SpreadsPaid = new SpreadsPaid(p);
+        EffectiveSpreads = new EffectiveSpreads(p);
         BookSettlement = new BookSettlement(p);
         _perSide = 0.5 * capital * p.Liquidity;
-        _bookDepth = _perSide * Bids.Within(0.01);
+        _bookDepth = _perSide * Bids.DepthShareWithin(0.01);
         _calmDepth = Math.Max(_bookDepth + poolDepth, 1e-6 * p.Liquidity);
     }
 
@@ -67,7 +67,7 @@ public sealed class OrderBook : Part
     public BookSide<Bid> Bids { get; }
 
     /// <summary>Noise traders who trade only at this venue.</summary>
-    public Users Users { get; }
+    public NoiseTraders NoiseTraders { get; }
 
     /// <summary>Market makers who supply the quotes.</summary>
     public MarketMakers MarketMakers { get; }
@@ -76,7 +76,7 @@ public sealed class OrderBook : Part
     public TrackedOrders TrackedOrders { get; }
 
     /// <summary>Effective spreads paid by takers.</summary>
-    public SpreadsPaid SpreadsPaid { get; }
+    public EffectiveSpreads EffectiveSpreads { get; }
 
     /// <summary>On-chain settlement of the matches.</summary>
     public BookSettlement BookSettlement { get; }
@@ -90,48 +90,48 @@ public sealed class OrderBook : Part
     /// <summary>
     /// Quote that sellers can receive before the best bid is 100 bps below the spot price, averaged over time.
     /// </summary>
-    [Called("depth within 1 %")]
-    [Bounds(0)] public Lane<Usd> Depth100 { get; } = Lane.Output<Usd>(0, Over.Mean);
+    [DisplayName("depth within 1 %")]
+    [Bounds(0)] public Lane<Usd> Depth100 { get; } = Lane.Output<Usd>(0, Aggregation.Mean);
 
     /// <summary>
     /// Quote that sellers can receive before the best bid is 100 bps below the spot price, minimum over time.
     /// </summary>
-    [Reserve] [Bounds(0)] public Lane<Usd> Depth { get; } = Lane.Output<Usd>(0, Over.Min);
+    [Reserve] [Bounds(0)] public Lane<Usd> Depth { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
     /// <summary>Combined depth of both sides at 100 bps, floored at one millionth of the capital.</summary>
-    public Lane<Usd> BothDepths { get; } = Lane.State<Usd>();
+    public Lane<Usd> TwoSidedDepth { get; } = Lane.State<Usd>();
 
     /// <summary>
     /// Capital in the book and the pool, divided by the combined depth of both sides at 100 bps. It is capped at one
     /// million.
     /// </summary>
-    [Bounds(0, 1.000001e6)] [MeanOver(nameof(BothDepths))]
-    public Lane<Number> CapitalPerDepth { get; } = Lane.Output<Number>(0, Over.Mean);
+    [Bounds(0, 1.000001e6)] [MeanOver(nameof(TwoSidedDepth))]
+    public Lane<Number> CapitalPerDepth { get; } = Lane.Output<Number>(0, Aggregation.Mean);
 
     /// <summary>Time during which the venue has no bid or no ask.</summary>
-    [Bounds(0)] public Lane<Second> TimeWithoutQuotes { get; } = Lane.Output<Second>(0, Over.Total);
+    [Bounds(0)] public Lane<Second> TimeWithoutQuotes { get; } = Lane.Output<Second>(0, Aggregation.Total);
 
     /// <summary>
     /// Number of orders that the book or the pool filled at a worse price than the other was still offering. It must be
     /// 0.
     /// </summary>
-    [Bounds(0, 0)] public Lane<Count> TradeThroughs { get; } = Lane.Output<Count>(0, Over.Total);
+    [Bounds(0, 0)] public Lane<Count> TradeThroughs { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <summary>Loss of the market makers to arbitrageurs who take their stale quotes.</summary>
-    [Called("loss of market makers")]
-    [Bounds(0)] public Lane<Usd> MakerLoss { get; } = Lane.Output<Usd>(0, Over.Total);
+    [DisplayName("loss of market makers")]
+    [Bounds(0)] public Lane<Usd> MakerLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>
     /// Gain of the market makers on their trades with takers, valued at the market price. It can be negative after a
     /// price move.
     /// </summary>
-    public Lane<Usd> MakerRevenue { get; } = Lane.Output<Usd>(0, Over.Total);
+    public Lane<Usd> MakerRevenue { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Quote committed to the bids.</summary>
     public Lane<Usd> BidValue { get; } = Lane.State<Usd>();
 
     /// <summary>Paths on which the venue accepts orders. A pool keeps trading while the sequencer is down.</summary>
-    internal Mask IsUp => Pool.IsThere ? _chainUp : _bookUp;
+    internal Mask IsUp => Pool.Exists ? _chainUp : _bookUp;
 
     /// <summary>
     /// Working state of the current tick: the pool, the flows of the book and the pool together, and the value that
@@ -156,7 +156,7 @@ public sealed class OrderBook : Part
     public void Begin(in Tick tick)
     {
         _refillLogDecay = -LaneMath.Log(2) * tick.Seconds / _p.RefillHalfLife;
-        Users.Begin(tick, _calmDepth / CalmDepthPerReserve, 0.5 * _p.Turnover * _p.Liquidity * tick.Years);
+        NoiseTraders.Begin(tick, _calmDepth / CalmDepthPerReserve, 0.5 * _p.Turnover * _p.Liquidity * tick.Years);
         MarketMakers.Begin(tick);
         BookSettlement.Begin(tick);
     }
@@ -170,12 +170,12 @@ public sealed class OrderBook : Part
         _bookUp = _chainUp & sequencer;
         Clear(i);
         var sigma = _exchange.MarketVolatility[i];
-        var multiple = MarketMakers.Depth(i, _fair, sigma, _exchange.LiquidityWanted(i));
-        var stalePrice = MarketMakers.Behind(i, _fair);
-        Asks.Shown = Bids.Shown = _perSide * multiple / _fair;
+        var multiple = MarketMakers.UpdateDepth(i, _fair, sigma, _exchange.TargetLiquidityMultiple(i));
+        var stalePrice = MarketMakers.StalePrice(i, _fair);
+        Asks.TargetSize = Bids.TargetSize = _perSide * multiple / _fair;
 
         // When market makers withdraw, they both show less depth and replenish it more slowly.
-        var replenishment = Asks.Healing(_refillLogDecay * Vec.Min(multiple, 1));
+        var replenishment = Asks.ReplenishmentFactor(_refillLogDecay * Vec.Min(multiple, 1));
         Vec askBaseChange = Asks.Refill(i, sequencer, replenishment), bids = Bids.Refill(i, sequencer, replenishment);
         Vec halfSpread = MarketMakers.QuotedHalfSpread[i], sniped = 0;
         if (_p.Matching != Matching.Batch)
@@ -186,13 +186,13 @@ public sealed class OrderBook : Part
             MakerLoss[i] = asks.Loss + loss;
         }
 
-        _pricesUnchanged = MarketMakers.Quote(i, _fair, sigma);
+        _pricesUnchanged = MarketMakers.UpdateQuotes(i, _fair, sigma);
         SetTopPrices(MarketMakers.Anchor[i], MarketMakers.QuotedHalfSpread[i]);
 
         // Sniped bids leave the book at their stale price. All other bids are revalued at their new price.
         Flows.AddBase(askBaseChange);
         var paid = sniped * stalePrice * (1 - halfSpread);
-        Flows.AddQuote((bids - sniped) * Bids.Top + paid - BidValue[i]);
+        Flows.AddQuote((bids - sniped) * Bids.TopPrice + paid - BidValue[i]);
         Flows.QuoteOut += paid;
     }
 
@@ -200,9 +200,9 @@ public sealed class OrderBook : Part
     public void Uncross(int i)
     {
         var (bid, ask) = Pool.Prices();
-        Asks.Uncross(ref Pool, i, _bookUp & (bid > Asks.Top), _fair, ref Flows);
-        Bids.Uncross(ref Pool, i, _bookUp & (ask < Bids.Top), _fair, ref Flows);
-        Pool.Renew(IsUp);
+        Asks.Uncross(ref Pool, i, _bookUp & (bid > Asks.TopPrice), _fair, ref Flows);
+        Bids.Uncross(ref Pool, i, _bookUp & (ask < Bids.TopPrice), _fair, ref Flows);
+        Pool.RefreshAfterTrade(IsUp);
     }
 
     /// <summary>
@@ -210,16 +210,16 @@ public sealed class OrderBook : Part
     /// </summary>
     public void Trade(in Tick tick, int i)
     {
-        (_askTouch, _bidTouch) = (Asks.Touch(i), Bids.Touch(i));
+        (_askTouch, _bidTouch) = (Asks.SizeAtTouch(i), Bids.SizeAtTouch(i));
         var words = tick.Words(SettlementDraw, i);
-        var failure = BookSettlement.Failure(_exchange.MarketVolatility[i]);
+        var failure = BookSettlement.FailureProbability(_exchange.MarketVolatility[i]);
         var isBatch = _p.Matching == Matching.Batch;
         Execute(i, isBatch ? DrawNoiseOrders(tick, i) : default, words.Uniform0 < failure);
-        Pool.Renew(IsUp);
+        Pool.RefreshAfterTrade(IsUp);
         if (!isBatch && DrawNoiseOrders(tick, i) is var users && (users.Sell + users.Buy > 0).Any)
         {
             NetAndMatch(i, users.Sell, users.Buy, users.Mid, words.Uniform1 < failure);
-            Pool.Renew(IsUp);
+            Pool.RefreshAfterTrade(IsUp);
         }
     }
 
@@ -229,17 +229,17 @@ public sealed class OrderBook : Part
         var (bid, ask) = BestPrices(i);
         var spot = MidPrice(bid, ask);
         _exchange.Spot[i] = spot;
-        _exchange.IsUp[i] = IsUp.AsOne();
+        _exchange.IsUp[i] = IsUp.ToIndicator();
         Fee[i] = _p.TakerFee;
         TimeWithoutQuotes[i] = Vec.Select((bid > 0) & (ask < double.PositiveInfinity), 0, tick.Seconds);
         BidValue[i] = Bids.Publish(i, _bookUp, spot, Pool, _exchange.SellDepths);
         _exchange.ReserveQuote[i] = BidValue[i] + Pool.Quote;
         _exchange.ReserveBase[i] = Asks.Publish(i, _bookUp, spot, Pool, _exchange.BuyDepths) + Pool.Base;
-        Depth100[i] = Depth[i] = _exchange.SellDepths[LiquidityLadder.Percent, i] * spot;
+        Depth100[i] = Depth[i] = _exchange.SellDepths[LiquidityLadder.OnePercentIndex, i] * spot;
         var capital = _exchange.ReserveBase[i] * spot + _exchange.ReserveQuote[i];
-        var both = Depth[i] + _exchange.BuyDepths[LiquidityLadder.Percent, i];
-        BothDepths[i] = Vec.Max(both, capital / MaxCapitalPerDepth);
-        CapitalPerDepth[i] = Vec.Where(capital > 0, capital / BothDepths[i]);
+        var both = Depth[i] + _exchange.BuyDepths[LiquidityLadder.OnePercentIndex, i];
+        TwoSidedDepth[i] = Vec.Max(both, capital / MaxCapitalPerDepth);
+        CapitalPerDepth[i] = Vec.Where(capital > 0, capital / TwoSidedDepth[i]);
         _exchange.Publish(i, Flows);
     }
 
@@ -248,9 +248,9 @@ public sealed class OrderBook : Part
     /// </summary>
     public void Close(in Tick tick, int i)
     {
-        var asks = new TouchChange(_askTouch, Asks.Touch(i), Asks.Top);
-        var bids = new TouchChange(_bidTouch, Bids.Touch(i), Bids.Top);
-        TrackedOrders.Follow(i, _fair, _pricesUnchanged, asks, bids);
+        var asks = new TouchChange(_askTouch, Asks.SizeAtTouch(i), Asks.TopPrice);
+        var bids = new TouchChange(_bidTouch, Bids.SizeAtTouch(i), Bids.TopPrice);
+        TrackedOrders.Update(i, _fair, _pricesUnchanged, asks, bids);
         BookSettlement.Settle(i, _chainUp, Matched);
         Publish(tick, i);
     }
@@ -264,8 +264,8 @@ public sealed class OrderBook : Part
 
     private void SetTopPrices(Vec anchor, Vec halfSpread)
     {
-        Bids.Top = anchor * (1 - halfSpread);
-        Asks.Top = anchor * (1 + halfSpread);
+        Bids.TopPrice = anchor * (1 - halfSpread);
+        Asks.TopPrice = anchor * (1 + halfSpread);
     }
 
     /// <summary>
@@ -273,23 +273,23 @@ public sealed class OrderBook : Part
     /// </summary>
     private (Vec Bid, Vec Ask) BestPrices(int i)
     {
-        Vec bid = Bids.Best(i, _bookUp), ask = Asks.Best(i, _bookUp);
-        if (!Pool.IsThere)
+        Vec bid = Bids.BestAvailablePrice(i, _bookUp), ask = Asks.BestAvailablePrice(i, _bookUp);
+        if (!Pool.Exists)
         {
             return (bid, ask);
         }
 
-        var pool = Pool.Best(IsUp);
+        var pool = Pool.BestAvailablePrices(IsUp);
         return (Vec.Max(bid, pool.Bid), Vec.Min(ask, pool.Ask));
     }
 
     private Vec MidPrice(Vec bid, Vec ask) => Vec.Select(
-        (bid > 0) & (ask < double.PositiveInfinity), 0.5 * (bid + ask), 0.5 * (Bids.Top + Asks.Top));
+        (bid > 0) & (ask < double.PositiveInfinity), 0.5 * (bid + ask), 0.5 * (Bids.TopPrice + Asks.TopPrice));
 
     /// <summary>Draws the noise traders' orders for this tick.</summary>
     private NoiseOrders DrawNoiseOrders(in Tick tick, int i)
     {
-        if ((Users.Ask(tick, i, IsUp, _exchange.MarketVolatility[i], out var buy, out var sell) > 0).None)
+        if ((NoiseTraders.DrawOrders(tick, i, IsUp, _exchange.MarketVolatility[i], out var buy, out var sell) > 0).None)
         {
             return default;
         }
@@ -312,12 +312,12 @@ public sealed class OrderBook : Part
         if ((sell + buy + users.Sell + users.Buy > 0).Any)
         {
             (sold, bought) = NetAndMatch(i, sell + users.Sell, buy + users.Buy, mid, fails);
-            (sold, bought) = (sold.Of(sell, users.Sell), bought.Of(buy, users.Buy));
+            (sold, bought) = (sold.ProRataShare(sell, users.Sell), bought.ProRataShare(buy, users.Buy));
         }
 
         bid = Vec.Select(bid > 0, bid, mid) * _shareAfterFee;
         ask = Vec.Select(ask < double.PositiveInfinity, ask, mid) / _shareAfterFee;
-        MarketMakers.Flee(i, _exchange.Settle(i, sold, bought, (bid, ask), (mid, mid)));
+        MarketMakers.PublishLoopGain(i, _exchange.Settle(i, sold, bought, (bid, ask), (mid, mid)));
     }
 
     /// <summary>
@@ -347,8 +347,8 @@ public sealed class OrderBook : Part
         Vec sold = FilledAmount(sell, sellNet, sellLeft), spent = FilledAmount(buy, buyNet, buyLeft);
         Vec walkedSell = Vec.Where(quoteOut > 0, sold * mid - crossed / _shareAfterFee);
         Vec walkedBuy = Vec.Where(baseOut > 0, spent - crossed / _shareAfterFee);
-        SpreadsPaid.Add(i, walkedSell, walkedSell - quoteOut);
-        SpreadsPaid.Add(i, walkedBuy, walkedBuy - baseOut * mid);
+        EffectiveSpreads.Add(i, walkedSell, walkedSell - quoteOut);
+        EffectiveSpreads.Add(i, walkedBuy, walkedBuy - baseOut * mid);
         Flows.Fees += (1 - _shareAfterFee) * (sold * mid + spent);
         Flows.Volume += sold * mid + spent;
         _exchange.NetFlow[i] += spent - sold * mid;
@@ -376,7 +376,7 @@ public sealed class OrderBook : Part
             return new Fill(amount, Vec.Zero);
         }
 
-        var walk = Pool.Walk(amount, isSell);
+        var walk = Pool.BeginWalk(amount, isSell);
         if (isSell)
         {
             Bids.Walk(ref walk, Pool, i);
@@ -386,29 +386,29 @@ public sealed class OrderBook : Part
             Asks.Walk(ref walk, Pool, i);
         }
 
-        if (Pool.IsThere)
+        if (Pool.Exists)
         {
-            walk.Rest();
-            Pool.Fill(isSell, walk.ReserveIn);
+            walk.FillRemainderOnCurve();
+            Pool.RecordFill(isSell, walk.ReserveIn);
         }
 
-        marginal = walk.Marginal;
+        marginal = walk.MarginalRate;
         return RecordWalk(i, walk, isSell, fails);
     }
 
     /// <summary>Records the flows of an executed order. Returns the unfilled input and the taker's output.</summary>
-    private Fill RecordWalk(int i, in HybridWalk walk, bool isSell, Mask fails)
+    private Fill RecordWalk(int i, in HybridExecution walk, bool isSell, Mask fails)
     {
         Vec curvePaid = walk.CurveOut, bookPaid = walk.BookOut;
         if (_p.Matching == Matching.Batch)
         {
             // The pool keeps the difference between its curve's output and the output at the clearing price.
-            curvePaid = Vec.Min(walk.CurveIn * walk.Marginal, curvePaid);
-            bookPaid = Vec.Min(walk.BookIn * walk.Marginal, bookPaid);
+            curvePaid = Vec.Min(walk.CurveIn * walk.MarginalRate, curvePaid);
+            bookPaid = Vec.Min(walk.BookIn * walk.MarginalRate, bookPaid);
         }
 
         curvePaid = Pool.Swap(isSell, walk.CurveNet, curvePaid);
-        TradeThroughs[i] += walk.TradedThrough.AsOne();
+        TradeThroughs[i] += walk.TradedThrough.ToIndicator();
         Vec fee = walk.CurveIn - walk.CurveNet, settled = Vec.Select(fails, 0, walk.BookIn);
         bookPaid = Vec.Select(fails, 0, bookPaid);
         if (isSell)
@@ -427,7 +427,7 @@ public sealed class OrderBook : Part
         Matched += isSell ? bookPaid : settled;
         MakerRevenue[i] += isSell ? settled * _fair - bookPaid : settled - bookPaid * _fair;
         BookSettlement.FailedSettlements[i] += Vec.Where(fails, isSell ? walk.BookOut : walk.BookIn);
-        return new Fill(walk.Left + (walk.BookIn - settled), curvePaid + bookPaid);
+        return new Fill(walk.Remaining + (walk.BookIn - settled), curvePaid + bookPaid);
     }
 
     /// <summary>The noise traders' orders in one tick, before the fee.</summary>

@@ -26,7 +26,7 @@ public sealed class Orders<TInput>(string slot) : Part
 
     /// <summary>Input, net of the fee, that moves the spot price to each point of the depth ladder.</summary>
     public Lane<TInput> Depths { get; } =
-        Lane.Input<TInput>(slot + (IsSale ? ".sellDepths" : ".buyDepths"), rows: LiquidityLadder.Points);
+        Lane.Input<TInput>(slot + (IsSale ? ".sellDepths" : ".buyDepths"), rows: LiquidityLadder.ExtendedBins);
 
     /// <summary>Fee of the venue.</summary>
     public Lane<Fraction> Fee { get; } = Lane.Input<Fraction>(slot + ".fee");
@@ -56,13 +56,13 @@ public sealed class Orders<TInput>(string slot) : Part
     /// <summary>
     /// Returns the paths on which the spot price is stale, because the venue is down or has no liquidity at any price.
     /// </summary>
-    public Mask IsStuck(int i) => (IsUp[i] < 0.5) | ((Curve[i] >= 0.5) & (Depths[LiquidityLadder.Points - 1, i] <= 0));
+    public Mask IsSpotStale(int i) => (IsUp[i] < 0.5) | ((Curve[i] >= 0.5) & (Depths[LiquidityLadder.ExtendedBins - 1, i] <= 0));
 
     /// <summary>
     /// Returns the price at which to value a token. This is the spot price or, while that is stale, the market price if
     /// it is positive.
     /// </summary>
-    public Vec Value(int i, Vec market) => Vec.Select(IsStuck(i) & (market > 0), market, Spot[i]);
+    public Vec ValuationPrice(int i, Vec market) => Vec.Select(IsSpotStale(i) & (market > 0), market, Spot[i]);
 
     /// <summary>Returns the open orders whose results the venue has reported.</summary>
     public Vec Due(int i) => Vec.Max(Open[i] - Vec.Where(Latency[i] >= 1.5, Order[i]), 0);
@@ -77,7 +77,7 @@ public sealed class Orders<TInput>(string slot) : Part
     }
 
     /// <summary>Returns the filled input and the output of an order whose result the venue has reported.</summary>
-    public (Vec Given, Vec Got) Filled(int i, Vec order) => OrderFill.Of(IsSale, order, Fill[i], AveragePrice[i]);
+    public (Vec Given, Vec Got) Filled(int i, Vec order) => OrderFill.Compute(IsSale, order, Fill[i], AveragePrice[i]);
 
     /// <summary>Sends an order on the paths where the venue is up.</summary>
     public Vec Send(int i, Vec order)
@@ -91,7 +91,7 @@ public sealed class Orders<TInput>(string slot) : Part
     /// Returns the input, including the fee, that moves the spot price to <paramref name="price"/>.
     /// <paramref name="root"/> is the square root of the ratio (above 1) between the two prices.
     /// </summary>
-    public Vec Reach(int i, Vec price, Vec root)
+    public Vec InputToReach(int i, Vec price, Vec root)
     {
         var (pool, isLadder) = (Reserve[i] * (root - 1), Curve[i] >= 0.5);
         return (isLadder.None ? pool : Vec.Select(isLadder, InputToReachOnLadder(i, price), pool)) / (1 - Fee[i]);
@@ -101,7 +101,7 @@ public sealed class Orders<TInput>(string slot) : Part
     /// Returns the venue's reserve or, for a venue with a ladder, the reserve of a constant-product pool with the same
     /// depth at the given ladder point.
     /// </summary>
-    public Vec Pool(int i, int point)
+    public Vec EquivalentReserve(int i, int point)
     {
         var hasLadder = Curve[i] >= 0.5;
         if (hasLadder.None)
@@ -116,7 +116,7 @@ public sealed class Orders<TInput>(string slot) : Part
     /// <summary>
     /// Returns the cost of this tick's order as a share of its value: the fee plus half of its price impact.
     /// </summary>
-    public Vec Cost(int i) => Vec.Where(Order[i] > 0, Fee[i] + 0.5 * Vec.Abs(1 - PriceMove(i)));
+    public Vec RelativeCost(int i) => Vec.Where(Order[i] > 0, Fee[i] + 0.5 * Vec.Abs(1 - PriceMove(i)));
 
     /// <summary>Returns the price after this tick's order, divided by the spot price.</summary>
     public Vec PriceMove(int i)
@@ -132,7 +132,7 @@ public sealed class Orders<TInput>(string slot) : Part
     /// </summary>
     public LiquidityLadder Ladder(int i, Span<Vec> memory)
     {
-        Span<Vec> depths = stackalloc Vec[LiquidityLadder.Points];
+        Span<Vec> depths = stackalloc Vec[LiquidityLadder.ExtendedBins];
         var roots = IsSale ? LiquidityLadder.SellRoots : LiquidityLadder.BuyRoots;
         var isLadder = Curve[i] >= 0.5;
         for (var point = 0; point < depths.Length; point++)
@@ -144,15 +144,15 @@ public sealed class Orders<TInput>(string slot) : Part
     }
 
     private Vec InputToReachOnLadder(int i, Vec price) =>
-        new LiquidityLadder(stackalloc Vec[LiquidityLadder.LongMemorySize], IsSale, Spot[i], Depths, i).Until(price);
+        new LiquidityLadder(stackalloc Vec[LiquidityLadder.ExtendedMemorySize], IsSale, Spot[i], Depths, i).InputUntilPrice(price);
 
     private Vec PriceOnLadder(int i, Vec amountIn) =>
-        new LiquidityLadder(stackalloc Vec[LiquidityLadder.LongMemorySize], IsSale, Spot[i], Depths, i)
+        new LiquidityLadder(stackalloc Vec[LiquidityLadder.ExtendedMemorySize], IsSale, Spot[i], Depths, i)
             .PriceAfter(amountIn);
 }
 
 /// <summary>The result of settling a sender's orders.</summary>
-/// <param name="Given">Input that the venue took.</param>
-/// <param name="Got">Output that the venue paid for it.</param>
-/// <param name="Back">Unfilled input that the venue returned.</param>
-public readonly record struct OrderSettlement(Vec Given, Vec Got, Vec Back);
+/// <param name="AmountIn">Input that the venue took.</param>
+/// <param name="AmountOut">Output that the venue paid for it.</param>
+/// <param name="Refund">Unfilled input that the venue returned.</param>
+public readonly record struct OrderSettlement(Vec AmountIn, Vec AmountOut, Vec Refund);

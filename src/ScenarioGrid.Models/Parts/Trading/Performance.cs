@@ -5,27 +5,27 @@ namespace ScenarioGrid.Models.Parts.Trading;
 public sealed class Performance(double initialValue) : Part
 {
     /// <summary>Net asset value of the portfolio.</summary>
-    public Lane<Usd> Worth { get; } = Lane.Output<Usd>(1, Over.Final);
+    public Lane<Usd> Worth { get; } = Lane.Output<Usd>(1, Aggregation.Final);
 
     /// <summary>Highest net asset value so far.</summary>
     public Lane<Usd> Peak { get; } = Lane.State<Usd>(1);
 
     /// <summary>Loss as a share of the initial value. A negative value is a gain.</summary>
-    [Called("loss of the portfolio")]
-    public Lane<Fraction> Lost { get; } = Lane.Output<Fraction>(0, Over.Final);
+    [DisplayName("loss of the portfolio")]
+    public Lane<Fraction> Lost { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Maximum drawdown from the peak value.</summary>
-    [Called("drawdown of the portfolio")]
-    [Bounds(0, 1)] public Lane<Fraction> Drawdown { get; } = Lane.Output<Fraction>(0, Over.Max);
+    [DisplayName("drawdown of the portfolio")]
+    [Bounds(0, 1)] public Lane<Fraction> Drawdown { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>Amount by which the portfolio's liabilities exceed its assets.</summary>
-    [Harm] [Bounds(0)] public Lane<Usd> BadDebt { get; } = Lane.Output<Usd>(0, Over.Final);
+    [Loss] [Bounds(0)] public Lane<Usd> BadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Sets the value and the peak to the initial value.</summary>
     public void Start(int i) => Worth[i] = Peak[i] = initialValue;
 
     /// <summary>Updates the measures with the current net asset value.</summary>
-    public void Follow(int i, Vec netAssetValue)
+    public void Update(int i, Vec netAssetValue)
     {
         Worth[i] = netAssetValue;
         Lost[i] = Vec.Min(1 - netAssetValue / initialValue, 1);

@@ -48,5 +48,5 @@ public sealed class QuoteGrid
         : tick * level;
 
     /// <summary>Returns the share of the side's depth that lies within a relative distance of the best price.</summary>
-    public double Within(double distance) => Weight.Where((_, j) => Math.Abs(Factor[j] - 1) <= distance).Sum();
+    public double DepthShareWithin(double distance) => Weight.Where((_, j) => Math.Abs(Factor[j] - 1) <= distance).Sum();
 }

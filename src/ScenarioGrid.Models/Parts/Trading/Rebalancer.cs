@@ -63,13 +63,13 @@ public sealed class Rebalancer(RebalancerParameters p) : Part
     public Orders<Usd> Purchases { get; } = new("router");
 
     /// <summary>Gas cost of the trades.</summary>
-    public GasBill GasBill { get; } = new();
+    public GasCost GasCost { get; } = new();
 
     /// <summary>1 while the chain produces blocks.</summary>
     public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", fallback: 1);
 
     /// <summary>Trading halt. No trades are made while it is 0.5 or above.</summary>
-    public Lane<Fraction> Halted { get; } = Lane.Dial<Fraction>(0);
+    public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Tokens held. A negative value is a short position.</summary>
     public Lane<Token> Tokens { get; } = Lane.State<Token>();
@@ -78,22 +78,22 @@ public sealed class Rebalancer(RebalancerParameters p) : Part
     public Lane<Usd> Cash { get; } = Lane.State<Usd>();
 
     /// <summary>Value of the tokens sold.</summary>
-    [Bounds(0)] public Lane<Usd> Sold { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> Sold { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Number of trades.</summary>
-    [Bounds(0)] public Lane<Count> Trades { get; } = Lane.Output<Count>(0, Over.Total);
+    [Bounds(0)] public Lane<Count> Trades { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <summary>Total cost of the trades: fees, price impact and gas.</summary>
-    [Called("cost of rebalancing")]
-    [Bounds(0)] public Lane<Usd> TradingCost { get; } = Lane.Output<Usd>(0, Over.Total);
+    [DisplayName("cost of rebalancing")]
+    [Bounds(0)] public Lane<Usd> TradingCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Returns the token balance after all open orders have been filled.</summary>
-    public Vec Expected(int i, Vec price) => Tokens[i] - Sales.Open[i] + Purchases.Open[i] / price;
+    public Vec TokensAfterOpenOrders(int i, Vec price) => Tokens[i] - Sales.Open[i] + Purchases.Open[i] / price;
 
     /// <summary>
     /// Determines whether the deviation is checked in this tick. It is checked in the first tick and at every interval.
     /// </summary>
-    public void Begin(in Tick tick) => _isDue = tick.Index == 0 || tick.Ends(p.Interval);
+    public void Begin(in Tick tick) => _isDue = tick.Index == 0 || tick.CompletesInterval(p.Interval);
 
     /// <summary>Updates the balances with the results of earlier orders.</summary>
     public void Settle(int i)
@@ -109,7 +109,7 @@ public sealed class Rebalancer(RebalancerParameters p) : Part
     /// <paramref name="sensitivity"/>, the deviation per unit of relative price move, are both shares of
     /// <paramref name="size"/> tokens.
     /// </summary>
-    public Vec Due(int i, Vec gap, Vec size, Vec sensitivity)
+    public Vec TradeSize(int i, Vec gap, Vec size, Vec sensitivity)
     {
         if (!_isDue)
         {
@@ -119,7 +119,7 @@ public sealed class Rebalancer(RebalancerParameters p) : Part
         var width = size * p.Rule switch
         {
             RebalancingRule.Interval => Vec.Zero,
-            RebalancingRule.Optimal => Edge(Sales.Fee[i], sensitivity, p.Aversion),
+            RebalancingRule.Optimal => OptimalBandWidth(Sales.Fee[i], sensitivity, p.Aversion),
             _ => p.Width,
         };
         return p.Rule is RebalancingRule.Threshold
@@ -132,7 +132,7 @@ public sealed class Rebalancer(RebalancerParameters p) : Part
     /// the sensitivity is gamma times the price. For a portfolio weight w, the result is a weight and the sensitivity
     /// is w (1 - w).
     /// </summary>
-    public static Vec Edge(Vec cost, Vec sensitivity, double aversion)
+    public static Vec OptimalBandWidth(Vec cost, Vec sensitivity, double aversion)
     {
         var cube = 1.5 * cost * sensitivity * sensitivity / aversion;
         return Vec.Where(cube > 1e-300, LaneMath.Exp(LaneMath.Log(Vec.Max(cube, 1e-300)) / 3));
@@ -145,9 +145,9 @@ public sealed class Rebalancer(RebalancerParameters p) : Part
         Sales.Send(i, -tradeSize);
         Purchases.Send(i, tradeSize * price);
         Sold[i] = Sales.Order[i] * price;
-        Trades[i] = (Sold[i] + Purchases.Order[i] > 0).AsOne();
-        var gas = Trades[i] * GasBill.Of(i, p.TradeGas);
-        TradingCost[i] = Sold[i] * Sales.Cost(i) + Purchases.Order[i] * Purchases.Cost(i) + gas;
+        Trades[i] = (Sold[i] + Purchases.Order[i] > 0).ToIndicator();
+        var gas = Trades[i] * GasCost.Compute(i, p.TradeGas);
+        TradingCost[i] = Sold[i] * Sales.RelativeCost(i) + Purchases.Order[i] * Purchases.RelativeCost(i) + gas;
         Cash[i] -= gas;
     }
 }

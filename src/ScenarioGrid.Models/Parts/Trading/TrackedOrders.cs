@@ -10,10 +10,10 @@ public sealed class TrackedOrders(BookParameters p) : Part
     /// <summary>
     /// Share of the queue at the best price that is ahead of the tracked order, averaged over both sides.
     /// </summary>
-    [Bounds(0, 1)] public Lane<Fraction> QueueAhead { get; } = Lane.Output<Fraction>(0, Over.Mean);
+    [Bounds(0, 1)] public Lane<Fraction> QueueAhead { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Filled value of the tracked orders.</summary>
-    [Bounds(0)] public Lane<Usd> TrackedFills { get; } = Lane.Output<Usd>(0, Over.Total);
+    [Bounds(0)] public Lane<Usd> TrackedFills { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Size of the tracked order at the best ask (row 0) and of the queue ahead of it (row 1).</summary>
     public Lane<Token> TrackedAsk { get; } = Lane.State<Token>(0, 2);
@@ -25,15 +25,15 @@ public sealed class TrackedOrders(BookParameters p) : Part
     /// Updates the tracked orders for one tick, given the market price, the paths on which the quoted prices are
     /// unchanged, and the change in size at the best price of each side.
     /// </summary>
-    public void Follow(int i, Vec price, Mask unchanged, TouchChange asks, TouchChange bids)
+    public void Update(int i, Vec price, Mask unchanged, TouchChange asks, TouchChange bids)
     {
-        var (askAhead, askFill) = Follow(i, TrackedAsk, price, unchanged, asks.Before, asks.After);
-        var (bidAhead, bidFill) = Follow(i, TrackedBid, price, unchanged, bids.Before, bids.After);
+        var (askAhead, askFill) = Update(i, TrackedAsk, price, unchanged, asks.Before, asks.After);
+        var (bidAhead, bidFill) = Update(i, TrackedBid, price, unchanged, bids.Before, bids.After);
         QueueAhead[i] = Vec.Clamp(0.5 * (askAhead + bidAhead), 0, 1);
         TrackedFills[i] = askFill * asks.Price + bidFill * bids.Price;
     }
 
-    private (Vec Ahead, Vec Fill) Follow(int i, Lane<Token> tracked, Vec price, Mask unchanged, Vec before, Vec after)
+    private (Vec Ahead, Vec Fill) Update(int i, Lane<Token> tracked, Vec price, Mask unchanged, Vec before, Vec after)
     {
         Vec size = tracked[0, i], queue = tracked[1, i];
 

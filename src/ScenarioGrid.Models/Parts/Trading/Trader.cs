@@ -14,31 +14,31 @@ public sealed class Trader(string slot) : Part
     public Lane<Usd> Cash { get; } = Lane.State<Usd>();
 
     /// <summary>Total quote, including open orders.</summary>
-    [Holds("usd")] public Lane<Usd> Funds { get; } = Lane.State<Usd>();
+    [Balance("usd")] public Lane<Usd> TotalCash { get; } = Lane.State<Usd>();
 
     /// <summary>Available tokens.</summary>
     public Lane<Token> Inventory { get; } = Lane.State<Token>();
 
     /// <summary>Total tokens, including open orders.</summary>
-    [Holds("base")] public Lane<Token> Coins { get; } = Lane.State<Token>();
+    [Balance("base")] public Lane<Token> TotalTokens { get; } = Lane.State<Token>();
 
     /// <summary>Quote received in the tick, from the venue and elsewhere.</summary>
-    [Enters("usd")] public Lane<Usd> Received { get; } = Lane.Output<Usd>();
+    [Inflow("usd")] public Lane<Usd> Received { get; } = Lane.Output<Usd>();
 
     /// <summary>Quote paid in the tick, to the venue and elsewhere.</summary>
-    [Leaves("usd")] public Lane<Usd> Paid { get; } = Lane.Output<Usd>();
+    [Outflow("usd")] public Lane<Usd> Paid { get; } = Lane.Output<Usd>();
 
     /// <summary>Tokens bought.</summary>
-    [Enters("base")] public Lane<Token> Bought { get; } = Lane.Output<Token>();
+    [Inflow("base")] public Lane<Token> Bought { get; } = Lane.Output<Token>();
 
     /// <summary>Tokens sold.</summary>
-    [Leaves("base")] public Lane<Token> Sold { get; } = Lane.Output<Token>();
+    [Outflow("base")] public Lane<Token> Sold { get; } = Lane.Output<Token>();
 
     /// <summary>Sets the initial balances.</summary>
     public void Start(int i, Vec cash, Vec tokens)
     {
-        Cash[i] = Funds[i] = cash;
-        Inventory[i] = Coins[i] = tokens;
+        Cash[i] = TotalCash[i] = cash;
+        Inventory[i] = TotalTokens[i] = tokens;
     }
 
     /// <summary>Updates the balances with the results of earlier orders.</summary>
@@ -80,7 +80,7 @@ public sealed class Trader(string slot) : Part
     /// <summary>Updates the total balances at the end of the tick.</summary>
     public void Close(int i)
     {
-        Funds[i] = Cash[i] + Purchases.Open[i];
-        Coins[i] = Inventory[i] + Sales.Open[i];
+        TotalCash[i] = Cash[i] + Purchases.Open[i];
+        TotalTokens[i] = Inventory[i] + Sales.Open[i];
     }
 }

@@ -11,7 +11,7 @@ namespace ScenarioGrid.Models.Parts.Trading;
 public readonly ref struct VenueDepth
 {
     /// <summary>Number of vectors of scratch memory needed for a venue with ladders.</summary>
-    public const int MemorySize = 2 * LiquidityLadder.LongMemorySize;
+    public const int MemorySize = 2 * LiquidityLadder.ExtendedMemorySize;
 
     private readonly Vec _x, _y, _gamma, _spot;
     private readonly Mask _isLadder, _hasNoArbitrage;
@@ -27,15 +27,15 @@ public readonly ref struct VenueDepth
         (_isLadder, _hasNoArbitrage) = (sales.Curve[i] >= 0.5, hasNoArbitrage);
         if (_isLadder.Any)
         {
-            _sell = new(memory[..LiquidityLadder.LongMemorySize], isSell: true, _spot, sales.Depths, i);
-            _buy = new(memory[LiquidityLadder.LongMemorySize..], isSell: false, _spot, purchases.Depths, i);
+            _sell = new(memory[..LiquidityLadder.ExtendedMemorySize], isSell: true, _spot, sales.Depths, i);
+            _buy = new(memory[LiquidityLadder.ExtendedMemorySize..], isSell: false, _spot, purchases.Depths, i);
         }
     }
 
     /// <summary>
     /// Returns the amounts needed to move the spot price from the fair price to a multiple of it, excluding fees.
     /// </summary>
-    public Round Move(Vec price, Vec multiple)
+    public PricePush ComputePush(Vec price, Vec multiple)
     {
         var root = Vec.Sqrt(multiple);
         var isUp = multiple >= 1;
@@ -54,14 +54,14 @@ public readonly ref struct VenueDepth
         }
 
         // On the way down tokens go in and quote comes out.
-        return new Round(Vec.Select(isUp, quote, tokenValue), Vec.Select(isUp, tokenValue, quote), loss);
+        return new PricePush(Vec.Select(isUp, quote, tokenValue), Vec.Select(isUp, tokenValue, quote), loss);
     }
 
     /// <summary>
     /// Returns the quote, including the fee, that raises the post-arbitrage spot price to a multiple of the fair price.
     /// Returns 0 if the price is already higher.
     /// </summary>
-    public Vec QuoteToLift(Vec price, Vec multiple)
+    public Vec QuoteToRaise(Vec price, Vec multiple)
     {
         var trade = ConstantProduct.ArbitrageTo(_x, _y, _gamma, ArbitrageTarget(price));
         var x = _x + (trade.BaseIn - trade.BaseOut);
@@ -97,9 +97,9 @@ public readonly ref struct VenueDepth
             return (trade.BaseIn, trade.QuoteOut);
         }
 
-        var net = _sell.Until(price / _gamma);
+        var net = _sell.InputUntilPrice(price / _gamma);
         return (Vec.Select(_isLadder, net / _gamma, trade.BaseIn),
-            Vec.Select(_isLadder, _sell.Out(net), trade.QuoteOut));
+            Vec.Select(_isLadder, _sell.AmountOut(net), trade.QuoteOut));
     }
 
     /// <summary>Returns the arbitrage trade that brings a lowered spot price back to the fair price.</summary>
@@ -111,9 +111,9 @@ public readonly ref struct VenueDepth
             return (trade.QuoteIn, trade.BaseOut);
         }
 
-        var net = _buy.Until(price * _gamma);
+        var net = _buy.InputUntilPrice(price * _gamma);
         return (Vec.Select(_isLadder, net / _gamma, trade.QuoteIn),
-            Vec.Select(_isLadder, _buy.Out(net), trade.BaseOut));
+            Vec.Select(_isLadder, _buy.AmountOut(net), trade.BaseOut));
     }
 
     /// <summary>
@@ -146,12 +146,12 @@ public readonly ref struct VenueDepth
     {
         var above = Vec.Max(price, _spot);
         var below = Vec.Min(price, _spot);
-        Vec quoteIn = _buy.Until(above), baseIn = _sell.Until(below);
-        return (quoteIn - _sell.Out(baseIn), _buy.Out(quoteIn) - baseIn);
+        Vec quoteIn = _buy.InputUntilPrice(above), baseIn = _sell.InputUntilPrice(below);
+        return (quoteIn - _sell.AmountOut(baseIn), _buy.AmountOut(quoteIn) - baseIn);
     }
 }
 
 /// <summary>
 /// One push of the spot price: its input and output, both valued at the fair price, and the loss when it is reversed.
 /// </summary>
-public readonly record struct Round(Vec In, Vec Out, Vec Loss);
+public readonly record struct PricePush(Vec In, Vec Out, Vec Loss);

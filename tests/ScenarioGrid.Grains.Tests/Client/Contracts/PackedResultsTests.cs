@@ -13,7 +13,7 @@ public sealed class PackedResultsTests
     [Fact]
     public void An_entry_with_one_flipped_bit_is_rejected()
     {
-        var entry = PackedResults.Pack([.. Enumerable.Range(0, 9).Select(c => LedgerFixture.Result(c).ToBytes())]);
+        var entry = PackedResults.Pack([.. Enumerable.Range(0, 9).Select(c => JobStoreFixture.Result(c).ToBytes())]);
         for (var bit = 0; bit < 8 * entry.Length; bit++)
         {
             var damaged = entry.ToArray();
@@ -26,10 +26,10 @@ public sealed class PackedResultsTests
     public void A_damaged_entry_is_either_read_or_rejected_as_invalid_data() =>
         Gen.Select(Gen.Int[0, 400], Gen.Byte, Gen.Int[0, 400]).Sample((offset, value, cut) =>
         {
-            var entry = PackedResults.Pack([.. Enumerable.Range(0, 9).Select(c => LedgerFixture.Result(c).ToBytes())]);
+            var entry = PackedResults.Pack([.. Enumerable.Range(0, 9).Select(c => JobStoreFixture.Result(c).ToBytes())]);
             entry[offset % entry.Length] = value;
             var damaged = entry[..Math.Min(entry.Length, cut)];
-            var results = PackedResults.ReadSound(damaged);
+            var results = PackedResults.ReadOrEmpty(damaged);
             try
             {
                 Assert.Equal(PackedResults.Read(damaged).Count, results.Count);

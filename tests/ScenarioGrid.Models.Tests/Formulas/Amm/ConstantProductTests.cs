@@ -10,11 +10,11 @@ public class ConstantProductTests
     [Fact]
     public void Output_equals_the_published_vectors()
     {
-        ReferenceCases.Check("A1", ConstantProduct.Out(1, 5, 10, 0.997)[0]);
-        ReferenceCases.Check("A2", ConstantProduct.Out(2, 5, 10, 0.997)[0]);
-        ReferenceCases.Check("A3", ConstantProduct.Out(1, 10, 10, 0.997)[0]);
-        ReferenceCases.Check("A4", ConstantProduct.Out(1, 100, 100, 0.997)[0]);
-        ReferenceCases.Check("A5", ConstantProduct.Out(1, 1000, 1000, 0.997)[0]);
+        ReferenceCases.Check("A1", ConstantProduct.AmountOut(1, 5, 10, 0.997)[0]);
+        ReferenceCases.Check("A2", ConstantProduct.AmountOut(2, 5, 10, 0.997)[0]);
+        ReferenceCases.Check("A3", ConstantProduct.AmountOut(1, 10, 10, 0.997)[0]);
+        ReferenceCases.Check("A4", ConstantProduct.AmountOut(1, 100, 100, 0.997)[0]);
+        ReferenceCases.Check("A5", ConstantProduct.AmountOut(1, 1000, 1000, 0.997)[0]);
     }
 
     [Fact]
@@ -62,13 +62,13 @@ public class ConstantProductTests
     /// </summary>
     [Fact]
     public void A_sale_executes_below_the_spot_price() =>
-        Assert.Equal(19743.16068794123, ConstantProduct.Out(10, 1000, 2e6, 0.997)[0], 1e-9);
+        Assert.Equal(19743.16068794123, ConstantProduct.AmountOut(10, 1000, 2e6, 0.997)[0], 1e-9);
 
     [Fact]
     public void Input_and_output_are_inverse() =>
         Gen.Select(Gen.Double[1e-6, 1e6], Reserve, Reserve, Gamma).Sample((input, x, y, gamma) =>
         {
-            var back = ConstantProduct.In(ConstantProduct.Out(input, x, y, gamma)[0], x, y, gamma)[0];
+            var back = ConstantProduct.AmountIn(ConstantProduct.AmountOut(input, x, y, gamma)[0], x, y, gamma)[0];
             Assert.Equal(input, back, 1e-9 * input * (1 + input / x));
         });
 
@@ -76,7 +76,7 @@ public class ConstantProductTests
     public void The_product_of_reserves_never_falls() =>
         Gen.Select(Gen.Double[0, 1e9], Reserve, Reserve, Gamma).Sample((input, x, y, gamma) =>
         {
-            var after = (x + input) * (y - ConstantProduct.Out(input, x, y, gamma)[0]);
+            var after = (x + input) * (y - ConstantProduct.AmountOut(input, x, y, gamma)[0]);
             Assert.True(after >= x * y * (1 - 1e-12 * (1 + input / x)), $"{after:R} < {x * y:R}");
         });
 
@@ -84,8 +84,8 @@ public class ConstantProductTests
     public void A_larger_order_gets_a_worse_average_price() =>
         Gen.Select(Gen.Double[1, 1e6], Gen.Double[1.001, 10], Reserve, Reserve).Sample((input, factor, x, y) =>
         {
-            var small = ConstantProduct.Out(input, x, y, 0.997)[0] / input;
-            var large = ConstantProduct.Out(input * factor, x, y, 0.997)[0] / (input * factor);
+            var small = ConstantProduct.AmountOut(input, x, y, 0.997)[0] / input;
+            var large = ConstantProduct.AmountOut(input * factor, x, y, 0.997)[0] / (input * factor);
             Assert.True(large <= small);
         });
 
@@ -93,8 +93,8 @@ public class ConstantProductTests
     public void Scaling_reserves_and_order_scales_the_output() =>
         Gen.Select(Gen.Double[1e-3, 1e3], Gen.Double[1, 1e6], Reserve, Reserve).Sample((c, input, x, y) =>
         {
-            var once = ConstantProduct.Out(input, x, y, 0.997)[0];
-            Assert.Equal(c * once, ConstantProduct.Out(c * input, c * x, c * y, 0.997)[0], 1e-13 * c * once);
+            var once = ConstantProduct.AmountOut(input, x, y, 0.997)[0];
+            Assert.Equal(c * once, ConstantProduct.AmountOut(c * input, c * x, c * y, 0.997)[0], 1e-13 * c * once);
         });
 
     [Fact]
@@ -128,8 +128,8 @@ public class ConstantProductTests
         {
             var trade = ConstantProduct.ArbitrageTo(1000.0, 1000.0, gamma, move);
             double quote = trade.QuoteIn[0] * size, coin = trade.BaseIn[0] * size;
-            var profit = ConstantProduct.Out(quote, 1000, 1000, gamma)[0] * move - quote
-                + ConstantProduct.Out(coin, 1000, 1000, gamma)[0] - coin * move;
+            var profit = ConstantProduct.AmountOut(quote, 1000, 1000, gamma)[0] * move - quote
+                + ConstantProduct.AmountOut(coin, 1000, 1000, gamma)[0] - coin * move;
             Assert.True(profit <= trade.Profit[0] + 1e-9, $"{profit:R} > {trade.Profit[0]:R}");
         });
 

@@ -22,7 +22,7 @@ public partial class LiquidityGridTests
 
     [Fact]
     public void Roots_at_ticks_equal_the_published_vectors() => ReferenceCases.Check("A9",
-        [.. new[] { 50, 250, 1000, 5000, 50_000, -50_000 }.Select(t => LiquidityPosition.RootAt(t) * TwoTo96)]);
+        [.. new[] { 50, 250, 1000, 5000, 50_000, -50_000 }.Select(t => LiquidityPosition.SqrtPriceAt(t) * TwoTo96)]);
 
     [Fact]
     public void Ticks_at_roots_equal_the_published_vectors() => ReferenceCases.Check("A10",
@@ -30,12 +30,12 @@ public partial class LiquidityGridTests
 
     [Fact]
     public void A_tick_holds_the_prices_from_its_own_to_the_next() =>
-        Gen.Select(Gen.Int[LiquidityPosition.TickMin, LiquidityPosition.TickMax - 1], Gen.Double[0, 0.999])
+        Gen.Select(Gen.Int[LiquidityPosition.MinTick, LiquidityPosition.MaxTick - 1], Gen.Double[0, 0.999])
             .Sample((tick, part) =>
             {
-                var root = LiquidityPosition.RootAt(tick);
+                var root = LiquidityPosition.SqrtPriceAt(tick);
                 Assert.Equal(tick, LiquidityPosition.TickAt(root));
-                var within = root + part * (LiquidityPosition.RootAt(tick + 1) - root);
+                var within = root + part * (LiquidityPosition.SqrtPriceAt(tick + 1) - root);
                 Assert.Equal(tick, LiquidityPosition.TickAt(within));
                 Assert.Equal(Math.Pow(1.0001, 0.5 * tick), root, 1e-9 * root);
             });

@@ -23,11 +23,11 @@ public partial class LiquidityGridTests
     {
         var sale = Full.SellBase(1, 0.997);
         ReferenceCases.Check("A11", sale.Out[0], Tick(sale));
-        var exact = Full.Take(isBase: true, 1, 1);
+        var exact = Full.SwapExactOutput(isBase: true, 1, 1);
         ReferenceCases.Check("A12", exact.Taken[0] / 0.997, Tick(exact));
-        var down = Full.To(1, Math.Sqrt(0.5));
+        var down = Full.SwapToPrice(1, Math.Sqrt(0.5));
         ReferenceCases.Check("A13", down.Taken[0] / 0.997, down.Out[0]);
-        var up = Full.To(1, Math.Sqrt(2.5));
+        var up = Full.SwapToPrice(1, Math.Sqrt(2.5));
         ReferenceCases.Check("A14", up.Taken[0] / 0.997, up.Out[0], Tick(up));
     }
 
@@ -46,7 +46,7 @@ public partial class LiquidityGridTests
     {
         var (sale, purchase) = (Three.SellBase(1, 0.997), Three.BuyBase(1, 0.997));
         ReferenceCases.Check("A18", sale.Out[0], Tick(sale), purchase.Out[0], Tick(purchase));
-        var down = Three.To(1, Math.Sqrt(0.4));
+        var down = Three.SwapToPrice(1, Math.Sqrt(0.4));
         ReferenceCases.Check("A19", down.Taken[0] / 0.997, down.Out[0]);
     }
 
@@ -118,12 +118,12 @@ public partial class LiquidityGridTests
             var grid = new LiquidityGrid(bins.Edges, bins.Depths);
             var root = Math.Min(grid.Low + part * (grid.High - grid.Low), grid.High);
             var sale = grid.SellBase(root, amount);
-            var back = grid.Take(isBase: false, root, sale.Out);
+            var back = grid.SwapExactOutput(isBase: false, root, sale.Out);
             Assert.Equal(sale.Taken[0], back.Taken[0], 1e-8);
             var purchase = grid.BuyBase(root, amount);
-            var again = grid.Take(isBase: true, root, purchase.Out);
+            var again = grid.SwapExactOutput(isBase: true, root, purchase.Out);
             Assert.Equal(purchase.Taken[0], again.Taken[0], 1e-8);
-            var to = grid.To(root, sale.Root);
+            var to = grid.SwapToPrice(root, sale.Root);
             Assert.Equal(sale.Out[0], to.Out[0], 1e-9);
         });
 
@@ -153,7 +153,7 @@ public partial class LiquidityGridTests
         Assert.Throws<ArgumentException>(() => new LiquidityGrid(edges, depths)).Message;
 
     private static LiquidityGrid Ticks(int[] ticks, double[] depths) =>
-        new([.. ticks.Select(LiquidityPosition.RootAt)], depths);
+        new([.. ticks.Select(LiquidityPosition.SqrtPriceAt)], depths);
 
     private static double Tick(GridSwap swap) => LiquidityPosition.TickAt(swap.Root[0]);
 }

@@ -12,7 +12,7 @@ public class NotionalCurveTests
     [InlineData(100, 200, 0.25, 1.01616208585)]
     public void The_scalar_root_matches_the_white_paper(double expected, double highest, double years, double scalar)
     {
-        var root = NotionalCurve.RootFor(Math.Pow(expected, years), Math.Pow(highest, years), years)[0];
+        var root = NotionalCurve.ComputeScalarRoot(Math.Pow(expected, years), Math.Pow(highest, years), years)[0];
 
         Assert.Equal(scalar, root / years, 1e-11 * scalar);
     }
@@ -38,7 +38,7 @@ public class NotionalCurveTests
         foreach (var years in new[] { 1.0, 0.5, 0.1, 0.003 })
         {
             var curve = new NotionalCurve(700, 400, 0.12, years, 40);
-            Assert.Equal(Math.Exp(0.12 * years), curve.ExchangeFor(0)[0], 1e-14);
+            Assert.Equal(Math.Exp(0.12 * years), curve.ExchangeRateFor(0)[0], 1e-14);
         }
     }
 
@@ -50,7 +50,7 @@ public class NotionalCurveTests
             var curve = new NotionalCurve(1e6 * share, 1e6 * (1 - share), 0.1, years, root);
             var maxTokens = Math.Max(-curve.SoldAt(1)[0], 0);
             var wanted = part * maxTokens;
-            var paid = wanted / curve.ExchangeFor(-wanted)[0];
+            var paid = wanted / curve.ExchangeRateFor(-wanted)[0];
             Assert.Equal(wanted, curve.BoughtFor(paid, maxTokens)[0], 1e-8 * maxTokens);
         });
 
@@ -65,7 +65,7 @@ public class NotionalCurveTests
         for (var k = 0; k < 1000; k++)
         {
             var each = sold[0] / 1000;
-            var got = each / small.ExchangeFor(each)[0];
+            var got = each / small.ExchangeRateFor(each)[0];
             small.Trade(each, got);
             paid += got;
         }

@@ -17,8 +17,8 @@ public class StableBasketTests
             Assert.Equal(d, basket.Invariant(x, y, 0.7 * d)[0], 1e-13 * d);
             var price = StableBalances.Price(all, 0, 1, ann);
             Assert.Equal(price, basket.Price(x, y, d)[0], 1e-11 * price);
-            Assert.Equal(x, basket.First(y, d)[0], 1e-9 * (x + y));
-            Assert.Equal(y, basket.Others(x, d)[0], 1e-9 * (x + y));
+            Assert.Equal(x, basket.FirstBalance(y, d)[0], 1e-9 * (x + y));
+            Assert.Equal(y, basket.OtherBalances(x, d)[0], 1e-9 * (x + y));
         }, iter: 2000);
 
     [Fact]
@@ -30,7 +30,7 @@ public class StableBasketTests
             var (pair, basket) = (new StablePair(2 * a), new StableBasket(2 * a, 2));
             AssertClose(pair.Sell(share * x, x, y, d), basket.Sell(share * x, x, y, d));
             AssertClose(pair.Buy(share * y, x, y, d), basket.Buy(share * y, x, y, d));
-            AssertClose(pair.At(Math.Exp(tilt), ref ratio), basket.At(Math.Exp(tilt), ref other));
+            AssertClose(pair.BalancesAtPrice(Math.Exp(tilt), ref ratio), basket.BalancesAtPrice(Math.Exp(tilt), ref other));
             Vec u = x / d[0], v = y / d[0], price = pair.Price(x, y, d);
             AssertClose((pair.Elasticity(u, v), pair.PricePerShare(u, v, price)),
                 (basket.Elasticity(u, v), basket.PricePerShare(u, v, price)));
@@ -90,7 +90,7 @@ public class StableBasketTests
             Vec ratio = 1;
             foreach (var price in new[] { Math.Exp(log), Math.Exp(log + next) })
             {
-                var (x, y) = basket.At(price, ref ratio);
+                var (x, y) = basket.BalancesAtPrice(price, ref ratio);
                 Assert.Equal(1, basket.Invariant(x, y, 1)[0], 1e-12);
                 Assert.Equal(price, basket.Price(x, y, 1)[0], 1e-9 * price);
             }
@@ -105,12 +105,12 @@ public class StableBasketTests
             (double X, double Share, double Price) At(double shift)
             {
                 Vec ratio = 1;
-                var (x, y) = basket.At(Math.Exp(log + shift), ref ratio);
+                var (x, y) = basket.BalancesAtPrice(Math.Exp(log + shift), ref ratio);
                 return (x[0], (x / (x + y))[0], Math.Exp(log + shift));
             }
 
             Vec start = 1;
-            var (low, high, (x, y)) = (At(-Step), At(Step), basket.At(Math.Exp(log), ref start));
+            var (low, high, (x, y)) = (At(-Step), At(Step), basket.BalancesAtPrice(Math.Exp(log), ref start));
             var slope = (low.X - high.X) / (2 * Step);
             Assert.Equal(slope, basket.Elasticity(x, y)[0], 1e-3 * slope + 1e-6);
             var perShare = (high.Price - low.Price) / (low.Share - high.Share);
@@ -125,7 +125,7 @@ public class StableBasketTests
             foreach (var price in new[] { 1e-300, 1e-12, 1e-5, 1, 1e5, 1e12, double.PositiveInfinity })
             {
                 Vec ratio = 1;
-                var (x, y) = new StableBasket(n, n).At(price, ref ratio);
+                var (x, y) = new StableBasket(n, n).BalancesAtPrice(price, ref ratio);
                 Assert.True(x[0] > 0 && y[0] > 0 && double.IsFinite((x + y)[0]), $"{n} coins, {price}: {x[0]} {y[0]}");
             }
 

@@ -76,7 +76,7 @@ public class StableSwapTests
             Assert.Equal(d, Pair(ann).Invariant(x, y, x + y)[0], 1e-13 * d);
             Assert.Equal(d, Pair(ann).Invariant(x, y, 0.3 * d)[0], 1e-13 * d);
             Assert.Equal(StableBalances.Price([x, y], 0, 1, ann), Pair(ann).Price(x, y, d)[0], 1e-11);
-            Assert.Equal(y, Pair(ann).Others(x, d)[0], 1e-9 * y);
+            Assert.Equal(y, Pair(ann).OtherBalances(x, d)[0], 1e-9 * y);
             var expected = StableBalances.Out([x, y], 0, 1, share * x, ann);
             Assert.Equal(expected, Pair(ann).Sell(share * x, x, y, d).Out[0], 1e-9 * y);
         });
@@ -113,12 +113,12 @@ public class StableSwapTests
             for (var step = 0; step < 60; step++)
             {
                 var half = 0.5 * (low + high);
-                var y = Pair(ann).Others(0.5 + half, 1.0);
+                var y = Pair(ann).OtherBalances(0.5 + half, 1.0);
                 (low, high) = Pair(ann).Price(0.5 + half, y, 1.0)[0] > price ? (half, high) : (low, half);
             }
 
             var point = Point(price, ann).First[0];
-            var slope = Pair(ann).Elasticity(point, Pair(ann).Others(point, 1.0))[0];
+            var slope = Pair(ann).Elasticity(point, Pair(ann).OtherBalances(point, 1.0))[0];
             Assert.Equal(low + 0.5, point, 1e-12 * (1 + 100 * slope));
         });
 
@@ -128,14 +128,14 @@ public class StableSwapTests
         {
             (double Share, double Price) At(double x)
             {
-                var y = Pair(ann).Others(x, 1.0)[0];
+                var y = Pair(ann).OtherBalances(x, 1.0)[0];
                 return (x / (x + y), StableBalances.Price([x, y], 0, 1, ann));
             }
 
             const double Step = 1e-5;
             var (low, high) = (At(share * (1 - Step)), At(share * (1 + Step)));
             var slope = (low.Price - high.Price) / (high.Share - low.Share);
-            Vec x = share, y = Pair(ann).Others(share, 1.0);
+            Vec x = share, y = Pair(ann).OtherBalances(share, 1.0);
             Assert.Equal(slope, Pair(ann).PricePerShare(x, y, At(share).Price)[0], 1e-3 * slope + 1e-6);
         });
 
@@ -181,7 +181,7 @@ public class StableSwapTests
     private static (Vec First, Vec Others) Point(Vec price, double ann)
     {
         Vec ratio = 1;
-        return Pair(ann).At(price, ref ratio);
+        return Pair(ann).BalancesAtPrice(price, ref ratio);
     }
 
     private static BigInteger ContractInvariant(BigInteger[] x, int ann)

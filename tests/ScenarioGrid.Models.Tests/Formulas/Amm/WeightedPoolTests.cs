@@ -9,18 +9,18 @@ public class WeightedPoolTests
 
     [Fact]
     public void Invariants_equal_the_published_vectors() => ReferenceCases.Check("A24",
-        WeightedInvariant.Of([10, 12], [0.3, 0.7]), WeightedInvariant.Of([10, 12, 14], [0.3, 0.2, 0.5]));
+        WeightedInvariant.Compute([10, 12], [0.3, 0.7]), WeightedInvariant.Compute([10, 12, 14], [0.3, 0.2, 0.5]));
 
     [Fact]
     public void Output_and_input_equal_the_published_vectors() => ReferenceCases.Check("A25",
-        WeightedPool.Out(15, 100, 100, 50.0 / 40, 1)[0], WeightedPool.In(15, 100, 100, 50.0 / 40, 1)[0]);
+        WeightedPool.AmountOut(15, 100, 100, 50.0 / 40, 1)[0], WeightedPool.AmountIn(15, 100, 100, 50.0 / 40, 1)[0]);
 
     [Fact]
     public void Equal_weights_give_a_constant_product_pool() =>
         Gen.Select(Gen.Double[1e-6, 1e9], Reserve, Reserve, Gen.Double[0.9, 1]).Sample((input, x, y, gamma) =>
         {
-            var expected = ConstantProduct.Out(input, x, y, gamma)[0];
-            Assert.Equal(expected, WeightedPool.Out(input, x, y, 1, gamma)[0], 1e-12 * expected);
+            var expected = ConstantProduct.AmountOut(input, x, y, gamma)[0];
+            Assert.Equal(expected, WeightedPool.AmountOut(input, x, y, 1, gamma)[0], 1e-12 * expected);
             Assert.Equal(y / x, WeightedPool.Spot(x, y, 0.5)[0], 1e-14 * y / x);
         });
 
@@ -29,7 +29,7 @@ public class WeightedPoolTests
         Gen.Select(Gen.Double[1e-6, 2], Reserve, Reserve, Weight).Sample((share, x, y, w) =>
         {
             var power = w / (1 - w);
-            var back = WeightedPool.In(WeightedPool.Out(share * x, x, y, power, 0.997)[0], x, y, power, 0.997)[0];
+            var back = WeightedPool.AmountIn(WeightedPool.AmountOut(share * x, x, y, power, 0.997)[0], x, y, power, 0.997)[0];
             Assert.Equal(share * x, back, 1e-7 * share * x);
         });
 
@@ -37,20 +37,20 @@ public class WeightedPoolTests
     public void The_invariant_never_falls() =>
         Gen.Select(Gen.Double[0, 3], Reserve, Reserve, Weight, Gen.Double[0.9, 1]).Sample((share, x, y, w, gamma) =>
         {
-            var outgoing = WeightedPool.Out(share * x, x, y, w / (1 - w), gamma)[0];
-            var before = WeightedInvariant.Of([x, y], [w, 1 - w]);
+            var outgoing = WeightedPool.AmountOut(share * x, x, y, w / (1 - w), gamma)[0];
+            var before = WeightedInvariant.Compute([x, y], [w, 1 - w]);
 
             // The smaller the remaining reserve, the larger its relative rounding error.
             var rounding = 1e-13 + 1e-15 * y / (y - outgoing);
-            Assert.True(WeightedInvariant.Of([x * (1 + share), y - outgoing], [w, 1 - w]) >= before * (1 - rounding));
+            Assert.True(WeightedInvariant.Compute([x * (1 + share), y - outgoing], [w, 1 - w]) >= before * (1 - rounding));
         });
 
     [Fact]
     public void Scaling_reserves_and_order_scales_the_output() =>
         Gen.Select(Gen.Double[1e-3, 1e3], Gen.Double[1, 1e6], Reserve, Weight).Sample((c, input, x, w) =>
         {
-            var once = WeightedPool.Out(input, x, 2 * x, w / (1 - w), 0.997)[0];
-            var scaled = WeightedPool.Out(c * input, c * x, 2 * c * x, w / (1 - w), 0.997)[0];
+            var once = WeightedPool.AmountOut(input, x, 2 * x, w / (1 - w), 0.997)[0];
+            var scaled = WeightedPool.AmountOut(c * input, c * x, 2 * c * x, w / (1 - w), 0.997)[0];
             Assert.Equal(c * once, scaled, 1e-12 * c * once);
         });
 
@@ -87,8 +87,8 @@ public class WeightedPoolTests
         {
             var trade = WeightedPool.ArbitrageTo(1000.0, 1000.0, w, 0.997, fair);
             double quote = trade.QuoteIn[0] * size, coin = trade.BaseIn[0] * size;
-            var profit = WeightedPool.Out(quote, 1000, 1000, (1 - w) / w, 0.997)[0] * fair - quote
-                + WeightedPool.Out(coin, 1000, 1000, w / (1 - w), 0.997)[0] - coin * fair;
+            var profit = WeightedPool.AmountOut(quote, 1000, 1000, (1 - w) / w, 0.997)[0] * fair - quote
+                + WeightedPool.AmountOut(coin, 1000, 1000, w / (1 - w), 0.997)[0] - coin * fair;
             Assert.True(profit <= trade.Profit[0] + 1e-9, $"{profit:R} > {trade.Profit[0]:R}");
         });
 
@@ -109,8 +109,8 @@ public class WeightedPoolTests
     public void Empty_pools_and_invalid_weights_are_rejected()
     {
         Assert.Contains("balance 1 is 0", Assert.Throws<ArgumentException>(
-            () => WeightedInvariant.Of([1, 0], [0.5, 0.5])).Message, StringComparison.Ordinal);
+            () => WeightedInvariant.Compute([1, 0], [0.5, 0.5])).Message, StringComparison.Ordinal);
         Assert.Contains("sum to 0.9", Assert.Throws<ArgumentException>(
-            () => WeightedInvariant.Of([1, 1], [0.5, 0.4])).Message, StringComparison.Ordinal);
+            () => WeightedInvariant.Compute([1, 1], [0.5, 0.4])).Message, StringComparison.Ordinal);
     }
 }

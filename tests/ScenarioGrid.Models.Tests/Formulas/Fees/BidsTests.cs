@@ -20,7 +20,7 @@ public class BidsTests
                 (sum, all) = n < 2 ? (sum, all) : (sum + term * 2 / (n + 1), all + term);
             }
 
-            Assert.Equal(sum / all, Bids.SecondMargin(bidders)[0], 1e-9 / bidders);
+            Assert.Equal(sum / all, Bids.ExpectedSecondLowestMargin(bidders)[0], 1e-9 / bidders);
         });
 
     [Fact]
@@ -36,9 +36,9 @@ public class BidsTests
     [Fact]
     public void The_inclusion_probability_is_normal_in_the_log_of_bid_over_price()
     {
-        Assert.Equal(0.5, Bids.Included(3 - 3, 0.7)[0], 1e-15);
-        Assert.Equal(0.8413447460685429, Bids.Included(3.7 - 3, 0.7)[0], 1e-12);
-        Assert.Equal(0.0227501319481792, Bids.Included(1.6 - 3, 0.7)[0], 1e-12);
+        Assert.Equal(0.5, Bids.InclusionProbability(3 - 3, 0.7)[0], 1e-15);
+        Assert.Equal(0.8413447460685429, Bids.InclusionProbability(3.7 - 3, 0.7)[0], 1e-12);
+        Assert.Equal(0.0227501319481792, Bids.InclusionProbability(1.6 - 3, 0.7)[0], 1e-12);
     }
 
     [Fact]
@@ -56,5 +56,5 @@ public class BidsTests
         Assert.Equal(1, SoleBidder.Share(Vec.Zero)[0]);
 
     private static double Included(double bid, double price, double spread) =>
-        Bids.Included(Math.Log(bid / price), spread)[0];
+        Bids.InclusionProbability(Math.Log(bid / price), spread)[0];
 }

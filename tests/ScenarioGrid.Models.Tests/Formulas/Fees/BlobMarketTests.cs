@@ -24,7 +24,7 @@ public class BlobMarketTests
         longTick = Prague.Next(longTick, 1000, demand, 1);
         Assert.Equal(level, shortTicks[0], 1e-9);
         Assert.Equal(level, longTick[0], 1e-9);
-        Assert.Equal(level, Prague.AtLevel(demand), 1e-12);
+        Assert.Equal(level, Prague.EquilibriumLogFee(demand), 1e-12);
         Assert.Equal(demand * demand, BlobMarket.Fee(longTick)[0], 1e-8 * demand * demand);
     }
 

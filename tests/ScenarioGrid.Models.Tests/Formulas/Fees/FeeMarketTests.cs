@@ -47,7 +47,7 @@ public class FeeMarketTests
                 Market.Clear(ref slot, 1, demand, proposing);
             }
 
-            Market.ClearToLevel(ref level, slots, demand, proposing);
+            Market.ClearWithFastForward(ref level, slots, demand, proposing);
             Assert.Equal(slot.Fee[0], level.Fee[0], 2e-4 * slot.Fee[0]);
             Assert.Equal(slot.Waiting[0], level.Waiting[0], 1e-12);
         }, iter: 50);
@@ -61,7 +61,7 @@ public class FeeMarketTests
             Market.Clear(ref slot, 1, 460.0 / 87, 1);
         }
 
-        Market.ClearToLevel(ref level, 32, 460.0 / 87, 1);
+        Market.ClearWithFastForward(ref level, 32, 460.0 / 87, 1);
         Assert.Equal(slot.Fee[0], level.Fee[0], 1e-4 * slot.Fee[0]);
     }
 
@@ -79,7 +79,7 @@ public class FeeMarketTests
                 (used, paid) = (used + slot.Used[0], paid + slot.Paid[0]);
             }
 
-            market.ClearToLevel(ref level, slots, demand, 1);
+            market.ClearWithFastForward(ref level, slots, demand, 1);
             Assert.Equal(slot.Fee[0], level.Fee[0]);
             Assert.Equal(used, level.Used[0], 1e-11 * used);
             Assert.Equal(paid, level.Paid[0], 1e-11 * paid);
@@ -91,10 +91,10 @@ public class FeeMarketTests
         Gen.Select(Gen.Double[0.1, 20], Gen.Double[0, 1], Gen.Double[0, 30]).Sample((demand, proposing, waiting) =>
         {
             var state = Calm() with { Waiting = waiting };
-            Market.ClearToLevel(ref state, 1, demand, proposing);
+            Market.ClearWithFastForward(ref state, 1, demand, proposing);
 
-            Assert.Equal(waiting + demand, state.Want[0], 1e-12 * state.Want[0]);
-            Assert.Equal(state.Want[0], state.Used[0] + state.Waiting[0] + state.Dropped[0], 1e-12 * state.Want[0]);
+            Assert.Equal(waiting + demand, state.Demanded[0], 1e-12 * state.Demanded[0]);
+            Assert.Equal(state.Demanded[0], state.Used[0] + state.Waiting[0] + state.Dropped[0], 1e-12 * state.Demanded[0]);
             Assert.True(state.Used[0] <= 2 * proposing && state.Dropped[0] >= 0);
         });
 
@@ -102,7 +102,7 @@ public class FeeMarketTests
     public void In_a_halt_the_fee_is_constant_and_demand_queues_until_it_is_dropped()
     {
         var state = Calm();
-        Market.ClearToLevel(ref state, 100, 1, 0);
+        Market.ClearWithFastForward(ref state, 100, 1, 0);
         Assert.Equal(20, state.Fee[0]);
         Assert.Equal(0, state.Used[0]);
         var expected = Keep * (1 - Math.Pow(Keep, 100)) / (1 - Keep);
@@ -117,7 +117,7 @@ public class FeeMarketTests
             var fee = Math.Pow(10, exponent);
             var state = Calm() with { Fee = fee };
             Market.Clear(ref state, 1, demand, 1);
-            Assert.InRange(state.Fee[0], Math.Max(fee * 0.875, FeeMarket.FeeMin) * (1 - 1e-15), fee * (1.125 + 1e-15));
+            Assert.InRange(state.Fee[0], Math.Max(fee * 0.875, FeeMarket.ProtocolMinFee) * (1 - 1e-15), fee * (1.125 + 1e-15));
         });
 
     [Fact]
@@ -125,13 +125,13 @@ public class FeeMarketTests
     {
         var state = Calm();
         Market.Clear(ref state, 5, 3.7, 0.98);
-        double[] pinned = [state.Fee[0], state.Willing[0], state.Waiting[0]];
+        double[] pinned = [state.Fee[0], state.DemandFactor[0], state.Waiting[0]];
         Assert.Equal(Pinned, pinned);
     }
 
     private static readonly double[] Pinned = [35.641973588376949, 0.74909021789853514, 5.4673973506242728];
 
-private static FeeMarket.State Calm() => new() { Fee = 20, Willing = 1 };
+private static FeeMarket.State Calm() => new() { Fee = 20, DemandFactor = 1 };
 
 private static (double Fee, double Waiting, double Used) Simulate(double demand, double proposing, int slots)
     {

@@ -52,7 +52,7 @@ public class FirstPriceMarketTests
     {
         var state = Calm();
         Market.Clear(ref state, 10, 1e-9, 1);
-        Assert.Equal(FeeMarket.FeeMin, state.Fee[0]);
+        Assert.Equal(FeeMarket.ProtocolMinFee, state.Fee[0]);
         Assert.True(state.Used[0] < 0.001);
     }
 

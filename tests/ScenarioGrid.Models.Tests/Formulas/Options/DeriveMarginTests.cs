@@ -36,7 +36,7 @@ public class DeriveMarginTests
     {
         var reference = PortfolioMarginRules.Tested;
         var regular = DeriveMarginRules.CreateScenarios(0.18).Where(scenario => scenario.Weight == 1);
-        var tails = reference.Far.Select(f => new DeriveScenario(f.Multiple - 1, DeriveVolatilityShock.Up, f.Weight));
+        var tails = reference.TailScenarios.Select(f => new DeriveScenario(f.Multiple - 1, DeriveVolatilityShock.Up, f.Weight));
         var margin = new DeriveMargin(
             new() { Scenarios = [.. regular, .. tails], VolatilityDown = 0.275, MinVolatilityUp = 0.45 });
         var anyOption = Gen.Select(Gen.Double[-5, 5], Gen.Double[0, 200], Gen.Bool, Gen.Double[0.2, 1.5]);
@@ -50,7 +50,7 @@ public class DeriveMarginTests
 
             var (initial, maintenance) = Compute(margin, market, [.. held.Select(o => o.Amount)], new(0));
 
-            var expected = reference.Of(2000, 2010, days * 86_400, rate, held);
+            var expected = reference.Compute(2000, 2010, days * 86_400, rate, held);
             Assert.Equal(-expected.Worst + 10 * held.Sum(o => Math.Max(-o.Amount, 0)), initial, 1e-7);
             Assert.Equal(expected.Maintenance - expected.Initial, initial - maintenance, 1e-7);
         });
@@ -73,7 +73,7 @@ public class DeriveMarginTests
     [Fact]
     public void Only_the_unsettled_part_of_the_forward_moves_in_the_last_half_hour()
     {
-        const double Years = 900 / Tick.YearSeconds;
+        const double Years = 900 / Tick.SecondsPerYear;
         DeriveExpiry[] expiries = [new(0, 2, Years, 1000)];
         DeriveOption[] options = [Option(1000, Years, 1000, 0.6, 1), Option(1000, Years, 1000, 0.6, -1)];
         var (initial, _) = Compute(new(new()), new(1000, expiries, options), [1, -1], new(0));
@@ -117,7 +117,7 @@ public class DeriveMarginTests
         foreach (var feed in portfolio.GetProperty("feeds").EnumerateArray())
         {
             var seconds = Number(feed, "FeedExpiry");
-            var years = seconds / Tick.YearSeconds;
+            var years = seconds / Tick.SecondsPerYear;
             var forward = Number(feed, "Forward");
             var own = rows.Where(row => row[0] == seconds).ToArray();
             var confidence = new[] { "ForwardConfidence", "RateConfidence", "OptionVolConfidences" }

@@ -65,7 +65,7 @@ public class HestonOptionTests
         var option = new HestonOption(Month, Constant(0.6), 12, new NormalJumps(-0.05, 0.12), 0.36);
         var price = option.Price(100, strike, 0.36, sign)[0];
         Assert.Equal(expected, price, 1e-12);
-        Assert.Equal(volatility, ImpliedVolatility.Deviation(price, 100, strike, sign)[0] / Math.Sqrt(Month), 1e-11);
+        Assert.Equal(volatility, ImpliedVolatility.ComputeStdDev(price, 100, strike, sign)[0] / Math.Sqrt(Month), 1e-11);
     }
 
     [Fact]
@@ -96,7 +96,7 @@ public class HestonOptionTests
         {
             var option = new HestonOption(years, new(speed, 0.6, noise, correlation), 0, default, start);
             var expected = LewisOption.Call(100, strike, years, 0, 0,
-                z => PriceCharacteristics.Heston(z, years, start, speed, 0.6, noise, correlation));
+                z => CharacteristicFunctions.Heston(z, years, start, speed, 0.6, noise, correlation));
             Assert.Equal(expected, option.Price(100, strike, start, 1)[0], 1e-6);
         }, iter: 50);
     }
@@ -110,7 +110,7 @@ public class HestonOptionTests
     {
         var p = new HestonMarket.Parameters { Market = new() { Spot = new(100) } };
         var (market, _) = MarketRig.Run(new HestonMarket(p), 120, 40_000, 6 * 3600);
-        var heston = new VarianceLaw(
+        var heston = new HestonParameters(
             p.Variance.MeanReversion, p.Variance.VarianceMean, p.Variance.VolatilityOfVariance, p.Variance.Leverage);
         MarketRig.AssertMean(
             Price(sign, strike, Month, p.Variance.VarianceStart, heston, 0, 0),
@@ -118,10 +118,10 @@ public class HestonOptionTests
     }
 
     /// <summary>Returns parameters that keep the variance constant.</summary>
-    private static VarianceLaw Constant(double volatility) => new(1, volatility * volatility, 0, 0);
+    private static HestonParameters Constant(double volatility) => new(1, volatility * volatility, 0, 0);
 
     private static double Price(
-        double sign, double strike, double years, double variance, VarianceLaw heston, double rate, double yield)
+        double sign, double strike, double years, double variance, HestonParameters heston, double rate, double yield)
     {
         var option = new HestonOption(years, heston, 0, default, variance);
         var forward = 100 * Math.Exp((rate - yield) * years);

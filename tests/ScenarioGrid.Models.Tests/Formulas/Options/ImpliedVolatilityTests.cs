@@ -40,10 +40,10 @@ public class ImpliedVolatilityTests
     [Fact]
     public void Volatilities_are_recovered_from_discounted_prices_after_compounding()
     {
-        var call = ImpliedVolatility.Deviation(
+        var call = ImpliedVolatility.ComputeStdDev(
             40.76661460220344 * Math.Exp(0.0125), 100 * Math.Exp(0.0125), 60, 1)[0];
         Assert.Equal(0.4, call / 0.5, 6e-14);
-        var put = ImpliedVolatility.Deviation(
+        var put = ImpliedVolatility.ComputeStdDev(
             81.80699236314946 * Math.Exp(0.1), 100 * Math.Exp(0.05), 100, -1)[0];
         Assert.Equal(1.5, put / Math.Sqrt(5), 1e-14);
     }
@@ -54,7 +54,7 @@ public class ImpliedVolatilityTests
         {
             var (strike, sign) = (100 * Math.Exp(-log), isCall ? 1 : -1);
             var price = Black76.Price(100, strike, Math.Log(100 / strike), deviation, sign, out _)[0];
-            var found = ImpliedVolatility.Deviation(price, 100, strike, sign)[0];
+            var found = ImpliedVolatility.ComputeStdDev(price, 100, strike, sign)[0];
             var vega = 100 * Math.Exp(-0.5 * Math.Pow(log / deviation + 0.5 * deviation, 2)) * 0.3989422804014327;
             var allowed = 1e-14 * (100 + strike) / vega + 1e-13 * deviation;
             Assert.True(Math.Abs(found - deviation) < allowed || price < 1e-280,
@@ -72,7 +72,7 @@ public class ImpliedVolatilityTests
     [InlineData(double.NaN, 1, double.NaN)]
     public void Prices_at_and_beyond_the_no_arbitrage_bounds_have_defined_results(
         double price, double sign, double expected) =>
-        Assert.Equal(expected, ImpliedVolatility.Deviation(price, 110, 100, sign)[0]);
+        Assert.Equal(expected, ImpliedVolatility.ComputeStdDev(price, 110, 100, sign)[0]);
 
     /// <summary>
     /// Asserts that the error is within the effect of 4 units in the last place (ulp) of the price, plus 4 ulp of the
@@ -80,7 +80,7 @@ public class ImpliedVolatilityTests
     /// </summary>
     private static void AssertNear(double expected, double sign, double forward, double strike, double price)
     {
-        var found = ImpliedVolatility.Deviation(price, forward, strike, sign)[0];
+        var found = ImpliedVolatility.ComputeStdDev(price, forward, strike, sign)[0];
         var d = (Math.Log(forward) - Math.Log(strike)) / expected + 0.5 * expected;
         var vega = forward * Math.Exp(-0.5 * d * d) * 0.3989422804014327;
         var unit = (Math.BitIncrement(price) - price) / vega + Math.BitIncrement(expected) - expected;

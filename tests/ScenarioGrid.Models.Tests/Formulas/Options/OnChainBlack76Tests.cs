@@ -48,8 +48,8 @@ public class OnChainBlack76Tests
     [Fact]
     public void The_approximate_normal_distribution_causes_an_error_of_about_half_a_dollar()
     {
-        Assert.Equal(0, OnChainBlack76.WorstError(OnChainLibrary.LyraUtils));
-        Assert.Equal(0.571, 2000 * OnChainBlack76.WorstError(OnChainLibrary.Premia), 0.02);
+        Assert.Equal(0, OnChainBlack76.MaxError(OnChainLibrary.LyraUtils));
+        Assert.Equal(0.571, 2000 * OnChainBlack76.MaxError(OnChainLibrary.Premia), 0.02);
     }
 
     [Fact]

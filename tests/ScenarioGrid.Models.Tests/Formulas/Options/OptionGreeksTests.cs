@@ -11,7 +11,7 @@ public class OptionGreeksTests
     [Fact]
     public void A_one_year_call_has_the_published_greeks()
     {
-        var call = Of(1, 100, 100, 1, 0.2, 0.05);
+        var call = Compute(1, 100, 100, 1, 0.2, 0.05);
         double[] expected =
         [
             10.450583572185567, 0.63683065117561907, 0.018762017345846895, 37.524034691693788, -6.4140275464381958,
@@ -26,16 +26,16 @@ public class OptionGreeksTests
     [Fact]
     public void Each_greek_matches_its_published_value()
     {
-        var call = Of(1, 60, 65, 0.25, 0.30, 0.08);
+        var call = Compute(1, 60, 65, 0.25, 0.30, 0.08);
         Assert.Equal(2.1333684449162, call.Value[0], 1e-12);
         Assert.Equal(0.37248279796197, call.Delta[0], 1e-13);
         Assert.Equal(0.042042755753785, call.Gamma[0], 1e-13);
         Assert.Equal(11.351544053522, call.Vega[0], 1e-11);
         Assert.Equal(-8.4281743867374, call.Theta[0], 1e-12);
-        Assert.Equal(0.5946286597299956, Of(1, 105, 100, 0.5, 0.36, 0.1, 0.1).Delta[0], 1e-15);
-        Assert.Equal(0.02782116047694084, Of(1, 55, 60, 0.75, 0.30, 0.1).Gamma[0], 1e-15);
-        Assert.Equal(18.93577734961786, Of(1, 55, 60, 0.75, 0.30, 0.1).Vega[0], 1e-13);
-        Assert.Equal(-31.19235030427055, Of(-1, 430, 405, 1 / 12.0, 0.20, 0.07, 0.05).Theta[0], 1e-12);
+        Assert.Equal(0.5946286597299956, Compute(1, 105, 100, 0.5, 0.36, 0.1, 0.1).Delta[0], 1e-15);
+        Assert.Equal(0.02782116047694084, Compute(1, 55, 60, 0.75, 0.30, 0.1).Gamma[0], 1e-15);
+        Assert.Equal(18.93577734961786, Compute(1, 55, 60, 0.75, 0.30, 0.1).Vega[0], 1e-13);
+        Assert.Equal(-31.19235030427055, Compute(-1, 430, 405, 1 / 12.0, 0.20, 0.07, 0.05).Theta[0], 1e-12);
     }
 
     /// <summary>
@@ -50,7 +50,7 @@ public class OptionGreeksTests
     public void Daily_time_decay_grows_towards_expiry(double sign, double price, double strike, double days,
         double volatility, double rate, double value, double theta, double gamma)
     {
-        var option = Of(sign, price, strike, days / 365, volatility, rate);
+        var option = Compute(sign, price, strike, days / 365, volatility, rate);
         Assert.Equal(value, option.Value[0], 1e-12 * price);
         Assert.Equal(theta, option.Theta[0] / 365, 1e-12 * price);
         Assert.Equal(double.IsNaN(gamma) ? option.Gamma[0] : gamma, option.Gamma[0], 1e-14);
@@ -62,8 +62,8 @@ public class OptionGreeksTests
     [Fact]
     public void Daily_charm_matches_the_reference_values()
     {
-        Assert.Equal(-7.574908077e-4, Of(1, 100, 100, 30 / 365.0, 0.8).Charm[0] / 365, 1e-13);
-        Assert.Equal(0.006547117025, Of(-1, 2000, 1800, 14 / 365.0, 0.75, 0.04).Charm[0] / 365, 1e-12);
+        Assert.Equal(-7.574908077e-4, Compute(1, 100, 100, 30 / 365.0, 0.8).Charm[0] / 365, 1e-13);
+        Assert.Equal(0.006547117025, Compute(-1, 2000, 1800, 14 / 365.0, 0.75, 0.04).Charm[0] / 365, 1e-12);
     }
 
     /// <summary>
@@ -76,7 +76,7 @@ public class OptionGreeksTests
     [InlineData(9, 0.42850150943908)]
     public void Gamma_determines_the_daily_hedging_error(double kurtosis, double deviation)
     {
-        var gamma = Of(1, 100, 100, 30 / 365.0, 0.8).Gamma[0];
+        var gamma = Compute(1, 100, 100, 30 / 365.0, 0.8).Gamma[0];
         Assert.Equal(deviation, 0.5 * gamma * 10_000 * 0.64 / 365 * Math.Sqrt(kurtosis - 1), 1e-12);
     }
 
@@ -84,11 +84,11 @@ public class OptionGreeksTests
     [Fact]
     public void Values_keep_their_precision_near_expiry()
     {
-        var second = Of(1, 100, 100, 1 / Tick.YearSeconds, 0.8);
+        var second = Compute(1, 100, 100, 1 / Tick.SecondsPerYear, 0.8);
         Assert.Equal(0.0056832498478089, second.Value[0], 1e-13);
         Assert.Equal(28.0042135777179, second.Gamma[0], 1e-11);
-        Assert.Equal(0.208169607988656, Of(1, 100, 100.01, 3600 / Tick.YearSeconds, 0.5).Value[0], 1e-13);
-        Assert.Equal(96.0780390778143, Of(1, 100, 0.001, 2, 0.3, 0.05, 0.02).Value[0], 1e-12);
+        Assert.Equal(0.208169607988656, Compute(1, 100, 100.01, 3600 / Tick.SecondsPerYear, 0.5).Value[0], 1e-13);
+        Assert.Equal(96.0780390778143, Compute(1, 100, 0.001, 2, 0.3, 0.05, 0.02).Value[0], 1e-12);
     }
 
     [Fact]
@@ -96,7 +96,7 @@ public class OptionGreeksTests
         Gen.Select(Gen.Double[50, 200], Gen.Double[0.01, 3], Gen.Double[0.1, 2], Gen.Double[-0.05, 0.1],
             Gen.Double[0, 0.1], Gen.Bool).Sample((strike, years, volatility, rate, yield, isCall) =>
         {
-            var option = Of(isCall ? 1 : -1, 100, strike, years, volatility, rate, yield);
+            var option = Compute(isCall ? 1 : -1, 100, strike, years, volatility, rate, yield);
             var residual = option.Theta[0] + 0.5 * volatility * volatility * 10_000 * option.Gamma[0]
                 + (rate - yield) * 100 * option.Delta[0] - rate * option.Value[0];
             Assert.Equal(0, residual, 1e-12 * (100 + Math.Abs(option.Theta[0])));
@@ -136,7 +136,7 @@ public class OptionGreeksTests
             return Math.Exp(-rate * years) * values[0];
         }
 
-        var option = Of(sign, 100, strike, years, volatility, rate, yield);
+        var option = Compute(sign, 100, strike, years, volatility, rate, yield);
         Assert.Equal(option.Value[0], Lattice(100), 2e-5);
         Assert.Equal(option.Delta[0], (Lattice(100.5) - Lattice(99.5)), 2e-5);
     }
@@ -144,7 +144,7 @@ public class OptionGreeksTests
     private static double[] All(OptionGreeks g) =>
         [g.Value[0], g.Delta[0], g.Gamma[0], g.Vega[0], g.Theta[0], g.Vanna[0], g.Volga[0], g.Charm[0]];
 
-    private static OptionGreeks Of(
+    private static OptionGreeks Compute(
         double sign, double price, double strike, double years, double volatility, double rate = 0, double yield = 0) =>
-        OptionGreeks.Of(price, strike, years, volatility, rate, yield, sign);
+        OptionGreeks.Compute(price, strike, years, volatility, rate, yield, sign);
 }

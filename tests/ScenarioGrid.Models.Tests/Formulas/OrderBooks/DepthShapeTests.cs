@@ -16,7 +16,7 @@ public class DepthShapeTests
             Assert.Equal(25, side.BaseTo(end)[0], 1e-12);
             Assert.Equal(1 + sign * MarketImpact.PowerDepthMarginal(25, 1e4, 2), side.PriceAt(end)[0], 1e-12);
             Assert.Equal(1 + sign * MarketImpact.PowerDepthAverage(25, 1e4, 2), side.MeanPrice(end)[0], 1e-12);
-            Assert.Equal(end[0], side.At(side.PriceAt(end))[0], 1e-12);
+            Assert.Equal(end[0], side.DistanceAt(side.PriceAt(end))[0], 1e-12);
         }
     }
 

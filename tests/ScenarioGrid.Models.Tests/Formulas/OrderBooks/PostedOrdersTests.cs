@@ -32,12 +32,12 @@ public class PostedOrdersTests
             Assert.Equal(rate, orders.NextRate(0.5 * (start + end))[0], 1e-9);
 
             // A book level has priority over a pool order at the same price, but not over one with a better price.
-            Assert.Equal(end, orders.TargetOf(rate * (1 - 1e-6))[0], 1e-9);
-            Assert.Equal(start, orders.TargetOf(rate)[0], 1e-9);
+            Assert.Equal(end, orders.ReserveAtRate(rate * (1 - 1e-6))[0], 1e-9);
+            Assert.Equal(start, orders.ReserveAtRate(rate)[0], 1e-9);
         }
 
-        Assert.Equal(0, orders.NextRate(orders.Most)[0]);
-        Assert.Equal(1000 * 1.01 * 1.01, orders.Most[0], 1e-9);
+        Assert.Equal(0, orders.NextRate(orders.MaxReserveIn)[0]);
+        Assert.Equal(1000 * 1.01 * 1.01, orders.MaxReserveIn[0], 1e-9);
     }
 
     [Fact]
@@ -46,9 +46,9 @@ public class PostedOrdersTests
             (from, part, spacing) =>
             {
                 var orders = Create(spacing, 50);
-                var room = orders.Most[0] - 1000;
+                var room = orders.MaxReserveIn[0] - 1000;
                 var start = 1000 + from * room;
-                var net = part * (orders.Most[0] - start);
+                var net = part * (orders.MaxReserveIn[0] - start);
                 var output = orders.Output(start, net);
                 Assert.Equal(net, orders.Input(start, output)[0], 1e-8 * net + 1e-9);
 
@@ -61,7 +61,7 @@ public class PostedOrdersTests
     [Fact]
     public void Finer_orders_are_closer_to_the_curve()
     {
-        var curve = ConstantProduct.Out(7.0, 1000, 2e6, 1)[0];
+        var curve = ConstantProduct.AmountOut(7.0, 1000, 2e6, 1)[0];
         var before = double.PositiveInfinity;
         foreach (var spacing in new[] { 0.1, 0.01, 0.001, 0.0001 })
         {

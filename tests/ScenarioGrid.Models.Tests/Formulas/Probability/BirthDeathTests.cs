@@ -9,7 +9,7 @@ public class BirthDeathTests
         Gen.Select(Gen.Int[1, 50], Gen.Int[0, 50], Gen.Double[0.01, 10]).Where((n, k, _) => k <= n).Sample((n, k, up) =>
         {
             var expected = Enumerable.Range(0, k).Sum(i => 1 / ((n - i) * up));
-            Reference.AssertClose(expected, BirthDeath.MeanTime(n, k, up, 0), 1e-13);
+            Reference.AssertClose(expected, BirthDeath.MeanFirstPassageTime(n, k, up, 0), 1e-13);
         });
 
     [Fact]
@@ -18,8 +18,8 @@ public class BirthDeathTests
             .Sample((n, k, up, down) =>
             {
                 // The mean time h(i) from i to k satisfies (n-i) up (h(i+1) - h(i)) + i down (h(i-1) - h(i)) = -1.
-                var first = BirthDeath.MeanTime(n, k, up, down);
-                var h = Enumerable.Range(0, k + 1).Select(i => first - BirthDeath.MeanTime(n, i, up, down)).ToArray();
+                var first = BirthDeath.MeanFirstPassageTime(n, k, up, down);
+                var h = Enumerable.Range(0, k + 1).Select(i => first - BirthDeath.MeanFirstPassageTime(n, i, up, down)).ToArray();
                 for (var i = 0; i < k; i++)
                 {
                     var flow = (n - i) * up * (h[i + 1] - h[i]) + (i > 0 ? i * down * (h[i - 1] - h[i]) : 0);

@@ -14,7 +14,7 @@ public class BlockRaceTests
         {
             var lead = 1 - 2 * q;
             var expected = IncompleteBeta.Lower(z, 0.5, 4 * q * (1 - q), lead * lead);
-            Assert.Equal(expected, BlockRace.Odds(q, z)[0], 1e-11 * expected + 1e-290);
+            Assert.Equal(expected, BlockRace.SuccessProbability(q, z)[0], 1e-11 * expected + 1e-290);
         });
 
     /// <summary>
@@ -28,7 +28,7 @@ public class BlockRaceTests
         double probability, double[] shares, int[] expected)
     {
         Assert.All(shares.Zip(expected), pair => Assert.True(
-            BlockRace.ShareHeld(pair.Second, probability) > pair.First
-            && BlockRace.ShareHeld(pair.Second - 1, probability) <= pair.First, $"{pair}"));
+            BlockRace.MaxToleratedShare(pair.Second, probability) > pair.First
+            && BlockRace.MaxToleratedShare(pair.Second - 1, probability) <= pair.First, $"{pair}"));
     }
 }

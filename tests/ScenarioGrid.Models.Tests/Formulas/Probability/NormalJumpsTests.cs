@@ -21,13 +21,13 @@ public class NormalJumpsTests
     [Fact]
     public void The_no_jump_shortcut_applies_only_when_every_count_is_0() =>
         Gen.Select(Gen.Double[0, 2], Gen.Double[0.0001, 0.9999]).Sample((mean, uniform) => Assert.True(
-            !NormalJumps.AreNone(mean, uniform) || Counts.Poisson(mean, uniform) == 0));
+            !NormalJumps.HasNoJumps(mean, uniform) || Counts.Poisson(mean, uniform) == 0));
 
     [Fact]
     public void Growth_is_the_expected_relative_jump() =>
         Assert.Equal(Math.Exp(-0.05 + 0.0032) - 1, Jumps.Growth, 1e-15);
 
-    private static Tick At(int tick) => new(tick, 5000, 1, 0, Vec.Widest, PhiloxKey.Of(1, "jumps"), default);
+    private static Tick At(int tick) => new(tick, 5000, 1, 0, Vec.MaxWidth, PhiloxKey.Create(1, "jumps"), default);
 
     private static IEnumerable<double> Values(Vec sum) => Enumerable.Range(0, Vec.Width).Select(i => sum[i]);
 }

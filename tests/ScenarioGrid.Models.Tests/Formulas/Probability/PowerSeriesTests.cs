@@ -9,6 +9,6 @@ public class PowerSeriesTests
         Gen.Select(Gen.Double[-2, 0], Gen.Double[-0.125, 0.125]).Sample((exponent, z) =>
         {
             var expected = LaneMath.Pow(1 + z, exponent);
-            Assert.Equal(expected, PowerSeries.At(PowerSeries.Of(exponent), z)[0], 1e-13 * expected);
+            Assert.Equal(expected, PowerSeries.Evaluate(PowerSeries.ComputeCoefficients(exponent), z)[0], 1e-13 * expected);
         });
 }

@@ -24,7 +24,7 @@ public class QuadraticExponentialTests
             var (variances, growths) = Sample(scheme, variance, multiple);
             var expected = HestonVariance.Mean(years, variance, reversion, mean);
             MarketRig.AssertMean(expected, variances);
-            MarketRig.AssertMean(HestonVariance.Spread(years, variance, reversion, mean, volatility),
+            MarketRig.AssertMean(HestonVariance.Variance(years, variance, reversion, mean, volatility),
                 [.. variances.Select(v => (v - expected) * (v - expected))]);
             MarketRig.AssertMean(1, growths);
         }
@@ -37,7 +37,7 @@ public class QuadraticExponentialTests
             {
                 var scheme = new QuadraticExponential(years, 3, 0.7, volatility, -0.5);
                 Vec next = variance;
-                Assert.True(double.IsFinite(scheme.Move(ref next, uniform, 1, 0)[0]));
+                Assert.True(double.IsFinite(scheme.Advance(ref next, uniform, 1, 0)[0]));
                 Assert.InRange(next[0], 0, double.MaxValue);
             });
 
@@ -51,9 +51,9 @@ public class QuadraticExponentialTests
         {
             var (i, path) = Math.DivRem(start, Vec.Width);
             var variance = Vec.Load(starts, i);
-            var mixed = scheme.Move(ref variance, 0.7, 1.3, 0.4);
+            var mixed = scheme.Advance(ref variance, 0.7, 1.3, 0.4);
             Vec alone = starts[start];
-            var move = scheme.Move(ref alone, 0.7, 1.3, 0.4);
+            var move = scheme.Advance(ref alone, 0.7, 1.3, 0.4);
             Assert.Equal((alone[path], move[path]), (variance[path], mixed[path]));
         }
     }
@@ -63,19 +63,19 @@ public class QuadraticExponentialTests
     {
         var scheme = new QuadraticExponential(0.05, 1000, 1, 10, 0.99);
         Vec variance = 1;
-        Assert.True(double.IsNaN(scheme.Move(ref variance, 0.5, 105, 0)[0]));
+        Assert.True(double.IsNaN(scheme.Advance(ref variance, 0.5, 105, 0)[0]));
     }
 
     private static (double[] Variances, double[] Growths) Sample(
         QuadraticExponential scheme, double start, double multiple)
     {
-        var (variances, growths) = (new double[Count * Vec.Widest], new double[Count * Vec.Widest]);
+        var (variances, growths) = (new double[Count * Vec.MaxWidth], new double[Count * Vec.MaxWidth]);
         for (var n = 0; n < variances.Length / Vec.Width; n++)
         {
-            var (index, path) = Math.DivRem(n * Vec.Width, Vec.Widest);
-            var tick = new Tick(index, Count, 1, path, Vec.Width, PhiloxKey.Of(3, "step"), default);
+            var (index, path) = Math.DivRem(n * Vec.Width, Vec.MaxWidth);
+            var tick = new Tick(index, Count, 1, path, Vec.Width, PhiloxKey.Create(3, "step"), default);
             Vec variance = start;
-            var growth = LaneMath.Exp(scheme.Move(ref variance, tick.Uniform(0, 0), multiple, tick.Normal(1, 0)));
+            var growth = LaneMath.Exp(scheme.Advance(ref variance, tick.Uniform(0, 0), multiple, tick.Normal(1, 0)));
             variance.Store(variances, n);
             growth.Store(growths, n);
         }

@@ -10,7 +10,7 @@ public class SortingNetworkTests
     {
         for (var rows = 1; rows <= 13; rows++)
         {
-            var order = SortingNetwork.Of(rows);
+            var order = SortingNetwork.CreateComparisons(rows);
             for (var word = 0; word < 1 << rows; word++)
             {
                 Vec[] values = [.. Enumerable.Range(0, rows).Select(j => new Vec((word >> j) & 1))];
@@ -25,7 +25,7 @@ public class SortingNetworkTests
         Gen.Double[-10, 10].Array[63 * Vec.Width].Sample(values =>
         {
             Vec[] rows = [.. Enumerable.Range(0, 63).Select(j => Vec.Load(values, j))];
-            SortingNetwork.Sort(rows, SortingNetwork.Of(63));
+            SortingNetwork.Sort(rows, SortingNetwork.CreateComparisons(63));
             for (var path = 0; path < Vec.Width; path++)
             {
                 var expected = values.Where((_, k) => k % Vec.Width == path).Order();
@@ -34,5 +34,5 @@ public class SortingNetworkTests
         }, iter: 20);
 
     [Fact]
-    public void Thirty_two_rows_take_191_comparisons() => Assert.Equal(2 * 191, SortingNetwork.Of(32).Length);
+    public void Thirty_two_rows_take_191_comparisons() => Assert.Equal(2 * 191, SortingNetwork.CreateComparisons(32).Length);
 }

@@ -8,11 +8,11 @@ public class PhaseServiceTests
     public void The_mixture_has_the_requested_mean_and_variability() => Gen.Double[0.05, 25].Sample(variability =>
     {
         var service = new PhaseService(variability);
-        var (p, less, more) = (service.ChanceOfMore, service.Less, service.More);
+        var (p, less, more) = (service.MaxPhasesProbability, service.MinPhases, service.MaxPhases);
         Assert.InRange(p, 0, 1);
         var mean = (1 - p) * less + p * more;
         var variance = p * (1 - p) * (more - less) * (more - less);
-        Assert.Equal(mean, service.Mean, 1e-12 * mean);
+        Assert.Equal(mean, service.MeanPhases, 1e-12 * mean);
         Assert.Equal(variability, (variance + mean) / (mean * mean), 1e-9 * variability);
     });
 
@@ -20,7 +20,7 @@ public class PhaseServiceTests
     public void A_variability_of_1_gives_one_exponential_phase()
     {
         var service = new PhaseService(1);
-        Assert.Equal((1.0, 1.0), (service.Mean, service.More));
+        Assert.Equal((1.0, 1.0), (service.MeanPhases, service.MaxPhases));
     }
 
     [Fact]

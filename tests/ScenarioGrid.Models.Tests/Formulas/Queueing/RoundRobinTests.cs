@@ -6,20 +6,20 @@ public class RoundRobinTests
 {
     [Fact]
     public void Two_servers_at_half_load_give_the_golden_ratio() =>
-        ReferenceCases.Check("Q13", TurnQueue.Root(0.5, 2), TurnQueue.MeanTime(0.5, 2, 1));
+        ReferenceCases.Check("Q13", RoundRobinQueue.Root(0.5, 2), RoundRobinQueue.MeanTime(0.5, 2, 1));
 
     [Fact]
     public void Mean_times_equal_the_closed_form() =>
-        ReferenceCases.Check("Q14", TurnQueue.MeanTime(0.9, 4, 1), TurnQueue.MeanTime(0.95, 16, 1));
+        ReferenceCases.Check("Q14", RoundRobinQueue.MeanTime(0.9, 4, 1), RoundRobinQueue.MeanTime(0.95, 16, 1));
 
     [Fact]
     public void Round_robin_with_one_server_matches_the_single_server_formula() => Gen.Double[0.01, 0.98].Sample(load =>
-        Assert.Equal(SingleServer.MeanTime(load, 1), TurnQueue.MeanTime(load, 1, 1), 1e-6 / (1 - load)));
+        Assert.Equal(SingleServer.MeanTime(load, 1), RoundRobinQueue.MeanTime(load, 1, 1), 1e-6 / (1 - load)));
 
     [Fact]
     public void Round_robin_is_faster_than_random_routing_and_slower_than_a_shared_queue() =>
         Gen.Select(Gen.Double[0.05, 0.95], Gen.Int[2, 64]).Sample((load, servers) => Assert.InRange(
-            TurnQueue.MeanTime(load, servers, 1), 1 + Erlang.MeanWait(servers, servers * load, 1),
+            RoundRobinQueue.MeanTime(load, servers, 1), 1 + Erlang.MeanWait(servers, servers * load, 1),
             SingleServer.MeanTime(load, 1)));
 
     [Fact]
@@ -27,7 +27,7 @@ public class RoundRobinTests
     {
         foreach (var load in new[] { 0.0, 0.1, 0.6, 0.9, 0.97, 1.2 })
         {
-            Assert.Equal(TurnQueue.Root(load, 8), RoundRobin.Root(new Vec(load), 8)[0], 1e-7);
+            Assert.Equal(RoundRobinQueue.Root(load, 8), RoundRobin.BusyProbability(new Vec(load), 8)[0], 1e-7);
         }
     }
 }

@@ -16,17 +16,17 @@ public class JumpTailTests
     public void Jumps_roughly_double_the_daily_expected_shortfall()
     {
         Assert.Equal(0.1133264979386, Tail.ValueAtRisk(0.01), 1e-12);
-        Assert.Equal(0.1926559532258, Tail.Shortfall(0.01), 1e-12);
-        Assert.Equal(1.8275915, Tail.Multiple(0.01), 1e-7);
-        Assert.Equal(0.3350997434249, Tail.Shortfall(0.001), 1e-12);
-        Assert.Equal(2.5200025, Tail.Multiple(0.001), 1e-7);
+        Assert.Equal(0.1926559532258, Tail.ExpectedShortfall(0.01), 1e-12);
+        Assert.Equal(1.8275915, Tail.ShortfallRatio(0.01), 1e-7);
+        Assert.Equal(0.3350997434249, Tail.ExpectedShortfall(0.001), 1e-12);
+        Assert.Equal(2.5200025, Tail.ShortfallRatio(0.001), 1e-7);
     }
 
     [Theory]
     [InlineData(0.9, 0, 1)]
     [InlineData(0, 0, 1)]
     public void Without_jumps_the_shortfall_ratio_is_1(double volatility, double intensity, double expected) =>
-        Assert.Equal(expected, new JumpTail(Day, volatility, intensity, new NormalJumps(0, 0.1)).Multiple(0.01), 1e-12);
+        Assert.Equal(expected, new JumpTail(Day, volatility, intensity, new NormalJumps(0, 0.1)).ShortfallRatio(0.01), 1e-12);
 
     /// <summary>With more than 745 expected jumps, the probability of no jump underflows a double.</summary>
     [Theory]
@@ -35,7 +35,7 @@ public class JumpTailTests
     [InlineData(780)]
     [InlineData(10_000)]
     public void Many_small_jumps_approach_a_normal_return(double jumps) =>
-        Assert.InRange(new JumpTail(1, 0.1, jumps, new NormalJumps(0, 0.01)).Multiple(0.01), 1, 1.001);
+        Assert.InRange(new JumpTail(1, 0.1, jumps, new NormalJumps(0, 0.01)).ShortfallRatio(0.01), 1, 1.001);
 
     [Fact]
     public void The_expected_shortfall_matches_simulated_days_of_the_Merton_market()

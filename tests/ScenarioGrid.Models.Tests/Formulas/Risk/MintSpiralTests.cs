@@ -27,10 +27,10 @@ public class MintSpiralTests
     [Fact]
     public void The_price_falls_by_at_most_a_factor_of_e()
     {
-        Assert.Equal(-1, Fall(MintSpiral.Most), 1e-5);
-        Assert.Equal(Fall(MintSpiral.Most), Fall(5));
+        Assert.Equal(-1, Fall(MintSpiral.MaxPressure), 1e-5);
+        Assert.Equal(Fall(MintSpiral.MaxPressure), Fall(5));
         Assert.Equal(0, Fall(0));
     }
 
-    private static double Fall(double q) => MintSpiral.LogFall(q)[0];
+    private static double Fall(double q) => MintSpiral.LogPriceChange(q)[0];
 }

@@ -53,7 +53,7 @@ public class RiskBudgetTests
     public void The_linear_solver_gives_the_minimum_variance_weights()
     {
         Vec[] weights = [1, 1, 1, 1];
-        RiskBudget.Eliminate([.. Published], weights);
+        RiskBudget.SolveLinearSystem([.. Published], weights);
         var sum = weights.Sum(w => w[0]);
         double[] expected = [1.046511627907, -0.2616279069767, 0.1279069767442, 0.08720930232558];
         Assert.All(expected.Zip(weights), pair => Assert.Equal(pair.First, pair.Second[0] / sum, 1e-12));
@@ -66,7 +66,7 @@ public class RiskBudgetTests
     {
         Vec[] x = [1, 1, 1, 1];
         RiskBudget.Solve(Published, Quarters, x);
-        Assert.Equal(0.25, RiskBudget.LargestPart(Published, x)[0], 1e-14);
+        Assert.Equal(0.25, RiskBudget.MaxRiskContribution(Published, x)[0], 1e-14);
     }
 
     /// <summary>The cold start has perfectly correlated tokens whose volatilities differ by a factor of 1000.</summary>
@@ -76,7 +76,7 @@ public class RiskBudgetTests
         var same = Matrix([0.001, 1, 1], (0, 1, 1), (0, 2, 1), (1, 2, 1));
         Vec[] x = [1, 1, 1];
         Assert.InRange(RiskBudget.Solve(same, [0.01, 0.01, 0.98], x), 1, 40);
-        Assert.Equal(0.98, RiskBudget.LargestPart(same, x)[0], 1e-12);
+        Assert.Equal(0.98, RiskBudget.MaxRiskContribution(same, x)[0], 1e-12);
 
         Vec[] near = [1, 1, 1, 1];
         RiskBudget.Solve(Tokens, Quarters, near);

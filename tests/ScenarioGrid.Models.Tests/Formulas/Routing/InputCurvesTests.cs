@@ -15,7 +15,7 @@ public class InputCurvesTests
                 curves.SetPool(0, reserveIn, reserveOut, gamma, new Vec(1.0) > Vec.Zero);
                 var w = (reserveIn + gamma * amount) / Math.Sqrt(gamma * reserveIn * reserveOut);
                 Assert.Equal(amount, curves.InputUntil(0, w)[0], 1e-9 * reserveIn);
-                var paid = ConstantProduct.Out(amount, reserveIn, reserveOut, gamma)[0];
-                Assert.Equal(paid, curves.Out(0, amount)[0], 1e-9 * reserveOut);
+                var paid = ConstantProduct.AmountOut(amount, reserveIn, reserveOut, gamma)[0];
+                Assert.Equal(paid, curves.AmountOut(0, amount)[0], 1e-9 * reserveOut);
             });
 }

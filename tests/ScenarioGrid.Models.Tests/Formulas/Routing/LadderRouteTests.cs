@@ -4,7 +4,7 @@ namespace ScenarioGrid.Models.Tests.Formulas.Routing;
 
 public class LadderRouteTests
 {
-    private const int Points = LiquidityLadder.Points;
+    private const int Points = LiquidityLadder.ExtendedBins;
 
     [Fact]
     public void A_route_through_two_constant_product_pools_matches_their_composition() =>
@@ -51,7 +51,7 @@ public class LadderRouteTests
         {
             var ladder = Ladder(CumulativeDepths(steps));
             var input = share * ladder.Filled[^1];
-            Assert.Equal(input[0], LadderRoute.InputFor(ladder, ladder.Out(input))[0],
+            Assert.Equal(input[0], LadderRoute.InputFor(ladder, ladder.AmountOut(input))[0],
                 1e-12 * ladder.Filled[^1][0]);
         });
 
@@ -80,12 +80,12 @@ public class LadderRouteTests
     {
         LiquidityLadder one = Ladder(first), two = Ladder(second);
         Vec net = Math.Max(input, 0);
-        return (one.RootAfter(net) * two.RootAfter(one.Out(net) * exchange))[0];
+        return (one.RootAfter(net) * two.RootAfter(one.AmountOut(net) * exchange))[0];
     }
 
     private static LiquidityLadder Ladder(double[] depths, double price = 1)
     {
         Vec[] points = [.. depths.Select(d => (Vec)d)];
-        return new LiquidityLadder(new Vec[LiquidityLadder.LongMemorySize], isSell: true, price, points);
+        return new LiquidityLadder(new Vec[LiquidityLadder.ExtendedMemorySize], isSell: true, price, points);
     }
 }

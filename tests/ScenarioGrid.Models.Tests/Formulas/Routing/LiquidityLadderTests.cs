@@ -27,8 +27,8 @@ public class LiquidityLadderTests
                 var depths = Roots(isSell).Select(r => input * (r - 1)).ToArray();
                 var amount = share * input;
                 double Tolerance(double value) => 1e-11 * value;
-                var paid = ConstantProduct.Out(amount, input, output, 1)[0];
-                var actual = Read(isSell, price, depths, l => l.Out(amount)[0]);
+                var paid = ConstantProduct.AmountOut(amount, input, output, 1)[0];
+                var actual = Read(isSell, price, depths, l => l.AmountOut(amount)[0]);
                 Assert.Equal(paid, actual, Tolerance(paid));
                 var inverse = (input + amount) * (input + amount) / (input * output);
                 var after = isSell ? 1 / inverse : inverse;
@@ -36,7 +36,7 @@ public class LiquidityLadderTests
                     l => l.PriceAfter(amount)[0]);
                 Assert.Equal(after, reached, Tolerance(after));
                 Assert.Equal(
-                    amount, Read(isSell, price, depths, l => l.Until(after)[0]),
+                    amount, Read(isSell, price, depths, l => l.InputUntilPrice(after)[0]),
                     1e-11 * (amount + input));
             });
 
@@ -48,7 +48,7 @@ public class LiquidityLadderTests
             {
                 var move = Moves[bin];
                 var at = price * (isSell ? 1 - move : 1 + move);
-                var amount = Read(isSell, price, depths, l => l.Until(at)[0]);
+                var amount = Read(isSell, price, depths, l => l.InputUntilPrice(at)[0]);
                 Assert.Equal(depths[bin], amount, 1e-10 * (1 + depths[^1]));
             }
         });
@@ -59,7 +59,7 @@ public class LiquidityLadderTests
             (depths, price, isSell, amounts) =>
             {
                 Array.Sort(amounts);
-                var paid = amounts.Select(a => Read(isSell, price, depths, l => l.Out(a)[0])).ToArray();
+                var paid = amounts.Select(a => Read(isSell, price, depths, l => l.AmountOut(a)[0])).ToArray();
                 var roots = amounts.Select(a => Read(isSell, price, depths, l => l.RootAfter(a)[0])).ToArray();
                 Assert.True(paid[0] <= paid[1] && paid[1] <= paid[2] && roots[0] <= roots[1] && roots[1] <= roots[2]);
                 var (first, second) = (amounts[1] - amounts[0], amounts[2] - amounts[1]);
@@ -80,7 +80,7 @@ public class LiquidityLadderTests
             }
 
             var sum = Enumerable.Range(0, Slices).Sum(s => Marginal(amount * (s + 0.5) / Slices)) * amount / Slices;
-            var paid = Read(isSell, price, depths, l => l.Out(amount)[0]);
+            var paid = Read(isSell, price, depths, l => l.AmountOut(amount)[0]);
             Assert.Equal(sum, paid, 5e-3 * (sum + 1e-9));
         }, iter: 50);
 
@@ -90,8 +90,8 @@ public class LiquidityLadderTests
         {
             var amount = a;
             double[] doubled = [.. depths.Select(d => 2 * d)];
-            Assert.Equal(2 * Read(isSell, price, depths, l => l.Out(amount)[0]),
-                Read(isSell, price, doubled, l => l.Out(2 * amount)[0]));
+            Assert.Equal(2 * Read(isSell, price, depths, l => l.AmountOut(amount)[0]),
+                Read(isSell, price, doubled, l => l.AmountOut(2 * amount)[0]));
             Assert.Equal(Read(isSell, price, depths, l => l.RootAfter(amount)[0]),
                 Read(isSell, price, doubled, l => l.RootAfter(2 * amount)[0]));
         });
@@ -100,11 +100,11 @@ public class LiquidityLadderTests
     public void Input_beyond_all_liquidity_receives_no_output()
     {
         double[] depths = [10, 20, 30, 40, 40];
-        var all = Read(true, 100, depths, l => l.Out(40)[0]);
+        var all = Read(true, 100, depths, l => l.AmountOut(40)[0]);
         Assert.InRange(all, 40 * 98, 40 * 100);
-        Assert.Equal(all, Read(true, 100, depths, l => l.Out(1000)[0]));
+        Assert.Equal(all, Read(true, 100, depths, l => l.AmountOut(1000)[0]));
         Assert.Equal(0, Read(true, 100, depths, l => l.PriceAfter(41)[0]));
-        Assert.Equal(0, Read(true, 100, [0, 0, 0, 0, 0], l => l.Out(5)[0]));
+        Assert.Equal(0, Read(true, 100, [0, 0, 0, 0, 0], l => l.AmountOut(5)[0]));
         Assert.Equal(double.PositiveInfinity, Read(false, 100, depths, l => l.PriceAfter(41)[0]));
     }
 
@@ -114,7 +114,7 @@ public class LiquidityLadderTests
         double[] depths = [10, 10, 30, 40, 50];
         Assert.Equal(99.9, Read(true, 100, depths, l => l.PriceAfter(10)[0]), 1e-9);
         Assert.Equal(99.5, Read(true, 100, depths, l => l.PriceAfter(10 + 1e-9)[0]), 1e-6);
-        Assert.Equal(10, Read(true, 100, depths, l => l.Until(99.7)[0]), 1e-9);
+        Assert.Equal(10, Read(true, 100, depths, l => l.InputUntilPrice(99.7)[0]), 1e-9);
     }
 
     private static double[] Roots(bool isSell) =>

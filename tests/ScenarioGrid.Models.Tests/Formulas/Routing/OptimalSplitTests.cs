@@ -20,7 +20,7 @@ public class OptimalSplitTests
     public void Two_pools_give_the_published_case()
     {
         var mu = 0.0;
-        var (amounts, paid) = Run(Two, split => mu = split.Optimal(5.0)[0]);
+        var (amounts, paid) = Run(Two, split => mu = split.Solve(5.0)[0]);
         ReferenceCases.Check("A26", [.. amounts, mu, paid, Run(Two, s => s.ProRata(5.0)).Out,
             Run(Two, s => s.Uniform(5.0)).Out, Run(Two, s => s.BestQuote(5.0)).Out,
             Run(Two, s => s.BestPrice(5.0)).Out]);
@@ -30,7 +30,7 @@ public class OptimalSplitTests
     public void Three_pools_give_the_computed_case()
     {
         var mu = 0.0;
-        var (amounts, paid) = Run(Three, split => mu = split.Optimal(50.0)[0]);
+        var (amounts, paid) = Run(Three, split => mu = split.Solve(50.0)[0]);
         var five = Run(Three, s => s.Greedy(50.0, 5));
         ReferenceCases.Check("A27", [.. amounts, mu, paid, Run(Three, s => s.ProRata(50.0)).Out,
             Run(Three, s => s.Uniform(50.0)).Out, Run(Three, s => s.BestQuote(50.0)).Out,
@@ -44,7 +44,7 @@ public class OptimalSplitTests
         Gen.Select(Pools, Gen.Double[1e-3, 1e6]).Sample((pools, order) =>
         {
             var mu = 0.0;
-            var (amounts, _) = Run(pools, split => mu = split.Optimal(order)[0]);
+            var (amounts, _) = Run(pools, split => mu = split.Solve(order)[0]);
             Assert.Equal(order, amounts.Sum(), 1e-9 * (order + pools.Sum(p => p.In)));
             foreach (var (pool, amount) in pools.Zip(amounts))
             {
@@ -60,7 +60,7 @@ public class OptimalSplitTests
         Gen.Select(Pools, Gen.Double[1e-3, 1e6]).Sample((pools, order) =>
         {
             var expected = SolveBySorting(pools, order);
-            var (amounts, _) = Run(pools, split => split.Optimal(order));
+            var (amounts, _) = Run(pools, split => split.Solve(order));
             Assert.All(expected.Zip(amounts), pair =>
                 Assert.Equal(pair.First, pair.Second, 1e-9 * (order + pools.Max(p => p.In))));
         });
@@ -72,25 +72,25 @@ public class OptimalSplitTests
             (reserves, order, price) =>
             {
                 var pools = reserves.Select(r => new Pool(r, r * price, 1)).ToArray();
-                var (amounts, paid) = Run(pools, split => split.Optimal(order));
+                var (amounts, paid) = Run(pools, split => split.Solve(order));
                 var total = reserves.Sum();
                 Assert.All(amounts.Zip(reserves), pair =>
                     Assert.Equal(order * pair.Second / total, pair.First, 1e-9 * (order + total)));
-                Assert.Equal(ConstantProduct.Out(order, total, total * price, 1)[0], paid, 1e-9 * total * price);
+                Assert.Equal(ConstantProduct.AmountOut(order, total, total * price, 1)[0], paid, 1e-9 * total * price);
             });
 
     [Fact]
     public void Legs_that_do_not_cover_their_gas_are_dropped() =>
         Gen.Select(Pools, Gen.Double[1e-3, 1e5], Gen.Double[0, 1e4]).Sample((pools, order, gas) =>
         {
-            var (amounts, paid) = Run(pools, split => split.Optimal(order, gas));
+            var (amounts, paid) = Run(pools, split => split.Solve(order, gas));
             double Net(double[] split, double total) => total - gas * split.Count(a => a > 0);
             var net = Net(amounts, paid);
-            var (free, freePaid) = Run(pools, split => split.Optimal(order));
+            var (free, freePaid) = Run(pools, split => split.Solve(order));
             Assert.True(net >= Net(free, freePaid) - 1e-9 * freePaid, "gas made the split worse than ignoring gas");
             var exact = Subsets(pools).Max(subset =>
             {
-                var (a, total) = Run(subset, split => split.Optimal(order));
+                var (a, total) = Run(subset, split => split.Solve(order));
                 return Net(a, total);
             });
             Assert.True(net <= exact + 1e-9 * freePaid);
@@ -99,7 +99,7 @@ public class OptimalSplitTests
             Pool[] kept = [.. pools.Where((_, v) => amounts[v] > 0)];
             Assert.All(kept.Where(_ => kept.Length > 1), leg =>
             {
-                var (a, total) = Run([.. kept.Where(other => other != leg)], split => split.Optimal(order));
+                var (a, total) = Run([.. kept.Where(other => other != leg)], split => split.Solve(order));
                 Assert.True(net >= Net(a, total) - 1e-9 * freePaid, $"net {net:R} without {leg}: {Net(a, total):R}");
             });
         }, iter: 200);
@@ -109,7 +109,7 @@ public class OptimalSplitTests
         Gen.Select(Pools, Gen.Double[-6, 5]).Sample((pools, power) =>
         {
             var order = Math.Pow(10, power);
-            Assert.Equal(Run(pools, s => s.Optimal(order)).Amounts, Run(pools, s => s.Optimal(order, 0)).Amounts);
+            Assert.Equal(Run(pools, s => s.Solve(order)).Amounts, Run(pools, s => s.Solve(order, 0)).Amounts);
         });
 
     [Fact]
@@ -117,12 +117,12 @@ public class OptimalSplitTests
         Gen.Select(Pools, Gen.Double[1, 1e6], Gen.Double[0.001, 0.5]).Sample((pools, order, limit) =>
         {
             var floor = pools.Max(p => p.Gamma * p.Out / p.In) * (1 - limit);
-            foreach (Rule rule in new Rule[] { s => s.Optimal(order), s => s.ProRata(order), s => s.BestQuote(order) })
+            foreach (Rule rule in new Rule[] { s => s.Solve(order), s => s.ProRata(order), s => s.BestQuote(order) })
             {
                 var (amounts, _) = Run(pools, split =>
                 {
                     rule(split);
-                    split.Limit(limit);
+                    split.ApplySlippageLimit(limit);
                 });
                 Assert.All(pools.Zip(amounts).Where(pair => pair.Second > 0), pair =>
                 {
@@ -137,7 +137,7 @@ public class OptimalSplitTests
     public void Venues_that_are_not_usable_get_nothing()
     {
         Pool[] pools = [new(1000, 2e6, 0.997), new(0, 0, 0.997), new(500, 1e6, 0.997)];
-        Rule[] rules = [s => s.Optimal(5.0), s => s.ProRata(5.0), s => s.Uniform(5.0), s => s.Greedy(5.0, 3)];
+        Rule[] rules = [s => s.Solve(5.0), s => s.ProRata(5.0), s => s.Uniform(5.0), s => s.Greedy(5.0, 3)];
         foreach (var rule in rules)
         {
             var (amounts, _) = Run(pools, rule);
@@ -145,7 +145,7 @@ public class OptimalSplitTests
             Assert.Equal(5, amounts.Sum(), 1e-10);
         }
 
-        var (none, paid) = Run([new(0, 0, 1)], split => split.Optimal(5.0));
+        var (none, paid) = Run([new(0, 0, 1)], split => split.Solve(5.0));
         Assert.Equal((0.0, 0.0), (none[0], paid));
     }
 

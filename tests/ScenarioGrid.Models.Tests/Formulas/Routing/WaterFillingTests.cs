@@ -44,7 +44,7 @@ public class WaterFillingTests
     public void The_whole_order_is_split_or_the_venues_are_full() =>
         Cases.Sample(c =>
         {
-            var amounts = Solve(c.Venues, s => s.Optimal(c.Order)).Amounts;
+            var amounts = Solve(c.Venues, s => s.Solve(c.Order)).Amounts;
             var capacity = c.Venues.Sum(v => Math.Min(v.Cap ?? double.PositiveInfinity, v.Capacity));
             Assert.Equal(Math.Min(c.Order, capacity), amounts.Sum(), 1e-9 * (c.Order + c.Venues.Sum(v => v.Size)));
             Assert.All(amounts.Zip(c.Venues), p => Assert.InRange(p.First, 0, p.Second.Cap ?? double.MaxValue));
@@ -55,11 +55,11 @@ public class WaterFillingTests
         Gen.Select(Cases, Gen.Int[0, 6], Gen.Int[0, 6], Gen.Double[0, 1]).Sample((c, from, to, share) =>
         {
             (from, to) = (from % c.Venues.Length, to % c.Venues.Length);
-            var (amounts, best) = Solve(c.Venues, s => s.Optimal(c.Order));
+            var (amounts, best) = Solve(c.Venues, s => s.Solve(c.Order));
             var moved = Math.Min(share * amounts[from], (c.Venues[to].Cap ?? double.MaxValue) - amounts[to]);
             var other = Read(c.Venues, s =>
             {
-                s.Optimal(c.Order);
+                s.Solve(c.Order);
                 s.Amounts[from] -= moved;
                 s.Amounts[to] += moved;
                 return s.TotalOut()[0];
@@ -80,7 +80,7 @@ public class WaterFillingTests
                 (low, high) = Taken(middle) < c.Order ? (middle, high) : (low, middle);
             }
 
-            var paid = Solve(c.Venues, s => s.Optimal(c.Order)).Out;
+            var paid = Solve(c.Venues, s => s.Solve(c.Order)).Out;
             var expected = c.Venues.Sum(v => v.Paid(Math.Min(v.Cap ?? double.PositiveInfinity, v.Until(low))));
             Assert.Equal(expected, paid, 1e-8 * expected + 1e-11 * c.Venues.Sum(v => v.Size));
         }, iter: 300);
@@ -94,8 +94,8 @@ public class WaterFillingTests
             {
                 Depths = [.. LiquidityLadder.SellRoots.ToArray().Select(r => p.Size * (r - 1))],
             }).ToArray();
-            var expected = Solve(pools, s => s.Optimal(order));
-            var actual = Solve(ladders, s => s.Optimal(order));
+            var expected = Solve(pools, s => s.Solve(order));
+            var actual = Solve(ladders, s => s.Solve(order));
             Assert.Equal(expected.Out, actual.Out, 1e-10 * expected.Out);
             var scale = order + venues.Sum(v => v.Size);
             Assert.All(expected.Amounts.Zip(actual.Amounts), p => Assert.Equal(p.First, p.Second, 1e-9 * scale));
@@ -106,12 +106,12 @@ public class WaterFillingTests
         Cases.Sample(c =>
         {
             var venues = c.Venues.Select(v => v with { Cap = null }).ToArray();
-            var best = Solve(venues, s => s.Optimal(c.Order)).Out;
+            var best = Solve(venues, s => s.Solve(c.Order)).Out;
             Vec[] homes = [1.0, 0.0, venues.Length - 1.0, 0.0];
             Rule[] rules =
             [
                 s => s.Uniform(c.Order), s => s.BestPrice(c.Order), s => s.BestQuote(c.Order), s => s.ProRata(c.Order),
-                s => s.Greedy(c.Order, 5), s => s.Turn(c.Order, 0), s => s.Turn(c.Order, 3.0),
+                s => s.Greedy(c.Order, 5), s => s.RoundRobin(c.Order, 0), s => s.RoundRobin(c.Order, 3.0),
                 s => s.DepthWeighted(c.Order, LiquidityLadder.SellRoots[2]), s => s.Sticky(c.Order, homes, 1.25),
             ];
             for (var r = 0; r < rules.Length; r++)
@@ -133,8 +133,8 @@ public class WaterFillingTests
     public void The_order_of_the_venues_does_not_matter() =>
         Cases.Sample(c =>
         {
-            var (amounts, paid) = Solve(c.Venues, s => s.Optimal(c.Order));
-            var (reversed, same) = Solve([.. c.Venues.Reverse()], s => s.Optimal(c.Order));
+            var (amounts, paid) = Solve(c.Venues, s => s.Solve(c.Order));
+            var (reversed, same) = Solve([.. c.Venues.Reverse()], s => s.Solve(c.Order));
             Assert.Equal(paid, same, 1e-11 * paid);
             Assert.All(amounts.Zip(reversed.Reverse()), p => Assert.Equal(
                 p.First, p.Second, 1e-9 * (c.Order + c.Venues.Sum(v => v.Size))));
@@ -146,8 +146,8 @@ public class WaterFillingTests
         {
             var gas = level * level * c.Order * 0.05;
             double Net((double[] Amounts, double Out) s) => s.Out - gas * s.Amounts.Count(a => a > 0);
-            var free = Solve(c.Venues, s => s.Optimal(c.Order));
-            var aware = Solve(c.Venues, s => s.Optimal(c.Order, gas));
+            var free = Solve(c.Venues, s => s.Solve(c.Order));
+            var aware = Solve(c.Venues, s => s.Solve(c.Order, gas));
             if (Math.Abs(free.Amounts.Sum() - aware.Amounts.Sum()) < 1e-9 * c.Order)
             {
                 Assert.True(Net(aware) >= Net(free) - 1e-9 * free.Out, $"{Net(aware):R} < {Net(free):R}");
@@ -159,7 +159,7 @@ public class WaterFillingTests
     {
         Venue[] venues = [new(1000, 1, 0.997, null, null), new(1000, 1, 0.997, null, null)];
         Vec[] gas = [0.0, 0.0], keep = [0.99, 1.0];
-        var (amounts, _) = Solve(venues, s => s.OptimalNet(20.0, gas, keep));
+        var (amounts, _) = Solve(venues, s => s.SolveNetOfCosts(20.0, gas, keep));
         Assert.Equal(20, amounts.Sum(), 1e-9);
         Assert.InRange(amounts[1] - amounts[0], 4.5, 5.5);
     }
@@ -177,7 +177,7 @@ public class WaterFillingTests
     }
 
     private static double Residual(Venue[] venues, double order) =>
-        Read(venues, split => split.Residual(split.Optimal(order))[0]);
+        Read(venues, split => split.Residual(split.Solve(order))[0]);
 
     private static T Read<T>(Venue[] venues, Reading<T> reading)
     {
@@ -218,7 +218,7 @@ public class WaterFillingTests
         }
 
         public double Paid(double amount) => Depths is null
-            ? ConstantProduct.Out(amount, Size, Size * Price, Gamma)[0]
+            ? ConstantProduct.AmountOut(amount, Size, Size * Price, Gamma)[0]
             : Read(l => l.Out(Gamma * amount));
 
         private double Read(Func<Ladder, double> reading) => reading(new Ladder(Price, Depths!));
@@ -228,7 +228,7 @@ public class WaterFillingTests
     {
         public double InputUntil(double u) => Create().InputUntil(u)[0];
 
-        public double Out(double input) => Create().Out(input)[0];
+        public double Out(double input) => Create().AmountOut(input)[0];
 
         private LiquidityLadder Create()
         {

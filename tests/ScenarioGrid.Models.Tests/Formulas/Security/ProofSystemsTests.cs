@@ -32,5 +32,5 @@ public class ProofSystemsTests
     [InlineData(ProofSystem.GrothBls, ProofSystem.Groth)]
     [InlineData(ProofSystem.Groth, ProofSystem.Stark)]
     public void More_security_bits_raise_the_cost_of_a_forgery(ProofSystem one, ProofSystem other) =>
-        Assert.True(ProofScheme.Of(one).ForgeryUsd(0)[0] > 10 * ProofScheme.Of(other).ForgeryUsd(0)[0]);
+        Assert.True(ProofScheme.From(one).ForgeryUsd(0)[0] > 10 * ProofScheme.From(other).ForgeryUsd(0)[0]);
 }

@@ -15,7 +15,7 @@ public class RestakingGraphTests
     /// <summary>Reference case ST-12, computed by independently enumerating all attacks.</summary>
     [Fact]
     public void The_cheapest_attack_determines_the_buffer_ST_12() =>
-        Assert.Equal(1 / 9.0, Graph.Cheapest * Stake / Value - 1, 1e-12);
+        Assert.Equal(1 / 9.0, Graph.MinAttackCostRatio * Stake / Value - 1, 1e-12);
 
     /// <summary>
     /// Reference case ST-12. After operators 0 and 1 lose their stake, a third operator attacks two services, and half
@@ -37,15 +37,15 @@ public class RestakingGraphTests
     /// </summary>
     [Fact]
     public void A_buffer_bounds_the_total_loss_ST_11() =>
-        Assert.Equal(0.011, RestakingGraph.Bound(0.1, 0.001)[0], 1e-15);
+        Assert.Equal(0.011, RestakingGraph.CascadeLossBound(0.1, 0.001)[0], 1e-15);
 
     [Fact]
     public void No_cascade_loses_more_than_its_bound() =>
         Gen.Select(Gen.Int[1, 62], Gen.Double[0.01, 5]).Sample((lost, buffer) =>
         {
-            var (end, _) = Graph.Cascade(lost, Graph.Cheapest / (1 + buffer));
+            var (end, _) = Graph.Cascade(lost, Graph.MinAttackCostRatio / (1 + buffer));
             var first = System.Numerics.BitOperations.PopCount((uint)lost) / 6.0;
-            Assert.True(end <= RestakingGraph.Bound(buffer, first)[0] + 1e-12,
+            Assert.True(end <= RestakingGraph.CascadeLossBound(buffer, first)[0] + 1e-12,
                 $"total loss {end}, initial loss {first}, buffer {buffer}");
         });
 

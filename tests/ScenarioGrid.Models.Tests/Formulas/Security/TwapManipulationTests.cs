@@ -62,7 +62,7 @@ public class TwapManipulationTests
 
     [Fact]
     public void The_required_liquidity_makes_the_attack_break_even() =>
-        Equal(1e6, ManipulationCost.Loss(ManipulationCost.SideNeeded(1e6, 2), 2), 1e-14);
+        Equal(1e6, ManipulationCost.Loss(ManipulationCost.RequiredReserve(1e6, 2), 2), 1e-14);
 
     private static double[] Block(double spot) => [
         spot, ManipulationCost.CapitalIn(50_000, spot), ManipulationCost.Loss(50_000, spot),

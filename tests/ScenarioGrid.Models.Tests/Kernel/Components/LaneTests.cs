@@ -6,7 +6,7 @@ public class LaneTests
     public void An_output_with_several_rows_cannot_be_a_measure()
     {
         Assert.Equal(3, Lane.Output<Number>(rows: 3).Rows);
-        Assert.Throws<ArgumentException>(() => Lane.Output<Number>(aggregation: Over.Max, rows: 3));
+        Assert.Throws<ArgumentException>(() => Lane.Output<Number>(aggregation: Aggregation.Max, rows: 3));
     }
 
     [Fact]

@@ -18,9 +18,9 @@ public class ReferenceCaseTests
     [Fact]
     public void The_error_is_the_largest_relative_error()
     {
-        Assert.Equal(0.5, Sample.ErrorOf([3, 3.3]), 1e-12);
-        Assert.Equal(0, Sample.ErrorOf([2, 3]));
-        Assert.Throws<ArgumentException>(() => Sample.ErrorOf([2]));
+        Assert.Equal(0.5, Sample.ComputeError([3, 3.3]), 1e-12);
+        Assert.Equal(0, Sample.ComputeError([2, 3]));
+        Assert.Throws<ArgumentException>(() => Sample.ComputeError([2]));
     }
 
     [Fact]

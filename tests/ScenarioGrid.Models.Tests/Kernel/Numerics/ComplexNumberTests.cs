@@ -14,7 +14,7 @@ public class ComplexNumberTests
         AssertNear(ToSystem(a) - ToSystem(b), a - b);
         AssertNear(ToSystem(a) * ToSystem(b), a * b);
         AssertNear(-ToSystem(a), -a);
-        if (b.Norm > 1e-6)
+        if (b.ModulusSquared > 1e-6)
         {
             AssertNear(ToSystem(a) / ToSystem(b), a / b);
         }
@@ -25,7 +25,7 @@ public class ComplexNumberTests
     {
         AssertNear(Complex.Exp(ToSystem(a)), ComplexNumber.Exp(a));
         AssertNear(Complex.Sqrt(ToSystem(a)), ComplexNumber.Sqrt(a));
-        if (a.Norm > 1e-12)
+        if (a.ModulusSquared > 1e-12)
         {
             AssertNear(Complex.Log(ToSystem(a)), ComplexNumber.Log(a));
         }

@@ -7,7 +7,7 @@ public class CorrelationMatrixTests
     [Fact]
     public void The_Cholesky_factor_of_three_assets_matches_the_reference()
     {
-        var root = CorrelationMatrix.Root([[1, 0.8, 0.6], [0.8, 1, 0.7], [0.6, 0.7, 1]])!;
+        var root = CorrelationMatrix.CholeskyFactor([[1, 0.8, 0.6], [0.8, 1, 0.7], [0.6, 0.7, 1]])!;
 
         Assert.Equal((0.0, 0.0, 0.0), (root[0][1], root[0][2], root[1][2]));
         ReferenceCases.Check("E13", root[0][0], root[1][0], root[1][1], root[2][0], root[2][1], root[2][2]);
@@ -18,7 +18,7 @@ public class CorrelationMatrixTests
     {
         // A is strongly correlated with B and C, but B and C are strongly anticorrelated. The smallest eigenvalue is
         // -0.8.
-        Assert.Null(CorrelationMatrix.Root(Invalid));
+        Assert.Null(CorrelationMatrix.CholeskyFactor(Invalid));
         Assert.Equal(-0.8, CorrelationMatrix.SmallestEigenvalue(Invalid), 1e-12);
     }
 
@@ -29,7 +29,7 @@ public class CorrelationMatrixTests
         double[][] four =
             [[1, 0.9, 0.9, 0.2], [0.9, 1, -0.9, 0], [0.9, -0.9, 1, 0], [0.2, 0, 0, 1]];
 
-        Assert.Equal([(0, 1), (0, 2), (1, 2)], CorrelationMatrix.Culprits(four).Order());
+        Assert.Equal([(0, 1), (0, 2), (1, 2)], CorrelationMatrix.FindInconsistentPairs(four).Order());
     }
 
     [Theory]
@@ -41,20 +41,20 @@ public class CorrelationMatrixTests
         // Two assets of correlation c have the eigenvalues 1 - c and 1 + c.
         double[][] pair = [[1, 1 - smallest], [1 - smallest, 1]];
 
-        Assert.Equal(isAllowed, CorrelationMatrix.Root(pair) is not null);
+        Assert.Equal(isAllowed, CorrelationMatrix.CholeskyFactor(pair) is not null);
     }
 
     [Fact]
     public void Perfectly_correlated_assets_are_separated_by_the_minimum_eigenvalue()
     {
         double[][] one = [[1, 1, 1], [1, 1, 1], [1, 1, 1]];
-        var root = CorrelationMatrix.Root(one)!;
+        var root = CorrelationMatrix.CholeskyFactor(one)!;
 
         Assert.Equal(0, CorrelationMatrix.SmallestEigenvalue(one), 1e-12);
         for (var i = 0; i < 3; i++)
         {
             Assert.Equal(1, root[i].Sum(x => x * x), 1e-14);
-            Assert.Equal(1, root[i][0], 2 * CorrelationMatrix.Least);
+            Assert.Equal(1, root[i][0], 2 * CorrelationMatrix.MinEigenvalue);
             Assert.InRange(root[i][i], 1e-5, 1);
         }
     }
@@ -64,7 +64,7 @@ public class CorrelationMatrixTests
     {
         double[][] pair = [[1, 0.5], [0.5, 1]];
 
-        Assert.Equal([1, 0, 0.5, Math.Sqrt(0.75)], CorrelationMatrix.Root(pair)!.SelectMany(row => row));
+        Assert.Equal([1, 0, 0.5, Math.Sqrt(0.75)], CorrelationMatrix.CholeskyFactor(pair)!.SelectMany(row => row));
     }
 
     [Fact]
@@ -72,7 +72,7 @@ public class CorrelationMatrixTests
         Gen.Double[-1, 1].Array[4].Array[4].Sample(loadings =>
         {
             var matrix = CorrelationOf(loadings);
-            var root = CorrelationMatrix.Root(matrix);
+            var root = CorrelationMatrix.CholeskyFactor(matrix);
             Assert.NotNull(root);
             for (var i = 0; i < 4; i++)
             {
@@ -90,7 +90,7 @@ public class CorrelationMatrixTests
         {
             var matrix = CorrelationOf(loadings);
             double[][] stressed = [.. matrix.Select(row => row.Select(x => (1 - weight) * x + weight).ToArray())];
-            Assert.NotNull(CorrelationMatrix.Root(stressed));
+            Assert.NotNull(CorrelationMatrix.CholeskyFactor(stressed));
             Assert.True(CorrelationMatrix.SmallestEigenvalue(stressed)
                 >= (1 - weight) * CorrelationMatrix.SmallestEigenvalue(matrix) - 1e-12);
         });

@@ -56,7 +56,7 @@ public class CountsTests
         // Chi-square test of 40,000 draws with mean 3.5, in bins 0 to 9 and one bin for larger counts. With 10 degrees
         // of freedom, the 99.9th percentile is 29.6.
         const int Draws = 40_000;
-        var tick = new Tick(0, 1, 600, 0, Draws, PhiloxKey.Of(1, "a"), PhiloxKey.Of(1, ""));
+        var tick = new Tick(0, 1, 600, 0, Draws, PhiloxKey.Create(1, "a"), PhiloxKey.Create(1, ""));
         var observed = new double[11];
         for (var i = 0; i < tick.Vectors; i++)
         {

@@ -10,7 +10,7 @@ public class PhiloxTests
         0xd16cfe09u, 0x94fdccebu, 0x5001e420u, 0x24126ea1u)]
     public void The_generator_matches_the_known_answer_vectors(
         uint c0, uint c1, uint c2, uint c3, uint k0, uint k1, uint w0, uint w1, uint w2, uint w3) =>
-        Assert.Equal(new PhiloxBlock(w0, w1, w2, w3), Philox.Words((c0, c1, c2, c3), (k0, k1)));
+        Assert.Equal(new PhiloxBlock(w0, w1, w2, w3), Philox.Generate((c0, c1, c2, c3), (k0, k1)));
 
     [Fact]
     public void The_vectorised_generator_matches_the_scalar_generator() =>
@@ -22,7 +22,7 @@ public class PhiloxTests
                 for (var path = 0; path < Vec.Width; path++)
                 {
                     var counter = ((uint)(8 * block + path), (uint)index, (uint)draw, 0u);
-                    var (w0, w1, w2, w3) = Philox.Words(counter, (k0, k1));
+                    var (w0, w1, w2, w3) = Philox.Generate(counter, (k0, k1));
                     Assert.Equal(
                         (Coarse(w0), Coarse(w1), Coarse(w2), Coarse(w3)),
                         (words.Coarse0[path], words.Coarse1[path], words.Coarse2[path], words.Coarse3[path]));
@@ -34,9 +34,9 @@ public class PhiloxTests
     public void Instance_shared_and_path_streams_differ_by_counter_or_key()
     {
         var tick = new Tick(7, 8, 1, 16, 8, new(1, 2), new(3, 4));
-        var (instance, _, _, _) = Philox.Words((16, 7, 5, 0), (1, 2));
-        var (shared, _, _, _) = Philox.Words((16, 7, 5, 0), (3, 4));
-        var (path, _, _, _) = Philox.Words((16, uint.MaxValue, 5, 1), (1, 2));
+        var (instance, _, _, _) = Philox.Generate((16, 7, 5, 0), (1, 2));
+        var (shared, _, _, _) = Philox.Generate((16, 7, 5, 0), (3, 4));
+        var (path, _, _, _) = Philox.Generate((16, uint.MaxValue, 5, 1), (1, 2));
         Assert.Equal(Coarse(instance), tick.Uniform(5, 0)[0], 2.4e-10);
         Assert.Equal(Coarse(shared), tick.SharedUniform(5, 0)[0], 2.4e-10);
         Assert.Equal(Coarse(path), tick.PathUniform(5, 0)[0], 2.4e-10);
@@ -48,7 +48,7 @@ public class PhiloxTests
     public void Uniforms_have_the_moments_of_the_uniform_distribution()
     {
         const int Paths = 100_000;
-        var tick = new Tick(3, 8, 1, 0, Paths, PhiloxKey.Of(42, "market"), default);
+        var tick = new Tick(3, 8, 1, 0, Paths, PhiloxKey.Create(42, "market"), default);
         double sum = 0, squares = 0, neighbours = 0, pairs = 0;
         for (var i = 0; i < tick.Vectors; i++)
         {
@@ -78,7 +78,7 @@ public class PhiloxTests
     public void Keys_depend_on_seed_and_name() =>
         Gen.Select(Gen.ULong, Gen.ULong, Gen.String, Gen.String).Sample((seed1, seed2, name1, name2) =>
             Assert.Equal(
-                seed1 == seed2 && name1 == name2, PhiloxKey.Of(seed1, name1) == PhiloxKey.Of(seed2, name2)));
+                seed1 == seed2 && name1 == name2, PhiloxKey.Create(seed1, name1) == PhiloxKey.Create(seed2, name2)));
 
     private static double Coarse(uint word) => (word + 0.5) / 4294967296.0;
 

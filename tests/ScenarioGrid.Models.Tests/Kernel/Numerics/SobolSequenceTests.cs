@@ -24,7 +24,7 @@ public class SobolSequenceTests
     [InlineData(20200312ul)]
     public void Every_aligned_power_of_two_block_has_one_point_per_interval_in_every_dimension(ulong? seed)
     {
-        var sobol = new SobolSequence(SobolSequence.DimensionsMax, seed);
+        var sobol = new SobolSequence(SobolSequence.MaxDimensions, seed);
         for (var dimension = 0; dimension < sobol.Dimensions; dimension++)
         {
             foreach (var (bits, start) in new[] { (1, 0), (3, 8), (6, 128), (10, 3 << 10) })
@@ -39,7 +39,7 @@ public class SobolSequenceTests
     [Fact]
     public void No_two_dimensions_are_identical()
     {
-        var sobol = new SobolSequence(SobolSequence.DimensionsMax, seed: null);
+        var sobol = new SobolSequence(SobolSequence.MaxDimensions, seed: null);
         var columns = Enumerable.Range(0, sobol.Dimensions)
             .Select(d => string.Join(',', Enumerable.Range(0, 1024).Select(i => sobol.Word(i, d)))).Distinct();
         Assert.Equal(sobol.Dimensions, columns.Count());

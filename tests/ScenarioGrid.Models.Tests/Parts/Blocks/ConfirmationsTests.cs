@@ -61,8 +61,8 @@ public class ConfirmationsTests
 
         protected override void Step(in Tick tick, int i)
         {
-            Waited[i] = Confirmations.Wait(i);
-            Confirmations.Undo(i, Waited[i] >= 0, Reach);
+            Waited[i] = Confirmations.ConfirmationTime(i);
+            Confirmations.ApplyReorg(i, Waited[i] >= 0, Reach);
         }
     }
 }

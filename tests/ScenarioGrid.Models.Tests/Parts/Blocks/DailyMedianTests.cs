@@ -11,7 +11,7 @@ public class DailyMedianTests
         {
             double[] sample = [.. values.Select(v => ties == 0 ? v : Math.Floor(v / ties))];
             var day = new DailyMedian<Number>();
-            day.Hold();
+            day.CreateHarness();
             for (var hour = 0; hour < sample.Length; hour++)
             {
                 Record(day, hour, 3600, sample[hour]);
@@ -25,12 +25,12 @@ public class DailyMedianTests
     public void A_value_is_recorded_when_an_hour_ends_and_for_every_hour_of_a_long_tick()
     {
         var day = new DailyMedian<Number>();
-        day.Hold();
+        day.CreateHarness();
         foreach (var (index, seconds, expected) in (ReadOnlySpan<(int, double, int)>)
             [(298, 12, 0), (299, 12, 1), (300, 12, 0), (0, 3600, 1), (5, 21_600, 6), (0, 200_000, 24)])
         {
             Record(day, index, seconds, 0);
-            Assert.Equal(expected, day.Hours.Opened);
+            Assert.Equal(expected, day.Hours.OpenedCount);
         }
 
         // Hours 20 to 25 wrap around the end of the ring buffer.

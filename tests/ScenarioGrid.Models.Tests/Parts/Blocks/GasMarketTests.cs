@@ -16,8 +16,8 @@ public class GasMarketTests
             var shards = new ShardedChain(new() { Gas = gas, HotDeviation = new(0) });
             return new()
             {
-                { "one chain", new Chain(whole, whole.Host, whole.GasMarket) },
-                { "shards", new Chain(shards, shards.Host, shards.GasMarket) },
+                { "one chain", new Chain(whole, whole.ChainPorts, whole.GasMarket) },
+                { "shards", new Chain(shards, shards.ChainPorts, shards.GasMarket) },
             };
         }
     }
@@ -130,18 +130,18 @@ public class GasMarketTests
     private static double Surge(double volatility)
     {
         var market = new GasMarket(new());
-        market.Hold().Set(market.MarketVolatility, volatility);
-        return market.Rush(0)[0];
+        market.CreateHarness().Set(market.MarketVolatility, volatility);
+        return market.SurgeMultiplier(0)[0];
     }
 
     /// <summary>Returns the lowest included tip at the reference fee, where the median tip is 2 gwei.</summary>
     private static double LowestTip(double used, double want, double deviation, double floor)
     {
         var market = new GasMarket(new() { BidDeviation = new(deviation), TipFloor = new(floor) });
-        market.Hold().Set(market.BaseFee, 20);
+        market.CreateHarness().Set(market.BaseFee, 20);
         market.SetTip(0, !default(Mask), used, want);
         return market.Tip.Span[0];
     }
 
-    public sealed record Chain(Component Component, Host Host, GasMarket Market);
+    public sealed record Chain(Component Component, ChainPorts Host, GasMarket Market);
 }

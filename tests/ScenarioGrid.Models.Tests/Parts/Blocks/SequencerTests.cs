@@ -17,7 +17,7 @@ public class SequencerTests
     [Fact]
     public void A_calldata_batch_costs_sixteen_gas_a_byte_plus_the_batch_gas()
     {
-        var rollup = new OptimisticRollup(new() { Sequencer = Reliable with { Data = DataPlace.Calldata } });
+        var rollup = new OptimisticRollup(new() { Sequencer = Reliable with { Data = DataLocation.Calldata } });
         var harness = Run(rollup, 30).Step(9);
         Assert.Equal((0.0, 270.0), (rollup.Sequencer.BatchCost.Span[0], rollup.Sequencer.UnpostedAge.Span[0]));
 
@@ -32,11 +32,11 @@ public class SequencerTests
     {
         foreach (var blobFee in (double[])[1e-9, 3, 400])
         {
-            var (calldata, blobs) = (Cost(DataPlace.Calldata), Cost(DataPlace.Blobs));
+            var (calldata, blobs) = (Cost(DataLocation.Calldata), Cost(DataLocation.Blobs));
             Assert.Equal((4 * (double)BlobMarket.BlobGas * blobFee + 200_000 * 20) * Gwei * Price, blobs, 1e-6);
-            Assert.Equal(Math.Min(calldata, blobs), Cost(DataPlace.Cheapest), 1e-12);
+            Assert.Equal(Math.Min(calldata, blobs), Cost(DataLocation.Cheapest), 1e-12);
 
-            double Cost(DataPlace place)
+            double Cost(DataLocation place)
             {
                 var rollup = new OptimisticRollup(new() { Sequencer = Reliable with { Data = place } });
                 Run(rollup, 300).Set(rollup.Sequencer.BlobFee, blobFee).Step();
@@ -49,7 +49,7 @@ public class SequencerTests
     public void Executed_transactions_are_posted_exactly_once_after_a_parent_chain_halt()
     {
         var rollup = new OptimisticRollup(new() { Sequencer =
-            Reliable with { Data = DataPlace.Calldata, BatchGas = new(21_000) } });
+            Reliable with { Data = DataLocation.Calldata, BatchGas = new(21_000) } });
         var harness = Run(rollup, 60).Step(3).Set(rollup.Sequencer.ChainIsUp, 0).Step(50);
         Assert.Equal((0.0, 3180.0), (rollup.Sequencer.BatchCost.Span[0], rollup.Sequencer.UnpostedAge.Span[0]));
 
@@ -64,7 +64,7 @@ public class SequencerTests
     [Fact]
     public void Long_ticks_pay_for_every_batch_in_them()
     {
-        var rollup = new OptimisticRollup(new() { Sequencer = Reliable with { Data = DataPlace.Calldata } });
+        var rollup = new OptimisticRollup(new() { Sequencer = Reliable with { Data = DataLocation.Calldata } });
         Run(rollup, 3600).Step();
         Assert.Equal(12 * (16 * 400_000 + 200_000) * 20 * Gwei * Price, rollup.Sequencer.BatchCost.Span[0], 1e-5);
     }
@@ -80,8 +80,8 @@ public class SequencerTests
         var stays = Math.Exp(-0.1);
         Assert.Equal(180e6 * stays / (1 - stays), rollup.Sequencer.Queue.Span[0], 1);
         Assert.Equal(180e6 / 150_000, rollup.Sequencer.DroppedTransactions.Span[0], 1e-6);
-        Assert.Equal(0.25 + rollup.Sequencer.Queue.Span[0] / 7e6, rollup.Sequencer.Host.Delay.Span[0], 1e-9);
-        Assert.Equal(0.25 / rollup.Sequencer.Host.Delay.Span[0], rollup.Sequencer.Host.Inclusion.Span[0], 1e-12);
+        Assert.Equal(0.25 + rollup.Sequencer.Queue.Span[0] / 7e6, rollup.Sequencer.ChainPorts.Delay.Span[0], 1e-9);
+        Assert.Equal(0.25 / rollup.Sequencer.ChainPorts.Delay.Span[0], rollup.Sequencer.ChainPorts.Inclusion.Span[0], 1e-12);
     }
 
     [Fact]
@@ -105,7 +105,7 @@ public class SequencerTests
 
     [Fact]
     public void A_higher_gas_price_never_makes_a_batch_cheaper() =>
-        Gen.Select(Gen.Enum<DataPlace>(), Gen.Double[0, 500], Gen.Double[1, 4]).Sample((place, gas, more) =>
+        Gen.Select(Gen.Enum<DataLocation>(), Gen.Double[0, 500], Gen.Double[1, 4]).Sample((place, gas, more) =>
         {
             Assert.True(Cost(gas * more) >= Cost(gas));
 

@@ -177,13 +177,13 @@ public class ShardBalancerTests
     {
         public ShardBalancer Balancer { get; } = new(p);
 
-        public Lane<Number> HotAppMultiple { get; } = Lane.Dial<Number>(1);
+        public Lane<Number> HotAppMultiple { get; } = Lane.StressInput<Number>(1);
 
         protected override void Start(in Tick tick, int i) => Balancer.Start(tick, i);
 
         protected override void Step(in Tick tick, int i)
         {
-            var traffic = Balancer.Weigh(i, 1, HotAppMultiple[i]);
+            var traffic = Balancer.ComputeTraffic(i, 1, HotAppMultiple[i]);
             var extremes = Balancer.FindExtremes(i, traffic);
             Balancer.Publish(i, extremes, traffic);
             Balancer.Balance(tick, i, HotAppMultiple[i] >= 0, traffic, extremes);

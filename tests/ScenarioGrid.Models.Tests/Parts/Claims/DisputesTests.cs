@@ -26,7 +26,7 @@ public class DisputesTests
     public void Fraud_succeeds_if_no_block_includes_the_challenge(double seconds)
     {
         var run = new Run(Bare with { Window = new(50 * Slot) }, seconds, 0.1, 16_384).Attack(1e6).Resolve();
-        run.AssertFraud(WindowForms.Miss(0.1, 50));
+        run.AssertFraud(ChallengeWindowFormulas.Miss(0.1, 50));
     }
 
     // CW-4: inclusion .9 open and .01 censored, a = .02, b = .05.
@@ -44,8 +44,8 @@ public class DisputesTests
             Window = new(blocks * Slot), CensorshipOnset = new(0.02), CensorshipEnd = new(0.05),
             CensoredInclusion = new(0.01 / 0.9), WaitsForCensorship = waits,
         };
-        var censored = WindowForms.Miss(regimes, blocks, true);
-        var open = WindowForms.Miss(regimes, blocks, false);
+        var censored = ChallengeWindowFormulas.Miss(regimes, blocks, true);
+        var open = ChallengeWindowFormulas.Miss(regimes, blocks, false);
         var share = waits ? 1 : regimes.CensoredShare;
         new Run(p, seconds, 0.9, 8192).Attack(1e6).Resolve().AssertFraud(share * censored + (1 - share) * open);
     }
@@ -55,7 +55,7 @@ public class DisputesTests
     {
         // CW-3, third row: 3 moves, 100 blocks, p = .05.
         var p = Bare with { Window = new(100 * Slot), Moves = new(3) };
-        new Run(p, 300, 0.05, 8192).Attack(1e6).Resolve().AssertFraud(WindowForms.MissMoves(3, 100, 0.05));
+        new Run(p, 300, 0.05, 8192).Attack(1e6).Resolve().AssertFraud(ChallengeWindowFormulas.MissMoves(3, 100, 0.05));
     }
 
     [Fact]
@@ -63,7 +63,7 @@ public class DisputesTests
     {
         var p = Bare with { Window = new(100 * Slot), Moves = new(3), StallTime = new(33 * Slot) };
         var run = new Run(p, 300, 0.05, 4096).Attack(1e6).Resolve();
-        run.AssertFraud(WindowForms.MissMoves(3, 100, 0.05));
+        run.AssertFraud(ChallengeWindowFormulas.MissMoves(3, 100, 0.05));
     }
 
     [Fact]
@@ -105,7 +105,7 @@ public class DisputesTests
     {
         var run = new Run(Bare with { Window = new(50 * Slot) }, 300, 0.5, 16_384);
         run.Harness.Set(run.Game.Disputes.Censorship, 0.8);
-        run.Attack(1e6).Resolve().AssertFraud(WindowForms.Miss(0.1, 50));
+        run.Attack(1e6).Resolve().AssertFraud(ChallengeWindowFormulas.Miss(0.1, 50));
     }
 
     [Fact]
@@ -119,7 +119,7 @@ public class DisputesTests
             ClaimShare = new(1),
         };
         var run = new Run(p, 3600, 1, 16_384).Ticks(3600);
-        var cost = 0.99 * Bond + 0.05 * Bond * Window / Tick.YearSeconds;
+        var cost = 0.99 * Bond + 0.05 * Bond * Window / Tick.SecondsPerYear;
         var expected = (1 - Math.Exp(-2000.0 / 8760)) / (1 + Math.Pow(cost / (0.01 * 1e9), 4));
         AssertShare(expected, run.Game.Disputes.FalseClaims.Mean(), 16_384);
     }
@@ -173,19 +173,19 @@ public class DisputesTests
     {
         public Disputes Disputes { get; } = new(p, capitalCost: 0.05);
 
-        public Lane<Fraction> IsUp { get; } = Lane.Dial<Fraction>(1);
+        public Lane<Fraction> IsUp { get; } = Lane.StressInput<Fraction>(1);
 
         /// <summary>1 once a fraudulent claim has been accepted.</summary>
         public Lane<Fraction> Accepted { get; } = Lane.State<Fraction>();
 
-        protected override void Begin(in Tick tick) => Disputes.Begin(tick);
+        protected override void BeginTick(in Tick tick) => Disputes.Begin(tick);
 
         protected override void Step(in Tick tick, int i)
         {
             var draws = tick.Words(0, i);
             Disputes.Open(tick, i, draws.Uniform0, 1e9, 0);
-            Disputes.Grief(i, draws.Uniform1, tick.Seconds * IsUp[i]);
-            Accepted[i] = Vec.Select(Disputes.Play(tick, i, IsUp[i] >= 0.5), 1, Accepted[i]);
+            Disputes.StepGriefing(i, draws.Uniform1, tick.Seconds * IsUp[i]);
+            Accepted[i] = Vec.Select(Disputes.SimulateDispute(tick, i, IsUp[i] >= 0.5), 1, Accepted[i]);
             Disputes.Publish(i);
         }
     }

@@ -15,7 +15,7 @@ public class ExpectedTheftTests
         {
             RestakedShare = new(0), AttackRate = new(rate), OperatorFaults = new(0),
         });
-        var harness = new Harness(network, seconds: Tick.YearSeconds / 12).Set(network.Staked, 4e7)
+        var harness = new Harness(network, seconds: Tick.SecondsPerYear / 12).Set(network.Staked, 4e7)
             .Set(network.Price, 1000).Start();
         var lost = 0.0;
         for (var month = 0; month < 12; month++)

@@ -27,9 +27,9 @@ public class AccountsTests
     {
         // The price gaps down from just above the trigger of 94.74, where the remaining margin is 5 %.
         var rig = new MarginRig(Plain with { InsuranceStart = new(0) }).Step(95).Step(95 * (1 - gap), ticks: 5);
-        Assert.Equal(isExpected, rig.Totals[rig.House.Accounts.AdlNotional] > 0);
-        Assert.Equal(isExpected, rig.House.Accounts.ShortsClosed.Span[0] > 0);
-        Assert.Equal(isExpected, rig.House.Accounts.Waterfall.BadDebt.Span[0] > 0);
+        Assert.Equal(isExpected, rig.Totals[rig.ClearingHouse.Accounts.AdlNotional] > 0);
+        Assert.Equal(isExpected, rig.ClearingHouse.Accounts.ShortsClosed.Span[0] > 0);
+        Assert.Equal(isExpected, rig.ClearingHouse.Accounts.Waterfall.BadDebt.Span[0] > 0);
     }
 
     [Fact]
@@ -39,9 +39,9 @@ public class AccountsTests
             var rig = new MarginRig(Plain with { InsuranceStart = new(fund) }).Step(100).Step(100 * jump, ticks: 5);
             var owed = Math.Max(90e6 - 100e6 * jump, 0);
             var paid = Math.Min(owed, fund);
-            Assert.Equal(paid, rig.House.Accounts.Waterfall.InsuranceDraw.Span[0], tolerance: 1);
-            Assert.Equal(owed - paid, rig.House.Accounts.AdlLoss.Span[0], tolerance: 1);
-            Assert.Equal(owed, rig.House.Accounts.Waterfall.BadDebt.Span[0], tolerance: 1);
+            Assert.Equal(paid, rig.ClearingHouse.Accounts.Waterfall.InsuranceDraw.Span[0], tolerance: 1);
+            Assert.Equal(owed - paid, rig.ClearingHouse.Accounts.AdlLoss.Span[0], tolerance: 1);
+            Assert.Equal(owed, rig.ClearingHouse.Accounts.Waterfall.BadDebt.Span[0], tolerance: 1);
         }, iter: 200);
 
     [Fact]
@@ -51,12 +51,12 @@ public class AccountsTests
         var parameters = Plain with { InsuranceStart = new(1e6), BackstopStart = new(0.5e6) };
         var rig = new MarginRig(parameters, slippage: 0.08).Step(94, ticks: 10);
         var owed = 90e6 - 94e6 * 0.92;
-        Assert.Equal(1.5e6, rig.House.Accounts.Waterfall.InsuranceDraw.Span[0], tolerance: 1);
-        Assert.Equal(owed - 1.5e6, rig.House.Accounts.SocialisedLoss.Span[0], tolerance: 1);
-        Assert.InRange(rig.House.Accounts.Haircut.Span[0], 0.1, 0.15);
-        Assert.Equal(0, rig.House.InsuranceFund.Span[0]);
-        Assert.Equal(0, rig.House.Accounts.Waterfall.Fund.Span[0]);
-        Assert.True(rig.House.FundEmptyTime.Span[0] > 0);
+        Assert.Equal(1.5e6, rig.ClearingHouse.Accounts.Waterfall.InsuranceDraw.Span[0], tolerance: 1);
+        Assert.Equal(owed - 1.5e6, rig.ClearingHouse.Accounts.SocialisedLoss.Span[0], tolerance: 1);
+        Assert.InRange(rig.ClearingHouse.Accounts.Haircut.Span[0], 0.1, 0.15);
+        Assert.Equal(0, rig.ClearingHouse.InsuranceFund.Span[0]);
+        Assert.Equal(0, rig.ClearingHouse.Accounts.Waterfall.Fund.Span[0]);
+        Assert.True(rig.ClearingHouse.FundEmptyTime.Span[0] > 0);
     }
 
     [Theory]
@@ -65,7 +65,7 @@ public class AccountsTests
     public void Negative_equity_that_is_still_open_at_the_end_counts_as_bad_debt(double fund, double paid)
     {
         var rig = new MarginRig(Plain with { InsuranceStart = new(fund) }, count: 4) { Filled = 0 };
-        var house = rig.Step(100).Step(80, ticks: 3).House;
+        var house = rig.Step(100).Step(80, ticks: 3).ClearingHouse;
         Assert.Equal(0, rig.Totals[house.Liquidated]);
         Assert.Equal(10e6, house.Accounts.Waterfall.BadDebt.Span[0], tolerance: 1);
         Assert.Equal(paid, house.Accounts.Waterfall.InsuranceDraw.Span[0], tolerance: 1);
@@ -90,7 +90,7 @@ public class AccountsTests
     public void The_nearest_liquidation_is_the_closer_of_the_two_sides()
     {
         var accounts = Open(100, 1000);
-        accounts.Survey(0.05, 1000, 0);
+        accounts.PublishMeasures(0.05, 1000, 0);
         Assert.Equal(110 / 1.05 / 100 - 1, accounts.NearestLiquidation.Span[0], 1e-12);
         Assert.Equal((0, 0), (accounts.LongsClosed.Span[0], accounts.ShortsClosed.Span[0]));
     }
@@ -99,10 +99,10 @@ public class AccountsTests
     public void Takers_receive_positions_at_the_fill_price_and_the_owner_pays_the_fee()
     {
         var accounts = Open(90, 1000);
-        accounts.HandOver(0, 5, 450, 2, 0);
+        accounts.TransferToTakers(0, 5, 450, 2, 0);
         Assert.Equal((5, -452), (accounts.CohortSize.Row(0)[0], accounts.CohortBalance.Row(0)[0]));
         Assert.Equal((5, -450), (accounts.TakerSize.Span[0], accounts.TakerBalance.Span[0]));
-        accounts.Survey(0.05, 1000, 0);
+        accounts.PublishMeasures(0.05, 1000, 0);
         Assert.Equal((0.5, 0), (accounts.LongsClosed.Span[0], accounts.ShortsClosed.Span[0]));
     }
 
@@ -119,7 +119,7 @@ public class AccountsTests
         var accounts = Open(90, 1000, 3000);
         accounts.Waterfall.Fund.Span.Fill(10);
         Vec reserve = 20;
-        accounts.Bear(loss, ref reserve, 0);
+        accounts.AllocateLoss(loss, ref reserve, 0);
         Assert.Equal((first, second), (Equity(accounts, 2), Equity(accounts, 3)));
         Assert.Equal((loss, 30, 800 - first - second, unpaid), (accounts.Waterfall.BadDebt.Span[0],
             accounts.Waterfall.InsuranceDraw.Span[0], accounts.SocialisedLoss.Span[0], accounts.UnpaidLoss.Span[0]));
@@ -161,7 +161,7 @@ public class AccountsTests
     private static Accounts Open(double price, params double[] values)
     {
         var accounts = new Accounts(values.Length);
-        var harness = accounts.Hold().Set(accounts.OraclePrice, 100);
+        var harness = accounts.CreateHarness().Set(accounts.OraclePrice, 100);
         for (var row = 0; row < 2 * values.Length; row++)
         {
             var value = values[row % values.Length];

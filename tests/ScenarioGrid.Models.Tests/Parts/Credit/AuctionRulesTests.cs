@@ -7,7 +7,7 @@ public class AuctionRulesTests
     // C13.
     [Fact]
     public void The_stair_step_price_falls_in_discrete_steps() => ReferenceCases.Check("C13",
-        [.. new double[] { 89, 90, 900, 2400 }.Select(t => At(AuctionPrice.Stair, 2400, t))]);
+        [.. new double[] { 89, 90, 900, 2400 }.Select(t => At(AuctionPriceDecay.Stair, 2400, t))]);
 
     // C14: two bids on the same auction.
     [Fact]
@@ -23,14 +23,14 @@ public class AuctionRulesTests
     public void A_later_bid_pays_a_lower_price()
     {
         var (_, _, tab, _) = Take(10, 5);
-        var price = AuctionRules.PriceAt(AuctionPrice.Exponential, 5, 30, 0.99, 1, 3600)[0];
+        var price = AuctionRules.PriceAt(AuctionPriceDecay.Exponential, 5, 30, 0.99, 1, 3600)[0];
         ReferenceCases.Check("C15", price, tab / price);
     }
 
     // C16.
     [Fact]
     public void The_linear_price_ends_at_zero() => ReferenceCases.Check("C16",
-        [.. new double[] { 360, 720, 3600 }.Select(t => At(AuctionPrice.Linear, 1000, t))]);
+        [.. new double[] { 360, 720, 3600 }.Select(t => At(AuctionPriceDecay.Linear, 1000, t))]);
 
     [Fact]
     public void A_bid_conserves_value_and_leaves_no_dust() =>
@@ -81,7 +81,7 @@ public class AuctionRulesTests
         Assert.Equal((0.0, 0.0), (AuctionRules.Settle(100, 5, 0, 1.05).Taken[0],
             AuctionRules.Settle(100, 5, 0, 1.05).Paid[0]));
 
-    private static double At(AuctionPrice form, double top, double seconds) =>
+    private static double At(AuctionPriceDecay form, double top, double seconds) =>
         AuctionRules.PriceAt(form, top, seconds, 0.99, 90, 3600)[0];
 
     private static (double Taken, double Paid, double Tab, double Lot) Take(double amount, double price)

@@ -19,11 +19,11 @@ public class AuctionsTests
                 var rig = new LendingRig(lending, poolQuote: Math.Pow(10, pool));
                 for (var tick = 0; tick < 60; tick++)
                 {
-                    Disturb(rig, new LendingCase(new(), depth, frequency, 40), tick);
+                    StepWithDisturbances(rig, new LendingCase(new(), depth, frequency, 40), tick);
                     var owed = Enumerable.Range(0, 16).Sum(a => lending.Auctions.AuctionOwed.AllRows[a * 8 + 1]);
                     var raised = lending.Recovered.Span[1] - lending.Surplus.Span[1];
                     var total = raised + lending.Loans.LoanPool.BadDebtRealised.Span[1] + owed;
-                    Assert.Equal(rig.Total[1], total, 1e-9 * (1 + rig.Total[1] + lending.Surplus.Span[1]));
+                    Assert.Equal(rig.TotalLiquidated[1], total, 1e-9 * (1 + rig.TotalLiquidated[1] + lending.Surplus.Span[1]));
                 }
             }, iter: 40);
 
@@ -38,8 +38,8 @@ public class AuctionsTests
             rig.Step(_ => 190);
         }
 
-        Assert.True(rig.Total[0] > 0);
-        Assert.Equal(rig.Total[0] * 1.13, lending.Recovered.Span[0], 1e-6 * rig.Total[0]);
+        Assert.True(rig.TotalLiquidated[0] > 0);
+        Assert.Equal(rig.TotalLiquidated[0] * 1.13, lending.Recovered.Span[0], 1e-6 * rig.TotalLiquidated[0]);
         Assert.Equal((0.0, 0.0, 0.0), (lending.Loans.LoanPool.Waterfall.BadDebt.Span[0],
             lending.Auctions.ZeroBidShare.Span[0],
             lending.Auctions.AuctionsOpen.Span[0]));
@@ -150,7 +150,7 @@ public class AuctionsTests
         }
 
         var (sold, free) = (lending.Auctions.LotsSold.Span.ToArray().Sum(),
-            lending.Auctions.LotsFree.Span.ToArray().Sum());
+            lending.Auctions.ZeroBidLots.Span.ToArray().Sum());
         var expected = SoleBidder.Share(2.5);
         Assert.Equal(expected, free / sold, 4 * Math.Sqrt(expected * (1 - expected) / sold));
     }
@@ -196,11 +196,11 @@ public class AuctionsTests
         var (auctions, loans) = Start(AuctionKind.Flip);
         for (var slot = 0; slot < 16; slot++)
         {
-            auctions.Put(loans, new Desk { Seized = 100, Absorbed = 15e3, Price = 200 }, 0.13, 0);
+            auctions.StartAuctions(loans, new LiquidationContext { Seized = 100, Absorbed = 15e3, Price = 200 }, 0.13, 0);
             auctions.AuctionAge.Row(slot).Fill(slot == 9 ? 30 : 60);
         }
 
-        auctions.Put(loans, new Desk { Seized = 300, Absorbed = 45e3, Price = 100 }, 0.13, 0);
+        auctions.StartAuctions(loans, new LiquidationContext { Seized = 300, Absorbed = 45e3, Price = 100 }, 0.13, 0);
         for (var slot = 0; slot < 16; slot++)
         {
             var times = slot == 9 ? 4 : 1;
@@ -220,7 +220,7 @@ public class AuctionsTests
     public void The_keeper_that_starts_a_dutch_auction_is_paid_from_the_reserve()
     {
         var (auctions, loans) = Start(AuctionKind.Clip);
-        auctions.Put(loans, new Desk { Seized = 700, Absorbed = 100e3, Positions = 3, Price = 200 }, 0.13, 0);
+        auctions.StartAuctions(loans, new LiquidationContext { Seized = 700, Absorbed = 100e3, Positions = 3, Price = 200 }, 0.13, 0);
         Assert.Equal(1013, loans.Liquidators.KeeperProfit.Span[0], 1e-9);
         Assert.Equal(-1013, loans.LoanPool.Reserve.Span[0], 1e-9);
     }
@@ -232,7 +232,7 @@ public class AuctionsTests
     public void The_loss_on_open_auctions_is_their_debt_in_excess_of_their_value(double price, double loss)
     {
         var (auctions, loans) = Start(AuctionKind.Flip);
-        auctions.Put(loans, new Desk { Seized = 100, Absorbed = 15e3, Price = 200 }, 0.13, 0);
+        auctions.StartAuctions(loans, new LiquidationContext { Seized = 100, Absorbed = 15e3, Price = 200 }, 0.13, 0);
         Assert.Equal(loss, auctions.LossAt(price, 0)[0]);
     }
 
@@ -240,8 +240,8 @@ public class AuctionsTests
     {
         var auctions = new Auctions(new() { Auction = kind }, new());
         var loans = new Loans(new(), new(0.6, 0.6, 0.13, RateCurve.Flat(0)));
-        auctions.Hold();
-        loans.Hold();
+        auctions.CreateHarness();
+        loans.CreateHarness();
         return (auctions, loans);
     }
 }

@@ -8,7 +8,7 @@ namespace ScenarioGrid.Models.Tests.Parts.Credit;
 
 public class BorrowersTests
 {
-    private static readonly CdpLending.Parameters Fixed = Deep.With(new
+    private static readonly CdpLending.Parameters Fixed = Unconstrained.With(new
     {
         RateSlope = 0, RateSlopeHigh = 0, CloseFactor = 0.5, RatioHeadroom = 1.001,
     });
@@ -33,7 +33,7 @@ public class BorrowersTests
         Assert.Contains(before, x => x < 1.05);
         Assert.DoesNotContain(after, x => x < 1.05);
         Assert.Equal(before.Count(x => x < 1.05), after.Count(x => Math.Abs(x - 1.25) < 1e-9));
-        Assert.Equal(0, rig.Total[0]);
+        Assert.Equal(0, rig.TotalLiquidated[0]);
     }
 
     [Fact]
@@ -66,7 +66,7 @@ public class BorrowersTests
     [Fact]
     public void Penalties_count_as_saved_when_the_price_reaches_the_original_liquidation_price()
     {
-        var attentive = Deep.With(new
+        var attentive = Unconstrained.With(new
         {
             Policy = BorrowerPolicy.TopUp, Attentive = 1, BorrowerCash = 2, ReactionDelay = 0,
             CloseFactor = 0.5, RatioHeadroom = 1.01,
@@ -83,13 +83,13 @@ public class BorrowersTests
 
         // A liquidation would have charged 5 % on half of the debt.
         Assert.True(rig.Lending.Borrowers.PenaltySaved.Span[0] >= acted);
-        Assert.Equal(0, rig.Total[0]);
+        Assert.Equal(0, rig.TotalLiquidated[0]);
     }
 
     [Fact]
     public void Whales_are_single_positions_that_pay_gas_once()
     {
-        var p = Deep.With(new { Whales = 2, WhaleShare = 0.4, WhaleHealth = 1.01, CloseFactor = 1 });
+        var p = Unconstrained.With(new { Whales = 2, WhaleShare = 0.4, WhaleHealth = 1.01, CloseFactor = 1 });
         LendingRig whales = new(p, poolQuote: 1e12), many = new(p.With(new { Whales = 0 }), poolQuote: 1e12);
         var rows = Positions(whales.Lending);
         Assert.Equal(66, rows.Length);
@@ -99,11 +99,11 @@ public class BorrowersTests
         whales.Step(_ => 197);
         many.Step(_ => 197);
         many.Step(_ => 197);
-        Assert.Equal(40e6, whales.Total[0], 100.0);
-        Assert.Equal(0, many.Total[0]);
+        Assert.Equal(40e6, whales.TotalLiquidated[0], 100.0);
+        Assert.Equal(0, many.TotalLiquidated[0]);
 
         // Keepers pay the flash-loan fee and two transactions of 350k gas at 20 gwei and 200 dollars.
-        Assert.Equal(whales.Total[0] * 1.0005 + 2 * 350_000 * 20e-9 * 200, whales.Lending.Liquidators.Spent.Span[0],
+        Assert.Equal(whales.TotalLiquidated[0] * 1.0005 + 2 * 350_000 * 20e-9 * 200, whales.Lending.Liquidators.Spent.Span[0],
             50.0);
     }
 
@@ -163,7 +163,7 @@ public class BorrowersTests
         var borrowers = StartTwoCohorts(parameters, 800, 780);
         borrowers.CohortCash.Row(0).Fill(cash);
         borrowers.CohortCash.Row(1).Fill(1);
-        borrowers.Aim(0);
+        borrowers.UpdateTriggerPrices(0);
         Assert.Equal(price, borrowers.Trigger.Span[0], 1e-9);
     }
 
@@ -176,13 +176,13 @@ public class BorrowersTests
         double price, double shortfall)
     {
         var borrowers = StartTwoCohorts(new() { Cohorts = new(2) }, 800, 600);
-        borrowers.Index.Span.Fill(1.1);
-        Assert.Equal(shortfall, borrowers.AddMissing(5, price, 0)[0], 1e-9);
+        borrowers.DebtIndex.Span.Fill(1.1);
+        Assert.Equal(shortfall, borrowers.AddShortfall(5, price, 0)[0], 1e-9);
     }
 
     private static double[] Health(LendingRig rig) =>
         [.. Positions(rig.Lending).Select(x
-            => FixedSpreadForms.Health(x.Collateral, rig.Lending.OraclePrice.Span[1], 0.83, x.Debt))];
+            => FixedSpreadFormulas.Health(x.Collateral, rig.Lending.OraclePrice.Span[1], 0.83, x.Debt))];
 
     /// <summary>Creates two cohorts with ten tokens each.</summary>
     private static Borrowers StartTwoCohorts(Borrowers.Parameters p, double first, double second)
@@ -197,7 +197,7 @@ public class BorrowersTests
     private static Borrowers Start(Borrowers.Parameters p)
     {
         var borrowers = new Borrowers(p, Rules);
-        borrowers.Start(borrowers.Hold().Tick, 200, 0);
+        borrowers.Start(borrowers.CreateHarness().Tick, 200, 0);
         return borrowers;
     }
 

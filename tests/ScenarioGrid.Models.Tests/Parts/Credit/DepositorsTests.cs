@@ -15,7 +15,7 @@ public class DepositorsTests
     private const double RunSpeed = 4380;
 
     /// <summary>A market with passive borrowers, in which only deposits change.</summary>
-    private static readonly CdpLending.Parameters FixedDebt = Deep.With(new
+    private static readonly CdpLending.Parameters FixedDebt = Unconstrained.With(new
     {
         UtilisationStart = 0.5, DepositRunSpeed = RunSpeed, LockInLoss = 0,
     });
@@ -36,15 +36,15 @@ public class DepositorsTests
                 for (var tick = 0; tick < 40; tick++)
                 {
                     var usd = Usd(lending.Loans);
-                    Disturb(rig, c, tick);
-                    var entered = lending.Loans.LoanPool.UsdIn.Span[1] + lending.Depositors.Joined.Span[1];
+                    StepWithDisturbances(rig, c, tick);
+                    var entered = lending.Loans.LoanPool.UsdIn.Span[1] + lending.Depositors.Deposited.Span[1];
                     var left = lending.Loans.LoanPool.UsdOut.Span[1] + lending.Depositors.Withdrawn.Span[1];
                     Assert.Equal(Usd(lending.Loans) - usd, entered - left, 1e-9 * (usd + entered));
                     var assets = lending.Loans.LoanPool.Cash.Span[1] + lending.Loans.Debt.Span[1]
                         + lending.Loans.LoanPool.Uncovered.Span[1];
                     Assert.Equal(assets, lending.Loans.LoanPool.Deposits.Span[1]
                         + lending.Loans.LoanPool.Reserve.Span[1], 1e-9 * assets);
-                    Assert.InRange(lending.Loans.LoanPool.Waiting.Span[1], 0, lending.Loans.LoanPool.Deposits.Span[1]
+                    Assert.InRange(lending.Loans.LoanPool.QueuedWithdrawals.Span[1], 0, lending.Loans.LoanPool.Deposits.Span[1]
                         * (1 + 1e-12));
                     Assert.True(lending.Loans.LoanPool.Cash.Span[1] >= 0 && lending.Loans.LoanPool.Haircut.Span[1] <= 1
                         + 1e-9);

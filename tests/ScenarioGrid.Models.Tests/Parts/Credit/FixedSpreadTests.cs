@@ -9,11 +9,11 @@ public class FixedSpreadTests
     [Fact]
     public void An_ordinary_liquidation_matches_the_amounts_of_Aave()
     {
-        var health = FixedSpreadForms.Health(10, 1700, 0.825, 14_300);
-        var closeFactor = FixedSpreadForms.CloseFactor(health, 0.5, 1, 0.95);
-        var seizure = FixedSpreadForms.Largest(10, 1700, 14_300, closeFactor, 1.05, 0.1);
+        var health = FixedSpreadFormulas.Health(10, 1700, 0.825, 14_300);
+        var closeFactor = FixedSpreadFormulas.CloseFactor(health, 0.5, 1, 0.95);
+        var seizure = FixedSpreadFormulas.Largest(10, 1700, 14_300, closeFactor, 1.05, 0.1);
         ReferenceCases.Check("C7", health, seizure.Repaid, seizure.Seized, seizure.Seized - seizure.Fee, seizure.Fee,
-            FixedSpreadForms.Health(10 - seizure.Seized, 1700, 0.825, 14_300 - seizure.Repaid));
+            FixedSpreadFormulas.Health(10 - seizure.Seized, 1700, 0.825, 14_300 - seizure.Repaid));
         Assert.Equal(0, seizure.BadDebt);
     }
 
@@ -21,11 +21,11 @@ public class FixedSpreadTests
     [Fact]
     public void A_solvent_position_below_the_bonus_leaves_bad_debt()
     {
-        var health = FixedSpreadForms.Health(10, 1450, 0.825, 14_300);
-        var seizure = FixedSpreadForms.Largest(10, 1450, 14_300, FixedSpreadForms.CloseFactor(health, 0.5, 1, 0.95),
+        var health = FixedSpreadFormulas.Health(10, 1450, 0.825, 14_300);
+        var seizure = FixedSpreadFormulas.Largest(10, 1450, 14_300, FixedSpreadFormulas.CloseFactor(health, 0.5, 1, 0.95),
             1.05, 0.1);
         ReferenceCases.Check("C8", health, seizure.Seized, seizure.Repaid, seizure.BadDebt);
-        Assert.Equal(seizure.BadDebt, FixedSpreadForms.ToxicLoss(14_500, 14_300, 1.05), 1e-9);
+        Assert.Equal(seizure.BadDebt, FixedSpreadFormulas.ToxicLoss(14_500, 14_300, 1.05), 1e-9);
     }
 
     // C9.
@@ -36,14 +36,14 @@ public class FixedSpreadTests
         var ratios = new List<double>();
         for (var step = 0; step < 6; step++)
         {
-            var seizure = FixedSpreadForms.Largest(collateral, 1, debt, 0.5, 1.05, 0);
+            var seizure = FixedSpreadFormulas.Largest(collateral, 1, debt, 0.5, 1.05, 0);
             (collateral, debt, bad) = (collateral - seizure.Seized, debt - seizure.Repaid, bad + seizure.BadDebt);
             ratios.Add(collateral / debt);
         }
 
-        var last = FixedSpreadForms.Largest(collateral, 1, debt, 0.5, 1.05, 0);
+        var last = FixedSpreadFormulas.Largest(collateral, 1, debt, 0.5, 1.05, 0);
         ReferenceCases.Check("C9", [.. ratios, bad + last.BadDebt]);
-        Assert.Equal(bad + last.BadDebt, FixedSpreadForms.ToxicLoss(1.04, 1, 1.05), 1e-12);
+        Assert.Equal(bad + last.BadDebt, FixedSpreadFormulas.ToxicLoss(1.04, 1, 1.05), 1e-12);
     }
 
     [Fact]
@@ -52,7 +52,7 @@ public class FixedSpreadTests
             .Sample((collateral, ratio, closeFactor, bonus) =>
             {
                 var debt = collateral * 1000 / ratio;
-                var seizure = FixedSpreadForms.Largest(collateral, 1000, debt, closeFactor, bonus, 0.1);
+                var seizure = FixedSpreadFormulas.Largest(collateral, 1000, debt, closeFactor, bonus, 0.1);
                 Assert.Equal(seizure.Repaid * bonus, seizure.Seized * 1000, 1e-9 * debt);
                 Assert.True(seizure.Repaid <= closeFactor * debt * (1 + 1e-12) && seizure.Seized <= collateral);
                 Assert.True(seizure.BadDebt == 0 || seizure.Seized == collateral);
@@ -67,7 +67,7 @@ public class FixedSpreadTests
         Assert.True(Profit(best * 1.001) < Profit(best) && Profit(best * 0.999) < Profit(best));
 
         static double Profit(double repaid) =>
-            ConstantProduct.Out(repaid * 1.05 / 1700, 5000, 8.5e6, 0.997)[0] - repaid - 50;
+            ConstantProduct.AmountOut(repaid * 1.05 / 1700, 5000, 8.5e6, 0.997)[0] - repaid - 50;
     }
 
     // C12.

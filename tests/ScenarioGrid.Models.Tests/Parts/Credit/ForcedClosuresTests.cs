@@ -13,12 +13,12 @@ public class ForcedClosuresTests
         double marketPrice, bool isFalse)
     {
         var rig = new MarginRig(MarginRig.Plain);
-        rig.Set(rig.House.Accounts.Valuation.NamedMarketPrice, marketPrice);
+        rig.Set(rig.ClearingHouse.Accounts.Valuation.NamedMarketPrice, marketPrice);
 
         rig.Step(94, ticks: 2);
 
-        var closures = rig.House.Accounts.ForcedClosures;
-        var tokens = rig.House.Liquidated.Span[0] / 94;
+        var closures = rig.ClearingHouse.Accounts.ForcedClosures;
+        var tokens = rig.ClearingHouse.Liquidated.Span[0] / 94;
         var fee = 0.01 * 94;
         Assert.True(tokens > 900_000);
         Assert.Equal(isFalse ? tokens * marketPrice : 0, closures.FalseLiquidations.Span[0], 1e-3);
@@ -29,11 +29,11 @@ public class ForcedClosuresTests
     public void Deleveraging_at_a_false_price_costs_the_owners_their_margin_and_is_no_bad_debt()
     {
         var rig = new MarginRig(MarginRig.Plain with { InsuranceStart = new(0) });
-        rig.Set(rig.House.Accounts.Valuation.NamedMarketPrice, 100);
+        rig.Set(rig.ClearingHouse.Accounts.Valuation.NamedMarketPrice, 100);
 
         rig.Step(50);
 
-        var accounts = rig.House.Accounts;
+        var accounts = rig.ClearingHouse.Accounts;
         Assert.Equal(100e6, accounts.ForcedClosures.FalseLiquidations.Span[0], 1.0);
         Assert.Equal(10e6, accounts.ForcedClosures.LiquidationLoss.Span[0], 1.0);
         Assert.Equal(0, accounts.Waterfall.BadDebt.Span[0]);

@@ -12,14 +12,14 @@ public class KeepersTests
     {
         const int Paths = 4096;
         var rig = new LendingRig(
-            Deep.With(new { KeeperLatency = 600, Cohorts = 2, RatioHeadroom = 1.001 }), paths: Paths,
+            Unconstrained.With(new { KeeperLatency = 600, Cohorts = 2, RatioHeadroom = 1.001 }), paths: Paths,
                 seconds: 12);
         rig.Set(rig.Lending.Liquidators.Keepers.Inclusion, 0.3);
         rig.Set(rig.Lending.Liquidators.Keepers.Blocks, 2);
         rig.Step(_ => 190);
         rig.Step(_ => 190);
         var probability = (1 - Math.Exp(-12 / 600.0)) * (1 - 0.7 * 0.7);
-        var share = rig.Total.Count(x => x > 0) / (double)Paths;
+        var share = rig.TotalLiquidated.Count(x => x > 0) / (double)Paths;
         var tolerance = 4 * Math.Sqrt(probability / Paths);
         Assert.InRange(share, probability - tolerance, probability + tolerance);
     }
@@ -37,7 +37,7 @@ public class KeepersTests
     {
         var (keepers, harness) = Create(latency);
         harness.Set(keepers.GatewayDelay, gateway);
-        Assert.Equal(share, keepers.Reacting(seconds, 0)[0], 1e-15);
+        Assert.Equal(share, keepers.ReactionProbability(seconds, 0)[0], 1e-15);
     }
 
     [Theory]
@@ -50,7 +50,7 @@ public class KeepersTests
     {
         var (keepers, harness) = Create();
         harness.Set(keepers.Inclusion, inclusion);
-        Assert.Equal(probability, keepers.Included(blocks, 0)[0], 1e-15);
+        Assert.Equal(probability, keepers.InclusionProbability(blocks, 0)[0], 1e-15);
     }
 
     /// <summary>350,000 gas at 20 gwei costs 0.007 tokens, each worth 2000 dollars.</summary>
@@ -76,6 +76,6 @@ public class KeepersTests
     private static (Keepers Keepers, Harness Harness) Create(double latency = 12)
     {
         var keepers = new Keepers(new() { KeeperLatency = new(latency) }, "gateway.delay");
-        return (keepers, keepers.Hold());
+        return (keepers, keepers.CreateHarness());
     }
 }

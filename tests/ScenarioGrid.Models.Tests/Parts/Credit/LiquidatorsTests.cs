@@ -12,7 +12,7 @@ public class LiquidatorsTests
     public void Keepers_with_static_bids_are_excluded_when_gas_is_expensive()
     {
         const int Paths = 4096;
-        var p = Deep.With(new { GasPolicy = KeeperGas.Static, Cohorts = 2, RatioHeadroom = 1.001 });
+        var p = Unconstrained.With(new { GasPolicy = KeeperGasPolicy.Static, Cohorts = 2, RatioHeadroom = 1.001 });
         var rig = new LendingRig(p, paths: Paths, seconds: 12);
         rig.Set(rig.Lending.Liquidators.Keepers.Inclusion, 1);
         rig.Set(rig.Lending.Liquidators.Keepers.GasBill.GasPrice, 120);
@@ -22,7 +22,7 @@ public class LiquidatorsTests
         // Bids are three times 20 gwei with a spread of 1, against a price of 120. One tick of 12 s barely moves the
         // monthly mean.
         var probability = 0.2441083;
-        Assert.InRange(rig.Total.Count(x => x > 0) / (double)Paths,
+        Assert.InRange(rig.TotalLiquidated.Count(x => x > 0) / (double)Paths,
             probability - 4 * Math.Sqrt(probability / Paths), probability + 4 * Math.Sqrt(probability / Paths));
     }
 
@@ -30,19 +30,19 @@ public class LiquidatorsTests
     public void Keepers_that_use_the_chain_rule_are_included_with_its_probability()
     {
         const int Paths = 4096;
-        var p = Deep.With(new { GasPolicy = KeeperGas.ChainRule, Cohorts = 2, RatioHeadroom = 1.001 });
+        var p = Unconstrained.With(new { GasPolicy = KeeperGasPolicy.ChainRule, Cohorts = 2, RatioHeadroom = 1.001 });
         var rig = new LendingRig(p, paths: Paths, seconds: 12);
         rig.Set(rig.Lending.Liquidators.StaticInclusion, 0.3);
         rig.Set(rig.Lending.Liquidators.Keepers.Blocks, 5);
         rig.Step(_ => 190);
         rig.Step(_ => 190);
-        Assert.InRange(rig.Total.Count(x => x > 0) / (double)Paths, 0.27, 0.33);
+        Assert.InRange(rig.TotalLiquidated.Count(x => x > 0) / (double)Paths, 0.27, 0.33);
     }
 
     [Fact]
     public void Liquidations_use_gas_and_raise_the_gas_loop_gain()
     {
-        var p = Deep.With(new { GasPolicy = KeeperGas.ChainRule, RatioHeadroom = 1.001 });
+        var p = Unconstrained.With(new { GasPolicy = KeeperGasPolicy.ChainRule, RatioHeadroom = 1.001 });
         var rig = new LendingRig(p, seconds: 12);
         rig.Set(rig.Lending.Liquidators.StaticInclusion, 0.5);
         rig.Set(rig.Lending.Liquidators.FeeResponse, 0.8);
@@ -61,7 +61,7 @@ public class LiquidatorsTests
     [Fact]
     public void A_lagging_oracle_makes_borrowing_and_defaulting_profitable()
     {
-        var rig = new LendingRig(Deep, lagTicks: 3);
+        var rig = new LendingRig(Unconstrained, lagTicks: 3);
         Assert.Equal(0, rig.Lending.CollateralMeasures.MispricingGain.Span[0]);
         rig.Step(_ => 100);
         rig.Step(_ => 100);
@@ -75,14 +75,14 @@ public class LiquidatorsTests
     public void A_slow_or_failing_gateway_makes_keepers_late()
     {
         const int Paths = 4096;
-        var rig = new LendingRig(Deep.With(new { Cohorts = 2, RatioHeadroom = 1.001 }), paths: Paths, seconds: 12);
+        var rig = new LendingRig(Unconstrained.With(new { Cohorts = 2, RatioHeadroom = 1.001 }), paths: Paths, seconds: 12);
         rig.Set(rig.Lending.Liquidators.Keepers.Inclusion, 1);
         rig.Set(rig.Lending.Liquidators.Keepers.GatewayDelay, 30);
         rig.Set(rig.Lending.Liquidators.GatewayRejects, 0.4);
         rig.Step(_ => 190);
         rig.Step(_ => 190);
         var probability = (1 - Math.Exp(-12 / 30.0)) * 0.6;
-        Assert.InRange(rig.Total.Count(x => x > 0) / (double)Paths,
+        Assert.InRange(rig.TotalLiquidated.Count(x => x > 0) / (double)Paths,
             probability - 4 * Math.Sqrt(probability / Paths), probability + 4 * Math.Sqrt(probability / Paths));
     }
 
@@ -92,18 +92,18 @@ public class LiquidatorsTests
     [InlineData(2)]
     public void Keeper_capital_stays_tied_up_in_unsold_collateral(double latency)
     {
-        var p = Deep.With(new { KeeperCapital = 2e6, RatioHeadroom = 1.001 });
+        var p = Unconstrained.With(new { KeeperCapital = 2e6, RatioHeadroom = 1.001 });
         var rig = new LendingRig(p, poolQuote: 1e9, latency: latency) { Capacity = 500 };
         var proceeds = 0.0;
         for (var tick = 0; tick < 40; tick++)
         {
             rig.Step(_ => 160);
             proceeds += Math.Min(rig.Lending.Liquidators.Sales.AveragePrice.Span[0], 200) * 500;
-            var debtRepaid = rig.Total[0] - rig.Lending.LoanPool.BadDebtRealised.Span[0];
+            var debtRepaid = rig.TotalLiquidated[0] - rig.Lending.LoanPool.BadDebtRealised.Span[0];
             Assert.InRange(debtRepaid, 0, 2e6 + proceeds);
         }
 
-        Assert.True(rig.Total[0] > 2e6);
+        Assert.True(rig.TotalLiquidated[0] > 2e6);
         Assert.True(rig.Lending.Liquidators.InFlight.Span[0] > 1.5e6);
         Assert.True(rig.Lending.Liquidators.Unsold.Span[0] > 5000);
         Assert.True(rig.Lending.LateLiquidations.Span[0] > 1e6);
@@ -114,18 +114,18 @@ public class LiquidatorsTests
     [InlineData(1, 0)]
     public void Liquidations_caused_by_an_oracle_error_count_as_false(double oracle, double share)
     {
-        var rig = new LendingRig(Deep.With(new { RatioHeadroom = 1.001 }), poolQuote: 1e12);
+        var rig = new LendingRig(Unconstrained.With(new { RatioHeadroom = 1.001 }), poolQuote: 1e12);
         rig.Set(rig.Lending.Valuation.OracleError, Math.Log(oracle));
         rig.Step(_ => 194);
         rig.Step(_ => 194);
-        Assert.True(rig.Total[0] > 1e6);
-        Assert.Equal(share * rig.Total[0], rig.Lending.FalseLiquidations.Span[0], 1e-6 * rig.Total[0]);
+        Assert.True(rig.TotalLiquidated[0] > 1e6);
+        Assert.Equal(share * rig.TotalLiquidated[0], rig.Lending.FalseLiquidations.Span[0], 1e-6 * rig.TotalLiquidated[0]);
     }
 
     [Fact]
     public void Bad_debt_from_an_attack_is_reported_separately()
     {
-        var rig = new LendingRig(Deep.With(new { RatioHeadroom = 1.5 }), poolQuote: 1e12, count: 12);
+        var rig = new LendingRig(Unconstrained.With(new { RatioHeadroom = 1.5 }), poolQuote: 1e12, count: 12);
         rig.Set(rig.Lending.AttackCollateral, 20_000);
         rig.Set(rig.Lending.AttackDebt, 1e9);
         rig.Step(_ => 200);

@@ -53,12 +53,12 @@ public class LoanPoolBackstopTests
 
     [Fact]
     public void By_default_there_is_nothing_to_sell() =>
-        Assert.Equal((false, true), (Start(new()).HasTokens, Start(Backed).HasTokens));
+        Assert.Equal((false, true), (Start(new()).HasBackstopTokens, Start(Backed).HasBackstopTokens));
 
     private static LoanPool Start(LoanPool.Parameters p)
     {
         var pool = new LoanPool(p, new(0.8, 0.75, 0.05, RateCurve.Flat(0)), 100e6);
-        pool.Hold();
+        pool.CreateHarness();
         return pool;
     }
 }

@@ -9,14 +9,14 @@ namespace ScenarioGrid.Models.Tests.Parts.Credit;
 public class LoanPoolTests
 {
     /// <summary>An interest rate of 0.1 % per second.</summary>
-    private static readonly RateCurve Thousandth = RateCurve.Flat(Tick.YearSeconds / 1000);
+    private static readonly RateCurve Thousandth = RateCurve.Flat(Tick.SecondsPerYear / 1000);
 
     private static readonly LoanRules Rules = new(0.8, 0.75, 0.05, Thousandth);
 
     [Fact]
     public void Losses_fall_on_reserve_and_fund_before_depositors()
     {
-        LendingRig bare = new(Deep, count: 3), insured = new(Deep.With(new { InsuranceStart = 1e6 }), count: 3);
+        LendingRig bare = new(Unconstrained, count: 3), insured = new(Unconstrained.With(new { InsuranceStart = 1e6 }), count: 3);
         for (var tick = 0; tick < 3; tick++)
         {
             bare.Step(_ => 100);
@@ -33,8 +33,8 @@ public class LoanPoolTests
     [Fact]
     public void Losses_fall_on_fund_stake_and_minted_tokens_before_depositors()
     {
-        var bare = Crash(Deep);
-        var backed = Crash(Deep.With(new
+        var bare = Crash(Unconstrained);
+        var backed = Crash(Unconstrained.With(new
         {
             InsuranceStart = 1e6, SafetyStake = 10e6, SafetyShare = 0.3, MintCapacity = 4e6, TokenBeta = 1,
             MintImpact = 0.1,
@@ -61,7 +61,7 @@ public class LoanPoolTests
     [Fact]
     public void Withdrawals_are_blocked_when_everything_is_lent()
     {
-        LendingRig full = new(Deep.With(new { UtilisationStart = 1 })), half = new(Deep);
+        LendingRig full = new(Unconstrained.With(new { UtilisationStart = 1 })), half = new(Unconstrained);
         full.Step(_ => 200);
         half.Step(_ => 200);
         Assert.Equal((1.0, 0.0), (full.Lending.LoanPool.WithdrawalsBlocked.Span[0],
@@ -72,17 +72,17 @@ public class LoanPoolTests
     public void Debt_at_a_fixed_rate_grows_exponentially_over_a_year()
     {
         var rig = new LendingRig(
-            Deep with { RateBase = new(0.05), RateSlope = new(0), RateSlopeHigh = new(0) }, seconds: 86_400);
+            Unconstrained with { RateBase = new(0.05), RateSlope = new(0), RateSlopeHigh = new(0) }, seconds: 86_400);
         for (var day = 0; day < 365; day++)
         {
             rig.Step(_ => 400);
         }
 
         // Over a day, the cubic binomial approximation differs from the exponential by less than 1e-9.
-        Assert.Equal(Math.Exp(0.05) * Deep.Loans.Borrowers.Debt, rig.Lending.Debt.Span[0], 1e-8
-            * Deep.Loans.Borrowers.Debt);
-        Assert.Equal(0.1 * (Math.Exp(0.05) - 1) * Deep.Loans.Borrowers.Debt, rig.Lending.LoanPool.Reserve.Span[0], 1e-8
-            * Deep.Loans.Borrowers.Debt);
+        Assert.Equal(Math.Exp(0.05) * Unconstrained.Loans.Borrowers.Debt, rig.Lending.Debt.Span[0], 1e-8
+            * Unconstrained.Loans.Borrowers.Debt);
+        Assert.Equal(0.1 * (Math.Exp(0.05) - 1) * Unconstrained.Loans.Borrowers.Debt, rig.Lending.LoanPool.Reserve.Span[0], 1e-8
+            * Unconstrained.Loans.Borrowers.Debt);
     }
 
     /// <summary>
@@ -107,7 +107,7 @@ public class LoanPoolTests
     {
         var pool = Start(Rules with
         {
-            ReserveFactor = 0.25, Supply = hasCurve ? RateCurve.Flat(Tick.YearSeconds / 2000) : null,
+            ReserveFactor = 0.25, Supply = hasCurve ? RateCurve.Flat(Tick.SecondsPerYear / 2000) : null,
         });
         Assert.Equal(0.001, pool.Accrue(700, 1, 0)[0], 1e-15);
         Assert.Equal(deposits, pool.Deposits.Span[0] - 1000, 1e-9);
@@ -122,7 +122,7 @@ public class LoanPoolTests
     public void A_loss_beyond_the_available_funds_stays_uncovered()
     {
         var pool = Start(Rules);
-        pool.Bear(1000, 1, 1, 0);
+        pool.AllocateLoss(1000, 1, 1, 0);
         pool.PublishCover(1, 1, 0);
         Assert.Equal((145, 27, 828), (pool.Waterfall.InsuranceDraw.Span[0], pool.Minted.Span[0],
             pool.Uncovered.Span[0]));
@@ -142,7 +142,7 @@ public class LoanPoolTests
                 SafetyStake = new(50), SafetyShare = new(1), MintCapacity = new(30), MintImpact = new(0.1),
             },
             rules, 700);
-        pool.Hold();
+        pool.CreateHarness();
         pool.Start(0);
         return pool;
     }

@@ -11,7 +11,7 @@ public class LoanRulesTests
     {
         Assert.Equal(1, Rules.ReserveFactor);
         Assert.Null(Rules.Supply);
-        Assert.Equal(0, Rules.SupplyAt(0.5, 0.04)[0]);
+        Assert.Equal(0, Rules.SupplyRateAt(0.5, 0.04)[0]);
     }
 
     /// <summary>
@@ -19,13 +19,13 @@ public class LoanRulesTests
     /// </summary>
     [Fact]
     public void Suppliers_earn_the_borrow_interest_less_the_reserve_factor() =>
-        Assert.Equal(0.018, (Rules with { ReserveFactor = 0.1 }).SupplyAt(0.5, 0.04)[0], 1e-15);
+        Assert.Equal(0.018, (Rules with { ReserveFactor = 0.1 }).SupplyRateAt(0.5, 0.04)[0], 1e-15);
 
     [Fact]
     public void A_separate_supply_curve_does_not_depend_on_the_borrow_rate()
     {
         var rules = Rules with { Supply = RateCurve.Comet(0, 0.8, 0.0325, 0.4) };
-        Assert.Equal(0.01625, rules.SupplyAt(0.5, 0.04)[0], 1e-15);
-        Assert.Equal(0.01625, rules.SupplyAt(0.5, 0.5)[0], 1e-15);
+        Assert.Equal(0.01625, rules.SupplyRateAt(0.5, 0.04)[0], 1e-15);
+        Assert.Equal(0.01625, rules.SupplyRateAt(0.5, 0.5)[0], 1e-15);
     }
 }

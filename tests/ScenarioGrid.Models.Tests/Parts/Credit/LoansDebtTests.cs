@@ -59,7 +59,7 @@ public class LoansDebtTests
         Assert.Equal(0, Run(kind, 1.7, 200).LiquidatedShare.Span[0]);
 
     private static Loans Run(string kind, double debtPrice, double price) => Run(
-        LoansTests.Make(kind, BorrowerPolicy.Passive, latency: 0, capital: 1e11), debtPrice, price, 1);
+        LoansTests.Create(kind, BorrowerPolicy.Passive, latency: 0, capital: 1e11), debtPrice, price, 1);
 
     private static Component Backed(string kind)
     {

@@ -16,29 +16,29 @@ public class LoansTests
     [MemberData(nameof(Kinds))]
     public void Dollars_and_collateral_are_conserved(string kind)
     {
-        var rig = new LendingRig(Make(kind), count: 90);
-        Books usd = new(rig.Lender, "usd", 8), tokens = new(rig.Lender, "base", 8);
+        var rig = new LendingRig(Create(kind), count: 90);
+        BalanceChecker usd = new(rig.Lender, "usd", 8), tokens = new(rig.Lender, "base", 8);
         for (var tick = 0; tick < 90; tick++)
         {
-            Disturb(rig, Wave(0.9), tick);
+            StepWithDisturbances(rig, Wave(0.9), tick);
             usd.Check();
             tokens.Check();
         }
 
-        Assert.True(rig.Total.Min() > 0);
+        Assert.True(rig.TotalLiquidated.Min() > 0);
     }
 
     [Theory]
     [MemberData(nameof(Kinds))]
     public void Cohorts_add_up_to_the_totals(string kind)
     {
-        var rig = new LendingRig(Make(kind), count: 91);
+        var rig = new LendingRig(Create(kind), count: 91);
         for (var tick = 0; tick < 90; tick++)
         {
-            Disturb(rig, Wave(0.9), tick);
+            StepWithDisturbances(rig, Wave(0.9), tick);
             var positions = Positions(rig.Lending);
             Assert.All(positions, q => Assert.True(q.Collateral >= 0 && q.Debt >= 0));
-            Assert.Equal(positions.Sum(q => q.Debt) * rig.Lending.Borrowers.Index.Span[1],
+            Assert.Equal(positions.Sum(q => q.Debt) * rig.Lending.Borrowers.DebtIndex.Span[1],
                 rig.Lending.Borrowers.BorrowersDebt.Span[1],
                 1e-9 * 100e6);
             Assert.Equal(positions.Sum(q => q.Collateral), rig.Lending.Borrowers.Collateral.Span[1], 1e-9 * 1e6);
@@ -49,19 +49,19 @@ public class LoansTests
     [MemberData(nameof(Kinds))]
     public void Positions_with_health_above_one_are_never_liquidated(string kind)
     {
-        var rig = new LendingRig(Make(kind, BorrowerPolicy.Passive), poolQuote: 1e9);
+        var rig = new LendingRig(Create(kind, BorrowerPolicy.Passive), poolQuote: 1e9);
         var lending = rig.Lending;
         for (var tick = 0; tick < 60; tick++)
         {
             var before = Positions(lending);
-            Disturb(rig, Wave(0.6), tick);
+            StepWithDisturbances(rig, Wave(0.6), tick);
             if (rig.Lender is LiquityLending liquity && liquity.Redistributed.Span[1]
                 + liquity.RecoveryMode.Span[1] > 0)
             {
                 return;
             }
 
-            var scaled = lending.OraclePrice.Span[1] / lending.Borrowers.Index.Span[1] * ThresholdOf(kind);
+            var scaled = lending.OraclePrice.Span[1] / lending.Borrowers.DebtIndex.Span[1] * GetThreshold(kind);
             var after = Positions(lending).Select(q => q.Collateral).ToHashSet();
             Assert.All(before.Where(q => q.Collateral * scaled > q.Debt * (1 + 1e-12)),
                 q => Assert.Contains(q.Collateral, after));
@@ -75,7 +75,7 @@ public class LoansTests
         // All runs use the same random numbers and a pool so deep that sales do not move its price.
         var losses = new[] { 0.0, 0.25, 0.5, 0.75, 1.0, 1.25 }.Select(severity =>
         {
-            var rig = new LendingRig(Make(kind, BorrowerPolicy.Passive, bidders: 1000), poolQuote: 1e13, count: 60);
+            var rig = new LendingRig(Create(kind, BorrowerPolicy.Passive, bidders: 1000), poolQuote: 1e13, count: 60);
             for (var tick = 0; tick < 60; tick++)
             {
                 var fall = tick < 5 ? 0 : severity;
@@ -99,14 +99,14 @@ public class LoansTests
     [InlineData("liquity-lending", 0.03)]
     public void A_price_gap_within_the_collateral_buffer_leaves_no_bad_debt(string kind, double gap)
     {
-        var rig = new LendingRig(Make(kind, BorrowerPolicy.Passive, latency: 0), poolQuote: 1e13, count: 60);
+        var rig = new LendingRig(Create(kind, BorrowerPolicy.Passive, latency: 0), poolQuote: 1e13, count: 60);
         rig.Set(rig.Lending.Liquidators.Keepers.Inclusion, 1);
         for (var tick = 0; tick < 60; tick++)
         {
             rig.Step(_ => 200 * (1 - gap));
         }
 
-        Assert.True(rig.Total[0] > 0, $"{rig.Total[0]}");
+        Assert.True(rig.TotalLiquidated[0] > 0, $"{rig.TotalLiquidated[0]}");
         Assert.Equal(0, rig.Lending.LoanPool.Waterfall.BadDebt.Span[0]);
     }
 
@@ -114,8 +114,8 @@ public class LoansTests
     [MemberData(nameof(Kinds))]
     public void Doubling_the_unit_of_money_doubles_every_amount_exactly(string kind)
     {
-        LendingRig single = new(Make(kind, debt: 100e6), 200, 20e6, count: 60),
-            twice = new(Make(kind, debt: 200e6, scale: 2), 400, 40e6, count: 60);
+        LendingRig single = new(Create(kind, debt: 100e6), 200, 20e6, count: 60),
+            twice = new(Create(kind, debt: 200e6, scale: 2), 400, 40e6, count: 60);
         for (var tick = 0; tick < 60; tick++)
         {
             var price = 200 - 2.0 * tick;
@@ -123,7 +123,7 @@ public class LoansTests
             twice.Step(_ => 2 * price);
         }
 
-        Assert.True(single.Total[0] > 0);
+        Assert.True(single.TotalLiquidated[0] > 0);
         Assert.Equal(2 * single.Lending.LoanPool.Waterfall.BadDebt.Span[0],
             twice.Lending.LoanPool.Waterfall.BadDebt.Span[0]);
         Assert.Equal(2 * single.Lending.Debt.Span[0], twice.Lending.Debt.Span[0]);
@@ -133,7 +133,7 @@ public class LoansTests
     [Fact]
     public void Unliquidated_bad_debt_at_the_end_goes_through_the_loss_waterfall()
     {
-        var rig = new LendingRig(Deep.With(new { InsuranceStart = 1e6 }), poolQuote: 1e12, count: 3);
+        var rig = new LendingRig(Unconstrained.With(new { InsuranceStart = 1e6 }), poolQuote: 1e12, count: 3);
         rig.Set(rig.Lending.Liquidators.Keepers.ChainIsUp, 0);
         for (var tick = 0; tick < 3; tick++)
         {
@@ -155,7 +155,7 @@ public class LoansTests
     [InlineData("liquity-lending", 0, 39905956.554621711, 7937746.2690725345)]
     public void A_fixed_seed_gives_the_pinned_result(string kind, double badDebt, double debt, double profit)
     {
-        var rig = new LendingRig(Make(kind), count: 60);
+        var rig = new LendingRig(Create(kind), count: 60);
         for (var tick = 0; tick < 60; tick++)
         {
             var price = 200 - 2.0 * tick;
@@ -168,7 +168,7 @@ public class LoansTests
 
     private static LendingCase Wave(double depth) => new(new(), depth, 0.15, 40);
 
-    private static double ThresholdOf(string kind) => kind switch
+    private static double GetThreshold(string kind) => kind switch
     {
         "cdp-lending" => 0.83,
         "compound-lending" => 0.895,
@@ -179,7 +179,7 @@ public class LoansTests
     /// <summary>
     /// Creates a market of a kind with its default loan book. The scale multiplies its fixed dollar amounts.
     /// </summary>
-    internal static Component Make(
+    internal static Component Create(
         string kind, BorrowerPolicy policy = BorrowerPolicy.TopUp, double debt = 100e6, double scale = 1,
         double latency = 12, double bidders = 7.31, double capital = 50e6)
     {
@@ -200,7 +200,7 @@ public class LoansTests
         T Set<T>(T p)
             where T : notnull => (T)(p.With(new
             {
-                Debt = debt, Policy = policy, KeeperLatency = latency, GasPolicy = KeeperGas.Dynamic,
+                Debt = debt, Policy = policy, KeeperLatency = latency, GasPolicy = KeeperGasPolicy.Dynamic,
                 RateElasticity = 0, PositionSize = 50_000 * scale, KeeperCapital = capital * scale,
                 InsuranceStart = 1e6 * scale, RatioHeadroom = 1.02, RatioHigh = 6, MintCapacity = 0,
             }));

@@ -14,10 +14,10 @@ public class MarginCallsTests
         double oraclePrice, double marketPrice, bool expected)
     {
         var rig = new MarginRig(MarginRig.Plain with { Attentive = new(1), ReactionDelay = new(0) });
-        rig.Set(rig.House.Accounts.Valuation.NamedMarketPrice, marketPrice);
+        rig.Set(rig.ClearingHouse.Accounts.Valuation.NamedMarketPrice, marketPrice);
 
         rig.Step(oraclePrice);
 
-        Assert.Equal(expected, rig.House.MarginCalls.MarginAdded.Span[0] > 0);
+        Assert.Equal(expected, rig.ClearingHouse.MarginCalls.MarginAdded.Span[0] > 0);
     }
 }

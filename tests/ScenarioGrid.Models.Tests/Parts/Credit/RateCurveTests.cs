@@ -16,7 +16,7 @@ public class RateCurveTests
         double[] rates = [.. utilisations.Select(u => StableTwo.At(u)[0])];
         ReferenceCases.Check("C1",
             [.. rates, .. utilisations.Select(u
-                => new LoanRules(0.8, 0.75, 0, StableTwo) { ReserveFactor = 0.1 }.SupplyAt(u, StableTwo.At(u))[0])]);
+                => new LoanRules(0.8, 0.75, 0, StableTwo) { ReserveFactor = 0.1 }.SupplyRateAt(u, StableTwo.At(u))[0])]);
     }
 
     // C2.
@@ -27,7 +27,7 @@ public class RateCurveTests
     // C3: the cubic binomial approximation over the seconds of one year.
     [Fact]
     public void A_year_compounds_as_the_cubic_binomial() => ReferenceCases.Check("C3",
-        [.. new[] { 0.05, 0.20, 0.79 }.Select(r => 1 + RateCurve.Growth(r, Tick.YearSeconds)[0])]);
+        [.. new[] { 0.05, 0.20, 0.79 }.Select(r => 1 + RateCurve.Growth(r, Tick.SecondsPerYear)[0])]);
 
     // C4: the parameters of Comet's test are unverified: supply 0/.04/.4, borrow .01/.05/.3, kink .8.
     [Fact]
@@ -55,10 +55,10 @@ public class RateCurveTests
 
     [Fact]
     public void Compounding_lies_between_simple_and_continuous_interest() =>
-        Gen.Select(Gen.Double[0.0, 3], Gen.Double[1.0, Tick.YearSeconds]).Sample((rate, seconds) =>
+        Gen.Select(Gen.Double[0.0, 3], Gen.Double[1.0, Tick.SecondsPerYear]).Sample((rate, seconds) =>
         {
             var growth = RateCurve.Growth(rate, seconds)[0];
-            var simple = rate * seconds / Tick.YearSeconds;
+            var simple = rate * seconds / Tick.SecondsPerYear;
             Assert.InRange(growth, simple * (1 - 1e-15), Math.Exp(simple) - 1 + 1e-12);
         });
 

@@ -10,7 +10,7 @@ public class ValuationTests
     public void The_named_market_takes_precedence_over_an_oracle_that_tracks_another_asset()
     {
         var valuation = new Valuation();
-        var harness = valuation.Hold().Set(valuation.OracleError, Math.Log(2));
+        var harness = valuation.CreateHarness().Set(valuation.OracleError, Math.Log(2));
         Assert.Equal(100, valuation.MarketPrice(200, 0)[0], 1e-9);
 
         harness.Set(valuation.NamedMarketPrice, 60);
@@ -23,7 +23,7 @@ public class ValuationTests
     {
         // The venue and the oracle are frozen at 200 while the market is at 60. The market price comes from the venue's
         // market in one rig and from the oracle's error in the other.
-        LendingRig byVenue = new(LoansTests.Make(kind), count: 3), byOracle = new(LoansTests.Make(kind), count: 3);
+        LendingRig byVenue = new(LoansTests.Create(kind), count: 3), byOracle = new(LoansTests.Create(kind), count: 3);
         byVenue.Set(byVenue.Lending.Valuation.NamedMarketPrice, 60);
         byOracle.Set(byOracle.Lending.Valuation.OracleError, Math.Log(200 / 60.0));
         foreach (var rig in new[] { byVenue, byOracle })
@@ -36,7 +36,7 @@ public class ValuationTests
 
             var badDebt = rig.Lending.LoanPool.Waterfall.BadDebt.Span[0];
             Assert.True(badDebt > 1e6);
-            Assert.Equal(rig.Lending.Missing(60, 0)[0], badDebt, tolerance: 1);
+            Assert.Equal(rig.Lending.Shortfall(60, 0)[0], badDebt, tolerance: 1);
         }
     }
 }

@@ -10,9 +10,9 @@ public class WaterfallTests
     public void The_reserve_pays_before_the_fund_and_the_remainder_is_returned()
     {
         var waterfall = new Waterfall();
-        waterfall.Hold().Set(waterfall.Fund, 50);
+        waterfall.CreateHarness().Set(waterfall.Fund, 50);
         Vec loss = 180, reserve = 100;
-        Assert.Equal(50, waterfall.Bear(ref loss, ref reserve, 2, 0)[0]);
+        Assert.Equal(50, waterfall.AllocateLoss(ref loss, ref reserve, 2, 0)[0]);
         Assert.Equal((30, 0, 0, 300),
             (loss[0], reserve[0], waterfall.Fund.Span[0], waterfall.InsuranceDraw.Span[0]));
     }
@@ -22,9 +22,9 @@ public class WaterfallTests
         Gen.Select(Gen.Double[0, 1e6], Gen.Double[-1e6, 1e6], Gen.Double[0, 1e6]).Sample((lost, earned, money) =>
         {
             var waterfall = new Waterfall();
-            waterfall.Hold().Set(waterfall.Fund, money);
+            waterfall.CreateHarness().Set(waterfall.Fund, money);
             Vec loss = lost, reserve = earned;
-            waterfall.Bear(ref loss, ref reserve, 1, 0);
+            waterfall.AllocateLoss(ref loss, ref reserve, 1, 0);
             double byReserve = earned - reserve[0], byFund = money - waterfall.Fund.Span[0];
             Assert.Equal(lost, byReserve + byFund + loss[0], 1e-6);
             Assert.Equal(byReserve + byFund, waterfall.InsuranceDraw.Span[0], 1e-6);

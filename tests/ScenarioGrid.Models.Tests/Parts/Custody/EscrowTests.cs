@@ -66,7 +66,7 @@ public class EscrowTests
         {
             run.Harness.Step();
             Assert.InRange(run.Escrow.OutflowLimit.Counted.Sum.Span[0], 0, 4e6);
-            Assert.InRange(run.Escrow.Line.Span[0], 0, 9.1e6);
+            Assert.InRange(run.Escrow.AwaitingLimiter.Span[0], 0, 9.1e6);
         }
 
         Assert.True(run.Escrow.Locked.Span[0] < 300e6 - 8e6);
@@ -98,9 +98,9 @@ public class EscrowTests
     }
 
     [Theory]
-    [InlineData(Hole.LastOnes, 0)]
-    [InlineData(Hole.Everybody, 0.5)]
-    public void The_shortfall_falls_on_the_last_holders_or_is_shared_pro_rata(Hole hole, double backing)
+    [InlineData(LossAllocation.LastOnes, 0)]
+    [InlineData(LossAllocation.Everybody, 0.5)]
+    public void The_shortfall_falls_on_the_last_holders_or_is_shared_pro_rata(LossAllocation hole, double backing)
     {
         // Half of the funds are stolen, and three quarters of the claims are then redeemed.
         var run = new Run(Quiet with
@@ -108,8 +108,8 @@ public class EscrowTests
             Tvl = new(1e6), Outflow = new(750), TransferSize = new(1), PauseTime = new(0), Hole = hole, Race = new(0),
             Limits = new() { Limit = Limiter.None },
         }, 10, 8);
-        run.Falsehood = 5e5;
-        run.Ticks(1).Falsehood = 0;
+        run.ForgedAmount = 5e5;
+        run.Ticks(1).ForgedAmount = 0;
         run.Ticks(99);
         Assert.Equal(backing, run.Escrow.Backing.Span[0], 0.03);
     }
@@ -119,7 +119,7 @@ public class EscrowTests
     {
         var limits = new OutflowLimitParameters { Limit = Limiter.TokenBucket, BucketCapacity = new(5e6) };
         var run = new Run(Quiet with { Limits = limits }, 600, 8);
-        run.Falsehood = 1e9;
+        run.ForgedAmount = 1e9;
         run.Ticks(1);
         Assert.Equal((295e6, 1), (run.Escrow.Locked.Span[0], run.Escrow.IsPaused.Span[0]));
     }
@@ -139,7 +139,7 @@ public class EscrowTests
         public Harness Harness { get; }
 
         /// <summary>Value that a forged message requests in each tick.</summary>
-        public double Falsehood { get; set; }
+        public double ForgedAmount { get; set; }
 
         public Run Ticks(int ticks)
         {
@@ -149,12 +149,12 @@ public class EscrowTests
 
         protected override void Start(in Tick tick, int i) => Escrow.Start(i);
 
-        protected override void Begin(in Tick tick) => Escrow.Begin(tick);
+        protected override void BeginTick(in Tick tick) => Escrow.Begin(tick);
 
         protected override void Step(in Tick tick, int i)
         {
             var isOpen = Escrow.Open(tick, i);
-            Escrow.Rob(tick, i, isOpen & ((Vec)Falsehood > 0), Falsehood);
+            Escrow.Steal(tick, i, isOpen & ((Vec)ForgedAmount > 0), ForgedAmount);
             Escrow.Transfer(tick, i, draw: 3, isServed: isOpen | !isOpen);
             Escrow.Publish(tick, i, verificationTime: 0, isHidden: isOpen & !isOpen, stolen: 0);
         }

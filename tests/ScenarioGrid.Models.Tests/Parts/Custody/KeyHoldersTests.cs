@@ -24,7 +24,7 @@ public class KeyHoldersTests
         {
             Signers = new(n), Threshold = new(k), KeyCompromise = new(lost * faster),
             KeyRotation = new(renewed * faster),
-        }, step * Tick.YearSeconds, Paths);
+        }, step * Tick.SecondsPerYear, Paths);
         double sum = 0, squares = 0;
         for (var tick = 0; tick < 100; tick++)
         {
@@ -55,7 +55,7 @@ public class KeyHoldersTests
         var (keys, harness) = Run(Quiet with
         {
             Signers = new(5), Threshold = new(2), KeyCompromise = new(0.5), KeyRotation = new(20),
-        }, Tick.YearSeconds / ticks, paths);
+        }, Tick.SecondsPerYear / ticks, paths);
         harness.Step(ticks);
         AssertShare(CompromiseTime.AnnualProbability(5, 2, 0.5, 20), keys.IsCompromised.Mean(), paths, 0.002);
     }

@@ -38,7 +38,7 @@ public class OutflowLimitTests
             {
                 run.Asked = asked[hour];
                 harness.Step();
-                released[hour] = run.Gone;
+                released[hour] = run.Released;
                 Assert.InRange(released[Math.Max(hour - 23, 0)..(hour + 1)].Sum(), 0, 1000);
 
                 // Any transfer that the model releases is also released immediately by the published governor.
@@ -52,17 +52,17 @@ public class OutflowLimitTests
 
         public double Asked { get; set; }
 
-        public double Gone { get; private set; }
+        public double Released { get; private set; }
 
-        protected override void Begin(in Tick tick) => Limit.Begin(tick);
+        protected override void BeginTick(in Tick tick) => Limit.Begin(tick);
 
         protected override void Step(in Tick tick, int i)
         {
             Limit.Refill(i);
-            var released = Vec.Min(Asked, Vec.Min(Limit.Tokens[i], Limit.Today(i)));
-            Limit.Count(i, released);
+            var released = Vec.Min(Asked, Vec.Min(Limit.Tokens[i], Limit.DailyAllowance(i)));
+            Limit.RecordOutflow(i, released);
             Limit.Take(i, released);
-            Gone = released[0];
+            Released = released[0];
         }
     }
 }

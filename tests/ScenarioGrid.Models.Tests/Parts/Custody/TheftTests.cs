@@ -26,13 +26,13 @@ public class TheftTests
             harness.Step();
         }
 
-        var closed = LimitedLoss.Mean(value, capacity, rate, detection, response);
+        var closed = RateLimitedLoss.Mean(value, capacity, rate, detection, response);
         Assert.Equal(expected, closed, 1e-6 * expected);
-        var stolen = vault.Theft.Loot.Stolen.Span.ToArray();
+        var stolen = vault.Theft.StolenFunds.Stolen.Span.ToArray();
         var deviation = Math.Sqrt(stolen.Sum(s => (s - stolen.Average()) * (s - stolen.Average())) / stolen.Length);
         AssertMean(closed, stolen.Average(), deviation, stolen.Length);
         Assert.All(stolen, s => Assert.True(s <= value));
-        Assert.Equal(1, vault.Theft.Loot.IsDrained.Mean());
+        Assert.Equal(1, vault.Theft.StolenFunds.IsDrained.Mean());
     }
 
     [Fact]
@@ -43,7 +43,7 @@ public class TheftTests
             var vault = new Vault(Immediate with { DetectionTime = new(0), ResponseTime = new(response) },
                 new() { Limit = Limiter.Governor, DailyLimit = new(1e7) }, 300e6);
             new Harness(vault, 8, 600).Start().Step(ticks);
-            return vault.Theft.Loot.Stolen.Span[0];
+            return vault.Theft.StolenFunds.Stolen.Span[0];
         }
 
         Assert.Equal(1e7, Stolen(12 * 3600, 201));
@@ -60,7 +60,7 @@ public class TheftTests
                 new() { LaunchRate = new(365), TheftCost = new(cost), Rationality = new(rationality) },
                 new() { Limit = Limiter.TokenBucket }, 300e6);
             new Harness(vault, paths, 86_400).Start().Step();
-            return vault.Theft.Loot.IsDrained.Mean();
+            return vault.Theft.StolenFunds.IsDrained.Mean();
         }
 
         AssertShare((1 - Math.Exp(-1)) / 2, Drained(300e6, 4, 16_384), 16_384);
@@ -78,7 +78,7 @@ public class TheftTests
 
         public Lane<Usd> Value { get; } = Lane.State<Usd>(value);
 
-        protected override void Begin(in Tick tick) => Limit.Begin(tick);
+        protected override void BeginTick(in Tick tick) => Limit.Begin(tick);
 
         protected override void Step(in Tick tick, int i)
         {
@@ -86,7 +86,7 @@ public class TheftTests
             Limit.Refill(i);
             var drains = Theft.Launch(tick, i, tick.Index == 0 ? isOpen : Theft.IsDraining[i] > 0, isOpen, Value[i]);
             Value[i] -= Theft.Take(tick, i, drains, Limit, Value[i]);
-            Theft.Notice(tick, i, drains, !isOpen);
+            Theft.AdvanceDetection(tick, i, drains, !isOpen);
             Limit.Take(i, 0);
         }
     }

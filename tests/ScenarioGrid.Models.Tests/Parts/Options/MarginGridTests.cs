@@ -77,25 +77,25 @@ public class MarginGridTests
     {
         var book = new OptionBook(new() { Expiries = new(1), Strikes = new(2), Tenor = new(days * 86_400) });
         var smile = book.Smile;
-        var harness = book.Hold().Set(smile.Now, 1).Set(smile.Later, 1).Set(smile.Return, 1).Set(smile.Fading, 1);
+        var harness = book.CreateHarness().Set(smile.CurrentVariance, 1).Set(smile.LongRunVariance, 1).Set(smile.ReversionSpeed, 1).Set(smile.Fading, 1);
         book.Open(harness.Tick, 0, price);
         var amounts = new double[2];
         Vec tokens = isHedged ? 0 : 2;
         foreach (var (sign, strike, volatility, amount) in held)
         {
             var c = sign > 0 ? 1 : 0;
-            (book.Strike[c, 0], book.Moneyness[c, 0]) = (strike, Math.Log(price / strike));
-            book.Deviation[c, 0] = volatility * Math.Sqrt(days / 365);
-            book.Mark[c, 0] = book.ValueAt(c, 0, price, 0, book.Deviation[c, 0]);
+            (book.Strike[c, 0], book.LogMoneyness[c, 0]) = (strike, Math.Log(price / strike));
+            book.StdDev[c, 0] = volatility * Math.Sqrt(days / 365);
+            book.Mark[c, 0] = book.ValueAt(c, 0, price, 0, book.StdDev[c, 0]);
             amounts[c] = amount;
             var step = price * 1e-5;
-            var slope = (book.ValueAt(c, 0, price + step, 1e-5, book.Deviation[c, 0]) - book.Mark[c, 0]) / step;
+            var slope = (book.ValueAt(c, 0, price + step, 1e-5, book.StdDev[c, 0]) - book.Mark[c, 0]) / step;
             tokens -= isHedged ? amount * slope : 0;
         }
 
         grid.Begin(book);
         var worst = new Vec[1];
-        grid.Scan(book, 0, price, [amounts], [tokens], worst);
+        grid.ComputeWorstLosses(book, 0, price, [amounts], [tokens], worst);
         return worst[0][0];
     }
 }

@@ -17,7 +17,7 @@ public class OptionAccountsTests
         accounts.OraclePrice[0] = Start;
         Assert.All(Equity(accounts), equity => Assert.Equal(Collateral, equity, 1e-3));
         accounts.OraclePrice[0] = Now;
-        accounts.Report(0);
+        accounts.PublishFund(0);
         Assert.Equal(0.875 * 5e6, accounts.InsuranceFund[0][0], 1e-6);
     }
 
@@ -26,7 +26,7 @@ public class OptionAccountsTests
     {
         var accounts = Open(new()).Accounts;
         var (before, total) = (Equity(accounts), TotalEquity(accounts));
-        Assert.Equal(0, accounts.Bear(0, 25e6, 100e6)[0]);
+        Assert.Equal(0, accounts.AllocateLoss(0, 25e6, 100e6)[0]);
         Assert.Equal((20e6, 0), (accounts.SocialisedLoss[0][0], accounts.AdlLoss[0][0]));
         var haircuts = Equity(accounts).Zip(before, (now, then) => 1 - now / then).ToArray();
         Assert.All(haircuts, haircut => Assert.Equal(haircuts[0], haircut, 1e-9));
@@ -43,8 +43,8 @@ public class OptionAccountsTests
         var exchange = Open(new() { Shortfall = ShortfallRule.Deleveraged });
         var (accounts, traders) = (exchange.Accounts, exchange.Traders);
         var (total, hedge) = (TotalEquity(accounts), accounts.Perpetuals[0, 0][0]);
-        var shorts = 2 * (hedge + traders.Perpetuals[6]) * accounts.Unit[0][0];
-        var tokens = accounts.Bear(0, 25e6, 100e6)[0];
+        var shorts = 2 * (hedge + traders.Perpetuals[6]) * accounts.TokensPerInitialDollar[0][0];
+        var tokens = accounts.AllocateLoss(0, 25e6, 100e6)[0];
         Assert.Equal((20e6, 0), (accounts.AdlLoss[0][0], accounts.SocialisedLoss[0][0]));
         Assert.Equal(80e6, accounts.AdlNotional[0][0], 1e-3);
         Assert.Equal(80e6 / Now, tokens, 1e-6);
@@ -56,7 +56,7 @@ public class OptionAccountsTests
     public void A_loss_beyond_the_gains_of_profitable_perpetuals_is_socialised()
     {
         var accounts = Open(new() { Shortfall = ShortfallRule.Deleveraged }).Accounts;
-        accounts.Bear(0, 105e6, 1000e6);
+        accounts.AllocateLoss(0, 105e6, 1000e6);
         Assert.Equal(100e6, accounts.AdlLoss[0][0] + accounts.SocialisedLoss[0][0], 1e-3);
         Assert.InRange(accounts.AdlLoss[0][0], 30e6, 70e6);
     }
@@ -74,7 +74,7 @@ public class OptionAccountsTests
         var exchange = new Exchange(p);
         var (accounts, smile) = (exchange.Accounts, exchange.Book.Smile);
         var harness = new Harness(exchange, seconds: 60, count: 1000).Set(accounts.OraclePrice, Start);
-        harness.Set(smile.Now, 0.64).Set(smile.Later, 0.64).Set(smile.Return, 1).Set(smile.Fading, 365);
+        harness.Set(smile.CurrentVariance, 0.64).Set(smile.LongRunVariance, 0.64).Set(smile.ReversionSpeed, 1).Set(smile.Fading, 365);
         harness.Set(smile.Curvature, 0.65).Set(smile.Skew, -0.37).Set(smile.Decay, 0.09);
         exchange.Book.Open(harness.Tick, 0, Start);
         accounts.Start(0, exchange.Book);

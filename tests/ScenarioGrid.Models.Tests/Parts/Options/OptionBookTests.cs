@@ -18,7 +18,7 @@ public class OptionBookTests
         var (book, harness) = Book(TwoExpiries);
         book.Open(harness.Tick, 0, 2000);
         Assert.Equal(8, book.Contracts);
-        Assert.Equal([-1, -1, 1, 1], Enumerable.Range(4, 4).Select(book.Sign));
+        Assert.Equal([-1, -1, 1, 1], Enumerable.Range(4, 4).Select(book.CallPutSign));
         Assert.Equal(2000 * Math.Exp(-0.15 * Math.Sqrt(14 / 30.0)), book.Strike[4, 0][0], 1e-9);
         Assert.True(book.Strike[2, 0][0] > 2000 && book.Delta[2, 0][0] is > 0 and < 0.5 && book.Delta[1, 0][0] < 0);
     }
@@ -35,7 +35,7 @@ public class OptionBookTests
             book.Begin(new(day, 100, Day, 0, 8, default, default));
             Assert.Equal(day == 6, book.Ends(0));
             Assert.False(book.Ends(1));
-            Assert.Equal((day == 6 ? 7 : 6 - day) / 365.0, book.Years(0), 1e-12);
+            Assert.Equal((day == 6 ? 7 : 6 - day) / 365.0, book.YearsToExpiry(0), 1e-12);
         }
 
         book.Settle(0, 0, 1000);
@@ -60,7 +60,7 @@ public class OptionBookTests
     {
         var (book, harness) = Book(TwoExpiries);
         book.Open(harness.Tick, 0, 2000);
-        Assert.Equal(book.Mark[5, 0][0], book.ValueAt(5, 0, 2000, 0, book.Deviation[5, 0])[0], 1e-12);
+        Assert.Equal(book.Mark[5, 0][0], book.ValueAt(5, 0, 2000, 0, book.StdDev[5, 0])[0], 1e-12);
         Assert.True(book.ValueAt(6, 0, 2600, Math.Log(1.3), 0.3)[0] > 500);
     }
 
@@ -68,7 +68,7 @@ public class OptionBookTests
     {
         var book = new OptionBook(p);
         var smile = book.Smile;
-        var harness = book.Hold().Set(smile.Now, 0.64).Set(smile.Later, 0.64).Set(smile.Return, 1)
+        var harness = book.CreateHarness().Set(smile.CurrentVariance, 0.64).Set(smile.LongRunVariance, 0.64).Set(smile.ReversionSpeed, 1)
             .Set(smile.Fading, 365).Set(smile.Curvature, 0.65).Set(smile.Skew, -0.37).Set(smile.Decay, 0.09);
         return (book, harness);
     }

@@ -12,7 +12,7 @@ public class OptionMarginTests
     [Fact]
     public void Standard_margin_is_the_sum_of_the_margins_of_the_legs()
     {
-        var (initial, maintenance) = Ask(MarginModel.Cross, [[-2, 0], [0, 3]], [1, 0], out var mark);
+        var (initial, maintenance) = ComputeMargins(MarginModel.Cross, [[-2, 0], [0, 3]], [1, 0], out var mark);
         var strike = 1000 * Math.Exp(-0.04 * Math.Sqrt(7 / 30.0));
         Assert.Equal(2 * (150 - (1000 - strike)) + 100, initial[0], 1e-9);
         Assert.Equal(2 * 90 + 65, maintenance[0], 1e-9);
@@ -26,8 +26,8 @@ public class OptionMarginTests
     public void Portfolio_margin_recognises_offsetting_legs()
     {
         double[][] held = [[1, -1]];
-        var (alone, _) = Ask(MarginModel.Derive, [[0, -1]], [0], out _);
-        var (both, _) = Ask(MarginModel.Derive, held, [1], out _);
+        var (alone, _) = ComputeMargins(MarginModel.Derive, [[0, -1]], [0], out _);
+        var (both, _) = ComputeMargins(MarginModel.Derive, held, [1], out _);
         Assert.True(both[0] < 0.6 * alone[0], $"{both[0]} against {alone[0]}");
     }
 
@@ -43,9 +43,9 @@ public class OptionMarginTests
         var tails = new[] { 0.34, 0.67, 1.5, 2, 3, 4, 5, 6 }.Select(x => (x, 0.1386 / Math.Abs(x - 1))).ToArray();
         var spacing = Math.Exp(0.04 * Math.Sqrt(7 / 30.0));
         HeldOption[] held = [new(puts, 1000 / spacing, -1, 0.8), new(calls, 1000 * spacing, 1, 0.8)];
-        var expected = new PortfolioMarginRules(0.5, 0.3, 0.4, tails).Of(1000, 1000, Week, 0, held, perpetuals, 1000);
+        var expected = new PortfolioMarginRules(0.5, 0.3, 0.4, tails).Compute(1000, 1000, Week, 0, held, perpetuals, 1000);
 
-        var (initial, maintenance) = Ask(MarginModel.Derive, [[puts, calls]], [perpetuals], out _);
+        var (initial, maintenance) = ComputeMargins(MarginModel.Derive, [[puts, calls]], [perpetuals], out _);
 
         var shorts = Math.Max(-puts, 0) + Math.Max(-calls, 0);
         Assert.Equal(-expected.Worst + 5 * shorts + 20 * Math.Abs(perpetuals), initial[0], 1e-7);
@@ -55,16 +55,16 @@ public class OptionMarginTests
     [Fact]
     public void An_account_without_options_has_the_same_margin_under_every_model()
     {
-        var byLegs = Ask(MarginModel.Cross, [[0, 1]], [0, 1], out _);
-        var byGrid = Ask(MarginModel.Grid35, [[0, 1]], [0, 1], out _);
+        var byLegs = ComputeMargins(MarginModel.Cross, [[0, 1]], [0, 1], out _);
+        var byGrid = ComputeMargins(MarginModel.Grid35, [[0, 1]], [0, 1], out _);
         Assert.Equal(byLegs.Initial[1], byGrid.Initial[1]);
     }
 
     [Fact]
     public void The_split_cost_applies_only_to_market_makers()
     {
-        var (one, _) = Ask(MarginModel.Derive, [[-1, 0], [-1, 0]], [0, 0], out _);
-        var (split, _) = Ask(MarginModel.Derive, [[-1, 0], [-1, 0]], [0, 0], out _, split: 2);
+        var (one, _) = ComputeMargins(MarginModel.Derive, [[-1, 0], [-1, 0]], [0, 0], out _);
+        var (split, _) = ComputeMargins(MarginModel.Derive, [[-1, 0], [-1, 0]], [0, 0], out _, split: 2);
         Assert.Equal((2 * one[0], one[1]), (split[0], split[1]));
     }
 
@@ -72,8 +72,8 @@ public class OptionMarginTests
     public void Liquidators_do_not_act_when_the_reward_is_below_their_cost()
     {
         var margin = new OptionMargin(new());
-        margin.Hold().Set(margin.Reach, 0.7).Set(margin.CostShare, 0.01);
-        double Taken(double equity, double reward) => margin.Takes(0, equity, 100, reward, 1000)[0];
+        margin.CreateHarness().Set(margin.Reach, 0.7).Set(margin.CostShare, 0.01);
+        double Taken(double equity, double reward) => margin.GetLiquidationShare(0, equity, 100, reward, 1000)[0];
         Assert.Equal((0.7, 0, 0), (Taken(0, 10), Taken(0, 9.9), Taken(100, 10)));
         Assert.Equal(25 / (25 + 80.0), Taken(90, 10), 1e-12);
     }
@@ -91,26 +91,26 @@ public class OptionMarginTests
         double value, double margin, double cash, double discount, double share, double paid)
     {
         var bid = (value - cash) * discount;
-        var sold = OptionMargin.Mending(-margin, cash + bid)[0];
+        var sold = OptionMargin.ShareToRestoreMargin(-margin, cash + bid)[0];
         Assert.Equal(share, sold, 1e-9);
         Assert.Equal(double.IsNaN(paid) ? sold * bid : paid, sold * bid, 1e-9);
     }
 
-    private static (double[] Initial, double[] Maintenance) Ask(
+    private static (double[] Initial, double[] Maintenance) ComputeMargins(
         MarginModel model, double[][] options, double[] tokens, out double callMark, double split = 1)
     {
         var book = new OptionBook(new() { Expiries = new(1), Strikes = new(2) });
         var smile = book.Smile;
-        var harness = book.Hold().Set(smile.Now, 0.64).Set(smile.Later, 0.64).Set(smile.Return, 1).Set(smile.Fading, 1);
+        var harness = book.CreateHarness().Set(smile.CurrentVariance, 0.64).Set(smile.LongRunVariance, 0.64).Set(smile.ReversionSpeed, 1).Set(smile.Fading, 1);
         book.Open(harness.Tick, 0, 1000);
         callMark = book.Mark[1, 0][0];
         var margin = new OptionMargin(new() { MarginModel = model });
-        margin.Hold().Set(margin.SplitCost, split);
+        margin.CreateHarness().Set(margin.SplitCost, split);
         margin.Begin(book);
         Vec[] held = [.. tokens.Select(t => (Vec)t)];
         var initial = new Vec[held.Length];
         var maintenance = new Vec[held.Length];
-        margin.Ask(book, 0, 1000, new MarginPositions(options, held, new Vec[held.Length]), initial, maintenance);
+        margin.ComputeMargins(book, 0, 1000, new MarginPositions(options, held, new Vec[held.Length]), initial, maintenance);
         return ([.. initial.Select(v => v[0])], [.. maintenance.Select(v => v[0])]);
     }
 }

@@ -76,8 +76,8 @@ public class SmileTests
         double? later = null, double speed = 1, double added = 0)
     {
         var smile = new Smile();
-        smile.Hold().Set(smile.Now, variance).Set(smile.Later, later ?? variance).Set(smile.Return, speed)
-            .Set(smile.Added, added).Set(smile.Fading, 365).Set(smile.Skew, skew).Set(smile.Curvature, curvature)
+        smile.CreateHarness().Set(smile.CurrentVariance, variance).Set(smile.LongRunVariance, later ?? variance).Set(smile.ReversionSpeed, speed)
+            .Set(smile.ShockVariance, added).Set(smile.Fading, 365).Set(smile.Skew, skew).Set(smile.Curvature, curvature)
             .Set(smile.Decay, decay);
         return smile;
     }

@@ -52,8 +52,8 @@ public class StandardMarginTests
         bool offsetsSpreads, params (double Sign, double Strike, double Volatility, double Amount)[] held)
     {
         var book = new OptionBook(new() { Expiries = new(1), Strikes = new(4) });
-        book.Hold();
-        var (amounts, value, root) = (new double[4], 0.0, Math.Sqrt(Seconds / Tick.YearSeconds));
+        book.CreateHarness();
+        var (amounts, value, root) = (new double[4], 0.0, Math.Sqrt(Seconds / Tick.SecondsPerYear));
         for (var c = 0; c < 4; c++)
         {
             book.Strike[c, 0] = Price;
@@ -70,7 +70,7 @@ public class StandardMarginTests
             amounts[c] = amount;
         }
 
-        var (initial, maintenance) = Rules.Of(book, 0, Price, amounts, 0, offsetsSpreads);
+        var (initial, maintenance) = Rules.Compute(book, 0, Price, amounts, 0, offsetsSpreads);
         return (initial[0] - value, maintenance[0] - value);
     }
 }

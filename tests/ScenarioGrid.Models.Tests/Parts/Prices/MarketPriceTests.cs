@@ -10,12 +10,12 @@ public class MarketPriceTests
     [Fact]
     public void A_shift_moves_the_price_and_is_fully_reversed_when_it_ends()
     {
-        var (market, harness) = Run(Jumpy, 3, 8, 3600);
-        var (plain, _) = Run(Jumpy, 5, 8, 3600);
+        var (market, harness) = Run(WithJumps, 3, 8, 3600);
+        var (plain, _) = Run(WithJumps, 5, 8, 3600);
 
         harness.Set(market.MarketPrice.LogShift, -Math.Log(2))
             .Step(1, t => Draw(market.MarketPrice.Normal, harness, t));
-        var (during, _) = Run(Jumpy, 4, 8, 3600);
+        var (during, _) = Run(WithJumps, 4, 8, 3600);
         for (var path = 0; path < 8; path++)
         {
             Assert.Equal(during.MarketPrice.Price.Span[path] / 2, market.MarketPrice.Price.Span[path], 1e-12 * 100);
@@ -31,14 +31,14 @@ public class MarketPriceTests
     [Fact]
     public void The_volatility_multiplier_scales_the_total_variance_including_jumps()
     {
-        var p = Jumpy with { Market = Jumpy.Market with { SystemicIntensity = new(10) } };
+        var p = WithJumps with { Market = WithJumps.Market with { SystemicIntensity = new(10) } };
         var market = new MertonJumpMarket(p);
         var harness =
             new Harness(market, paths: 100_000, seconds: Day).Start().Set(market.MarketPrice.VolatilityMultiple, 3);
         harness.Step(1, t => Draw(market.MarketPrice.Normal, harness, t));
 
-        var own = MertonCumulants.Of(9.0 / 365, 0, 0.7, 12, -0.03, 0.07);
-        var systemic = MertonCumulants.Of(9.0 / 365, 0, 0, 10, -0.05, 0.08);
+        var own = MertonCumulants.Compute(9.0 / 365, 0, 0.7, 12, -0.03, 0.07);
+        var systemic = MertonCumulants.Compute(9.0 / 365, 0, 0, 10, -0.05, 0.08);
         AssertCumulants(market, [own.First + systemic.First, own.Second + systemic.Second, own.Third + systemic.Third,
             own.Fourth + systemic.Fourth]);
     }
@@ -62,7 +62,7 @@ public class MarketPriceTests
 
         double[] Pair(int stream)
         {
-            var market = new MertonJumpMarket(Still with { Volatility = new(0.6) });
+            var market = new MertonJumpMarket(Constant with { Volatility = new(0.6) });
             var harness = new Harness(market, paths: 40_000, seconds: Day).Start()
                 .Set(market.MarketPrice.CorrelationStress, stress);
             harness.Step(1, t => Draw(market.MarketPrice.Normal, harness, t, stream));

@@ -14,13 +14,13 @@ public class OracleAnswerTests
 
         // Skip the volatility surface, which publishes volatilities instead of a price.
         var oracles = BuiltInComponents.Catalog.Components.Values
-            .Where(k => k.Family == Family.Oracles && k.Port("varianceNow") is null).ToArray();
+            .Where(k => k.Family == Family.Oracles && k.FindPort("varianceNow") is null).ToArray();
         Assert.True(oracles.Length >= 6);
         Assert.All(oracles, kind =>
         {
             Assert.Contains(typeof(OracleAnswer), kind.Parts);
-            Assert.All(outputs, o => Assert.Equal(LaneKind.Output, kind.Port(o)!.Kind));
-            Assert.All(measures, m => Assert.NotEqual(Over.None, kind.Port(m)!.Over));
+            Assert.All(outputs, o => Assert.Equal(LaneKind.Output, kind.FindPort(o)!.Kind));
+            Assert.All(measures, m => Assert.NotEqual(Aggregation.None, kind.FindPort(m)!.Aggregation));
         });
     }
 
@@ -38,18 +38,18 @@ public class OracleAnswerTests
             Answer = new() { FalseLimit = new(0.1) },
         });
         var harness = new Harness(oracle);
-        harness.Set(oracle.PoolRecord.VenueSpot, 100).Set(oracle.PoolRecord.MarketPrice,
-            100).Set(oracle.PoolRecord.ChainIsUp, 1).Start().Step();
+        harness.Set(oracle.PoolObservations.VenueSpot, 100).Set(oracle.PoolObservations.MarketPrice,
+            100).Set(oracle.PoolObservations.ChainIsUp, 1).Start().Step();
         (double, double, double) Measures() =>
             (oracle.OracleAnswer.FalseShare.Span[0], oracle.OracleAnswer.FrozenTime.Span[0],
                 oracle.OracleAnswer.StaleTime.Span[0]);
         Assert.Equal((0, 0, 0), Measures());
-        harness.Set(oracle.PoolRecord.MarketPrice, 120).Step();
+        harness.Set(oracle.PoolObservations.MarketPrice, 120).Step();
         Assert.Equal((1, 0, 0), Measures());
         Assert.Equal(Math.Log(100 / 120.0), oracle.OracleAnswer.Error.Span[0], 1e-12);
-        harness.Set(oracle.PoolRecord.VenueSpot, 200).Step();
+        harness.Set(oracle.PoolObservations.VenueSpot, 200).Step();
         Assert.Equal((0, 12, 12), Measures());
-        harness.Set(oracle.PoolRecord.ChainIsUp, 0).Step();
+        harness.Set(oracle.PoolObservations.ChainIsUp, 0).Step();
         Assert.Equal((0, 0, 12), Measures());
         Assert.Equal(24, oracle.OracleAnswer.Age.Span[0]);
     }

@@ -16,7 +16,7 @@ public class PriceCheckTests
         double maxPriceAge, double tickSeconds, double age, double isValid, bool expected)
     {
         var check = new PriceCheck(new() { MaxPriceAge = new(maxPriceAge) });
-        var harness = check.Hold(tickSeconds).Set(check.OracleAge, age).Set(check.OracleIsValid, isValid);
+        var harness = check.CreateHarness(tickSeconds).Set(check.OracleAge, age).Set(check.OracleIsValid, isValid);
 
         check.Update(harness.Tick, 0);
 

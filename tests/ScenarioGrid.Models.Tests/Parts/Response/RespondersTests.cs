@@ -52,7 +52,7 @@ public class RespondersTests
     {
         public Responders Responders { get; } = new(p);
 
-        protected override void Begin(in Tick tick) => Responders.Begin(tick);
+        protected override void BeginTick(in Tick tick) => Responders.Begin(tick);
 
         protected override void Step(in Tick tick, int i) =>
             Responders.Step(tick, i, (Vec)(tick.Index == alarm ? 1 : 0) > 0);

@@ -8,7 +8,7 @@ public class MergedVenuesTests
     [Fact]
     public void Dispersion_is_the_largest_deviation_from_the_market_price()
     {
-        var (router, harness) = Make(Free);
+        var (router, harness) = Make(NoSlippageLimit);
         harness.Set(router.Venues.Market[2], 1990).Step();
         Assert.Equal(Math.Log(2020 / 2000.0), Value(router.MergedVenues.Dispersion), 1e-12);
         harness.Set(router.MergedVenues.MarketPrice, 2000).Step();
@@ -18,7 +18,7 @@ public class MergedVenuesTests
     [Fact]
     public void The_router_shows_the_market_price_before_its_venues_start()
     {
-        var (router, _) = Make(Free, (0, 0, 0), (0, 0, 0));
+        var (router, _) = Make(NoSlippageLimit, (0, 0, 0), (0, 0, 0));
         Assert.Equal((2000, 0, 0), (Value(router.MergedVenues.Spot), Value(router.MergedVenues.Fee),
             Value(router.MergedVenues.Dispersion)));
     }
@@ -26,9 +26,9 @@ public class MergedVenuesTests
     [Fact]
     public void A_pool_and_a_ladder_are_merged_into_one_ladder()
     {
-        var (router, harness) = Make(Free, (1000, 2e6, 0), (250, 5e5, 0));
+        var (router, harness) = Make(NoSlippageLimit, (1000, 2e6, 0), (250, 5e5, 0));
         harness.Step();
-        Assert.Equal((0, 0), (Value(router.MergedVenues.Curve), Percent(router)));
+        Assert.Equal((0, 0), (Value(router.MergedVenues.Curve), SellDepthAt100Bps(router)));
         SetLadder(router, harness, 1, 250, 0);
         harness.Step();
         Assert.Equal(1, Value(router.MergedVenues.Curve));

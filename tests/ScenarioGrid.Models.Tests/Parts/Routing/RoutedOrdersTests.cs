@@ -19,8 +19,8 @@ public class RoutedOrdersTests
                 soldBase += Value(router.RoutedOrders.SoldBase);
                 enteredQuote += buys[tick];
                 spentQuote += Value(router.RoutedOrders.SpentQuote);
-                var heldBase = Value(router.RoutedOrders.BacklogBase) + Value(router.RoutedOrders.FlyingBase);
-                var heldQuote = Value(router.RoutedOrders.BacklogQuote) + Value(router.RoutedOrders.FlyingQuote);
+                var heldBase = Value(router.RoutedOrders.BacklogBase) + Value(router.RoutedOrders.InFlightBase);
+                var heldQuote = Value(router.RoutedOrders.BacklogQuote) + Value(router.RoutedOrders.InFlightQuote);
                 Assert.Equal(enteredBase - soldBase, heldBase, 1e-9 * (1 + enteredBase));
                 Assert.Equal(enteredQuote - spentQuote, heldQuote, 1e-9 * (1 + enteredQuote));
 
@@ -37,7 +37,7 @@ public class RoutedOrdersTests
     [Fact]
     public void An_unfilled_leg_is_retried()
     {
-        var (router, harness) = Make(Free);
+        var (router, harness) = Make(NoSlippageLimit);
         harness.Set(router.RoutedOrders.Sell, 50).Step().Set(router.RoutedOrders.Sell, 0);
         for (var v = 0; v < 3; v++)
         {
@@ -46,7 +46,7 @@ public class RoutedOrdersTests
 
         harness.Step();
         Assert.Equal(20, Value(router.RoutedOrders.SoldBase), 1e-12);
-        Assert.Equal(30, Value(router.RoutedOrders.FlyingBase), 1e-12);
+        Assert.Equal(30, Value(router.RoutedOrders.InFlightBase), 1e-12);
         Assert.Equal(30, Enumerable.Range(0, 3).Sum(v => Value(router.Sales.Order[v])), 1e-12);
     }
 }

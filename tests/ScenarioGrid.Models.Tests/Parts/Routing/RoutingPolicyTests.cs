@@ -9,7 +9,7 @@ public class RoutingPolicyTests
     [Fact]
     public void The_single_policy_uses_the_first_venue_that_is_up()
     {
-        var (router, harness) = Make(Free with { Policy = SplitRule.Single });
+        var (router, harness) = Make(NoSlippageLimit with { Policy = SplitRule.Single });
         harness.Set(router.RoutedOrders.Sell, 50).Step();
         Assert.Equal([50, 0, 0], Legs(router));
         Assert.Equal((1000, 2e6), (Value(router.MergedVenues.ReserveBase), Value(router.MergedVenues.ReserveQuote)));
@@ -20,7 +20,7 @@ public class RoutingPolicyTests
     [Fact]
     public void Round_robin_rotates_through_the_venues_that_are_up()
     {
-        var (router, harness) = Make(Free with { Policy = SplitRule.RoundRobin, Retry = new(0) });
+        var (router, harness) = Make(NoSlippageLimit with { Policy = SplitRule.RoundRobin, Retry = new(0) });
         int Next()
         {
             harness.Set(router.RoutedOrders.Sell, 10).Step();
@@ -37,7 +37,7 @@ public class RoutingPolicyTests
     [Fact]
     public void The_depth_weighted_policy_uses_ladders_instead_of_reserves()
     {
-        var (router, harness) = Make(Free with { Policy = SplitRule.DepthWeighted }, (1000, 2e6, 0),
+        var (router, harness) = Make(NoSlippageLimit with { Policy = SplitRule.DepthWeighted }, (1000, 2e6, 0),
             (1000, 2e6, 0));
         SetLadder(router, harness, 1, 1000, 20);
         harness.Set(router.RoutedOrders.Sell, 21).Step();
@@ -47,7 +47,7 @@ public class RoutingPolicyTests
     [Fact]
     public void The_congestion_aware_policy_avoids_a_slow_or_expensive_chain()
     {
-        var (router, harness) = Make(Free with { Policy = SplitRule.CongestionAware }, (1000, 2e6, 0),
+        var (router, harness) = Make(NoSlippageLimit with { Policy = SplitRule.CongestionAware }, (1000, 2e6, 0),
             (1000, 2e6, 0));
         harness.Set(router.RoutedOrders.Sell, 50).Step();
         Assert.Equal(25, Value(router.Sales.Order[0]), 1e-9);
@@ -66,7 +66,7 @@ public class RoutingPolicyTests
     {
         const int Paths = 4096, Clients = 10;
         var (router, harness) = Make(
-            Free with { Policy = SplitRule.Sticky, Slices = new(Clients), Retry = new(0) }, Paths,
+            NoSlippageLimit with { Policy = SplitRule.Sticky, Slices = new(Clients), Retry = new(0) }, Paths,
             (1000, 2e6, 0), (1000, 2e6, 0));
         harness.Set(router.RoutedOrders.Sell, Clients).Step();
         var first = router.Sales.Order[0].Span.ToArray();
@@ -87,7 +87,7 @@ public class RoutingPolicyTests
     [Fact]
     public void Legs_that_do_not_cover_their_gas_are_not_sent()
     {
-        var (router, harness) = Make(Free);
+        var (router, harness) = Make(NoSlippageLimit);
         Vec[] scratch = new Vec[3 * OptimalSplit.ScratchPerVenue];
         double Paid(params int[] venues)
         {
@@ -95,15 +95,15 @@ public class RoutingPolicyTests
             for (var v = 0; v < 3; v++)
             {
                 Vec included = venues.Contains(v) ? 1 : 0;
-                split.Set(v, Three[v].Base, Three[v].Quote, 1 - Three[v].Fee, included > Vec.Zero);
+                split.Set(v, ThreePools[v].Base, ThreePools[v].Quote, 1 - ThreePools[v].Fee, included > Vec.Zero);
             }
 
-            split.Optimal(50.0);
+            split.Solve(50.0);
             return split.TotalOut()[0];
         }
 
         var benefit = Paid(0, 1, 2) - Paid(0, 1);
-        var (gasCost, breakEven) = (router.RoutingPolicy.GasBill, benefit / 2000 / 120_000 * 1e9);
+        var (gasCost, breakEven) = (router.RoutingPolicy.GasCost, benefit / 2000 / 120_000 * 1e9);
         harness.Set(gasCost.NativePrice, 2000).Set(gasCost.GasPrice, 0.99 * breakEven);
         harness.Set(router.RoutedOrders.Sell, 50).Step();
         Assert.Equal(2.59325110387179, Value(router.Sales.Order[2]), 1e-11);

@@ -9,11 +9,11 @@ public class SplitRulesTests
     public void No_rule_beats_the_optimum() =>
         Gen.Select(Pools, Gen.Double[1e-3, 1e6], Gen.Double[0, 0.999].Array[8]).Sample((pools, order, uniforms) =>
         {
-            var best = Run(pools, split => split.Optimal(order)).Out;
+            var best = Run(pools, split => split.Solve(order)).Out;
             Rule[] rules =
             [
                 s => s.ProRata(order), s => s.Uniform(order), s => s.BestPrice(order), s => s.BestQuote(order),
-                s => s.Greedy(order, 7), s => s.PowerOf(order, 2, Vectors(uniforms)),
+                s => s.Greedy(order, 7), s => s.PowerOfD(order, 2, Vectors(uniforms)),
             ];
             foreach (var rule in rules)
             {
@@ -29,13 +29,13 @@ public class SplitRulesTests
         Gen.Select(Pools, Gen.Double[0, 0.999].Array[8]).Sample((pools, uniforms) =>
             Assert.Equal(
                 Run(pools, s => s.BestQuote(10.0)).Out,
-                Run(pools, s => s.PowerOf(10.0, pools.Length, Vectors(uniforms))).Out));
+                Run(pools, s => s.PowerOfD(10.0, pools.Length, Vectors(uniforms))).Out));
         var counts = new int[3];
         var random = new Random(1);
         for (var draw = 0; draw < 3000; draw++)
         {
             var uniforms = Vectors([random.NextDouble(), random.NextDouble(), random.NextDouble()]);
-            var (amounts, _) = Run(Three, s => s.PowerOf(1.0, 1, uniforms));
+            var (amounts, _) = Run(Three, s => s.PowerOfD(1.0, 1, uniforms));
             counts[Array.IndexOf(amounts, 1.0)]++;
         }
 
@@ -46,9 +46,9 @@ public class SplitRulesTests
     public void Round_robin_skips_venues_that_are_down()
     {
         Pool[] pools = [new(0, 0, 1), new(100, 200, 1), new(100, 200, 1)];
-        Assert.Equal([0, 5, 0], Run(pools, s => s.Turn(5, 0)).Amounts);
-        Assert.Equal([0, 5, 0], Run(pools, s => s.Turn(5, 6)).Amounts);
-        Assert.Equal([0, 0, 5], Run(pools, s => s.Turn(5, 7)).Amounts);
+        Assert.Equal([0, 5, 0], Run(pools, s => s.RoundRobin(5, 0)).Amounts);
+        Assert.Equal([0, 5, 0], Run(pools, s => s.RoundRobin(5, 6)).Amounts);
+        Assert.Equal([0, 0, 5], Run(pools, s => s.RoundRobin(5, 7)).Amounts);
     }
 
     /// <summary>The second venue has the better price but almost no depth.</summary>

@@ -8,7 +8,7 @@ public class VenueQuotesTests
     [Fact]
     public void Stale_quotes_are_used_until_the_next_refresh()
     {
-        var (router, harness) = Make(Free with { QuoteInterval = new(60), Policy = SplitRule.BestPrice });
+        var (router, harness) = Make(NoSlippageLimit with { QuoteInterval = new(60), Policy = SplitRule.BestPrice });
         harness.Set(router.RoutedOrders.Sell, 1).Step();
         Assert.Equal(1, Value(router.Sales.Order[1]));
         harness.Set(router.Venues.Quote[1], 5e5);
@@ -27,11 +27,11 @@ public class VenueQuotesTests
     {
         foreach (var policy in Rules)
         {
-            var (pools, first) = Make(Free with { Policy = policy });
-            var (ladders, second) = Make(Free with { Policy = policy });
+            var (pools, first) = Make(NoSlippageLimit with { Policy = policy });
+            var (ladders, second) = Make(NoSlippageLimit with { Policy = policy });
             for (var v = 0; v < 3; v++)
             {
-                SetLadder(ladders, second, v, Three[v].Base, 0);
+                SetLadder(ladders, second, v, ThreePools[v].Base, 0);
             }
 
             first.Set(pools.RoutedOrders.Sell, 50).Set(pools.RoutedOrders.Buy, 7e4).Step();
@@ -44,10 +44,10 @@ public class VenueQuotesTests
     [Fact]
     public void Amounts_above_a_venues_capacity_are_rerouted_or_go_to_the_backlog()
     {
-        var (router, harness) = Make(Free with { Capacity = new(40_000) });
+        var (router, harness) = Make(NoSlippageLimit with { Capacity = new(40_000) });
         for (var v = 0; v < 3; v++)
         {
-            harness.Set(router.Venues.Spot[v], Three[v].Quote / Three[v].Base).Set(router.Venues.Inclusion[v], 1);
+            harness.Set(router.Venues.Spot[v], ThreePools[v].Quote / ThreePools[v].Base).Set(router.Venues.Inclusion[v], 1);
         }
 
         harness.Set(router.RoutedOrders.Sell, 50).Step();

@@ -8,20 +8,20 @@ public class AdmissionGateTests
 {
     [Fact]
     public void The_throttled_share_matches_the_reference_value() =>
-        ReferenceCases.Check("Q20", AdmissionGate.Throttled(1000.0, 400.0, 2)[0]);
+        ReferenceCases.Check("Q20", AdmissionGate.ThrottledShare(1000.0, 400.0, 2)[0]);
 
     [Fact]
     public void The_throttle_rejects_nothing_while_half_of_the_requests_are_accepted() =>
         Gen.Select(Gen.Double[0, 1e6], Gen.Double[0.5, 1]).Sample((requests, share) =>
-            Assert.Equal(0, AdmissionGate.Throttled(requests, requests * share, 2)[0]));
+            Assert.Equal(0, AdmissionGate.ThrottledShare(requests, requests * share, 2)[0]));
 
     // The rate limit admits a third of the load. Priority requests are not affected.
     [Theory]
-    [InlineData(ServicePool.Detail.Exact)]
-    [InlineData(ServicePool.Detail.MeanField)]
-    public void Critical_requests_with_priority_bypass_the_rate_limit(ServicePool.Detail resolution)
+    [InlineData(ServicePool.QueueModel.Exact)]
+    [InlineData(ServicePool.QueueModel.MeanField)]
+    public void Critical_requests_with_priority_bypass_the_rate_limit(ServicePool.QueueModel resolution)
     {
-        ServicePool Limited(ServiceOrder priority)
+        ServicePool Limited(QueueDiscipline priority)
         {
             var pool = new ServicePool(Gateway with
             {
@@ -35,7 +35,7 @@ public class AdmissionGateTests
         }
 
         double Mean(Lane lane) => lane.Span.ToArray().Average();
-        ServicePool priority = Limited(ServiceOrder.CriticalFirst), fifo = Limited(ServiceOrder.Fifo);
+        ServicePool priority = Limited(QueueDiscipline.CriticalFirst), fifo = Limited(QueueDiscipline.Fifo);
         Assert.Equal(2.0 / 3, Mean(fifo.RejectShare), 0.02);
 
         // The limit applies to the 80 % that are not critical. It admits a third of the total load on top of the
@@ -49,17 +49,17 @@ public class AdmissionGateTests
 
     /// <summary>The result must not depend on the tick length.</summary>
     [Theory]
-    [InlineData(ServicePool.Detail.Exact, 1)]
-    [InlineData(ServicePool.Detail.MeanField, 1)]
-    [InlineData(ServicePool.Detail.MeanField, 20)]
-    public void The_token_bucket_admits_its_refill_rate_plus_its_capacity(ServicePool.Detail resolution, double seconds)
+    [InlineData(ServicePool.QueueModel.Exact, 1)]
+    [InlineData(ServicePool.QueueModel.MeanField, 1)]
+    [InlineData(ServicePool.QueueModel.MeanField, 20)]
+    public void The_token_bucket_admits_its_refill_rate_plus_its_capacity(ServicePool.QueueModel resolution, double seconds)
     {
         var pool = new ServicePool(Gateway with
         {
             Admission = Gateway.Admission with { RateLimit = new(50), BucketSize = new(100) },
             Traffic = Gateway.Traffic with { BaseLoad = new(120) },
             Retry = Gateway.Retry with { Retries = new(0) },
-            Serving = Gateway.Serving with { Priority = ServiceOrder.Fifo },
+            Serving = Gateway.Serving with { Priority = QueueDiscipline.Fifo },
             Resolution = resolution,
         });
         var harness = Run(pool, 32, seconds);
@@ -105,7 +105,7 @@ public class AdmissionGateTests
             {
                 Admission = Gateway.Admission with { Throttle = throttle },
                 Traffic = Gateway.Traffic with { BaseLoad = new(1600) },
-                Serving = Gateway.Serving with { Priority = ServiceOrder.Fifo, QueueLimit = new(50) },
+                Serving = Gateway.Serving with { Priority = QueueDiscipline.Fifo, QueueLimit = new(50) },
             });
             var harness = Run(pool, 16).Step(60);
             return Total(pool, harness, 60, s => s.Waiting);
@@ -118,11 +118,11 @@ public class AdmissionGateTests
     /// Once the servers have recovered, the next probe closes the breaker, even if it admits very few requests.
     /// </summary>
     [Theory]
-    [InlineData(ServicePool.Detail.Exact, false)]
-    [InlineData(ServicePool.Detail.Exact, true)]
-    [InlineData(ServicePool.Detail.MeanField, false)]
-    [InlineData(ServicePool.Detail.MeanField, true)]
-    public void The_breaker_does_not_open_while_the_servers_work(ServicePool.Detail resolution, bool throttle)
+    [InlineData(ServicePool.QueueModel.Exact, false)]
+    [InlineData(ServicePool.QueueModel.Exact, true)]
+    [InlineData(ServicePool.QueueModel.MeanField, false)]
+    [InlineData(ServicePool.QueueModel.MeanField, true)]
+    public void The_breaker_does_not_open_while_the_servers_work(ServicePool.QueueModel resolution, bool throttle)
     {
         var pool = new ServicePool(Gateway with
         {
@@ -133,7 +133,7 @@ public class AdmissionGateTests
             Fleet = Gateway.Fleet with { Mtbf = new(3.2e9) },
         });
         var harness = Run(pool, 64).Step(10).Set(pool.ServerFleet.ServersDown, 1).Step(12);
-        double[] Trips() => pool.AdmissionGate.Breaking.AllRows[64..].ToArray();
+        double[] Trips() => pool.AdmissionGate.BreakerState.AllRows[64..].ToArray();
         Assert.All(Trips(), trips => Assert.True(trips > 0));
 
         // The health checks take 16 s to return the servers to rotation.
@@ -150,10 +150,10 @@ public class AdmissionGateTests
         var pool = new ServicePool(Gateway with
         {
             Admission = Gateway.Admission with { Breaker = true, RateLimit = new(32), BucketSize = new(32) },
-            Serving = Gateway.Serving with { Priority = ServiceOrder.Fifo },
+            Serving = Gateway.Serving with { Priority = QueueDiscipline.Fifo },
         });
         Run(pool, 64).Step(100, _ =>
-            Assert.All(pool.AdmissionGate.Breaking.AllRows.ToArray(), x => Assert.Equal(0, x)));
+            Assert.All(pool.AdmissionGate.BreakerState.AllRows.ToArray(), x => Assert.Equal(0, x)));
     }
 
     [Fact]
@@ -168,9 +168,9 @@ public class AdmissionGateTests
         var harness = Run(pool).Step(30);
         Assert.Equal(0, pool.Rejected.Span.ToArray().Sum());
         harness.Set(pool.ServerFleet.ServersDown, 1).Step(20);
-        Assert.All(Enumerable.Range(0, 8), path => Assert.True(pool.AdmissionGate.Breaking.AllRows[8 + path] > 0));
+        Assert.All(Enumerable.Range(0, 8), path => Assert.True(pool.AdmissionGate.BreakerState.AllRows[8 + path] > 0));
         harness.Set(pool.ServerFleet.ServersDown, 0).Step(400);
-        Assert.All(Enumerable.Range(0, 8), path => Assert.Equal(0, pool.AdmissionGate.Breaking.AllRows[8 + path]));
+        Assert.All(Enumerable.Range(0, 8), path => Assert.Equal(0, pool.AdmissionGate.BreakerState.AllRows[8 + path]));
         Assert.Equal(0, pool.Rejected.Span.ToArray().Sum());
     }
 }

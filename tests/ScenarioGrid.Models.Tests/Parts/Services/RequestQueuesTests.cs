@@ -10,7 +10,7 @@ public class RequestQueuesTests
 {
     private static void AssertMeanRequests(double expected, ServicePool.Parameters p)
     {
-        var (mean, error) = Requests(p);
+        var (mean, error) = MeasureRequestCount(p);
         Assert.True(Math.Abs(mean - expected) < 4 * error, $"mean {mean}, expected {expected}, standard error {error}");
         Assert.True(error < 0.05 * expected, $"the standard error {error} is too large to test {expected}");
     }
@@ -20,21 +20,21 @@ public class RequestQueuesTests
     public void The_central_queue_matches_Erlang_C() => AssertMeanRequests(
         3.2 * (1 + Erlang.MeanWait(4, 3.2, 1)), Steady with
         {
-            Dispatch = Steady.Dispatch with { Policy = Dispatch.CentralQueue },
+            Dispatch = Steady.Dispatch with { Policy = LoadBalancingPolicy.CentralQueue },
         });
 
     [Fact]
     public void Random_selection_matches_independent_single_server_queues() => AssertMeanRequests(
         3.2 * SingleServer.MeanTime(0.8, 1), Steady with
         {
-            Dispatch = Steady.Dispatch with { Policy = Dispatch.Random },
+            Dispatch = Steady.Dispatch with { Policy = LoadBalancingPolicy.Random },
         });
 
     [Fact]
     public void Round_robin_matches_queues_with_Erlang_arrivals() => AssertMeanRequests(
-        3.2 * TurnQueue.MeanTime(0.8, 4, 1), Steady with
+        3.2 * RoundRobinQueue.MeanTime(0.8, 4, 1), Steady with
         {
-            Dispatch = Steady.Dispatch with { Policy = Dispatch.RoundRobin },
+            Dispatch = Steady.Dispatch with { Policy = LoadBalancingPolicy.RoundRobin },
         });
 
     [Fact]
@@ -44,7 +44,7 @@ public class RequestQueuesTests
         {
             Fleet = Steady.Fleet with { Servers = new(2) },
             Traffic = Steady.Traffic with { BaseLoad = new(1.4) },
-            Dispatch = Steady.Dispatch with { Policy = Dispatch.JoinShortestQueue },
+            Dispatch = Steady.Dispatch with { Policy = LoadBalancingPolicy.JoinShortestQueue },
         });
 
     [Theory]
@@ -63,7 +63,7 @@ public class RequestQueuesTests
     public void Two_choices_match_the_reference_simulation() => AssertMeanRequests(
         3.2 * ChoiceSimulation.MeanTime(4, 2, 0.8, 8_000_000), Steady with
         {
-            Dispatch = Steady.Dispatch with { Policy = Dispatch.PowerOfD },
+            Dispatch = Steady.Dispatch with { Policy = LoadBalancingPolicy.PowerOfD },
         });
 
     [Fact]
@@ -84,19 +84,19 @@ public class RequestQueuesTests
             rejected += pool.Rejected.Span.ToArray().Sum();
         }
 
-        Assert.Equal(SingleServer.Loss(0.9, 10), rejected / attempts, 0.0015);
+        Assert.Equal(SingleServer.BlockingProbability(0.9, 10), rejected / attempts, 0.0015);
     }
 
     [Fact]
     public void No_policy_outperforms_the_central_queue()
     {
-        var (best, error) = Requests(Steady with
+        var (best, error) = MeasureRequestCount(Steady with
         {
-            Dispatch = Steady.Dispatch with { Policy = Dispatch.CentralQueue },
+            Dispatch = Steady.Dispatch with { Policy = LoadBalancingPolicy.CentralQueue },
         }, paths: 32, ticks: 300);
-        foreach (var policy in Enum.GetValues<Dispatch>())
+        foreach (var policy in Enum.GetValues<LoadBalancingPolicy>())
         {
-            var (mean, other) = Requests(Steady with { Dispatch = Steady.Dispatch with { Policy = policy } },
+            var (mean, other) = MeasureRequestCount(Steady with { Dispatch = Steady.Dispatch with { Policy = policy } },
                 paths: 32, ticks: 300);
             Assert.True(mean > best - 4 * (error + other), $"{policy}: {mean} against {best}");
         }
@@ -107,7 +107,7 @@ public class RequestQueuesTests
     {
         var pool = new ServicePool(Gateway with
         {
-            Dispatch = Gateway.Dispatch with { Policy = Dispatch.CentralQueue },
+            Dispatch = Gateway.Dispatch with { Policy = LoadBalancingPolicy.CentralQueue },
             Traffic = Gateway.Traffic with { BaseLoad = new(155) },
         });
         var harness = Run(pool, 16);
@@ -117,11 +117,11 @@ public class RequestQueuesTests
             harness.Step();
             for (var path = 0; path < 16; path++)
             {
-                var queued = pool.RequestQueues.Line.Span[path];
+                var queued = pool.RequestQueues.CentralQueue.Span[path];
                 waited += queued > 0 ? 1 : 0;
                 for (var row = 0; row < 8; row++)
                 {
-                    Assert.True(queued == 0 || pool.Dispatcher.Jobs.AllRows[row * 16 + path] == 1);
+                    Assert.True(queued == 0 || pool.LoadBalancer.Jobs.AllRows[row * 16 + path] == 1);
                 }
             }
         }
@@ -132,7 +132,7 @@ public class RequestQueuesTests
     [Fact]
     public void Priority_lowers_the_tail_latency_of_critical_requests()
     {
-        double P99(ServiceOrder order)
+        double P99(QueueDiscipline order)
         {
             var pool = new ServicePool(Gateway with
             {
@@ -144,6 +144,6 @@ public class RequestQueuesTests
             return Total(pool, harness, 60, s => s.CriticalP99) / (60 * 32);
         }
 
-        Assert.True(P99(ServiceOrder.CriticalFirst) < 0.6 * P99(ServiceOrder.Fifo));
+        Assert.True(P99(QueueDiscipline.CriticalFirst) < 0.6 * P99(QueueDiscipline.Fifo));
     }
 }

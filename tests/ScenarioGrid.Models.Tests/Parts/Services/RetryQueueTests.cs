@@ -13,7 +13,7 @@ public class RetryQueueTests
     [Fact]
     public void The_retry_loop_gain_is_1_at_the_tipping_point()
     {
-        double Gain(double load) => Queue.Gain(Server.Fresh(load), Server.TimeoutShare(load))[0];
+        double Gain(double load) => Queue.LoopGain(Server.RequestRate(load), Server.TimeoutShare(load))[0];
         Assert.Equal(1, Gain(Server.TippingLoad), 1e-9);
         Assert.True(Gain(Server.Stable(65)!.Value) < 1);
         Assert.True(Gain(Server.Unstable(65)!.Value) > 1);
@@ -32,7 +32,7 @@ public class RetryQueueTests
         {
             Traffic = Gateway.Traffic with { BaseLoad = new(130) },
             Retry = Gateway.Retry with { Timeout = new(0.5), RetryBudget = new(budget), Backoff = new(0.05) },
-            Serving = Gateway.Serving with { Priority = ServiceOrder.Fifo },
+            Serving = Gateway.Serving with { Priority = QueueDiscipline.Fifo },
         });
         var harness = Run(pool, 16).Step(60);
         Assert.Equal(0, pool.Metastable.Span.ToArray().Sum());

@@ -24,12 +24,12 @@ public class ServerFleetTests
         harness.Set(pool.ServerFleet.ServersDown, 1).Step(1);
         Assert.True(pool.LostInFlight.Span[0] > 0);
         harness.Step(bound - 1);
-        Assert.All(pool.ServerFleet.Listed.AllRows.ToArray(), listed => Assert.Equal(0, listed));
+        Assert.All(pool.ServerFleet.InRotation.AllRows.ToArray(), listed => Assert.Equal(0, listed));
         harness.Step();
         Assert.Equal(0, pool.LostInFlight.Span[0]);
         Assert.Equal(pool.Tries.Span[0], pool.Rejected.Span[0]);
         harness.Set(pool.ServerFleet.ServersDown, 0).Step(bound);
-        Assert.All(pool.ServerFleet.Listed.AllRows.ToArray(), listed => Assert.Equal(1, listed));
+        Assert.All(pool.ServerFleet.InRotation.AllRows.ToArray(), listed => Assert.Equal(1, listed));
         harness.Step(30);
         Assert.Equal(1, pool.Availability.Span.ToArray().Average(), 0.02);
     }
@@ -48,7 +48,7 @@ public class ServerFleetTests
             Fleet = Gateway.Fleet with { Servers = new(servers), Mtbf = new(3.2e9) },
         });
         Run(pool).Set(pool.ServerFleet.ServersDown, share).Step();
-        Assert.Equal(8 * expectedDown, pool.ServerFleet.Down.AllRows.ToArray().Count(down => down > 0));
+        Assert.Equal(8 * expectedDown, pool.ServerFleet.Status.AllRows.ToArray().Count(down => down > 0));
     }
 
     [Fact]
@@ -61,7 +61,7 @@ public class ServerFleetTests
         });
         var harness = Run(pool, 64, 5).Step(200);
         var down = 0.0;
-        harness.Step(400, _ => down += pool.ServerFleet.Down.AllRows.ToArray().Count(d => d > 0) / (400.0 * 8 * 64));
+        harness.Step(400, _ => down += pool.ServerFleet.Status.AllRows.ToArray().Count(d => d > 0) / (400.0 * 8 * 64));
         Assert.Equal(1.0 / 6, down, 0.01);
     }
 
@@ -79,8 +79,8 @@ public class ServerFleetTests
         double bad = 0, cleaning = 0, tainted = 0, served = 0;
         harness.Step(500, _ =>
         {
-            bad += pool.ServerFleet.Bad.AllRows.ToArray().Sum() / (500.0 * 512);
-            cleaning += pool.ServerFleet.Down.AllRows.ToArray().Count(d => d == 2) / (500.0 * 512);
+            bad += pool.ServerFleet.IsCompromised.AllRows.ToArray().Sum() / (500.0 * 512);
+            cleaning += pool.ServerFleet.Status.AllRows.ToArray().Count(d => d == 2) / (500.0 * 512);
             tainted += pool.Tainted.Span.ToArray().Sum();
             served += pool.Served.Span.ToArray().Sum();
         });
@@ -107,7 +107,7 @@ public class ServerFleetTests
         Assert.InRange(pool.ServerFleet.ServersInUse.Span.ToArray().Average(), 1.9, 3.7);
         harness.Step(800);
         Assert.InRange(pool.ServerFleet.ServersInUse.Span.ToArray().Average(), 20, 26);
-        Assert.Equal(0.6, pool.ServerFleet.Busy.Span.ToArray().Average(), 0.06);
+        Assert.Equal(0.6, pool.ServerFleet.AverageUtilisation.Span.ToArray().Average(), 0.06);
         harness.Set(pool.Traffic.LoadMultiple, 1).Step(1200);
         Assert.InRange(pool.ServerFleet.ServersInUse.Span.ToArray().Average(), 1.9, 4.4);
     }

@@ -9,8 +9,8 @@ public class ServiceFlowTests
     public void The_herd_index_is_1_for_independent_queues_and_0_for_equal_queues() =>
         Gen.Double[0.01, 100].Sample(mean =>
     {
-        Assert.Equal(1, ServiceFlow.HerdOf(mean, mean + 2 * mean * mean)[0], 1e-9);
-        Assert.Equal(0, ServiceFlow.HerdOf(mean, mean * mean)[0], 1e-6);
-        Assert.Equal(0, ServiceFlow.HerdOf(0, 0)[0]);
+        Assert.Equal(1, ServiceFlow.ComputeHerdIndex(mean, mean + 2 * mean * mean)[0], 1e-9);
+        Assert.Equal(0, ServiceFlow.ComputeHerdIndex(mean, mean * mean)[0], 1e-6);
+        Assert.Equal(0, ServiceFlow.ComputeHerdIndex(0, 0)[0]);
     });
 }

@@ -5,14 +5,14 @@ namespace ScenarioGrid.Models.Tests.Parts.Services;
 public class ServingParametersTests
 {
     [Theory]
-    [InlineData(ServiceOrder.Fifo, 0, 0)]
-    [InlineData(ServiceOrder.CriticalFirst, 0.125, 0.125)]
-    [InlineData(ServiceOrder.CancelsFirst, 0.375, 0.125)]
+    [InlineData(QueueDiscipline.Fifo, 0, 0)]
+    [InlineData(QueueDiscipline.CriticalFirst, 0.125, 0.125)]
+    [InlineData(QueueDiscipline.CancelsFirst, 0.375, 0.125)]
     public void Cancellations_can_have_priority_but_only_critical_requests_bypass_admission_control(
-        ServiceOrder order, double urgent, double exempt)
+        QueueDiscipline order, double urgent, double exempt)
     {
         var p = new ServingParameters { CriticalShare = new(0.125), CancelShare = new(0.25), Priority = order };
-        Assert.Equal((urgent, exempt), (p.UrgentShare, p.ExemptShare));
+        Assert.Equal((urgent, exempt), (p.PriorityShare, p.ExemptShare));
     }
 
     [Fact]

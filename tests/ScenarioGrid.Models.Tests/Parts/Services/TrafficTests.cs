@@ -75,8 +75,8 @@ public class TrafficTests
 
         public Lane<PerSecond> Rate { get; } = Lane.State<PerSecond>();
 
-        protected override void Begin(in Tick tick) => Traffic.Begin(tick);
+        protected override void BeginTick(in Tick tick) => Traffic.Begin(tick);
 
-        protected override void Step(in Tick tick, int i) => Rate[i] = Traffic.Next(tick, i, 0);
+        protected override void Step(in Tick tick, int i) => Rate[i] = Traffic.NextRate(tick, i, 0);
     }
 }

@@ -40,11 +40,11 @@ public class DayWindowTests
 
         public double Expired { get; private set; }
 
-        protected override void Begin(in Tick tick) => Window.Begin(tick);
+        protected override void BeginTick(in Tick tick) => Window.Begin(tick);
 
         protected override void Step(in Tick tick, int i)
         {
-            Expired = Window.Turn(i)[0];
+            Expired = Window.RemoveExpired(i)[0];
             Window.Add(i, Added);
         }
     }

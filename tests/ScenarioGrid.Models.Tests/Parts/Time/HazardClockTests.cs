@@ -43,10 +43,10 @@ public class HazardClockTests
     {
         var run = new EventCounter();
         var harness = new Harness(run, 64, 1e9).Start();
-        var before = run.Clock.Left.Span.ToArray();
+        var before = run.Clock.RemainingHazard.Span.ToArray();
         harness.Step(10);
         Assert.Equal(0, run.Events.Span.ToArray().Max());
-        Assert.Equal(before, run.Clock.Left.Span.ToArray());
+        Assert.Equal(before, run.Clock.RemainingHazard.Span.ToArray());
     }
 
     private sealed class EventCounter : Component
@@ -65,16 +65,16 @@ public class HazardClockTests
         protected override void Step(in Tick tick, int i)
         {
             Vec remaining = tick.Seconds;
-            for (var draw = 0; draw < HazardClock.EventsMost; draw++)
+            for (var draw = 0; draw < HazardClock.MaxEvents; draw++)
             {
-                var fires = Clock.Next(tick, i, draw, Hazard, ref remaining, out var selector);
+                var fires = Clock.NextEvent(tick, i, draw, Hazard, ref remaining, out var selector);
                 if (fires.None)
                 {
                     return;
                 }
 
-                Events[i] += fires.AsOne();
-                Low[i] += (fires & (selector < 0.25)).AsOne();
+                Events[i] += fires.ToIndicator();
+                Low[i] += (fires & (selector < 0.25)).ToIndicator();
             }
         }
     }

@@ -19,10 +19,10 @@ public class BookPoolTests
         Gen.Select(Gen.Double[1, 300], Gen.Double[0.05, 1], Gen.Bool).Sample((amount, share, isSell) =>
         {
             var p = Posted with { AmmCapital = new(share) };
-            var curve = Average(p with { AmmQuoting = HybridVenue.Quoting.Curve }, isSell, amount);
+            var curve = AveragePrice(p with { AmmQuoting = HybridVenue.Quoting.Curve }, isSell, amount);
             foreach (var (spacing, count) in new[] { (0.02, 50), (0.002, 500), (0.0005, 1000) })
             {
-                var orders = Average(
+                var orders = AveragePrice(
                     p with { AmmSpacing = new(spacing), AmmOrders = new(count) }, isSell, amount);
                 Assert.InRange((isSell ? curve - orders : orders - curve) / curve, -1e-12, 0.5 * spacing);
             }
@@ -34,7 +34,7 @@ public class BookPoolTests
         double Loss(Parameters p)
         {
             var (venue, harness) = Make(p with { AmmCapital = new(1) });
-            harness.Set(venue.Exchange.MarketPrice, 1.02 * Price).Step();
+            harness.Set(venue.Ports.MarketPrice, 1.02 * Price).Step();
             return Value(venue.AmmLvr);
         }
 
@@ -61,10 +61,10 @@ public class BookPoolTests
         {
             var p = Posted with { AmmCapital = new(1), AmmRefresh = new(refresh), AmmOrders = new(100) };
             var (venue, harness) = Make(p);
-            harness.Set(venue.Exchange.MarketPrice, 1.02 * Price).Step();
-            spot = Value(venue.Exchange.Spot);
-            harness.Set(venue.ArbitrageOff(), 1e9).Set(venue.Exchange.Sell, 10).Step();
-            return Value(venue.Exchange.AverageSellPrice);
+            harness.Set(venue.Ports.MarketPrice, 1.02 * Price).Step();
+            spot = Value(venue.Ports.Spot);
+            harness.Set(venue.ArbitrageOff(), 1e9).Set(venue.Ports.Sell, 10).Step();
+            return Value(venue.Ports.AverageSellPrice);
         }
     }
 
@@ -77,8 +77,8 @@ public class BookPoolTests
         for (var tick = 0; tick < 200; tick++)
         {
             var market = Price * (1 + 0.03 * Math.Sin(tick / 9.0));
-            first.Set(slow.Exchange.MarketPrice, market).Step();
-            second.Set(fast.Exchange.MarketPrice, market).Step();
+            first.Set(slow.Ports.MarketPrice, market).Step();
+            second.Set(fast.Ports.MarketPrice, market).Step();
             slowFees += Value(slow.AmmFees);
             fastFees += Value(fast.AmmFees);
         }
@@ -93,16 +93,16 @@ public class BookPoolTests
     {
         var p = Posted with { AmmCapital = new(1), AmmOrders = new(8), AmmRefresh = new(36) };
         var (venue, harness) = Make(p);
-        harness.Set(venue.ArbitrageOff(), 1e9).Set(venue.Exchange.Sell, 1e6).Step();
+        harness.Set(venue.ArbitrageOff(), 1e9).Set(venue.Ports.Sell, 1e6).Step();
         var all = 12_500 * (Math.Pow(1.001, 4) - 1) / 0.9995;
-        Assert.Equal(all, Value(venue.Exchange.SoldBase), 1e-6);
+        Assert.Equal(all, Value(venue.Ports.SoldBase), 1e-6);
         Assert.Equal(12, Value(venue.OrderBook.TimeWithoutQuotes));
         harness.Step();
-        Assert.Equal(0, Value(venue.Exchange.SoldBase));
+        Assert.Equal(0, Value(venue.Ports.SoldBase));
         harness.Step();
-        Assert.Equal(0, Value(venue.Exchange.SoldBase));
+        Assert.Equal(0, Value(venue.Ports.SoldBase));
         harness.Step();
-        Assert.Equal(all * Math.Pow(1.001, 4), Value(venue.Exchange.SoldBase), 1e-6);
+        Assert.Equal(all * Math.Pow(1.001, 4), Value(venue.Ports.SoldBase), 1e-6);
     }
 
     [Fact]
@@ -120,14 +120,14 @@ public class BookPoolTests
                     MakerLatency = new(5), AmmQuoting = HybridVenue.Quoting.Orders,
                     AmmRefresh = new(new[] { 0.0, 1, 30, 600 }[refresh]), AmmSpacing = new(0.002),
                 };
-                var product = Product(Make(p).Venue);
-                Weather(p, swing, (venue, tick) =>
+                var product = PoolInvariant(Make(p).Venue);
+                RunWithOscillatingMarket(p, swing, (venue, tick) =>
                 {
                     // A partly filled order leaves the reserves above the curve, and a full fill puts them back on it.
                     // So only the invariant at successive refreshes is monotonic.
                     var placed = Value(venue.PlacedBase) * Value(venue.PlacedQuote);
                     Assert.True(placed >= product * (1 - 1e-13), $"tick {tick}");
-                    Assert.True(Product(venue) >= placed * (1 - 1e-13), $"tick {tick}");
+                    Assert.True(PoolInvariant(venue) >= placed * (1 - 1e-13), $"tick {tick}");
                     product = placed;
                 });
             }, iter: 60);

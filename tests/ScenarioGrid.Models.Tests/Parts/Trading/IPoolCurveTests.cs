@@ -10,11 +10,11 @@ public class IPoolCurveTests
     public void A_small_order_is_paid_at_the_marginal_price_less_the_fee(string curve)
     {
         var (venue, harness) = Make(curve, new() { Arbitrage = false });
-        var start = Value(venue.Exchange.Spot);
-        harness.Set(venue.Exchange.Sell, 1e-3).Step();
-        Assert.Equal(start * 0.997, Value(venue.Exchange.AverageSellPrice), 1e-6 * start);
-        harness.Set(venue.Exchange.Sell, 0).Set(venue.Exchange.Buy, 1).Step();
-        Assert.Equal(start / 0.997, Value(venue.Exchange.AverageBuyPrice), 1e-6 * start);
+        var start = Value(venue.Ports.Spot);
+        harness.Set(venue.Ports.Sell, 1e-3).Step();
+        Assert.Equal(start * 0.997, Value(venue.Ports.AverageSellPrice), 1e-6 * start);
+        harness.Set(venue.Ports.Sell, 0).Set(venue.Ports.Buy, 1).Step();
+        Assert.Equal(start / 0.997, Value(venue.Ports.AverageBuyPrice), 1e-6 * start);
     }
 
     [Theory]
@@ -25,8 +25,8 @@ public class IPoolCurveTests
             (double Average, double Spot) Sold(double amount)
             {
                 var (venue, harness) = Make(curve, new() { Arbitrage = false });
-                harness.Set(venue.Exchange.Sell, amount).Step();
-                return (Value(venue.Exchange.Proceeds) / amount, Value(venue.Exchange.Spot));
+                harness.Set(venue.Ports.Sell, amount).Step();
+                return (Value(venue.Ports.Proceeds) / amount, Value(venue.Ports.Spot));
             }
 
             var (small, large) = (Sold(sell), Sold(sell * factor));
@@ -41,9 +41,9 @@ public class IPoolCurveTests
             (double Average, double Spot, double Fees) Run(double scale)
             {
                 var (venue, harness) = Make(curve, new() { Liquidity = new(1e8 * scale) });
-                harness.Set(venue.Exchange.Sell, sell * scale).Set(venue.Exchange.MarketPrice, Price * move).Step();
-                return (Value(venue.Exchange.AverageSellPrice), Value(venue.Exchange.Spot),
-                    Value(venue.Exchange.Fees) / scale);
+                harness.Set(venue.Ports.Sell, sell * scale).Set(venue.Ports.MarketPrice, Price * move).Step();
+                return (Value(venue.Ports.AverageSellPrice), Value(venue.Ports.Spot),
+                    Value(venue.Ports.Fees) / scale);
             }
 
             var (one, many) = (Run(1), Run(factor));
@@ -60,11 +60,11 @@ public class IPoolCurveTests
             double[] Run(double scale)
             {
                 var (venue, harness) = Make(curve, new() { Liquidity = new(1e8 * scale) }, price: Price * scale);
-                harness.Set(venue.Exchange.Sell, sell).Set(venue.Exchange.MarketPrice, Price * scale * move).Step();
-                return [.. new Lane[] { venue.Exchange.Proceeds, venue.Exchange.Spot, venue.Exchange.ReserveQuote,
+                harness.Set(venue.Ports.Sell, sell).Set(venue.Ports.MarketPrice, Price * scale * move).Step();
+                return [.. new Lane[] { venue.Ports.Proceeds, venue.Ports.Spot, venue.Ports.ReserveQuote,
                     venue.Pool().Tvl,
                     venue.Pool().LossVersusRebalancing }.Select(l => Value(l) / scale),
-                        Value(venue.Exchange.ReserveBase)];
+                        Value(venue.Ports.ReserveBase)];
             }
 
             foreach (var (one, other) in Run(1).Zip(Run(factor)))
@@ -79,9 +79,9 @@ public class IPoolCurveTests
         Gen.Double[1, 5000].Sample(sell =>
         {
             var (venue, harness) = Make(curve, new() { Arbitrage = false });
-            harness.Set(venue.Exchange.Sell, sell).Step();
-            harness.Set(venue.Exchange.Sell, 0).Set(venue.Exchange.Buy, Value(venue.Exchange.Proceeds)).Step();
-            Assert.InRange(Value(venue.Exchange.BoughtBase) / sell, 0.9, 0.997);
+            harness.Set(venue.Ports.Sell, sell).Step();
+            harness.Set(venue.Ports.Sell, 0).Set(venue.Ports.Buy, Value(venue.Ports.Proceeds)).Step();
+            Assert.InRange(Value(venue.Ports.BoughtBase) / sell, 0.9, 0.997);
         });
 
     /// <summary>
@@ -96,12 +96,12 @@ public class IPoolCurveTests
         double[] AfterTradesOfOthers(double amount)
         {
             var (venue, harness) = Make(curve, new());
-            harness.Set(venue.Exchange.MarketPrice, 1.02 * Price).Step().Set(venue.Exchange.Sell, amount);
-            venue.Exchange.Sell.Span[0] = 0;
-            harness.Step(3).Set(venue.Exchange.Sell, 0).Set(venue.Exchange.Buy, amount * Price);
-            venue.Exchange.Buy.Span[0] = 0;
+            harness.Set(venue.Ports.MarketPrice, 1.02 * Price).Step().Set(venue.Ports.Sell, amount);
+            venue.Ports.Sell.Span[0] = 0;
+            harness.Step(3).Set(venue.Ports.Sell, 0).Set(venue.Ports.Buy, amount * Price);
+            venue.Ports.Buy.Span[0] = 0;
             harness.Step(3);
-            return [Value(venue.Exchange.ReserveBase), Value(venue.Exchange.ReserveQuote), Value(venue.Exchange.Spot)];
+            return [Value(venue.Ports.ReserveBase), Value(venue.Ports.ReserveQuote), Value(venue.Ports.Spot)];
         }
     }
 
@@ -111,9 +111,9 @@ public class IPoolCurveTests
     public void No_trade_can_empty_a_reserve(string curve)
     {
         var (venue, harness) = Make(curve, Quiet with { Fee = new(0), Arbitrage = false });
-        harness.Set(venue.Exchange.Buy, 1e30).Step();
-        Assert.True(Value(venue.Exchange.ReserveBase) > 0 && double.IsFinite(Value(venue.Exchange.Spot)));
-        harness.Set(venue.Exchange.Buy, 0).Set(venue.Exchange.Sell, 1e30).Step();
-        Assert.True(Value(venue.Exchange.ReserveQuote) > 0 && Value(venue.Exchange.Spot) > 0);
+        harness.Set(venue.Ports.Buy, 1e30).Step();
+        Assert.True(Value(venue.Ports.ReserveBase) > 0 && double.IsFinite(Value(venue.Ports.Spot)));
+        harness.Set(venue.Ports.Buy, 0).Set(venue.Ports.Sell, 1e30).Step();
+        Assert.True(Value(venue.Ports.ReserveQuote) > 0 && Value(venue.Ports.Spot) > 0);
     }
 }

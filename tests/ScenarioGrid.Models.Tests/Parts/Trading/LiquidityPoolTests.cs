@@ -18,25 +18,25 @@ public class LiquidityPoolTests
                 {
                     Turnover = new(50), FeeVolatilityGain = new(2), Breaker = new() { BreakerThreshold = new(0.3) },
                 });
-                double x = Value(venue.Exchange.ReserveBase), y = Value(venue.Exchange.ReserveQuote);
+                double x = Value(venue.Ports.ReserveBase), y = Value(venue.Ports.ReserveQuote);
                 for (var tick = 0; tick < 10; tick++)
                 {
-                    harness.Set(venue.Exchange.Sell, tick == 3 ? sell : 0);
-                    harness.Set(venue.Exchange.Buy, tick is 3 or 5 ? buy : 0);
-                    harness.Set(venue.Exchange.LiquidityMultiple, tick > 4 ? multiple : 1);
-                    harness.Set(venue.Exchange.MarketPrice, tick > 6 ? Price * move : Price).Step();
-                    double x2 = Value(venue.Exchange.ReserveBase), y2 = Value(venue.Exchange.ReserveQuote);
+                    harness.Set(venue.Ports.Sell, tick == 3 ? sell : 0);
+                    harness.Set(venue.Ports.Buy, tick is 3 or 5 ? buy : 0);
+                    harness.Set(venue.Ports.LiquidityMultiple, tick > 4 ? multiple : 1);
+                    harness.Set(venue.Ports.MarketPrice, tick > 6 ? Price * move : Price).Step();
+                    double x2 = Value(venue.Ports.ReserveBase), y2 = Value(venue.Ports.ReserveQuote);
                     var (moreBase, moreQuote) = venue is ConcentratedLiquidityVenue c
                         ? (Value(c.RecentredBase), Value(c.RecentredQuote)) : (0, 0);
-                    Balanced(x, x2, Value(venue.Exchange.BaseIn) + moreBase, Value(venue.Exchange.BaseOut));
-                    Balanced(y, y2, Value(venue.Exchange.QuoteIn) + moreQuote, Value(venue.Exchange.QuoteOut));
+                    AssertFlowsBalance(x, x2, Value(venue.Ports.BaseIn) + moreBase, Value(venue.Ports.BaseOut));
+                    AssertFlowsBalance(y, y2, Value(venue.Ports.QuoteIn) + moreQuote, Value(venue.Ports.QuoteOut));
                     (x, y) = (x2, y2);
 
                     // Only a concentrated-liquidity pool can run out of one of its coins.
                     Assert.True(x >= 0 && y >= 0 && x + y > 0 && double.IsFinite(x + y));
                     Assert.True(venue is ConcentratedLiquidityVenue || (x > 0 && y > 0));
-                    Assert.InRange(Value(venue.Exchange.SoldBase), 0, sell);
-                    Assert.InRange(Value(venue.Exchange.SpentQuote), 0, buy);
+                    Assert.InRange(Value(venue.Ports.SoldBase), 0, sell);
+                    Assert.InRange(Value(venue.Ports.SpentQuote), 0, buy);
                 }
             }, iter: 200);
 
@@ -46,11 +46,11 @@ public class LiquidityPoolTests
         (curve is "constant-product" or "weighted" ? Gen.Double[0.2, 5] : Gen.Double[0.85, 1.17]).Sample(move =>
         {
             var (venue, harness) = Make(curve, new());
-            harness.Set(venue.Exchange.MarketPrice, Price * move).Step();
+            harness.Set(venue.Ports.MarketPrice, Price * move).Step();
 
             // A fee that stays in the pool moves the price back slightly, especially when one coin is scarce.
             var slack = curve is "stableswap" or "basket" ? 1e-2 : 1e-3;
-            Assert.InRange(Value(venue.Exchange.Spot) / (Price * move), 0.997 - slack, 1 / 0.997 + slack);
+            Assert.InRange(Value(venue.Ports.Spot) / (Price * move), 0.997 - slack, 1 / 0.997 + slack);
             Assert.InRange(Value(venue.Pool().MispricingMax), 0, slack - Math.Log(0.997));
             Assert.True(Value(venue.Pool().LossVersusRebalancing) >= -1e-6);
         });
@@ -60,8 +60,8 @@ public class LiquidityPoolTests
     public void Arbitrage_happens_only_if_it_covers_its_gas(string curve)
     {
         var (first, run) = Make(curve, new());
-        run.Set(first.Exchange.MarketPrice, Price * 1.01).Step();
-        var profit = Value(first.Pool().LossVersusRebalancing) - Value(first.Exchange.Fees);
+        run.Set(first.Ports.MarketPrice, Price * 1.01).Step();
+        var profit = Value(first.Pool().LossVersusRebalancing) - Value(first.Ports.Fees);
         Assert.True(profit > 0);
         if (curve == "constant-product")
         {
@@ -71,12 +71,12 @@ public class LiquidityPoolTests
         foreach (var (gas, acts) in new[] { (profit * 0.999, true), (profit * 1.001, false) })
         {
             var (venue, harness) = Make(curve, new());
-            var before = Value(venue.Exchange.Spot);
-            harness.Set(venue.Pool().GasBill.NativePrice, 3000);
-            harness.Set(venue.Pool().GasBill.GasPrice, gas / 3000 / 120_000 * 1e9);
-            harness.Set(venue.Exchange.MarketPrice, Price * 1.01).Step();
-            Assert.Equal(acts, Value(venue.Exchange.Spot) > before * 1.001);
-            Assert.Equal(!acts, Value(venue.Exchange.Spot) == before);
+            var before = Value(venue.Ports.Spot);
+            harness.Set(venue.Pool().GasCost.NativePrice, 3000);
+            harness.Set(venue.Pool().GasCost.GasPrice, gas / 3000 / 120_000 * 1e9);
+            harness.Set(venue.Ports.MarketPrice, Price * 1.01).Step();
+            Assert.Equal(acts, Value(venue.Ports.Spot) > before * 1.001);
+            Assert.Equal(!acts, Value(venue.Ports.Spot) == before);
         }
     }
 
@@ -85,12 +85,12 @@ public class LiquidityPoolTests
     public void Nothing_trades_while_the_chain_is_down(string curve)
     {
         var (venue, harness) = Make(curve, new() { Turnover = new(50) });
-        var spot = Value(venue.Exchange.Spot);
-        harness.Set(venue.Exchange.ChainIsUp, 0).Set(venue.Exchange.MarketPrice, 1000);
-        harness.Set(venue.Exchange.Sell, 5).Set(venue.Exchange.Buy, 5).Step(5);
-        Assert.Equal(spot, Value(venue.Exchange.Spot));
-        Assert.Equal(0, Value(venue.Exchange.IsUp) + Value(venue.Exchange.SoldBase) + Value(venue.Exchange.SpentQuote)
-            + Value(venue.Exchange.Volume));
+        var spot = Value(venue.Ports.Spot);
+        harness.Set(venue.Ports.ChainIsUp, 0).Set(venue.Ports.MarketPrice, 1000);
+        harness.Set(venue.Ports.Sell, 5).Set(venue.Ports.Buy, 5).Step(5);
+        Assert.Equal(spot, Value(venue.Ports.Spot));
+        Assert.Equal(0, Value(venue.Ports.IsUp) + Value(venue.Ports.SoldBase) + Value(venue.Ports.SpentQuote)
+            + Value(venue.Ports.Volume));
     }
 
     [Theory]
@@ -98,40 +98,40 @@ public class LiquidityPoolTests
     public void The_outflow_limit_caps_the_output_of_a_tick(string curve) => Gen.Double[0.001, 0.999].Sample(limit =>
     {
         var (venue, harness) = Make(curve, new() { Arbitrage = false, OutflowLimit = new(limit) });
-        var quote = Value(venue.Exchange.ReserveQuote);
+        var quote = Value(venue.Ports.ReserveQuote);
 
         // Stableswap pools deduct their fee from the output.
         var paid = curve is "stableswap" or "basket" ? 0.997 * limit : limit;
-        harness.Set(venue.Exchange.Sell, 1e9).Step();
-        Assert.Equal(paid, Value(venue.Exchange.Proceeds) / quote, 1e-9 * paid);
-        harness.Set(venue.Exchange.Sell, 0).Set(venue.Exchange.Buy, 1e18);
-        var baseReserve = Value(venue.Exchange.ReserveBase);
+        harness.Set(venue.Ports.Sell, 1e9).Step();
+        Assert.Equal(paid, Value(venue.Ports.Proceeds) / quote, 1e-9 * paid);
+        harness.Set(venue.Ports.Sell, 0).Set(venue.Ports.Buy, 1e18);
+        var baseReserve = Value(venue.Ports.ReserveBase);
         harness.Step();
-        Assert.Equal(paid, Value(venue.Exchange.BoughtBase) / baseReserve, 1e-9 * paid);
+        Assert.Equal(paid, Value(venue.Ports.BoughtBase) / baseReserve, 1e-9 * paid);
     });
 
     [Fact]
     public void Arbitrage_timing_determines_whether_price_impact_lasts_until_the_next_tick()
     {
         var (within, first) = Make(Quiet);
-        first.Set(within.Exchange.Sell, 1000).Step();
-        Assert.InRange(Value(within.Exchange.Spot) / Price, 0.996, 1);
-        var (next, second) = Make(Quiet with { ArbitrageTiming = Timing.NextTick });
-        second.Set(next.Exchange.Sell, 1000).Step();
-        Assert.True(Value(next.Exchange.Spot) < 0.93 * Price);
-        second.Set(next.Exchange.Sell, 0).Step();
-        Assert.InRange(Value(next.Exchange.Spot) / Price, 0.996, 1);
+        first.Set(within.Ports.Sell, 1000).Step();
+        Assert.InRange(Value(within.Ports.Spot) / Price, 0.996, 1);
+        var (next, second) = Make(Quiet with { ArbitrageTiming = ArbitrageTiming.NextTick });
+        second.Set(next.Ports.Sell, 1000).Step();
+        Assert.True(Value(next.Ports.Spot) < 0.93 * Price);
+        second.Set(next.Ports.Sell, 0).Step();
+        Assert.InRange(Value(next.Ports.Spot) / Price, 0.996, 1);
     }
 
     [Fact]
     public void Fee_income_is_the_fee_rate_times_the_volume_of_noise_traders()
     {
         var (venue, harness) = Make(new() { Arbitrage = false, Providers = new() { LiquiditySpeed = new(0) } }, 64);
-        harness.Set(venue.Exchange.MarketVolatility, 0.93).Step();
+        harness.Set(venue.Ports.MarketVolatility, 0.93).Step();
         for (var path = 0; path < 64; path++)
         {
-            var volume = venue.Exchange.Volume.Span[path];
-            Assert.Equal(0.003 * volume, venue.Exchange.Fees.Span[path], 0.003 * (0.005 * volume) + 1e-9);
+            var volume = venue.Ports.Volume.Span[path];
+            Assert.Equal(0.003 * volume, venue.Ports.Fees.Span[path], 0.003 * (0.005 * volume) + 1e-9);
         }
     }
 
@@ -139,9 +139,9 @@ public class LiquidityPoolTests
     public void The_fee_rises_with_volatility_up_to_its_limit()
     {
         var (venue, harness) = Make(Quiet with { FeeVolatilityGain = new(10), FeeMax = new(0.01) });
-        harness.Set(venue.Exchange.MarketVolatility, 0.5).Step();
-        Assert.Equal(0.003 + 10 * 0.5 * Math.Sqrt(12 / Tick.YearSeconds), Value(venue.LiquidityPool.Fee), 1e-15);
-        harness.Set(venue.Exchange.MarketVolatility, 5).Step();
+        harness.Set(venue.Ports.MarketVolatility, 0.5).Step();
+        Assert.Equal(0.003 + 10 * 0.5 * Math.Sqrt(12 / Tick.SecondsPerYear), Value(venue.LiquidityPool.Fee), 1e-15);
+        harness.Set(venue.Ports.MarketVolatility, 5).Step();
         Assert.Equal(0.01, Value(venue.LiquidityPool.Fee));
     }
 }

@@ -15,7 +15,7 @@ public class OrderBookTests
         foreach (var (matching, isSniped) in new[] { (Matching.PriceTime, true), (Matching.Batch, false) })
         {
             var (venue, harness) = Make(Quiet with { Matching = matching, MakerLatency = new(12) });
-            harness.Set(venue.Exchange.MarketPrice, 1.05 * Price).Step();
+            harness.Set(venue.Ports.MarketPrice, 1.05 * Price).Step();
             Assert.Equal(isSniped, Value(venue.OrderBook.MakerLoss) > 0);
         }
     }
@@ -25,10 +25,10 @@ public class OrderBookTests
     {
         var (continuous, first) = Make(Quiet);
         var (batch, second) = Make(Batched);
-        first.Set(continuous.Exchange.Sell, 3000).Step();
-        second.Set(batch.Exchange.Sell, 3000).Step();
-        Assert.Equal(Value(continuous.Exchange.SoldBase), Value(batch.Exchange.SoldBase));
-        Assert.True(Value(batch.Exchange.AverageSellPrice) < Value(continuous.Exchange.AverageSellPrice));
+        first.Set(continuous.Ports.Sell, 3000).Step();
+        second.Set(batch.Ports.Sell, 3000).Step();
+        Assert.Equal(Value(continuous.Ports.SoldBase), Value(batch.Ports.SoldBase));
+        Assert.True(Value(batch.Ports.AverageSellPrice) < Value(continuous.Ports.AverageSellPrice));
         Assert.True(Value(batch.OrderBook.MakerRevenue) > Value(continuous.OrderBook.MakerRevenue));
     }
 
@@ -42,13 +42,13 @@ public class OrderBookTests
         var (venue, harness) = Make(Batched);
         BookLevel[] bids = Levels(venue.OrderBook.Bids.Sizes, venue, isAsk: false), asks =
             Levels(venue.OrderBook.Asks.Sizes, venue, isAsk: true);
-        harness.Set(venue.Exchange.Sell, sell).Set(venue.Exchange.Buy, buy).Step();
-        var price = Value(venue.Exchange.AverageSellPrice);
+        harness.Set(venue.Ports.Sell, sell).Set(venue.Ports.Buy, buy).Step();
+        var price = Value(venue.Ports.AverageSellPrice);
         var auction = BatchAuction.Clear([.. bids, new(1e9, buy / price)], [.. asks, new(1e-9, sell)]);
         Assert.Equal(sell * Price > buy ? auction.PriceHigh : auction.PriceLow, price, 1e-9 * price);
         if (buy > 0)
         {
-            Assert.Equal(price, Value(venue.Exchange.AverageBuyPrice), 1e-9 * price);
+            Assert.Equal(price, Value(venue.Ports.AverageBuyPrice), 1e-9 * price);
         }
     }
 
@@ -60,22 +60,22 @@ public class OrderBookTests
         {
             Turnover = new(365_000), Users = new() { TradeSize = new(100_000), Excitation = new(0.6) },
         });
-        first.Set(alone.Exchange.Sell, 100).Set(alone.Exchange.Buy, 1000).Step();
-        second.Set(shared.Exchange.Sell, 100).Set(shared.Exchange.Buy, 1000).Step();
-        Assert.True(Value(shared.Exchange.Volume) > 2 * Value(alone.Exchange.Volume));
-        Assert.NotEqual(Value(alone.Exchange.AverageSellPrice), Value(shared.Exchange.AverageSellPrice));
-        Assert.Equal(Value(shared.Exchange.AverageBuyPrice), Value(shared.Exchange.AverageSellPrice), 1e-6);
-        Assert.InRange(Value(shared.Exchange.SoldBase), 99, 100);
+        first.Set(alone.Ports.Sell, 100).Set(alone.Ports.Buy, 1000).Step();
+        second.Set(shared.Ports.Sell, 100).Set(shared.Ports.Buy, 1000).Step();
+        Assert.True(Value(shared.Ports.Volume) > 2 * Value(alone.Ports.Volume));
+        Assert.NotEqual(Value(alone.Ports.AverageSellPrice), Value(shared.Ports.AverageSellPrice));
+        Assert.Equal(Value(shared.Ports.AverageBuyPrice), Value(shared.Ports.AverageSellPrice), 1e-6);
+        Assert.InRange(Value(shared.Ports.SoldBase), 99, 100);
     }
 
     [Fact]
     public void Buys_and_sells_are_netted_at_the_mid_price()
     {
         var (venue, harness) = Make(Quiet);
-        harness.Set(venue.Exchange.Sell, 100).Set(venue.Exchange.Buy, 100 * Price).Step();
-        Assert.Equal(100 * Price, Value(venue.Exchange.Proceeds), 1e-6);
-        Assert.Equal(100, Value(venue.Exchange.BoughtBase), 1e-9);
-        Assert.Equal(0, Value(venue.Exchange.Slippage), 1e-12);
-        Assert.Equal(0, Value(venue.Exchange.NetFlow), 1e-6);
+        harness.Set(venue.Ports.Sell, 100).Set(venue.Ports.Buy, 100 * Price).Step();
+        Assert.Equal(100 * Price, Value(venue.Ports.Proceeds), 1e-6);
+        Assert.Equal(100, Value(venue.Ports.BoughtBase), 1e-9);
+        Assert.Equal(0, Value(venue.Ports.Slippage), 1e-12);
+        Assert.Equal(0, Value(venue.Ports.NetFlow), 1e-6);
     }
 }

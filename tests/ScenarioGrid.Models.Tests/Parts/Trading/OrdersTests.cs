@@ -42,9 +42,9 @@ public class OrdersTests
         var (sender, harness) = Open(1000);
         var sales = sender.Sales;
         harness.Set(sales.Spot, Price).Set(sales.Curve, 1).Set(sales.Depths, 5);
-        Assert.Equal(Price, sales.Value(0, 1500)[0]);
+        Assert.Equal(Price, sales.ValuationPrice(0, 1500)[0]);
         harness.Set(sales.Depths, 0);
-        Assert.Equal((1500, Price), (sales.Value(0, 1500)[0], sales.Value(0, 0)[0]));
+        Assert.Equal((1500, Price), (sales.ValuationPrice(0, 1500)[0], sales.ValuationPrice(0, 0)[0]));
     }
 
     [Fact]
@@ -66,8 +66,8 @@ public class OrdersTests
         {
             var (sender, _) = Open(1000, isLadder);
             var root = Math.Sqrt(multiple);
-            var sold = sender.Sales.Send(0, sender.Sales.Reach(0, Price / multiple, root));
-            var spent = sender.Purchases.Send(0, sender.Purchases.Reach(0, Price * multiple, root));
+            var sold = sender.Sales.Send(0, sender.Sales.InputToReach(0, Price / multiple, root));
+            var spent = sender.Purchases.Send(0, sender.Purchases.InputToReach(0, Price * multiple, root));
             Assert.Equal(1000 * (root - 1) / (1 - Fee), sold[0], 1e-9 * sold[0]);
             Assert.Equal(sold[0] * Price, spent[0], 1e-9 * spent[0]);
             Assert.Equal(1 / multiple, sender.Sales.PriceMove(0)[0], 1e-9 / multiple);
@@ -80,15 +80,15 @@ public class OrdersTests
     public void The_ladder_of_a_pool_gives_the_same_output_as_the_pool(bool isLadder)
     {
         var (sender, _) = Open(1000, isLadder);
-        for (var point = 0; point < LiquidityLadder.Points; point++)
+        for (var point = 0; point < LiquidityLadder.ExtendedBins; point++)
         {
-            Assert.Equal(1000, sender.Sales.Pool(0, point)[0], 1e-9);
-            Assert.Equal(1000 * Price, sender.Purchases.Pool(0, point)[0], 1e-6);
+            Assert.Equal(1000, sender.Sales.EquivalentReserve(0, point)[0], 1e-9);
+            Assert.Equal(1000 * Price, sender.Purchases.EquivalentReserve(0, point)[0], 1e-6);
         }
 
-        var ladder = sender.Sales.Ladder(0, new Vec[LiquidityLadder.LongMemorySize]);
-        var paid = ConstantProduct.Out(700, 1000, 1000 * Price, 1)[0];
-        Assert.Equal(paid, ladder.Out(700)[0], 1e-9 * paid);
+        var ladder = sender.Sales.Ladder(0, new Vec[LiquidityLadder.ExtendedMemorySize]);
+        var paid = ConstantProduct.AmountOut(700, 1000, 1000 * Price, 1)[0];
+        Assert.Equal(paid, ladder.AmountOut(700)[0], 1e-9 * paid);
     }
 
     /// <summary>
@@ -101,7 +101,7 @@ public class OrdersTests
         var harness = new Harness(sender).Set(sales.Spot, Price).Set(sales.Fee, Fee).Set(sales.IsUp, 1)
             .Set(sales.Latency, 1).Set(sales.Curve, isLadder ? 1 : 0)
             .Set(sales.Reserve, baseReserve).Set(purchases.Reserve, baseReserve * Price);
-        for (var point = 0; isLadder && point < LiquidityLadder.Points; point++)
+        for (var point = 0; isLadder && point < LiquidityLadder.ExtendedBins; point++)
         {
             harness.Set(sales.Depths, point, baseReserve * (LiquidityLadder.SellRoots[point] - 1));
             harness.Set(purchases.Depths, point, baseReserve * Price * (LiquidityLadder.BuyRoots[point] - 1));
@@ -111,7 +111,7 @@ public class OrdersTests
     }
 
     private static (double Given, double Got, double Back) FirstPath(OrderSettlement settled) =>
-        (settled.Given[0], settled.Got[0], settled.Back[0]);
+        (settled.AmountIn[0], settled.AmountOut[0], settled.Refund[0]);
 
     internal sealed class Sender : Component
     {

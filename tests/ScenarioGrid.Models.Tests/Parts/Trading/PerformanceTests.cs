@@ -16,7 +16,7 @@ public class PerformanceTests
         fund.Performance.Start(0);
         foreach (var netAssetValue in new double[] { 200, 50 })
         {
-            fund.Performance.Follow(0, netAssetValue);
+            fund.Performance.Update(0, netAssetValue);
         }
 
         Assert.Equal((0.5, 0.75), (fund.Performance.Lost[0][0], fund.Performance.Drawdown[0][0]));

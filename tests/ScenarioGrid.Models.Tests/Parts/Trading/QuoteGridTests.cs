@@ -41,9 +41,9 @@ public class QuoteGridTests
     {
         var grid = new QuoteGrid(Book, isAsk: true);
 
-        Assert.Equal(grid.Weight[0], grid.Within(0.0005), 1e-15);
-        Assert.Equal(grid.Weight[0] + grid.Weight[1], grid.Within(0.0011), 1e-15);
-        Assert.Equal(1, grid.Within(1), 1e-12);
+        Assert.Equal(grid.Weight[0], grid.DepthShareWithin(0.0005), 1e-15);
+        Assert.Equal(grid.Weight[0] + grid.Weight[1], grid.DepthShareWithin(0.0011), 1e-15);
+        Assert.Equal(1, grid.DepthShareWithin(1), 1e-12);
     }
 
     [Fact]

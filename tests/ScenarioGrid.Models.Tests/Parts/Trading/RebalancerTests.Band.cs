@@ -14,7 +14,7 @@ public partial class RebalancerTests
     public void The_band_for_an_option_hedge_matches_Whalley_and_Wilmott()
     {
         var withInterest = 0.06055512811597 * Math.Exp(0.05 * 30 / 365 / 3);
-        Assert.Equal(withInterest, Rebalancer.Edge(0.001, 2000 * 8.62101001302e-4, 0.01 * 2000)[0], 1e-11);
+        Assert.Equal(withInterest, Rebalancer.OptimalBandWidth(0.001, 2000 * 8.62101001302e-4, 0.01 * 2000)[0], 1e-11);
     }
 
     /// <summary>
@@ -26,7 +26,7 @@ public partial class RebalancerTests
     [InlineData(0.001, 0.25, 2, 0.036056239257685)]
     public void The_band_for_a_position_matches_reference_values(
         double cost, double sensitivity, double aversion, double expected) =>
-        Assert.Equal(expected, Rebalancer.Edge(cost, sensitivity, aversion)[0], 1e-11);
+        Assert.Equal(expected, Rebalancer.OptimalBandWidth(cost, sensitivity, aversion)[0], 1e-11);
 
     /// <summary>The expected half-widths, for small costs, were computed independently.</summary>
     [Theory]
@@ -36,9 +36,9 @@ public partial class RebalancerTests
     [InlineData(0.6, 0.003, 4, 0.04016597700493)]
     public void The_band_for_a_portfolio_weight_matches_reference_values(
         double weight, double cost, double aversion, double expected) =>
-        Assert.Equal(expected, Rebalancer.Edge(cost, weight * (1 - weight), aversion)[0], 1e-12);
+        Assert.Equal(expected, Rebalancer.OptimalBandWidth(cost, weight * (1 - weight), aversion)[0], 1e-12);
 
     [Fact]
     public void The_band_has_zero_width_without_costs_or_price_sensitivity() =>
-        Assert.Equal((0, 0), (Rebalancer.Edge(0, 2, 10)[0], Rebalancer.Edge(0.001, 0, 10)[0]));
+        Assert.Equal((0, 0), (Rebalancer.OptimalBandWidth(0, 2, 10)[0], Rebalancer.OptimalBandWidth(0.001, 0, 10)[0]));
 }

@@ -46,10 +46,10 @@ public partial class RebalancerTests
     public void A_trade_costs_its_fee_and_gas()
     {
         var (rebalancer, harness) = Open(new());
-        harness.Set(rebalancer.GasBill.GasPrice, 10).Set(rebalancer.GasBill.NativePrice, 2000);
+        harness.Set(rebalancer.GasCost.GasPrice, 10).Set(rebalancer.GasCost.NativePrice, 2000);
         harness.Set(rebalancer.Purchases.Fee, Fee);
         rebalancer.Trade(0, 10, 100);
-        Assert.Equal((10, 0, 1), (rebalancer.Expected(0, 100)[0], rebalancer.Sold[0][0], rebalancer.Trades[0][0]));
+        Assert.Equal((10, 0, 1), (rebalancer.TokensAfterOpenOrders(0, 100)[0], rebalancer.Sold[0][0], rebalancer.Trades[0][0]));
         Assert.Equal((3 + 4, -4), (rebalancer.TradingCost[0][0], rebalancer.Cash[0][0]), Near);
         harness.Set(rebalancer.Purchases.Fill, 1).Set(rebalancer.Purchases.AveragePrice, 100 / (1 - Fee));
         rebalancer.Settle(0);
@@ -64,7 +64,7 @@ public partial class RebalancerTests
         rebalancer.Trade(0, 10, 100);
         harness.Set(rebalancer.ChainIsUp, 1).Set(rebalancer.Halted, 1);
         rebalancer.Trade(0, -10, 100);
-        Assert.Equal((0, 0), (rebalancer.Trades[0][0], rebalancer.Expected(0, 100)[0]));
+        Assert.Equal((0, 0), (rebalancer.Trades[0][0], rebalancer.TokensAfterOpenOrders(0, 100)[0]));
     }
 
     private static bool Near((double A, double B) x, (double A, double B) y) =>
@@ -72,7 +72,7 @@ public partial class RebalancerTests
 
     private static Tick At(int minute) => new(minute, 10, 60, 0, 1, default, default);
 
-    private static double Due(Rebalancer rebalancer, double gap) => rebalancer.Due(0, gap, 1000, 0.25)[0];
+    private static double Due(Rebalancer rebalancer, double gap) => rebalancer.TradeSize(0, gap, 1000, 0.25)[0];
 
     private static (Rebalancer Rebalancer, Harness Harness) Open(RebalancerParameters p)
     {

@@ -20,7 +20,7 @@ public class TraderTests
         Assert.Equal(100_000 - 2 * 1000 - 2 * 3 + 5 * 40, trader.Cash.Span[0]);
         Assert.Equal(500 - 2 * 10 + 20 + 5, trader.Inventory.Span[0]);
         Assert.Equal((trader.Cash.Span[0] + 1000, trader.Inventory.Span[0] + 10),
-            (trader.Funds.Span[0], trader.Coins.Span[0]));
+            (trader.TotalCash.Span[0], trader.TotalTokens.Span[0]));
         Assert.Equal((1003, 200, 20, 5),
             (trader.Paid.Span[0], trader.Received.Span[0], trader.Bought.Span[0], trader.Sold.Span[0]));
     }

@@ -20,7 +20,7 @@ public class VenueDepthTests
         var (sender, _) = OrdersTests.Open(1000, isLadder);
         var venue = new VenueDepth(
             sender.Sales, sender.Purchases, Vec.Zero > 0, 0, new Vec[VenueDepth.MemorySize]);
-        var (up, down) = (venue.Move(Price, 4), venue.Move(Price, 0.25));
+        var (up, down) = (venue.ComputePush(Price, 4), venue.ComputePush(Price, 0.25));
         Assert.Equal([2e6, 1e6, 1e6], new[] { up.In, up.Out, up.Loss }.Select(v => Math.Round(v[0], 3)));
         Assert.Equal([2e6, 1e6, 1e6], new[] { down.In, down.Out, down.Loss }.Select(v => Math.Round(v[0], 3)));
     }
@@ -105,8 +105,8 @@ public class VenueDepthTests
     public void The_estimated_cost_for_concentrated_liquidity_matches_the_simulated_pool(double multiple, double loss)
     {
         var (venue, pool) = VenueParts.Make(
-            "concentrated", new() { Fee = new(0), ArbitrageTiming = Timing.NextTick });
-        var ports = venue.Exchange;
+            "concentrated", new() { Fee = new(0), ArbitrageTiming = ArbitrageTiming.NextTick });
+        var ports = venue.Ports;
         var (attack, harness) = Open(multiple, unwindImpact: 1e-4);
         harness.Connect("target/venue", venue).Start().Step();
         pool.Step();
@@ -123,9 +123,9 @@ public class VenueDepthTests
     private static (TwapManipulation Attack, Harness Harness) Open(
         double multiple, double fee = 0, double unwindImpact = 0.01)
     {
-        var attack = new TwapManipulation(Reckless with
+        var attack = new TwapManipulation(Unconditional with
         {
-            Push = Reckless.Push with { HoldTime = new(12), UnwindImpact = new(unwindImpact) },
+            Push = Unconditional.Push with { HoldTime = new(12), UnwindImpact = new(unwindImpact) },
             TargetMultiple = new(multiple), Exposure = new(1000),
         });
         var (harness, push) = (new Harness(attack), attack.SpotPush);
@@ -140,7 +140,7 @@ public class VenueDepthTests
         harness.Set(attack.SpotPush.Trader.Sales.Reserve, x).Set(attack.SpotPush.Trader.Purchases.Reserve, y)
             .Set(attack.SpotPush.Trader.Sales.Spot, y / x);
         harness.Set(attack.SpotPush.Trader.Sales.Curve, ladder ? 1 : 0);
-        for (var k = 0; k < LiquidityLadder.Points; k++)
+        for (var k = 0; k < LiquidityLadder.ExtendedBins; k++)
         {
             harness.Set(attack.SpotPush.Trader.Sales.Depths, k, x * (LiquidityLadder.SellRoots[k] - 1));
             harness.Set(attack.SpotPush.Trader.Purchases.Depths, k, y * (LiquidityLadder.BuyRoots[k] - 1));

@@ -9,7 +9,7 @@ internal static class VenueParts
 {
     internal const double Price = 2000;
 
-    internal static readonly ConstantProductVenue.Parameters Quiet = Still(new ConstantProductVenue.Parameters());
+    internal static readonly ConstantProductVenue.Parameters Quiet = WithoutBackgroundActivity(new ConstantProductVenue.Parameters());
 
     public static TheoryData<string> Curves { get; } =
         ["constant-product", "weighted", "stableswap", "basket", "concentrated", "bell", "moving"];
@@ -32,7 +32,7 @@ internal static class VenueParts
         double price = Price)
     {
         var hasDefaultTurnover = parameters.Turnover == new ConstantProductVenue.Parameters().Turnover;
-        var quiet = hasDefaultTurnover ? Still(parameters) : parameters;
+        var quiet = hasDefaultTurnover ? WithoutBackgroundActivity(parameters) : parameters;
         Venue venue = curve switch
         {
             "constant-product" => new ConstantProductVenue(quiet),
@@ -41,7 +41,7 @@ internal static class VenueParts
             "basket" => new StableswapVenue(Copy(quiet, new StableswapVenue.Parameters() { Coins = new(4) })),
             "bell" => new ConcentratedLiquidityVenue(Copy(quiet, new ConcentratedLiquidityVenue.Parameters()
             {
-                Shape = ConcentratedLiquidityVenue.Form.Bell, Range = new(0.05), Bins = new(20),
+                Shape = ConcentratedLiquidityVenue.LiquidityShape.Bell, Range = new(0.05), Bins = new(20),
             })),
             "moving" => new ConcentratedLiquidityVenue(
                 Copy(quiet, new ConcentratedLiquidityVenue.Parameters() { RecentreAt = new(0.2) })),
@@ -61,8 +61,8 @@ internal static class VenueParts
         where TVenue : Venue
     {
         var harness = new Harness(venue, paths, seconds);
-        harness.Set(venue.Exchange.MarketPrice, price).Set(venue.Exchange.MarketVolatility, 0.93)
-            .Set(venue.Exchange.ChainIsUp, 1);
+        harness.Set(venue.Ports.MarketPrice, price).Set(venue.Ports.MarketVolatility, 0.93)
+            .Set(venue.Ports.ChainIsUp, 1);
         if (venue is StableswapVenue stable)
         {
             harness.Set(stable.QuotePrice, quote);
@@ -74,16 +74,16 @@ internal static class VenueParts
     /// <summary>
     /// Disables noise traders and voluntary liquidity changes, so that only orders and arbitrage move the pool.
     /// </summary>
-    internal static T Still<T>(T p)
+    internal static T WithoutBackgroundActivity<T>(T p)
         where T : PoolParameters =>
         (T)((PoolParameters)p with { Turnover = new(0), Providers = new() { LiquiditySpeed = new(0) } });
 
     /// <summary>
     /// Applies one tick of a driftless random move at the given volatility to the market price of every path.
     /// </summary>
-    internal static void Shake(this Harness harness, Exchange exchange, double sigma, double seconds)
+    internal static void ApplyRandomMove(this Harness harness, VenuePorts exchange, double sigma, double seconds)
     {
-        var stdDev = sigma * Math.Sqrt(seconds / Tick.YearSeconds);
+        var stdDev = sigma * Math.Sqrt(seconds / Tick.SecondsPerYear);
         for (var i = 0; i < harness.Tick.Vectors; i++)
         {
             exchange.MarketPrice[i] = Price
@@ -102,7 +102,7 @@ internal static class VenueParts
         return to;
     }
 
-    internal static void Balanced(double before, double after, double enters, double leaves) =>
+    internal static void AssertFlowsBalance(double before, double after, double enters, double leaves) =>
         Assert.Equal(enters - leaves, after - before, 1e-9 * (Math.Abs(enters) + leaves) + 1e-12 * (before + after));
 
     internal static double Value(Lane lane) => lane.Span[0];

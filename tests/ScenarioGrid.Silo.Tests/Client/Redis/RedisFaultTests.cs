@@ -24,22 +24,22 @@ public sealed class RedisFaultTests : IAsyncLifetime
         await using var store = await Open();
         for (var i = 0; i < 100; i++)
         {
-            Assert.True(await store.Apply(new("r", i, BitConverter.GetBytes(i), new StoreEffect.Append("l", [1]),
+            Assert.True(await store.ApplyAsync(new("r", i, BitConverter.GetBytes(i), new StoreEffect.Append("l", [1]),
                 new StoreEffect.Add("c", "n", 1), new StoreEffect.Include("s", $"{i}"))));
         }
 
         server.Kill();
-        var fault = await Assert.ThrowsAsync<StoreException>(() => store.Read("r"));
+        var fault = await Assert.ThrowsAsync<StoreException>(() => store.ReadAsync("r"));
         Assert.Contains($"Redis at {server.Address}", fault.Message, StringComparison.Ordinal);
         Assert.Contains("Check that it runs", fault.Message, StringComparison.Ordinal);
         await server.Start();
-        var read = await Eventually(() => store.Read("r"));
+        var read = await Eventually(() => store.ReadAsync("r"));
         Assert.Equal(100, read[0].Version);
         Assert.Equal(99, BitConverter.ToInt32(read[0].Value!));
-        Assert.Equal(100, (await store.Counters("c"))["n"]);
-        Assert.Equal(100, (await store.Members("s")).Length);
-        Assert.Equal(100, ((await store.Entries("l", 0, 1000)).Values).Length);
-        Assert.True(await store.Apply(new("r", 100, [1])));
+        Assert.Equal(100, (await store.GetCountersAsync("c"))["n"]);
+        Assert.Equal(100, (await store.GetMembersAsync("s")).Length);
+        Assert.Equal(100, ((await store.GetEntriesAsync("l", 0, 1000)).Values).Length);
+        Assert.True(await store.ApplyAsync(new("r", 100, [1])));
     }
 
     [Fact]
@@ -47,21 +47,21 @@ public sealed class RedisFaultTests : IAsyncLifetime
     {
         server.Kill();
         await using var store = await Open();
-        await Assert.ThrowsAsync<StoreException>(() => store.Now());
+        await Assert.ThrowsAsync<StoreException>(() => store.GetTimeAsync());
         await server.Start();
-        Assert.True(await Eventually(() => store.Now()) > 0);
+        Assert.True(await Eventually(() => store.GetTimeAsync()) > 0);
     }
 
     [Fact]
     public async Task An_operation_that_gets_no_answer_times_out_and_the_next_works()
     {
         await using var store = await Open();
-        await store.Apply(new("r", 0, [1]));
+        await store.ApplyAsync(new("r", 0, [1]));
         server.Pause();
-        var fault = await Assert.ThrowsAsync<StoreException>(() => store.Read("r"));
+        var fault = await Assert.ThrowsAsync<StoreException>(() => store.ReadAsync("r"));
         Assert.Contains($"Redis at {server.Address} did not answer", fault.Message, StringComparison.Ordinal);
         server.Continue();
-        Assert.Equal(1, (await Eventually(() => store.Read("r")))[0].Version);
+        Assert.Equal(1, (await Eventually(() => store.ReadAsync("r")))[0].Version);
     }
 
     [Fact]
@@ -69,7 +69,7 @@ public sealed class RedisFaultTests : IAsyncLifetime
     {
         var store = await Open();
         await store.DisposeAsync();
-        var fault = await Assert.ThrowsAsync<StoreException>(() => store.Now());
+        var fault = await Assert.ThrowsAsync<StoreException>(() => store.GetTimeAsync());
         Assert.Contains("is closed", fault.Message, StringComparison.Ordinal);
     }
 
@@ -79,11 +79,11 @@ public sealed class RedisFaultTests : IAsyncLifetime
         await using var store = await Open();
         await using var other = await ConnectionMultiplexer.ConnectAsync(server.Address);
         await other.GetDatabase().StringSetAsync("sg:test:r", "not a record");
-        var fault = await Assert.ThrowsAsync<StoreException>(() => store.Read("r"));
+        var fault = await Assert.ThrowsAsync<StoreException>(() => store.ReadAsync("r"));
         Assert.Contains("a prefix of its own", fault.Message, StringComparison.Ordinal);
     }
 
-    private Task<RedisStore> Open() => RedisStore.Open(RedisOptions.Parse(server.Address), "sg:test:");
+    private Task<RedisStore> Open() => RedisStore.OpenAsync(RedisOptions.Parse(server.Address), "sg:test:");
 
     /// <summary>Asks until the connection is back; every try waits for the client's own answer.</summary>
     private static async Task<T> Eventually<T>(Func<Task<T>> ask)

@@ -29,8 +29,8 @@ public sealed class RedisPasswordTests : IAsyncLifetime
     public async Task A_changed_password_is_said_as_such_and_used_as_soon_as_its_file_has_it()
     {
         await File.WriteAllTextAsync(file, "canary-old\n");
-        await using var store = await RedisStore.Open(RedisOptions.Parse(server.Address, file), "sg:test:");
-        Assert.True(await store.Now() > 0);
+        await using var store = await RedisStore.OpenAsync(RedisOptions.Parse(server.Address, file), "sg:test:");
+        Assert.True(await store.GetTimeAsync() > 0);
         var admin = await ConnectionMultiplexer.ConnectAsync($"{server.Address},password=canary-old,allowAdmin=true");
         await admin.GetServers()[0].ConfigSetAsync("requirepass", "canary-new");
         await admin.GetDatabase().ExecuteAsync("CLIENT", "KILL", "TYPE", "normal", "SKIPME", "yes");
@@ -45,11 +45,11 @@ public sealed class RedisPasswordTests : IAsyncLifetime
         await Eventually.Holds(async () => await Fault(store) is null ? "" : null);
     }
 
-    private static async Task<string?> Fault(ILedgerStore store)
+    private static async Task<string?> Fault(IJobStore store)
     {
         try
         {
-            await store.Now();
+            await store.GetTimeAsync();
             return null;
         }
         catch (StoreException e)

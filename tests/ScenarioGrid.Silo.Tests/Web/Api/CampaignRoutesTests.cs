@@ -64,7 +64,7 @@ public class CampaignRoutesTests
         Assert.StartsWith(
             """{"schemaVersion":1,"campaign":"mine","owner":"alice","state":"running","cells":36,"done":7,""", text,
             StringComparison.Ordinal);
-        var sent = await front.Front.Status("mine", Caller.Local);
+        var sent = await front.Front.GetStatusAsync("mine", Caller.Local);
         var read = JsonSerializer.Deserialize<CampaignDocument>(text, ApiDocuments.Options)!.ToStatus();
         Assert.Equal(sent.Counts, read.Counts);
         Assert.Equal(sent with { Counts = read.Counts }, read);
@@ -79,7 +79,7 @@ public class CampaignRoutesTests
         Assert.Equal(["mine", "hers"], list.Campaigns.Select(c => c.Campaign));
         var log = (await Get<LogDocument>(client, $"{Campaigns}/mine/log?from=4")).ToPage();
         Assert.Equal((5, new LogLine(1_767_225_600_123, "accepted")), (log.Next, Assert.Single(log.Lines)));
-        var sent = await front.Front.Cluster(Caller.Local);
+        var sent = await front.Front.GetClusterStatusAsync(Caller.Local);
         var read = (await Get<ClusterDocument>(client, "/api/v1/cluster")).ToStatus();
         Assert.Equal((sent.Running, sent.CellsWaiting, sent.StoreMs), (read.Running, read.CellsWaiting, read.StoreMs));
         Assert.Equal(sent.Silos[0] with { Slots = read.Silos[0].Slots }, Assert.Single(read.Silos));

@@ -6,7 +6,7 @@ using ScenarioGrid.ModelChecking;
 namespace ScenarioGrid.Silo.Tests.Web.Api;
 
 /// <summary>A grid of two campaigns: <c>mine</c> of alice, as whom the tests ask, and <c>hers</c> of carol.</summary>
-public sealed class FakeFront : ICampaignFront
+public sealed class FakeFront : ICampaignService
 {
     public const string Mine = "mine", Hers = "hers", Owner = "alice", Text = "campaign: x\nname: \"<b>\"\n";
 
@@ -32,108 +32,108 @@ public sealed class FakeFront : ICampaignFront
         set => Volatile.Write(ref _done, value);
     }
 
-    public async Task<SubmitAnswer> Submit(CampaignSubmission submission, Caller caller)
+    public async Task<SubmitResponse> SubmitAsync(CampaignSubmission submission, Caller caller)
     {
         await Answer();
         Submissions.Enqueue((submission, caller));
         return new(submission.Id ?? "new", true, 36);
     }
 
-    public async Task<int> WriteTable(TableChunk chunk, Caller caller)
+    public async Task<int> WriteTableAsync(TableChunk chunk, Caller caller)
     {
         await Answer();
         return chunk.Offset + chunk.Bytes.Length;
     }
 
-    public async Task<TableChunk> ReadTable(string hash, int offset, string? campaign, Caller caller)
+    public async Task<TableChunk> ReadTableAsync(string hash, int offset, string? campaign, Caller caller)
     {
         await Answer();
         return new(hash, 1, offset, [0]);
     }
 
-    public async Task<CampaignStatus[]> List(Caller caller)
+    public async Task<CampaignStatus[]> ListAsync(Caller caller)
     {
         await Answer();
         return caller.Role == Role.Operator ? [Status(Mine, Owner), Status(Hers, "carol")] : [Status(Mine, Owner)];
     }
 
-    public async Task<CampaignStatus> Status(string campaign, Caller caller)
+    public async Task<CampaignStatus> GetStatusAsync(string campaign, Caller caller)
     {
         await Known(campaign, caller);
         return Status(campaign, Owner);
     }
 
-    public async Task<CampaignSubmission> Submission(string campaign, Caller caller)
+    public async Task<CampaignSubmission> GetSubmissionAsync(string campaign, Caller caller)
     {
         await Known(campaign, caller);
         return new(Text, 64);
     }
 
-    public async Task<ShardPage> Results(string campaign, int shard, long from, Caller caller)
+    public async Task<ShardPage> GetResultsAsync(string campaign, int shard, long from, Caller caller)
     {
         await Known(campaign, caller);
         return new([[1, 2, 3], [], [(byte)shard]], from + 3, true);
     }
 
-    public async Task<LogPage> Log(string campaign, long from, Caller caller)
+    public async Task<LogPage> GetLogAsync(string campaign, long from, Caller caller)
     {
         await Known(campaign, caller);
         return new([new(1_767_225_600_123, "accepted")], from + 1);
     }
 
-    public async Task<CampaignStatus> Cancel(string campaign, string reason, Caller caller)
+    public async Task<CampaignStatus> CancelAsync(string campaign, string reason, Caller caller)
     {
         await Known(campaign, caller);
         Changes.Enqueue($"cancel {campaign}: {reason}");
         return Status(campaign, Owner) with { State = CampaignState.Cancelled, Reason = reason };
     }
 
-    public async Task<CampaignStatus> Retry(string campaign, Caller caller)
+    public async Task<CampaignStatus> RetryAsync(string campaign, Caller caller)
     {
         await Known(campaign, caller);
         Changes.Enqueue($"retry {campaign}");
         return Status(campaign, Owner);
     }
 
-    public async Task Remove(string campaign, Caller caller)
+    public async Task RemoveAsync(string campaign, Caller caller)
     {
         await Known(campaign, caller);
         Changes.Enqueue($"remove {campaign}");
     }
 
-    public async Task<ClusterStatus> Cluster(Caller caller)
+    public async Task<ClusterStatus> GetClusterStatusAsync(Caller caller)
     {
         await Answer();
         var silo = new SiloSummary("s1", "0.1.0", 1_767_225_600_000, 12, "working", 5, 1e6, ["idle"], "host/1");
         return new([silo], 1, 31, 1_767_225_601_000);
     }
 
-    public async Task Drain(string silo, Caller caller)
+    public async Task DrainAsync(string silo, Caller caller)
     {
         await Answer();
         Changes.Enqueue($"drain {silo}");
     }
 
-    public async Task<CheckJob> SubmitCheck(CheckQuestion request, Caller caller)
+    public async Task<CheckJob> SubmitCheckAsync(CheckRequest request, Caller caller)
     {
         await Answer();
-        var status = CheckStatus.Of(new ExplorationProgress(request.Text.Length, request.StatesMost, 2, 3)) with
+        var status = CheckStatus.From(new ExplorationProgress(request.Text.Length, request.StatesMost, 2, 3)) with
         {
             Rules = [.. request.Constants.Select(c => new CheckedRule(c, "", null, ["", "go"], ["0", "1"]))],
         };
         return RunningCheck(Mine) with { Status = status };
     }
 
-    public async Task<CheckJob> PollCheck(string check, Caller caller)
+    public async Task<CheckJob> PollCheckAsync(string check, Caller caller)
     {
         await Answer();
         return check == Mine ? RunningCheck(check) : throw new GridException("UNKNOWN_CHECK", "no such check");
     }
 
-    public async Task<CheckJob[]> ListChecks(Caller caller) => [await PollCheck(Mine, caller)];
+    public async Task<CheckJob[]> ListChecksAsync(Caller caller) => [await PollCheckAsync(Mine, caller)];
 
-    public async Task<CheckJob> CancelCheck(string check, string reason, Caller caller) =>
-        await PollCheck(check, caller) with { State = CheckState.Cancelled, Reason = reason };
+    public async Task<CheckJob> CancelCheckAsync(string check, string reason, Caller caller) =>
+        await PollCheckAsync(check, caller) with { State = CheckState.Cancelled, Reason = reason };
 
     private static CheckJob RunningCheck(string id) => new(id, Owner, CheckState.Running, 1000, "0.1.0");
 
@@ -165,7 +165,7 @@ public sealed class FakeHealth : ISiloHealth
 {
     public bool IsWarm { get; set; } = true;
 
-    public TimeSpan SinceRound { get; set; }
+    public TimeSpan SinceHeartbeatAttempt { get; set; }
 
     public TimeSpan SinceProgress { get; set; }
 

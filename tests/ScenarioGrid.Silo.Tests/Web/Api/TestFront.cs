@@ -25,14 +25,14 @@ public sealed class TestFront : IAsyncDisposable
     private TestFront(WebApplication app, string tokens, StringWriter log)
     {
         (_app, _tokens, _log) = (app, tokens, log);
-        Address = new(HttpFront.Address(app)!);
+        Address = new(HttpApi.Address(app)!);
     }
 
     public Uri Address { get; }
 
     public IServiceProvider Services => _app.Services;
 
-    public FakeFront Front => (FakeFront)Services.GetRequiredService<ICampaignFront>();
+    public FakeFront Front => (FakeFront)Services.GetRequiredService<ICampaignService>();
 
     public FakeHealth Health => (FakeHealth)Services.GetRequiredService<ISiloHealth>();
 
@@ -83,10 +83,10 @@ public sealed class TestFront : IAsyncDisposable
         }
 
         builder.Services.AddSingleton(time ?? TimeProvider.System);
-        builder.Services.AddSingleton<ICampaignFront>(new FakeFront());
+        builder.Services.AddSingleton<ICampaignService>(new FakeFront());
         builder.Services.AddSingleton<ISiloHealth>(new FakeHealth());
         builder.Services.AddSingleton<SiloFence>();
-        builder.Services.AddSingleton<ILedgerStore>(new MemoryStore(TimeProvider.System));
+        builder.Services.AddSingleton<IJobStore>(new MemoryStore(TimeProvider.System));
         builder.Services.AddSingleton<StoreProbe>();
         builder.AddSiloHttp(new HttpSettings(IPAddress.Loopback, 0, hasTokens ? tokens : null)
         {
@@ -97,7 +97,7 @@ public sealed class TestFront : IAsyncDisposable
         });
         var app = builder.Build().UseSiloHttp();
         await app.StartAsync();
-        await app.Services.GetRequiredService<StoreProbe>().Ask();
+        await app.Services.GetRequiredService<StoreProbe>().AskAsync();
         var front = new TestFront(app, tokens, log);
         foreach (var (role, token) in made)
         {

@@ -157,7 +157,7 @@ public sealed class RoleTableTests
     private static IEnumerable<RouteEndpoint> Routes(TestFront front) =>
         front.Services.GetServices<EndpointDataSource>().SelectMany(s => s.Endpoints).OfType<RouteEndpoint>();
 
-    private static bool IsPage(RouteEndpoint route) => route.Metadata.GetMetadata<PageMark>() is not null;
+    private static bool IsPage(RouteEndpoint route) => route.Metadata.GetMetadata<BrowserPageMetadata>() is not null;
 
     private static int Expected(string path, string verb, Role? role)
     {

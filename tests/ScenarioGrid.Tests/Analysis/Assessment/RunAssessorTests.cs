@@ -45,9 +45,9 @@ public class RunAssessorTests
     [Fact]
     public void A_configuration_that_withstood_the_attack_is_recommended_over_a_better_one_that_was_not_tested()
     {
-        var campaign = Written.Campaign(Written.Case("attack-too-late") + "sweep: {twap.window: [5m, 30m]}\n");
+        var campaign = TestCampaigns.Parse(TestCampaigns.ReadCase("attack-too-late") + "sweep: {twap.window: [5m, 30m]}\n");
 
-        var data = new ReportData(Band.Outcome(campaign));
+        var data = new ReportData(CampaignRuns.RunAllCells(campaign));
 
         Assert.Equal([true, false], data.Cells.Select(cell => cell.IsTested));
         Assert.All(data.Cells, cell => Assert.True(cell.Passes));
@@ -62,7 +62,7 @@ public class RunAssessorTests
     [InlineData(", budget: 10B USD", RunStatus.Pass)]
     public void A_profitable_attack_that_only_its_default_budget_prevents_is_not_tested(string budget, RunStatus status)
     {
-        var data = new ReportData(Band.Outcome(Written.Campaign($$"""
+        var data = new ReportData(CampaignRuns.RunAllCells(TestCampaigns.Parse($$"""
             version: 1
             campaign: bribery
             paths: 64
@@ -85,7 +85,7 @@ public class RunAssessorTests
     [Fact]
     public void A_failing_current_configuration_is_reported_with_the_limit_and_its_figures()
     {
-        var data = new ReportData(Band.Outcome(Written.Campaign(Written.Case("verdict"))));
+        var data = new ReportData(CampaignRuns.RunAllCells(TestCampaigns.Parse(TestCampaigns.ReadCase("verdict"))));
 
         var finding = Assert.Single(data.Assessment.Findings, found => found.Code == FindingCode.LimitExceeded);
 
@@ -105,7 +105,7 @@ public class RunAssessorTests
         Assert.All(codes, code => Assert.Contains($"`{code}`", page, StringComparison.Ordinal));
     }
 
-    private static MeasuredCell Evaluate(string cells, CellResult result)
+    private static EvaluatedCell Evaluate(string cells, CellResult result)
     {
         var letter = cells[(int)result.Cell];
         var verdict = letter switch
@@ -114,7 +114,7 @@ public class RunAssessorTests
             'u' => Verdict.Undecided,
             _ => Verdict.Pass,
         };
-        return new MeasuredCell(result.Cell, [], [], [new ThresholdVerdict("limit", verdict, 0, 0)])
+        return new EvaluatedCell(result.Cell, [], [], [new LimitVerdict("limit", verdict, 0, 0)])
         {
             InfeasibleAttacks = letter == 'i' ? ["attack"] : [],
         };

@@ -12,17 +12,17 @@ public class ServiceCurveTests
     [Fact]
     public void Whoever_watches_moves_no_bit()
     {
-        var campaign = Band.Read("coupled-crisis", "paths=8");
+        var campaign = CampaignRuns.Read("coupled-crisis", "paths=8");
         var watched = ServiceCurve.AddMonitor(campaign);
         Assert.Equal(campaign.Instances.Count + 1, watched.Instances.Count);
-        var own = PathTrace.Values(new ScenarioPlan(campaign), 0);
-        Assert.Equal(own, PathTrace.Values(new ScenarioPlan(watched), 0).Take(own.Length));
+        var own = PathTrace.ComputeValues(new ScenarioPlan(campaign), 0);
+        Assert.Equal(own, PathTrace.ComputeValues(new ScenarioPlan(watched), 0).Take(own.Length));
     }
 
     [Fact]
     public void A_campaign_with_a_service_level_of_its_own_keeps_it()
     {
-        var campaign = Band.Read("resilience");
+        var campaign = CampaignRuns.Read("resilience");
         Assert.Same(campaign, ServiceCurve.AddMonitor(campaign));
         Assert.Equal("market.level", campaign.Measures[ServiceCurve.IndexOfLevel(campaign)].Name);
     }
@@ -30,8 +30,8 @@ public class ServiceCurveTests
     [Fact]
     public void Every_report_shows_how_well_the_whole_system_serves()
     {
-        var outcome = Band.Outcome(Written.Campaign(Written.Case("loop-thin")));
-        var service = RunSeries.Of(new ScenarioPlan(outcome.Campaign), outcome.Frontier, []).Service!;
+        var outcome = CampaignRuns.RunAllCells(TestCampaigns.Parse(TestCampaigns.ReadCase("loop-thin")));
+        var service = DiagnosticReruns.Of(new ScenarioPlan(outcome.Campaign), outcome.Frontier, []).Service!;
         Assert.StartsWith("In the median case service ", ServiceText.Describe(service), StringComparison.Ordinal);
         var chart = FanChart.Of(new ReportData(outcome with { Service = service })).Single(c => c.Id == "fan-service");
         Assert.Equal(ServiceText.Describe(service), chart.About);

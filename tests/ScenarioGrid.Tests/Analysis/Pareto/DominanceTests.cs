@@ -12,8 +12,8 @@ public class DominanceTests
     public void Duplicate_points_are_kept_or_dropped_as_requested()
     {
         Assert.Equal([false, true, true, false],
-            Dominance.NonDominated(Four, [Minimise, Minimise], keepDuplicates: false));
-        Assert.Equal([false, true, true, true], Dominance.NonDominated(Four, [Minimise, Minimise]));
+            Dominance.FindNonDominated(Four, [Minimise, Minimise], keepDuplicates: false));
+        Assert.Equal([false, true, true, true], Dominance.FindNonDominated(Four, [Minimise, Minimise]));
     }
 
     [Fact]
@@ -27,7 +27,7 @@ public class DominanceTests
                 var expected = points.Select((p, i) =>
                     !points.Any(q => Dominance.Dominates(q, p, directions))
                     && (keep || !points.Take(i).Any(q => q.SequenceEqual(p))));
-                Assert.Equal(expected, Dominance.NonDominated(points, directions, keep));
+                Assert.Equal(expected, Dominance.FindNonDominated(points, directions, keep));
             });
 
     [Fact]
@@ -36,7 +36,7 @@ public class DominanceTests
         double[][] plane =
             [.. Enumerable.Range(0, 50_000).Select(i => new[] { i % 250, i / 250.0, -i % 250 - i / 250.0 })];
         double[][] points = [.. plane, .. plane.Select(p => new[] { p[0] + 1, p[1] + 1, p[2] + 1 })];
-        var kept = Dominance.NonDominated(points, [Minimise, Minimise, Minimise]);
+        var kept = Dominance.FindNonDominated(points, [Minimise, Minimise, Minimise]);
         Assert.Equal(50_000, kept.Take(50_000).Count(k => k));
         Assert.DoesNotContain(true, kept.Skip(50_000));
     }
@@ -45,8 +45,8 @@ public class DominanceTests
     public void Infinite_values_are_comparable_and_missing_data_ranks_last()
     {
         double[][] points = [[1, 2], [1, double.PositiveInfinity], [double.NegativeInfinity, 3]];
-        Assert.Equal([true, false, true], Dominance.NonDominated(points, [Minimise, Minimise]));
-        Assert.Equal([true, false], Dominance.NonDominated([[1, 9], [1, double.NaN]], [Minimise, Minimise]));
-        Assert.Throws<ArgumentException>(() => Dominance.NonDominated([[1]], [Minimise, Minimise]));
+        Assert.Equal([true, false, true], Dominance.FindNonDominated(points, [Minimise, Minimise]));
+        Assert.Equal([true, false], Dominance.FindNonDominated([[1, 9], [1, double.NaN]], [Minimise, Minimise]));
+        Assert.Throws<ArgumentException>(() => Dominance.FindNonDominated([[1]], [Minimise, Minimise]));
     }
 }

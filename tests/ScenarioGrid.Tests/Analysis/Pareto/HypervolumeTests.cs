@@ -12,25 +12,25 @@ public class HypervolumeTests
     public void The_volume_for_two_objectives_matches_pygmo()
     {
         double[][] points = [[1, 0], [0.5, 0.5], [0, 1], [1.5, 0.75]];
-        Assert.Equal(3.25, Hypervolume.Of(points, [2, 2], Two), 1e-15);
-        AssertClose([0.5, 0.25, 0.5, 0], Hypervolume.Contributions(points, [2, 2], Two));
+        Assert.Equal(3.25, Hypervolume.Compute(points, [2, 2], Two), 1e-15);
+        AssertClose([0.5, 0.25, 0.5, 0], Hypervolume.ComputeContributions(points, [2, 2], Two));
     }
 
     // Row TO-2; source S32 (pygmo).
     [Fact]
     public void The_volume_for_three_objectives_matches_pygmo() =>
         Assert.Equal(114,
-            Hypervolume.Of([[1, 0, 1], [1, 1, 0], [-1, 2, 2]], [5, 5, 5], [Minimise, Minimise, Minimise]), 1e-12);
+            Hypervolume.Compute([[1, 0, 1], [1, 1, 0], [-1, 2, 2]], [5, 5, 5], [Minimise, Minimise, Minimise]), 1e-12);
 
     // Row TO-3; source S33 (moocore).
     [Fact]
     public void Contributions_match_moocore_with_and_without_dominated_points()
     {
         double[][] four = [[5, 5], [4, 6], [2, 7], [7, 4]], five = [[5, 1], [1, 5], [4, 2], [4, 4], [5, 1]];
-        Assert.Equal(38, Hypervolume.Of(four, [10, 10], Two), 1e-12);
-        AssertClose([2, 1, 6, 3], Hypervolume.Contributions(four, [10, 10], Two));
-        AssertClose([0, 3, 3, 0, 0], Hypervolume.Contributions(five, [6, 6], Two, ignoreDominated: true));
-        AssertClose([0, 3, 2, 0, 0], Hypervolume.Contributions(five, [6, 6], Two));
+        Assert.Equal(38, Hypervolume.Compute(four, [10, 10], Two), 1e-12);
+        AssertClose([2, 1, 6, 3], Hypervolume.ComputeContributions(four, [10, 10], Two));
+        AssertClose([0, 3, 3, 0, 0], Hypervolume.ComputeContributions(five, [6, 6], Two, ignoreDominated: true));
+        AssertClose([0, 3, 2, 0, 0], Hypervolume.ComputeContributions(five, [6, 6], Two));
     }
 
     // Row TO-7; computed independently.
@@ -39,14 +39,14 @@ public class HypervolumeTests
     {
         double[][] points = [[.1, .6, .8, .3], [.4, .2, .5, .7], [.8, .3, .1, .5], [.5, .5, .4, .2]];
         Direction[] four = [Minimise, Minimise, Minimise, Minimise];
-        Assert.Equal(0.2015, Hypervolume.Of(points, [1, 1, 1, 1], four), 1e-12);
+        Assert.Equal(0.2015, Hypervolume.Compute(points, [1, 1, 1, 1], four), 1e-12);
     }
 
     // Row TO-10; source S33 (moocore).
     [Fact]
     public void The_volume_for_maximised_objectives_matches_moocore() =>
         Assert.Equal(39,
-            Hypervolume.Of([[5, 5], [4, 6], [2, 7], [7, 4]], [0, 0], [Maximise, Maximise]), 1e-12);
+            Hypervolume.Compute([[5, 5], [4, 6], [2, 7], [7, 4]], [0, 0], [Maximise, Maximise]), 1e-12);
 
     [Fact]
     public void The_volume_agrees_with_counting_unit_cubes() =>
@@ -63,13 +63,13 @@ public class HypervolumeTests
 
             var reference = Enumerable.Repeat(4.0, width).ToArray();
             Direction[] directions = [.. Enumerable.Repeat(Minimise, width)];
-            Assert.Equal(count, Hypervolume.Of(points, reference, directions), 1e-9);
+            Assert.Equal(count, Hypervolume.Compute(points, reference, directions), 1e-9);
         }, iter: 300);
 
     [Fact]
     public void More_than_six_objectives_are_rejected() =>
         Assert.Throws<ArgumentException>(() =>
-            Hypervolume.Of([], new double[7], [.. Enumerable.Repeat(Minimise, 7)]));
+            Hypervolume.Compute([], new double[7], [.. Enumerable.Repeat(Minimise, 7)]));
 
     private static void AssertClose(double[] expected, double[] actual)
     {

@@ -16,15 +16,15 @@ public class UncertainDominanceTests
     {
         var directions = Directions(cells.Values);
         Assert.Equal(
-            Dominance.NonDominated(cells.Values, directions),
-            UncertainDominance.NonDominated(
+            Dominance.FindNonDominated(cells.Values, directions),
+            UncertainDominance.FindNonDominated(
                 cells.Values, [.. cells.Errors.Select(e => new double[e.Length])], directions));
     });
 
     [Fact]
     public void Every_removed_cell_is_dominated_by_a_kept_cell_and_at_least_one_is_kept() => Cells.Sample(cells =>
     {
-        var kept = UncertainDominance.NonDominated(cells.Values, cells.Errors, Directions(cells.Values));
+        var kept = UncertainDominance.FindNonDominated(cells.Values, cells.Errors, Directions(cells.Values));
         Assert.Contains(true, kept);
         for (var a = 0; a < kept.Length; a++)
         {
@@ -37,12 +37,12 @@ public class UncertainDominanceTests
     {
         double[][] errors = [[1, 1], [1, 1]];
         Assert.Equal([true, true],
-            UncertainDominance.NonDominated([[10, 10], [11, 12]], errors, [Minimise, Minimise]));
+            UncertainDominance.FindNonDominated([[10, 10], [11, 12]], errors, [Minimise, Minimise]));
         // The tolerance is 2 sqrt(2) = 2.83, so the gain of 3 is significant and the loss of 2 is not.
         Assert.Equal([true, false],
-            UncertainDominance.NonDominated([[12, 10], [10, 13]], errors, [Minimise, Minimise]));
+            UncertainDominance.FindNonDominated([[12, 10], [10, 13]], errors, [Minimise, Minimise]));
         Assert.Equal([false, true],
-            UncertainDominance.NonDominated([[12, 10], [10, 13]], errors, [Minimise, Maximise]));
+            UncertainDominance.FindNonDominated([[12, 10], [10, 13]], errors, [Minimise, Maximise]));
     }
 
     [Fact]
@@ -50,7 +50,7 @@ public class UncertainDominanceTests
     {
         double[][] values = [[100, 100e3], [101, 1e3], [50, 50e6]];
         double[][] errors = [.. values.Select(v => v.Select(o => 0.01 * o).ToArray())];
-        Assert.Equal([false, true, true], UncertainDominance.NonDominated(values, errors, [Minimise, Minimise]));
+        Assert.Equal([false, true, true], UncertainDominance.FindNonDominated(values, errors, [Minimise, Minimise]));
     }
 
     [Fact]
@@ -61,7 +61,7 @@ public class UncertainDominanceTests
         double[][] errors = [[1, 1, 1], [1, 1, 1], [1, 1, 1]];
         var cells = (values, errors);
         Assert.True(Dominates(cells, 0, 2) && Dominates(cells, 1, 0) && Dominates(cells, 2, 1));
-        Assert.Contains(true, UncertainDominance.NonDominated(values, errors, [Minimise, Minimise, Minimise]));
+        Assert.Contains(true, UncertainDominance.FindNonDominated(values, errors, [Minimise, Minimise, Minimise]));
     }
 
     [Fact]
@@ -69,17 +69,17 @@ public class UncertainDominanceTests
     {
         double[][] values = [[10, 10], [11, 11]], errors = [[1, 1], [1, 1]];
         Assert.Equal([true, false],
-            UncertainDominance.NonDominated(values, errors, [Minimise, Minimise], (_, _, _) => 0.1));
+            UncertainDominance.FindNonDominated(values, errors, [Minimise, Minimise], (_, _, _) => 0.1));
     }
 
     [Fact]
     public void A_cell_with_infinite_errors_is_kept() =>
-        Assert.Equal([true, true], UncertainDominance.NonDominated(
+        Assert.Equal([true, true], UncertainDominance.FindNonDominated(
             [[0, 0], [5, 5]], [[0, 0], [double.PositiveInfinity, double.PositiveInfinity]], [Minimise, Minimise]));
 
     [Fact]
     public void A_negative_error_is_rejected() =>
-        Assert.Throws<ArgumentException>(() => UncertainDominance.NonDominated([[0]], [[-1]], [Minimise]));
+        Assert.Throws<ArgumentException>(() => UncertainDominance.FindNonDominated([[0]], [[-1]], [Minimise]));
 
     [Fact]
     public void A_hundred_thousand_noisy_cells_are_filtered()
@@ -94,7 +94,7 @@ public class UncertainDominanceTests
                 return new[] { 1 - radius * Math.Cos(angle), 1 - radius * Math.Sin(angle) };
             }),
         ];
-        var kept = UncertainDominance.NonDominated(
+        var kept = UncertainDominance.FindNonDominated(
             values, [.. values.Select(_ => new[] { 0.002, 0.002 })], [Minimise, Minimise]);
         Assert.InRange(kept.Count(k => k), 100, 2000);
         Assert.DoesNotContain(true, kept.Skip(10_000));

@@ -5,11 +5,11 @@ namespace ScenarioGrid.Tests.Analysis.Selection;
 
 public class NeighbourhoodTests
 {
-    private static readonly MeasuredCell[] Cells =
+    private static readonly EvaluatedCell[] Cells =
     [
         .. from a in new[] { 1.0, 2, 4 }
            from b in new[] { 10.0, 30 }
-           select new MeasuredCell((long)(a * 100 + b), [a, b], [], []),
+           select new EvaluatedCell((long)(a * 100 + b), [a, b], [], []),
     ];
 
     [Theory]
@@ -21,5 +21,5 @@ public class NeighbourhoodTests
     public void Neighbours_are_one_level_lower_and_higher_even_for_a_cell_outside_the_sweep(
         double a, double b, int parameter, long[] near) => Assert.Equal(near,
         new Neighbourhood([.. Cells.Reverse(), Cells[0] with { Index = 7, Settings = [2.5, 30], IsSwept = false }], 2)
-            .Of(new MeasuredCell(0, [a, b], [], []), parameter).Select(c => c.Index));
+            .GetNeighbours(new EvaluatedCell(0, [a, b], [], []), parameter).Select(c => c.Index));
 }

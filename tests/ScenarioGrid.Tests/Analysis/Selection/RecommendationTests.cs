@@ -15,7 +15,7 @@ public class RecommendationTests
     [Fact]
     public void The_knee_of_the_passing_cells_is_chosen_with_its_reasons()
     {
-        var result = Recommendation.Of(Windows(limit: 120), Parameters, Objectives);
+        var result = Recommendation.Create(Windows(limit: 120), Parameters, Objectives);
         Assert.Equal((2, ChoiceRule.Knee, 4, true),
             (result.Cell.Index, result.Rule, result.Passing, result.Passes));
         Assert.Equal([1, 2, 3, 4], result.Candidates);
@@ -33,7 +33,7 @@ public class RecommendationTests
     [Fact]
     public void Parameter_steps_are_available_as_structured_data()
     {
-        var step = Recommendation.Of(Windows(limit: 120), Parameters, Objectives).Reasons[^1];
+        var step = Recommendation.Create(Windows(limit: 120), Parameters, Objectives).Reasons[^1];
         Assert.Equal((ReasonKind.Step, "window", 3), (step.Kind, step.Parameter, step.Neighbour!.Index));
         Assert.Equal([Change.Better, Change.Worse], step.Changes.Select(c => c.Change));
         Assert.Equal([-0.15, 1.0], step.Changes.Select(c => c.Relative));
@@ -42,12 +42,12 @@ public class RecommendationTests
     [Fact]
     public void Runners_up_report_their_changes_and_the_limits_they_fail()
     {
-        var result = Recommendation.Of(Windows(limit: 120), Parameters, Objectives, (_, v) => $"{v} min");
+        var result = Recommendation.Create(Windows(limit: 120), Parameters, Objectives, (_, v) => $"{v} min");
         Assert.Equal([3, 1, 4], result.RunnersUp.Select(r => r.Cell.Index));
         Assert.Equal("Cell 3 (window 30 min) cuts badDebt.es99 by 15 % but raises lag.p95 by 100 %.",
             result.RunnersUp[0].Sentence);
 
-        var strict = Recommendation.Of(Windows(limit: 37), Parameters, Objectives);
+        var strict = Recommendation.Create(Windows(limit: 37), Parameters, Objectives);
         Assert.Equal((3, ChoiceRule.NearestToIdeal, 2), (strict.Cell.Index, strict.Rule, strict.Passing));
         Assert.Contains(strict.Reasons, r => r.Sentence ==
             "Changing window from 30 to 15 cuts lag.p95 by 50 % but raises badDebt.es99 by 18 %, "
@@ -57,7 +57,7 @@ public class RecommendationTests
     [Fact]
     public void If_no_cell_passes_the_one_with_the_smallest_violation_is_reported()
     {
-        var result = Recommendation.Of(Windows(limit: 20), Parameters, Objectives);
+        var result = Recommendation.Create(Windows(limit: 20), Parameters, Objectives);
         Assert.Equal((4, ChoiceRule.LeastViolation, 0, false),
             (result.Cell.Index, result.Rule, result.Passing, result.Passes));
         Assert.Equal(
@@ -69,9 +69,9 @@ public class RecommendationTests
     [Fact]
     public void A_dominated_cell_is_not_reported_when_violations_are_equal()
     {
-        MeasuredCell[] cells = [Cell(0, 1, (90, 1), (10, 0.1)), Cell(1, 2, (30, 1), (9, 0.1))];
-        var alike = ThresholdVerdict.Of("drained < 5 %", Normal(0.9, 0.01), Comparison.Less, 0.05);
-        var result = Recommendation.Of([.. cells.Select(c => c with { Thresholds = [alike] })], Parameters, Objectives);
+        EvaluatedCell[] cells = [Cell(0, 1, (90, 1), (10, 0.1)), Cell(1, 2, (30, 1), (9, 0.1))];
+        var alike = LimitVerdict.Evaluate("drained < 5 %", Normal(0.9, 0.01), Comparison.Less, 0.05);
+        var result = Recommendation.Create([.. cells.Select(c => c with { Limits = [alike] })], Parameters, Objectives);
         Assert.Equal((1, false), (result.Cell.Index, result.Passes));
     }
 
@@ -79,9 +79,9 @@ public class RecommendationTests
     public void Passing_more_stress_cases_takes_priority_over_the_balance_of_objectives()
     {
         var cells = Windows(limit: 120);
-        MeasuredWorld Case(MeasuredCell cell, bool holds) => new("thinner pools", cell.Objectives, [], holds);
-        var result = Recommendation.Of(
-            [.. cells.Select(c => c with { Worlds = [Case(c, holds: c.Index >= 3)] })], Parameters, Objectives);
+        StressCaseResult Case(EvaluatedCell cell, bool holds) => new("thinner pools", cell.Objectives, [], holds);
+        var result = Recommendation.Create(
+            [.. cells.Select(c => c with { StressCases = [Case(c, holds: c.Index >= 3)] })], Parameters, Objectives);
         Assert.Equal([3, 4], result.Candidates);
         Assert.Equal(4, result.Passing);
     }
@@ -90,12 +90,12 @@ public class RecommendationTests
     public void Insignificant_differences_count_when_they_recur_across_stress_cases()
     {
         // The fastest cell has more bad debt in every case, but the difference is never significant.
-        MeasuredCell[] cells =
+        EvaluatedCell[] cells =
             [Cell(0, 1, (10, 9), (1, 0)), Cell(1, 2, (6, 9), (1.1, 0)), Cell(2, 3, (5, 9), (9, 0))];
-        Assert.Equal(0, Recommendation.Of(cells, Parameters, Objectives).Cell.Index);
-        MeasuredWorld Case(MeasuredCell cell, string name) => new(name, cell.Objectives, [], true);
-        var result = Recommendation.Of(
-            [.. cells.Select(c => c with { Worlds = [Case(c, "thinner pools"), Case(c, "harsher shocks")] })],
+        Assert.Equal(0, Recommendation.Create(cells, Parameters, Objectives).Cell.Index);
+        StressCaseResult Case(EvaluatedCell cell, string name) => new(name, cell.Objectives, [], true);
+        var result = Recommendation.Create(
+            [.. cells.Select(c => c with { StressCases = [Case(c, "thinner pools"), Case(c, "harsher shocks")] })],
             Parameters, Objectives);
         Assert.Equal((1, ChoiceRule.Knee), (result.Cell.Index, result.Rule));
     }
@@ -104,10 +104,10 @@ public class RecommendationTests
     public void Normalisation_does_not_exaggerate_a_small_difference_between_two_good_cells()
     {
         // The second cell has half the lag of the first, and little bad debt compared with the third.
-        MeasuredCell[] cells = [Cell(0, 1, (0, 0), (10, 0)), Cell(1, 2, (2, 0), (5, 0)), Cell(2, 3, (20, 0), (6, 0))];
-        var result = Recommendation.Of([.. cells.Select(c => c with
+        EvaluatedCell[] cells = [Cell(0, 1, (0, 0), (10, 0)), Cell(1, 2, (2, 0), (5, 0)), Cell(2, 3, (20, 0), (6, 0))];
+        var result = Recommendation.Create([.. cells.Select(c => c with
         {
-            Worlds = [new("thinner pools", c.Objectives, [], true)],
+            StressCases = [new("thinner pools", c.Objectives, [], true)],
         })], Parameters, Objectives);
         Assert.Equal((1, ChoiceRule.Knee), (result.Cell.Index, result.Rule));
         Assert.Equal([0, 1], result.Candidates);
@@ -116,9 +116,9 @@ public class RecommendationTests
     [Fact]
     public void Insignificant_differences_are_described_as_such()
     {
-        MeasuredCell[] cells =
+        EvaluatedCell[] cells =
             [Cell(0, 1, (10, 5), (3, 0.1)), Cell(1, 2, (11, 5), (3, 0.1)), Cell(2, 3, (11, 5), (2, 0.1))];
-        var result = Recommendation.Of(cells, Parameters, Objectives);
+        var result = Recommendation.Create(cells, Parameters, Objectives);
         Assert.Equal(2, result.Cell.Index);
         Assert.Equal("No thresholds are set, so every cell may be chosen.", result.Reasons[0].Sentence);
         Assert.Equal("It is the only cell on that frontier.", result.Reasons[2].Sentence);
@@ -133,15 +133,15 @@ public class RecommendationTests
         double[] sampled = [1.0, 1.1, 1.4, 0.9, 1.0];
         var cells = Windows(limit: 120)
             .Select((c, i) => c with { Objectives = [.. c.Objectives, Normal(sampled[i], 0.3)] }).ToArray();
-        var result = Recommendation.Of(cells, Parameters, [.. Objectives, new("efficiency", "cost.mean", Minimise)]);
+        var result = Recommendation.Create(cells, Parameters, [.. Objectives, new("efficiency", "cost.mean", Minimise)]);
         Assert.Equal((2, ChoiceRule.Knee), (result.Cell.Index, result.Rule));
     }
 
     [Fact]
     public void Among_cells_that_do_not_differ_significantly_the_best_estimate_is_chosen()
     {
-        MeasuredCell[] cells = [Cell(0, 1, (10, 5), (3, 1)), Cell(1, 2, (9, 5), (3, 1)), Cell(2, 3, (30, 1), (3, 1))];
-        var result = Recommendation.Of(
+        EvaluatedCell[] cells = [Cell(0, 1, (10, 5), (3, 1)), Cell(1, 2, (9, 5), (3, 1)), Cell(2, 3, (30, 1), (3, 1))];
+        var result = Recommendation.Create(
             [.. cells.Select(c => c with { Objectives = [c.Objectives[0]] })], Parameters, [Objectives[0]]);
         Assert.Equal((1, ChoiceRule.NearestToIdeal), (result.Cell.Index, result.Rule));
         Assert.Equal([0, 1], result.Candidates);
@@ -152,8 +152,8 @@ public class RecommendationTests
     [Fact]
     public void A_change_from_zero_is_shown_with_its_unit()
     {
-        MeasuredCell[] cells = [Cell(0, 1, (0, 0), (10, 0.1)), Cell(1, 2, (2e6, 1), (9, 0.1))];
-        var result = Recommendation.Of(cells, Parameters, Objectives, outcome: (_, v) => $"{v / 1e6}M USD");
+        EvaluatedCell[] cells = [Cell(0, 1, (0, 0), (10, 0.1)), Cell(1, 2, (2e6, 1), (9, 0.1))];
+        var result = Recommendation.Create(cells, Parameters, Objectives, outcome: (_, v) => $"{v / 1e6}M USD");
         Assert.Contains("raises badDebt.es99 from 0M USD to 2M USD", result.RunnersUp[0].Sentence,
             StringComparison.Ordinal);
     }
@@ -162,7 +162,7 @@ public class RecommendationTests
     public void The_order_of_the_cells_does_not_matter() =>
         Gen.Shuffle(Windows(limit: 120)).Sample(cells =>
         {
-            var result = Recommendation.Of(cells, Parameters, Objectives);
+            var result = Recommendation.Create(cells, Parameters, Objectives);
             Assert.Equal(2, result.Cell.Index);
             Assert.Equal([3, 1, 4], result.RunnersUp.Select(r => r.Cell.Index));
         });
@@ -171,9 +171,9 @@ public class RecommendationTests
     public void The_recommended_cell_is_a_candidate_and_passes_if_any_does() =>
         Gen.Select(Gen.Int[0, 30], Gen.Int[0, 30], Gen.Int[0, 4]).Array[1, 30].Sample(raw =>
         {
-            MeasuredCell[] cells =
+            EvaluatedCell[] cells =
                 [.. raw.Select((r, i) => Cell(i, i % 5, (r.Item1, r.Item3), (r.Item2, r.Item3), 15))];
-            var result = Recommendation.Of(cells, Parameters, Objectives);
+            var result = Recommendation.Create(cells, Parameters, Objectives);
             Assert.Contains(result.Cell.Index, result.Candidates);
             Assert.Equal(cells.Any(c => c.Passes), result.Passes);
             Assert.Equal(result.Cell.Passes, result.Passes);
@@ -185,8 +185,8 @@ public class RecommendationTests
     [InlineData(double.NaN)]
     public void An_objective_without_finite_values_is_ignored(double debt)
     {
-        MeasuredCell[] cells = [Cell(0, 1, (1, 0), (9, 0.1)), Cell(1, 2, (1, 0), (3, 0.1))];
-        var result = Recommendation.Of(
+        EvaluatedCell[] cells = [Cell(0, 1, (1, 0), (9, 0.1)), Cell(1, 2, (1, 0), (3, 0.1))];
+        var result = Recommendation.Create(
             [.. cells.Select(c => c with { Objectives = [Estimate.Unbounded(debt, 1000), c.Objectives[1]] })],
             Parameters, Objectives);
         Assert.Equal((1, true), (result.Cell.Index, result.Passes));
@@ -194,22 +194,22 @@ public class RecommendationTests
 
     [Fact]
     public void Without_cells_there_is_no_recommendation() =>
-        Assert.Throws<ArgumentException>(() => Recommendation.Of([], Parameters, Objectives));
+        Assert.Throws<ArgumentException>(() => Recommendation.Create([], Parameters, Objectives));
 
-    private static MeasuredCell[] Windows(double limit) =>
+    private static EvaluatedCell[] Windows(double limit) =>
     [
         Cell(0, 1, (200, 1), (5, 0.1), limit), Cell(1, 5, (100, 1), (10, 0.1), limit),
         Cell(2, 15, (40, 1), (20, 0.1), limit), Cell(3, 30, (34, 1), (40, 0.1), limit),
         Cell(4, 60, (30, 1), (80, 0.1), limit),
     ];
 
-    private static MeasuredCell Cell(
+    private static EvaluatedCell Cell(
         long index, double window, (double Value, double Error) debt, (double Value, double Error) lag,
         double? limit = null)
     {
         var (a, b) = (Normal(debt.Value, debt.Error), Normal(lag.Value, lag.Error));
-        return new MeasuredCell(index, [window], [a, b],
-            limit is { } l ? [ThresholdVerdict.Of($"badDebt.es99 < {l}", a, Comparison.Less, l)] : []);
+        return new EvaluatedCell(index, [window], [a, b],
+            limit is { } l ? [LimitVerdict.Evaluate($"badDebt.es99 < {l}", a, Comparison.Less, l)] : []);
     }
 
     private static Estimate Normal(double value, double error) =>

@@ -6,7 +6,7 @@ namespace ScenarioGrid.Tests.Analysis.Selection;
 
 public class TradeOffsTests
 {
-    private static readonly Campaign Campaign = Written.Campaign("""
+    private static readonly Campaign Campaign = TestCampaigns.Parse("""
         version: 1
         campaign: off
         paths: 100
@@ -22,7 +22,7 @@ public class TradeOffsTests
     // security.md section 11, row TO-8; computed independently.
     [Fact]
     public void Regret_is_the_largest_gap_to_the_best_option_in_any_case() =>
-        Assert.Equal([5, 3, 5, 8], TradeOffs.Regrets([[5, 9, 2], [6, 6, 5], [8, 4, 7], [3, 12, 6]])
+        Assert.Equal([5, 3, 5, 8], TradeOffs.ComputeRegrets([[5, 9, 2], [6, 6, 5], [8, 4, 7], [3, 12, 6]])
             .Select(r => r.Regret));
 
     [Fact]
@@ -40,8 +40,8 @@ public class TradeOffsTests
         var tradeOffs = Analyse([(100, 0, 60), (60, 20, 60), (35, 40, 60), (15, 70, 60), (0, 100, 60)]);
 
         Assert.All(
-            tradeOffs.CountingTwice, o => Assert.True(o.Objective == 0 ? o.Cell.Index >= 3 : o.Cell.Index <= 1));
-        Assert.NotEmpty(tradeOffs.CountingTwice);
+            tradeOffs.WithDoubleWeight, o => Assert.True(o.Objective == 0 ? o.Cell.Index >= 3 : o.Cell.Index <= 1));
+        Assert.NotEmpty(tradeOffs.WithDoubleWeight);
         Assert.Empty(tradeOffs.WithoutLimit);
     }
 
@@ -50,13 +50,13 @@ public class TradeOffsTests
         var results = cells.Select((c, i) =>
         {
             var estimates = new Estimate[Campaign.Measures.Count * Campaign.Statistics.Count];
-            foreach (var ((measure, statistic), v) in Campaign.Judged().Zip([c.Stolen, c.Cost, c.Delay]))
+            foreach (var ((measure, statistic), v) in Campaign.CriterionStatistics().Zip([c.Stolen, c.Cost, c.Delay]))
             {
                 estimates[measure * Campaign.Statistics.Count + statistic] = new Estimate(v, v, v, 0, 100);
             }
 
             return new CellResult(i, estimates, null);
         });
-        return TradeOffs.Of(Campaign, Frontier.Of(Campaign, new CellGrid(Campaign.Sweep, Campaign.Seed), results));
+        return TradeOffs.Compute(Campaign, Frontier.Compute(Campaign, new CellGrid(Campaign.Sweep, Campaign.Seed), results));
     }
 }

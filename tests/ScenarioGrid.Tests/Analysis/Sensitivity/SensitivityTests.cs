@@ -34,7 +34,7 @@ public class SensitivityTests
         // f = 3 x + y + 2 x y on {-1, 1}^2: variances 9, 1 and 4 of 14.
         double[][] settings = [[-1, -1], [1, -1], [-1, 1], [1, 1]];
         double[] values = [.. settings.Select(s => 5 + 3 * s[0] + s[1] + 2 * s[0] * s[1])];
-        var result = SensitivityAnalysis.Of(settings, values, ["x", "y"]);
+        var result = SensitivityAnalysis.Compute(settings, values, ["x", "y"]);
         Assert.True(result.IsExact);
         Assert.Equal((5, 14), (result.Mean, result.Variance));
         Assert.Equal(9.0 / 14, result.Axes[0].Share, 1e-15);
@@ -49,7 +49,7 @@ public class SensitivityTests
         Gen.Double[-5, 5].Array[2 * 3 * 4].Sample(values =>
         {
             double[][] settings = [.. Enumerable.Range(0, 24).Select(i => new double[] { i % 2, i / 2 % 3, i / 6 })];
-            var result = SensitivityAnalysis.Of(settings, values, Names);
+            var result = SensitivityAnalysis.Compute(settings, values, Names);
             var pairs = result.Interactions.Sum(i => i.Share);
             var singles = result.Axes.Sum(a => a.Share);
             // Totals count a pair twice and the triple three times.
@@ -63,8 +63,8 @@ public class SensitivityTests
     {
         double[][] settings = [.. Enumerable.Range(0, 12).Select(i => new double[] { i % 3, i / 3 })];
         double[] values = [.. settings.Select(s => s[0] * s[0] + s[1])];
-        var (a, b) = (SensitivityAnalysis.Of(settings, values, ["x", "y"]),
-            SensitivityAnalysis.Of([.. settings.Reverse()], [.. values.Reverse()], ["x", "y"]));
+        var (a, b) = (SensitivityAnalysis.Compute(settings, values, ["x", "y"]),
+            SensitivityAnalysis.Compute([.. settings.Reverse()], [.. values.Reverse()], ["x", "y"]));
         Assert.Equal(a.Axes[0].Share, b.Axes[0].Share, 1e-14);
         Assert.Equal(a.Axes[0].Levels.Select(l => l.Setting), b.Axes[0].Levels.Select(l => l.Setting));
     }
@@ -74,8 +74,8 @@ public class SensitivityTests
     {
         double[][] settings = [.. Enumerable.Range(0, 20).Select(i => new double[] { i % 5, i / 5 })];
         double[] values = [.. settings.Select(s => 3 * s[0] + s[1])];
-        var (whole, incomplete) = (SensitivityAnalysis.Of(settings, values, ["x", "y"]),
-            SensitivityAnalysis.Of(settings[..^1], values[..^1], ["x", "y"]));
+        var (whole, incomplete) = (SensitivityAnalysis.Compute(settings, values, ["x", "y"]),
+            SensitivityAnalysis.Compute(settings[..^1], values[..^1], ["x", "y"]));
         Assert.False(incomplete.IsExact);
         for (var axis = 0; axis < 2; axis++)
         {
@@ -88,7 +88,7 @@ public class SensitivityTests
     [Fact]
     public void A_constant_objective_has_indices_of_zero()
     {
-        var result = SensitivityAnalysis.Of([[1], [2]], [7, 7], ["x"]);
+        var result = SensitivityAnalysis.Compute([[1], [2]], [7, 7], ["x"]);
         Assert.Equal((0, 0), (result.Axes[0].Share, result.Axes[0].TotalShare));
     }
 
@@ -99,7 +99,7 @@ public class SensitivityTests
         var sobol = new SobolSequence(3, seed: 5);
         double[][] settings =
             [.. Enumerable.Range(0, 4096).Select(i => Ishigami.Point(d => sobol.Coordinate(i, d)))];
-        var result = SensitivityAnalysis.Of(settings, [.. settings.Select(Ishigami.Value)], Names);
+        var result = SensitivityAnalysis.Compute(settings, [.. settings.Select(Ishigami.Value)], Names);
         Assert.False(result.IsExact);
         Assert.Empty(result.Interactions);
         Assert.Equal(Ishigami.Variance, result.Variance, 0.05);
@@ -117,7 +117,7 @@ public class SensitivityTests
                 .Select(i => new[] { i % 40, i / 40 % 40, i / 1600 })
                 .Select(levels => Ishigami.Point(d => (levels[d] + 0.5) / 40)),
         ];
-        var result = SensitivityAnalysis.Of(settings, [.. settings.Select(Ishigami.Value)], Names);
+        var result = SensitivityAnalysis.Compute(settings, [.. settings.Select(Ishigami.Value)], Names);
         Assert.True(result.IsExact);
         Assert.All(Ishigami.First.Zip(result.Axes), p => Assert.Equal(p.First, p.Second.Share, 0.002));
         Assert.All(Ishigami.Total.Zip(result.Axes), p => Assert.Equal(p.First, p.Second.TotalShare, 0.002));
@@ -130,10 +130,10 @@ public class SensitivityTests
         double[][] settings = [.. Enumerable.Range(0, 2000)
             .Select(i => new[] { design.Coordinate(i, 0), design.Coordinate(i, 1) })];
         double[] noise = [.. Enumerable.Range(0, 2000).Select(i => design.Coordinate(i, 2))];
-        Assert.All(SensitivityAnalysis.Of(settings, noise, ["x", "y"]).Axes, a => Assert.InRange(a.Share, 0, 0.02));
+        Assert.All(SensitivityAnalysis.Compute(settings, noise, ["x", "y"]).Axes, a => Assert.InRange(a.Share, 0, 0.02));
     }
 
     [Fact]
     public void Cells_without_a_finite_value_are_rejected() =>
-        Assert.Throws<ArgumentException>(() => SensitivityAnalysis.Of([[1], [2]], [1, double.PositiveInfinity], ["x"]));
+        Assert.Throws<ArgumentException>(() => SensitivityAnalysis.Compute([[1], [2]], [1, double.PositiveInfinity], ["x"]));
 }

@@ -62,8 +62,8 @@ public class SobolIndicesTests
         var values = Sampled(seed: 7, rows: 64);
         double[] incomplete = [.. values.Select((v, cell) => cell == 12 ? double.NaN : v)];
         Assert.Equal(Estimates([.. values[..10], .. values[15..]]), Estimates(incomplete));
-        Assert.Empty(SobolIndices.Of(values[..9], 3));
-        Assert.Empty(SobolIndices.Of(new double[50], 3));
+        Assert.Empty(SobolIndices.Compute(values[..9], 3));
+        Assert.Empty(SobolIndices.Compute(new double[50], 3));
     }
 
     [Theory]
@@ -71,7 +71,7 @@ public class SobolIndicesTests
     [InlineData("across", 8, "design is 'saltelli'; it must be one of sobol, latin-hypercube")]
     public void A_Saltelli_design_requires_a_sweep_with_at_least_two_rows(string where, int points, string message)
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         var text = Pairs.Replace("points: 40", $"points: {points}", StringComparison.Ordinal)
             .Replace("sweep:", where + ":", StringComparison.Ordinal);
         CampaignFile.Read(text, BuiltInComponents.Catalog, problems);
@@ -81,7 +81,7 @@ public class SobolIndicesTests
     [Fact]
     public void A_report_shows_the_indices_with_their_intervals()
     {
-        var outcome = Band.Outcome(Written.Campaign(Pairs));
+        var outcome = CampaignRuns.RunAllCells(TestCampaigns.Parse(Pairs));
         var effect = Assert.Single(outcome.Frontier.Effects)!;
         Assert.All(effect.Axes, a => Assert.Equal((a.Share, a.TotalShare, 10),
             (a.Indices!.Value.First.Value, a.Indices.Value.Total.Value, a.Indices.Value.Total.Paths)));
@@ -92,7 +92,7 @@ public class SobolIndicesTests
 
     private static Estimate[] Estimates(IReadOnlyList<double> values)
     {
-        var indices = SobolIndices.Of(values, 3);
+        var indices = SobolIndices.Compute(values, 3);
         return [.. indices.Select(i => i.First), .. indices.Select(i => i.Total)];
     }
 

@@ -23,14 +23,14 @@ public class CellGridTests
     [Fact]
     public void Only_the_listed_cells_are_run_and_they_keep_their_settings()
     {
-        var (whole, few) = (Written.Campaign(Text.Replace(", ONLY", "", StringComparison.Ordinal)),
-            Written.Campaign(Text.Replace("ONLY", "only: [0, 7, 11, 12]", StringComparison.Ordinal)));
+        var (whole, few) = (TestCampaigns.Parse(Text.Replace(", ONLY", "", StringComparison.Ordinal)),
+            TestCampaigns.Parse(Text.Replace("ONLY", "only: [0, 7, 11, 12]", StringComparison.Ordinal)));
         var (all, some) = (new CellGrid(whole.Sweep, whole.Seed), new CellGrid(few.Sweep, few.Seed));
 
-        Assert.Equal((13, 12, 4, 3), (all.Count, all.Swept, some.Count, some.Swept));
+        Assert.Equal((13, 12, 4, 3), (all.Count, all.SweptCount, some.Count, some.SweptCount));
         Assert.Equal(
             new long[] { 0, 7, 11, 12 }.Select(all.Settings), Enumerable.Range(0, 4).Select(c => some.Settings(c)));
-        Assert.Equal(["preset known", "current", "preset large"], new long[] { 1, 2, 3 }.Select(few.NameOf));
+        Assert.Equal(["preset known", "current", "preset large"], new long[] { 1, 2, 3 }.Select(few.GetCellName));
         Assert.False(some.IsFullGrid);
     }
 
@@ -40,7 +40,7 @@ public class CellGridTests
     [InlineData("[13]", "INT_RANGE")]
     public void Cells_out_of_order_or_beyond_the_sweep_are_rejected(string only, string code)
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
 
         CampaignFile.Read(
             Text.Replace("ONLY", $"only: {only}", StringComparison.Ordinal), BuiltInComponents.Catalog, problems);

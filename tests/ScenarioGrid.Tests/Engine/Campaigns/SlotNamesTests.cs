@@ -16,22 +16,22 @@ public class SlotNamesTests
     [InlineData("stress: [{at: 0h, crisis: mango-2022, oracle: [twap, deepTwap], lending: vaults, chain: l1}]",
         "oracle: the twap-manipulation of mango-2022 takes one target; add the crisis once for each target")]
     public void A_reference_to_several_instances_is_rejected(string rest, string expected) =>
-        Assert.Equal(expected, Problem("", "  " + rest));
+        Assert.Equal(expected, GetErrors("", "  " + rest));
 
     [Fact]
     public void Slots_and_measures_reject_a_reference_to_several_instances()
     {
-        Assert.Equal("venue: " + Several, Problem("more: {kind: twap-oracle, venue: router.venues}", ""));
-        Assert.Equal(Several, Problem("", "thresholds: [router.venues.tvl.mean > 1 USD]"));
+        Assert.Equal("venue: " + Several, GetErrors("more: {kind: twap-oracle, venue: router.venues}", ""));
+        Assert.Equal(Several, GetErrors("", "thresholds: [router.venues.tvl.mean > 1 USD]"));
     }
 
     [Fact]
-    public void A_reference_to_a_list_with_one_instance_is_resolved() => Assert.Equal("", Problem(
+    public void A_reference_to_a_list_with_one_instance_is_resolved() => Assert.Equal("", GetErrors(
         "one: {kind: optimal-router, venues: [pool]}", "thresholds: [one.venues.tvl.mean > 1 USD]"));
 
     [Fact]
     public void A_reference_that_is_unresolved_in_some_configurations_is_rejected() => Assert.Equal(
-        "with vaults.oracle = feed: liquidity-flight refers to vaults.oracle.venue, which is not set", Problem("",
+        "with vaults.oracle = feed: liquidity-flight refers to vaults.oracle.venue, which is not set", GetErrors("",
             "  stress: [{at: 0h, shock: liquidity-flight, venue: vaults.oracle.venue}]\n"
             + "sweep: {vaults.oracle: [twap, feed]}"));
 
@@ -48,7 +48,7 @@ public class SlotNamesTests
         + "sweep: {twap.venue: [pool, deep]}",
         "with twap.venue = deep: deep and twap.venue are both deep, which would be shocked twice")]
     public void An_instance_cannot_be_listed_twice(string instance, string rest, string expected) =>
-        Assert.Equal(expected, Problem(instance, rest));
+        Assert.Equal(expected, GetErrors(instance, rest));
 
     [Theory]
     [InlineData("g: {kind: pause-guard, targets: vaults}", "",
@@ -66,13 +66,13 @@ public class SlotNamesTests
     [InlineData("", "  stress: [{crisis: black-thursday-2020, eth: eth, venues: []}]",
         "venues is empty; name at least one instance, or leave it out")]
     public void Missing_or_empty_required_slots_are_reported(string instance, string rest, string expected) =>
-        Assert.Equal(expected, Problem(instance, rest));
+        Assert.Equal(expected, GetErrors(instance, rest));
 
     /// <summary>The router is unused in the base case, but the lender uses it in one configuration.</summary>
     [Fact]
     public void A_substitute_must_be_compatible_in_every_configuration() => Assert.StartsWith(
         "with vaults.router = router: more cannot replace router: vaults.router: 'more' is a liquidity-",
-        Problem("more: {kind: liquidity-rebalancer, venues: [pool, deep]}",
+        GetErrors("more: {kind: liquidity-rebalancer, venues: [pool, deep]}",
             "sweep: {vaults.router: [pool, router]}\nacross: {router: [more]}\n"
             + "thresholds: [vaults.badDebt.mean < 1 USD]"),
         StringComparison.Ordinal);
@@ -85,12 +85,12 @@ public class SlotNamesTests
         "r.cost.price and r-cost.price would have the same column name in the results; rename r")]
     public void Measures_with_the_same_column_name_are_rejected(string instances, string expected) =>
         Assert.Equal(
-            expected, Problem(instances, "thresholds: [vaults.oracle.lag.mean < 0.1, vaults.oracle.lag.p95 < 1]"));
+            expected, GetErrors(instances, "thresholds: [vaults.oracle.lag.mean < 0.1, vaults.oracle.lag.p95 < 1]"));
 
     /// <summary>Returns the error messages of a campaign, or an empty string if it is valid.</summary>
-    internal static string Problem(string instance, string rest)
+    internal static string GetErrors(string instance, string rest)
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         CampaignFile.Read($$"""
             version: 1
             campaign: names

@@ -32,9 +32,9 @@ public class StressTimesTests
     {
         var plan = new ScenarioPlan(Read(Falls, "across: {first.at: [1h, 5h], first.severity: [0, 2]}"));
 
-        var late = plan.ShocksOf([18_000, 2]);
+        var late = plan.GetShocks([18_000, 2]);
         Assert.Equal([18_000, 19_800, 19_800, 19_800], late.Select(s => s.Moment.Onset));
-        var calm = plan.ShocksOf([3600, 0]);
+        var calm = plan.GetShocks([3600, 0]);
         Assert.Equal([0, 0, 1, 1], calm.Select(s => s.Moment.Severity));
     }
 
@@ -46,7 +46,7 @@ public class StressTimesTests
             - {name: second, after: first, jitter: 1m, shock: price-jump, market: eth}
             """));
 
-        var shocks = plan.ShocksOf([]);
+        var shocks = plan.GetShocks([]);
         Assert.Equal([3600.0], shocks[0].Jitters.Select(j => j.Seconds));
         Assert.Equal([3600.0, 60.0], shocks[1].Jitters.Select(j => j.Seconds));
         Assert.Equal(shocks[0].Jitters[0].Key, shocks[1].Jitters[0].Key);
@@ -59,7 +59,7 @@ public class StressTimesTests
     [Fact]
     public void A_shock_with_an_exponential_wait_occurs_on_the_expected_share_of_paths()
     {
-        var campaign = Written.Campaign("""
+        var campaign = TestCampaigns.Parse("""
             version: 1
             campaign: waits
             seed: 1
@@ -74,7 +74,7 @@ public class StressTimesTests
                 - {wait: 10d, shock: price-jump, market: eth, size: -50 %, fall: 0s, recovery: 0s,
                    with: [{shock: price-jump, market: btc, size: -50 %, fall: 0s, recovery: 0s}]}
             """);
-        var prices = Band.Series(campaign, ["eth.price", "btc.price"]);
+        var prices = CampaignRuns.RecordSeries(campaign, ["eth.price", "btc.price"]);
         bool[] shocked = [.. prices[0][^1].Select(p => p < 1500)];
         var expected = 1 - Math.Exp(-119.0 / 240);
         Assert.Equal(expected, shocked.Average(s => s ? 1.0 : 0), 4 * Math.Sqrt(expected * (1 - expected) / 4096));
@@ -89,7 +89,7 @@ public class StressTimesTests
             "across: {theft.severity: [0, 1, 2.5, 100], theft.effort: [40 /yr, 60000 /yr]}"));
         var kind = plan.Campaign.Instances[^1].Kind;
         var attacks = new[] { 0, 1, 2.5, 100 }.SelectMany(s => new[] { [s, 40.0], new[] { s, 60_000 } })
-            .Select(s => plan.AttackOf(plan.Campaign.Instances.Count - 1, s, plan.TimesOf(s))).ToList();
+            .Select(s => plan.GetAttackParameters(plan.Campaign.Instances.Count - 1, s, plan.GetSchedule(s))).ToList();
 
         Assert.Equal([double.PositiveInfinity, 3600, 3600, 3600],
             attacks.Where((_, c) => c % 2 == 0).Select(a => a.Onset));
@@ -108,12 +108,12 @@ public class StressTimesTests
     public void An_attack_cannot_follow_an_entry_with_jitter_in_any_stress_case(
         string jitter, string sweep, string message)
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         CampaignFile.Read(Text($$"""
             - {name: fall, at: 1h, {{jitter}}, shock: price-jump, market: eth}
             - {name: theft, after: fall, attack: bridge-key-compromise, target: bridge}
             """, sweep), BuiltInComponents.Catalog, problems);
-        Assert.Equal(message.Length > 0, problems.Any);
+        Assert.Equal(message.Length > 0, problems.HasErrors);
         Assert.Contains(message, problems.ToString(), StringComparison.Ordinal);
     }
 
@@ -128,9 +128,9 @@ public class StressTimesTests
     public void A_stress_that_starts_after_the_horizon_in_any_stress_case_is_an_error(
         string stress, string across, string message)
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         CampaignFile.Read(Text(stress, across), BuiltInComponents.Catalog, problems);
-        Assert.Equal(message.Length > 0, problems.Any);
+        Assert.Equal(message.Length > 0, problems.HasErrors);
         Assert.Contains(message, problems.ToString(), StringComparison.Ordinal);
     }
 
@@ -153,7 +153,7 @@ public class StressTimesTests
     [InlineData("- {with: []}", "needs the key shock, attack or crisis")]
     public void An_invalid_stress_entry_is_reported(string stress, string message)
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         Assert.Null(CampaignFile.Read(Text(stress, ""), BuiltInComponents.Catalog, problems));
         Assert.Contains(message, problems.ToString(), StringComparison.Ordinal);
     }
@@ -162,7 +162,7 @@ public class StressTimesTests
         (times.Of(name).Onset, times.Of(name).Severity, times.Of(name).Scale);
 
     private static Campaign Read(string stress, string sweep = "") =>
-        Written.Campaign(Text(stress, sweep));
+        TestCampaigns.Parse(Text(stress, sweep));
 
     private static string Text(string stress, string sweep) => $"""
         version: 1

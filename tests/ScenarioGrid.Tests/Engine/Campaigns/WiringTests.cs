@@ -13,9 +13,9 @@ public class WiringTests
     {
         var (campaign, problems) = Read("[bare, chained]");
         Assert.Equal("", problems);
-        Assert.Equal([(1, "delay")], WiresOf(campaign!, "venues/chain.delay"));
-        Assert.Equal([(0, "curve"), (1, "curve")], WiresOf(campaign!, "venues.curve"));
-        Assert.Equal([(0, "price"), (1, "price")], WiresOf(campaign!, "venues/market.price"));
+        Assert.Equal([(1, "delay")], GetWires(campaign!, "venues/chain.delay"));
+        Assert.Equal([(0, "curve"), (1, "curve")], GetWires(campaign!, "venues.curve"));
+        Assert.Equal([(0, "price"), (1, "price")], GetWires(campaign!, "venues/market.price"));
     }
 
     [Fact]
@@ -33,7 +33,7 @@ public class WiringTests
     [Fact]
     public void Initial_values_propagate_through_all_inputs_before_the_first_tick()
     {
-        var campaign = Written.Campaign("""
+        var campaign = TestCampaigns.Parse("""
             version: 1
             campaign: nested
             paths: 8
@@ -51,7 +51,7 @@ public class WiringTests
                 near: {kind: cdp-lending, oracle: a, router: pool}
             objectives: {loss: minimise far.badDebt.mean}
             """);
-        Assert.Equal(5, new Wiring(campaign.Instances).Starts);
+        Assert.Equal(5, new Wiring(campaign.Instances).InitialisationPasses);
         double far = 0, near = 0;
         PathTrace.Replay(new ScenarioPlan(campaign), 0, 0, (instances, lane, tick) =>
         {
@@ -62,7 +62,7 @@ public class WiringTests
     }
 
     /// <summary>Returns the list indices of the router that are wired by a route, and the ports they read.</summary>
-    private static (int Item, string Port)[] WiresOf(Campaign campaign, string route)
+    private static (int Item, string Port)[] GetWires(Campaign campaign, string route)
     {
         var router = Enumerable.Range(0, campaign.Instances.Count).Single(i => campaign.Instances[i].Name == "router");
         var inputs = new Wiring(campaign.Instances).Inputs
@@ -73,7 +73,7 @@ public class WiringTests
 
     private static (Campaign? Campaign, string Problems) Read(string venues)
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         var campaign = CampaignFile.Read($$"""
             version: 1
             campaign: wiring

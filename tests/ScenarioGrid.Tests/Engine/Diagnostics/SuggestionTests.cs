@@ -14,25 +14,25 @@ public class SuggestionTests
     [InlineData("Fee", "fee")]
     [InlineData("fe", "fee")]
     public void A_mistyped_name_finds_the_known_one(string typed, string expected) =>
-        Assert.Equal(expected, Suggestion.For(typed, s_known));
+        Assert.Equal(expected, Suggestion.FindNearest(typed, s_known));
 
     [Theory]
     [InlineData("")]
     [InlineData("x")]
     [InlineData("liquidity")]
     [InlineData("s")]
-    public void A_dissimilar_name_gets_no_suggestion(string typed) => Assert.Null(Suggestion.For(typed, s_known));
+    public void A_dissimilar_name_gets_no_suggestion(string typed) => Assert.Null(Suggestion.FindNearest(typed, s_known));
 
     [Fact]
     public void A_name_that_is_a_suffix_is_preferred_to_one_with_several_edits() =>
-        Assert.Equal("window", Suggestion.For("challengeWindow", ["challengeBond", "window", "fee"]));
+        Assert.Equal("window", Suggestion.FindNearest("challengeWindow", ["challengeBond", "window", "fee"]));
 
     [Fact]
-    public void The_first_of_equally_near_names_wins() => Assert.Equal("abd", Suggestion.For("abc", ["abd", "abe"]));
+    public void The_first_of_equally_near_names_wins() => Assert.Equal("abd", Suggestion.FindNearest("abc", ["abd", "abe"]));
 
     [Fact]
     public void A_very_long_name_is_not_compared() =>
-        Assert.Null(Suggestion.For(new string('a', 65), [new string('a', 65)]));
+        Assert.Null(Suggestion.FindNearest(new string('a', 65), [new string('a', 65)]));
 
     [Fact]
     public void The_hint_can_be_appended_to_a_message()

@@ -21,9 +21,9 @@ public class CellFilterTests
     [InlineData("vaults.liquidationThreshold=80%", 3, "current")]
     public void The_current_configuration_and_matching_presets_remain(string filter, int cells, string? name)
     {
-        var whole = WorldBinderTests.Read(Lines);
-        var problems = new Problems();
-        var overrides = CellFilter.Overrides(whole, [filter], problems);
+        var whole = UncertaintyBinderTests.Read(Lines);
+        var problems = new DiagnosticBag();
+        var overrides = CellFilter.CreateOverrides(whole, [filter], problems);
         var root = (SpecMap)SpecReader.Read("campaign", System.Text.Encoding.UTF8.GetBytes(whole.Text), problems)!;
         var filtered = CampaignOverrides.Read("campaign", root, overrides, BuiltInComponents.Catalog, problems);
         Assert.Equal("", problems.ToString());
@@ -33,7 +33,7 @@ public class CellFilterTests
         var (from, to) = (new CellGrid(whole.Sweep, whole.Seed), new CellGrid(reparsed.Sweep, reparsed.Seed));
         Assert.Equal(cells, to.Count);
         Assert.Equal(from.Settings(whole.Current!.Value)[..2], to.Settings(reparsed.Current!.Value)[..2]);
-        Assert.Equal(name, reparsed.NameOf(to.Swept));
+        Assert.Equal(name, reparsed.GetCellName(to.SweptCount));
         Assert.All(Enumerable.Range(0, cells), c => Assert.Contains(
             Enumerable.Range(0, (int)from.Count), w => from.Settings(w)[..2].SequenceEqual(to.Settings(c)[..2])));
     }

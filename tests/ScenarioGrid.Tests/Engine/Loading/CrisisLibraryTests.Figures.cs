@@ -32,8 +32,8 @@ public partial class CrisisLibraryTests
     {
         var (hours, gas, drawdown, depth) = Published.GetValueOrDefault(name, (24, 0, 0, 0));
         var crisis = CrisisLibrary.Find(name)!;
-        var calm = Band.Means(WholeSystem(crisis, hours, 0));
-        var stressed = Band.Means(WholeSystem(crisis, hours, 1));
+        var calm = CampaignRuns.RunMeans(CreateFullScenario(crisis, hours, 0));
+        var stressed = CampaignRuns.RunMeans(CreateFullScenario(crisis, hours, 1));
         var gasMultiple = stressed("ethereum.gasPrice") / calm("ethereum.gasPrice");
         var (fall, depthLeft) = (stressed("eth.drawdown"), stressed("book.depthMultiple"));
         var message = $"gas {gasMultiple:0.##}, drawdown {fall:0.###}, depth {depthLeft:0.###}";
@@ -46,14 +46,14 @@ public partial class CrisisLibraryTests
     [Fact]
     public void The_ETH_price_after_Black_Thursday_matches_the_historical_price()
     {
-        var campaign = WholeSystem(CrisisLibrary.Find("black-thursday-2020")!, 48, 1);
-        var ends = Band.Series(campaign, ["eth.price"])[0][^1].Select(p => Math.Log(p / 2000)).ToArray();
+        var campaign = CreateFullScenario(CrisisLibrary.Find("black-thursday-2020")!, 48, 1);
+        var ends = CampaignRuns.RecordSeries(campaign, ["eth.price"])[0][^1].Select(p => Math.Log(p / 2000)).ToArray();
         var mean = ends.Average();
         Assert.Equal(0.7242, Math.Exp(mean), 0.03);
         Assert.InRange(Math.Sqrt(ends.Average(x => (x - mean) * (x - mean))), 0.05, 0.10);
     }
 
-    private static Campaign WholeSystem(Crisis crisis, double hours, double severity)
+    private static Campaign CreateFullScenario(Crisis crisis, double hours, double severity)
     {
         var markets = crisis.Roles.Select(r => r.Name).Where(r => Slot(crisis, r) == "market" && r != "eth");
         var roles = crisis.Roles.Select(r => Slot(crisis, r.Name) switch
@@ -61,9 +61,9 @@ public partial class CrisisLibraryTests
             "market" => $"{r.Name}: {r.Name}",
             "venue" when r.Name == "pools" && crisis.Roles.Any(other => other.Name == "books") => "pools: pool",
             "venue" => $"{r.Name}: book",
-            _ => $"{r.Name}: {Player(crisis, r.Name)}",
+            _ => $"{r.Name}: {GetInstanceFor(crisis, r.Name)}",
         });
-        return Written.Campaign($$"""
+        return TestCampaigns.Parse($$"""
             version: 1
             campaign: whole
             seed: 1
@@ -85,6 +85,6 @@ public partial class CrisisLibraryTests
             """);
     }
 
-    private static string Slot(Crisis crisis, string role) => crisis.Parts.First(p => p.Roles.Contains(role)).Entry
+    private static string Slot(Crisis crisis, string role) => crisis.Events.First(p => p.Roles.Contains(role)).Entry
         .Entries.First(e => e.Value is SpecScalar s && s.Text == role).Key;
 }

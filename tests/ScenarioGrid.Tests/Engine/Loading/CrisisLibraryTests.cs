@@ -7,7 +7,7 @@ namespace ScenarioGrid.Tests.Engine.Loading;
 
 public partial class CrisisLibraryTests
 {
-    private static readonly string[] Sourced =
+    private static readonly string[] ExpectedIds =
     [
         "S1", "S2", "S3", "S4", "S5", "S6", "S7", "S8", "A1", "A2", "A3", "B1", "B2", "B3", "O1a", "O1b", "O1c", "O2a",
         "O2b", "O2c", "O2d", "O2e", "O2f", "G1", "L1", "D1",
@@ -18,10 +18,10 @@ public partial class CrisisLibraryTests
     [Fact]
     public void Every_crisis_appears_once_and_has_a_description_and_a_source()
     {
-        Assert.Equal(Sourced.Order(StringComparer.Ordinal),
+        Assert.Equal(ExpectedIds.Order(StringComparer.Ordinal),
             CrisisLibrary.All.Select(c => c.Id).Order(StringComparer.Ordinal));
-        Assert.All(CrisisLibrary.All, c => Assert.True(c.About.Length > 40 && c.Source.Length > 5, c.Name));
-        Assert.All(CrisisLibrary.All, c => Assert.True(c.About.EndsWith('.') && c.Source.EndsWith('.'), c.Name));
+        Assert.All(CrisisLibrary.All, c => Assert.True(c.Description.Length > 40 && c.Source.Length > 5, c.Name));
+        Assert.All(CrisisLibrary.All, c => Assert.True(c.Description.EndsWith('.') && c.Source.EndsWith('.'), c.Name));
     }
 
     [Theory]
@@ -29,8 +29,8 @@ public partial class CrisisLibraryTests
     public void Every_role_is_used_by_at_least_one_event(string name)
     {
         var crisis = CrisisLibrary.Find(name)!;
-        Assert.All(crisis.Roles, r => Assert.Contains(crisis.Parts, p => p.Roles.Contains(r.Name)));
-        Assert.All(crisis.Parts, p => Assert.NotEmpty(p.Roles));
+        Assert.All(crisis.Roles, r => Assert.Contains(crisis.Events, p => p.Roles.Contains(r.Name)));
+        Assert.All(crisis.Events, p => Assert.NotEmpty(p.Roles));
     }
 
     [Theory]
@@ -38,9 +38,9 @@ public partial class CrisisLibraryTests
     public void A_crisis_changes_the_results_unless_its_severity_is_0(string name)
     {
         var crisis = CrisisLibrary.Find(name)!;
-        var roles = string.Join(", ", crisis.Roles.Select(r => $"{r.Name}: {Player(crisis, r.Name)}"));
+        var roles = string.Join(", ", crisis.Roles.Select(r => $"{r.Name}: {GetInstanceFor(crisis, r.Name)}"));
         var campaign = Read($"    - {{at: 2h, crisis: {name}, name: it, {roles}}}");
-        Assert.Equal(crisis.Parts.Count, campaign.Shocks.Count + campaign.Instances.Count(i => i.Kind.IsAttack));
+        Assert.Equal(crisis.Events.Count, campaign.Shocks.Count + campaign.Instances.Count(i => i.Kind.IsAttack));
         Assert.All(campaign.Shocks, s => Assert.StartsWith("it-", s.Name, StringComparison.Ordinal));
 
         var calm = Statistics(Read(""));
@@ -104,16 +104,16 @@ public partial class CrisisLibraryTests
     public void Stress_inputs_reach_the_published_values_at_the_published_times(
         string name, string role, double hours, double expected, double tolerance)
     {
-        var target = Player(CrisisLibrary.Find(name)!, role);
+        var target = GetInstanceFor(CrisisLibrary.Find(name)!, role);
         var campaign = Read($"    - {{crisis: {name}, {role}: {target}}}", "40d");
         var times = StressTimes.Of(campaign);
         var log = 0.0;
         foreach (var shock in campaign.Shocks.Where(s => hours * 3600 >= times.Of(s.Name).Onset
-            && s.Kind.Shock!.Dial is "logShift" or "liquidityMultiple" or "demandMultiple"))
+            && s.Kind.Shock!.StressInput is "logShift" or "liquidityMultiple" or "demandMultiple"))
         {
             var seconds = hours * 3600 - times.Of(shock.Name).Onset;
-            var value = shock.Kind.CreateShock(shock.Values).At(seconds, 1);
-            log += shock.Kind.Shock!.Dial == "logShift" ? value : Math.Log(value);
+            var value = shock.Kind.CreateShock(shock.Values).ValueAt(seconds, 1);
+            log += shock.Kind.Shock!.StressInput == "logShift" ? value : Math.Log(value);
         }
 
         Assert.Equal(expected, Math.Exp(log), tolerance);
@@ -124,9 +124,9 @@ public partial class CrisisLibraryTests
         Assert.Throws<FormatException>(() => CrisisLibrary.Parse("x.yaml", "id: X\nabout: y\n"u8.ToArray()));
 
     /// <summary>Returns the name of an instance that suits a role, judging by the first event that uses it.</summary>
-    private static string Player(Crisis crisis, string role)
+    private static string GetInstanceFor(Crisis crisis, string role)
     {
-        var entry = crisis.Parts.First(p => p.Roles.Contains(role)).Entry;
+        var entry = crisis.Events.First(p => p.Roles.Contains(role)).Entry;
         var slot = entry.Entries.First(e => e.Value is SpecScalar s && s.Text == role).Key;
         var isBridge = entry.TryGet("attack", out var attack) && ((SpecScalar)attack).Text.StartsWith("bridge",
             StringComparison.Ordinal);
@@ -144,7 +144,7 @@ public partial class CrisisLibraryTests
     private static Dictionary<string, double> Statistics(Campaign campaign)
     {
         var plan = new ScenarioPlan(campaign);
-        var runner = new CellRunner(plan, ScenarioFactory.Instances(plan), [0]);
+        var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), [0]);
         runner.Advance(long.MaxValue / 2);
         var result = Assert.Single(runner.TakeResults());
         Assert.Null(result.Error);
@@ -154,7 +154,7 @@ public partial class CrisisLibraryTests
 
     private static Campaign Read(string stress, string horizon = "12h")
     {
-        return Written.Campaign($$"""
+        return TestCampaigns.Parse($$"""
             version: 1
             campaign: crisis
             seed: 1

@@ -42,7 +42,7 @@ public class NoLimitTests
     [InlineData("{from: 1M USD, to: 3M USD, steps: 3}", 3)]
     public void A_current_setting_of_none_is_never_matched_to_a_numeric_level(string levels, long cell)
     {
-        var campaign = Written.Campaign(
+        var campaign = TestCampaigns.Parse(
             Text($"sweep: {{vaults.borrowCap: {levels}}}\ncurrent: {{vaults.borrowCap: none}}"));
         Assert.Equal(cell, campaign.Current);
         Assert.Equal(Quantity.None, new CellGrid(campaign.Sweep, 1).Settings(cell)[0]);
@@ -63,7 +63,7 @@ public class NoLimitTests
     [InlineData("twap.breakLimit: [0 %]")]
     public void A_misplaced_none_or_zero_is_rejected_with_one_message(string axis)
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         CampaignFile.Read(Text($"sweep: {{{axis}}}"), BuiltInComponents.Catalog, problems);
         var problem = Assert.Single(problems.Sorted());
         Assert.Equal("RANGE", problem.Code);
@@ -73,13 +73,13 @@ public class NoLimitTests
     [Fact]
     public void A_reverse_stress_test_does_not_scale_a_step_from_none()
     {
-        var campaign = Written.Campaign(Text("""
+        var campaign = TestCampaigns.Parse(Text("""
             across: {twap.truncation: [100], eth.volatility: [200 %/yr]}
             thresholds: [vaults.badDebt.mean < 1M USD]
             """));
-        var hardship = Assert.Single(Hardship.Of(campaign));
-        Assert.Equal("eth.volatility", campaign.Worlds.Axes[hardship.Axis].Name);
+        var hardship = Assert.Single(StressDirection.FromCampaign(campaign));
+        Assert.Equal("eth.volatility", campaign.StressCases.Axes[hardship.Axis].Name);
     }
 
-    private static CellGrid Grid(string more) => new(Written.Campaign(Text(more)).Sweep, 1);
+    private static CellGrid Grid(string more) => new(TestCampaigns.Parse(Text(more)).Sweep, 1);
 }

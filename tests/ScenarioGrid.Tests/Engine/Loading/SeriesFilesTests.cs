@@ -39,7 +39,7 @@ public sealed class SeriesFilesTests : IDisposable
         File.WriteAllLines(btc, File.ReadAllLines(btc)[..^1]);
         var (cut, _) = Bind(text);
 
-        Assert.Equal(CanonicalText.Of(cut!.Text), CanonicalText.Of(joined!.Text));
+        Assert.Equal(CanonicalText.From(cut!.Text), CanonicalText.From(joined!.Text));
         Assert.Empty(cut.Warnings);
         Assert.Contains("dropped 1 of", Assert.Single(joined.Warnings).Message, StringComparison.Ordinal);
         Assert.Contains("# btc-193-days.csv: dropped 1 of", joined.Text, StringComparison.Ordinal);
@@ -167,7 +167,7 @@ public sealed class SeriesFilesTests : IDisposable
 
         var tables = new TableSet([.. first.Tables.All, .. second!.Tables.All]);
         var mixed = Encoding.UTF8.GetBytes(Markets("replay-market", [.. tables.All.Select(table => table.Reference)]));
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         Assert.Null(CampaignFile.Read("c", mixed, BuiltInComponents.Catalog, problems, tables));
         Assert.Equal("SERIES_JOIN", Assert.Single(problems.Sorted()).Code);
     }
@@ -274,7 +274,7 @@ public sealed class SeriesFilesTests : IDisposable
 
     private (Campaign? Campaign, string Errors) Bind(string text, string? prices = null, params string[] overrides)
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         var source = CampaignSource.Open(
             Path.Combine(_folder, "c.yaml"), Encoding.UTF8.GetBytes(text), BuiltInComponents.Catalog, problems, prices);
         return (source?.Bind(overrides, problems), problems.ToString());

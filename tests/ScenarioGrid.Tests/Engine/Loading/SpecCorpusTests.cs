@@ -20,7 +20,7 @@ public class SpecCorpusTests
     [MemberData(nameof(Names))]
     public void The_reader_gives_exactly_the_expected_lines(string name)
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         var root = SpecReader.Read(name + ".yaml", Corpus.Bytes(name), problems);
         var isRejected = s_rejectedByParser.Contains(name[..3]) || name == "B16-id-chars";
 
@@ -32,15 +32,15 @@ public class SpecCorpusTests
     [MemberData(nameof(TypedNames))]
     public void The_number_grammar_gives_exactly_the_expected_lines(string name)
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         var root = SpecReader.Read(name + ".yaml", Corpus.Bytes(name), problems);
         foreach (var scalar in TestYaml.All(root).OfType<SpecScalar>())
         {
             var key = scalar.Path[(scalar.Path.LastIndexOf('.') + 1)..];
             _ = key switch
             {
-                "paths" => NumberText.Integer(key, scalar.Text, 1, 10_000_000).TryGet(scalar, problems, out _),
-                "enabled" => NumberText.Boolean(scalar.Text).TryGet(scalar, problems, out _),
+                "paths" => NumberText.ParseInteger(key, scalar.Text, 1, 10_000_000).TryGet(scalar, problems, out _),
+                "enabled" => NumberText.ParseBoolean(scalar.Text).TryGet(scalar, problems, out _),
                 "volatility" or "liquidationThreshold" or "spot" =>
                     QuantityText.Parse(key, scalar.Text, s_units).TryGet(scalar, problems, out _),
                 _ => true,

@@ -46,7 +46,7 @@ public class SpecFuzzTests
     {
         try
         {
-            var problems = new Problems();
+            var problems = new DiagnosticBag();
             SpecNode? root = null;
             var elapsed = WorkClock.Measure(() => root = SpecReader.Read("fuzz.yaml", bytes, problems));
             var lines = problems.Sorted().Select(p => p.ToString()).ToList();
@@ -58,7 +58,7 @@ public class SpecFuzzTests
             foreach (var scalar in TestYaml.All(root).OfType<SpecScalar>())
             {
                 QuantityText.Parse("x", scalar.Text, s_units).TryGet(scalar, problems, out _);
-                NumberText.Integer("x", scalar.Text, 1, 10).TryGet(scalar, problems, out _);
+                NumberText.ParseInteger("x", scalar.Text, 1, 10).TryGet(scalar, problems, out _);
             }
         }
         catch (Exception e)

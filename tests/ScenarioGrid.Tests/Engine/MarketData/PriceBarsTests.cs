@@ -18,7 +18,7 @@ public class PriceBarsTests
         Assert.Equal(4, statistics.Paths);
         Assert.Equal(0.75 * ln2, statistics.Mean, 1e-15);
         Assert.Equal(19.0 / 16 * ln2 * ln2, statistics.Variance, 1e-15);
-        Assert.Equal((-ln2, 2 * ln2), (statistics.Least, statistics.Greatest));
+        Assert.Equal((-ln2, 2 * ln2), (statistics.Min, statistics.Max));
         Assert.Equal(757.0 / 361 - 3, statistics.ExcessKurtosis, 1e-14);
     }
 
@@ -28,8 +28,8 @@ public class PriceBarsTests
         // Computed with mpmath from the log-returns, using the definitions of numpy (std) and scipy (kurtosis).
         var statistics = new Sample(Bars("a.csv", 3600, Wave(0)).Returns());
         Assert.Equal(2.127527632623707652, Math.Sqrt(statistics.Variance * 8760), 1e-12);
-        Assert.Equal(-0.05826890812397577552, statistics.Least, 1e-15);
-        Assert.Equal(0.009950330853168082848, statistics.Greatest, 1e-15);
+        Assert.Equal(-0.05826890812397577552, statistics.Min, 1e-15);
+        Assert.Equal(0.009950330853168082848, statistics.Max, 1e-15);
         Assert.Equal(2.946591295968037748, statistics.ExcessKurtosis, 1e-11);
     }
 
@@ -37,7 +37,7 @@ public class PriceBarsTests
     public void A_return_that_spans_missing_bars_is_omitted()
     {
         var bars = Bars("a.csv", 60, Closes, skip: 2);
-        Assert.Equal((5L - 1, 1L), (bars.Rows.Count, bars.Missing));
+        Assert.Equal((5L - 1, 1L), (bars.Rows.Count, bars.MissingBarCount));
         Assert.Equal(2, bars.Returns().Length);
     }
 
@@ -69,13 +69,13 @@ public class PriceBarsTests
     {
         var bars = Bars("a.csv", 60, Closes);
         Assert.Equal("b.csv: bars of 120 s, but a.csv has bars of 60 s; use files with bars of one length",
-            Problem(bars, Bars("b.csv", 120, Closes)));
+            GetError(bars, Bars("b.csv", 120, Closes)));
         Assert.Equal("b.csv: 1 returns in common with a.csv; a correlation needs at least 2",
-            Problem(bars, Bars("b.csv", 60, Closes, start: 180)));
+            GetError(bars, Bars("b.csv", 60, Closes, start: 180)));
     }
 
 
-    private static string Problem(PriceBars first, PriceBars second) =>
+    private static string GetError(PriceBars first, PriceBars second) =>
         Assert.Throws<PriceFileException>(() => first.CommonReturns(second, overGaps: false)).Message;
 
     /// <summary>Returns forty closes 100 + (k mod 7) + phase (k mod 5). Only the phase can cause rounding.</summary>

@@ -85,8 +85,8 @@ public sealed class PriceFileTests : IDisposable
 
         var bars = PriceFile.Read(Path.Combine(folder, name), Options(options));
 
-        Assert.Equal((Day, 120), (bars.Step, bars.Rows.Count + bars.Missing));
-        Assert.Equal(name == "yahoo-null-rows.csv", bars.Missing > 0);
+        Assert.Equal((Day, 120), (bars.Step, bars.Rows.Count + bars.MissingBarCount));
+        Assert.Equal(name == "yahoo-null-rows.csv", bars.MissingBarCount > 0);
         Assert.Equal(name == "coingecko.csv", bars.Warnings.Count > 0);
         Assert.All(bars.Rows, bar => Assert.Equal(expected[(int)((bar.Time - 1_672_531_200) / Day)], bar.Close));
         Assert.All(bars.Rows, bar => Assert.Equal(0, bar.Time % Day));
@@ -132,9 +132,9 @@ public sealed class PriceFileTests : IDisposable
         foreach (var ordered in new[] { lines, Enumerable.Reverse(lines) })
         {
             var bars = Read(string.Join('\n', ordered), "timeZone=Europe/Berlin");
-            Assert.Equal("2023-10-28 22:00:00", PriceBars.Date(bars.Rows[0].Time));
+            Assert.Equal("2023-10-28 22:00:00", PriceBars.FormatTime(bars.Rows[0].Time));
             Assert.Equal([1, 2, 3, 4, 5, 6], bars.Rows.Select(bar => bar.Close));
-            Assert.Equal(0, bars.Missing);
+            Assert.Equal(0, bars.MissingBarCount);
         }
     }
 
@@ -143,7 +143,7 @@ public sealed class PriceFileTests : IDisposable
     [InlineData("stamp=end", "2022-12-31 00:00:00")]
     [InlineData("from=2023-01-02", "2023-01-02 00:00:00")]
     public void An_option_moves_the_first_bar(string option, string expected) => Assert.Equal(
-        expected, PriceBars.Date(Read("20230101,1\n20230102,2\n20230103,3\n20230104,4", option).Rows[0].Time));
+        expected, PriceBars.FormatTime(Read("20230101,1\n20230102,2\n20230103,3\n20230104,4", option).Rows[0].Time));
 
     [Theory]
     [InlineData("from=01/02/2023")]
@@ -166,7 +166,7 @@ public sealed class PriceFileTests : IDisposable
     {
         var lines = Enumerable.Range(0, 48).Select(hour => $"{Start + 3600 * hour + hour * hour * 37 % 290},1");
         var bars = Read(string.Join('\n', lines));
-        Assert.Equal((3600, Start, 0), (bars.Step, bars.Rows[0].Time, bars.Missing));
+        Assert.Equal((3600, Start, 0), (bars.Step, bars.Rows[0].Time, bars.MissingBarCount));
         Assert.Single(bars.Warnings);
     }
 
@@ -217,15 +217,15 @@ public sealed class PriceFileTests : IDisposable
     public void Oversized_input_is_rejected_before_it_takes_memory()
     {
         var file = Path.Combine(_folder, "long.csv");
-        Assert.EndsWith("there is no such file", ErrorOf(file), StringComparison.Ordinal);
+        Assert.EndsWith("there is no such file", GetError(file), StringComparison.Ordinal);
         using (var stream = File.Create(file))
         {
             stream.SetLength(PriceFile.MaxBytes + 1);
         }
 
-        Assert.Contains("the limit is", ErrorOf(file), StringComparison.Ordinal);
+        Assert.Contains("the limit is", GetError(file), StringComparison.Ordinal);
         File.WriteAllText(file, new string('0', 1_000_000));
-        Assert.Contains("line 1 has more than", ErrorOf(file), StringComparison.Ordinal);
+        Assert.Contains("line 1 has more than", GetError(file), StringComparison.Ordinal);
 
         var sparse = Read("0,1\n1,1\n31536000,1", "dateFormat=unix-s");
         Assert.Throws<PriceFileException>(() => sparse.ToSeries(fillGaps: true));
@@ -253,14 +253,14 @@ public sealed class PriceFileTests : IDisposable
     public async Task An_invalid_Parquet_file_is_rejected_in_one_line()
     {
         var file = await WriteParquetAsync(Days, Days);
-        Assert.EndsWith("row 1: the price in column 2 is not a number", ErrorOf(file), StringComparison.Ordinal);
+        Assert.EndsWith("row 1: the price in column 2 is not a number", GetError(file), StringComparison.Ordinal);
 
         var bytes = await File.ReadAllBytesAsync(file);
         byte[][] invalid = [[.. bytes[..40], .. bytes[^60..]], [.. "PAR1"u8], [.. "this is not Parquet at all"u8]];
         foreach (var content in invalid)
         {
             await File.WriteAllBytesAsync(file, content);
-            Assert.Matches("^[^\n]*p.parquet: cannot be read[^\n]*$", ErrorOf(file));
+            Assert.Matches("^[^\n]*p.parquet: cannot be read[^\n]*$", GetError(file));
         }
     }
 
@@ -285,7 +285,7 @@ public sealed class PriceFileTests : IDisposable
         Assert.False(Read(text, "close=2").HasRange);
     }
 
-    private static string ErrorOf(string file) =>
+    private static string GetError(string file) =>
         Assert.Throws<PriceFileException>(() => PriceFile.Read(file, new())).Message;
 
     private static PriceFileOptions Options(params string[] settings) => settings

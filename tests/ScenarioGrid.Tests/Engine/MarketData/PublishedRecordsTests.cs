@@ -18,10 +18,10 @@ public class PublishedRecordsTests
     [SkippableFact]
     public void Returns_of_ether_have_the_published_volatility_extremes_and_tails()
     {
-        var bars = Record("eth");
+        var bars = ReadHistory("eth");
         var returns = new Sample(bars.Returns());
-        var volatility = Math.Sqrt(returns.Variance * (Tick.YearSeconds / bars.Step));
-        Holds("E20", returns.Paths, volatility, returns.Least, returns.Greatest, returns.ExcessKurtosis);
+        var volatility = Math.Sqrt(returns.Variance * (Tick.SecondsPerYear / bars.Step));
+        AssertMatchesReference("E20", returns.Paths, volatility, returns.Min, returns.Max, returns.ExcessKurtosis);
     }
 
     /// <summary>
@@ -37,15 +37,15 @@ public class PublishedRecordsTests
         var returns = new Sample(bars.Returns());
         var (row, published) = (Rows["E20"], Rows["E20"].Expected);
         Assert.Equal(2, returns.Paths);
-        Assert.Equal(published[2], returns.Least, row.Tolerance);
-        Assert.Equal(published[3], returns.Greatest, row.Tolerance);
+        Assert.Equal(published[2], returns.Min, row.Tolerance);
+        Assert.Equal(published[3], returns.Max, row.Tolerance);
     }
 
     /// <summary>Eleven hours of BTC prices are missing, and the source does not state how it treats them.</summary>
     [SkippableFact]
     public void Returns_of_bitcoin_and_ether_have_the_published_correlation()
     {
-        var (ether, bitcoin) = (Record("eth"), Record("btc"));
+        var (ether, bitcoin) = (ReadHistory("eth"), ReadHistory("btc"));
         double Correlation(bool overGaps)
         {
             var (own, others) = ether.CommonReturns(bitcoin, overGaps);
@@ -53,13 +53,13 @@ public class PublishedRecordsTests
         }
 
         var expected = Rows["E21"].Expected[0];
-        Holds("E21", new[] { Correlation(false), Correlation(true) }.MinBy(c => Math.Abs(c - expected)));
+        AssertMatchesReference("E21", new[] { Correlation(false), Correlation(true) }.MinBy(c => Math.Abs(c - expected)));
     }
 
-    private static void Holds(string row, params double[] actual) =>
-        Assert.InRange(Rows[row].ErrorOf(actual), 0, Rows[row].Tolerance);
+    private static void AssertMatchesReference(string row, params double[] actual) =>
+        Assert.InRange(Rows[row].ComputeError(actual), 0, Rows[row].Tolerance);
 
-    private static PriceBars Record(string asset)
+    private static PriceBars ReadHistory(string asset)
     {
         var folder = Environment.GetEnvironmentVariable("SCENARIOGRID_RECORDS");
         Skip.If(folder is null, "SCENARIOGRID_RECORDS is not set");

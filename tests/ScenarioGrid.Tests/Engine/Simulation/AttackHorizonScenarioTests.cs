@@ -74,7 +74,7 @@ public class AttackHorizonScenarioTests
             for (var hours = OnsetHours + 1; hours < LongHorizonHours; hours++)
             {
                 var mean = CampaignRun.Means(setup.ToCampaign(hours));
-                var blockedShare = mean("it.obstacle") / (int)Obstacle.Horizon;
+                var blockedShare = mean("it.obstacle") / (int)AttackBlocker.Horizon;
                 var successRate = mean("it.success");
                 Assert.True(Math.Abs(blockedShare + successRate - 1) < 1e-9,
                     $"{setup}, {hours} h: {successRate} of the paths succeed and {blockedShare} are blocked");
@@ -95,7 +95,7 @@ public class AttackHorizonScenarioTests
             var mean = CampaignRun.Means(deterred.ToCampaign(hours));
 
             Assert.Equal((setup, 0), (setup, mean("it.engaged")));
-            Assert.InRange(mean("it.obstacle"), (int)Obstacle.Occasion, (int)Obstacle.Reach);
+            Assert.InRange(mean("it.obstacle"), (int)AttackBlocker.NoOpportunity, (int)AttackBlocker.Unreachable);
         }
     }
 
@@ -107,7 +107,7 @@ public class AttackHorizonScenarioTests
     public void A_veto_on_the_median_path_does_not_hide_a_vote_that_ends_after_the_horizon(
         string horizon, RunStatus expected)
     {
-        var campaign = Written.Campaign($$"""
+        var campaign = TestCampaigns.Parse($$"""
             version: 1
             campaign: veto
             seed: 1
@@ -128,7 +128,7 @@ public class AttackHorizonScenarioTests
               - dao.isCaptured.prob < 2 %
             """);
 
-        Assert.Equal(expected, new ReportData(Band.Outcome(campaign)).Assessment.Status);
+        Assert.Equal(expected, new ReportData(CampaignRuns.RunAllCells(campaign)).Assessment.Status);
     }
 
     private static Setup[] GetSetups(string kind)

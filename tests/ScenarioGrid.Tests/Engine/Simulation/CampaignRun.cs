@@ -8,9 +8,9 @@ internal static class CampaignRun
     /// <summary>Runs the cell and returns a lookup from measure name to mean.</summary>
     public static Func<string, double> Means(string text, long cell = 0)
     {
-        var campaign = Written.Campaign(text);
+        var campaign = TestCampaigns.Parse(text);
         var plan = new ScenarioPlan(campaign);
-        var runner = new CellRunner(plan, ScenarioFactory.Instances(plan), [cell]);
+        var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), [cell]);
         while (!runner.IsDone)
         {
             runner.Advance(long.MaxValue / 2);

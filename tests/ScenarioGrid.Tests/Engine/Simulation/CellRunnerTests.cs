@@ -40,7 +40,7 @@ public class CellRunnerTests
     [Fact]
     public void Integer_parameters_stay_integers_in_grids_and_sampled_designs()
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         Assert.Null(CampaignFile.Read(Text("{path: 1, from: 5, to: 5}", 8)
             + "sweep:\n  glitch.path: {from: 1, to: 10, steps: 5}\n", Catalog, problems));
         Assert.Contains("5 steps give fractional levels; use steps: 10 to include every integer",
@@ -57,7 +57,7 @@ public class CellRunnerTests
     private static CellResult Run(string glitch, int paths, int blockPaths)
     {
         var plan = new ScenarioPlan(Read(Text(glitch, paths)), blockPaths);
-        var runner = new CellRunner(plan, ScenarioFactory.Instances(plan), [0]);
+        var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), [0]);
         runner.Advance(long.MaxValue / 2);
         return Assert.Single(runner.TakeResults());
     }
@@ -76,7 +76,7 @@ public class CellRunnerTests
 
     private static Campaign Read(string text)
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         return CampaignFile.Read(text, Catalog, problems) ?? throw new InvalidOperationException(problems.ToString());
     }
 }
@@ -88,20 +88,20 @@ public sealed class TestGlitch(TestGlitch.Parameters p) : Component
     public sealed record Parameters
     {
         /// <summary>The path.</summary>
-        [Bounds(0, 1e6, Whole = true)] public Quantity<Count> Path { get; init; }
+        [Bounds(0, 1e6, IsInteger = true)] public Quantity<Count> Path { get; init; }
 
         /// <summary>First tick.</summary>
-        [Bounds(0, 1e6, Whole = true)] public Quantity<Count> From { get; init; }
+        [Bounds(0, 1e6, IsInteger = true)] public Quantity<Count> From { get; init; }
 
         /// <summary>Last tick.</summary>
-        [Bounds(0, 1e6, Whole = true)] public Quantity<Count> To { get; init; }
+        [Bounds(0, 1e6, IsInteger = true)] public Quantity<Count> To { get; init; }
     }
 
     /// <summary>The value, measured at the last tick.</summary>
-    public Lane<Number> Value { get; } = Lane.Output<Number>(0, Over.Final);
+    public Lane<Number> Value { get; } = Lane.Output<Number>(0, Aggregation.Final);
 
     /// <summary>The value, measured as its maximum over all ticks.</summary>
-    public Lane<Number> Highest { get; } = Lane.Output<Number>(0, Over.Max);
+    public Lane<Number> Highest { get; } = Lane.Output<Number>(0, Aggregation.Max);
 
     public override void Step(in Tick tick)
     {

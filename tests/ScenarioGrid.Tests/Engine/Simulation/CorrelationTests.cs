@@ -12,7 +12,7 @@ public class CorrelationTests
     [Fact]
     public void Pairs_that_are_not_given_are_uncorrelated() => Assert.Equal(
         [1, 0.8, 0, 0.8, 1, 0, 0, 0, 1],
-        Correlation.Matrix(Names, [new CorrelationSpec("btc", "eth", 0.8)]).SelectMany(row => row));
+        Correlation.BuildMatrix(Names, [new CorrelationSpec("btc", "eth", 0.8)]).SelectMany(row => row));
 
     /// <summary>
     /// The hourly correlation of ETH and BTC from 2020 to 2023 was 0.837. Jumps account for half of the default
@@ -27,7 +27,7 @@ public class CorrelationTests
     [InlineData("heston-market", 0.84)]
     public void Returns_have_the_configured_correlation(string kind, double expected)
     {
-        var campaign = Written.Campaign($$"""
+        var campaign = TestCampaigns.Parse($$"""
             version: 1
             campaign: together
             seed: 3
@@ -41,7 +41,7 @@ public class CorrelationTests
               correlations:
                 - {between: [eth, btc], correlation: {{expected.ToString(CultureInfo.InvariantCulture)}}}
             """);
-        var series = Band.Series(campaign, ["eth.price", "btc.price"]);
+        var series = CampaignRuns.RecordSeries(campaign, ["eth.price", "btc.price"]);
 
         // Fat tails make the standard error larger than (1 - r^2)/sqrt(n), so it is estimated across ticks.
         double[] each =
@@ -61,7 +61,7 @@ public class CorrelationTests
     public void Each_regime_has_the_configured_correlation(string isShared, int pairs)
     {
         var stress = "calmStress: 0 %, busyStress: 30 %, wildStress: 80 %";
-        var campaign = Written.Campaign($$"""
+        var campaign = TestCampaigns.Parse($$"""
             version: 1
             campaign: regimes
             seed: 5
@@ -75,7 +75,7 @@ public class CorrelationTests
               correlations:
                 - {between: [eth, btc], correlation: 0.5}
             """);
-        var series = Band.Series(campaign, ["eth.price", "btc.price", "eth.state", "btc.state"]);
+        var series = CampaignRuns.RecordSeries(campaign, ["eth.price", "btc.price", "eth.state", "btc.state"]);
         IEnumerable<(double First, double Second)> Moves(int t) => Returns(series[0], t).Zip(Returns(series[1], t));
         var groups = Enumerable.Range(1, 99)
             .SelectMany(t => Moves(t).Zip(series[2][t].Zip(series[3][t]), (move, state) => (Move: move, State: state)))
@@ -106,12 +106,12 @@ public class CorrelationTests
     [Fact]
     public void The_error_for_an_invalid_matrix_names_the_inconsistent_pairs()
     {
-        var matrix = Correlation.Matrix(
+        var matrix = Correlation.BuildMatrix(
             Names, [new("eth", "btc", 0.9), new("btc", "sol", 0.9), new("eth", "sol", -0.5)]);
 
-        Assert.Null(CorrelationMatrix.Root(matrix));
+        Assert.Null(CorrelationMatrix.CholeskyFactor(matrix));
         Assert.Equal("the correlation matrix is not positive semidefinite (smallest eigenvalue -0.55); "
             + "move these correlations closer to 0: eth with btc 0.9, btc with sol 0.9, "
-            + "eth with sol -0.5", Correlation.Fault(Names, matrix));
+            + "eth with sol -0.5", Correlation.DescribeInvalidMatrix(Names, matrix));
     }
 }

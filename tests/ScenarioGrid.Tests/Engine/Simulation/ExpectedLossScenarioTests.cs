@@ -60,7 +60,7 @@ public class ExpectedLossScenarioTests
     [Fact]
     public void Every_kind_with_an_expected_loss_is_tested_with_an_incident()
     {
-        var kinds = BuiltInComponents.Catalog.Components.Values.Where(kind => kind.Port("expectedLoss") is not null);
+        var kinds = BuiltInComponents.Catalog.Components.Values.Where(kind => kind.FindPort("expectedLoss") is not null);
         var tested = Incidents.Select(incident => incident.Victim.Split(',')[0]);
         Assert.Empty(kinds.Select(kind => kind.Name).Except(tested));
     }

@@ -46,12 +46,12 @@ public class FaultyOracleScenarioTests
     [Fact]
     public void A_stale_feed_does_not_stop_borrowing_under_Aave_rules()
     {
-        var campaign = Written.Campaign(Written.Case("stale-feed"));
+        var campaign = TestCampaigns.Parse(TestCampaigns.ReadCase("stale-feed"));
 
         foreach (var staleAge in new[] { 4 * 3600, 30 * 86_400 })
         {
             // The attacker takes all the cash. The collateral left behind covers a part of it.
-            var mean = Band.Means(campaign, ("feed.staleAge", staleAge));
+            var mean = CampaignRuns.RunMeans(campaign, ("feed.staleAge", staleAge));
             Assert.InRange(mean("thief.borrowed"), 42e6, 44e6);
             Assert.InRange(mean("aave.badDebtOfAttacks"), 5e6, 9e6);
         }
@@ -60,10 +60,10 @@ public class FaultyOracleScenarioTests
     [Fact]
     public void An_oracle_that_is_too_low_fails_the_limit_on_the_loss_of_borrowers()
     {
-        var campaign = Written.Campaign(Written.Case("oracle-too-low"));
+        var campaign = TestCampaigns.Parse(TestCampaigns.ReadCase("oracle-too-low"));
 
-        Assert.Equal(Verdict.Fail, Band.Outcome(campaign).Frontier.Cells[0].Thresholds[0].Verdict);
-        Assert.InRange(CampaignRun.Means(Written.Case("oracle-too-low"))("moonwell.bonusPaid"), 2.5e6, 4e6);
+        Assert.Equal(Verdict.Fail, CampaignRuns.RunAllCells(campaign).Frontier.Cells[0].Limits[0].Verdict);
+        Assert.InRange(CampaignRun.Means(TestCampaigns.ReadCase("oracle-too-low"))("moonwell.bonusPaid"), 2.5e6, 4e6);
     }
 
     [Theory]

@@ -14,14 +14,14 @@ public class ListedMeasureTests
     [Fact]
     public void Each_venue_has_its_own_cost_measure_and_the_costs_can_be_summed()
     {
-        var campaign = Written.Campaign(Text("router.cost.deep.mean"));
-        var values = PathTrace.Values(new ScenarioPlan(campaign), 0);
+        var campaign = TestCampaigns.Parse(Text("router.cost.deep.mean"));
+        var values = PathTrace.ComputeValues(new ScenarioPlan(campaign), 0);
         double[] Values(string name) => values[campaign.Measures.ToList().FindIndex(m => m.Name == name)];
         var (deep, thin) = (Values("router.cost.deep"), Values("router.cost.thin"));
         Assert.All(deep.Zip(thin), c => Assert.True(c.First > c.Second && c.Second > 0));
         Assert.Equal(deep.Zip(thin, (a, b) => a + b), Values("all"));
         Assert.Equal("cost of execution of deep on average",
-            MeasureWords.Of(campaign, campaign.Objectives[0].Measure, "mean"));
+            MeasureLabels.Get(campaign, campaign.Objectives[0].Measure, "mean"));
     }
 
     [Theory]
@@ -29,7 +29,7 @@ public class ListedMeasureTests
     [InlineData("router.cost.deap.mean", "router.cost has no measure 'deap' (did you mean 'deep'?)")]
     public void The_error_for_an_unknown_measure_suggests_valid_names(string measure, string expected)
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         CampaignFile.Read(Text(measure), BuiltInComponents.Catalog, problems);
         Assert.Contains(expected, problems.ToString(), StringComparison.Ordinal);
     }
@@ -38,24 +38,24 @@ public class ListedMeasureTests
     [Fact]
     public void A_substitute_reports_on_the_same_venue_regardless_of_list_order()
     {
-        var campaign = Written.Campaign(Text("router.cost.deep.mean", "thin, deep") + Across);
+        var campaign = TestCampaigns.Parse(Text("router.cost.deep.mean", "thin, deep") + Across);
         var plan = new ScenarioPlan(campaign);
-        var runner = new CellRunner(plan, ScenarioFactory.Instances(plan), [0]);
+        var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), [0]);
         while (!runner.IsDone)
         {
             runner.Advance(10_000);
         }
 
         var cell = Assert.Single(runner.TakeResults());
-        var (measure, statistic) = campaign.Judged()[0];
+        var (measure, statistic) = campaign.CriterionStatistics()[0];
         var expected = cell.At(measure, statistic, campaign.Statistics.Count).Value;
-        Assert.InRange(Assert.Single(cell.Worlds)[0].Value / expected, 0.999, 1.001);
+        Assert.InRange(Assert.Single(cell.StressCases)[0].Value / expected, 0.999, 1.001);
     }
 
     [Fact]
     public void A_substitute_must_list_the_instance_that_an_objective_refers_to()
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         CampaignFile.Read(Text("router.cost.deep.mean", "thin") + Across, BuiltInComponents.Catalog, problems);
         Assert.Equal(
             "other cannot replace router: an objective or limit uses router.cost.deep, and other has no such measure",
@@ -66,15 +66,15 @@ public class ListedMeasureTests
     [Fact]
     public void A_list_entry_that_refers_to_a_slot_is_named_after_the_slot()
     {
-        var campaign = Written.Campaign(Text("other.cost.twap.venue.mean", "twap.venue"));
+        var campaign = TestCampaigns.Parse(Text("other.cost.twap.venue.mean", "twap.venue"));
         Assert.Equal("cost of execution of twap.venue on average",
-            MeasureWords.Of(campaign, campaign.Objectives[0].Measure, "mean"));
+            MeasureLabels.Get(campaign, campaign.Objectives[0].Measure, "mean"));
     }
 
     [Fact]
     public void The_schema_accepts_a_measure_of_an_instance_with_a_hyphen()
     {
-        using var schema = JsonDocument.Parse(CampaignSchema.Text(BuiltInComponents.Catalog, _ => ""));
+        using var schema = JsonDocument.Parse(CampaignSchema.Generate(BuiltInComponents.Catalog, _ => ""));
         var objective = schema.RootElement.GetProperty("properties").GetProperty("objectives")
             .GetProperty("additionalProperties").GetProperty("pattern").GetString()!;
         Assert.Matches(objective, "minimise router.cost.uni-v3.mean");

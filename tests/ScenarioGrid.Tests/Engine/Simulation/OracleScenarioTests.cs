@@ -95,7 +95,7 @@ public class OracleScenarioTests
     [InlineData("{kind: composite-oracle}", "a composite-oracle needs sources: the name of one or more instances")]
     public void An_oracle_without_a_source_gives_a_single_error(string oracle, string expected)
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         var text = Head + "scenario:\n  horizon: 1h\n  tick: 12s\n  instances:\n" + Markets
             + $"    oracle: {oracle}\nobjectives:\n  robustness: minimise pool.mispricing.mean\n"
             + "  efficiency: minimise pool.fees.mean\n";
@@ -107,7 +107,7 @@ public class OracleScenarioTests
     {
         var plan = new ScenarioPlan(campaign);
         long[] cells = [.. Enumerable.Range(0, (int)plan.Cells.Count)];
-        var runner = new CellRunner(plan, ScenarioFactory.Instances(plan), cells);
+        var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), cells);
         while (!runner.IsDone)
         {
             runner.Advance(long.MaxValue / 2);
@@ -121,5 +121,5 @@ public class OracleScenarioTests
     }
 
     private static Campaign Read(string text) =>
-        Written.Campaign(text);
+        TestCampaigns.Parse(text);
 }

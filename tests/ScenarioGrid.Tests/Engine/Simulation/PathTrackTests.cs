@@ -9,51 +9,51 @@ public class PathTrackTests
     {
         double[] flow = [0, 0, 1, 50, 48, 1, 0, 0];
         var sum = 0.0;
-        Assert.Equal(new(100, 3, 5), CreateTrack(flow, isFlow: true).Growth());
-        Assert.Equal(new(100, 3, 5), CreateTrack([.. flow.Select(f => sum += f)]).Growth());
-        Assert.Equal(new(-100, 3, 5), CreateTrack([.. flow.Select(f => -f)], isFlow: true).Growth());
+        Assert.Equal(new(100, 3, 5), CreateTrack(flow, isFlow: true).FindGrowth());
+        Assert.Equal(new(100, 3, 5), CreateTrack([.. flow.Select(f => sum += f)]).FindGrowth());
+        Assert.Equal(new(-100, 3, 5), CreateTrack([.. flow.Select(f => -f)], isFlow: true).FindGrowth());
     }
 
     [Fact]
     public void Sampling_accumulates_a_flow_and_returns_a_level_unchanged()
     {
-        Assert.Equal([1, 3, 10], CreateTrack([1, 2, 3, 4], isFlow: true).After([1, 2, 4]));
-        Assert.Equal([1, 2, 4], CreateTrack([1, 2, 3, 4]).After([1, 2, 4]));
+        Assert.Equal([1, 3, 10], CreateTrack([1, 2, 3, 4], isFlow: true).GetValuesAfter([1, 2, 4]));
+        Assert.Equal([1, 2, 4], CreateTrack([1, 2, 3, 4]).GetValuesAfter([1, 2, 4]));
     }
 
     [Fact]
     public void An_amount_in_a_single_tick_has_an_interval_of_one_tick() =>
-        Assert.Equal(new(7, 2, 3), CreateTrack([0, 0, 7, 0], isFlow: true).Growth());
+        Assert.Equal(new(7, 2, 3), CreateTrack([0, 0, 7, 0], isFlow: true).FindGrowth());
 
     [Fact]
     public void NaN_values_are_ignored()
     {
-        Assert.Equal(new(7, 1, 2), CreateTrack([0, 7, double.NaN], isFlow: true).Growth());
-        Assert.Equal(new(7, 1, 2), CreateTrack([double.NaN, 7, double.NaN]).Growth());
+        Assert.Equal(new(7, 1, 2), CreateTrack([0, 7, double.NaN], isFlow: true).FindGrowth());
+        Assert.Equal(new(7, 1, 2), CreateTrack([double.NaN, 7, double.NaN]).FindGrowth());
     }
 
     [Fact]
     public void Separate_intervals_are_found_including_one_that_reaches_the_end() =>
-        Assert.Equal([(1, 3), (4, 5)], CreateTrack([1, 0, 0, 1, 0]).Spans(v => v < 1));
+        Assert.Equal([(1, 3), (4, 5)], CreateTrack([1, 0, 0, 1, 0]).FindIntervals(v => v < 1));
 
     [Fact]
     public void The_largest_move_is_that_with_the_largest_ratio()
     {
-        Assert.Equal(new(120, 60, 2, 4), CreateTrack([100, 120, 90, 60, 100]).LargestMove());
-        Assert.Equal(new(50, 110, 3, 4), CreateTrack([100, 90, 50, 110]).LargestMove());
+        Assert.Equal(new(120, 60, 2, 4), CreateTrack([100, 120, 90, 60, 100]).FindLargestMove());
+        Assert.Equal(new(50, 110, 3, 4), CreateTrack([100, 90, 50, 110]).FindLargestMove());
     }
 
     [Fact]
     public void A_long_path_is_downsampled()
     {
-        const int ticks = 2 * PathTrack.PointsMax + 1;
+        const int ticks = 2 * PathTrack.MaxPoints + 1;
         var track = new PathTrack(ticks, isFlow: true);
         for (var tick = 0; tick < ticks; tick++)
         {
             track.Add(tick is >= 3000 and < 6000 ? 1 : 0);
         }
 
-        var (amount, from, until) = track.Growth();
+        var (amount, from, until) = track.FindGrowth();
         Assert.Equal(3000, amount);
         Assert.InRange(from, 3147, 3150);
         Assert.InRange(until, 5850, 5853);

@@ -14,7 +14,7 @@ public class RouteScenarioTests
     [Fact]
     public void Selling_pressure_reaches_the_last_pool_of_a_route()
     {
-        var series = Band.Series(Run("way, small"), [
+        var series = CampaignRuns.RecordSeries(Run("way, small"), [
             "way.hubShare", "way.result", "way.soldBase", "way.spentQuote", "curve.soldBase", "ether.soldBase",
             "way.spot", "steth.price", "way.proceeds",
         ]);
@@ -34,7 +34,7 @@ public class RouteScenarioTests
     {
         double Filled(string venues)
         {
-            var mean = Band.Means(Run(venues));
+            var mean = CampaignRuns.RunMeans(Run(venues));
             return mean("flow.traded") / mean("flow.wanted");
         }
 
@@ -45,7 +45,7 @@ public class RouteScenarioTests
     [Fact]
     public void A_route_is_rejected_if_its_first_venue_has_no_quote_market()
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         Assert.Null(CampaignFile.Read(Text("way, small").Replace("quoteMarket: eth, ", "", StringComparison.Ordinal),
             BuiltInComponents.Catalog, problems));
         Assert.Contains("'curve' does not set its quoteMarket, which is needed here", problems.ToString(),
@@ -57,7 +57,7 @@ public class RouteScenarioTests
     [InlineData("venue-route, market: steth", "venue-route, market: eth", "way: market is 'eth' but first/market is")]
     public void A_route_is_rejected_if_its_markets_do_not_match(string text, string wrong, string problem)
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         Assert.Null(CampaignFile.Read(
             Text("way, small").Replace(text, wrong, StringComparison.Ordinal), BuiltInComponents.Catalog, problems));
         Assert.Contains(problem, problems.ToString(), StringComparison.Ordinal);
@@ -67,7 +67,7 @@ public class RouteScenarioTests
     [Fact]
     public void An_extra_route_through_bitcoin_reduces_bad_debt()
     {
-        double BadDebt(string venues) => Band.Means(Read($$"""
+        double BadDebt(string venues) => CampaignRuns.RunMeans(Read($$"""
             version: 1
             campaign: over-bitcoin
             seed: 3
@@ -98,7 +98,7 @@ public class RouteScenarioTests
     private static Campaign Run(string venues) => Read(Text(venues));
 
     private static Campaign Read(string text) =>
-        Written.Campaign(text);
+        TestCampaigns.Parse(text);
 
     private static string Text(string venues) => $$"""
         version: 1

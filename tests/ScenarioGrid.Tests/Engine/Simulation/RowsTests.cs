@@ -22,8 +22,8 @@ public class RowsTests
     public void A_reader_sees_every_row_of_every_instance()
     {
         var plan = new ScenarioPlan(Read("{kind: test-viewer, towers: [one, two]}").Campaign!);
-        var block = ScenarioFactory.Block(
-            plan, plan.Cells.Settings(0), ScenarioFactory.Instances(plan), 0, null);
+        var block = ScenarioFactory.StartBlock(
+            plan, plan.Cells.Settings(0), ScenarioFactory.CreateInstances(plan), 0, null);
         block.Run(Ticks);
         Assert.Equal(Expected, Measured(plan, block.Read).ToArray());
     }
@@ -35,10 +35,10 @@ public class RowsTests
     {
         var plan = new ScenarioPlan(Read("{kind: test-viewer, towers: [one, two]}").Campaign!);
         var settings = plan.Cells.Settings(0);
-        var boundary = ScenarioPart.Boundary(plan, settings, count);
-        ScenarioPart[] parts =
+        var boundary = ScenarioPartition.GetBoundaryLanes(plan, settings, count);
+        ScenarioPartition[] parts =
             [.. Enumerable.Range(0, count).Select(
-                p => new ScenarioPart(plan, settings, plan.Campaign.Paths, 0, p, count))];
+                p => new ScenarioPartition(plan, settings, plan.Campaign.Paths, 0, p, count))];
         var stages = plan.Campaign.Instances.Select(i => i.Kind.Stage).Distinct().Order().ToArray();
         for (var tick = 0; tick < Ticks; tick++)
         {
@@ -47,9 +47,9 @@ public class RowsTests
                 Array.ForEach(parts, part => part.Step(tick, stage));
                 foreach (var address in boundary.Where(a => plan.Campaign.Instances[a.Instance].Kind.Stage == stage))
                 {
-                    var owner = ScenarioPart.OwnerOf(address.Instance, count);
+                    var owner = ScenarioPartition.GetOwner(address.Instance, count);
                     var sent = parts[owner].Send(address);
-                    Assert.Equal(3 * plan.LanesOf(0), sent.Length);
+                    Assert.Equal(3 * plan.GetPaddedPathCount(0), sent.Length);
                     foreach (var part in parts.Where((_, p) => p != owner))
                     {
                         part.Receive(address, sent);
@@ -58,7 +58,7 @@ public class RowsTests
             }
         }
 
-        var measured = parts.SelectMany(p => p.Measures()).OrderBy(m => m.Measure).Select(m => m.Values[0]);
+        var measured = parts.SelectMany(p => p.ReadMeasures()).OrderBy(m => m.Measure).Select(m => m.Values[0]);
         Assert.Equal(Expected, measured.ToArray());
     }
 
@@ -70,8 +70,8 @@ public class RowsTests
     {
         var house = $"house: {{kind: test-house, floors: {floors}}}";
         var plan = new ScenarioPlan(Read("{kind: test-lift, house: house}", house).Campaign!);
-        var block = ScenarioFactory.Block(
-            plan, plan.Cells.Settings(0), ScenarioFactory.Instances(plan), 0, null);
+        var block = ScenarioFactory.StartBlock(
+            plan, plan.Cells.Settings(0), ScenarioFactory.CreateInstances(plan), 0, null);
         block.Run(Ticks);
 
         // The house receives 1 + ... + n from the lift in every tick except the first, because of the one-tick delay.
@@ -85,7 +85,7 @@ public class RowsTests
 
     private static (Campaign? Campaign, string Problems) Read(string viewer, string more = "three: {kind: test-tower}")
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         var campaign = CampaignFile.Read($$"""
             version: 1
             campaign: rows
@@ -140,9 +140,9 @@ public sealed class TestViewer : Component
 {
     public LaneList<Number> Towers { get; } = Lane.Inputs<Number>("towers.heights", rows: 3);
 
-    public Lane<Number> Sum { get; } = Lane.Output<Number>(0, Over.Final);
+    public Lane<Number> Sum { get; } = Lane.Output<Number>(0, Aggregation.Final);
 
-    public Lane<Number> Ground { get; } = Lane.Output<Number>(0, Over.Final);
+    public Lane<Number> Ground { get; } = Lane.Output<Number>(0, Aggregation.Final);
 
     public override void Step(in Tick tick)
     {
@@ -179,14 +179,14 @@ public sealed class TestHouse(TestHouse.Parameters p) : Component
     public sealed record Parameters
     {
         /// <summary>Floors.</summary>
-        [Bounds(1, 10, Whole = true)] public Quantity<Count> Floors { get; init; } = new(3);
+        [Bounds(1, 10, IsInteger = true)] public Quantity<Count> Floors { get; init; } = new(3);
     }
 
     public Lane<Number> Numbers { get; } = Lane.Output<Number>(rows: (int)p.Floors);
 
     public Lane<Number> Sent { get; } = Lane.Inbox<Number>((int)p.Floors);
 
-    public Lane<Number> Total { get; } = Lane.Output<Number>(0, Over.Final);
+    public Lane<Number> Total { get; } = Lane.Output<Number>(0, Aggregation.Final);
 
     protected override void Start(in Tick tick, int i)
     {
@@ -209,7 +209,7 @@ public sealed class TestHouse(TestHouse.Parameters p) : Component
 [Component("test-lift", Family.Venues)]
 public sealed class TestLift : Component
 {
-    public TestLift() => Seen = Lane.StateLike<Number>(Numbers);
+    public TestLift() => Seen = Lane.StateTable<Number>(Numbers);
 
     public Lane<Number> Numbers { get; } = Lane.InputTable<Number>("house.numbers");
 

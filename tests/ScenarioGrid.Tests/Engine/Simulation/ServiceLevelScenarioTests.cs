@@ -35,7 +35,7 @@ public class ServiceLevelScenarioTests
     [Fact]
     public void On_every_path_a_larger_shock_costs_more_service_for_longer()
     {
-        var campaign = Written.Campaign(Market + """
+        var campaign = TestCampaigns.Parse(Market + """
 
               stress:
                 - {at: 1d, shock: liquidity-flight, venue: pool, fraction: 60 %, halfLife: 6h}
@@ -44,7 +44,7 @@ public class ServiceLevelScenarioTests
               liquidity-flight.fraction: [60 %, 70 %, 80 %, 90 %]
             """);
         var plan = new ScenarioPlan(campaign);
-        var cells = Enumerable.Range(0, 4).Select(cell => PathTrace.Values(plan, cell)).ToArray();
+        var cells = Enumerable.Range(0, 4).Select(cell => PathTrace.ComputeValues(plan, cell)).ToArray();
         foreach (var measure in new[] { "all.lost", "all.lowTime", "all.recoveryTime" }.Select(campaign.IndexOfMeasure))
         {
             Assert.All(cells.Zip(cells.Skip(1)), pair =>
@@ -69,7 +69,7 @@ public class ServiceLevelScenarioTests
     [Fact]
     public void An_instance_without_service_outputs_cannot_be_monitored()
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         CampaignFile.Read(Market.Replace("[sidechain,", "[eth, sidechain,", StringComparison.Ordinal),
             BuiltInComponents.Catalog, problems);
         var problem = Assert.Single(problems.Sorted());

@@ -45,8 +45,8 @@ public class SlotTests
     [Fact]
     public void A_sum_adds_measures_path_by_path()
     {
-        var campaign = Written.Campaign(Text());
-        var values = PathTrace.Values(new ScenarioPlan(campaign), 0);
+        var campaign = TestCampaigns.Parse(Text());
+        var values = PathTrace.ComputeValues(new ScenarioPlan(campaign), 0);
         double[] Values(string name) => values[campaign.Measures.ToList().FindIndex(m => m.Name == name)];
         var (debt, lost) = (Values("vaults.badDebt"), Values("pool.lossVersusRebalancing"));
         Assert.Contains(debt, d => d > 0);
@@ -78,7 +78,7 @@ public class SlotTests
     {
         var text = Text(sweep: $"sweep: {{vaults.chain: {chains}}}").Replace(
             "{kind: constant-product-venue,", "{kind: constant-product-venue, chain: l1,", StringComparison.Ordinal);
-        Assert.Equal(warnings, Written.Campaign(text).Warnings.Count(w => w.Message.StartsWith(
+        Assert.Equal(warnings, TestCampaigns.Parse(text).Warnings.Count(w => w.Message.StartsWith(
             "vaults is on l2 but trades at pool on l1, with no bridge between them", StringComparison.Ordinal)));
     }
 
@@ -109,7 +109,7 @@ public class SlotTests
     [Fact]
     public void Other_errors_do_not_hide_an_incompatible_occupant()
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         CampaignFile.Read(
             Text(sweep: "sweep: {vaults.oracle: [pool]}\nseed: many"), BuiltInComponents.Catalog, problems);
         Assert.Equal(2, problems.Count);
@@ -120,8 +120,8 @@ public class SlotTests
     {
         var text = Text(sum: "vaults.badDebt + vaults.badDebt, all: loss + vaults.badDebt")
             .Replace("minimise loss", "minimise all", StringComparison.Ordinal) + "across: {l1: [l2]}\n";
-        var campaign = Written.Campaign(text);
-        var values = PathTrace.Values(new ScenarioPlan(campaign), 0);
+        var campaign = TestCampaigns.Parse(text);
+        var values = PathTrace.ComputeValues(new ScenarioPlan(campaign), 0);
         double[] Values(string name) => values[campaign.Measures.ToList().FindIndex(m => m.Name == name)];
         Assert.Contains(Values("all"), a => a > 0);
         Assert.Equal(Values("vaults.badDebt").Select(d => d + d + d), Values("all"));
@@ -129,7 +129,7 @@ public class SlotTests
 
     private static string GetOnlyError(string text)
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         CampaignFile.Read(text, BuiltInComponents.Catalog, problems);
         return Assert.Single(problems.Sorted()).Message;
     }
@@ -137,17 +137,17 @@ public class SlotTests
     /// <summary>Returns the estimates of the objectives and limits for each cell.</summary>
     private static Estimate[][] Run(string text)
     {
-        var campaign = Written.Campaign(text);
+        var campaign = TestCampaigns.Parse(text);
         var plan = new ScenarioPlan(campaign);
         var runner = new CellRunner(
-            plan, ScenarioFactory.Instances(plan),
+            plan, ScenarioFactory.CreateInstances(plan),
                 [.. Enumerable.Range(0, (int)plan.Cells.Count).Select(c => (long)c)]);
         while (!runner.IsDone)
         {
             runner.Advance(10_000);
         }
 
-        return [.. runner.TakeResults().Select(cell => campaign.Judged()
+        return [.. runner.TakeResults().Select(cell => campaign.CriterionStatistics()
             .Select(j => cell.At(j.Measure, j.Statistic, campaign.Statistics.Count)).ToArray())];
     }
 

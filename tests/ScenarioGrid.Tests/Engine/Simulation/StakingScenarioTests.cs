@@ -28,8 +28,8 @@ public class StakingScenarioTests
     [Fact]
     public void A_long_outage_burns_stake_and_lowers_the_cost_of_an_attack()
     {
-        var calm = CampaignRun.Means(Written.Case("inactivity-leak"), cell: 0);
-        var outage = CampaignRun.Means(Written.Case("inactivity-leak"), cell: 1);
+        var calm = CampaignRun.Means(TestCampaigns.ReadCase("inactivity-leak"), cell: 0);
+        var outage = CampaignRun.Means(TestCampaigns.ReadCase("inactivity-leak"), cell: 1);
         Assert.Equal(0, calm("stake.leaked"));
         Assert.Equal(0.4, outage("stake.leaked") / (80 * calm("stake.staked")), 0.01);
         Assert.Equal(0.6, outage("stake.staked") / calm("stake.staked"), 0.02);
@@ -43,7 +43,7 @@ public class StakingScenarioTests
     [InlineData(0.6, 27.4)]
     public void The_inactivity_leak_restores_finality_during_an_outage(double offlineShare, double stalledDays)
     {
-        var text = Written.Case("inactivity-leak")
+        var text = TestCampaigns.ReadCase("inactivity-leak")
             .Replace("share: 60 %", FormattableString.Invariant($"share: {offlineShare}"), StringComparison.Ordinal);
 
         var outage = CampaignRun.Means(text, cell: 1);

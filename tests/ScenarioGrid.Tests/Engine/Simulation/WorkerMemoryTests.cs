@@ -22,11 +22,11 @@ public class WorkerMemoryTests
     public void The_estimate_is_one_block_of_lanes_plus_all_per_path_measure_values()
     {
         var plan = Plan(1024, 64);
-        var instances = ScenarioFactory.Instances(plan);
-        ScenarioFactory.Block(plan, plan.Cells.Settings(0), instances, 0, null);
+        var instances = ScenarioFactory.CreateInstances(plan);
+        ScenarioFactory.StartBlock(plan, plan.Cells.Settings(0), instances, 0, null);
         var lanes = instances.Sum(i => i.Bytes);
-        Assert.Equal(lanes + (plan.Campaign.Measures.Count + 1) * 1024 * 8, WorkerMemory.Of(plan));
-        Assert.Equal(lanes * 16, WorkerMemory.Of(Plan(1024, 1024)) - (WorkerMemory.Of(plan) - lanes));
+        Assert.Equal(lanes + (plan.Campaign.Measures.Count + 1) * 1024 * 8, WorkerMemory.Estimate(plan));
+        Assert.Equal(lanes * 16, WorkerMemory.Estimate(Plan(1024, 1024)) - (WorkerMemory.Estimate(plan) - lanes));
     }
 
     [Fact]
@@ -34,13 +34,13 @@ public class WorkerMemoryTests
     {
         var plan = Plan(10_000_000, 64);
         const long Budget = 64 << 20;
-        var problem = WorkerMemory.Problem(plan, Budget)!;
+        var problem = WorkerMemory.CheckBudget(plan, Budget)!;
         var paths = problem.Split("at most ")[1].Split(" paths")[0].Replace(",", "", StringComparison.Ordinal);
         Assert.StartsWith("MEMORY: a worker needs ", problem, StringComparison.Ordinal);
-        Assert.Null(WorkerMemory.Problem(Plan(int.Parse(paths, null), 64), Budget));
-        Assert.NotNull(WorkerMemory.Problem(Plan(int.Parse(paths, null) + 8, 64), Budget));
+        Assert.Null(WorkerMemory.CheckBudget(Plan(int.Parse(paths, null), 64), Budget));
+        Assert.NotNull(WorkerMemory.CheckBudget(Plan(int.Parse(paths, null) + 8, 64), Budget));
     }
 
     private static ScenarioPlan Plan(int paths, int block) => new(
-        Written.Campaign(Text.Replace("paths: 64", $"paths: {paths}", StringComparison.Ordinal)), block);
+        TestCampaigns.Parse(Text.Replace("paths: 64", $"paths: {paths}", StringComparison.Ordinal)), block);
 }

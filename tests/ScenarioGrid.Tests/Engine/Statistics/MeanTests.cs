@@ -14,7 +14,7 @@ public class MeanTests
     public void The_interval_uses_the_Student_t_quantile(int paths, double quantile)
     {
         double[] values = [.. Enumerable.Range(0, paths).Select(i => i % 7 + 0.25 * i)];
-        var estimate = new Mean().Of(new Sample(values));
+        var estimate = new Mean().Evaluate(new Sample(values));
         var mean = values.Average();
         var error = Math.Sqrt(values.Sum(v => (v - mean) * (v - mean)) / (paths - 1) / paths);
         Assert.Equal(mean, estimate.Value, 1e-9);
@@ -28,7 +28,7 @@ public class MeanTests
     {
         double Quantile(int paths)
         {
-            var e = new Mean().Of(new Sample([.. Enumerable.Range(0, paths).Select(i => (double)(i & 1))]));
+            var e = new Mean().Evaluate(new Sample([.. Enumerable.Range(0, paths).Select(i => (double)(i & 1))]));
             return (e.High - e.Value) / e.StandardError;
         }
 

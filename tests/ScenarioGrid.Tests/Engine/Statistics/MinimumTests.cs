@@ -8,7 +8,7 @@ public class MinimumTests
     public void The_extremes_are_exact_for_the_simulated_paths()
     {
         var sample = new Sample([3, -7, 12]);
-        Assert.Equal(Estimate.Exact(-7, 3), new Minimum().Of(sample));
-        Assert.Equal(Estimate.Exact(12, 3), new Maximum().Of(sample));
+        Assert.Equal(Estimate.Exact(-7, 3), new Minimum().Evaluate(sample));
+        Assert.Equal(Estimate.Exact(12, 3), new Maximum().Evaluate(sample));
     }
 }

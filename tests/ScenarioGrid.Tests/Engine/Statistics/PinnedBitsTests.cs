@@ -11,7 +11,7 @@ public class PinnedBitsTests
         var sample = new Sample(Coverage.Values(3, 1000, u => u * u * 1000 - 100));
         string Bits(string name)
         {
-            var e = StatisticCatalog.Find(name)!.Of(sample);
+            var e = StatisticCatalog.Find(name)!.Evaluate(sample);
             return $"{name} {BitConverter.DoubleToInt64Bits(e.Value):X} {BitConverter.DoubleToInt64Bits(e.Low):X}"
                 + $" {BitConverter.DoubleToInt64Bits(e.High):X}";
         }
@@ -29,7 +29,7 @@ public class PinnedBitsTests
                 new[] { new Estimate(i, i - 1, i + 1, 1.5, 9), new Estimate(4 - i, 3 - i, 5 - i, 1.5, 9) }),
         ];
         Assert.Equal(PinnedShares,
-            Membership.Probabilities(cells, [Direction.Minimise, Direction.Minimise], 1000, seed: 7));
+            FrontierProbability.Compute(cells, [Direction.Minimise, Direction.Minimise], 1000, seed: 7));
     }
 
     private static readonly string[] Pinned =

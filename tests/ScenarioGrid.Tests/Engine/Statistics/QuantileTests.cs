@@ -22,7 +22,7 @@ public class QuantileTests
             var low = Enumerable.Range(0, paths + 1).Last(r => below[r] <= 0.025);
             var high = Enumerable.Range(1, paths + 1).First(r => r > paths || below[r] >= 0.975);
             var sample = new Sample([.. Enumerable.Range(1, paths).Select(i => (double)i)]);
-            var estimate = StatisticCatalog.Find(name)!.Of(sample);
+            var estimate = StatisticCatalog.Find(name)!.Evaluate(sample);
             Assert.Equal(low == 0 ? double.NegativeInfinity : low, estimate.Low);
             Assert.Equal(high > paths ? double.PositiveInfinity : high, estimate.High);
         }
@@ -32,14 +32,14 @@ public class QuantileTests
     public void A_median_of_twenty_paths_lies_between_the_sixth_and_the_fifteenth()
     {
         // P(B <= 5) = 0.0207 for B binomial(20, 1/2): the textbook interval (David and Nagaraja, section 7.1).
-        var estimate = StatisticCatalog.Find("p50")!.Of(new Sample([.. Enumerable.Range(1, 20).Select(i => (double)i)]));
+        var estimate = StatisticCatalog.Find("p50")!.Evaluate(new Sample([.. Enumerable.Range(1, 20).Select(i => (double)i)]));
         Assert.Equal((10, 6, 15), (estimate.Value, estimate.Low, estimate.High));
     }
 
     [Fact]
     public void Too_few_paths_leave_an_extreme_quantile_without_an_upper_bound()
     {
-        var estimate = StatisticCatalog.Find("p99.9")!.Of(new Sample([.. Enumerable.Range(1, 1000).Select(i => (double)i)]));
+        var estimate = StatisticCatalog.Find("p99.9")!.Evaluate(new Sample([.. Enumerable.Range(1, 1000).Select(i => (double)i)]));
         Assert.Equal(999, estimate.Value);
         Assert.Equal(double.PositiveInfinity, estimate.High);
         Assert.Equal(double.PositiveInfinity, estimate.StandardError);
@@ -52,6 +52,6 @@ public class QuantileTests
     public void The_interval_has_at_least_its_nominal_coverage(string name, int paths)
     {
         var q = double.Parse(name[1..], System.Globalization.CultureInfo.InvariantCulture) / 100;
-        Assert.InRange(Coverage.Of(name, paths, 500, u => u, truth: q), 0.93, 1);
+        Assert.InRange(Coverage.Measure(name, paths, 500, u => u, truth: q), 0.93, 1);
     }
 }

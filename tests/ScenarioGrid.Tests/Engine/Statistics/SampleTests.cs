@@ -7,10 +7,10 @@ public class SampleTests
     [Fact]
     public void Paths_without_data_are_excluded()
     {
-        var estimate = new Mean().Of(new Sample([1, 2, double.NaN, 6]));
+        var estimate = new Mean().Evaluate(new Sample([1, 2, double.NaN, 6]));
         Assert.Equal((3, 3), (estimate.Value, estimate.Paths));
         Assert.All(StatisticCatalog.Names, n =>
-            Assert.Equal(Estimate.NoData, StatisticCatalog.Find(n)!.Of(new Sample([double.NaN, double.NaN]))));
+            Assert.Equal(Estimate.NoData, StatisticCatalog.Find(n)!.Evaluate(new Sample([double.NaN, double.NaN]))));
     }
 
     [Theory]
@@ -20,8 +20,8 @@ public class SampleTests
     public void An_interval_does_not_leave_the_bounds_of_the_measure(string statistic)
     {
         double[] shares = [.. Enumerable.Range(0, 60).Select(i => i % 30 == 0 ? 1.0 : 0)];
-        var free = StatisticCatalog.Find(statistic)!.Of(new Sample(shares));
-        var bound = StatisticCatalog.Find(statistic)!.Of(new Sample(shares, 0, 1));
+        var free = StatisticCatalog.Find(statistic)!.Evaluate(new Sample(shares));
+        var bound = StatisticCatalog.Find(statistic)!.Evaluate(new Sample(shares, 0, 1));
         Assert.True(free.Low < 0 || free.High > 1);
         Assert.InRange(bound.Low, 0, bound.Value);
         Assert.InRange(bound.High, bound.Value, 1);
@@ -38,7 +38,7 @@ public class SampleTests
     public void The_sign_of_zero_does_not_depend_on_the_order_of_the_paths()
     {
         var (a, b) = (new Sample([0.0, -0.0]), new Sample([-0.0, 0.0]));
-        Assert.Equal(BitConverter.DoubleToInt64Bits(a.Least), BitConverter.DoubleToInt64Bits(b.Least));
+        Assert.Equal(BitConverter.DoubleToInt64Bits(a.Min), BitConverter.DoubleToInt64Bits(b.Min));
         Assert.Equal(BitConverter.DoubleToInt64Bits(a.Mean), BitConverter.DoubleToInt64Bits(b.Mean));
     }
 

@@ -8,7 +8,7 @@ public class StandardDeviationTests
     public void The_standard_deviation_of_three_paths_matches_a_hand_calculation()
     {
         // Deviations -1, 0, 1: s^2 = 1, m4 = 2/3, Var(s^2) = (2/3 - 0) / 3.
-        var estimate = new StandardDeviation().Of(new Sample([4, 5, 6]));
+        var estimate = new StandardDeviation().Evaluate(new Sample([4, 5, 6]));
         Assert.Equal(1, estimate.Value, 1e-15);
         Assert.Equal(Math.Sqrt(2.0 / 9) / 2, estimate.StandardError, 1e-15);
         Assert.Equal(0, estimate.Low);
@@ -16,5 +16,5 @@ public class StandardDeviationTests
 
     [Fact]
     public void The_interval_covers_the_true_value_for_an_exponential_distribution() =>
-        Assert.InRange(Coverage.Of("sd", 4000, 300, u => -Math.Log(u), truth: 1), 0.90, 0.99);
+        Assert.InRange(Coverage.Measure("sd", 4000, 300, u => -Math.Log(u), truth: 1), 0.90, 0.99);
 }

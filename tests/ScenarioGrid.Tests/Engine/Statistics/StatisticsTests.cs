@@ -47,7 +47,7 @@ public class StatisticsTests
             var (sample, reversed) = (new Sample(values), new Sample(values.Reverse().ToArray()));
             foreach (var name in StatisticCatalog.Names)
             {
-                var (a, b) = (StatisticCatalog.Find(name)!.Of(sample), StatisticCatalog.Find(name)!.Of(reversed));
+                var (a, b) = (StatisticCatalog.Find(name)!.Evaluate(sample), StatisticCatalog.Find(name)!.Evaluate(reversed));
                 Assert.True(a.Low <= a.Value && a.Value <= a.High, $"{name}: {a}");
                 Assert.True(a.StandardError >= 0, $"{name}: {a}");
                 Assert.Equal(values.Length, a.Paths);
@@ -63,7 +63,7 @@ public class StatisticsTests
             var moved = new Sample([.. values.Select(v => 4.0 * v + 16)]);
             foreach (var name in new[] { "mean", "min", "max", "p5", "p50", "p95", "es90" })
             {
-                var (a, b) = (StatisticCatalog.Find(name)!.Of(sample), StatisticCatalog.Find(name)!.Of(moved));
+                var (a, b) = (StatisticCatalog.Find(name)!.Evaluate(sample), StatisticCatalog.Find(name)!.Evaluate(moved));
                 Assert.Equal(4 * a.Value + 16, b.Value, 1e-9);
                 Assert.Equal(4 * a.High + 16, b.High, 1e-7);
             }
@@ -75,10 +75,10 @@ public class StatisticsTests
         var sample = new Sample(Enumerable.Repeat(7.25, 4000).ToArray());
         foreach (var name in new[] { "mean", "min", "max", "p5", "p50", "p99", "es95", "es99" })
         {
-            Assert.Equal(new Estimate(7.25, 7.25, 7.25, 0, 4000), StatisticCatalog.Find(name)!.Of(sample));
+            Assert.Equal(new Estimate(7.25, 7.25, 7.25, 0, 4000), StatisticCatalog.Find(name)!.Evaluate(sample));
         }
 
-        Assert.Equal(Estimate.Exact(0, 4000), StatisticCatalog.Find("sd")!.Of(sample));
+        Assert.Equal(Estimate.Exact(0, 4000), StatisticCatalog.Find("sd")!.Evaluate(sample));
     }
 
     [Fact]
@@ -87,11 +87,11 @@ public class StatisticsTests
         var sample = new Sample([3.0]);
         foreach (var name in new[] { "mean", "p50", "es95", "es99" })
         {
-            Assert.Equal(Estimate.Unbounded(3, 1), StatisticCatalog.Find(name)!.Of(sample));
+            Assert.Equal(Estimate.Unbounded(3, 1), StatisticCatalog.Find(name)!.Evaluate(sample));
         }
 
-        Assert.Equal(Estimate.Exact(3, 1), StatisticCatalog.Find("max")!.Of(sample));
-        var probability = StatisticCatalog.Find("prob")!.Of(sample);
+        Assert.Equal(Estimate.Exact(3, 1), StatisticCatalog.Find("max")!.Evaluate(sample));
+        var probability = StatisticCatalog.Find("prob")!.Evaluate(sample);
         Assert.Equal((1, 0.025, 1), (probability.Value, Math.Round(probability.Low, 12), probability.High));
     }
 
@@ -101,11 +101,11 @@ public class StatisticsTests
         double[] values = [.. Enumerable.Range(0, 990).Select(i => (double)i),
             .. Enumerable.Repeat(double.PositiveInfinity, 10)];
         var sample = new Sample(values);
-        Assert.Equal(499, StatisticCatalog.Find("p50")!.Of(sample).Value);
-        Assert.Equal(double.PositiveInfinity, StatisticCatalog.Find("p99.5")!.Of(sample).Value);
-        Assert.Equal(Estimate.Unbounded(double.PositiveInfinity, 1000), StatisticCatalog.Find("mean")!.Of(sample));
-        Assert.Equal(Estimate.Unbounded(double.PositiveInfinity, 1000), StatisticCatalog.Find("es95")!.Of(sample));
-        Assert.Equal(double.PositiveInfinity, StatisticCatalog.Find("sd")!.Of(sample).Value);
-        Assert.Equal(0.999, StatisticCatalog.Find("prob")!.Of(sample).Value);
+        Assert.Equal(499, StatisticCatalog.Find("p50")!.Evaluate(sample).Value);
+        Assert.Equal(double.PositiveInfinity, StatisticCatalog.Find("p99.5")!.Evaluate(sample).Value);
+        Assert.Equal(Estimate.Unbounded(double.PositiveInfinity, 1000), StatisticCatalog.Find("mean")!.Evaluate(sample));
+        Assert.Equal(Estimate.Unbounded(double.PositiveInfinity, 1000), StatisticCatalog.Find("es95")!.Evaluate(sample));
+        Assert.Equal(double.PositiveInfinity, StatisticCatalog.Find("sd")!.Evaluate(sample).Value);
+        Assert.Equal(0.999, StatisticCatalog.Find("prob")!.Evaluate(sample).Value);
     }
 }

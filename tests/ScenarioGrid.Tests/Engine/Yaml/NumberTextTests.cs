@@ -14,8 +14,8 @@ public class NumberTextTests
     [InlineData("99999999999999999999", 1e20)]
     public void Plain_decimal_digits_are_a_number(string text, double expected)
     {
-        var number = NumberText.Real("vol", text);
-        Assert.Null(number.Fault);
+        var number = NumberText.ParseReal("vol", text);
+        Assert.Null(number.Error);
         Assert.Equal(BitConverter.DoubleToInt64Bits(expected), BitConverter.DoubleToInt64Bits(number.Value));
     }
 
@@ -41,7 +41,7 @@ public class NumberTextTests
     [InlineData("abc", 0)]
     public void Any_other_notation_is_a_format_error(string text, int offset) =>
         Assert.Equal(
-            new Fault("NUMBER_FORMAT", "write plain decimal digits", offset), NumberText.Real("vol", text).Fault);
+            new Fault("NUMBER_FORMAT", "write plain decimal digits", offset), NumberText.ParseReal("vol", text).Error);
 
     [Theory]
     [InlineData(".nan")]
@@ -54,14 +54,14 @@ public class NumberTextTests
     [InlineData("1e999")]
     [InlineData("-1e999")]
     public void Non_finite_numbers_are_reported_as_such(string text) =>
-        Assert.Equal(new Fault("NOT_FINITE", "vol must be a finite number"), NumberText.Real("vol", text).Fault);
+        Assert.Equal(new Fault("NOT_FINITE", "vol must be a finite number"), NumberText.ParseReal("vol", text).Error);
 
     [Fact]
     public void A_number_that_would_underflow_to_zero_is_an_error()
     {
-        Assert.Equal(new Fault("RANGE", "vol is too close to 0"), NumberText.Real("vol", "1e-999").Fault);
-        Assert.Equal(0, NumberText.Real("vol", "0e-999").Value);
-        Assert.Null(NumberText.Real("vol", "0.0e5").Fault);
+        Assert.Equal(new Fault("RANGE", "vol is too close to 0"), NumberText.ParseReal("vol", "1e-999").Error);
+        Assert.Equal(0, NumberText.ParseReal("vol", "0e-999").Value);
+        Assert.Null(NumberText.ParseReal("vol", "0.0e5").Error);
     }
 
     [Fact]
@@ -69,7 +69,7 @@ public class NumberTextTests
     {
         if (double.IsFinite(value) && value != 0)
         {
-            Assert.Equal(value, NumberText.Real("x", value.ToString("R", CultureInfo.InvariantCulture)).Value);
+            Assert.Equal(value, NumberText.ParseReal("x", value.ToString("R", CultureInfo.InvariantCulture)).Value);
         }
     });
 
@@ -81,8 +81,8 @@ public class NumberTextTests
     [InlineData("10M", 10_000_000)]
     public void An_integer_within_its_bounds_is_parsed(string text, long expected)
     {
-        var number = NumberText.Integer("paths", text, 1, 10_000_000);
-        Assert.Null(number.Fault);
+        var number = NumberText.ParseInteger("paths", text, 1, 10_000_000);
+        Assert.Null(number.Error);
         Assert.Equal(expected, number.Value);
     }
 
@@ -101,17 +101,17 @@ public class NumberTextTests
     [InlineData(".inf", "NOT_FINITE: paths must be a finite number")]
     public void An_invalid_integer_is_an_error(string text, string expected)
     {
-        var error = NumberText.Integer("paths", text, 1, 10_000_000).Fault;
+        var error = NumberText.ParseInteger("paths", text, 1, 10_000_000).Error;
         Assert.Equal(expected, $"{error?.Code}: {error?.Message}");
     }
 
     [Fact]
     public void Only_true_and_false_are_Boolean_values()
     {
-        Assert.True(NumberText.Boolean("true").Value);
-        Assert.Null(NumberText.Boolean("false").Fault);
+        Assert.True(NumberText.ParseBoolean("true").Value);
+        Assert.Null(NumberText.ParseBoolean("false").Error);
         Assert.All(
             ["yes", "no", "on", "True", "TRUE", "1", "", "true "],
-            text => Assert.Equal(new Fault("BOOL_FORMAT", "write true or false"), NumberText.Boolean(text).Fault));
+            text => Assert.Equal(new Fault("BOOL_FORMAT", "write true or false"), NumberText.ParseBoolean(text).Error));
     }
 }

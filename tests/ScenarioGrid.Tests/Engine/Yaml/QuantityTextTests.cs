@@ -35,7 +35,7 @@ public class QuantityTextTests
     public void A_quantity_is_split_into_number_and_unit(string text, double number, string unit, int unitOffset)
     {
         var quantity = QuantityText.Parse("x", text, s_units);
-        Assert.Null(quantity.Fault);
+        Assert.Null(quantity.Error);
         Assert.Equal(new QuantityText(number, unit, unitOffset), quantity.Value);
     }
 
@@ -51,11 +51,11 @@ public class QuantityTextTests
     public void A_change_of_unit_gives_the_nearest_double() => Gen.Int[0, 100_000].Sample(number =>
     {
         var quantity = new QuantityText(number, "", 0);
-        Assert.Equal(number / 100.0, quantity.Times(0.01));
-        Assert.Equal(number / 10_000.0, quantity.Times(0.0001));
-        Assert.Equal(number / 3600.0, quantity.Times(1.0 / 3600));
-        Assert.Equal(number * 86_400.0, quantity.Times(86_400));
-        Assert.Equal(number * 0.3, quantity.Times(0.3));
+        Assert.Equal(number / 100.0, quantity.ConvertBy(0.01));
+        Assert.Equal(number / 10_000.0, quantity.ConvertBy(0.0001));
+        Assert.Equal(number / 3600.0, quantity.ConvertBy(1.0 / 3600));
+        Assert.Equal(number * 86_400.0, quantity.ConvertBy(86_400));
+        Assert.Equal(number * 0.3, quantity.ConvertBy(0.3));
     });
 
     [Theory]
@@ -76,7 +76,7 @@ public class QuantityTextTests
     [InlineData("1e-999 USD", "RANGE", 0)]
     public void An_invalid_number_is_an_error_with_its_offset(string text, string code, int offset)
     {
-        var error = QuantityText.Parse("x", text, s_units).Fault;
+        var error = QuantityText.Parse("x", text, s_units).Error;
         Assert.Equal((code, offset), (error?.Code, error?.Offset));
     }
 
@@ -92,7 +92,7 @@ public class QuantityTextTests
         Gen.String[Gen.Char[" 0123456789.eE+-_kMB%/USDdshxnaif４é"], 0, 12].Sample(text =>
     {
         var quantity = QuantityText.Parse("x", text, s_units);
-        Assert.True(quantity.Fault is { } error
+        Assert.True(quantity.Error is { } error
             ? error.Offset <= text.Length
             : double.IsFinite(quantity.Value.Number) && quantity.Value.UnitOffset <= text.Length);
     });

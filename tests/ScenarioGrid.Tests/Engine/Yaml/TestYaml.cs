@@ -11,7 +11,7 @@ internal static class TestYaml
 
     public static (SpecNode? Root, string Problems) Read(byte[] bytes)
     {
-        var problems = new Problems();
+        var problems = new DiagnosticBag();
         var root = SpecReader.Read("f", bytes, problems);
         return (root, problems.ToString());
     }

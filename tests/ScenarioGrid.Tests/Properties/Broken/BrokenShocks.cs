@@ -5,9 +5,9 @@ namespace ScenarioGrid.Tests.Properties.Broken;
 
 /// <summary>A component with the stress input that the test shocks target.</summary>
 [Component("dialled", Family.Lending)]
-public sealed class Dialled : Component
+public sealed class ShockTarget : Component
 {
-    public Lane<Number> LawMultiple { get; } = Lane.Dial<Number>(1);
+    public Lane<Number> LawMultiple { get; } = Lane.StressInput<Number>(1);
 
     public Lane<Number> Seen { get; } = Lane.Output<Number>();
 
@@ -16,21 +16,21 @@ public sealed class Dialled : Component
 
 /// <summary>A shock that satisfies every property.</summary>
 [Shock("sound-shock", "target", "lawMultiple")]
-public sealed class SoundShock(SoundShock.Parameters p) : Shock
+public sealed class ValidShock(ValidShock.Parameters p) : Shock
 {
     public sealed record Parameters
     {
         [Bounds(0, 10)] public Quantity<Number> Size { get; init; } = new(2);
     }
 
-    public override double At(double seconds, double severity) => 1 + severity * p.Size;
+    public override double ValueAt(double seconds, double severity) => 1 + severity * p.Size;
 }
 
 /// <summary>A shock that targets a stress input that no component has.</summary>
 [Shock("broken-dial", "target", "noSuchDial")]
-public sealed class BrokenDial : Shock
+public sealed class BrokenStressInput : Shock
 {
-    public override double At(double seconds, double severity) => double.NaN;
+    public override double ValueAt(double seconds, double severity) => double.NaN;
 }
 
 /// <summary>
@@ -47,6 +47,6 @@ public sealed class BrokenShock(BrokenShock.Parameters p) : Shock
         [Bounds(0, 10)] public Quantity<Number> Size { get; init; } = new(2);
     }
 
-    public override double At(double seconds, double severity) =>
+    public override double ValueAt(double seconds, double severity) =>
         new[] { 2 + 1 / seconds, p.Size.Value }[0] + (severity != 1 ? ++_calls : 0);
 }

@@ -37,11 +37,11 @@ public sealed class BrokenBounds : Component
 
 /// <summary>A component that pays out slightly more than it reports.</summary>
 [Component("broken-ledger", Family.Lending)]
-public sealed class BrokenLedger : Component
+public sealed class BrokenConservation : Component
 {
-    [Holds("usd")] public Lane<Usd> Held { get; } = Lane.State<Usd>(1e6);
+    [Balance("usd")] public Lane<Usd> Held { get; } = Lane.State<Usd>(1e6);
 
-    [Leaves("usd")] public Lane<Usd> Paid { get; } = Lane.Output<Usd>();
+    [Outflow("usd")] public Lane<Usd> Paid { get; } = Lane.Output<Usd>();
 
     public override void Step(in Tick tick)
     {

@@ -43,8 +43,8 @@ public class MarkdownReportTests
     public void Where_the_paths_are_too_few_nothing_is_called_a_failure()
     {
         var outcome = SampleOutcome.TwoAxes();
-        var open = ThresholdVerdict.Of("x < 2", new Estimate(2, 1, 3, 0.5, 16), Comparison.Less, 2);
-        MeasuredCell[] cells = [.. outcome.Frontier.Cells.Select(c => c with { Thresholds = [open, open] })];
+        var open = LimitVerdict.Evaluate("x < 2", new Estimate(2, 1, 3, 0.5, 16), Comparison.Less, 2);
+        EvaluatedCell[] cells = [.. outcome.Frontier.Cells.Select(c => c with { Limits = [open, open] })];
         var choice = outcome.Frontier.Recommendation! with { Cell = cells[0], Rule = ChoiceRule.LeastViolation };
         var text = Text(outcome with { Frontier = outcome.Frontier with { Cells = cells, Recommendation = choice } });
         Assert.Contains("**? Undecided: 54 of 54 cells may keep both thresholds, but not on the confidence bound; "

@@ -1,0 +1,162 @@
+using System.Globalization;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Analysis.Pareto;
+
+/// <summary>
+/// A cell with its objective estimates and limit verdicts, which are the inputs to the recommendation.
+/// </summary>
+/// <param name="Index">Number of the cell in the sweep.</param>
+/// <param name="Settings">Value of each swept parameter, in base units, in the order of the sweep.</param>
+/// <param name="Objectives">The base case estimate of each objective, in campaign order.</param>
+/// <param name="Limits">The base case verdict of each limit, in campaign order.</param>
+public sealed record EvaluatedCell(
+    long Index, double[] Settings, Estimate[] Objectives, LimitVerdict[] Limits)
+{
+    /// <summary>Display name of a preset or of the current configuration. It is null for other cells.</summary>
+    public string? Name { get; init; }
+
+    /// <summary>Label with the cell number, followed by the display name if there is one.</summary>
+    public string Title => string.Create(
+        CultureInfo.InvariantCulture, $"cell {Index}{(Name is null ? "" : ", ")}{Name}");
+
+    /// <summary>False for an extra cell outside the sweep, such as a preset.</summary>
+    public bool IsSwept { get; init; } = true;
+
+    /// <summary>
+    /// The results of the stress cases, in campaign order. It is empty if the stress cases were skipped because the
+    /// cell fails the base case.
+    /// </summary>
+    public IReadOnlyList<StressCaseResult> StressCases { get; init; } = [];
+
+    /// <summary>
+    /// True if every limit passes at 95 % confidence in the base case and in the required number of user-defined stress
+    /// cases. It is also true if there are no limits.
+    /// </summary>
+    public bool Passes => PassesRequiredCases && Array.TrueForAll(Limits, t => t.Verdict == Verdict.Pass);
+
+    /// <summary>The attacks that cannot take effect in this cell because of how the scenario is set up, for example a
+    /// horizon that ends before the attack does. Attacks that the configuration itself deters are not listed.</summary>
+    public IReadOnlyList<string> InfeasibleAttacks { get; init; } = [];
+
+    /// <summary>True if the scenario lets every attack take effect in this cell.</summary>
+    public bool IsTested => InfeasibleAttacks.Count == 0;
+
+    /// <summary>True if the cell passes the required number of user-defined stress cases.</summary>
+    public bool PassesRequiredCases { get; init; } = true;
+
+    /// <summary>True if more user-defined stress cases fail at 95 % confidence than the campaign allows.</summary>
+    public bool FailsRequiredCases { get; init; }
+
+    /// <summary>
+    /// Overall verdict of all limits. It is undecided if the cell neither passes nor fails at 95 % confidence.
+    /// </summary>
+    public Verdict Verdict
+    {
+        get
+        {
+            if (Passes)
+            {
+                return Verdict.Pass;
+            }
+
+            var fails = FailsRequiredCases || Array.Exists(Limits, t => t.Verdict == Verdict.Fail);
+            return fails ? Verdict.Fail : Verdict.Undecided;
+        }
+    }
+
+    /// <summary>Smallest headroom of any limit in any case, relative to the limit's magnitude.</summary>
+    public double Margin => Limits.Concat(StressCases.SelectMany(w => w.Limits))
+        .Select(t => t.Margin).DefaultIfEmpty().Min();
+
+    /// <summary>
+    /// Returns the objective estimates, indexed by case, cell and objective. The base case comes first, followed by the
+    /// stress cases in which all of the cells were evaluated.
+    /// </summary>
+    public static IReadOnlyList<Estimate[][]> GetObjectivesByCase(IReadOnlyList<EvaluatedCell> cells)
+    {
+        ArgumentNullException.ThrowIfNull(cells);
+        var byName = cells.Select(c => c.StressCases.ToDictionary(w => w.Name, w => w.Objectives)).ToArray();
+        return
+        [
+            [.. cells.Select(c => c.Objectives)],
+            .. cells[0].StressCases.Where(w => Array.TrueForAll(byName, m => m.ContainsKey(w.Name)))
+                .Select(w => byName.Select(m => m[w.Name]).ToArray()),
+        ];
+    }
+
+    /// <summary>
+    /// Removes stress cases that had no effect, so that they do not count as passed. Cases are considered ineffective
+    /// if every cell passes them and two of them give identical results in every cell, although those results have
+    /// sampling error.
+    /// </summary>
+    public static IEnumerable<EvaluatedCell> RemoveIneffectiveCases(IReadOnlyList<EvaluatedCell> cells)
+    {
+        ArgumentNullException.ThrowIfNull(cells);
+        static bool IsClearPass(StressCaseResult result) => result.IsAccepted && !result.IsInconclusive;
+        static bool IsRandom(StressCaseResult result) => result.Objectives.Any(o => o.StandardError > 0);
+        static bool AreEqual((long Cell, StressCaseResult Result) a, (long Cell, StressCaseResult Result) b) =>
+            a.Cell == b.Cell
+            && a.Result.Objectives.SequenceEqual(b.Result.Objectives)
+            && a.Result.Limits.SequenceEqual(b.Result.Limits);
+
+        var byCase = cells.SelectMany(c => c.StressCases.Select(w => (Cell: c.Index, Result: w)))
+            .GroupBy(r => r.Result.Name);
+        var passed = byCase.Where(g => g.All(r => IsClearPass(r.Result)) && g.Any(r => IsRandom(r.Result)))
+            .Select(g => g.ToArray()).ToArray();
+        var ineffective = passed
+            .Where(a => passed.Any(b => b != a && b.Length == a.Length && a.Zip(b, AreEqual).All(same => same)))
+            .Select(results => results[0].Result.Name).ToHashSet();
+        return ineffective.Count == 0 ? cells
+            : cells.Select(c => c with { StressCases = [.. c.StressCases.Where(w => !ineffective.Contains(w.Name))] });
+    }
+
+    /// <summary>
+    /// Number of stress cases passed. A case in which a point estimate violates its limit does not count, even if the
+    /// violation is not significant.
+    /// </summary>
+    public int PassedCaseCount => StressCases.Count(w => w.IsAccepted && !w.IsInconclusive);
+
+    /// <summary>
+    /// Batch residuals of each of <see cref="Objectives"/> (see <see cref="BatchResiduals"/>), or empty if unavailable.
+    /// </summary>
+    public IReadOnlyList<float[]> Residuals { get; init; } = [];
+
+    /// <summary>Batch residuals of each of <see cref="Means"/>.</summary>
+    public IReadOnlyList<float[]> MeanResiduals
+    {
+        get => field ?? Residuals;
+        init;
+    }
+
+    /// <summary>
+    /// The estimates by which cells are ranked. Each is an objective's mean over the base case and the user-defined
+    /// stress cases. Without such cases, it is the base case estimate.
+    /// </summary>
+    public IReadOnlyList<Estimate> Means
+    {
+        get => field ?? Objectives;
+        init;
+    }
+}
+
+/// <summary>The result of a cell in one stress case.</summary>
+/// <param name="Name">The name of the stress case.</param>
+/// <param name="Objectives">Estimate of each objective.</param>
+/// <param name="Limits">The verdict of each limit.</param>
+/// <param name="IsAccepted">
+/// True if the case is accepted. A user-defined case must pass at 95 % confidence. A default case is accepted unless it
+/// fails at 95 % confidence.
+/// </param>
+public sealed record StressCaseResult(string Name, Estimate[] Objectives, LimitVerdict[] Limits, bool IsAccepted)
+{
+    /// <summary>
+    /// True if the result is inconclusive. Either the case is accepted although a point estimate violates its limit, or
+    /// it is not accepted although no limit fails significantly.
+    /// </summary>
+    public bool IsInconclusive => IsAccepted
+        ? Array.Exists(Limits, t => t.Margin < 0) : !Array.Exists(Limits, t => t.Verdict == Verdict.Fail);
+
+    /// <summary>True if a limit fails at 95 % confidence.</summary>
+    public bool Fails => !IsAccepted && !IsInconclusive;
+}

@@ -1,0 +1,267 @@
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Analysis.Search;
+
+/// <summary>Runs cells of a campaign.</summary>
+/// <param name="cells">The cell numbers, in ascending order.</param>
+/// <param name="isScreening">
+/// True for a screening run with few paths, which guides the search but does not affect verdicts.
+/// </param>
+/// <param name="description">A description of this step of the search, for progress output.</param>
+public delegate Task<IReadOnlyList<CellResult>> CellRun(
+    IReadOnlyList<long> cells, bool isScreening, string description);
+
+/// <summary>
+/// An adaptive search that finds the recommended configuration and the Pareto frontier of a grid by running only a
+/// small share of its cells.
+/// </summary>
+/// <remarks>
+/// <para>
+/// The search first screens a few levels of every parameter with few paths. It then screens the neighbours of promising
+/// cells, with a shrinking step size, until there are no new neighbours. Finally it runs the promising cells and all
+/// neighbours of the recommendation with the full number of paths, until the recommendation is stable.
+/// </para>
+/// <code>
+/// promising = the recommendation, its runners-up, nearly equal cells, and the frontier of cells that may pass
+/// </code>
+/// <para>
+/// The selection of cells depends only on results, so the search is deterministic. All cells use common random numbers,
+/// so a few paths are enough to rank two cells even though each estimate is imprecise.
+/// </para>
+/// </remarks>
+public sealed class AdaptiveSearch(Campaign campaign, CellRun run)
+{
+    /// <summary>Largest grid that is run exhaustively, because a search would save little.</summary>
+    private const int MaxExhaustiveCells = 500;
+
+    /// <summary>Factor by which a screening run reduces the number of paths.</summary>
+    private const int ScreeningDivisor = 8;
+
+    /// <summary>Minimum number of paths in a screening run.</summary>
+    private const int MinScreeningPaths = 8;
+
+    /// <summary>Size budget of the coarse design, as a share of the grid.</summary>
+    private const double CoarseShare = 0.03;
+
+    /// <summary>Smallest size budget of the coarse design, in cells.</summary>
+    private const int MinCoarseCells = 64;
+
+    /// <summary>
+    /// Largest gap to the recommendation at which a cell is still promising, as a share of an objective's range.
+    /// </summary>
+    private const double NearTolerance = 0.03;
+
+    /// <summary>Maximum number of such nearly equal cells. The closest are taken first.</summary>
+    private const int MaxNearCells = 100;
+
+    /// <summary>Side of a box that is represented by one frontier cell, as a share of an objective's range.</summary>
+    private const double BoxSize = 0.07;
+
+    private readonly CellGrid _grid = new(campaign.Sweep, campaign.Seed);
+    private readonly SortedDictionary<long, CellResult> _screened = [], _full = [];
+
+    /// <summary>Returns the number of paths in a screening run.</summary>
+    public static int GetScreeningPaths(Campaign campaign)
+    {
+        ArgumentNullException.ThrowIfNull(campaign);
+        return campaign.RareEvent is not null ? campaign.InitialPaths
+            : Math.Min(campaign.InitialPaths, Math.Max(MinScreeningPaths, campaign.InitialPaths / ScreeningDivisor));
+    }
+
+    /// <summary>Runs the search.</summary>
+    /// <returns>The results of all cells that were run with the full number of paths, in cell order.</returns>
+    public async Task<IReadOnlyCollection<CellResult>> RunAsync()
+    {
+        if (_grid.Count <= MaxExhaustiveCells)
+        {
+            await RunMissingAsync(
+                Enumerable.Range(0, (int)_grid.Count).Select(c => (long)c), isScreening: false, "the whole grid");
+            return _full.Values;
+        }
+
+        // The verdict is about the current configuration, so it is always evaluated, however unpromising it is.
+        var named = campaign.Sweep.Presets.Select(preset => preset.Cell).ToList();
+        if (campaign.Current is { } current)
+        {
+            named.Add(current);
+        }
+
+        var levels = GetCoarseLevels();
+        await RunMissingAsync(GetCoarseCells(levels).Concat(named), isScreening: true, "a coarse design");
+        int[] strides =
+            [.. _grid.Axes.Select((axis, a) => (axis.Levels + levels[a] - 2) / Math.Max(1, levels[a] - 1))];
+        do
+        {
+            strides = [.. strides.Select(s => Math.Max(1, (s + 1) / 2))];
+            while (await RunMissingAsync(FindPromising(_screened).SelectMany(c => GetNeighbours(c, strides)), isScreening: true,
+                "neighbours of promising cells"))
+            {
+            }
+        }
+        while (strides.Any(s => s > 1));
+
+        await RunMissingAsync(
+            FindPromising(_screened).Concat(FindExtremes()).Concat(named), isScreening: false, "the frontier and the best cells");
+        while (await RunMissingAsync(FindRecommendationNeighbours(), isScreening: false, "neighbours of the recommendation"))
+        {
+        }
+
+        return _full.Values;
+    }
+
+    /// <summary>Runs those of the cells that have no result yet.</summary>
+    /// <returns>True if any cell was run.</returns>
+    private async Task<bool> RunMissingAsync(IEnumerable<long> cells, bool isScreening, string description)
+    {
+        var known = isScreening ? _screened : _full;
+        long[] missing = [.. cells.Distinct().Where(c => !known.ContainsKey(c)).Order()];
+        foreach (var result in missing.Length == 0 ? [] : await run(missing, isScreening, description))
+        {
+            known[result.Cell] = result;
+        }
+
+        return missing.Length > 0;
+    }
+
+    /// <summary>
+    /// Returns the best and worst cell for each objective in each case, among the cells that pass the most stress
+    /// cases. The recommendation normalises objectives by these extremes.
+    /// </summary>
+    private IEnumerable<long> FindExtremes()
+    {
+        EvaluatedCell[] cells = [.. Frontier.Recommend(campaign, _grid, _screened.Values).Cells
+            .Where(c => c.Verdict != Verdict.Fail)];
+        var safest = cells.Where(c => c.PassedCaseCount == cells.Max(o => o.PassedCaseCount)).ToArray();
+        return safest.Length == 0 ? [] : EvaluatedCell.GetObjectivesByCase(safest).SelectMany(estimates =>
+            Enumerable.Range(0, campaign.Objectives.Count).SelectMany(o => new[]
+            {
+                safest[Enumerable.Range(0, safest.Length).MinBy(c => estimates[c][o].Value)].Index,
+                safest[Enumerable.Range(0, safest.Length).MaxBy(c => estimates[c][o].Value)].Index,
+            }));
+    }
+
+    /// <summary>
+    /// Returns the cells that the recommendation is compared with. Each has one parameter moved by one level or reset
+    /// to its current value.
+    /// </summary>
+    private IEnumerable<long> FindRecommendationNeighbours()
+    {
+        if (Frontier.Recommend(campaign, _grid, _full.Values).Recommendation?.Cell.Index is not { } choice)
+        {
+            return [];
+        }
+
+        var neighbours = GetNeighbours(choice, [.. _grid.Axes.Select(_ => 1)]);
+        if (campaign.Current is not { } current)
+        {
+            return neighbours;
+        }
+
+        var currentSettings = _grid.Settings(current);
+        IEnumerable<int> GetCurrentLevel(int axis)
+        {
+            var level = _grid.Axes[axis].Nearest(currentSettings[axis]);
+            return _grid.Axes[axis].Value(level) == currentSettings[axis] ? [level] : [];
+        }
+
+        return neighbours.Concat(GetNeighbours(choice, (axis, _) => GetCurrentLevel(axis)));
+    }
+
+    /// <summary>Returns the cells that could be recommended or lie on the frontier.</summary>
+    private IEnumerable<long> FindPromising(SortedDictionary<long, CellResult> known)
+    {
+        var frontier = Frontier.Recommend(campaign, _grid, known.Values);
+        if (frontier.Recommendation is not { } choice)
+        {
+            return [];
+        }
+
+        EvaluatedCell[] viable = [.. frontier.Cells.Where(c => c.Verdict != Verdict.Fail)];
+        Direction[] directions = [.. frontier.Objectives.Select(o => o.Direction)];
+        var rows = ObjectiveMatrix.Normalise(ObjectiveMatrix.ToMinimisation(
+            [.. viable.Select(c => c.Means.Select(m => m.Value).ToArray())], directions));
+        var chosen = Array.IndexOf(viable, choice.Cell);
+        var gaps = chosen < 0 ? [] : viable
+            .Select((cell, i) => (Cell: cell, Gap: rows[i].Zip(rows[chosen], (a, b) => a - b).Max()));
+        var near = gaps.Where(c => c.Cell.PassedCaseCount >= choice.Cell.PassedCaseCount && c.Gap <= NearTolerance)
+            .OrderBy(c => c.Gap).ThenBy(c => c.Cell.Index).Take(MaxNearCells).Select(c => c.Cell);
+        return choice.RunnersUp.Select(r => r.Cell).Prepend(choice.Cell).Concat(near).Concat(ThinFrontier(viable, rows))
+            .Select(c => c.Index);
+    }
+
+    /// <summary>
+    /// Returns one non-dominated cell per box of the objective space, so that a few hundred cells represent a frontier
+    /// of thousands (epsilon-dominance; Laumanns et al., Evolutionary Computation 10, 2002).
+    /// </summary>
+    private static IEnumerable<EvaluatedCell> ThinFrontier(EvaluatedCell[] cells, double[][] rows)
+    {
+        var kept = Dominance.FindNonDominated(rows, keepDuplicates: false);
+        return Enumerable.Range(0, cells.Length).Where(i => kept[i])
+            .GroupBy(i => string.Join(' ', rows[i].Select(v => (int)(v / BoxSize))))
+            .Select(box => cells[box.MinBy(i => rows[i].Sum())]);
+    }
+
+    /// <summary>
+    /// Returns the number of levels of each axis in the coarse design. Both ends are always included, with as many
+    /// intermediate levels as the budget allows.
+    /// </summary>
+    private int[] GetCoarseLevels()
+    {
+        int[] levels = [.. _grid.Axes.Select(a => a.IsSwept ? a.Levels : 1)];
+        var budget = Math.Max(MinCoarseCells, CoarseShare * _grid.SweptCount);
+        while (levels.Aggregate(1.0, (n, l) => n * l) > budget && levels.Max() > 2)
+        {
+            levels[Array.IndexOf(levels, levels.Max())]--;
+        }
+
+        return levels;
+    }
+
+    private IEnumerable<long> GetCoarseCells(int[] levels)
+    {
+        if (!_grid.IsFullGrid)
+        {
+            return Enumerable.Range(0, (int)_grid.SweptCount).Select(c => (long)c);
+        }
+
+        IEnumerable<long> cells = [0];
+        foreach (var (axis, count) in _grid.Axes.Zip(levels))
+        {
+            int[] kept = [.. Enumerable.Range(0, count).Select(l => l * (axis.Levels - 1) / Math.Max(1, count - 1))];
+            cells = cells.SelectMany(c => kept.Select(l => c * axis.Levels + l));
+        }
+
+        return cells;
+    }
+
+    /// <summary>
+    /// Returns the cells that differ in one parameter. A numeric parameter moves by its stride in both directions, and
+    /// a categorical parameter takes every other level.
+    /// </summary>
+    private IEnumerable<long> GetNeighbours(long cell, int[] strides) => GetNeighbours(cell, (a, level) => _grid.Axes[a] switch
+    {
+        { Unit: null, Levels: var all } => Enumerable.Range(0, all),
+        { Levels: var all } => [Math.Max(0, level - strides[a]), Math.Min(all - 1, level + strides[a])],
+    });
+
+    /// <summary>
+    /// Returns the cells that differ in one parameter, which takes the levels that the function returns.
+    /// </summary>
+    private IEnumerable<long> GetNeighbours(long cell, Func<int, int, IEnumerable<int>> getLevels)
+    {
+        var step = 1L;
+        for (var a = _grid.Axes.Count - 1; a >= 0 && _grid.IsFullGrid && cell < _grid.SweptCount; a--)
+        {
+            var level = _grid.Level(cell, a);
+            foreach (var other in getLevels(a, level).Where(l => l != level))
+            {
+                yield return cell + (other - level) * step;
+            }
+
+            step *= _grid.Axes[a].Levels;
+        }
+    }
+}

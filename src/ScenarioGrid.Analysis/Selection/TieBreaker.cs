@@ -1,0 +1,90 @@
+using ScenarioGrid.Analysis.Pareto;
+
+namespace ScenarioGrid.Analysis.Selection;
+
+/// <summary>
+/// The tie-breaking rule among cells that are nearly as good as the best balanced one. It avoids a large loss in one
+/// objective, low headroom or a change of current settings in return for a negligible gain.
+/// </summary>
+/// <remarks>
+/// <para>
+/// Let v(c) be the mean of an objective over the cases that all cells share, with lower being better. Cell c is nearly
+/// as good as the best cell b if, for every objective,
+/// </para>
+/// <code>
+/// v(c) - v(b) &lt;= t size(v(b))     t = 0.05, or 0.15 if the difference is not material
+/// </code>
+/// <para>
+/// The size of a value is its magnitude or, if smaller, its distance to the measure's upper bound. The tolerances are
+/// assumed, not calibrated.
+/// </para>
+/// </remarks>
+internal static class TieBreaker
+{
+    private const double Tolerance = 0.05, ImmaterialTolerance = 0.15;
+
+    /// <summary>Descriptions of the tie-breaking criteria, in order of priority.</summary>
+    private static readonly string[] Criteria =
+    [
+        "gains on the rest", "stands further from a limit", "changes less of what is set today",
+        "has more neighbours that pass",
+    ];
+
+    /// <summary>
+    /// Returns the preferred cell and the reason for preferring it. The reason is null if the best balanced cell is
+    /// kept.
+    /// </summary>
+    /// <param name="best">The best balanced cell.</param>
+    /// <param name="cells">All eligible cells, including the best balanced one.</param>
+    /// <param name="objectives">The objectives.</param>
+    /// <param name="current">The settings of the current configuration, or null if there is none.</param>
+    /// <param name="countPassingNeighbours">
+    /// Counts the passing neighbours of a cell. The count is used only for cells that do not differ materially from the
+    /// best.
+    /// </param>
+    public static (EvaluatedCell Cell, string? Why) Choose(
+        EvaluatedCell best, EvaluatedCell[] cells, IReadOnlyList<Objective> objectives, double[]? current,
+        Func<EvaluatedCell, int> countPassingNeighbours)
+    {
+        var cases = EvaluatedCell.GetObjectivesByCase(cells);
+        double Mean(int c, int o) => cases.Average(w => w[c][o].Value);
+        var bestIndex = Array.IndexOf(cells, best);
+        double[] reference = [.. objectives.Select((_, o) => Mean(bestIndex, o))];
+        double Gain(int c, int o) => RelativeGain(Mean(c, o), reference[o], objectives[o]);
+        bool Differs(int c, int o) => Difference.ComputeForMeans(cells[c], best, objectives, o).IsMaterial;
+
+        var all = Enumerable.Range(0, objectives.Count);
+        bool IsNearlyAsGood(int c) => all.All(o =>
+            Gain(c, o) is var gain && (gain >= -Tolerance || (gain >= -ImmaterialTolerance && !Differs(c, o))));
+        double[] Score(int c) =>
+        [
+            Math.Round(all.Where(o => Gain(c, o) > Tolerance && Differs(c, o)).Sum(o => Math.Min(Gain(c, o), 1)), 1),
+            Math.Round(cells[c].Margin, 1),
+            -cells[c].Settings.Where((s, p) => current is not null && s != current[p]).Count(),
+            all.Any(o => Differs(c, o)) ? 0 : countPassingNeighbours(cells[c]),
+        ];
+
+        // The best balanced cell comes first, so that it wins a complete tie.
+        var merits = Score(bestIndex);
+        var candidates = Enumerable.Range(0, cells.Length).Where(IsNearlyAsGood)
+            .Select(c => (Cell: cells[c], Merits: Score(c)))
+            .Prepend((Cell: best, Merits: merits));
+        var lexicographic = Comparer<double[]>.Create((a, b) => a.AsSpan().SequenceCompareTo(b));
+        var chosen = candidates.MaxBy(c => c.Merits, lexicographic);
+        return chosen.Cell == best ? (best, null) : (chosen.Cell,
+            $"Cell {best.Index} balances them best; this one is hardly worse on anything, and "
+            + $"{Criteria[chosen.Merits.AsSpan().CommonPrefixLength(merits)]}.");
+    }
+
+    /// <summary>Returns the improvement over a reference value, relative to the size of the reference.</summary>
+    private static double RelativeGain(double value, double from, Objective objective)
+    {
+        if (value.Equals(from))
+        {
+            return 0;
+        }
+
+        var gain = objective.Direction == Direction.Minimise ? from - value : value - from;
+        return gain / Math.Min(Math.Abs(from), Math.Abs(objective.UpperBound - from));
+    }
+}

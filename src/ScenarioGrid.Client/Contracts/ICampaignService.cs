@@ -1,0 +1,130 @@
+namespace ScenarioGrid.Client.Contracts;
+
+/// <summary>
+/// The API of a grid. The same contract serves Orleans clients on the trusted network, HTTP clients outside it, and the
+/// grid that is embedded in the CLI process.
+/// </summary>
+/// <remarks>
+/// Every request identifies its caller. Unless the caller is an operator, another owner's campaign is reported as not
+/// existing. Every call is idempotent, so a client can safely retry after a lost response.
+/// </remarks>
+public interface ICampaignService
+{
+    /// <summary>Accepts a campaign and returns once it is stored.</summary>
+    /// <remarks>
+    /// Submissions with the same owner, text, block size and engine version are the same campaign. Submitting it again
+    /// returns the existing id.
+    /// </remarks>
+    /// <exception cref="GridException">
+    /// INVALID: the text is not a valid campaign. CONFLICT: the requested id belongs to a campaign with a different
+    /// text. BUSY: the owner or the cluster has reached its quota. FORBIDDEN: the caller is a viewer.
+    /// </exception>
+    [Alias("Submit")]
+    Task<SubmitResponse> SubmitAsync(CampaignSubmission submission, Caller caller);
+
+    /// <summary>Stores the next chunk of one of the caller's tables. Tables are uploaded before their campaign.
+    /// </summary>
+    /// <returns>The number of bytes stored, which is the offset of the next chunk. A chunk with another offset or
+    /// without bytes changes nothing.</returns>
+    /// <exception cref="GridException">INVALID: the chunk is malformed, or the table does not match its hash. BUSY: the
+    /// owner's quota or the store is full. FORBIDDEN: the caller is a viewer.</exception>
+    [Alias("WriteTable")]
+    Task<int> WriteTableAsync(TableChunk chunk, Caller caller);
+
+    /// <summary>Returns the chunk at an offset of a table that a campaign refers to, or of one of the caller's own
+    /// tables if the campaign is null.</summary>
+    /// <exception cref="GridException">UNKNOWN_CAMPAIGN, TABLE_MISSING, TABLE_DAMAGED, INVALID.</exception>
+    [Alias("ReadTable")]
+    Task<TableChunk> ReadTableAsync(string hash, int offset, string? campaign, Caller caller);
+
+    /// <summary>Lists the latest 1,000 campaigns that the caller may see, newest first.</summary>
+    [Alias("List")]
+    Task<CampaignStatus[]> ListAsync(Caller caller);
+
+    /// <summary>Returns the state and progress of a campaign.</summary>
+    /// <exception cref="GridException">UNKNOWN_CAMPAIGN. STORE_LOST: the store has lost its data.</exception>
+    [Alias("Status")]
+    Task<CampaignStatus> GetStatusAsync(string campaign, Caller caller);
+
+    /// <summary>Returns a campaign as it was submitted.</summary>
+    /// <exception cref="GridException">UNKNOWN_CAMPAIGN.</exception>
+    [Alias("Submission")]
+    Task<CampaignSubmission> GetSubmissionAsync(string campaign, Caller caller);
+
+    /// <summary>
+    /// Returns a page of a shard's results in order of arrival, starting at a position. A later result for a cell
+    /// replaces an earlier one.
+    /// </summary>
+    /// <exception cref="GridException">UNKNOWN_CAMPAIGN.</exception>
+    [Alias("Results")]
+    Task<ShardPage> GetResultsAsync(string campaign, int shard, long from, Caller caller);
+
+    /// <summary>
+    /// Returns a page of a campaign's log, starting at a position. The log records events such as acceptance, hedged
+    /// leases, quarantined cells and completion.
+    /// </summary>
+    /// <exception cref="GridException">UNKNOWN_CAMPAIGN.</exception>
+    [Alias("Log")]
+    Task<LogPage> GetLogAsync(string campaign, long from, Caller caller);
+
+    /// <summary>
+    /// Cancels a running campaign. Finished cells stay readable. Does nothing if the campaign has ended.
+    /// </summary>
+    /// <exception cref="GridException">UNKNOWN_CAMPAIGN, FORBIDDEN.</exception>
+    [Alias("Cancel")]
+    Task<CampaignStatus> CancelAsync(string campaign, string reason, Caller caller);
+
+    /// <summary>
+    /// Recomputes the cells of a completed campaign that are quarantined or whose stored results are damaged.
+    /// </summary>
+    /// <exception cref="GridException">UNKNOWN_CAMPAIGN, FORBIDDEN, NOT_ENDED. BUSY: a quota is used up.</exception>
+    [Alias("Retry")]
+    Task<CampaignStatus> RetryAsync(string campaign, Caller caller);
+
+    /// <summary>Deletes a campaign that has ended, together with its results.</summary>
+    /// <exception cref="GridException">UNKNOWN_CAMPAIGN, FORBIDDEN, NOT_ENDED.</exception>
+    [Alias("Remove")]
+    Task RemoveAsync(string campaign, Caller caller);
+
+    /// <summary>Returns the state of the silos and the amount of queued work.</summary>
+    [Alias("Cluster")]
+    Task<ClusterStatus> GetClusterStatusAsync(Caller caller);
+
+    /// <summary>
+    /// Asks a silo to finish its current work, take no new work and shut down, as it does on SIGTERM.
+    /// </summary>
+    /// <exception cref="GridException">UNKNOWN_SILO, FORBIDDEN.</exception>
+    [Alias("Drain")]
+    Task DrainAsync(string silo, Caller caller);
+
+    /// <summary>
+    /// Admits and starts a model check, or returns the caller's identical check if that is still running.
+    /// </summary>
+    /// <remarks>A running check counts against the same quota as a running campaign.</remarks>
+    /// <exception cref="GridException">INVALID: the text is too large. BUSY: the owner's quota is used up. FORBIDDEN:
+    /// the caller is a viewer.</exception>
+    [Alias("SubmitCheck")]
+    Task<CheckJob> SubmitCheckAsync(CheckRequest request, Caller caller);
+
+    /// <summary>Returns a model check with its progress or result. A check that is not polled for five minutes is
+    /// cancelled.</summary>
+    /// <exception cref="GridException">UNKNOWN_CHECK.</exception>
+    [Alias("PollCheck")]
+    Task<CheckJob> PollCheckAsync(string check, Caller caller);
+
+    /// <summary>Lists the running and recently ended model checks that the caller may see, newest first.</summary>
+    [Alias("ListChecks")]
+    Task<CheckJob[]> ListChecksAsync(Caller caller);
+
+    /// <summary>Cancels a running model check. Does nothing to an ended one.</summary>
+    /// <exception cref="GridException">UNKNOWN_CHECK, FORBIDDEN.</exception>
+    [Alias("CancelCheck")]
+    Task<CheckJob> CancelCheckAsync(string check, string reason, Caller caller);
+}
+
+/// <summary>
+/// The campaign service on the silo that a client is connected to. This is the only grain that clients may call, and
+/// its key is ignored.
+/// </summary>
+[Alias("ScenarioGrid.IFrontGrain")]
+public interface ICampaignServiceGrain : ICampaignService, IGrainWithIntegerKey;

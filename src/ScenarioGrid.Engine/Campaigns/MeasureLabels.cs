@@ -1,0 +1,38 @@
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Engine.Campaigns;
+
+/// <summary>The labels that reports use for measures and for statistics such as <c>vaults.badDebt.es99</c>.</summary>
+public static class MeasureLabels
+{
+    /// <summary>
+    /// Returns the label of a statistic of a measure. If several instances have a measure with that label, the instance
+    /// name is added in parentheses.
+    /// </summary>
+    public static string Get(Campaign campaign, int measure, string statistic)
+    {
+        ArgumentNullException.ThrowIfNull(campaign);
+        var spec = campaign.Measures[measure];
+
+        // The mean of an event indicator is the probability of the event.
+        var name = spec.Port.IsEvent && statistic == "mean" ? "prob" : statistic;
+        return StatisticCatalog.Find(name)!.GetLabel(spec.Port.DisplayName) + GetOwnerSuffix(campaign, measure);
+    }
+
+    /// <summary>Returns the label of a measure, such as "bad debt".</summary>
+    public static string Get(Campaign campaign, int measure)
+    {
+        ArgumentNullException.ThrowIfNull(campaign);
+        return campaign.Measures[measure].Port.DisplayName + GetOwnerSuffix(campaign, measure);
+    }
+
+    private static string GetOwnerSuffix(Campaign campaign, int measure)
+    {
+        var criteria = campaign.Objectives.Select(o => o.Measure).Concat(campaign.Limits.Select(t => t.Measure))
+            .Distinct().ToList();
+        var spec = campaign.Measures[measure];
+        var isShared = (criteria.Contains(measure) ? criteria : Enumerable.Range(0, campaign.Measures.Count))
+            .Any(m => m != measure && campaign.Measures[m].Port.DisplayName == spec.Port.DisplayName);
+        return isShared && !spec.IsSum ? $" ({spec.Slot ?? campaign.Instances[spec.Instance].Name})" : "";
+    }
+}

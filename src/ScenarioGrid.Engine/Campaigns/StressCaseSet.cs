@@ -1,0 +1,47 @@
+namespace ScenarioGrid.Engine.Campaigns;
+
+/// <summary>A stress case: one set of values for the uncertainties.</summary>
+/// <param name="Name">The difference from the base case, such as "pool.liquidity 10M USD".</param>
+/// <param name="Settings">
+/// The value of every uncertainty, in base units. Null for the combined worst case, which takes the level of each
+/// uncertainty that was worst on its own for the configuration.
+/// </param>
+/// <param name="Uncertainty">The index of the only uncertainty that differs from the base case, or -1.</param>
+public sealed record StressCase(string Name, double[]? Settings, int Uncertainty = -1);
+
+/// <summary>The stress cases in which every configuration that passes the base case is also evaluated.</summary>
+/// <param name="Axes">The uncertainties.</param>
+/// <param name="BaseValues">The base-case values of the uncertainties.</param>
+/// <param name="All">The stress cases in evaluation order, excluding the base case.</param>
+/// <param name="IsUserDefined">
+/// True for user-defined stress cases. False for default stress cases, which only help to rank configurations.
+/// </param>
+/// <param name="MinPassShare">The share of user-defined stress cases in which a configuration must meet its limits.</param>
+public sealed record StressCaseSet(
+    IReadOnlyList<Axis> Axes, double[] BaseValues, IReadOnlyList<StressCase> All, bool IsUserDefined, double MinPassShare = 1)
+{
+    private const int MinPaths = 64;
+
+    /// <summary>Number of paths that must be simulated together.</summary>
+    public int GroupSize { get; init; } = 1;
+
+    /// <summary>The empty set, for a campaign that has only a base case.</summary>
+    public static StressCaseSet None { get; } = new([], [], [], false);
+
+    /// <summary>Returns the number of paths per stress case. Default stress cases use fewer than the base.</summary>
+    /// <param name="paths">The number of paths in the base case.</param>
+    public int GetPathCount(int paths)
+    {
+        if (IsUserDefined)
+        {
+            return paths;
+        }
+
+        var minPaths = GroupSize == 1 ? MinPaths : GroupSize * RareEventSpec.MinGroups;
+        var eighthInWholeGroups = (paths + 8 * GroupSize - 1) / (8 * GroupSize) * GroupSize;
+        return Math.Min(paths, Math.Max(minPaths, eighthInWholeGroups));
+    }
+
+    /// <summary>Maximum number of stress cases that a configuration may fail.</summary>
+    public int MaxFailures => (int)Math.Floor((1 - MinPassShare) * All.Count + 1e-9);
+}

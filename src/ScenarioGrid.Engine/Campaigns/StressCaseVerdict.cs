@@ -1,0 +1,32 @@
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Engine.Campaigns;
+
+/// <summary>
+/// The evaluation of limits in a stress case. The stored estimates are those of the objectives, followed by those of
+/// the limits.
+/// </summary>
+public static class StressCaseVerdict
+{
+    /// <summary>Returns the verdict of each limit.</summary>
+    public static LimitVerdict[] Evaluate(Campaign campaign, Estimate[] estimates) =>
+        [.. campaign.Limits.Select((t, i) => LimitVerdict.Evaluate(
+            t.Text, estimates[campaign.Objectives.Count + i], ParseComparison(t.Sign), t.Limit))];
+
+    /// <summary>
+    /// Returns true if a configuration passes a stress case. In a user-defined case, every limit must pass at its
+    /// confidence bound. In a default case, which uses fewer paths, it is enough that no limit fails significantly, so
+    /// sampling error does not affect the ranking.
+    /// </summary>
+    public static bool Passes(StressCaseSet stressCases, IEnumerable<LimitVerdict> limits) =>
+        limits.All(t => stressCases.IsUserDefined ? t.Verdict == Verdict.Pass : t.Verdict != Verdict.Fail);
+
+    /// <summary>Parses a comparison operator of a campaign file.</summary>
+    public static Comparison ParseComparison(string sign) => sign switch
+    {
+        "<" => Comparison.Less,
+        "<=" => Comparison.LessOrEqual,
+        ">" => Comparison.Greater,
+        _ => Comparison.GreaterOrEqual,
+    };
+}

@@ -1,0 +1,85 @@
+using ScenarioGrid.Engine.Yaml;
+
+namespace ScenarioGrid.Engine.Diagnostics;
+
+/// <summary>The collector of a file's errors and warnings, so that all of them are reported in one run.</summary>
+public sealed class DiagnosticBag
+{
+    /// <summary>Maximum number of errors shown. One more line reports how many are omitted.</summary>
+    public const int MaxShown = 20;
+
+    private readonly HashSet<Diagnostic> _errors = [];
+    private readonly HashSet<(string File, int Line, int Column)> _suppressed = [];
+
+    private readonly HashSet<Diagnostic> _warnings = [];
+
+    /// <summary>Likely mistakes that do not prevent a run, ordered by location.</summary>
+    public IReadOnlyList<Diagnostic> Warnings => [.. _warnings.Order(Comparer<Diagnostic>.Create(Compare))];
+
+    /// <summary>Number of distinct errors, including those that are not shown.</summary>
+    public int Count => _errors.Count;
+
+    /// <summary>True if at least one error was reported.</summary>
+    public bool HasErrors => _errors.Count > 0;
+
+    /// <summary>Returns true if a node already has an error, so that follow-on errors can be skipped.</summary>
+    public bool HasErrorAt(SpecNode at) => _errors.Any(p => (p.File, p.Line, p.Column) == (at.File, at.Line, at.Column));
+
+    /// <summary>Adds an error at the location of a node.</summary>
+    public void Add(SpecNode at, string code, string message) => Add(at.File, at.Line, at.Column, code, message);
+
+    /// <summary>Adds an error, unless it is a duplicate or further errors at its location are suppressed.</summary>
+    public void Add(string file, int line, int column, string code, string message)
+    {
+        if (!_suppressed.Contains((file, line, column)))
+        {
+            _errors.Add(new Diagnostic(file, line, column, code, message));
+        }
+    }
+
+    /// <summary>Adds a warning, which does not prevent the campaign from running.</summary>
+    public void Warn(SpecNode at, string code, string message) =>
+        _warnings.Add(new Diagnostic(at.File, at.Line, at.Column, code, message));
+
+    /// <summary>
+    /// Adds an error and suppresses later errors at the same location. For example, a key with a forbidden character is
+    /// not reported again as an unknown key.
+    /// </summary>
+    public void AddRootCause(string file, int line, int column, string code, string message)
+    {
+        Add(file, line, column, code, message);
+        _suppressed.Add((file, line, column));
+    }
+
+    /// <summary>
+    /// Returns at most <see cref="MaxShown"/> errors, ordered by file, line and column. If there are more, a final
+    /// entry with the code <c>MORE</c> gives their number.
+    /// </summary>
+    public IReadOnlyList<Diagnostic> Sorted()
+    {
+        var sorted = _errors.ToList();
+        sorted.Sort(Compare);
+        if (sorted.Count > MaxShown)
+        {
+            var next = sorted[MaxShown];
+            var rest = sorted.Count - MaxShown;
+            var message = rest == 1 ? "1 more problem is not shown" : $"{rest} more problems are not shown";
+            sorted.RemoveRange(MaxShown, rest);
+            sorted.Add(next with { Code = "MORE", Message = message });
+        }
+
+        return sorted;
+    }
+
+    /// <summary>Formats the result of <see cref="Sorted"/> with one error per line.</summary>
+    public override string ToString() => string.Join('\n', Sorted());
+
+    private static int Compare(Diagnostic a, Diagnostic b)
+    {
+        var order = string.CompareOrdinal(a.File, b.File);
+        order = order != 0 ? order : a.Line.CompareTo(b.Line);
+        order = order != 0 ? order : a.Column.CompareTo(b.Column);
+        order = order != 0 ? order : string.CompareOrdinal(a.Code, b.Code);
+        return order != 0 ? order : string.CompareOrdinal(a.Message, b.Message);
+    }
+}

@@ -1,0 +1,50 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Kernel.Components;
+
+namespace ScenarioGrid.Engine.Loading;
+
+/// <summary>The check for instances that are on one chain but trade directly at a venue on another.</summary>
+/// <remarks>Routers are exempt, because they account for the chain of each of their venues.</remarks>
+internal static class CrossChainChecks
+{
+    private const string Chain = "chain";
+
+    /// <summary>Checks the base case and every instance that a configuration or stress case puts in a slot.</summary>
+    public static void Warn(BoundScenario system, IEnumerable<Axis> axes, DiagnosticBag problems)
+    {
+        var variants =
+            from axis in axes
+            where axis.Target == AxisTarget.Slot
+            from level in Enumerable.Range(0, axis.Levels)
+            let name = system.Instances[(int)axis.Value(level)].Name
+            select SlotNames.Resolve(system.Instances, new SlotAssignment(axis.Owner, axis.Field, name));
+        foreach (var (trader, home, venue, there) in variants.Prepend(system.Instances).SelectMany(FindCrossChainTrades).Distinct())
+        {
+            problems.Warn(system.Locations[trader], "CHAIN", $"{trader} is on {home} but trades at {venue} on {there}, "
+                + $"with no bridge between them; put both on one chain, for example '{Chain}: {trader}.{Chain}'");
+        }
+    }
+
+    private static IEnumerable<CrossChainTrade> FindCrossChainTrades(IReadOnlyList<InstanceSpec> instances)
+    {
+        foreach (var trader in instances.Where(i => i.Slots.ContainsKey(Chain)))
+        {
+            var traderChain = trader.Slots[Chain];
+            var venueSlots = trader.Kind.Slots.Where(slot => !slot.IsList && slot.Ports.Any(SendsOrders));
+            foreach (var venue in venueSlots.SelectMany(slot => trader.Slots.GetValueOrDefault(slot.Name, [])))
+            {
+                var venueChain = instances.First(i => i.Name == venue).Slots.GetValueOrDefault(Chain, traderChain);
+                if (venueChain[0] != traderChain[0])
+                {
+                    yield return new CrossChainTrade(trader.Name, traderChain[0], venue, venueChain[0]);
+                }
+            }
+        }
+    }
+
+    private static bool SendsOrders(PortInfo port) =>
+        port is { Kind: LaneKind.Push, Route.Port: "sell" or "buy", Route.Slots.Count: 1 };
+
+    private sealed record CrossChainTrade(string Trader, string TraderChain, string Venue, string VenueChain);
+}

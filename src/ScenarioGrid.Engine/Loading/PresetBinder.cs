@@ -1,0 +1,217 @@
+using System.Globalization;
+using System.Runtime.InteropServices;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Yaml;
+
+namespace ScenarioGrid.Engine.Loading;
+
+/// <summary>The binder of presets and of the current configuration. Each of them defines one cell.</summary>
+/// <remarks>
+/// Settings that a preset omits keep their scenario values. A preset that matches a cell of the grid reuses that cell.
+/// Other presets are appended after the cells of the sweep. A setting that only presets use becomes an axis with one
+/// level.
+/// </remarks>
+internal sealed class PresetBinder(BoundScenario system, KeyReader keys, ValueReader values)
+{
+    private readonly SettingFinder _settings = new(system, keys.Problems);
+    private readonly Dictionary<(string Axis, double Value), string> _labels = [];
+
+    private DiagnosticBag Problems => keys.Problems;
+
+    /// <summary>Returns the sweep with its presets added, and the cell of the current configuration.</summary>
+    /// <param name="root">The campaign's tree.</param>
+    /// <param name="sweep">The sweep without presets.</param>
+    /// <param name="hasObjectives">True if the campaign has objectives, so presets may not set uncertainties.</param>
+    public (Sweep Sweep, long? Current) Read(SpecMap root, Sweep sweep, bool hasObjectives)
+    {
+        var given = ReadPresets(GetSection(root, "packages")).ToList();
+        var current = GetSection(root, "current");
+        if (current is not null)
+        {
+            given.Add(("", current));
+        }
+
+        if (given.Count == 0)
+        {
+            return (sweep, null);
+        }
+
+        var axes = sweep.Axes.ToList();
+        foreach (var (_, map) in given)
+        {
+            axes.AddRange(CreateMissingAxes(root, map, axes, hasObjectives));
+        }
+
+        List<double[]> cells = [.. given.Select(p => ReadSettings(p.Map, axes))];
+        if (Problems.HasErrors)
+        {
+            return (sweep, null);
+        }
+
+        for (var i = 0; i < cells.Count; i++)
+        {
+            CheckConstraints(given[i].Map, axes, cells[i]);
+        }
+
+        return AssignCells(sweep, axes, given, cells);
+    }
+
+    /// <summary>Returns a section, or null if it is missing or contains only comments.</summary>
+    private SpecMap? GetSection(SpecMap root, string key) =>
+        root.TryGet(key, out var node) && node is SpecScalar { Text: "", IsPlain: true }
+            ? null : keys.OptionalMap(root, key);
+
+    private IEnumerable<(string Name, SpecMap Map)> ReadPresets(SpecMap? map)
+    {
+        foreach (var entry in map?.Entries ?? [])
+        {
+            if (keys.ValidateName(map!.File, entry.Line, entry.Column, entry.Key)
+                && keys.As<SpecMap>(entry.Value, entry.Key, "a map of settings") is { } settings)
+            {
+                if (settings.Entries.Count == 0)
+                {
+                    Problems.Add(settings, "EMPTY", $"{entry.Key} has no settings");
+                }
+
+                yield return (entry.Key, settings);
+            }
+        }
+    }
+
+    /// <summary>Creates axes for the settings of a preset that do not have one yet.</summary>
+    private List<Axis> CreateMissingAxes(SpecMap root, SpecMap map, List<Axis> axes, bool hasObjectives)
+    {
+        var found = new List<Axis>();
+        foreach (var entry in map.Entries.Where(e => !axes.Exists(a => a.Name == e.Key)))
+        {
+            if (_settings.Find(map, entry) is not { } axis)
+            {
+                continue;
+            }
+
+            if (hasObjectives)
+            {
+                _settings.CheckIsDecisionVariable(map, axis);
+            }
+
+            if (root.TryGet("across", out var across) && across is SpecMap uncertainties
+                && uncertainties.TryGet(axis.Name, out _))
+            {
+                Problems.Add(map.File, entry.Line, entry.Column, "CHOICE_OR_CHANCE",
+                    $"{axis.Name} is also listed under across; it cannot be both a decision and an uncertainty");
+                continue;
+            }
+
+            var baseValue = system.GetBaseValue(axis);
+            found.Add(axis with { IsSwept = false, ListedLevels = [baseValue], LevelLabels = [FormatValue(axis, baseValue)] });
+        }
+
+        return found;
+    }
+
+    private double[] ReadSettings(SpecMap map, List<Axis> axes) => [.. axes.Select(axis =>
+    {
+        if (!map.TryGet(axis.Name, out var node))
+        {
+            return axis.Snap(system.GetBaseValue(axis));
+        }
+
+        var value = axis.Snap(values.Read(node, system.GetParameter(axis)) ?? 0);
+        _labels.TryAdd((axis.Name, value), (node as SpecScalar)?.Text ?? "");
+        return value;
+    })];
+
+    private void CheckConstraints(SpecMap map, List<Axis> axes, double[] settings)
+    {
+        foreach (var group in axes.Index().Where(a => a.Item.Target == AxisTarget.Instance).GroupBy(a => a.Item.Owner))
+        {
+            var spec = system.Instances.First(i => i.Name == group.Key);
+            var changed = (double[])spec.Values.Clone();
+            foreach (var (i, axis) in group)
+            {
+                changed[axis.Parameter] = settings[i];
+            }
+
+            foreach (var (parameter, message) in spec.Kind.Check(changed))
+            {
+                var at = map.TryGet($"{group.Key}.{parameter}", out var node) ? node : map;
+                Problems.Add(at, "RANGE", $"with these settings {message}");
+            }
+        }
+    }
+
+    /// <summary>Assigns each preset the grid cell with the same settings, or else an extra cell.</summary>
+    private (Sweep, long?) AssignCells(
+        Sweep sweep, List<Axis> axes, List<(string Name, SpecMap Map)> given, List<double[]> cells)
+    {
+        var swept = (sweep with { Axes = axes }).Cells;
+        var (extraCells, numbers) = (new List<double[]>(), new Dictionary<string, long>(StringComparer.Ordinal));
+        var presets = new List<Preset>();
+        long? current = null;
+        for (var i = 0; i < cells.Count; i++)
+        {
+            var key = Convert.ToHexString(MemoryMarshal.AsBytes(cells[i].AsSpan()));
+            if (!numbers.TryGetValue(key, out var cell))
+            {
+                cell = (sweep.Design == Design.Grid ? FindGridCell(axes, cells[i]) : null) ?? swept + extraCells.Count;
+                numbers.Add(key, cell);
+                if (cell >= swept)
+                {
+                    extraCells.Add(cells[i]);
+                }
+            }
+
+            if (given[i].Name.Length == 0)
+            {
+                current = cell;
+            }
+            else
+            {
+                presets.Add(new Preset(given[i].Name, cell));
+            }
+        }
+
+        if (swept + extraCells.Count > SweepBinder.MaxCells)
+        {
+            Problems.Add(given[0].Map, "GRID_SIZE", string.Create(CultureInfo.InvariantCulture,
+                $"{swept + extraCells.Count:N0} configurations with presets; the limit is {SweepBinder.MaxCells:N0}"));
+        }
+
+        Axis[] labelled = [.. axes.Select((axis, i) => WithExtraLabels(axis, extraCells.Select(cell => cell[i])))];
+        return (sweep with { Axes = labelled, ExtraCells = extraCells, Presets = presets }, current);
+    }
+
+    /// <summary>Returns the grid cell with these settings, or null.</summary>
+    private static long? FindGridCell(List<Axis> axes, double[] settings)
+    {
+        var cell = 0L;
+        foreach (var (axis, value) in axes.Zip(settings))
+        {
+            var level = axis.Nearest(value);
+            if (axis.Value(level) != value)
+            {
+                return null;
+            }
+
+            cell = cell * axis.Levels + level;
+        }
+
+        return cell;
+    }
+
+    /// <summary>Returns a copy of an axis with labels for the given values that are not among its levels.</summary>
+    private Axis WithExtraLabels(Axis axis, IEnumerable<double> settings) => axis with
+    {
+        ExtraLabels = settings.Distinct().Where(v => axis.Value(axis.Nearest(v)) != v).ToDictionary(v => v, v =>
+            _labels.GetValueOrDefault((axis.Name, v)) ?? FormatValue(axis, v)),
+    };
+
+    /// <summary>Formats a value as it would be written in a campaign file.</summary>
+    private string FormatValue(Axis axis, double value) => system.GetParameter(axis) switch
+    {
+        { Choices: { } choices } => choices[(int)value],
+        { IsSwitch: true } => value != 0 ? "true" : "false",
+        _ => QuantityFormat.Setting(value, axis.Unit, axis.Suffix),
+    };
+}

@@ -1,0 +1,165 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.MarketData;
+
+namespace ScenarioGrid.Engine.Loading;
+
+/// <summary>The bound instances, stresses and correlations of a scenario.</summary>
+/// <param name="Instances">The instances in tick order.</param>
+/// <param name="Shocks">The shocks in the order of the file.</param>
+/// <param name="Crises">The crises in the order of the file.</param>
+/// <param name="Correlations">The correlations between markets.</param>
+/// <param name="Locations">The node that declares each instance and attack, by name.</param>
+/// <param name="StressLocations">The node that declares each shock and attack, by name.</param>
+internal sealed record BoundScenario(
+    IReadOnlyList<InstanceSpec> Instances, IReadOnlyList<ShockSpec> Shocks, IReadOnlyList<CrisisSpec> Crises,
+    IReadOnlyList<CorrelationSpec> Correlations, IReadOnlyDictionary<string, SpecMap> Locations,
+    IReadOnlyDictionary<string, SpecMap> StressLocations)
+{
+    /// <summary>True if the scenario has no errors, so that references to it can be checked.</summary>
+    public bool IsValid { get; init; } = true;
+
+    /// <summary>Returns the unit, range and choices of the setting that an axis varies.</summary>
+    public ParameterInfo GetParameter(Axis axis) => axis.Target switch
+    {
+        AxisTarget.Instance => Instances.First(i => i.Name == axis.Owner).Kind.Parameters[axis.Parameter],
+        AxisTarget.Shock => Shocks.First(s => s.Name == axis.Owner).Kind.Parameters[axis.Parameter],
+        AxisTarget.Correlation => CorrelationBinder.Parameter,
+        AxisTarget.Slot => GetSlotParameter(axis.Field),
+        AxisTarget.SlotParameter => axis.Setting!,
+        _ => StressBinder.GetFieldParameter(axis.Parameter),
+    };
+
+    /// <summary>Describes a slot as a parameter whose choices are the instances in tick order.</summary>
+    public ParameterInfo GetSlotParameter(string slot) => new(
+        slot, null, 0, Instances.Count - 1, true, [.. Instances.Select(i => i.Name)], 0, null!);
+
+    /// <summary>Returns the base-case value of the setting that an axis varies.</summary>
+    public double GetBaseValue(Axis axis) => axis.Target switch
+    {
+        AxisTarget.Instance => Instances.First(i => i.Name == axis.Owner).Values[axis.Parameter],
+        AxisTarget.Shock => Shocks.First(s => s.Name == axis.Owner).Values[axis.Parameter],
+        AxisTarget.Correlation => Correlations[axis.Parameter].Value,
+        AxisTarget.Substitute => axis.Parameter,
+        AxisTarget.SlotParameter => SlotNames.Find(Instances, axis.Owner)!.Values[axis.Parameter],
+        AxisTarget.Slot => Instances.Index()
+            .First(i => i.Item.Name == Instances.First(o => o.Name == axis.Owner).Slots[axis.Field][0]).Index,
+        _ => GetTime(axis.Owner).Field(axis.Parameter),
+    };
+
+    private StressTime GetTime(string name) =>
+        Shocks.FirstOrDefault(s => s.Name == name)?.Time
+        ?? Crises.FirstOrDefault(c => c.Name == name)?.Time
+        ?? Instances.First(i => i.Name == name).Time!;
+}
+
+/// <summary>The binder of instances, stresses and correlations. It also checks the wiring.</summary>
+internal sealed class ScenarioBinder(ComponentCatalog catalog, KeyReader keys, ValueReader values, TableSet tables)
+{
+    /// <summary>The key that names an instance's historical price series.</summary>
+    public const string SeriesKey = "series";
+
+    private readonly KindReader _kinds = new(keys, values);
+    private readonly SeriesBinder _series = new(keys, tables);
+    private readonly List<InstanceSpec> _instances = [];
+    private readonly Dictionary<string, SpecMap> _locations = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, string> _unbound = new(StringComparer.Ordinal);
+
+    private DiagnosticBag Problems => keys.Problems;
+
+    public BoundScenario Read(SpecMap? scenario)
+    {
+        if (scenario is null)
+        {
+            return new BoundScenario([], [], [], [], _locations, _locations) { IsValid = false };
+        }
+
+        ReadInstances(keys.Map(scenario, "instances"));
+        var stress = new StressBinder(catalog, keys, values, _kinds, _instances, _locations, _unbound);
+        stress.Read(keys.OptionalList(scenario, "stress"));
+        CheckColumnCollisions();
+        LinkSeries();
+        var ordered = SlotNames.Resolve(
+            [.. _instances.OrderBy(i => i.Kind.Stage).ThenBy(i => i.Name, StringComparer.Ordinal)]);
+        new WiringChecks(Problems, _locations, catalog).Check(ordered, _unbound);
+        var correlations = new CorrelationBinder(keys).Read(keys.OptionalList(scenario, "correlations"), ordered);
+        return new BoundScenario(ordered, stress.Shocks, stress.Crises, correlations, _locations, stress.Entries)
+        {
+            IsValid = !Problems.HasErrors,
+        };
+    }
+
+    private void ReadInstances(SpecMap? instances)
+    {
+        foreach (var entry in instances?.Entries ?? [])
+        {
+            if (keys.ValidateName(instances!.File, entry.Line, entry.Column, entry.Key)
+                && keys.As<SpecMap>(entry.Value, entry.Key, "a map with its kind and parameters") is { } map)
+            {
+                ReadInstance(entry.Key, map);
+            }
+        }
+
+        if (instances is { Entries.Count: 0 })
+        {
+            Problems.Add(instances, "EMPTY", "the scenario has no instances");
+        }
+    }
+
+    /// <summary>
+    /// Reports instances whose column names collide. Result tables replace hyphens and dots with underscores, and
+    /// queries ignore case.
+    /// </summary>
+    private void CheckColumnCollisions()
+    {
+        foreach (var colliding in _instances.Select(i => i.Name)
+            .GroupBy(SafeName.ToColumnName, StringComparer.OrdinalIgnoreCase).Where(g => g.Count() > 1))
+        {
+            var (first, second) = (colliding.First(), colliding.ElementAt(1));
+            Problems.Add(_locations[second], "DUPLICATE",
+                $"{second} and {first} would have the same column names in the results; rename one of them");
+        }
+    }
+
+    /// <summary>
+    /// Links the series of instances of one kind that have the same number and length of bars, treating them as
+    /// recorded over the same period.
+    /// </summary>
+    private void LinkSeries()
+    {
+        PriceSeries SeriesOf(int i) => _instances[i].Series ?? RecordedSeries.Default;
+        var groups = Enumerable.Range(0, _instances.Count).Where(i => _instances[i].Kind.ReadsSeries)
+            .GroupBy(i => (_instances[i].Kind.Name, SeriesOf(i).Count, SeriesOf(i).BarSeconds));
+        foreach (var group in groups.Select(g => g.ToArray()).Where(g => g.Length > 1))
+        {
+            var together = PriceSeries.WithSharedRanking([.. group.Select(SeriesOf)]);
+            for (var k = 0; k < group.Length; k++)
+            {
+                _instances[group[k]] = _instances[group[k]] with { Series = together[k] };
+            }
+        }
+    }
+
+    private void ReadInstance(string name, SpecMap map)
+    {
+        _locations[name] = map;
+        _unbound[name] = "";
+        var components = catalog.Components.Where(c => !c.Value.IsAttack).Select(c => c.Key).ToList();
+        if (_kinds.ReadKind(map, "kind", catalog.Components, components) is not { } kind || kind.IsAttack)
+        {
+            return;
+        }
+
+        var read = _kinds.ReadValues(map, kind, kind.ReadsSeries ? ["kind", SeriesKey] : ["kind"]);
+        var series = kind.ReadsSeries && map.TryGet(SeriesKey, out var node) ? _series.Read(node) : null;
+        _instances.Add(new InstanceSpec(name, kind, read, _kinds.ReadSlots(map, kind), null)
+        {
+            Series = series?.Series,
+            SeriesStart = series?.Start,
+        });
+        _unbound.Remove(name);
+    }
+}

@@ -1,0 +1,291 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
+
+namespace ScenarioGrid.Engine.Loading;
+
+/// <summary>The binder of uncertainties. It creates default stress cases if the campaign declares none.</summary>
+internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyReader keys, ValueReader values)
+{
+    /// <summary>Maximum number of stress cases, excluding the base case.</summary>
+    public const int MaxStressCases = 1000;
+
+    /// <summary>Factor by which an uncertain parameter worsens in the moderate combined stress case.</summary>
+    private const double ModerateFactor = 1.2;
+
+    /// <summary>Factor by which an uncertain parameter worsens in all other default stress cases.</summary>
+    private const double SevereFactor = 1.5;
+
+    /// <summary>Moderate factor for shocks. It is smaller because the declared shocks are already severe.</summary>
+    private const double ModerateShockFactor = 1.1;
+
+    /// <summary>Severe factor for shocks.</summary>
+    private const double SevereShockFactor = 1.2;
+
+    private static readonly string[] Keys = ["design", "share", "sample", "worlds"];
+    private static readonly string[] Designs = ["one-by-one", "product"];
+
+    /// <summary>Reads the stress cases of a campaign.</summary>
+    /// <param name="map">The <c>across</c> section, or null.</param>
+    /// <param name="criteria">The measures that objectives and limits use.</param>
+    /// <param name="hasLimits">True if the campaign has limits. Without them, no stress case can fail.</param>
+    public StressCaseSet Read(SpecMap? map, IReadOnlyList<MeasureSpec> criteria, bool hasLimits)
+    {
+        if (map is not null)
+        {
+            return ReadUserDefined(map, criteria);
+        }
+
+        return hasLimits ? CreateDefaults() : StressCaseSet.None;
+    }
+
+    private StressCaseSet ReadUserDefined(SpecMap map, IReadOnlyList<MeasureSpec> criteria)
+    {
+        var (settings, pairs) = (new SweepBinder(system, keys, values), new CorrelationBinder(keys));
+        var substitutes = new SubstituteBinder(system, sweep, keys);
+        SpecEntry[] substitutions = [.. map.Entries.Where(e => !Keys.Contains(e.Key) && substitutes.IsSubstitution(e))];
+        SpecEntry[] correlations = [.. map.Entries.Where(
+            e => e.Key.StartsWith(CorrelationBinder.Prefix, StringComparison.Ordinal))];
+        var axes = settings.ReadAxes(map, [.. Keys, .. correlations.Concat(substitutions).Select(e => e.Key)]);
+        axes.AddRange(substitutions.Select(p => substitutes.ReadAxis(p, criteria)).OfType<Axis>());
+        axes.AddRange(correlations.Select(c => pairs.ReadAxis(map, c, system.Correlations, values)).OfType<Axis>());
+        axes.AddRange(ReadListedAxes(map, axes));
+        pairs.CheckStressCases(map, axes, system);
+        substitutes.CheckCombinations(map, axes, map.TryGet("sample", out _) || map.TryGet("design", out _));
+        foreach (var axis in axes.Where(a => sweep.Axes.Any(s => s.Name == a.Name)))
+        {
+            map.TryGetEntry(axis.Name, out var at);
+            keys.Problems.Add(map.File, at!.Line, at.Column, "CHOICE_OR_CHANCE",
+                $"{axis.Name} is also listed under sweep; it cannot be both a decision and an uncertainty");
+        }
+
+        var share = keys.Problems.HasErrors || !map.TryGet("share", out var node) ? 1 : values.Read(
+            node, new ParameterInfo("share", Fraction.Info, 0, 1, false, null, 1, null!)) ?? 1;
+        if (keys.Problems.HasErrors || axes.Count == 0)
+        {
+            return StressCaseSet.None;
+        }
+
+        double[] baseValues = [.. axes.Select(system.GetBaseValue)];
+        var sample = settings.ReadDesign(map, axes.Count, SweepBinder.SpaceFillingDesigns);
+        if (map.TryGet("sample", out var both) && map.TryGet("design", out _))
+        {
+            keys.Problems.Add(both!, "CHOICE", "design and sample cannot be used together; remove one of them");
+        }
+
+        var cases = sample.Design switch
+        {
+            not Engine.Campaigns.Design.Grid => CreateSampled(map, axes, baseValues, sample),
+            _ when ReadDesign(map) == Designs[1] => CreateFullFactorial(map, axes, baseValues),
+            _ => CreateOneAtATime(map, axes, baseValues),
+        };
+        var last = cases.FindIndex(w => w.Settings is null) is >= 0 and var all ? all : cases.Count;
+        cases.InsertRange(last, ReadListedCases(map, axes, baseValues));
+        return new StressCaseSet(axes, baseValues, cases, IsUserDefined: true, share);
+    }
+
+    /// <summary>Creates axes for uncertainties that only listed cases use. Their only level is the base.</summary>
+    private List<Axis> ReadListedAxes(SpecMap map, List<Axis> axes)
+    {
+        var (finder, named) = (new SettingFinder(system, keys.Problems), new List<Axis>());
+        foreach (var stressCase in (keys.OptionalList(map, "worlds")?.Items ?? []).OfType<SpecMap>())
+        {
+            foreach (var entry in stressCase.Entries.Where(e => !axes.Concat(named).Any(a => a.Name == e.Key)))
+            {
+                if (finder.Find(stressCase, entry) is { } axis)
+                {
+                    var written = system.GetBaseValue(axis);
+                    named.Add(axis with { ListedLevels = [written], LevelLabels = [QuantityFormat.Text(written, axis.Unit)] });
+                }
+            }
+        }
+
+        return named;
+    }
+
+    /// <summary>Reads the explicitly listed stress cases, which may combine several uncertainties.</summary>
+    private IEnumerable<StressCase> ReadListedCases(SpecMap map, List<Axis> axes, double[] baseValues)
+    {
+        foreach (var item in keys.OptionalList(map, "worlds")?.Items ?? [])
+        {
+            if (keys.As<SpecMap>(item, "worlds", "maps of settings") is { } stressCase)
+            {
+                double[] settings = [.. baseValues.Zip(axes).Select(e => stressCase.TryGet(e.Second.Name, out var node)
+                    ? values.Read(node, system.GetParameter(e.Second)) ?? e.First : e.First)];
+                yield return new StressCase(string.Join(", ", axes.Zip(settings, baseValues)
+                    .Where(s => s.Second != s.Third).Select(s => s.First.Text(s.Second))), settings);
+            }
+        }
+    }
+
+    private string ReadDesign(SpecMap map)
+    {
+        var design = keys.OptionalText(map, "design") ?? Designs[0];
+        if (!Designs.Contains(design))
+        {
+            keys.Problems.Add(map, "CHOICE", $"design is {Diagnostic.Quote(design)}; it must be one of "
+                + $"{string.Join(", ", Designs)}{Suggestion.Text(design, Designs)}");
+        }
+
+        return design;
+    }
+
+    /// <summary>Creates one-at-a-time stress cases, followed by one that combines the worst levels.</summary>
+    private List<StressCase> CreateOneAtATime(SpecMap map, List<Axis> axes, double[] baseValues)
+    {
+        if (!ValidateCount(map, axes.Sum(a => (long)a.Levels), "list fewer levels"))
+        {
+            return [];
+        }
+
+        var cases = new List<StressCase>();
+        for (var a = 0; a < axes.Count; a++)
+        {
+            for (var level = 0; level < axes[a].Levels; level++)
+            {
+                if (axes[a].Value(level) != baseValues[a])
+                {
+                    cases.Add(new StressCase(axes[a].Text(axes[a].Value(level)),
+                        [.. baseValues.Select((e, i) => i == a ? axes[a].Value(level) : e)], a));
+                }
+            }
+        }
+
+        return axes.Count > 1 ? [.. cases, new StressCase("all uncertainties at their worst", null)] : cases;
+    }
+
+    /// <summary>Creates a stress case for every combination of levels.</summary>
+    private List<StressCase> CreateFullFactorial(SpecMap map, List<Axis> axes, double[] baseValues)
+    {
+        var count = axes.Aggregate(1L, (n, a) => Math.Min(n * a.Levels, int.MaxValue));
+        if (!ValidateCount(map, count, "remove design to vary the uncertainties one at a time and then all together"))
+        {
+            return [];
+        }
+
+        var cases = new List<StressCase>();
+        for (var w = 0L; w < count; w++)
+        {
+            var (rest, settings) = (w, new double[axes.Count]);
+            for (var a = axes.Count - 1; a >= 0; a--)
+            {
+                settings[a] = axes[a].Value((int)(rest % axes[a].Levels));
+                rest /= axes[a].Levels;
+            }
+
+            if (!settings.SequenceEqual(baseValues))
+            {
+                cases.Add(CreateCase(axes, settings));
+            }
+        }
+
+        return cases;
+    }
+
+    /// <summary>
+    /// Samples stress cases between the levels, independently of the campaign's seed. Duplicates, which occur with
+    /// discrete levels, are removed.
+    /// </summary>
+    private List<StressCase> CreateSampled(
+        SpecMap map, List<Axis> axes, double[] baseValues, (Design Design, long Points) sample)
+    {
+        if (!ValidateCount(map, sample.Points, "use fewer points"))
+        {
+            return [];
+        }
+
+        var points = new DesignPoints(sample.Design, seed: 0, sample.Points, axes.Count);
+        var cases = Enumerable.Range(0, (int)sample.Points)
+            .Select(w => CreateCase(axes, [.. axes.Select((axis, a) => axis.At(points.Coordinate(w, a)))]));
+        return [.. cases.Where(w => !w.Settings!.SequenceEqual(baseValues)).DistinctBy(w => w.Name)];
+    }
+
+    private static StressCase CreateCase(List<Axis> axes, double[] settings) =>
+        new(string.Join(", ", settings.Select((v, a) => axes[a].Text(v))), settings);
+
+    private bool ValidateCount(SpecMap map, long count, string remedy)
+    {
+        if (count > MaxStressCases)
+        {
+            keys.Problems.Add(map, "GRID_SIZE", $"{count} stress cases exceed the maximum of {MaxStressCases}; {remedy}");
+        }
+
+        return count <= MaxStressCases;
+    }
+
+    /// <summary>Creates default stress cases from the severities and uncertain parameters not in the sweep.</summary>
+    private StressCaseSet CreateDefaults()
+    {
+        var uncertainties = GetDefaultUncertainties()
+            .Where(c => sweep.Axes.All(s => s.Name != c.Axis.Name) && c.BaseValue != 0).ToList();
+        if (uncertainties.Count == 0)
+        {
+            return StressCaseSet.None;
+        }
+
+        double[] With(Func<DefaultUncertainty, double> value) => [.. uncertainties.Select(value)];
+        List<StressCase> cases = [.. uncertainties.GroupBy(c => c.CaseName).Select(g => new StressCase(
+            g.Key, With(c => c.CaseName == g.Key ? c.SevereValue : c.BaseValue)))];
+        cases.Add(new StressCase("moderate combined stress", With(c => c.ModerateValue)));
+        if (cases.Count > 2)
+        {
+            cases.Add(new StressCase("severe combined stress", With(c => c.SevereValue)));
+        }
+
+        return new StressCaseSet([.. uncertainties.Select(c => c.Axis)], With(c => c.BaseValue), cases, IsUserDefined: false);
+    }
+
+    private IEnumerable<DefaultUncertainty> GetDefaultUncertainties()
+    {
+        var shocks = system.Shocks.Select(s => (s.Name, false, s.Time));
+        var crises = system.Crises.Select(c => (c.Name, false, c.Time));
+        var attacks = system.Instances.Where(i => i.Time is not null).Select(i => (i.Name, true, i.Time!));
+        foreach (var (name, isAttack, time) in shocks.Concat(crises).Concat(attacks))
+        {
+            // Nested entries, such as the events of a crisis, inherit the severity of their parent.
+            if (!time.IsNested)
+            {
+                var axis = CreateAxis(name, AxisTarget.Schedule, StressTime.SeverityField,
+                    StressBinder.GetFieldParameter(StressTime.SeverityField));
+                yield return isAttack
+                    ? new DefaultUncertainty(axis, "larger attacker budgets", time.Severity, time.Severity * ModerateFactor,
+                        time.Severity * SevereFactor)
+                    : new DefaultUncertainty(axis, "harsher shocks", time.Severity, time.Severity * ModerateShockFactor,
+                        time.Severity * SevereShockFactor);
+            }
+        }
+
+        foreach (var instance in system.Instances.Where(i => !i.Kind.IsAttack))
+        {
+            for (var p = 0; p < instance.Kind.Parameters.Count; p++)
+            {
+                if (instance.Kind.Parameters[p] is { Uncertainty: { } uncertain } parameter)
+                {
+                    var value = instance.Values[p];
+                    double Worsened(double factor)
+                    {
+                        var scaled = uncertain.Direction == AdverseDirection.Higher ? value * factor : value / factor;
+                        return Math.Clamp(RoundIfInteger(parameter, scaled), parameter.Low, parameter.High);
+                    }
+
+                    yield return new DefaultUncertainty(
+                        CreateAxis(instance.Name, AxisTarget.Instance, p, parameter),
+                        uncertain.StressCase, value, Worsened(ModerateFactor), Worsened(SevereFactor));
+                }
+            }
+        }
+    }
+
+    private static double RoundIfInteger(ParameterInfo parameter, double value) =>
+        parameter.IsInteger ? Math.Round(value) : value;
+
+    private static Axis CreateAxis(string owner, AxisTarget target, int index, ParameterInfo parameter) => new()
+    {
+        Name = $"{owner}.{parameter.Name}", Owner = owner, Target = target, Parameter = index, Levels = 1,
+        Unit = parameter.Unit, Setting = parameter,
+    };
+
+    private sealed record DefaultUncertainty(Axis Axis, string CaseName, double BaseValue, double ModerateValue, double SevereValue);
+}

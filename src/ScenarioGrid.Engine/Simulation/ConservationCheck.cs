@@ -1,0 +1,109 @@
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Numerics;
+
+namespace ScenarioGrid.Engine.Simulation;
+
+/// <summary>
+/// The conservation check for one asset of one instance. In every tick, the change in the balance must equal inflows
+/// minus outflows.
+/// </summary>
+public sealed class ConservationCheck
+{
+    /// <summary>Allowed imbalance as a share of the gross flow of the tick.</summary>
+    public const double FlowTolerance = 1e-9;
+
+    /// <summary>
+    /// Allowed imbalance as a share of the balance. It covers the rounding error of adding a small flow to a large
+    /// balance.
+    /// </summary>
+    public const double BalanceTolerance = 1e-12;
+
+    private readonly Lane[] _balances;
+    private readonly Lane[] _inflows;
+    private readonly Lane[] _outflows;
+    private readonly double[] _before, _now, _totalIn, _totalOut;
+
+    private ConservationCheck(string instance, string asset, int paths, Lane[] balances, Lane[] inflows, Lane[] outflows)
+    {
+        Instance = instance;
+        Asset = asset;
+        _before = new double[paths];
+        _now = new double[paths];
+        _totalIn = new double[paths];
+        _totalOut = new double[paths];
+        (_balances, _inflows, _outflows) = (balances, inflows, outflows);
+    }
+
+    public string Instance { get; }
+
+    public string Asset { get; }
+
+    /// <summary>
+    /// Creates one check for each asset that the instance's lanes declare as a balance, inflow or outflow.
+    /// </summary>
+    public static IEnumerable<ConservationCheck> CreateAll(Instance instance)
+    {
+        var ports = instance.Kind.Ports;
+        var assets = ports.SelectMany(p => new[] { p.BalanceAsset, p.InflowAsset, p.OutflowAsset })
+            .OfType<string>().Distinct().Order(StringComparer.Ordinal);
+        Lane[] Lanes(Func<PortInfo, string?> role, string asset) =>
+            Enumerable.Range(0, ports.Count).Where(i => role(ports[i]) == asset)
+                .SelectMany(i => instance.Lanes[i]).ToArray();
+        return assets.Select(a => new ConservationCheck(
+            instance.Name, a, instance.Paths, Lanes(p => p.BalanceAsset, a), Lanes(p => p.InflowAsset, a),
+            Lanes(p => p.OutflowAsset, a)));
+    }
+
+    /// <summary>Records the current balances as the opening balances of the next tick.</summary>
+    public void RecordOpeningBalances() => SumLanes(_balances, _before);
+
+    /// <summary>Checks the tick that has just completed and records the opening balances of the next.</summary>
+    /// <param name="tick">The completed tick.</param>
+    /// <param name="paths">The number of real paths. Padding in the last vector is ignored.</param>
+    /// <exception cref="ScenarioFaultException">The asset is not conserved on some path.</exception>
+    public void Check(in Tick tick, int paths)
+    {
+        SumLanes(_balances, _now);
+        SumLanes(_inflows, _totalIn);
+        SumLanes(_outflows, _totalOut);
+        for (var i = 0; i < tick.Vectors; i++)
+        {
+            Vec before = Vec.Load(_before, i), now = Vec.Load(_now, i);
+            Vec inflows = Vec.Load(_totalIn, i), outflows = Vec.Load(_totalOut, i);
+            var residual = Vec.Abs(now - before - (inflows - outflows));
+            var gross = Vec.Abs(inflows) + Vec.Abs(outflows);
+            var allowed = gross * FlowTolerance + (Vec.Abs(now) + Vec.Abs(before)) * BalanceTolerance;
+            if (!(residual <= allowed).All)
+            {
+                ThrowFirst(tick, i, paths, (residual <= allowed).ToIndicator(), new Movement(before, now, inflows, outflows));
+            }
+
+            now.Store(_before, i);
+        }
+    }
+
+    private static void SumLanes(Lane[] lanes, Span<double> total)
+    {
+        total.Clear();
+        foreach (var lane in lanes)
+        {
+            RowSums.Add(lane.AllRows, total);
+        }
+    }
+
+    private void ThrowFirst(in Tick tick, int i, int paths, Vec isBalanced, Movement movement)
+    {
+        for (var lane = 0; lane < Vec.Width; lane++)
+        {
+            var path = tick.FirstPath + i * Vec.Width + lane;
+            if (isBalanced[lane] == 0 && path < paths)
+            {
+                throw new ScenarioFaultException("conservation", Instance, Asset, path, tick.Index,
+                    $"the balance changed from {movement.Before[lane]:R} to {movement.After[lane]:R}, "
+                    + $"but the inflow was {movement.Inflow[lane]:R} and the outflow was {movement.Outflow[lane]:R}");
+            }
+        }
+    }
+
+    private readonly record struct Movement(Vec Before, Vec After, Vec Inflow, Vec Outflow);
+}

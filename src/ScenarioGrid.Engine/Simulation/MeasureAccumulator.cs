@@ -1,0 +1,172 @@
+using System.Runtime.InteropServices;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Numerics;
+
+namespace ScenarioGrid.Engine.Simulation;
+
+/// <summary>
+/// The accumulator of one measure over the ticks of a block. For each path it yields the port's final value, mean,
+/// maximum, minimum or total.
+/// </summary>
+/// <remarks>
+/// A mean per item (such as latency per request) weights each tick by its number of items. If the measured event did
+/// not occur on a path, the value of that path is NaN.
+/// </remarks>
+public sealed class MeasureAccumulator
+{
+    private readonly Lane _port;
+    private readonly Aggregation _aggregation;
+    private readonly double[] _values;
+    private readonly Lane? _weights;
+    private readonly (Lane Lane, int Row)[] _events;
+    private readonly double[] _counts;
+    private readonly Lane? _ongoing;
+
+    /// <param name="port">The port to measure.</param>
+    /// <param name="findLane">Returns the lane of the same instance with the given port name.</param>
+    public MeasureAccumulator(PortInfo port, Func<string, Lane> findLane)
+    {
+        ArgumentNullException.ThrowIfNull(port);
+        ArgumentNullException.ThrowIfNull(findLane);
+        _port = findLane(port.Name);
+        _aggregation = port.Aggregation;
+        _values = new double[_port.Paths];
+        _weights = port.MeanOver is { } weights ? findLane(weights) : null;
+        _events = _weights is not null ? [(_weights, 0)] : [.. port.DefinedWhen.Select(o => (findLane(o.Port), o.Row))];
+        _counts = _events.Length == 0 ? [] : new double[_port.Paths];
+        _ongoing = port.CensoredWhen is { } ongoing ? findLane(ongoing) : null;
+    }
+
+    /// <summary>Resets the accumulator.</summary>
+    public void Clear()
+    {
+        Array.Clear(_counts);
+        Array.Fill(_values, _aggregation switch
+        {
+            Aggregation.Max => double.NegativeInfinity,
+            Aggregation.Min => double.PositiveInfinity,
+            _ => 0,
+        });
+    }
+
+    /// <summary>Accumulates the tick that has just completed.</summary>
+    public void Add()
+    {
+        if (_aggregation == Aggregation.Final)
+        {
+            return;
+        }
+
+        CountEvents();
+        Span<Vec> accumulated = MemoryMarshal.Cast<double, Vec>(_values.AsSpan());
+        ReadOnlySpan<Vec> now = MemoryMarshal.Cast<double, Vec>(_port.Span)[..accumulated.Length];
+        if (_aggregation is Aggregation.Max or Aggregation.Min)
+        {
+            var isMax = _aggregation == Aggregation.Max;
+            for (var i = 0; i < accumulated.Length; i++)
+            {
+                // NaN is propagated so that it is detected later.
+                Vec next = now[i], best = accumulated[i];
+                accumulated[i] = Vec.Select((isMax ? next > best : next < best) | !Vec.Equal(next, next), next, best);
+            }
+        }
+        else if (_weights is { } weights)
+        {
+            for (var i = 0; i < accumulated.Length; i++)
+            {
+                accumulated[i] += now[i] * weights[i];
+            }
+        }
+        else
+        {
+            RowSums.Add(_port.Span, _values);
+        }
+    }
+
+    /// <summary>Writes the measure for the first paths of the block. A censored value is written as infinity.</summary>
+    /// <param name="ticks">The number of accumulated ticks, which is the divisor of a time average.</param>
+    /// <param name="paths">Receives one value per path.</param>
+    public void Read(int ticks, Span<double> paths)
+    {
+        if (_aggregation == Aggregation.Final)
+        {
+            Array.Clear(_counts);
+            CountEvents();
+        }
+
+        ReadOnlySpan<double> values = _aggregation == Aggregation.Final ? _port.Span : _values;
+        values[..paths.Length].CopyTo(paths);
+        for (var path = 0; path < paths.Length; path++)
+        {
+            if (!HasData(path))
+            {
+                paths[path] = double.NaN;
+            }
+            else if (IsCensored(path))
+            {
+                paths[path] = double.PositiveInfinity;
+            }
+            else if (_aggregation == Aggregation.Mean)
+            {
+                paths[path] /= _weights is null ? ticks : _counts[path];
+            }
+        }
+    }
+
+    /// <summary>Adds the port's current value, or its running total if the port is summed over time.</summary>
+    /// <param name="paths">The per-path values to add to.</param>
+    /// <param name="factor">The multiplier applied before adding.</param>
+    public void AddCurrent(Span<double> paths, double factor)
+    {
+        ReadOnlySpan<double> now = _aggregation == Aggregation.Total ? _values : _port.Span;
+        for (var path = 0; path < paths.Length; path++)
+        {
+            paths[path] += factor * now[path];
+        }
+    }
+
+    /// <summary>
+    /// Adds the score used by importance splitting. For a flow this is the running total. For other ports it is the
+    /// current value, or the accumulated value if <paramref name="includeHistory"/> is true.
+    /// </summary>
+    public void AddScore(Span<double> paths, bool includeHistory)
+    {
+        var useCurrent = _aggregation == Aggregation.Final || (_aggregation != Aggregation.Total && !includeHistory);
+        for (var path = 0; path < paths.Length; path++)
+        {
+            paths[path] += useCurrent ? _port.Span[path] : _values[path];
+        }
+    }
+
+    /// <summary>Copies the accumulated state from source paths to target paths.</summary>
+    public void Copy(ReadOnlySpan<(int From, int To)> paths)
+    {
+        foreach (var (from, to) in paths)
+        {
+            _values[to] = _values[from];
+            if (_counts.Length > 0)
+            {
+                _counts[to] = _counts[from];
+            }
+        }
+    }
+
+    /// <summary>
+    /// Returns false if the measured event did not occur on the path. Returns true for a count of NaN, so that the
+    /// fault is not hidden.
+    /// </summary>
+    public bool HasData(int path) => _counts.Length == 0 || !(_counts[path] <= 0);
+
+    /// <summary>
+    /// Returns true if the value is censored, which means that the measured episode has not ended yet.
+    /// </summary>
+    public bool IsCensored(int path) => _ongoing is not null && _ongoing.Span[path] > 0;
+
+    private void CountEvents()
+    {
+        foreach (var (lane, row) in _events)
+        {
+            RowSums.Add(lane.Row(row), _counts);
+        }
+    }
+}

@@ -1,0 +1,93 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Components;
+
+namespace ScenarioGrid.Engine.Simulation;
+
+/// <summary>
+/// One partition of a partitioned scenario. It steps the instances it owns and keeps read-only mirrors of the others.
+/// </summary>
+/// <remarks>
+/// Every partition binds and starts all instances. The initial state depends only on the cell, so no data is exchanged
+/// before the first tick. A mirror is never stepped. Its boundary lanes are overwritten with the values that its owner
+/// sends.
+/// </remarks>
+public sealed class ScenarioPartition
+{
+    private readonly ScenarioPlan _plan;
+    private readonly ScenarioBlock _block;
+    private readonly int[] _owned;
+    private readonly int[] _ownedMeasures;
+    private int _openTick = -1;
+
+    /// <summary>Creates a partition at the start of a block.</summary>
+    public ScenarioPartition(ScenarioPlan plan, double[] settings, int paths, int block, int part, int parts)
+    {
+        _plan = plan;
+        ScenarioFactory.CheckRules(plan, settings);
+        _block = ScenarioFactory.StartBlock(plan, settings, ScenarioFactory.CreateInstances(plan), block, null);
+        _block.CellPathCount = paths;
+        _owned = [.. Enumerable.Range(0, plan.Campaign.Instances.Count).Where(i => GetOwner(i, parts) == part)];
+        _ownedMeasures = [.. Enumerable.Range(0, plan.Campaign.Measures.Count)
+            .Where(m => !plan.Campaign.Measures[m].IsSum
+                && _owned.Contains(plan.WiringVariants.ResolveMeasure(plan.Campaign.Measures[m], settings).Instance))];
+    }
+
+    /// <summary>Returns the index of the partition that steps an instance.</summary>
+    public static int GetOwner(int instance, int parts) => instance % parts;
+
+    /// <summary>
+    /// Returns the outputs that are read across partitions. The order is the same in every partition.
+    /// </summary>
+    public static IReadOnlyList<LaneAddress> GetBoundaryLanes(ScenarioPlan plan, double[] settings, int parts)
+    {
+        var wiring = plan.WiringVariants.GetWiring(settings);
+        var crossingWires = wiring.Inputs.Concat(wiring.Inboxes.SelectMany(b => b.Wires))
+            .Where(w => GetOwner(w.From.Instance, parts) != GetOwner(w.To.Instance, parts));
+        return [.. crossingWires.Select(w => w.From).Distinct()
+            .OrderBy(a => a.Instance).ThenBy(a => a.Port).ThenBy(a => a.Item)];
+    }
+
+    /// <summary>Overwrites a mirrored lane.</summary>
+    public void Receive(LaneAddress address, ReadOnlySpan<double> values) =>
+        values.CopyTo(_block.LaneAt(address).AllRows);
+
+    /// <summary>Steps this partition's instances in one stage.</summary>
+    public void Step(int tick, Stage stage)
+    {
+        if (_openTick != tick)
+        {
+            _block.BeginTick(tick);
+            _openTick = tick;
+        }
+
+        foreach (var instance in _owned.Where(i => _plan.Campaign.Instances[i].Kind.Stage == stage))
+        {
+            _block.StepInstance(instance, tick);
+        }
+
+        if (_owned.Length > 0 && stage == _plan.Campaign.Instances[_owned[^1]].Kind.Stage)
+        {
+            foreach (var measure in _ownedMeasures)
+            {
+                _block.Measure(measure);
+            }
+
+            _block.EndTick(_owned);
+        }
+    }
+
+    /// <summary>Returns a copy of a lane's values to send to other partitions.</summary>
+    public double[] Send(LaneAddress address) => _block.LaneAt(address).AllRows.ToArray();
+
+    /// <summary>Returns the index and per-path values of each measure that this partition owns.</summary>
+    public IEnumerable<(int Measure, double[] Values)> ReadMeasures()
+    {
+        var paths = Math.Min(_plan.BlockPaths, _plan.Campaign.Paths - _block.FirstPath);
+        foreach (var measure in _ownedMeasures)
+        {
+            var values = new double[paths];
+            _block.Read(measure, values);
+            yield return (measure, values);
+        }
+    }
+}

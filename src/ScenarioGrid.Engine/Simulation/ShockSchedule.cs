@@ -1,0 +1,118 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Numerics;
+
+namespace ScenarioGrid.Engine.Simulation;
+
+/// <summary>
+/// The schedule that applies shocks to stress inputs. In every tick, a stress input is set to the product or sum of the
+/// shocks that target it.
+/// </summary>
+/// <remarks>
+/// Shocks on the same input are applied in the order of the campaign file, so that rounding is reproducible.
+/// </remarks>
+public sealed class ShockSchedule
+{
+    /// <summary>A random delay of a shock's onset, drawn once per path.</summary>
+    /// <param name="Seconds">The mean of an exponential wait, or the maximum of a uniform jitter.</param>
+    /// <param name="Key">The key of the random stream.</param>
+    /// <param name="IsWait">True for an exponential wait, false for a uniform jitter.</param>
+    public readonly record struct RandomDelay(double Seconds, PhiloxKey Key, bool IsWait);
+
+    /// <summary>A shock with its parameters and timing in one cell.</summary>
+    public sealed record Entry(
+        Shock Shock, string Target, string StressInput, EffectiveStress Moment, IReadOnlyList<RandomDelay> Jitters)
+    {
+        /// <summary>Returns the shock's multiplier or increment at the given time after its onset.</summary>
+        public double At(double seconds) => Shock.ValueAt(seconds / Moment.Scale, Moment.Severity);
+    }
+
+    private readonly List<ShockedInput> _inputs = [];
+
+    /// <param name="entries">The shocks of a cell.</param>
+    /// <param name="instances">The instances that shocks can target.</param>
+    /// <param name="pushed">The stress inputs that instances also modify, after the shocks have been applied.</param>
+    public ShockSchedule(IReadOnlyList<Entry> entries, IReadOnlyList<Instance> instances, IEnumerable<Lane> pushed)
+    {
+        foreach (var group in entries.GroupBy(e => (e.Target, Dial: e.StressInput)))
+        {
+            var instance = instances.First(i => i.Name == group.Key.Target);
+            _inputs.Add(new ShockedInput(instance.Port(group.Key.Dial)[0], [.. group]));
+        }
+
+        var withoutShocks = pushed.Where(p => _inputs.All(d => d.Input != p));
+        _inputs.AddRange(withoutShocks.Select(p => new ShockedInput(p, [])).ToArray());
+    }
+
+    /// <summary>Returns the total random delay of an onset, in seconds, for the paths of one vector.</summary>
+    public static Vec DrawDelay(IReadOnlyList<RandomDelay> jitters, in Tick tick, int i)
+    {
+        var delay = Vec.Zero;
+        foreach (var (seconds, key, isWait) in jitters)
+        {
+            var stream = tick.WithKey(key);
+            var share = isWait ? -LaneMath.Log(stream.PathUniform(1, i)) : stream.PathUniform(0, i);
+            delay += share * seconds;
+        }
+
+        return delay;
+    }
+
+    /// <summary>Sets every targeted stress input for this tick.</summary>
+    public void Apply(in Tick tick)
+    {
+        foreach (var input in _inputs)
+        {
+            input.Apply(tick);
+        }
+    }
+
+    private sealed class ShockedInput(Lane input, Entry[] entries)
+    {
+        private readonly bool _multiplies = input.Initial != 0;
+
+        public Lane Input => input;
+
+        public void Apply(in Tick tick)
+        {
+            input.Span.Fill(input.Initial);
+            foreach (var entry in entries)
+            {
+                if (entry.Jitters.Count > 0)
+                {
+                    ApplyPerPath(entry, tick);
+                }
+                else if (tick.Start >= entry.Moment.Onset)
+                {
+                    ApplyToAllPaths(entry.At(tick.Start - entry.Moment.Onset));
+                }
+            }
+        }
+
+        private void ApplyToAllPaths(double value)
+        {
+            foreach (ref var path in input.Span)
+            {
+                path = _multiplies ? path * value : path + value;
+            }
+        }
+
+        private void ApplyPerPath(Entry entry, in Tick tick)
+        {
+            for (var i = 0; i < tick.Vectors; i++)
+            {
+                var delay = DrawDelay(entry.Jitters, tick, i);
+                for (var lane = 0; lane < Vec.Width; lane++)
+                {
+                    var elapsed = tick.Start - entry.Moment.Onset - delay[lane];
+                    if (elapsed >= 0)
+                    {
+                        ref var path = ref input.Span[i * Vec.Width + lane];
+                        var value = entry.At(elapsed);
+                        path = _multiplies ? path * value : path + value;
+                    }
+                }
+            }
+        }
+    }
+}

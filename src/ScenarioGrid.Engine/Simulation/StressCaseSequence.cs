@@ -1,0 +1,300 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Engine.Simulation;
+
+/// <summary>The sequence of cases in which one cell is evaluated: first the base case, then the stress cases.</summary>
+/// <remarks>
+/// The stress cases are skipped if a limit fails in the base case. All cases use the same random numbers. The sequence
+/// depends only on the cell itself, not on other cells.
+/// </remarks>
+public sealed class StressCaseSequence
+{
+    /// <summary>Factor by which confidence intervals are widened in an interim analysis.</summary>
+    private const double InterimWideningFactor = 1.5;
+
+    /// <summary>Relative standard error at which an objective needs no more paths.</summary>
+    private const double TargetRelativeError = 0.01;
+
+    private readonly ScenarioPlan _plan;
+    private readonly Statistic[] _statistics;
+    private readonly IReadOnlyList<(int Measure, int Statistic)> _criteria;
+    private readonly long _cell;
+    private readonly double[] _cellSettings;
+    private readonly List<Estimate[]> _stressResults = [];
+    private readonly float[][] _residualSums;
+    private readonly List<float[][]> _residualsByCase = [];
+    private readonly double[][] _values;
+    private readonly IPathValueCache? _pathCache;
+    private readonly IReadOnlyList<StressCasePaths> _cachedCases;
+    private readonly List<StressCasePaths> _paths = [];
+    private float[][] _baseResiduals = [];
+    private CellResult? _baseResult;
+    private int _pathsDone;
+
+    /// <summary>Creates the sequence, positioned at the base case.</summary>
+    /// <param name="plan">The campaign's plan.</param>
+    /// <param name="cell">The cell number.</param>
+    /// <param name="values">
+    /// The buffer that the caller fills when it runs a case. It has one array per measure, with room for the campaign's
+    /// maximum number of paths.
+    /// </param>
+    /// <param name="pathCache">
+    /// The cache that supplies per-path values from an earlier run and receives the new ones.
+    /// </param>
+    public StressCaseSequence(ScenarioPlan plan, long cell, double[][] values, IPathValueCache? pathCache = null)
+    {
+        (_plan, _cell, _cellSettings) = (plan, cell, plan.Cells.Settings(cell));
+        (_values, _pathCache, _cachedCases) = (values, pathCache, pathCache?.Read(cell) ?? []);
+        _statistics = CellStatistics.FromNames(plan.Campaign.Statistics);
+        _criteria = plan.Campaign.CriterionStatistics();
+        _residualSums = [.. Enumerable.Range(0, Worlds.IsUserDefined ? plan.Campaign.Objectives.Count : 0)
+            .Select(_ => new float[BatchResiduals.BatchCount])];
+        BeginCase(_cellSettings, plan.Campaign.InitialPaths);
+    }
+
+    /// <summary>
+    /// Settings of the current case: the cell's settings, followed by the values of the uncertainties.
+    /// </summary>
+    public double[] Settings { get; private set; } = [];
+
+    /// <summary>Number of paths required for the current case.</summary>
+    public int Paths { get; private set; }
+
+    /// <summary>
+    /// Index of the first block that still has to be run for the current case. Complete blocks are reused when the
+    /// number of paths grows. A partial block is run again in full.
+    /// </summary>
+    public int FirstBlock => _pathsDone >= Paths ? Blocks : _pathsDone / _plan.BlockPaths;
+
+    /// <summary>Total number of blocks in the current case.</summary>
+    public int Blocks => (Paths + _plan.BlockPaths - 1) / _plan.BlockPaths;
+
+    private StressCaseSet Worlds => _plan.Campaign.StressCases;
+
+    private bool IsBaseline => _cell == _plan.Campaign.Current && Worlds.IsUserDefined;
+
+    /// <summary>Evaluates the case that has just been run and moves to the next step.</summary>
+    /// <returns>True if another case, or more paths of this case, must be run.</returns>
+    public bool Advance()
+    {
+        var (estimates, residuals) = EstimateCriteria();
+        if (NeedsMorePaths(estimates))
+        {
+            (_pathsDone, Paths) = (Math.Max(_pathsDone, Paths), (int)Math.Min(2L * Paths, _plan.Campaign.Paths));
+            return true;
+        }
+
+        CachePaths();
+        AccumulateResiduals(residuals);
+        if (_baseResult is null)
+        {
+            _baseResiduals = residuals;
+            _baseResult = CellStatistics.Compute(
+                _cell, _plan.Campaign.Measures.Select((_, m) => _plan.CreateSample(m, _values, Paths)), _statistics);
+
+            // A cell that fails the base case skips the stress cases. The current configuration is an exception,
+            // because it is the baseline for all comparisons.
+            return (!EvaluateLimits(estimates).Any(v => v.Verdict == Verdict.Fail) || IsBaseline) && MoveNext();
+        }
+
+        _stressResults.Add(estimates);
+        return MoveNext();
+    }
+
+    /// <summary>Adds the batch residuals of one case to the running sum for the mean over all cases.</summary>
+    private void AccumulateResiduals(float[][] residuals)
+    {
+        for (var j = 0; j < _residualSums.Length; j++)
+        {
+            _residualSums[j] = [.. _residualSums[j].Zip(residuals[j], (sum, n) => sum + n)];
+        }
+
+        _residualsByCase.Add(residuals);
+    }
+
+    /// <summary>
+    /// Skips a default stress case that the cell cannot be run in, for example because it violates a constraint between
+    /// parameters.
+    /// </summary>
+    /// <returns>
+    /// False if the case is mandatory. Otherwise true, and <paramref name="hasMore"/> indicates whether another case
+    /// must be run.
+    /// </returns>
+    public bool TrySkip(out bool hasMore)
+    {
+        hasMore = false;
+        if (_baseResult is null || Worlds.IsUserDefined)
+        {
+            return false;
+        }
+
+        _stressResults.Add([]);
+        hasMore = MoveNext();
+        return true;
+    }
+
+    /// <summary>Returns the cell's result. Call this after the last case.</summary>
+    public CellResult Complete()
+    {
+        if (_paths.Count > 0)
+        {
+            _pathCache!.Write(_cell, _paths);
+        }
+
+        return _baseResult! with
+        {
+            StressCases = [.. _stressResults],
+            Residuals = [.. _baseResiduals,
+                .. _residualSums.Select(sum => Array.ConvertAll(sum, n => n / (1 + _stressResults.Count)))],
+        };
+    }
+
+    /// <summary>
+    /// Collects per-path values for the cache: all measures in the base case, and only the measures used by objectives
+    /// and limits in a stress case.
+    /// </summary>
+    private void CachePaths()
+    {
+        if (_pathCache is { HasRoom: true })
+        {
+            _paths.Add(new StressCasePaths(Settings, [.. _values.Select((v, m) =>
+                _baseResult is null || _criteria.Any(j => j.Measure == m) ? v[..Paths] : null)]));
+        }
+    }
+
+    /// <summary>
+    /// Computes the estimates and batch residuals of all objectives and limits. Measures are processed one at a time,
+    /// so that only one sorted copy is in memory.
+    /// </summary>
+    private (Estimate[] Estimates, float[][] Noise) EstimateCriteria()
+    {
+        var (estimates, residuals) = (new Estimate[_criteria.Count], new float[_criteria.Count][]);
+        foreach (var ofMeasure in _criteria.Index().GroupBy(j => j.Item.Measure))
+        {
+            var paths = _values[ofMeasure.Key].AsSpan(0, Paths);
+            var sample = _plan.CreateSample(ofMeasure.Key, _values, Paths);
+            foreach (var (j, (_, number)) in ofMeasure)
+            {
+                estimates[j] = _statistics[number].Evaluate(sample);
+                residuals[j] = BatchResiduals.Compute(_statistics[number], sample, paths, estimates[j].StandardError);
+            }
+        }
+
+        return (estimates, residuals);
+    }
+
+    /// <summary>
+    /// Returns true if the case needs more paths (sequential sampling). A cell that fails at 95 % confidence needs no
+    /// more. Any other cell needs more until all its limits pass and its objectives are precise enough.
+    /// </summary>
+    /// <remarks>
+    /// Repeated testing raises the error rate. Every interim analysis therefore widens the intervals by 50 % and treats
+    /// an event that has not been observed yet as undetermined. Default stress cases only help to rank cells, so they
+    /// use the same number of paths for every cell.
+    /// </remarks>
+    private bool NeedsMorePaths(Estimate[] estimates)
+    {
+        if (Paths == _plan.Campaign.Paths || (_baseResult is not null && !Worlds.IsUserDefined))
+        {
+            return false;
+        }
+
+        bool IsUnobserved(int j) => estimates[j] is { StandardError: 0, Value: var value }
+            && !_statistics[_criteria[j].Statistic].BoundsUnobservedEvents
+            && _plan.Campaign.GetBounds(_criteria[j].Measure) is var (lowest, highest)
+            && (value == 0 || value <= lowest || value >= highest);
+        var verdicts = EvaluateLimits([.. estimates.Select((e, j) =>
+            !e.HasData || IsUnobserved(j) ? Estimate.Unbounded(e.Value, e.Paths) : Widen(e))]);
+        if (verdicts.Any(v => v.Verdict == Verdict.Fail))
+        {
+            return false;
+        }
+
+        bool IsImprecise(int j) =>
+            IsUnobserved(j) || estimates[j].StandardError > TargetRelativeError * Math.Abs(estimates[j].Value);
+        return verdicts.Any(v => v.Verdict == Verdict.Undecided)
+            || Enumerable.Range(0, _plan.Campaign.Objectives.Count).Any(IsImprecise);
+    }
+
+    private static Estimate Widen(Estimate estimate) => estimate with
+    {
+        Low = estimate.Value - InterimWideningFactor * (estimate.Value - estimate.Low),
+        High = estimate.Value + InterimWideningFactor * (estimate.High - estimate.Value),
+    };
+
+    /// <summary>Moves to the next stress case. Returns false if there is none.</summary>
+    private bool MoveNext()
+    {
+        if (_stressResults.Count == Worlds.All.Count)
+        {
+            return false;
+        }
+
+        var settings = Worlds.All[_stressResults.Count].Settings ?? BuildCombinedWorstCase();
+        var same = Worlds.All.ToList().FindIndex(w => w.Settings is { } other && other.SequenceEqual(settings));
+        if (Worlds.All[_stressResults.Count].Settings is null && same >= 0)
+        {
+            // The combined worst case equals a case that has already been run. Its result is counted again, so that
+            // every cell is evaluated in the same number of cases.
+            _stressResults.Add(_stressResults[same]);
+            AccumulateResiduals(_residualsByCase[same + 1]);
+            return MoveNext();
+        }
+
+        BeginCase([.. _cellSettings, .. settings], Worlds.GetPathCount(_plan.Campaign.InitialPaths));
+        return true;
+    }
+
+    /// <summary>Starts a case and loads any cached values for it.</summary>
+    private void BeginCase(double[] settings, int paths)
+    {
+        (Settings, Paths, _pathsDone) = (settings, paths, 0);
+        if (_cachedCases.FirstOrDefault(w => w.Settings.AsSpan().SequenceEqual(settings)) is { } cached)
+        {
+            _pathsDone = Math.Min(cached.Count, _plan.Campaign.Paths);
+            foreach (var (known, values) in cached.Values.Zip(_values))
+            {
+                known?.AsSpan(0, _pathsDone).CopyTo(values);
+            }
+        }
+    }
+
+    /// <summary>
+    /// Builds the combined worst case, in which each uncertainty has the level that was worst for this cell when varied
+    /// alone. The last level wins a tie.
+    /// </summary>
+    private double[] BuildCombinedWorstCase()
+    {
+        double[] worst = [.. Worlds.BaseValues];
+        var margins = new double[worst.Length];
+        Array.Fill(margins, GetSmallestMargin([.. _criteria.Select(
+            j => _baseResult!.At(j.Measure, j.Statistic, _statistics.Length))]));
+        for (var w = 0; w < _stressResults.Count; w++)
+        {
+            var (uncertainty, margin) = (Worlds.All[w].Uncertainty, GetSmallestMargin(_stressResults[w]));
+            if (uncertainty >= 0 && margin <= margins[uncertainty])
+            {
+                (margins[uncertainty], worst[uncertainty]) = (margin, Worlds.All[w].Settings![uncertainty]);
+            }
+        }
+
+        // The parameters of an instance have no effect once it is substituted, so only the worse of the two stresses is
+        // applied.
+        foreach (var (s, substitute) in Worlds.Axes.Index().Where(a => a.Item.Target == AxisTarget.Substitute))
+        {
+            foreach (var (own, _) in Worlds.Axes.Index()
+                .Where(a => a.Item.Target == AxisTarget.Instance && a.Item.Owner == substitute.Owner))
+            {
+                var unused = margins[own] < margins[s] ? s : own;
+                worst[unused] = Worlds.BaseValues[unused];
+            }
+        }
+
+        return worst;
+    }
+
+    private double GetSmallestMargin(Estimate[] estimates) => EvaluateLimits(estimates).Select(v => v.Margin).DefaultIfEmpty().Min();
+
+    private LimitVerdict[] EvaluateLimits(Estimate[] estimates) => StressCaseVerdict.Evaluate(_plan.Campaign, estimates);
+}

@@ -1,0 +1,39 @@
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Grains.JobStore;
+
+namespace ScenarioGrid.Grains.Execution;
+
+/// <summary>
+/// A call filter that converts exceptions leaving a grain to <see cref="GridException"/>, which every silo and client
+/// can deserialise.
+/// </summary>
+public sealed class GridExceptionFilter : IIncomingGrainCallFilter
+{
+    /// <summary>Error code: an unexpected exception occurred.</summary>
+    public const string Internal = "INTERNAL";
+
+    /// <summary>Error code: the store is unavailable.</summary>
+    public const string StoreDown = "STORE_DOWN";
+
+    public async Task Invoke(IIncomingGrainCallContext context)
+    {
+        try
+        {
+            await context.Invoke();
+        }
+        catch (Exception e) when (e is not (GridException or OperationCanceledException)
+            && context.InterfaceName.StartsWith("ScenarioGrid.", StringComparison.Ordinal))
+        {
+            throw ToGridException(e, $"{context.InterfaceName}.{context.MethodName}");
+        }
+    }
+
+    /// <summary>Converts an exception to a <see cref="GridException"/> with the matching error code.</summary>
+    public static GridException ToGridException(Exception e, string call) => e switch
+    {
+        ScenarioFaultException => new GridException(PartitionedRunner.FaultCode, e.Message),
+        StoreException => new GridException(StoreDown, e.Message),
+        _ => new GridException(Internal, $"{call}: {e.GetType().Name}: {e.Message}"),
+    };
+}

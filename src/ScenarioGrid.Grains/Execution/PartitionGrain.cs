@@ -1,0 +1,78 @@
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Grains.Contracts;
+using ScenarioGrid.Kernel.Components;
+
+namespace ScenarioGrid.Grains.Execution;
+
+/// <inheritdoc cref="IPartitionGrain"/>
+[GrainType("part")]
+public sealed class PartitionGrain(PlanCache plans, ComputePool compute) : Grain, IPartitionGrain
+{
+    private ScenarioPartition? _partition;
+    private IReadOnlyList<LaneAddress> _boundary = [];
+    private int[] _ownedLanes = [];
+    private Stage[] _stages = [];
+
+    /// <summary>The partition. It exists only in the activation on which <see cref="Start"/> was called.</summary>
+    private ScenarioPartition Partition => _partition ?? throw new GridException(
+        PartitionedRunner.LostPartition, $"{this.GetPrimaryKeyString()} was reactivated and has lost its state");
+
+    public async Task Start(
+        string campaign, string contentHash, double[] settings, int paths, int block, int partition,
+        int partitionCount)
+    {
+        var plan = await plans.GetAsync(campaign, contentHash);
+        await ComputeAsync(() =>
+            _partition = new ScenarioPartition(plan, settings, paths, block, partition, partitionCount));
+        _boundary = ScenarioPartition.GetBoundaryLanes(plan, settings, partitionCount);
+        _ownedLanes = [.. Enumerable.Range(0, _boundary.Count)
+            .Where(b => ScenarioPartition.GetOwner(_boundary[b].Instance, partitionCount) == partition)];
+        _stages = [.. _boundary.Select(b => plan.Campaign.Instances[b.Instance].Kind.Stage)];
+    }
+
+    public async Task<LaneBlock[]> Step(int tick, int stage, LaneBlock[] received)
+    {
+        var partition = Partition;
+        LaneBlock[] sent = [];
+        await ComputeAsync(() =>
+        {
+            foreach (var lane in received)
+            {
+                partition.Receive(_boundary[lane.Address], lane.Values);
+            }
+
+            partition.Step(tick, (Stage)stage);
+            sent = [.. _ownedLanes.Where(b => _stages[b] == (Stage)stage)
+                .Select(b => new LaneBlock(b, partition.Send(_boundary[b])))];
+        });
+        return sent;
+    }
+
+    public Task<LaneBlock[]> GetMeasures() =>
+        Task.FromResult(Partition.ReadMeasures().Select(m => new LaneBlock(m.Measure, m.Values)).ToArray());
+
+    public Task End()
+    {
+        DeactivateOnIdle();
+        return Task.CompletedTask;
+    }
+
+    /// <summary>
+    /// Runs component code on a compute thread. An exception from a component would recur on any silo, so it is
+    /// reported as an error in the cell. Other failures are infrastructure errors.
+    /// </summary>
+    private Task ComputeAsync(Action action) => compute.RunAsync(() =>
+    {
+        try
+        {
+            action();
+        }
+        catch (Exception failure) when (failure is not (ScenarioFaultException or OutOfMemoryException))
+        {
+            throw new GridException(
+                PartitionedRunner.FaultCode, $"internal-fault: {failure.GetType().Name}: {failure.Message}");
+        }
+    });
+}

@@ -1,0 +1,316 @@
+using Microsoft.Extensions.Logging;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Grains.Execution;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Liveness;
+using ScenarioGrid.Grains.Scheduling;
+
+namespace ScenarioGrid.Grains.Gateway;
+
+/// <summary>
+/// The implementation of the grid's API. It serves requests from the job store and runs on every silo, whether embedded
+/// or in a cluster.
+/// </summary>
+public sealed class CampaignService(
+    IJobStore store, CampaignRepository campaigns, PlanCache plans, ClusterView cluster, Dispatcher dispatcher,
+    HeartbeatService heartbeat, SiloFence fence, IGrainFactory grains, ILogger<CampaignService> log) : ICampaignService
+{
+    /// <summary>Maximum number of campaigns in a list. The newest are returned.</summary>
+    public const int MaxListedCampaigns = 1000;
+
+    private const int PageSize = 32;
+    private const int MaxTextLength = 256 * 1024;
+
+    private readonly CampaignIds _names = new(campaigns);
+    private readonly CheckService _checks = new(store, campaigns, grains, log, heartbeat.Engine);
+
+    public async Task<SubmitResponse> SubmitAsync(CampaignSubmission submission, Caller caller)
+    {
+        RequireRole(caller, Role.Submitter);
+        CheckStore();
+        CheckSize(submission.Text);
+        Require(ScenarioPlan.IsValidBlockSize(submission.BlockPaths),
+            $"blockPaths is {submission.BlockPaths}; it must be {ScenarioPlan.BlockSizeRule}");
+        CheckName(submission.Id);
+        submission = submission with { Id = await GuardAsync(() => _names.ToStoredIdAsync(submission.Id, caller)) };
+        var content = CampaignRepository.ComputeContentHash(submission, caller.Name, heartbeat.Engine);
+        var response = await GuardAsync(() => campaigns.PrecheckAsync(content, caller.Name, heartbeat.Engine));
+        if (response is null)
+        {
+            var plan = await GuardAsync(() => plans.CreateAsync(submission, caller.Name));
+            Require(!submission.Spread || plan.Campaign.RareEvent is null,
+                "RARE: a rare-event campaign cannot be partitioned across silos; submit it without --spread");
+            var problem = WorkerMemory.CheckBudget(plan, heartbeat.WorkerBytes);
+            Require(problem is null, problem!);
+            response = await GuardAsync(() => campaigns.AcceptAsync(submission, plan.Campaign.Name, plan.Cells.Count, caller.Name,
+                heartbeat.Engine, CellSize.From(plan), content));
+            plans.Add(response.Campaign, content, submission, plan);
+        }
+
+        log.LogInformation("campaign {Campaign} of {Owner}: {Cells} cells, {State}",
+            response.Campaign, caller.Name, response.Cells, response.IsNew ? "accepted" : "already accepted");
+        dispatcher.NotifyChanged();
+        return response with { Campaign = CampaignIds.ToVisibleId(response.Campaign, caller) };
+    }
+
+    public async Task<int> WriteTableAsync(TableChunk chunk, Caller caller)
+    {
+        RequireRole(caller, Role.Submitter);
+        CheckStore();
+        return await GuardAsync(() => campaigns.Tables.WriteAsync(caller.Name, chunk));
+    }
+
+    public async Task<TableChunk> ReadTableAsync(string hash, int offset, string? campaign, Caller caller)
+    {
+        CheckStore();
+        var record = campaign is null ? null : await GetRecordAsync(campaign, caller);
+        return await GuardAsync(() => campaigns.Tables.ReadAsync(record?.Owner ?? caller.Name, hash, offset, record?.Id));
+    }
+
+    public async Task<CampaignStatus[]> ListAsync(Caller caller)
+    {
+        CheckStore();
+        var records = (await GuardAsync(() => campaigns.ListAsync(isActive: false)))
+            .Where(r => CampaignIds.MaySee(r, caller)).Take(MaxListedCampaigns).ToList();
+        return await GuardAsync(() => Task.WhenAll(records.Select(r => BuildStatusAsync(r, caller))));
+    }
+
+    public async Task<CampaignStatus> GetStatusAsync(string campaign, Caller caller)
+    {
+        var record = await GetRecordAsync(campaign, caller);
+        return await GuardAsync(() => BuildStatusAsync(record, caller));
+    }
+
+    public async Task<CampaignSubmission> GetSubmissionAsync(string campaign, Caller caller)
+    {
+        var id = (await GetRecordAsync(campaign, caller)).Id;
+        var submission = (await GuardAsync(() => campaigns.FindWithSubmissionAsync(id, heartbeat.Engine)))?.Submission ?? throw UnknownCampaign(campaign);
+        return submission with { Id = submission.Id is null ? null : CampaignIds.ToVisibleId(id, caller) };
+    }
+
+    public async Task<ShardPage> GetResultsAsync(string campaign, int shard, long from, Caller caller)
+    {
+        var record = await GetRecordAsync(campaign, caller);
+        if (shard < 0 || shard >= Shard.CountShards(record.Cells) || from < 0)
+        {
+            throw new GridException("INVALID", $"campaign '{campaign}' has shards 0 to {Shard.CountShards(record.Cells) - 1}");
+        }
+
+        var repository = new ShardRepository(store, record, shard);
+
+        // The shard record is read first. If it is complete and no retry is pending, all its results are in the store
+        // and none will be reopened.
+        var isComplete = (await GuardAsync(repository.LoadAsync)).IsComplete && !record.IsRetrying;
+        var entries = await GuardAsync(() => repository.ReadResultsAsync(from, PageSize));
+        return new ShardPage(entries.Values, entries.Next, isComplete && entries.Values.Length < PageSize);
+    }
+
+    public async Task<LogPage> GetLogAsync(string campaign, long from, Caller caller)
+    {
+        var id = (await GetRecordAsync(campaign, caller)).Id;
+        return await GuardAsync(() => campaigns.ReadLogAsync(id, Math.Max(0, from)));
+    }
+
+    public async Task<CampaignStatus> CancelAsync(string campaign, string reason, Caller caller)
+    {
+        RequireRole(caller, Role.Submitter);
+        var id = (await GetRecordAsync(campaign, caller)).Id;
+        await GuardAsync(() => campaigns.CancelAsync(id, reason));
+        log.LogInformation("campaign {Campaign} cancelled by {Caller}: {Reason}", id, caller.Name, reason);
+        dispatcher.NotifyChanged();
+        return await GetStatusAsync(campaign, caller);
+    }
+
+    public async Task<CampaignStatus> RetryAsync(string campaign, Caller caller)
+    {
+        RequireRole(caller, Role.Submitter);
+        var record = await GetRecordAsync(campaign, caller);
+        if (!await IsEngineAvailableAsync(record.Engine))
+        {
+            throw new GridException("CONFLICT", $"campaign '{campaign}' needs engine {record.Engine}, which no silo is "
+                + $"running: submit it again for engine {heartbeat.Engine}");
+        }
+
+        await GuardAsync(() => campaigns.RetryAsync(record.Id));
+        dispatcher.NotifyChanged();
+        return await GetStatusAsync(campaign, caller);
+    }
+
+    public async Task RemoveAsync(string campaign, Caller caller)
+    {
+        RequireRole(caller, Role.Submitter);
+        var id = (await GetRecordAsync(campaign, caller, includeRemoving: true)).Id;
+        await GuardAsync(async () =>
+        {
+            await campaigns.RemoveAsync(id);
+            return true;
+        });
+    }
+
+    public async Task<ClusterStatus> GetClusterStatusAsync(Caller caller)
+    {
+        RequireRole(caller, Role.Operator);
+        CheckStore();
+        return await GuardAsync(async () =>
+        {
+            var active = await campaigns.ListAsync(isActive: true);
+            var now = await store.GetTimeAsync();
+            return new ClusterStatus(new SiloSnapshot(await store.GetHeartbeatsAsync(), now).GetStatuses(), active.Count,
+                (await campaigns.GetBacklogAsync(active)).Cells, now);
+        });
+    }
+
+    public async Task DrainAsync(string silo, Caller caller)
+    {
+        RequireRole(caller, Role.Operator);
+        CheckStore();
+        if ((await GuardAsync(store.GetHeartbeatsAsync)).All(b => b.Silo != silo))
+        {
+            throw new GridException("UNKNOWN_SILO", $"there is no silo '{silo}'");
+        }
+
+        // The write is rejected if a drain was already requested, which has the same effect.
+        await GuardAsync(() => store.ApplyAsync(new StoreChange(StoreKeys.Drain(silo), 0, [1])));
+        log.LogInformation("{Caller} asked silo {Silo} to drain", caller.Name, silo);
+    }
+
+    public Task<CheckJob> SubmitCheckAsync(CheckRequest request, Caller caller) => GuardAsync(() =>
+    {
+        RequireRole(caller, Role.Submitter);
+        CheckStore();
+        CheckSize(request.Text);
+        return _checks.SubmitAsync(request, caller);
+    });
+
+    public Task<CheckJob> PollCheckAsync(string check, Caller caller) => GuardAsync(() =>
+    {
+        CheckStore();
+        return _checks.PollAsync(check, caller);
+    });
+
+    public Task<CheckJob[]> ListChecksAsync(Caller caller) => GuardAsync(() =>
+    {
+        CheckStore();
+        return _checks.ListAsync(caller);
+    });
+
+    public Task<CheckJob> CancelCheckAsync(string check, string reason, Caller caller) => GuardAsync(() =>
+    {
+        RequireRole(caller, Role.Submitter);
+        CheckStore();
+        return _checks.CancelAsync(check, reason, caller);
+    });
+
+    private static void RequireRole(Caller caller, Role requiredRole)
+    {
+        if (caller.Role < requiredRole)
+        {
+            throw new GridException(
+                "FORBIDDEN", $"{caller.Name} is {caller.Role}; this needs {requiredRole}".ToLowerInvariant());
+        }
+    }
+
+    private static void Require(bool condition, string problem)
+    {
+        if (!condition)
+        {
+            throw new GridException("INVALID", problem);
+        }
+    }
+
+    private static void CheckSize(string text) =>
+        Require(text.Length <= MaxTextLength, $"SPEC_SIZE: {text.Length} characters, limit {MaxTextLength}");
+
+    private static void CheckName(string? id) => Require(
+        id is null || SafeName.IsValid(id), $"OUTPUT_NAME: '{id}' is not a valid name; {SafeName.Rule}");
+
+    /// <summary>
+    /// Builds the status that clients receive, including an explanation if no silo can compute the campaign.
+    /// </summary>
+    private async Task<CampaignStatus> BuildStatusAsync(CampaignRecord record, Caller caller)
+    {
+        var status = record.ToStatus(await campaigns.GetCountersAsync(record.Id)) with
+        {
+            Campaign = CampaignIds.ToVisibleId(record.Id, caller),
+        };
+        if (record.IsRemoving)
+        {
+            return status with { Reason = "it is being removed; if the removal was interrupted, remove it again" };
+        }
+
+        if (status.HasEnded || await IsEngineAvailableAsync(record.Engine))
+        {
+            return status;
+        }
+
+        return status with
+        {
+            Reason = $"no silo is running engine {record.Engine}, so the campaign cannot progress: submit it again "
+                + $"for engine {heartbeat.Engine}, or cancel it",
+        };
+    }
+
+    /// <summary>Returns true if a live silo runs this engine version.</summary>
+    private async Task<bool> IsEngineAvailableAsync(string engine) => engine == heartbeat.Engine
+        || (await GuardAsync(() => cluster.GetAsync(ClusterView.RefreshAge))).Silos.HasEngine(engine);
+
+    private static GridException UnknownCampaign(string campaign) =>
+        new("UNKNOWN_CAMPAIGN", $"there is no campaign '{campaign}'");
+
+    /// <summary>Runs an operation and reports a store failure to the client as STORE_DOWN.</summary>
+    private static async Task<T> GuardAsync<T>(Func<Task<T>> operation)
+    {
+        try
+        {
+            return await operation();
+        }
+        catch (StoreException e)
+        {
+            throw new GridException(GridExceptionFilter.StoreDown, e.Message);
+        }
+    }
+
+    /// <summary>
+    /// Returns a campaign or throws. A campaign that is being removed counts as unknown, except when the removal is
+    /// repeated.
+    /// </summary>
+    private async Task<CampaignRecord> GetRecordAsync(string campaign, Caller caller, bool includeRemoving = false)
+    {
+        CheckStore();
+        var record = await GuardAsync(() => _names.FindAsync(campaign, caller));
+        if (record is { IsRemoving: true } && !includeRemoving)
+        {
+            throw UnknownCampaign(campaign);
+        }
+
+        if (record is null)
+        {
+            // The campaign never existed, was removed, or was lost with the store's data. Check for data loss now
+            // instead of waiting for the next heartbeat.
+            await GuardAsync(heartbeat.DetectDataLossAsync);
+            await GuardAsync(heartbeat.ReadHeartbeatsAsync);
+            CheckStore();
+        }
+
+        if (record is not null)
+        {
+            return record;
+        }
+
+        throw await GuardAsync(campaigns.GetDataLossTimeAsync) is { } lostAt
+            ? new GridException(ErrorCodes.StoreLost, FormattableString.Invariant(
+                $"there is no campaign '{campaign}'; the store lost its data at {lostAt:u}: submit it again"))
+            : UnknownCampaign(campaign);
+    }
+
+    private void CheckStore()
+    {
+        if (fence.Has(ErrorCodes.StoreLost))
+        {
+            throw new GridException("STORE_LOST", "the store lost its data, so no campaign is reported as successful; "
+                + "restore a backup and restart the silos, or submit the campaigns again");
+        }
+    }
+}

@@ -1,0 +1,51 @@
+using Orleans.Concurrency;
+using ScenarioGrid.Client.Contracts;
+
+namespace ScenarioGrid.Grains.Gateway;
+
+/// <inheritdoc cref="ICampaignServiceGrain"/>
+/// <remarks>Each client is served by the silo that it is connected to, so no other silo can block it.</remarks>
+[StatelessWorker]
+[Reentrant]
+[GrainType("front")]
+public sealed class CampaignServiceGrain(CampaignService service) : Grain, ICampaignServiceGrain
+{
+    public Task<SubmitResponse> SubmitAsync(CampaignSubmission submission, Caller caller) =>
+        service.SubmitAsync(submission, caller);
+
+    public Task<int> WriteTableAsync(TableChunk chunk, Caller caller) => service.WriteTableAsync(chunk, caller);
+
+    public Task<TableChunk> ReadTableAsync(string hash, int offset, string? campaign, Caller caller) =>
+        service.ReadTableAsync(hash, offset, campaign, caller);
+
+    public Task<CampaignStatus[]> ListAsync(Caller caller) => service.ListAsync(caller);
+
+    public Task<CampaignStatus> GetStatusAsync(string campaign, Caller caller) => service.GetStatusAsync(campaign, caller);
+
+    public Task<CampaignSubmission> GetSubmissionAsync(string campaign, Caller caller) => service.GetSubmissionAsync(campaign, caller);
+
+    public Task<ShardPage> GetResultsAsync(string campaign, int shard, long from, Caller caller) =>
+        service.GetResultsAsync(campaign, shard, from, caller);
+
+    public Task<LogPage> GetLogAsync(string campaign, long from, Caller caller) => service.GetLogAsync(campaign, from, caller);
+
+    public Task<CampaignStatus> CancelAsync(string campaign, string reason, Caller caller) =>
+        service.CancelAsync(campaign, reason, caller);
+
+    public Task<CampaignStatus> RetryAsync(string campaign, Caller caller) => service.RetryAsync(campaign, caller);
+
+    public Task RemoveAsync(string campaign, Caller caller) => service.RemoveAsync(campaign, caller);
+
+    public Task<ClusterStatus> GetClusterStatusAsync(Caller caller) => service.GetClusterStatusAsync(caller);
+
+    public Task DrainAsync(string silo, Caller caller) => service.DrainAsync(silo, caller);
+
+    public Task<CheckJob> SubmitCheckAsync(CheckRequest request, Caller caller) => service.SubmitCheckAsync(request, caller);
+
+    public Task<CheckJob> PollCheckAsync(string check, Caller caller) => service.PollCheckAsync(check, caller);
+
+    public Task<CheckJob[]> ListChecksAsync(Caller caller) => service.ListChecksAsync(caller);
+
+    public Task<CheckJob> CancelCheckAsync(string check, string reason, Caller caller) =>
+        service.CancelCheckAsync(check, reason, caller);
+}

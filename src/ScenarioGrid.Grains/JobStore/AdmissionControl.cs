@@ -1,0 +1,108 @@
+using ScenarioGrid.Client.Contracts;
+
+namespace ScenarioGrid.Grains.JobStore;
+
+/// <summary>Admission control, which compares the grid's current workload with its limits.</summary>
+/// <param name="store">The job store.</param>
+/// <param name="limits">The limits on the workload.</param>
+internal sealed class AdmissionControl(IJobStore store, AdmissionLimits limits)
+{
+    /// <summary>
+    /// Fraction of the store's memory above which no campaign is accepted. The remainder is reserved for the results of
+    /// campaigns that are already running.
+    /// </summary>
+    private const double MaxStoreUsage = 0.8;
+
+    /// <summary>Checks whether a campaign or a model check may be accepted.</summary>
+    /// <param name="campaigns">The stored campaigns.</param>
+    /// <param name="owner">The owner of the new work.</param>
+    /// <param name="cells">Number of new cells, or 0 for a model check.</param>
+    /// <param name="engine">Version of the engine that will compute the work.</param>
+    /// <param name="size">Size of one cell.</param>
+    /// <returns>
+    /// A precondition that no other work has been admitted since this call. It must be part of the write that stores
+    /// the new work. Otherwise concurrent submissions that each fit could together exceed the limits.
+    /// </returns>
+    /// <exception cref="GridException">BUSY.</exception>
+    public async Task<StoreEffect.Require> AdmitAsync(
+        CampaignRepository campaigns, string owner, long cells, string engine, CellSize size)
+    {
+        var last = (await store.ReadAsync(StoreKeys.Admission))[0].Value;
+        if (last is null)
+        {
+            await store.ApplyAsync(new StoreChange(StoreKeys.Admission, 0, last = []));
+        }
+
+        var active = await ListActiveAsync(campaigns, engine);
+        await CheckQuotaAsync(owner, active);
+        var (waiting, bytes) = await campaigns.GetBacklogAsync(active);
+        if (waiting + cells > limits.MaxQueuedCells)
+        {
+            throw new GridException("BUSY", FormattableString.Invariant(
+                $"the queue has {waiting:N0} cells, and {cells:N0} more would exceed the limit of ")
+                + FormattableString.Invariant($"{limits.MaxQueuedCells:N0}: try later"));
+        }
+
+        CheckCapacity(await store.GetMemoryUsageAsync(), bytes, cells * size.ResultBytes);
+        return new StoreEffect.Require(StoreKeys.Admission, last);
+    }
+
+    /// <summary>Checks whether the store has room for more results.</summary>
+    /// <param name="addedBytes">The size of a table that is about to be stored.</param>
+    /// <exception cref="GridException">BUSY.</exception>
+    public async Task CheckStoreAsync(long addedBytes = 0)
+    {
+        var memory = await store.GetMemoryUsageAsync();
+        var usage = (memory with { Used = memory.Used + addedBytes }).UsedFraction;
+        if (usage > MaxStoreUsage)
+        {
+            throw new GridException("BUSY", FormattableString.Invariant(
+                $"the store's memory is {100 * usage:0} % full: remove campaigns that have ended, then try again"));
+        }
+    }
+
+    /// <summary>Checks whether an owner may start another campaign.</summary>
+    /// <exception cref="GridException">BUSY.</exception>
+    public async Task CheckOwnerAsync(CampaignRepository campaigns, string owner, string engine) =>
+        await CheckQuotaAsync(owner, await ListActiveAsync(campaigns, engine));
+
+    /// <summary>
+    /// Checks whether the new results fit into the store, in addition to the stored results and those that running
+    /// campaigns will add. A full store would stop every campaign.
+    /// </summary>
+    private static void CheckCapacity(StoreMemory memory, long reservedBytes, long newBytes)
+    {
+        const double BytesPerMb = 1e6;
+        var freeBytes = Math.Max(0, memory.Limit - memory.Used - reservedBytes);
+        if (memory.Limit == 0 || newBytes <= freeBytes)
+        {
+            return;
+        }
+
+        var needs = FormattableString.Invariant($"the results need {newBytes / BytesPerMb:N0} MB and the store has ");
+        throw newBytes > memory.Limit
+            ? new GridException("INVALID", needs + FormattableString.Invariant(
+                $"{memory.Limit / BytesPerMb:N0} MB in total: use fewer cells or measures"))
+            : new GridException("BUSY", needs + FormattableString.Invariant(
+                $"{freeBytes / BytesPerMb:N0} MB left: remove campaigns that have ended, or try later"));
+    }
+
+    /// <summary>
+    /// Lists the active campaigns of one engine version. Campaigns of a replaced engine may stay active indefinitely,
+    /// so they must not count against the limits.
+    /// </summary>
+    private static async Task<IReadOnlyList<CampaignRecord>> ListActiveAsync(CampaignRepository campaigns, string engine) =>
+        [.. (await campaigns.ListAsync(isActive: true)).Where(r => r.Engine == engine)];
+
+    private async Task CheckQuotaAsync(string owner, IReadOnlyList<CampaignRecord> active)
+    {
+        var campaigns = active.Count(record => record.Owner == owner);
+        var checks = (await CheckRepository.ListAsync(store)).Count(check => check.IsRunning && check.Job.Owner == owner);
+        if (campaigns + checks >= limits.MaxCampaignsPerOwner)
+        {
+            var checksText = checks == 0 ? "" : $" and {checks} running model checks";
+            throw new GridException("BUSY", $"{owner} has {campaigns} running campaigns{checksText}, "
+                + $"and the limit is {limits.MaxCampaignsPerOwner}: wait or cancel one");
+        }
+    }
+}

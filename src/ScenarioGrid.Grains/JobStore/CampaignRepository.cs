@@ -1,0 +1,343 @@
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Json;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Yaml;
+
+namespace ScenarioGrid.Grains.JobStore;
+
+/// <summary>
+/// The repository of campaigns in the job store. It accepts each campaign exactly once, and cancels, retries and
+/// removes campaigns.
+/// </summary>
+/// <param name="store">The job store.</param>
+/// <param name="limits">The limits on the grid's workload.</param>
+public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits limits)
+{
+    /// <summary>Maximum number of lines kept in a campaign's log.</summary>
+    public const int MaxLogLines = 1000;
+
+    private const int MaxTries = 100;
+
+    private static readonly TimeSpan DataLossReportPeriod = TimeSpan.FromDays(30);
+
+    /// <summary>The admission control that campaigns and model checks share.</summary>
+    internal AdmissionControl Admission { get; } = new(store, limits);
+
+    /// <summary>The tables that campaigns refer to.</summary>
+    public TableRepository Tables { get; } = new(store, limits);
+
+    /// <summary>Accepts a campaign, or returns the existing one if it was already accepted.</summary>
+    /// <param name="submission">The submission, which the caller has already validated.</param>
+    /// <param name="name">The campaign's name.</param>
+    /// <param name="cells">Number of cells in the campaign.</param>
+    /// <param name="owner">The user who submits the campaign.</param>
+    /// <param name="engine">Version of the engine.</param>
+    /// <param name="size">Size of one cell.</param>
+    /// <param name="content">The result of <see cref="ComputeContentHash"/>, or null to compute it here.</param>
+    /// <exception cref="GridException">CONFLICT, BUSY.</exception>
+    public async Task<SubmitResponse> AcceptAsync(
+        CampaignSubmission submission, string name, long cells, string owner, string engine, CellSize size = default,
+        string? content = null)
+    {
+        content ??= ComputeContentHash(submission, owner, engine);
+        for (var tries = 0; tries < MaxTries; tries++)
+        {
+            var lookup = await LookUpAsync(content, submission.Id);
+            var known = lookup.Campaign;
+            if (GetExistingResponse(known, content) is { } response)
+            {
+                return response;
+            }
+
+            if (known is not null && submission.Id is not null)
+            {
+                throw new GridException("CONFLICT", DescribeConflict(known, content));
+            }
+
+            // The content hash is mapped to the id first, so that concurrent identical submissions get the same id.
+            // The campaign is then created, unless another campaign has taken the id.
+            var lastAdmission = await Admission.AdmitAsync(this, owner, cells, engine, size);
+            var id = lookup.Id is null || known is not null ? await AllocateIdAsync(name) : lookup.Id;
+            var isClaimed = id == lookup.Id && lookup.Mapping.Value is not null;
+            var claim = new StoreChange(
+                StoreKeys.Accepted(content), lookup.Mapping.Version, Encoding.UTF8.GetBytes(id));
+            if (!isClaimed && !await store.ApplyAsync(claim))
+            {
+                continue;
+            }
+
+            var now = await store.GetTimeAsync();
+            var record = new CampaignRecord(id, owner, engine, cells, submission.Priority, content, now)
+            {
+                Size = size,
+
+                // Several silos compute a partitioned cell, so a wrong result could not be attributed to one of them.
+                VerifiedShare = submission.Spread ? 0 : limits.VerifiedShare,
+            };
+            if (await TryCreateAsync(submission, record, lastAdmission))
+            {
+                return new SubmitResponse(id, true, cells);
+            }
+        }
+
+        throw new StoreException($"campaign '{name}' was not accepted because of constant concurrent changes");
+    }
+
+    /// <summary>
+    /// Performs the cheap checks that need no plan, so that a flood of submissions is rejected at little cost. It
+    /// detects a campaign that was already accepted, an exhausted quota and a full store.
+    /// </summary>
+    /// <param name="content">Hash of the submission (<see cref="ComputeContentHash"/>).</param>
+    /// <param name="owner">The user who submits the campaign.</param>
+    /// <param name="engine">Version of the engine.</param>
+    /// <returns>The response for a campaign that was already accepted, or null if the plan must be built.</returns>
+    /// <exception cref="GridException">BUSY.</exception>
+    public async Task<SubmitResponse?> PrecheckAsync(string content, string owner, string engine)
+    {
+        var response = GetExistingResponse((await LookUpAsync(content, null)).Campaign, content);
+        if (response is null)
+        {
+            await Admission.CheckOwnerAsync(this, owner, engine);
+            await Admission.CheckStoreAsync();
+        }
+
+        return response;
+    }
+
+    /// <summary>Returns a campaign, or null if it does not exist.</summary>
+    public async Task<CampaignRecord?> FindAsync(string id) => (await FindAsync([id]))[0];
+
+    /// <summary>
+    /// Returns the time at which the store lost its data, or null if it has not done so in the last 30 days.
+    /// </summary>
+    public async Task<DateTimeOffset?> GetDataLossTimeAsync() =>
+        (await store.ReadAsync(StoreKeys.DataLoss))[0].Value is { } bytes && BitConverter.ToInt64(bytes) is var lostMs
+        && await store.GetTimeAsync() - lostMs < DataLossReportPeriod.TotalMilliseconds
+            ? DateTimeOffset.FromUnixTimeMilliseconds(lostMs)
+            : null;
+
+    /// <summary>Reads several campaigns atomically. The result contains null for each id that does not exist.</summary>
+    public async Task<CampaignRecord?[]> FindAsync(string[] ids) => Array.ConvertAll(
+        await store.ReadAsync(Array.ConvertAll(ids, StoreKeys.Campaign)),
+        r => r.Value is { } bytes ? CampaignRecord.Read(bytes) : null);
+
+    /// <summary>Error code: the stored campaign differs from the one that was accepted.</summary>
+    public const string Damaged = "CAMPAIGN_DAMAGED";
+
+    /// <summary>Returns a campaign together with its submission, or null if it does not exist.</summary>
+    /// <exception cref="GridException">CAMPAIGN_DAMAGED: the stored submission does not match its hash.</exception>
+    public async Task<(CampaignRecord Record, CampaignSubmission Submission)?> FindWithSubmissionAsync(string id, string engine)
+    {
+        if (await store.ReadAsync(StoreKeys.Campaign(id), StoreKeys.Submission(id)) is not
+            [{ Value: { } bytes }, { Value: { } text }])
+        {
+            return null;
+        }
+
+        var (record, submission) = (CampaignRecord.Read(bytes), JsonSerializer.Deserialize<CampaignSubmission>(text)!);
+
+        // Another engine version may compute the hash differently, so its campaigns are not verified.
+        return record.Engine != engine
+            || ComputeContentHash(submission, record.Owner, record.Engine) == record.ContentHash
+            ? (record, submission)
+            : throw new GridException(Damaged,
+                $"the stored text of campaign '{id}' differs from the accepted text: remove it, and submit it again");
+    }
+
+    /// <summary>Counts the cells that have no result yet, and the bytes that their results will need.</summary>
+    public async Task<(long Cells, long ResultBytes)> GetBacklogAsync(IReadOnlyList<CampaignRecord> active)
+    {
+        var counts = await Task.WhenAll(active.Select(r => GetCountersAsync(r.Id)));
+        var cells = active.Zip(counts, (r, c) => r.Cells - c.GetValueOrDefault(CounterNames.Done)
+            + (r.IsRetrying ? c.GetValueOrDefault(CounterNames.Failed) : 0)).ToList();
+        return (cells.Sum(), active.Zip(cells, (r, waiting) => waiting * r.Size.ResultBytes).Sum());
+    }
+
+    /// <summary>Returns the counters of a campaign.</summary>
+    public Task<Dictionary<string, long>> GetCountersAsync(string id) => store.GetCountersAsync(StoreKeys.Counters(id));
+
+    /// <summary>Lists all campaigns, or only the active ones, newest first.</summary>
+    public async Task<IReadOnlyList<CampaignRecord>> ListAsync(bool isActive)
+    {
+        var ids = await store.GetMembersAsync(isActive ? StoreKeys.Active : StoreKeys.Campaigns);
+        var records = await store.ReadAsync([.. ids.Select(StoreKeys.Campaign)]);
+        return [.. records.Where(r => r.Value is not null).Select(r => CampaignRecord.Read(r.Value!))
+            .OrderByDescending(r => r.SubmittedMs).ThenBy(r => r.Id, StringComparer.Ordinal)];
+    }
+
+    /// <summary>Cancels a running campaign. Does nothing if the campaign has ended.</summary>
+    public Task<CampaignRecord?> CancelAsync(string id, string reason) => UpdateAsync(id, (record, now) =>
+        record.State is CampaignState.Completed or CampaignState.Cancelled
+            ? (record, [])
+            : (record with
+            {
+                State = CampaignState.Cancelled, Reason = reason, EndedMs = now, Auditor = null, IsRetrying = false,
+            },
+                [new StoreEffect.Exclude(StoreKeys.Active, id), CreateLogEffect(id, now, $"cancelled: {reason}")]));
+
+    /// <summary>
+    /// Requests that a completed campaign's quarantined cells are recomputed and all its results are verified again.
+    /// Results that were damaged in the store are also recomputed.
+    /// </summary>
+    /// <remarks>
+    /// A retry passes the same admission control as a new campaign. The request is stored in the campaign record, so it
+    /// survives the loss of any silo. The next silo that audits the campaign reopens the cells (<see cref="CompletionAudit"/>).
+    /// </remarks>
+    /// <exception cref="GridException">NOT_ENDED, BUSY.</exception>
+    public Task<CampaignRecord?> RetryAsync(string id) => UpdateAsync(id, async (record, now) =>
+    {
+        if (!record.IsRetrying && record is not { State: CampaignState.Completed, IsRemoving: false })
+        {
+            throw new GridException("NOT_ENDED", $"campaign '{id}' has not completed, so it cannot be retried");
+        }
+
+        if (record.IsRetrying)
+        {
+            return (record, []);
+        }
+
+        var failed = (await GetCountersAsync(id)).GetValueOrDefault(CounterNames.Failed);
+        await Admission.CheckStoreAsync();
+        var last = await Admission.AdmitAsync(this, record.Owner, failed, record.Engine, record.Size);
+        var retrying = record with
+        {
+            State = CampaignState.Running, IsRetrying = true, ResultHash = null, Passing = null, Undecided = null,
+            EndedMs = 0,
+        };
+        var admission = new StoreEffect.Put(StoreKeys.Admission, [.. record.GetIncarnation(), .. BitConverter.GetBytes(now)]);
+        var log = CreateLogEffect(id, now, $"retry of {failed} failed cells");
+        return (retrying, [last, admission, new StoreEffect.Include(StoreKeys.Active, id), log]);
+    });
+
+    /// <summary>
+    /// Updates a campaign record with optimistic concurrency. After a conflict, the record is read again and the update
+    /// is repeated.
+    /// </summary>
+    /// <param name="id">The campaign's id.</param>
+    /// <param name="change">
+    /// Computes the new record and its effects from the current record and the store's clock. Nothing is written if it
+    /// returns an equal record and no effects.
+    /// </param>
+    /// <returns>The current record, or null if the campaign does not exist.</returns>
+    public Task<CampaignRecord?> UpdateAsync(
+        string id, Func<CampaignRecord, long, (CampaignRecord Record, StoreEffect[] Effects)> change) =>
+        UpdateAsync(id, (record, now) => Task.FromResult(change(record, now)));
+
+    private async Task<CampaignRecord?> UpdateAsync(
+        string id, Func<CampaignRecord, long, Task<(CampaignRecord Record, StoreEffect[] Effects)>> change)
+    {
+        for (var tries = 0; tries < MaxTries; tries++)
+        {
+            var (bytes, version) = (await store.ReadAsync(StoreKeys.Campaign(id)))[0];
+            if (bytes is null)
+            {
+                return null;
+            }
+
+            var before = CampaignRecord.Read(bytes);
+            var (after, effects) = await change(before, await store.GetTimeAsync());
+            if (after == before && effects.Length == 0)
+            {
+                return before;
+            }
+
+            if (await store.ApplyAsync(
+                new StoreChange(StoreKeys.Campaign(id), version, after.ToBytes(), effects)))
+            {
+                return after;
+            }
+        }
+
+        throw new StoreException($"campaign '{id}' was not updated because of constant concurrent changes");
+    }
+
+    /// <summary>Creates the effect that appends a line to a campaign's log.</summary>
+    public static StoreEffect CreateLogEffect(string id, long nowMs, string text) => new StoreEffect.Append(
+        StoreKeys.Log(id), JsonSerializer.SerializeToUtf8Bytes(new LogLine(nowMs, text)), MaxLogLines);
+
+    /// <summary>Reads a campaign's log, starting at a position.</summary>
+    public async Task<LogPage> ReadLogAsync(string id, long from)
+    {
+        var entries = await store.GetEntriesAsync(StoreKeys.Log(id), from, MaxLogLines);
+        return new LogPage(
+            [.. entries.Values.Select(e => JsonSerializer.Deserialize<LogLine>(e)!)], entries.Next);
+    }
+
+    /// <summary>
+    /// Computes a SHA-256 hash of the owner and of everything that determines a campaign's results. Comments in the
+    /// campaign file do not affect it.
+    /// </summary>
+    public static string ComputeContentHash(CampaignSubmission submission, string owner, string engine) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\0', owner, engine,
+            submission.BlockPaths, submission.Spread, submission.Id, CanonicalText.From(submission.Text)))));
+
+    private static string DescribeConflict(CampaignRecord existing, string content)
+    {
+        if (existing.IsRemoving)
+        {
+            return "the campaign with this id is being removed; wait until it is removed, or submit under another id";
+        }
+
+        return existing.ContentHash == content
+            ? "the campaign with this id was cancelled; remove it, or submit under another id"
+            : "the campaign with this id was submitted with a different text";
+    }
+
+    /// <summary>
+    /// Finds the campaign that a content hash is mapped to or, if there is no mapping, the campaign with the requested
+    /// id.
+    /// </summary>
+    private async Task<SubmissionLookup> LookUpAsync(string content, string? requestedId)
+    {
+        var accepted = (await store.ReadAsync(StoreKeys.Accepted(content)))[0];
+        var id = accepted.Value is { } value ? Encoding.UTF8.GetString(value) : requestedId;
+        return new SubmissionLookup(accepted, id, id is null ? null : await FindAsync(id));
+    }
+
+    private static SubmitResponse? GetExistingResponse(CampaignRecord? known, string content) =>
+        known is { State: not CampaignState.Cancelled, IsRemoving: false } && known.ContentHash == content
+            ? new SubmitResponse(known.Id, false, known.Cells)
+            : null;
+
+    private async Task<string> AllocateIdAsync(string name)
+    {
+        while (true)
+        {
+            // The record's version serves as an atomic counter, so no number is issued twice.
+            var key = StoreKeys.Number(name);
+            var version = (await store.ReadAsync(key))[0].Version;
+            if (await store.ApplyAsync(new StoreChange(key, version, [])))
+            {
+                return SafeName.AppendNumber(name, version + 1);
+            }
+        }
+    }
+
+    /// <summary>
+    /// Creates a campaign. Returns false if its id is taken or other work was admitted in the meantime.
+    /// </summary>
+    private async Task<bool> TryCreateAsync(
+        CampaignSubmission submission, CampaignRecord record, StoreEffect.Require lastAdmission)
+    {
+        var id = record.Id;
+        var references = await Tables.ReferenceAsync(record.Owner, id, TableReferences.Find(submission.Text));
+        return await store.ApplyAsync(new StoreChange(StoreKeys.Campaign(id), 0, record.ToBytes(), [
+            .. references,
+            lastAdmission, new StoreEffect.Put(StoreKeys.Admission, record.GetIncarnation()),
+            new StoreEffect.Put(StoreKeys.Submission(id), JsonSerializer.SerializeToUtf8Bytes(submission)),
+            new StoreEffect.Put(StoreKeys.Incarnation(id), record.GetIncarnation()),
+            new StoreEffect.Include(StoreKeys.Campaigns, id), new StoreEffect.Include(StoreKeys.Active, id),
+            CreateLogEffect(id, record.SubmittedMs,
+                $"accepted: {record.Cells} cells from {record.Owner}, engine {record.Engine}"),
+        ]));
+    }
+
+    /// <summary>The result of looking up a submission in the store.</summary>
+    /// <param name="Mapping">The store record that maps the content hash to an id.</param>
+    /// <param name="Id">The mapped id or, if there is no mapping, the requested id. May be null.</param>
+    /// <param name="Campaign">The campaign with that id, or null if it does not exist.</param>
+    private sealed record SubmissionLookup(StoreRecord Mapping, string? Id, CampaignRecord? Campaign);
+}

@@ -1,0 +1,84 @@
+using System.Globalization;
+
+namespace ScenarioGrid.Grains.JobStore;
+
+/// <summary>The keys under which data is kept in the job store.</summary>
+public static class StoreKeys
+{
+    /// <summary>Set of all campaigns.</summary>
+    public const string Campaigns = "campaigns";
+
+    /// <summary>Set of active campaigns.</summary>
+    public const string Active = "active";
+
+    /// <summary>Identity of the last admission of a campaign, a retry or a model check.</summary>
+    public const string Admission = "admission";
+
+    /// <summary>Time at which the store last lost data. The key is absent if it never has.</summary>
+    public const string DataLoss = "loss";
+
+    /// <summary>The key with which all silos sign login cookies.</summary>
+    public const string LoginKey = "login-key";
+
+    /// <summary>Set of faulty silos, which were found to return wrong results.</summary>
+    public const string FaultySilos = "wrong";
+
+    /// <summary>The set of owners who have uploaded a table.</summary>
+    public const string TableOwners = "table-owners";
+
+    /// <summary>Set of all model checks.</summary>
+    public const string Checks = "checks";
+
+    /// <summary>Record of a model check.</summary>
+    public static string Check(string id) => $"check/{id}";
+
+    /// <summary>Model and constants of a running check.</summary>
+    public static string CheckRequest(string id) => $"check-question/{id}";
+
+    /// <summary>Result of a completed check.</summary>
+    public static string CheckResult(string id) => $"check-result/{id}";
+
+    /// <summary>Marker that exists while a silo is asked to drain and shut down.</summary>
+    public static string Drain(string silo) => $"drain/{silo}";
+
+    /// <summary>Record whose version is the last number given to a campaign name.</summary>
+    public static string Number(string name) => $"number/{name}";
+
+    /// <summary>Id of the campaign that was accepted with a given content hash.</summary>
+    public static string Accepted(string contentHash) => $"accepted/{contentHash}";
+
+    /// <summary>The index of an owner's tables.</summary>
+    public static string Tables(string owner) => $"tables/{owner}";
+
+    /// <summary>The chunk of an owner's table that starts at an offset.</summary>
+    public static string TableChunk(string owner, string hash, int offset) =>
+        $"tables/{owner}/{hash}/" + offset.ToString(CultureInfo.InvariantCulture);
+
+    public static string Campaign(string id) => $"c/{id}";
+
+    /// <summary>
+    /// Incarnation of a campaign, which distinguishes it from other campaigns with the same id. This key is deleted
+    /// first when the campaign is removed.
+    /// </summary>
+    public static string Incarnation(string id) => $"c/{id}/life";
+
+    /// <summary>The submission of a campaign.</summary>
+    public static string Submission(string id) => $"c/{id}/submission";
+
+    public static string Counters(string id) => $"c/{id}/counters";
+
+    /// <summary>Number of the next shard that no worker has started.</summary>
+    public static string Cursor(string id) => $"c/{id}/cursor";
+
+    /// <summary>Set of shards that have been started and are not complete.</summary>
+    public static string OpenShards(string id) => $"c/{id}/open";
+
+    public static string Log(string id) => $"c/{id}/log";
+
+    /// <summary>Results that differ from stored ones.</summary>
+    public static string Conflicts(string id) => $"c/{id}/conflicts";
+
+    public static string Shard(string id, int shard) => $"c/{id}/s/" + shard.ToString(CultureInfo.InvariantCulture);
+
+    public static string Results(string id, int shard) => $"c/{id}/r/" + shard.ToString(CultureInfo.InvariantCulture);
+}

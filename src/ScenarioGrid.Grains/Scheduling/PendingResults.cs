@@ -1,0 +1,67 @@
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Grains.Contracts;
+using ScenarioGrid.Grains.Telemetry;
+
+namespace ScenarioGrid.Grains.Scheduling;
+
+/// <summary>A buffer for the results of a lease that have not been stored yet.</summary>
+public sealed class PendingResults(WorkItem work, TimeProvider time)
+{
+    private static readonly TimeSpan FlushInterval = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(5);
+
+    private readonly List<byte[]> _results = [];
+    private TimeSpan _wait = FlushInterval;
+    private long _pathTicks;
+    private long _since = time.GetTimestamp();
+    private long _lastResult = time.GetTimestamp();
+
+    /// <summary>The cells that were finished in the latest report.</summary>
+    public IReadOnlyList<long> LastCells { get; private set; } = [];
+
+    /// <summary>Number of buffered results.</summary>
+    public int Count => _results.Count;
+
+    /// <summary>Number of buffered results that are errors.</summary>
+    public int Failed { get; private set; }
+
+    /// <summary>True if the buffered results are due to be stored.</summary>
+    public bool IsDue => _results.Count > 0 && time.GetElapsedTime(_since) > _wait;
+
+    /// <summary>The buffered results as a batch.</summary>
+    public ResultBatch Batch => new([.. _results], _pathTicks);
+
+    /// <summary>Adds the finished results of a report to the buffer.</summary>
+    public void Add(WorkReport report)
+    {
+        if (_results.Count == 0)
+        {
+            _since = time.GetTimestamp();
+        }
+
+        var results = report.Finished.Results.Select(r => CellResult.Read(r)).ToList();
+        LastCells = [.. results.Select(r => r.Cell)];
+        Failed += results.Count(r => r.Error is not null);
+        _results.AddRange(report.Finished.Results);
+        _pathTicks += report.Finished.PathTicks;
+        if (results.Count > 0)
+        {
+            var milliseconds = time.GetElapsedTime(_lastResult).TotalMilliseconds;
+            _lastResult = time.GetTimestamp();
+            work.Campaign.RecordFinished(results.Count, milliseconds);
+            GridMeter.CellSeconds.Record(milliseconds / 1000 / results.Count);
+        }
+    }
+
+    /// <summary>
+    /// Delays the next attempt to store the results after a failed write. Computation continues in the meantime.
+    /// </summary>
+    public void Postpone() => _wait = time.GetElapsedTime(_since) + RetryDelay;
+
+    /// <summary>Empties the buffer after its results have been stored.</summary>
+    public void Clear()
+    {
+        _results.Clear();
+        (_pathTicks, Failed, _wait) = (0, 0, FlushInterval);
+    }
+}

@@ -1,0 +1,177 @@
+using ScenarioGrid.Models.Parts.Credit;
+using ScenarioGrid.Models.Parts.Trading;
+
+namespace ScenarioGrid.Models.Attacks;
+
+/// <summary>Sale of funds stolen from a bridge, both before and after the market learns of the theft.</summary>
+/// <remarks>
+/// <para>
+/// The equations apply from the onset, per path and tick of h seconds. P is the market price of the stolen token, and A
+/// that of the asset held by the bridge (P if the bridge has no market). Phi is the venue's fee, and Q the amount that
+/// lowers its spot price by sellImpact.
+/// </para>
+/// <code>
+/// taken   = value stolen in the tick / A
+/// sold    = min(available, pace h / P, Q / (1 - phi) - unfilled orders)
+/// posted  = unsold tokens, pledged to the lender (if any) as needed for a loan that is never repaid
+/// frozen  = available (1 - exp(-h / freezeTime))         from the tick in which the theft is stopped
+/// total taken = sold + posted + held + frozen            held = available + in open orders
+/// profit  = (proceeds + loans) (1 - laundering)
+/// </code>
+/// <para>
+/// The choice of market determines which side of the bridge the stolen funds are on. The price of the locked asset is
+/// not affected by a theft. The wrapped token (a <c>peg-market</c> with this <c>bridge</c>) falls to its backing once
+/// the theft is detected, so the remaining tokens sell for less.
+/// </para>
+/// <para>
+/// Shapes: all lanes [paths]. An order is filled in the tick of the theft at the earliest. The attacker is assumed to
+/// trade ahead of other sellers at the same venue, and not to wait for a better price.
+/// </para>
+/// <para>Source: post-mortems of Ronin, Wormhole and Nomad. The equations are derived for this model.</para>
+/// </remarks>
+[Component("loot-sale", Family.Attacks)]
+public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
+{
+    private double _frozenShare;
+
+    public sealed record Parameters
+    {
+        /// <summary>
+        /// Maximum value sold per second. 1000 USD per second is 86M USD a day (assumed, not calibrated).
+        /// </summary>
+        [Bounds(0, 1e9), AttackResource] public Quantity<UsdPerSecond> Pace { get; init; } = new(1000);
+
+        /// <summary>Maximum price impact accepted per tick of selling (assumed, not calibrated).</summary>
+        [Bounds(0.0001, 0.9)] public Quantity<Fraction> SellImpact { get; init; } = new(0.02);
+
+        /// <summary>
+        /// Mean time until issuers and exchanges freeze the attacker's tokens, once the theft is stopped. With 0 they
+        /// are frozen immediately. Use none for a token that cannot be frozen, such as ether.
+        /// </summary>
+        [Bounds(0, 31_536_000, AllowsNone = true)]
+        public Quantity<Second> FreezeTime { get; init; } = new(Quantity.None);
+
+        /// <summary>Share of the proceeds paid for laundering (assumed, not calibrated).</summary>
+        [Bounds(0, 1)] public Quantity<Fraction> Laundering { get; init; } = new(0.1);
+    }
+
+    /// <summary>Value stolen from the bridge so far.</summary>
+    [ExclusiveReader] public Lane<Usd> TargetStolen { get; } = Lane.Input<Usd>("target.stolen");
+
+    /// <summary>1 while a theft is in progress.</summary>
+    public Lane<Fraction> TargetIsDraining { get; } = Lane.Input<Fraction>("target.isDraining");
+
+    /// <summary>Price of the stolen token.</summary>
+    public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price");
+
+    /// <summary>Price at which the bridge values the stolen asset, or 0 if the bridge has no market.</summary>
+    public Lane<UsdPerToken> AssetPrice { get; } = Lane.Input<UsdPerToken>("target/market.price", fallback: 0);
+
+    /// <summary>Attacker's sell orders at the venue.</summary>
+    public Orders<Token> Sales { get; } = new("venue");
+
+    /// <summary>Loan taken against stolen tokens that cannot be sold.</summary>
+    public StrategicDefault UnpaidLoan { get; } = new();
+
+    /// <summary>Value stolen up to the last tick.</summary>
+    public Lane<Usd> StolenBefore { get; } = Lane.State<Usd>();
+
+    /// <summary>Index of the tick of the first theft.</summary>
+    public Lane<Count> FirstTheftTick { get; } = Lane.State<Count>();
+
+    /// <summary>Tokens stolen in the tick.</summary>
+    [Inflow("base")] [Bounds(0)] public Lane<Token> Taken { get; } = Lane.Output<Token>(0, Aggregation.Total);
+
+    /// <summary>Tokens held by the attacker, including those in open orders.</summary>
+    [Balance("base")] [Bounds(0)] public Lane<Token> Held { get; } = Lane.Output<Token>(0, Aggregation.Final);
+
+    /// <summary>Tokens frozen so far.</summary>
+    [Balance("base")] [Bounds(0)] public Lane<Token> Frozen { get; } = Lane.Output<Token>(0, Aggregation.Final);
+
+    /// <summary>Tokens sold at the venue.</summary>
+    [Outflow("base")] [Bounds(0)] public Lane<Token> Sold { get; } = Lane.Output<Token>(0, Aggregation.Total);
+
+    /// <summary>Proceeds of the sales, in the quote currency.</summary>
+    [Bounds(0)] public Lane<Usd> Proceeds { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+
+    /// <summary>
+    /// Implementation shortfall: the market value of the tokens sold minus the proceeds. It is negative if the venue
+    /// lagged behind a falling market.
+    /// </summary>
+    public Lane<Usd> Shortfall { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+
+    /// <summary>Largest price impact of one tick's order.</summary>
+    [Bounds(0, 1)] public Lane<Fraction> Impact { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
+
+    /// <summary>
+    /// Cumulative proceeds net of laundering costs. The cost of stealing the keys is reported by the key compromise
+    /// attack.
+    /// </summary>
+    [Bounds(0)] public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    protected override void BeginTick(in Tick tick) =>
+        _frozenShare = p.FreezeTime > 0 ? -LaneMath.Expm1(-tick.Seconds / p.FreezeTime) : 1;
+
+    protected override void Step(in Tick tick, int i)
+    {
+        Act(tick, i);
+        if (tick.IsLast)
+        {
+            AttackHorizon.BlockIfUnfinished(this, i, IsUnfinished(tick, i));
+        }
+    }
+
+    private void Act(in Tick tick, int i)
+    {
+        Take(tick, i);
+        Profit[i] += UnpaidLoan.Receive(i) * (1 - p.Laundering);
+        Success[i] = (Profit[i] > 0).ToIndicator();
+        if ((Held[i] > 0).None)
+        {
+            UnpaidLoan.Post(i, 0, isActive: true);
+            Sales.Order[i] = Sold[i] = Proceeds[i] = Shortfall[i] = Impact[i] = 0;
+            return;
+        }
+
+        (Sold[i], Proceeds[i], _) = Sales.Settle(i);
+        Held[i] -= Sold[i];
+        Shortfall[i] = Sold[i] * MarketPrice[i] - Proceeds[i];
+        Profit[i] += Proceeds[i] * (1 - p.Laundering);
+        Success[i] = (Profit[i] > 0).ToIndicator();
+
+        // Fills may be reported a tick later. An order whose result is still due does not indicate a lack of depth.
+        var fallen = 1 - p.SellImpact;
+        var reach = Sales.InputToReach(i, Sales.Spot[i] * fallen, 1 / Math.Sqrt(fallen)) - Sales.Due(i);
+        var wanted = Vec.Min(p.Pace * tick.Seconds / MarketPrice[i], reach);
+        var order = Sales.Send(i, Vec.Min(wanted, Available(i)));
+        Impact[i] = Vec.Where(order > 0, Vec.Clamp(1 - Sales.PriceMove(i), 0, 1));
+
+        var needed = Vec.Max(UnpaidLoan.Lendable(i), 0) / UnpaidLoan.LoanPerToken(i);
+        var pledged = Vec.Where(UnpaidLoan.LoanPerToken(i) > 0, Vec.Min(Available(i), Vec.Min(UnpaidLoan.RemainingSupplyCapacity(i), needed)));
+        Held[i] -= UnpaidLoan.Post(i, pledged, isActive: true);
+
+        var lost = Vec.Where(TargetIsDraining[i] < 0.5, Available(i) * _frozenShare);
+        Held[i] -= lost;
+        Frozen[i] += lost;
+
+        // Rounding must not leave more in open orders than is held, or the venue would receive tokens never stolen.
+        Sales.Open[i] = Vec.Min(Sales.Open[i], Held[i]);
+    }
+
+    /// <summary>Returns the paths on which the first theft came too late for a sale or a loan to pay.</summary>
+    private Mask IsUnfinished(in Tick tick, int i) =>
+        (Engaged[i] > 0) & (FirstTheftTick[i] + StrategicDefault.DelayTicks >= tick.Count);
+
+    private Vec Available(int i) => Vec.Max(Held[i] - Sales.Open[i], 0);
+
+    private void Take(in Tick tick, int i)
+    {
+        var price = Vec.Select(AssetPrice[i] > 0, AssetPrice[i], MarketPrice[i]);
+        Taken[i] = tick.Start >= Onset ? Vec.Max(TargetStolen[i] - StolenBefore[i], 0) / price : 0;
+        Held[i] += Taken[i];
+        StolenBefore[i] = TargetStolen[i];
+        FirstTheftTick[i] = Vec.Select(Engaged[i] > 0, FirstTheftTick[i], tick.Index);
+        Engaged[i] = Vec.Select(Taken[i] > 0, 1, Engaged[i]);
+        Obstacle[i] = Vec.Where(!(Engaged[i] > 0), (int)Kernel.Components.AttackBlocker.NoOpportunity);
+    }
+}

@@ -1,0 +1,241 @@
+using ScenarioGrid.Models.Formulas.Probability;
+using ScenarioGrid.Models.Parts.Claims;
+
+namespace ScenarioGrid.Models.Bridges;
+
+/// <summary>
+/// Deposit processing of an exchange or lender, which credits deposits after a number of confirmations and up to a
+/// daily limit.
+/// </summary>
+/// <remarks>
+/// <para>
+/// The equations apply per path and tick of h seconds. Here z is the number of confirmations, L the limit, q the
+/// attacker's share of blocks, R the block reward and d the block interval.
+/// </para>
+/// <code>
+/// credited    = min(queue + deposits, room),                 room' = min(L, room + L h/day) - credited
+/// P           = catch-up probability for q and z             1 if the reorg is certain, 0 for final blocks
+/// effort      = z R q/(1 - q) (1 - P)                        hash power for z blocks, net of rewards on success
+/// thefts      = doubleSpends P / (1 + (effort / (P L))^4)
+/// expected    = h L thefts / (1 + thefts pauseTime)          deposits are paused after each theft
+///             + h accidents exp(-z/m) undetected respent L   m = mean depth of an accidental reorg
+///             + losses to the scenario's attacks and shocks, as simulated on the path
+/// undetected  = exp(-z d/noticeTime)                         probability that a fork is still unnoticed
+/// stolen      the value double spent by attackers in a reorg of z blocks. Deposits are then paused.
+/// reorg loss  respent L, in an undetected accidental reorg of z blocks, when some users spend on both branches
+/// secured     = 1.5 t(1.5, z) R                              cost of an attack with 1.5 times the honest hash power
+/// </code>
+/// <para>
+/// Shapes: every lane is [paths]. A double spend is assumed to use the whole limit. Credited funds can be withdrawn
+/// immediately, and honest deposits that a reorg removes are resubmitted. P and effort overstate the attacker's
+/// strength, because the attacker is assumed to keep mining for as long as needed at no further cost.
+/// </para>
+/// <para>Sources: <see cref="BlockRace"/>. Effort is compared with gain in the same way as for key thefts.</para>
+/// </remarks>
+[Component("deposit-desk", Family.Bridges)]
+public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
+{
+    private const int DepositDraw = 0, NoticeDraw = 1;
+
+    private const double DaySeconds = 86_400, Majority = 1.5;
+
+    private readonly int _depth = (int)p.Confirmations;
+
+    private readonly double _work = Majority * BlockRace.MajorityAttackDuration(Majority, (int)p.Confirmations);
+
+    public sealed record Parameters
+    {
+        /// <summary>Number of blocks, including the deposit's own, after which a deposit is credited.</summary>
+        [Bounds(1, 1000, IsInteger = true)] public Quantity<Block> Confirmations { get; init; } = new(6);
+
+        /// <summary>Maximum value credited at once. The allowance refills over one day.</summary>
+        [Bounds(1, 1e12)] public Quantity<Usd> DepositLimit { get; init; } = new(10e6);
+
+        /// <summary>
+        /// Mean value deposited per second. 100 USD per second is 8.6M USD a day (assumed, not calibrated).
+        /// </summary>
+        [Bounds(0, 1e9), Uncertain("more traffic", AdverseDirection.Higher)]
+        public Quantity<UsdPerSecond> Inflow { get; init; } = new(100);
+
+        /// <summary>Value of one deposit (assumed, not calibrated).</summary>
+        [Bounds(1, 1e12)] public Quantity<Usd> DepositSize { get; init; } = new(100_000);
+
+        /// <summary>
+        /// Double spends attempted per year when they are clearly profitable, including retries after a failure
+        /// (assumed, not calibrated).
+        /// </summary>
+        [Bounds(0, 1e6), Uncertain("more double spenders", AdverseDirection.Higher)]
+        public Quantity<PerYear> DoubleSpends { get; init; } = new(365);
+
+        /// <summary>
+        /// Share of the limit that is double spent during an undetected accidental fork (assumed; in March 2013 one
+        /// user did so as a demonstration).
+        /// </summary>
+        [Bounds(0, 1)] public Quantity<Fraction> Respent { get; init; } = new(0.1);
+
+        /// <summary>
+        /// Mean time until the exchange detects a fork and suspends deposits (assumed; BIP 50 describes the response as
+        /// very quick).
+        /// </summary>
+        [Bounds(1, 31_536_000)] public Quantity<Second> NoticeTime { get; init; } = new(3600);
+
+        /// <summary>Duration of the pause after a theft (assumed, not calibrated).</summary>
+        [Bounds(0, 315_360_000)] public Quantity<Second> PauseTime { get; init; } = new(604_800);
+
+        /// <summary>Annual cost of capital for waiting deposits (assumed, not calibrated).</summary>
+        [Bounds(0, 10)] public Quantity<PerYear> CapitalCost { get; init; } = new(0.1);
+    }
+
+    /// <summary>Time between blocks.</summary>
+    public Lane<Second> BlockInterval { get; } = Lane.Input<Second>("chain.blockInterval");
+
+    /// <summary>Time until a transaction is in a block.</summary>
+    public Lane<Second> ChainDelay { get; } = Lane.Input<Second>("chain.delay");
+
+    /// <summary>Number of blocks reorganised in the tick.</summary>
+    public Lane<Block> ReorgDepth { get; } = Lane.Input<Block>("chain.reorgDepth");
+
+    /// <summary>Blocks that are not final.</summary>
+    public Lane<Block> Undoable { get; } = Lane.Input<Block>("chain.undoable");
+
+    /// <summary>Share of all blocks that an attacker can produce.</summary>
+    public Lane<Fraction> RivalShare { get; } = Lane.Input<Fraction>("chain.rivalShare");
+
+    /// <summary>Number of blocks that the attacker can reorganise with certainty.</summary>
+    public Lane<Block> SureDepth { get; } = Lane.Input<Block>("chain.sureDepth");
+
+    /// <summary>Reward for producing a block.</summary>
+    public Lane<Usd> BlockReward { get; } = Lane.Input<Usd>("chain.blockReward");
+
+    /// <summary>Accidental reorgs per year.</summary>
+    public Lane<PerYear> Accidents { get; } = Lane.Input<PerYear>("chain.accidents");
+
+    /// <summary>Mean depth of an accidental reorg.</summary>
+    public Lane<Block> AccidentBlocks { get; } = Lane.Input<Block>("chain.accidentBlocks");
+
+    /// <summary>1 in a tick in which a reorg is purely accidental.</summary>
+    public Lane<Fraction> IsAccident { get; } = Lane.Input<Fraction>("chain.isAccident");
+
+    /// <summary>Value of deposits that have been spent elsewhere on the branch that replaces them.</summary>
+    public Lane<Usd> DoubleSpent { get; } = Lane.Inbox<Usd>();
+
+    /// <summary>External pause. No deposits are credited at values of 0.5 and above.</summary>
+    public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
+
+    /// <summary>Value that can be credited now.</summary>
+    public Lane<Usd> Room { get; } = Lane.State<Usd>(p.DepositLimit);
+
+    /// <summary>Time until deposits resume.</summary>
+    public Lane<Second> PauseRemaining { get; } = Lane.State<Second>();
+
+    /// <summary>Deposits made in the tick.</summary>
+    public Lane<Count> Deposits { get; } = Lane.State<Count>();
+
+    /// <summary>Blocks after which a deposit is credited.</summary>
+    public Lane<Block> Depth { get; } = Lane.Output<Block>(p.Confirmations);
+
+    /// <summary>Maximum value that a double spend can steal.</summary>
+    [Bounds(0)] public Lane<Usd> Prize { get; } = Lane.Output<Usd>(p.DepositLimit);
+
+    /// <summary>Probability that a double spend succeeds.</summary>
+    [DisplayName("probability that a double spend succeeds")]
+    [Bounds(0, 1)] public Lane<Fraction> Odds { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
+
+    /// <summary>
+    /// Expected value lost to double spends and reorgs. Random events are counted at their rates, and the scenario's
+    /// attacks and shocks as simulated. It already includes the stolen value and the reorg loss, so do not add them.
+    /// </summary>
+    [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+
+    /// <summary>Value that the cost of a majority attack protects.</summary>
+    [Bounds(0)] public Lane<Usd> SecuredValue { get; } = Lane.Output<Usd>(0, Aggregation.Min);
+
+    /// <summary>Value of deposits that are waiting because of the limit.</summary>
+    [Bounds(0)] public Lane<Usd> Queue { get; } = Lane.Output<Usd>(0, Aggregation.Max);
+
+    /// <summary>Time until a deposit is credited.</summary>
+    [DisplayName("time until a deposit is credited")] [MeanOver(nameof(Deposits))]
+    [Bounds(0)] public Lane<Second> Delay { get; } = Lane.Output<Second>(0, Aggregation.Mean);
+
+    /// <summary>Capital cost of waiting deposits.</summary>
+    [Bounds(0)] public Lane<Usd> WaitingCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+
+    /// <summary>Value taken by double spends.</summary>
+    [Loss] [DisplayName("value lost to double spends")] [Bounds(0)]
+    public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>1 in the tick of a double spend.</summary>
+    [Bounds(0, 1)] public Lane<Fraction> IsDraining { get; } = Lane.Output<Fraction>();
+
+    /// <summary>1 once a double spend has succeeded.</summary>
+    [DisplayName("a double spend", IsEvent = true)]
+    [Bounds(0, 1)] public Lane<Fraction> IsRobbed { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
+
+    /// <summary>Value of deposits that were double spent during an accidental fork.</summary>
+    [Loss] [DisplayName("deposits lost to accidental reorgs")] [Bounds(0)]
+    public Lane<Usd> Undone { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    protected override void Step(in Tick tick, int i)
+    {
+        var scenarioLoss = ApplyReorg(tick, i);
+        var isOpen = (PauseRemaining[i] <= 0) & (Halted[i] < 0.5);
+        PauseRemaining[i] = Vec.Max(PauseRemaining[i] - tick.Seconds, 0);
+        Prize[i] = Vec.Where(isOpen, p.DepositLimit);
+        EstimateRisk(tick, i, isOpen);
+        ExpectedLoss[i] += scenarioLoss;
+
+        Deposits[i] = Counts.Poisson(p.Inflow * tick.Seconds / p.DepositSize, tick.Uniform(DepositDraw, i));
+        Queue[i] += Deposits[i] * p.DepositSize;
+        Room[i] = Vec.Min(Room[i] + p.DepositLimit * (tick.Seconds / DaySeconds), p.DepositLimit);
+        var credited = Vec.Where(isOpen, Vec.Min(Queue[i], Room[i]));
+        Queue[i] -= credited;
+        Room[i] -= credited;
+        var confirmationTime = ChainDelay[i] + (_depth - 1) * BlockInterval[i];
+        Delay[i] = confirmationTime + PauseRemaining[i] + Queue[i] * (DaySeconds / p.DepositLimit);
+        WaitingCost[i] = (Queue[i] + confirmationTime * p.Inflow) * (p.CapitalCost * tick.Years);
+    }
+
+    /// <summary>Records the losses from a reorg that removes credited deposits.</summary>
+    /// <returns>The part of the loss that the scenario's attacks and shocks caused.</returns>
+    private Vec ApplyReorg(in Tick tick, int i)
+    {
+        IsDraining[i] = 0;
+        var isDeep = ReorgDepth[i] >= _depth;
+        if (isDeep.None)
+        {
+            return 0;
+        }
+
+        var stolen = Vec.Where(isDeep, Vec.Min(DoubleSpent[i], Prize[i]));
+        IsDraining[i] = (stolen > 0).ToIndicator();
+        IsRobbed[i] = Vec.Max(IsRobbed[i], IsDraining[i]);
+        Stolen[i] += stolen;
+        PauseRemaining[i] = Vec.Select(stolen > 0, p.PauseTime, PauseRemaining[i]);
+
+        var isUndetected = tick.Uniform(NoticeDraw, i) < UndetectedProbability(i);
+        var isMissed = isDeep & (Prize[i] > 0) & (DoubleSpent[i] <= 0) & isUndetected;
+        var reorgLoss = Vec.Where(isMissed, p.Respent * p.DepositLimit);
+        Undone[i] += reorgLoss;
+        return stolen + Vec.Where(IsAccident[i] <= 0, reorgLoss);
+    }
+
+    /// <summary>Returns the probability that a fork is still undetected when its deposits are credited.</summary>
+    private Vec UndetectedProbability(int i) => LaneMath.Exp(BlockInterval[i] * (-_depth / p.NoticeTime));
+
+    /// <summary>Computes the expected loss and the cost of a majority attack.</summary>
+    private void EstimateRisk(in Tick tick, int i, Mask isOpen)
+    {
+        var isReversible = Undoable[i] > _depth;
+        Vec q = Vec.Min(RivalShare[i], Majority / (1 + Majority)), reward = BlockReward[i];
+        var catchUpProbability = Vec.Select(SureDepth[i] >= _depth, 1, BlockRace.SuccessProbability(q, _depth));
+        var probability = Odds[i] = Vec.Where(isReversible, catchUpProbability);
+        var gain = probability * p.DepositLimit;
+        var effort = q / (1 - q) * reward * (1 - probability) * _depth;
+        var thefts = p.DoubleSpends * LogitAttackChoice.Share(effort, gain) * probability;
+        var taken = thefts / (1 + thefts * (p.PauseTime / Tick.SecondsPerYear)) * p.DepositLimit;
+        var reorgLoss = Accidents[i] * LaneMath.Exp(-_depth / AccidentBlocks[i]) * UndetectedProbability(i)
+            * (p.Respent * p.DepositLimit);
+        ExpectedLoss[i] = Vec.Where(isOpen & isReversible, taken + reorgLoss) * tick.Years;
+        SecuredValue[i] = reward * _work;
+    }
+}

@@ -1,0 +1,66 @@
+namespace ScenarioGrid.Models.Formulas.Amm;
+
+/// <summary>
+/// The order flow of noise traders on one side of a venue: a Poisson number of trades with lognormal sizes, capped in
+/// proportion to the depth.
+/// </summary>
+/// <remarks>
+/// <code>
+/// size  = min(median exp(1.5 z), cap),      cap = 5 % of the quote that lifts the price by 100 bps
+/// trades ~ Poisson(value / E[size])
+/// sum   = trades E[size] exp(s z - s^2/2),  s^2 = ln(1 + Var[size]/E[size]^2/trades)
+/// </code>
+/// <para>
+/// The sum is lognormal with the same mean and variance as the sum of the capped sizes (Fenton-Wilkinson
+/// approximation).
+/// </para>
+/// </remarks>
+public readonly record struct NoiseTraderFlow
+{
+    private const double Deviation = 1.5, ShareOfDepth = 0.05;
+
+    private readonly double _mean;
+    private readonly double _spread;
+
+    /// <param name="reserveQuote">Quote reserve that determines the cap, positive.</param>
+    /// <param name="median">Median trade size before the cap, in quote; positive.</param>
+    /// <param name="value">Mean value of the side's trades in one tick, in quote, at least 0.</param>
+    public NoiseTraderFlow(double reserveQuote, double median, double value)
+    {
+        var ratio = ShareOfDepth * ConstantProduct.BuyDepth(reserveQuote) / median;
+        var scaled = LaneMath.Log(ratio) / Deviation;
+        const double S = Deviation;
+        var mean = LaneMath.Exp(0.5 * S * S) * Gaussian.Cdf(scaled - S) + ratio * Gaussian.Cdf(-scaled);
+        var square = LaneMath.Exp(2 * S * S) * Gaussian.Cdf(scaled - 2 * S)
+            + ratio * ratio * Gaussian.Cdf(-scaled);
+        _mean = mean * median;
+        _spread = Math.Max(square / (mean * mean) - 1, 0);
+        Trades = value / _mean;
+    }
+
+    /// <summary>Mean number of trades of the side in one tick.</summary>
+    public double Trades { get; }
+
+    /// <summary>True when no trades are expected.</summary>
+    public bool IsOff => Trades == 0;
+
+    /// <summary>Draws the quote amounts bought and sold in a tick, given the mean numbers of buys and sells.</summary>
+    /// <returns>Number of trades.</returns>
+    public Vec Draw(in RandomWords words, Vec buys, Vec sells, out Vec buy, out Vec sell)
+    {
+        (buys, sells) = Counts.Poisson(buys, words.Coarse0, sells, words.Coarse1);
+        var trades = buys + sells;
+        var any = (trades > 0).Any;
+        buy = any ? Sum(buys, words.Coarse2) : 0;
+        sell = any ? Sum(sells, words.Coarse3) : 0;
+        return trades;
+    }
+
+    /// <summary>Draws the total quote value of an integer number of trades, which is 0 for no trades.</summary>
+    public Vec Sum(Vec trades, Vec uniform)
+    {
+        var variance = LaneMath.Log1p(_spread / Vec.Max(trades, 1));
+        var z = Gaussian.Inverse(uniform);
+        return trades * _mean * LaneMath.Exp(Vec.Sqrt(variance) * z - 0.5 * variance);
+    }
+}

@@ -1,0 +1,66 @@
+namespace ScenarioGrid.Models.Formulas.Probability;
+
+/// <summary>
+/// The distribution of turnout among delegates with unequal voting power, each of whom independently votes in time with
+/// the same probability.
+/// </summary>
+/// <remarks>
+/// <code>
+/// P_j(sum = s) = (1 - p) P_(j-1)(sum = s) + p P_(j-1)(sum = s - weight_j)         over the first j delegates
+/// </code>
+/// <para>Weights are integers, in thousandths of all votes. Source: derived for this project.</para>
+/// </remarks>
+public sealed class DelegateTurnout
+{
+    /// <summary>Total weight of all delegates.</summary>
+    public const int TotalWeight = 1000;
+
+    private readonly double[] _probabilities = new double[TotalWeight + 1];
+
+    /// <param name="shares">Each delegate's share of the votes. The shares add up to 1.</param>
+    /// <param name="voteProbability">Probability p that a delegate votes in time.</param>
+    public DelegateTurnout(ReadOnlySpan<double> shares, double voteProbability)
+    {
+        Weights = new int[shares.Length];
+        var (sum, before) = (0.0, 0);
+        _probabilities[0] = 1;
+        for (var j = 0; j < shares.Length; j++)
+        {
+            sum += shares[j];
+            var upTo = j == shares.Length - 1 ? TotalWeight : (int)(sum * TotalWeight + 0.5);
+            var weight = Weights[j] = upTo - before;
+            for (var votes = before = upTo; votes >= 0; votes--)
+            {
+                var withVote = votes < weight ? 0 : voteProbability * _probabilities[votes - weight];
+                _probabilities[votes] = (1 - voteProbability) * _probabilities[votes] + withVote;
+            }
+        }
+    }
+
+    /// <summary>Weight of each delegate, in thousandths of all votes.</summary>
+    public int[] Weights { get; }
+
+    /// <summary>Returns the probability that the turnout is at least the given share of all votes.</summary>
+    public double AtLeast(double share)
+    {
+        var probability = 0.0;
+        for (var votes = TotalWeight; votes >= 0 && votes >= share * TotalWeight - 1e-6; votes--)
+        {
+            probability += _probabilities[votes];
+        }
+
+        return Math.Min(probability, 1);
+    }
+
+    /// <summary>Returns a quantile of the turnout, as a share of all votes.</summary>
+    public double Quantile(double probability)
+    {
+        var (votes, sum) = (0, _probabilities[0]);
+        while (votes < TotalWeight && sum < probability)
+        {
+            sum += _probabilities[++votes];
+        }
+
+        return (double)votes / TotalWeight;
+    }
+}

@@ -1,0 +1,224 @@
+using ScenarioGrid.Models.Formulas.Options;
+using ScenarioGrid.Models.Formulas.Probability;
+using ScenarioGrid.Models.Parts.Options;
+using ScenarioGrid.Models.Parts.Prices;
+using ScenarioGrid.Models.Parts.Trading;
+
+namespace ScenarioGrid.Models.Options;
+
+/// <summary>
+/// Arbitrageur that trades against an options venue whenever a quote differs from fair value by more than the trading
+/// cost. It measures the cost of a wrong pricing model or a stale volatility surface.
+/// </summary>
+/// <remarks>
+/// <code>
+/// quote  = Black-76 at the oracle price, on the venue's volatility surface
+/// value  = expected payoff under the market's price process, computed by <see cref="HestonOption"/>
+/// trade  = depth h on each quote with (|quote - value| / P - fee) depth h &gt; gas     h: time since the last check
+/// profit = (|quote - value| / P - fee) depth h - gas.   The market makers lose the profit plus the gas.
+/// </code>
+/// <para>
+/// The venue quotes puts below the price and calls above it, out to two standard deviations of a calm market, for two
+/// constant times to expiry. Profit is recorded at the time of the trade as an expected value, which does not depend on
+/// hedging. The arbitrageur's valuation is correct if its parameters match the market's. It expects variance added by a
+/// shock to fade at the same rate as the market makers do. Hedging and market makers that learn from the order flow are
+/// not modelled.
+/// </para>
+/// <para>
+/// Sources: D. Bates, "Jumps and stochastic volatility" (1996). The trading rule is derived for this model.
+/// </para>
+/// </remarks>
+[Component("quote-taker", Family.Options)]
+public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : Component
+{
+    private const int Expiries = 2, Strikes = 5;
+
+    /// <summary>Lower bound of the annual diffusion variance used for valuation.</summary>
+    private const double MinVariance = 0.01;
+
+    /// <summary>Upper bound of the reported volatility error.</summary>
+    private const double MaxVolatilityError = 100;
+
+    private readonly Expiry[] _expiries = [new(p, p.Tenor), new(p, 4 * p.Tenor)];
+
+    private bool _isDue;
+
+    public sealed record Parameters
+    {
+        /// <summary>Validity check of the oracle price.</summary>
+        public PriceCheckParameters PriceCheck { get; init; } = new();
+
+        /// <summary>Time to the nearer expiry. The second expiry is four times as long.</summary>
+        [Bounds(3600, 7_884_000)] public Quantity<Second> Tenor { get; init; } = new(7 * 86_400);
+
+        /// <summary>Time between checks of the quotes.</summary>
+        [Bounds(1, 31_536_000)] public Quantity<Second> Interval { get; init; } = new(3600);
+
+        /// <summary>
+        /// Notional value that market makers offer per quote and per second (assumed, not calibrated).
+        /// </summary>
+        [Bounds(0, 1e9)] public Quantity<UsdPerSecond> Depth { get; init; } = new(2e6 / 86_400);
+
+        /// <summary>Trading fee as a share of the notional value (Derive: 3 basis points).</summary>
+        [Bounds(0, 0.1)] public Quantity<Fraction> Fee { get; init; } = new(0.0003);
+
+        /// <summary>Gas used per trade (assumed, not calibrated).</summary>
+        [Bounds(0, 10e6)] public Quantity<Gas> TradeGas { get; init; } = new(300_000);
+
+        /// <summary>Long-run annual variance of the market, excluding jumps.</summary>
+        [Bounds(1e-4, 100)] public Quantity<PerYear> VarianceMean { get; init; } = new(0.7);
+
+        /// <summary>Speed at which the variance reverts to its long-run level.</summary>
+        [Bounds(0.01, 1000)] public Quantity<PerYear> MeanReversion { get; init; } = new(3);
+
+        /// <summary>Volatility of the variance process.</summary>
+        [Bounds(1e-3, 10)] public Quantity<PerYear> VolatilityOfVariance { get; init; } = new(1.5);
+
+        /// <summary>Correlation of variance and price.</summary>
+        [Bounds(-0.99, 0.99)] public Quantity<Number> Leverage { get; init; } = new(-0.3);
+
+        /// <summary>Expected number of jumps per year, or 0 for a market without jumps.</summary>
+        [Bounds(0, 10_000)] public Quantity<PerYear> JumpIntensity { get; init; } = new(6);
+
+        /// <summary>Mean of the log of a jump.</summary>
+        [Bounds(-5, 2)] public Quantity<Number> JumpMean { get; init; } = new(-0.05);
+
+        /// <summary>Standard deviation of the log of a jump.</summary>
+        [Bounds(0, 1)] public Quantity<Number> JumpVolatility { get; init; } = new(0.08);
+
+        internal NormalJumps Jumps => new(JumpMean, JumpVolatility);
+    }
+
+    /// <summary>Implied volatility smile that the venue quotes.</summary>
+    public Smile Smile { get; } = new();
+
+    /// <summary>Gas cost of trades.</summary>
+    public GasCost GasBill { get; } = new();
+
+    public PriceCheck PriceCheck { get; } = new(p.PriceCheck, acceptsMarket: true);
+
+    /// <summary>Price of the underlying that the venue uses for its quotes.</summary>
+    public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>("oracle.price");
+
+    /// <summary>Market price of the underlying.</summary>
+    public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price");
+
+    /// <summary>Variance per year of the market, jumps included.</summary>
+    public Lane<PerYear> MarketVariance { get; } = Lane.Input<PerYear>("market.varianceNow");
+
+    /// <summary>Volatility multiplier applied by shocks.</summary>
+    public Lane<Number> MarketStress { get; } = Lane.Input<Number>("market.volatilityStress");
+
+    /// <summary>1 while the chain produces blocks.</summary>
+    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", fallback: 1);
+
+    /// <summary>Pause flag. At 0.5 or above, the venue does not trade.</summary>
+    public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
+
+    /// <summary>Expected profit of the arbitrageur's trades in this tick, net of gas.</summary>
+    [Bounds(0)] public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+
+    /// <summary>Expected loss of the market makers to the arbitrageur, net of fees received.</summary>
+    [Loss] [DisplayName("loss of makers to takers")]
+    [Bounds(0)] public Lane<Usd> MakersLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+
+    /// <summary>
+    /// Largest difference between a quote and the option's fair value, as a share of the price of the underlying.
+    /// </summary>
+    [Bounds(0)] public Lane<Fraction> Mispricing { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
+
+    /// <summary>
+    /// Largest difference between a quoted volatility and the volatility implied by the option's fair value.
+    /// </summary>
+    [Bounds(0, MaxVolatilityError)]
+    public Lane<Volatility> VolatilityError { get; } = Lane.Output<Volatility>(0, Aggregation.Max);
+
+    /// <summary>Number of quotes traded.</summary>
+    [Bounds(0)] public Lane<Count> Trades { get; } = Lane.Output<Count>(0, Aggregation.Total);
+
+    protected override void BeginTick(in Tick tick) => _isDue = tick.CompletesInterval(p.Interval);
+
+    protected override void Step(in Tick tick, int i)
+    {
+        Profit[i] = MakersLoss[i] = Mispricing[i] = VolatilityError[i] = Trades[i] = 0;
+        PriceCheck.Update(tick, i);
+        if (!_isDue)
+        {
+            return;
+        }
+
+        var isOpen = PriceCheck.IsAccepted(i) & (ChainIsUp[i] > 0.5) & (Halted[i] < 0.5);
+        Vec size = p.Depth * Math.Max(p.Interval, tick.Seconds), gas = GasBill.Compute(i, p.TradeGas);
+        for (var e = 0; e < Expiries; e++)
+        {
+            var slice = Smile.At(i, _expiries[e].Years);
+            var variance = Variance(i, _expiries[e]);
+            for (var k = 0; k < Strikes; k++)
+            {
+                var gap = ComputeMispricing(i, _expiries[e], k, slice, variance);
+                var edge = (gap - p.Fee) * size;
+                var takes = isOpen & (edge > gas);
+                Mispricing[i] = Vec.Max(Mispricing[i], gap);
+                MakersLoss[i] += Vec.Where(takes, edge);
+                Profit[i] += Vec.Where(takes, edge - gas);
+                Trades[i] += takes.ToIndicator();
+            }
+        }
+    }
+
+    /// <summary>Returns the difference between a quote and the option's fair value, as a share of the price.</summary>
+    private Vec ComputeMispricing(int i, Expiry expiry, int k, SmileSlice slice, Vec variance)
+    {
+        Vec price = MarketPrice[i], strike = price * expiry.Strike[k], sign = k * 2 < Strikes ? -1 : 1;
+        var logMoneyness = LaneMath.Log(OraclePrice[i] / strike);
+        var stdDev = Vec.Sqrt(slice.Variance(-logMoneyness));
+        var quote = Black76.Price(OraclePrice[i], strike, logMoneyness, stdDev, sign, out _);
+        var fairValue = expiry.Option.Price(price, strike, variance, sign);
+
+        // An option whose value is zero within rounding has no implied volatility, so it counts as no error.
+        var error = Vec.Abs(ImpliedVolatility.ComputeStdDev(fairValue, price, strike, sign) - stdDev) / expiry.SqrtYears;
+        VolatilityError[i] = Vec.Max(
+            Vec.Where(fairValue > 1e-9 * price, Vec.Min(error, MaxVolatilityError)), VolatilityError[i]);
+        return Vec.Abs(quote - fairValue) / price;
+    }
+
+    /// <summary>
+    /// Returns the annual diffusion variance, including the increment that adds as much total variance by expiry as the
+    /// fading shock does.
+    /// </summary>
+    private Vec Variance(int i, Expiry expiry)
+    {
+        Vec totalVariance = MarketVariance[i], stress = MarketStress[i];
+        var added = Smile.AtTheMoney(0, 0, 1, totalVariance * (stress * stress - 1), Smile.Fading[i], expiry.Years);
+        return Vec.Max(totalVariance - p.JumpIntensity * p.Jumps.Variance + added / expiry.EffectiveYears, MinVariance);
+    }
+
+    /// <summary>Time-independent data for the quotes of one time to expiry.</summary>
+    private sealed class Expiry
+    {
+        public Expiry(Parameters p, double seconds)
+        {
+            Years = seconds / Tick.SecondsPerYear;
+            SqrtYears = Math.Sqrt(Years);
+            EffectiveYears = -LaneMath.Expm1(-p.MeanReversion * Years) / p.MeanReversion;
+            var stdDev = Math.Sqrt((p.VarianceMean + p.JumpIntensity * p.Jumps.Variance) * Years);
+            Strike = [.. Enumerable.Range(0, Strikes).Select(k => LaneMath.Exp((k - Strikes / 2) * stdDev))];
+            Option = new HestonOption(
+                Years, new(p.MeanReversion, p.VarianceMean, p.VolatilityOfVariance, p.Leverage), p.JumpIntensity,
+                p.Jumps, MinVariance);
+        }
+
+        public double Years { get; }
+
+        /// <summary>Square root of the time to expiry in years.</summary>
+        public double SqrtYears { get; }
+
+        /// <summary>Effective duration in years of a mean-reverting change in variance: (1 - exp(-k T)) / k.</summary>
+        public double EffectiveYears { get; }
+
+        /// <summary>Strikes as multiples of the price.</summary>
+        public double[] Strike { get; }
+
+        public HestonOption Option { get; }
+    }
+}

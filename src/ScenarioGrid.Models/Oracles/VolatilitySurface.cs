@@ -1,0 +1,156 @@
+using ScenarioGrid.Models.Parts.Options;
+using ScenarioGrid.Models.Parts.Trading;
+
+namespace ScenarioGrid.Models.Oracles;
+
+/// <summary>
+/// The implied volatility surface that option market makers quote. The smile follows the market's variance and is
+/// published at a fixed interval.
+/// </summary>
+/// <remarks>
+/// <code>
+/// varianceNow, varianceLater = (1 + premium) times the market's values at the last publication
+/// varianceAdded              = (1 + premium) varianceNow of the market (stress^2 - 1)
+/// </code>
+/// <para>
+/// The variance that a shock adds decays with time constant shockTime. For example, half a day at 1.8 times the usual
+/// volatility must not reprice a one-month option as if that level were permanent. <see cref="Smile"/> gives the
+/// volatility for each expiry and strike. Between publications the surface is constant regardless of the market, which
+/// is what arbitrageurs of stale quotes exploit.
+/// </para>
+/// <para>
+/// Source: Gatheral and Jacquier, "Arbitrage-free SVI volatility surfaces" (2014). There is no butterfly arbitrage if
+/// curvature (1 + |skew|) is at most 2 and decay is at most 1/2. The default smile is within 2.6 volatility points of
+/// that of heston-market, for expiries of 2 to 90 days and strikes within two standard deviations of the money
+/// (calculated for ScenarioGrid).
+/// </para>
+/// </remarks>
+[Component("option-surface", Family.Oracles)]
+public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Component
+{
+    private const double MonthInYears = 30.0 / 365;
+
+    private bool _isDue;
+
+    public sealed record Parameters : IConstrainedParameters
+    {
+        /// <summary>
+        /// Variance risk premium: the share by which implied variance exceeds expected variance (assumed, not
+        /// calibrated).
+        /// </summary>
+        [Bounds(-0.9, 5)] public Quantity<Fraction> Premium { get; init; } = new(0.1);
+
+        /// <summary>Time between two publications.</summary>
+        [Bounds(1, 31_536_000)] public Quantity<Second> Interval { get; init; } = new(300);
+
+        /// <summary>Mean duration that market makers expect for a volatility shock (assumed, not calibrated).</summary>
+        [Bounds(60, 31_536_000)] public Quantity<Second> ShockTime { get; init; } = new(86_400);
+
+        /// <summary>Skew of the smile. A negative value makes puts more expensive than calls.</summary>
+        [Bounds(-0.99, 0.99)] public Quantity<Number> Skew { get; init; } = new(-0.37);
+
+        /// <summary>Curvature of the smile. Use 0 for the same volatility at all strikes.</summary>
+        [Bounds(0, 2)] public Quantity<Number> Curvature { get; init; } = new(0.65);
+
+        /// <summary>Exponent with which the curvature decays as the total variance to expiry grows.</summary>
+        [Bounds(0.01, 0.5)] public Quantity<Number> Decay { get; init; } = new(0.09);
+
+        /// <summary>Gas used by one publication, assuming that it writes 20 storage words.</summary>
+        [Bounds(0, 100e6)] public Quantity<Gas> PublicationGas { get; init; } = new(400_000);
+
+        /// <inheritdoc/>
+        public IEnumerable<(string Parameter, string Message)> Check()
+        {
+            var steepness = Curvature * (1 + Math.Abs(Skew));
+            if (steepness > 2)
+            {
+                yield return ("curvature", FormattableString.Invariant(
+                    $"curvature x (1 + |skew|) is {steepness:0.##}; above 2 the surface has arbitrage, so lower it"));
+            }
+        }
+    }
+
+    /// <summary>Current annualised variance of the market.</summary>
+    public Lane<PerYear> MarketCurrentVariance { get; } = Lane.Input<PerYear>("market.varianceNow");
+
+    /// <summary>Long-run annualised variance of the market.</summary>
+    public Lane<PerYear> MarketLongRunVariance { get; } = Lane.Input<PerYear>("market.varianceLater");
+
+    /// <summary>Mean-reversion speed of the market's variance.</summary>
+    public Lane<PerYear> MarketMeanReversion { get; } = Lane.Input<PerYear>("market.varianceReturn");
+
+    /// <summary>Multiplier that shocks apply to the market's volatility.</summary>
+    public Lane<Number> MarketStress { get; } = Lane.Input<Number>("market.volatilityStress");
+
+    /// <summary>Gas cost of a publication.</summary>
+    public GasCost GasCost { get; } = new();
+
+    /// <summary>1 while the chain produces blocks.</summary>
+    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", fallback: 1);
+
+    /// <summary>Publication halt. The surface is not updated while it is 0.5 or above.</summary>
+    public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
+
+    /// <summary>Annualised implied variance over the next few hours.</summary>
+    [Bounds(1e-6, 1e6)] public Lane<PerYear> VarianceNow { get; } = Lane.Output<PerYear>();
+
+    /// <summary>Long-run annualised implied variance.</summary>
+    [Bounds(1e-6, 1e6)] public Lane<PerYear> VarianceLater { get; } = Lane.Output<PerYear>();
+
+    /// <summary>Mean-reversion speed of the implied variance.</summary>
+    [Bounds(1e-3, 1e7)] public Lane<PerYear> VarianceReturn { get; } = Lane.Output<PerYear>();
+
+    /// <summary>Annualised variance that a shock adds.</summary>
+    [Bounds(0, 1e6)] public Lane<PerYear> VarianceAdded { get; } = Lane.Output<PerYear>();
+
+    /// <summary>Rate at which market makers expect the shock to decay.</summary>
+    [Bounds(1e-3, 1e6)] public Lane<PerYear> ShockFading { get; } = Lane.Output<PerYear>();
+
+    /// <summary>Skew of the smile.</summary>
+    [Bounds(-0.99, 0.99)] public Lane<Number> Skew { get; } = Lane.Output<Number>(p.Skew.Value);
+
+    /// <summary>Curvature of the smile.</summary>
+    [Bounds(0, 2)] public Lane<Number> Curvature { get; } = Lane.Output<Number>(p.Curvature.Value);
+
+    /// <summary>Exponent with which the curvature decays as the total variance grows.</summary>
+    [Bounds(0.01, 0.5)] public Lane<Number> Decay { get; } = Lane.Output<Number>(p.Decay.Value);
+
+    /// <summary>Implied volatility at the money, 30 days from expiry.</summary>
+    [DisplayName("implied volatility")]
+    [Bounds(0)] public Lane<Volatility> MonthVolatility { get; } =
+        Lane.Output<Volatility>(0, Aggregation.Max);
+
+    /// <summary>Gas paid for publications.</summary>
+    [Bounds(0)] public Lane<Usd> GasPaid { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+
+    protected override void Start(in Tick tick, int i) => Publish(i, Vec.Equal(0, 0));
+
+    protected override void BeginTick(in Tick tick) => _isDue = tick.CompletesInterval(p.Interval);
+
+    protected override void Step(in Tick tick, int i)
+    {
+        var isOpen = (Halted[i] < 0.5) & (ChainIsUp[i] > 0.5);
+        GasPaid[i] = 0;
+        if (_isDue && isOpen.Any)
+        {
+            GasPaid[i] = Vec.Where(isOpen, GasCost.Compute(i, p.PublicationGas));
+            Publish(i, isOpen);
+        }
+    }
+
+    private void Publish(int i, Mask isOpen)
+    {
+        void Update(Lane lane, Vec value, double min) =>
+            lane[i] = Vec.Select(isOpen, Vec.Clamp(value, min, 1e6), lane[i]);
+
+        Vec premiumFactor = 1 + p.Premium, stress = MarketStress[i];
+        Update(VarianceNow, premiumFactor * MarketCurrentVariance[i], 1e-6);
+        Update(VarianceLater, premiumFactor * MarketLongRunVariance[i], 1e-6);
+        Update(VarianceReturn, MarketMeanReversion[i], 1e-3);
+        Update(VarianceAdded, premiumFactor * MarketCurrentVariance[i] * (stress * stress - 1), 0);
+        ShockFading[i] = Tick.SecondsPerYear / p.ShockTime;
+        var totalVariance = Smile.AtTheMoney(
+            VarianceNow[i], VarianceLater[i], VarianceReturn[i], VarianceAdded[i], ShockFading[i], MonthInYears);
+        MonthVolatility[i] = Vec.Sqrt(totalVariance / MonthInYears);
+    }
+}

@@ -1,0 +1,69 @@
+namespace ScenarioGrid.Models.Parts.Blocks;
+
+/// <summary>Parameters of <see cref="Reorgs"/>.</summary>
+public sealed record ReorgParameters : PartParameters
+{
+    /// <summary>Accidental deep reorgs per year (Bitcoin had two from 2009 to 2025).</summary>
+    [Bounds(0, 1000)] public Quantity<PerYear> AccidentRate { get; init; } = new(0);
+
+    /// <summary>
+    /// Mean depth of an accidental reorg (Bitcoin, March 2013: 24 blocks; Beacon chain, May 2022: 7 blocks).
+    /// </summary>
+    [Bounds(1, 100_000)] public Quantity<Block> AccidentDepth { get; init; } = new(7);
+}
+
+/// <summary>
+/// Reorganisations of a base chain, caused by accidents or by an attacker who outproduces the honest miners or
+/// validators.
+/// </summary>
+/// <remarks>
+/// <code>
+/// depth     = min(depth from shocks and attacks + depth of an accident, blocks that are not final)
+/// accident  with probability 1 - exp(-accidentRate h), exponential with mean accidentDepth
+/// </code>
+/// <para>Sources: BIP 50 (March 2013); Beacon chain, slots 3,887,075 to 3,887,081 (25 May 2022).</para>
+/// </remarks>
+public sealed class Reorgs(ReorgParameters p) : Part
+{
+    /// <summary>Maximum reorg depth on a chain with probabilistic finality, in effect unlimited.</summary>
+    public const double Unlimited = 1e12;
+
+    private const int AccidentDraw = 7;
+
+    /// <summary>Number of blocks that are not final and can still be reorganised.</summary>
+    [Bounds(0, Unlimited)] public Lane<Block> Undoable { get; } = Lane.Output<Block>(Unlimited);
+
+    /// <summary>Share of all blocks that a reorg attacker could produce.</summary>
+    [DisplayName("share of the blocks that an attacker can make")]
+    [Bounds(0, 1)] public Lane<Fraction> RivalShare { get; } = Lane.Output<Fraction>();
+
+    /// <summary>Number of blocks that the attacker can reorganise with certainty.</summary>
+    [Bounds(0, Unlimited)] public Lane<Block> SureDepth { get; } = Lane.Output<Block>();
+
+    /// <summary>Reward for producing a block.</summary>
+    [Bounds(0)] public Lane<Usd> BlockReward { get; } = Lane.Output<Usd>();
+
+    /// <summary>Accidental reorgs per year.</summary>
+    public Lane<PerYear> Accidents { get; } = Lane.Output<PerYear>(p.AccidentRate);
+
+    /// <summary>Mean depth of an accidental reorg.</summary>
+    public Lane<Block> AccidentBlocks { get; } = Lane.Output<Block>(p.AccidentDepth);
+
+    /// <summary>1 in a tick in which a reorg is caused by an accident rather than by a shock or an attack.</summary>
+    [Bounds(0, 1)] public Lane<Fraction> IsAccident { get; } = Lane.Output<Fraction>();
+
+    /// <summary>Draws accidental reorgs. Call it after <see cref="ChainPorts.UpdateStatus"/> for the same tick.</summary>
+    public void Step(in Tick tick, int i, ChainPorts host)
+    {
+        if (p.AccidentRate > 0)
+        {
+            var words = tick.Words(AccidentDraw, i);
+            var occurs = (words.Uniform0 < -LaneMath.Expm1(-p.AccidentRate * tick.Years)) & (host.IsUp[i] > 0);
+            var depth = occurs.None ? 0 : -p.AccidentDepth * LaneMath.Log(words.Uniform1);
+            IsAccident[i] = (occurs & (host.ReorgDepth[i] <= 0)).ToIndicator();
+            host.ReorgDepth[i] += Vec.Where(occurs, depth);
+        }
+
+        host.ReorgDepth[i] = Vec.Min(host.ReorgDepth[i], Undoable[i]);
+    }
+}

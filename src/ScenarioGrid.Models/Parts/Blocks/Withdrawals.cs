@@ -1,0 +1,252 @@
+namespace ScenarioGrid.Models.Parts.Blocks;
+
+/// <summary>Parameters of <see cref="Withdrawals"/>.</summary>
+public sealed record WithdrawalParameters : PartParameters
+{
+    /// <summary>Value locked at the start.</summary>
+    [Bounds(0, 1e12)] public Quantity<Usd> Tvl { get; init; } = new(2_000_000_000);
+
+    /// <summary>
+    /// Withdrawal requests per year as a share of the locked value. The default is 0.2 % a day (unverified).
+    /// </summary>
+    [Bounds(0, 3650)] public Quantity<PerYear> ExitRate { get; init; } = new(0.73);
+
+    /// <summary>Deposits per year as a share of the locked value (unverified).</summary>
+    [Bounds(0, 365)] public Quantity<PerYear> EntryRate { get; init; } = new(0.73);
+
+    /// <summary>
+    /// Value per second that the parent chain can pay out: about five withdrawals of 20,000 USD per block (unverified).
+    /// </summary>
+    [Bounds(1, 1e9)] public Quantity<UsdPerSecond> ExitCapacity { get; init; } = new(8300);
+
+    /// <summary>Annual cost of capital for waiting withdrawals. Typically 4 to 8 % (unverified).</summary>
+    [Bounds(0, 2)] public Quantity<PerYear> CapitalCost { get; init; } = new(0.05);
+
+    /// <summary>Share of withdrawals that a liquidity provider pays out immediately (unverified).</summary>
+    [Bounds(0, 1)] public Quantity<Fraction> FastExitShare { get; init; } = new(0.3);
+
+    /// <summary>Margin of the liquidity provider (unverified).</summary>
+    [Bounds(0, 0.1)] public Quantity<Fraction> FastExitMargin { get; init; } = new(0.0005);
+}
+
+/// <summary>
+/// Value locked in a rollup and its withdrawal process. A withdrawal is included in a state root, waits for the holding
+/// period, and is then paid on the parent chain.
+/// </summary>
+/// <remarks>
+/// <code>
+/// requested   exitRate x value locked, accumulated until the next state root
+/// waiting     for the holding period, in 32 age cohorts that do not age during a pause
+/// matured     paid at exitCapacity while the parent chain is up
+/// lockedCost' = lockedCost + queue r h,   fast exit fee = (r + fraud) delay + margin
+/// </code>
+/// <para>
+/// A wait shorter than a tick is rounded up to one tick. Withdrawals in one cohort mature evenly, so an individual one
+/// may be paid up to 1/32 of the holding period early or late. Steady flows wait exactly the holding period. Thefts
+/// reduce all balances pro rata.
+/// </para>
+/// <para>Source: derived for this model.</para>
+/// </remarks>
+/// <param name="p">Parameters.</param>
+/// <param name="hold">Holding period from a state root to payment, in seconds.</param>
+public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
+{
+    private const int Cohorts = 32;
+
+    private int _oldest;
+    private double _cohortWidth, _exitExponent, _exitShare, _feePerSecond;
+
+    /// <summary>Multiplier on the withdrawal rate, used to model a run on the rollup.</summary>
+    public Lane<Number> ExitMultiple { get; } = Lane.StressInput<Number>(1);
+
+    /// <summary>Time since the last state root.</summary>
+    public Lane<Second> RootAge { get; } = Lane.State<Second>();
+
+    /// <summary>Age of the youngest cohort of withdrawals.</summary>
+    public Lane<Second> CohortAge { get; } = Lane.State<Second>();
+
+    /// <summary>Withdrawals in the holding period by age cohort, youngest first.</summary>
+    [Balance("usd")] public Lane<Usd> Waiting { get; } = Lane.State<Usd>(0, Cohorts + 1);
+
+    /// <summary>Requested withdrawals that are not yet included in a state root.</summary>
+    [Balance("usd")] public Lane<Usd> Requested { get; } = Lane.State<Usd>();
+
+    /// <summary>Withdrawals that are final and are waiting for block space.</summary>
+    [Balance("usd")] public Lane<Usd> Matured { get; } = Lane.Output<Usd>();
+
+    /// <summary>Time for which pending withdrawals have been paused.</summary>
+    public Lane<Second> Paused { get; } = Lane.State<Second>();
+
+    /// <summary>Time since the last pause.</summary>
+    public Lane<Second> TimeSincePause { get; } = Lane.State<Second>();
+
+    /// <summary>Value that came in during the tick.</summary>
+    [Inflow("usd")] public Lane<Usd> Entered { get; } = Lane.State<Usd>();
+
+    /// <summary>Outflow during the tick: withdrawals and stolen funds.</summary>
+    [Outflow("usd")] public Lane<Usd> Exited { get; } = Lane.State<Usd>();
+
+    /// <summary>Value locked, excluding pending withdrawals.</summary>
+    [Balance("usd")] [Bounds(0)] [DisplayName("value locked")]
+    public Lane<Usd> Tvl { get; } = Lane.Output<Usd>(p.Tvl, Aggregation.Final);
+
+    /// <summary>Time until a withdrawal is paid, taken as the slowest of those now pending.</summary>
+    [Bounds(0)] public Lane<Second> WithdrawalDelay { get; } = Lane.Output<Second>(hold, Aggregation.Mean);
+
+    /// <summary>Longest withdrawal delay on the path.</summary>
+    [Bounds(0)] public Lane<Second> WithdrawalDelayMax { get; } = Lane.Output<Second>(hold, Aggregation.Max);
+
+    /// <summary>Value of all pending withdrawals: requested, in the holding period, or matured.</summary>
+    [Bounds(0)] public Lane<Usd> ExitQueue { get; } = Lane.Output<Usd>(0, Aggregation.Max);
+
+    /// <summary>Cumulative capital cost of pending withdrawals.</summary>
+    [Bounds(0)] [DisplayName("cost of locked capital")]
+    public Lane<Usd> LockedCost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>Fees paid for fast exits in the tick.</summary>
+    [Bounds(0)] public Lane<Usd> FastExitFee { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+
+    /// <summary>Value stolen so far.</summary>
+    [Bounds(0)] [Loss] [DisplayName("value stolen")]
+    public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>Share of each user's balance that has been stolen.</summary>
+    [Bounds(0, 1)] public Lane<Fraction> Haircut { get; } = Lane.Output<Fraction>();
+
+    /// <summary>
+    /// 1 once a fraudulent state root has been accepted. Its mean over the paths is the probability of fraud.
+    /// </summary>
+    [Bounds(0, 1)] [DisplayName("an accepted fraud", IsEvent = true)]
+    public Lane<Fraction> FraudAccepted { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
+
+    /// <summary>Returns the total value in the rollup, including pending withdrawals.</summary>
+    public Vec Total(int i) => Tvl[i] + ExitQueue[i];
+
+    /// <summary>
+    /// Computes the per-tick values that all paths share. <paramref name="fraudRate"/> is the annual probability that a
+    /// pending withdrawal is lost to fraud.
+    /// </summary>
+    public void Begin(in Tick tick, double fraudRate)
+    {
+        _oldest = (int)Math.Clamp(Math.Floor(hold / tick.Seconds), 1, Cohorts);
+        _cohortWidth = Math.Max(hold / _oldest, tick.Seconds);
+        _exitExponent = -p.ExitRate * tick.Years;
+        _exitShare = -LaneMath.Expm1(_exitExponent);
+        _feePerSecond = (p.CapitalCost + fraudRate) / Tick.SecondsPerYear;
+    }
+
+    /// <summary>Resets the tick's inflow and outflow.</summary>
+    public void Open(int i) => Entered[i] = Exited[i] = 0;
+
+    /// <summary>
+    /// Processes deposits and withdrawals. State roots are posted at the given interval on paths where posting is
+    /// possible. Withdrawals do not age on paths where they are held.
+    /// </summary>
+    public void Step(in Tick tick, int i, Mask chainUp, Mask postable, Vec interval, Mask held)
+    {
+        var requested = Tvl[i] * ExitShare(i);
+        var arrives = Vec.Where(chainUp, Tvl[i] * (p.EntryRate * tick.Years));
+        Tvl[i] += arrives - requested;
+        Requested[i] += requested;
+        ExitQueue[i] += requested;
+        FastExitFee[i] = requested * p.FastExitShare * (WithdrawalDelay[i] * _feePerSecond + p.FastExitMargin);
+
+        RootAge[i] += Vec.Where(chainUp, tick.Seconds);
+        var posts = chainUp & postable & (RootAge[i] >= interval);
+        Waiting[0, i] += Vec.Where(posts, Requested[i]);
+        Requested[i] = Vec.Where(!posts, Requested[i]);
+        var covered = Vec.Where(posts, interval * Vec.Floor(RootAge[i] * (1 / interval)));
+        RootAge[i] = Vec.Max(RootAge[i] - covered, 0);
+
+        var paused = held | !chainUp;
+        Matured[i] += Age(i, Vec.Where(!paused, tick.Seconds));
+        var paid = Vec.Where(chainUp, Vec.Min(Matured[i], p.ExitCapacity * tick.Seconds));
+        Matured[i] -= paid;
+        ExitQueue[i] = Vec.Max(ExitQueue[i] - paid, 0);
+        Entered[i] += arrives;
+        Exited[i] += paid;
+        Pause(i, paused, tick.Seconds);
+    }
+
+    /// <summary>Removes value from all balances in the rollup, pro rata.</summary>
+    /// <returns>The value lost.</returns>
+    public Vec RealiseLoss(int i, Mask lost, Vec value)
+    {
+        if (lost.None)
+        {
+            return 0;
+        }
+
+        var total = Total(i);
+        var stolen = Vec.Where(lost, Vec.Min(value, total));
+        var retainedShare = Vec.Max(1 - stolen / Vec.Max(total, 1e-300), 0);
+        Tvl[i] *= retainedShare;
+        Requested[i] *= retainedShare;
+        Matured[i] *= retainedShare;
+        ExitQueue[i] *= retainedShare;
+        for (var row = 0; row <= Cohorts; row++)
+        {
+            Waiting[row, i] *= retainedShare;
+        }
+
+        Haircut[i] = 1 - (1 - Haircut[i]) * retainedShare;
+        Stolen[i] += stolen;
+        Exited[i] += stolen;
+        FraudAccepted[i] = Vec.Select(lost & (stolen > 0), 1, FraudAccepted[i]);
+        return stolen;
+    }
+
+    /// <summary>
+    /// Publishes the capital cost and the current withdrawal delay. <paramref name="wait"/> is the time that an
+    /// unobstructed withdrawal takes to mature.
+    /// </summary>
+    public void Publish(in Tick tick, int i, Vec wait)
+    {
+        LockedCost[i] += ExitQueue[i] * (p.CapitalCost * tick.Years);
+        WithdrawalDelay[i] = WithdrawalDelayMax[i] = wait + Matured[i] * (1 / p.ExitCapacity);
+    }
+
+    private Vec ExitShare(int i)
+    {
+        // Both branches give identical results. The first only avoids the exponential when there is no shock.
+        var multiple = ExitMultiple[i];
+        return Vec.Equal(multiple, 1).All
+            ? _exitShare
+            : -LaneMath.Expm1(_exitExponent * Vec.Max(multiple, 0));
+    }
+
+    /// <summary>Ages the cohorts and returns the value that has waited long enough.</summary>
+    private Vec Age(int i, Vec passed)
+    {
+        var room = _cohortWidth - CohortAge[i];
+        var released = Waiting[_oldest, i] * Vec.Min(passed / room, 1);
+        Waiting[_oldest, i] -= released;
+        CohortAge[i] += passed;
+        var full = CohortAge[i] >= _cohortWidth;
+        if (full.Any)
+        {
+            for (var row = _oldest; row > 0; row--)
+            {
+                Waiting[row, i] = Vec.Select(full, Waiting[row - 1, i], Waiting[row, i]);
+            }
+
+            Waiting[0, i] = Vec.Where(!full, Waiting[0, i]);
+            CohortAge[i] -= Vec.Where(full, _cohortWidth);
+            var more = Vec.Where(full, Waiting[_oldest, i] * (CohortAge[i] / _cohortWidth));
+            Waiting[_oldest, i] -= more;
+            released += more;
+        }
+
+        return released;
+    }
+
+    /// <summary>
+    /// Tracks how long pending withdrawals have been paused. The total resets after a full holding period without a
+    /// pause.
+    /// </summary>
+    private void Pause(int i, Mask paused, double seconds)
+    {
+        TimeSincePause[i] = Vec.Where(!paused, TimeSincePause[i] + seconds);
+        Paused[i] = Vec.Where(TimeSincePause[i] < hold, Paused[i] + Vec.Where(paused, seconds));
+    }
+}

@@ -1,0 +1,98 @@
+namespace ScenarioGrid.Models.Parts.Claims;
+
+/// <summary>Parameters of <see cref="ForgedProofs"/>.</summary>
+public sealed record ForgeryParameters : PartParameters
+{
+    /// <summary>Delay between a proof and the release of funds (ZKsync: 21 h, later 3 h).</summary>
+    [Bounds(0, 5_184_000)] public Quantity<Second> ExecutionDelay { get; init; } = new(75_600);
+
+    /// <summary>
+    /// Maximum number of fraudulent blocks per year, reached when forging a proof is free (assumed, not calibrated).
+    /// </summary>
+    [Bounds(0, 100_000), Uncertain("more fraud", AdverseDirection.Higher)]
+    public Quantity<PerYear> FalseBlocks { get; init; } = new(12);
+
+    /// <summary>Share of the total value that a fraudulent block would steal.</summary>
+    [Bounds(0, 1)] public Quantity<Fraction> ClaimShare { get; init; } = new(1);
+
+    /// <summary>
+    /// Exponent of the logit decision to forge a proof. At 0, half of the possible attempts are made regardless of
+    /// profit. At 32, almost only the profitable ones are made.
+    /// </summary>
+    [Bounds(0, 32)] public Quantity<Number> Rationality { get; init; } = new(4);
+}
+
+/// <summary>
+/// Fraudulent blocks with forged validity proofs, which a security council may freeze before they pay out.
+/// </summary>
+/// <remarks>
+/// <code>
+/// attempts    at most falseBlocks a year, made if forging a proof costs less than fraudOdds x claimShare x value
+/// fraudOdds   = o + (1 - o) exp(-D / m)                 1 without a council
+/// freeze      blocks all withdrawals until an upgrade has made forgery unprofitable
+/// </code>
+/// <para>
+/// D is the execution delay, m the council's mean reaction time and o the probability that it misses the block.
+/// </para>
+/// </remarks>
+public sealed class ForgedProofs(ForgeryParameters p) : Part
+{
+    private const int DelayDraw = 1;
+
+    private double _attemptProbability;
+
+    /// <summary>The rollup's proof system and the council that can upgrade its contracts.</summary>
+    public RollupTrustAssumptions RollupTrustAssumptions { get; } = new();
+
+    /// <summary>The fraudulent block that is waiting for its execution delay to expire.</summary>
+    public InterventionWindow FraudulentBlock { get; } = new();
+
+    /// <summary>Probability that a fraudulent block submitted now is not frozen in time.</summary>
+    [DisplayName("probability that a fraudulent block succeeds")]
+    [Bounds(0, 1)] public Lane<Fraction> FraudOdds { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
+
+    /// <summary>1 while withdrawals are frozen.</summary>
+    [DisplayName("share of time frozen")]
+    [Bounds(0, 1)] public Lane<Fraction> IsFrozen { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
+
+    /// <summary>Initialises the state from the current cost of forging a proof.</summary>
+    public void Start(int i)
+    {
+        RollupTrustAssumptions.Start(i);
+        FraudOdds[i] = RollupTrustAssumptions.ProbabilityNotFrozen(i, p.ExecutionDelay);
+    }
+
+    /// <summary>Computes the probability of an attempt in this tick.</summary>
+    public void Begin(in Tick tick) => _attemptProbability = -LaneMath.Expm1(-p.FalseBlocks * tick.Years);
+
+    /// <summary>Starts fraudulent blocks where they are profitable and advances the pending ones.</summary>
+    /// <param name="tick">The current tick.</param>
+    /// <param name="i">The vector of paths.</param>
+    /// <param name="uniform">Uniform draw that decides whether an attempt is made.</param>
+    /// <param name="running">Seconds of the tick during which the execution delay runs.</param>
+    /// <param name="value">Value at risk, in USD.</param>
+    /// <param name="others">Annual rate of total losses from other causes.</param>
+    /// <returns>The paths on which a fraudulent block takes effect.</returns>
+    public Mask Step(in Tick tick, int i, Vec uniform, Vec running, Vec value, Vec others = default)
+    {
+        FraudOdds[i] = RollupTrustAssumptions.ProbabilityNotFrozen(i, p.ExecutionDelay);
+        var expectedGain = FraudOdds[i] * p.ClaimShare * value;
+
+        // Without a prover there is nothing to forge.
+        var hasProver = RollupTrustAssumptions.ProvingTime[i] > 0;
+        var attackerShare = Vec.Where(hasProver, LogitAttackChoice.Share(RollupTrustAssumptions.DeployedForgeryCost[i], expectedGain, p.Rationality));
+        RollupTrustAssumptions.Publish(tick, i, value, p.FalseBlocks, attackerShare, FraudOdds[i] * p.ClaimShare, others);
+
+        var succeeds = FraudulentBlock.Step(i, running, tick.Seconds, out var stopped);
+        var frozen = stopped | succeeds | ((IsFrozen[i] > 0) & (attackerShare >= 0.5));
+        IsFrozen[i] = frozen.ToIndicator();
+        var starts = !frozen & (FraudulentBlock.IsPending[i] <= 0) & (uniform < _attemptProbability * attackerShare);
+        if (starts.Any)
+        {
+            FraudulentBlock.Begin(i, starts, p.ExecutionDelay, RollupTrustAssumptions.Reaction[i], RollupTrustAssumptions.Overlooked[i],
+                tick.Uniform(DelayDraw, i));
+        }
+
+        return succeeds;
+    }
+}

@@ -1,0 +1,124 @@
+using ScenarioGrid.Models.Formulas.OrderBooks;
+
+namespace ScenarioGrid.Models.Parts.Claims;
+
+/// <summary>
+/// Trust assumptions of a rollup: its validity proofs, and a security council that can upgrade its contracts.
+/// </summary>
+/// <remarks>
+/// <code>
+/// forgery = cost of forging a proof. A fall applies at once, a rise only after the fixed verifier is deployed.
+/// used    = breaks (1 - exp(-a (repair + upgrade delay)))
+/// claims  = used a / (used + a) + a / (1 + (cost / gain)^rationality)
+/// loss    = value (1 - exp(-h (claims x share taken + hostile upgrades)))
+///           + losses to the scenario's attacks and shocks, which the component that owns this part adds
+/// </code>
+/// <para>
+/// Here a is the rate of fraudulent claims when they are clearly profitable. The first term of claims covers future
+/// breaks of the proof system, and the second covers forgery at today's cost. A break that occurs at random on a path
+/// counts only in the first term, so the expected loss is the long-run value.
+/// </para>
+/// <para>Without a prover no proofs are required. Without a council there are no freezes or upgrades.</para>
+/// </remarks>
+public sealed class RollupTrustAssumptions : Part
+{
+    /// <summary>Cost of forging a proof.</summary>
+    public Lane<Usd> ForgeryCost { get; } = Lane.Input<Usd>("prover.forgeryCost", fallback: 0);
+
+    /// <summary>Time until a transaction executed now is proven.</summary>
+    public Lane<Second> ProvingTime { get; } = Lane.Input<Second>("prover.latency", fallback: 0);
+
+    /// <summary>Breaks of the proof system per year.</summary>
+    public Lane<PerYear> Breaks { get; } = Lane.Input<PerYear>("prover.breaks", fallback: 0);
+
+    /// <summary>Total cost of the prover in the tick.</summary>
+    public Lane<Usd> ProvingCost { get; } = Lane.Input<Usd>("prover.provingCost", fallback: 0);
+
+    /// <summary>Total gas that the prover proves for all its clients.</summary>
+    public Lane<Gas> AllWork { get; } = Lane.Input<Gas>("prover.load", fallback: 0);
+
+    /// <summary>Time needed to prepare a fixed verifier.</summary>
+    public Lane<Second> RepairTime { get; } = Lane.Input<Second>("prover.mendingTime", fallback: 0);
+
+    /// <summary>Time until an upgrade takes effect.</summary>
+    public Lane<Second> UpgradeWait { get; } = Lane.Input<Second>("council.upgradeWait", fallback: 0);
+
+    /// <summary>Mean time for the council to detect an incident and freeze the rollup.</summary>
+    public Lane<Second> Reaction { get; } = Lane.Input<Second>("council.reaction", fallback: InterventionWindow.Never);
+
+    /// <summary>Probability that the council misses an incident.</summary>
+    public Lane<Fraction> Overlooked { get; } = Lane.Input<Fraction>("council.overlooks", fallback: 1);
+
+    /// <summary>Successful hostile upgrades per year.</summary>
+    public Lane<PerYear> CaptureRate { get; } = Lane.Input<PerYear>("council.captureRate", fallback: 0);
+
+    /// <summary>Hostile upgrades that took effect in the last tick.</summary>
+    public Lane<Count> Captures { get; } = Lane.Input<Count>("council.captures", fallback: 0);
+
+    /// <summary>1 if the hostile upgrade used keys stolen by an attack in the scenario.</summary>
+    public Lane<Fraction> IsAttackCapture { get; } = Lane.Input<Fraction>("council.isAttackCapture", fallback: 0);
+
+    /// <summary>Gas to be proven.</summary>
+    public Lane<Gas> Work { get; } = Lane.Push<Gas>("prover.work");
+
+    /// <summary>Value that an attacker who holds the council's keys can steal.</summary>
+    public Lane<Usd> Secured { get; } = Lane.Push<Usd>("council.secured");
+
+    /// <summary>Time until the fixed verifier is deployed.</summary>
+    public Lane<Second> TimeToFix { get; } = Lane.State<Second>();
+
+    /// <summary>Cost of forging a proof against the verifier that is currently deployed.</summary>
+    public Lane<Usd> DeployedForgeryCost { get; } = Lane.State<Usd>();
+
+    /// <summary>The rollup's share of the prover's cost.</summary>
+    [Bounds(0)] public Lane<Usd> ProofCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+
+    /// <summary>
+    /// Expected value lost to fraudulent claims and hostile upgrades. Random events are counted at their rates, and the
+    /// scenario's attacks and shocks as simulated. It already includes the stolen value and a bridge's reorg loss, so
+    /// do not add them.
+    /// </summary>
+    [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+
+    /// <summary>Initialises the state from the current cost of forging a proof.</summary>
+    public void Start(int i) => DeployedForgeryCost[i] = ForgeryCost[i];
+
+    /// <summary>
+    /// Sends the tick's work to the prover and updates the cost of forgery. Returns the paths on which a hostile
+    /// upgrade took effect.
+    /// </summary>
+    public Mask Step(in Tick tick, int i, Vec work)
+    {
+        Work[i] = work;
+        var isFixed = ForgeryCost[i] > DeployedForgeryCost[i];
+        TimeToFix[i] = Vec.Select(isFixed, TimeToFix[i] - tick.Seconds, UpgradeWait[i]);
+        DeployedForgeryCost[i] = Vec.Select(isFixed & (TimeToFix[i] > 0), DeployedForgeryCost[i], ForgeryCost[i]);
+        return Captures[i] > 0;
+    }
+
+    /// <summary>Returns the paths on which an attack's hostile upgrade took effect, which no rate counts.</summary>
+    public Mask IsCapturedByAttack(int i) => IsAttackCapture[i] > 0;
+
+    /// <summary>Returns the probability that the council does not freeze a fraudulent claim within the delay.</summary>
+    public Vec ProbabilityNotFrozen(int i, double delay) => InterventionWindow.SuccessProbability(delay, Reaction[i], Overlooked[i]);
+
+    /// <summary>Publishes the expected loss and the proof cost, and reports the secured value to the council.</summary>
+    /// <param name="tick">The current tick.</param>
+    /// <param name="i">The vector of paths.</param>
+    /// <param name="value">Value at risk, in USD.</param>
+    /// <param name="rate">Fraudulent claims per year when they are clearly profitable.</param>
+    /// <param name="tempted">Share of those claims that is made at the current cost of forgery.</param>
+    /// <param name="taken">Mean share of the value that one claim steals.</param>
+    /// <param name="others">Annual rate of total losses from other causes.</param>
+    public void Publish(in Tick tick, int i, Vec value, double rate, Vec tempted, Vec taken, Vec others = default)
+    {
+        Secured[i] = value;
+        ProofCost[i] = ProvingCost[i] * OrderFill.Share(Work[i], AllWork[i]);
+        var exposedYears = (RepairTime[i] + UpgradeWait[i]) * (1 / Tick.SecondsPerYear);
+        var isCounted = (ProvingTime[i] > 0) & (DeployedForgeryCost[i] <= 0);
+        var exploitedBreaks = (Breaks[i] > 0).Any ? -Breaks[i] * LaneMath.Expm1(-rate * exposedYears) : 0;
+        var claimsFromBreaks = exploitedBreaks * rate / Vec.Max(exploitedBreaks + rate, 1e-300);
+        var claims = Vec.Where(!isCounted, rate * tempted) + claimsFromBreaks;
+        ExpectedLoss[i] = -LaneMath.Expm1((claims * taken + CaptureRate[i] + others) * -tick.Years) * value;
+    }
+}

@@ -1,0 +1,67 @@
+namespace ScenarioGrid.Models.Parts.Credit;
+
+/// <summary>Action that borrowers take to avoid liquidation.</summary>
+public enum BorrowerPolicy
+{
+    /// <summary>No action.</summary>
+    Passive,
+
+    /// <summary>Add collateral bought with their own cash.</summary>
+    TopUp,
+
+    /// <summary>Repay debt with their own cash.</summary>
+    Repay,
+
+    /// <summary>
+    /// An automation bot keeps the collateral ratio within a band. It sells collateral to repay debt, and borrows to
+    /// buy more collateral.
+    /// </summary>
+    Band,
+}
+
+/// <summary>The prices and limits that borrowers face in a tick, and their transactions in it.</summary>
+/// <remarks>Money is in units of debt.</remarks>
+public struct BorrowerActions
+{
+    /// <summary>Oracle price of the collateral, which decides the health of a position.</summary>
+    public Vec Price;
+
+    /// <summary>Market price of the collateral, at which borrowers trade.</summary>
+    public Vec MarketPrice;
+
+    /// <summary>
+    /// Dollar price of a unit of debt, origination fee rate, cash available to borrow, and remaining capacity under the
+    /// supply cap valued at the oracle price.
+    /// </summary>
+    public Vec DebtUnitPrice, LoanFee, Cash, SupplyCapacity;
+
+    /// <summary>Tokens pledged and withdrawn, debt repaid and borrowed, loan fees, and the cost of swaps.</summary>
+    public Vec Pledged, Withdrawn, Repaid, Borrowed, Fees, SwapCost;
+
+    /// <summary>Oracle price divided by market price.</summary>
+    public readonly Vec OraclePremium => Price / MarketPrice;
+
+    /// <summary>Returns the paths on which an owner has both a reason and the means to defend a position.</summary>
+    /// <remarks>The position must have equity at the market price. An owner who defends with cash also gives up when
+    /// the oracle would still show the position as insolvent after all the cash is spent.</remarks>
+    public readonly Mask IsWorthRescuing(BorrowerPolicy policy, Vec collateral, Vec debt, Vec cash, double swapCost)
+    {
+        var canAct = (cash > 0) & (collateral * MarketPrice * (1 - swapCost) > debt);
+        var cashAtOracle = policy == BorrowerPolicy.TopUp ? cash * OraclePremium : cash;
+        return policy == BorrowerPolicy.Band ? canAct : canAct & (collateral * Price + cashAtOracle > debt);
+    }
+
+    /// <summary>Returns the share of its oracle value that collateral loses when it is sold in the market.</summary>
+    public readonly Vec SaleCostAtOracle(double swapCost) => 1 - (1 - swapCost) / OraclePremium;
+
+    /// <summary>
+    /// Returns the loan that lowers a position to a target collateral ratio when the loan is spent on more collateral.
+    /// </summary>
+    /// <returns>Infinity where the oracle is so high that each purchase supports a larger loan than it cost.</returns>
+    public readonly Vec LoanToReach(double ratio, Vec oracleValue, Vec debt, double swapCost)
+    {
+        var valuePerLoan = (1 - swapCost) * OraclePremium;
+        var loan = FixedSpread.RebalanceUp(oracleValue, debt, ratio, 1 - valuePerLoan);
+        return Vec.Select(valuePerLoan < ratio, loan, double.PositiveInfinity);
+    }
+}

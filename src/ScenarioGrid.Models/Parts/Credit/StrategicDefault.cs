@@ -1,0 +1,63 @@
+namespace ScenarioGrid.Models.Parts.Credit;
+
+/// <summary>Strategic default: a collateralised loan that an attacker takes out and never repays.</summary>
+/// <remarks>
+/// <code>
+/// posted    = tokens, limited by the lender's supply cap
+/// requested = min(borrowLimit oracle posted - owed, lendable)      granted after one tick, received after two
+/// </code>
+/// </remarks>
+public sealed class StrategicDefault : Part
+{
+    /// <summary>Ticks from posting collateral until the loan is received.</summary>
+    public const int DelayTicks = 2;
+
+    /// <summary>The lender that the attacker borrows from.</summary>
+    public LenderPorts Lender { get; } = new();
+
+    /// <summary>Price of the lender's oracle.</summary>
+    public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>("lending/oracle.price", fallback: 0);
+
+    /// <summary>Loans granted so far.</summary>
+    public Lane<Usd> Owed { get; } = Lane.State<Usd>();
+
+    /// <summary>Loan requested two ticks ago, which the lender has processed by now.</summary>
+    public Lane<Usd> PreviousRequest { get; } = Lane.State<Usd>();
+
+    /// <summary>Returns the amount that the lender lends per token of collateral.</summary>
+    public Vec LoanPerToken(int i) => Lender.BorrowLimit[i] * OraclePrice[i];
+
+    /// <summary>Receives the loan that the lender has granted.</summary>
+    public Vec Receive(int i)
+    {
+        var received = Vec.Min(Lender.GetGrantedAmount(i, PreviousRequest[i]), PreviousRequest[i]);
+        Owed[i] += received;
+        return received;
+    }
+
+    /// <summary>
+    /// Returns the tokens that the lender still accepts, less the previous tick's deposit, which its published capacity
+    /// does not include yet.
+    /// </summary>
+    public Vec RemainingSupplyCapacity(int i) => Vec.Max(Lender.SupplyRoom[i] - Lender.AttackCollateral[i], 0);
+
+    /// <summary>
+    /// Returns the amount that the lender can still lend, less the previous tick's request, which its published
+    /// capacity does not include yet.
+    /// </summary>
+    public Vec Lendable(int i) => Lender.Lendable[i] - Lender.AttackDebt[i];
+
+    /// <summary>
+    /// Posts collateral and requests the largest loan that it supports, if the attack is still active.
+    /// </summary>
+    /// <returns>Tokens posted.</returns>
+    public Vec Post(int i, Vec tokens, bool isActive)
+    {
+        Lender.AttackCollateral[i] = isActive ? tokens : 0;
+        Lender.Posted[i] += Lender.AttackCollateral[i];
+        PreviousRequest[i] = Lender.AttackDebt[i];
+        var room = LoanPerToken(i) * Lender.Posted[i] - Owed[i] - PreviousRequest[i];
+        Lender.AttackDebt[i] = isActive ? Vec.Max(Vec.Min(room, Lendable(i)), 0) : 0;
+        return Lender.AttackCollateral[i];
+    }
+}

@@ -1,0 +1,74 @@
+using ScenarioGrid.Models.Formulas.Probability;
+
+namespace ScenarioGrid.Models.Parts.Prices;
+
+/// <summary>Parameters of <see cref="StochasticVariance"/>.</summary>
+public sealed record VarianceParameters : PartParameters
+{
+    /// <summary>Initial annualised variance. A value of 0.64 is a volatility of 80 %.</summary>
+    [Bounds(0, 100)] public Quantity<PerYear> VarianceStart { get; init; } = new(0.64);
+
+    /// <summary>Long-run annualised variance. A value of 0.7 is a volatility of 84 %.</summary>
+    [Bounds(1e-4, 100)] public Quantity<PerYear> VarianceMean { get; init; } = new(0.7);
+
+    /// <summary>Mean-reversion speed of the variance. A speed of 3 per year is a half-life of 84 days.</summary>
+    [Bounds(0.01, 1000)] public Quantity<PerYear> MeanReversion { get; init; } = new(3);
+
+    /// <summary>
+    /// Volatility of variance: xi in dV = ... + xi sqrt(V) dW. The Feller condition is not required. If xi^2 exceeds
+    /// twice the long-run variance times the mean-reversion speed, the variance can reach 0.
+    /// </summary>
+    [Bounds(1e-3, 10)] public Quantity<PerYear> VolatilityOfVariance { get; init; } = new(1.5);
+
+    /// <summary>
+    /// Correlation between the variance and the price. A negative value makes volatility rise when the price falls.
+    /// </summary>
+    [Bounds(-0.99, 0.99)] public Quantity<Number> Leverage { get; init; } = new(-0.3);
+}
+
+/// <summary>
+/// Heston-style stochastic variance: a square-root process that drives a price, with or without jumps.
+/// </summary>
+/// <remarks>
+/// The variances use a separate factor with the same correlation as the markets. So the returns of markets with equal
+/// leverage have that correlation too, for any value of the leverage.
+/// </remarks>
+/// <param name="p">Parameters of the variance.</param>
+/// <param name="intensity">Expected number of the asset's own jumps per year.</param>
+/// <param name="jumps">Size distribution of the asset's own jumps.</param>
+public sealed class StochasticVariance(VarianceParameters p, double intensity = 0, NormalJumps jumps = default) : Part
+{
+    // The largest double below 1. Beyond eight standard deviations, the normal CDF rounds to 1.
+    private const double MaxUniform = 1 - 1.1102230246251565e-16;
+
+    private readonly ProcessRisk _risk = new(p.VarianceMean + intensity * jumps.Variance, intensity * jumps.Growth,
+        p.VarianceStart + intensity * jumps.Variance, p.MeanReversion);
+
+    private QuadraticExponential _scheme;
+    private double _jumpsPerTick;
+
+    /// <summary>
+    /// Annualised diffusion variance at the end of the tick, before the volatility multiplier is applied.
+    /// </summary>
+    [Bounds(0)] public Lane<PerYear> SpotVariance { get; } = Lane.State<PerYear>(p.VarianceStart);
+
+    public void Start(int i, MarketPrice price) => price.Start(i, _risk);
+
+    public void Begin(in Tick tick, MarketPrice price)
+    {
+        price.Begin(tick, _risk);
+        _scheme = new(tick.Years, p.MeanReversion, p.VarianceMean, p.VolatilityOfVariance, p.Leverage);
+        _jumpsPerTick = intensity * tick.Years;
+    }
+
+    /// <summary>Advances the variance and the price, which must have two factors.</summary>
+    public void Step(in Tick tick, int i, MarketPrice price)
+    {
+        var (x, v, z) = price.BeginStep(tick, i);
+        var n = _jumpsPerTick > 0 ? NormalJumps.DrawSharedCount(tick, i, _jumpsPerTick * v * v) : 0;
+        var uniform = Vec.Min(Gaussian.Cdf(price.Normal[1, i]), MaxUniform);
+        x += _scheme.Advance(ref SpotVariance[i], uniform, v, z, n * (jumps.Deviation * jumps.Deviation));
+        price.Publish(tick, i, x + n * jumps.Mean, z);
+        price.VarianceNow[i] = SpotVariance[i] + (intensity * jumps.Variance + price.SystemicVariance);
+    }
+}

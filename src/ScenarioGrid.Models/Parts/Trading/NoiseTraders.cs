@@ -1,0 +1,134 @@
+using ScenarioGrid.Models.Formulas.Amm;
+
+namespace ScenarioGrid.Models.Parts.Trading;
+
+/// <summary>Parameters of noise traders (uninformed users).</summary>
+public sealed record NoiseTraderParameters : PartParameters
+{
+    /// <summary>Median size of a noise trade (assumed, not calibrated).</summary>
+    [Bounds(1, 1e7)] public Quantity<Usd> TradeSize { get; init; } = new(1000);
+
+    /// <summary>Elasticity of the number of trades with respect to volatility.</summary>
+    [Bounds(0, 3)] public Quantity<Number> VolumeElasticity { get; init; } = new(1);
+
+    /// <summary>
+    /// Branching ratio of the self-exciting order flow: the mean number of further trades that each trade triggers. Use
+    /// 0 for no self-excitation. A typical value is 0.6.
+    /// </summary>
+    [Bounds(0, 0.95)] public Quantity<Number> Excitation { get; init; } = new(0);
+
+    /// <summary>Mean delay between a trade and the trades that it triggers (assumed, not calibrated).</summary>
+    [Bounds(1, 86_400)] public Quantity<Second> ExcitationTime { get; init; } = new(60);
+
+    /// <summary>
+    /// Amplitude of the daily cycle in activity, relative to the mean. Activity peaks at the busiest time and is lowest
+    /// 12 hours later.
+    /// </summary>
+    [Bounds(0, 1)] public Quantity<Fraction> DaySwing { get; init; } = new(0);
+
+    /// <summary>
+    /// Busiest time of day. Scenarios start at 0:00. The default is 16:00, when both Europe and America are active
+    /// (assumed, not calibrated).
+    /// </summary>
+    [Bounds(0, 86_400)] public Quantity<Second> BusiestTime { get; init; } = new(57_600);
+
+    /// <summary>
+    /// Volatility of a calm day, at which volume is normal and market makers quote their normal spread and depth. The
+    /// default is 93 % per year (ETH, hourly data, 2020 to 2023), or 2 % per year for a pegged pair.
+    /// </summary>
+    [Bounds(0.01, 10)] public Quantity<Volatility> CalmVolatility { get; init; } = new(0.93);
+}
+
+/// <summary>
+/// Noise traders, who place a Poisson number of log-normal buys and sells (see <see cref="NoiseTraderFlow"/>). Their activity
+/// rises with volatility, at busy times of day and after other trades.
+/// </summary>
+/// <remarks>
+/// <para>
+/// The equations are per side, for a tick of h seconds. N is the mean number of trades on a calm day, s the volatility
+/// and s0 the calm volatility. E is the branching ratio, T the mean delay of triggered trades, and X the excess trade
+/// rate of both sides:
+/// </para>
+/// <code>
+/// mean = N (1 - E) season (s/s0)^elasticity + X T (1 - exp(-h/T))/2
+/// X'   = X exp(-h/T) + (E/T) trades of both sides
+/// season = mean over the tick of 1 + amplitude cos(2 pi (time of day - busiest time)/day)
+/// </code>
+/// <para>
+/// The long-run mean is N for any E and amplitude. Trades that are triggered in one tick arrive in later ticks. Trade
+/// sizes are log-normal with a log standard deviation of 1.5, capped at 5 % of the depth at 100 bps. The total of each
+/// side is drawn from a log-normal distribution with the mean and variance of the capped trades.
+/// </para>
+/// <para>Source: A. G. Hawkes, "Spectra of some self-exciting and mutually exciting point processes", Biometrika 58
+/// (1971), with an exponential kernel.</para>
+/// </remarks>
+public sealed class NoiseTraders(NoiseTraderParameters p) : Part
+{
+    private const int Draw = 0;
+    private const double TwoPi = 6.283185307179586, DaySeconds = 86_400;
+
+    private double _value = -1, _baseActivity, _triggeredPerExcess, _decay, _excessPerTrade;
+    private NoiseTraderFlow _flow;
+
+    /// <summary>Trades per second in excess of the base rate.</summary>
+    public Lane<Number> ExcessRate { get; } = Lane.State<Number>();
+
+    /// <summary>
+    /// Sets the mean value of each side's trades in this tick. <paramref name="quote"/> is the quote reserve of a
+    /// constant-product pool with the venue's calm depth, which determines the cap on trade sizes.
+    /// </summary>
+    public void Begin(in Tick tick, double quote, double value)
+    {
+        if (value != _value)
+        {
+            // Cache the size distribution. It is expensive to compute, and all ticks have the same length.
+            (_value, _flow) = (value, new NoiseTraderFlow(quote, p.TradeSize, value));
+        }
+
+        _decay = LaneMath.Exp(-tick.Seconds / p.ExcitationTime);
+        _baseActivity = (1 - p.Excitation) * SeasonalFactor(tick);
+        _triggeredPerExcess = p.ExcitationTime * (1 - _decay);
+        _excessPerTrade = p.Excitation / p.ExcitationTime;
+    }
+
+    /// <summary>
+    /// Draws the quote value to buy and sell at calm depth, and returns the number of trades. <paramref name="lean"/>
+    /// is the share by which sells exceed the mean and buys fall short of it.
+    /// </summary>
+    public Vec DrawOrders(in Tick tick, int i, Mask open, Vec volatility, out Vec buy, out Vec sell, Vec lean = default)
+    {
+        buy = sell = 0;
+        if (_flow.IsOff)
+        {
+            return 0;
+        }
+
+        var mean = Vec.Where(open, MeanTradeCount(_flow.Trades, volatility, ExcessRate[i]));
+        var trades = _flow.Draw(tick.Words(Draw, i), mean * (1 - lean), mean * (1 + lean), out buy, out sell);
+        ExcessRate[i] = NextExcessRate(ExcessRate[i], trades);
+        return trades;
+    }
+
+    /// <summary>Returns the mean number of trades per side, given N, s and X.</summary>
+    public Vec MeanTradeCount(double trades, Vec volatility, Vec excess)
+    {
+        var relative = volatility / p.CalmVolatility;
+        var activity = p.VolumeElasticity == 1 ? relative : LaneMath.Pow(relative, p.VolumeElasticity);
+        return trades * _baseActivity * activity + 0.5 * excess * _triggeredPerExcess;
+    }
+
+    /// <summary>Returns X after a tick with the given number of trades on both sides.</summary>
+    public Vec NextExcessRate(Vec excess, Vec trades) => excess * _decay + _excessPerTrade * trades;
+
+    private double SeasonalFactor(in Tick tick)
+    {
+        if (p.DaySwing == 0)
+        {
+            return 1;
+        }
+
+        const double PerSecond = TwoPi / DaySeconds;
+        double begin = PerSecond * (tick.Start - p.BusiestTime), length = PerSecond * tick.Seconds;
+        return 1 + p.DaySwing * (Trigonometry.Sin(begin + length) - Trigonometry.Sin(begin)) / length;
+    }
+}

@@ -1,0 +1,237 @@
+using ScenarioGrid.Models.Formulas.OrderBooks;
+using ScenarioGrid.Models.Formulas.Routing;
+
+namespace ScenarioGrid.Models.Parts.Trading;
+
+/// <summary>
+/// The ports that every venue offers to routers, lenders, oracles and attackers: order inboxes, execution results and
+/// depth.
+/// </summary>
+/// <remarks>
+/// <para>
+/// Depths are net of the fee and are measured from the spot price at the end of the tick. Liquidity is assumed to be
+/// constant between two ladder points (see <see cref="LiquidityLadder"/>). All senders get the same fill ratio and the
+/// same average price (see <see cref="OrderFill"/>).
+/// </para>
+/// </remarks>
+/// <param name="isLadder">
+/// True if the depth ladder describes the venue's liquidity. False for a constant-product pool, which is described by
+/// its reserves.
+/// </param>
+/// <param name="arbitrageLag">Ticks until arbitrageurs respond to an order, or -1 if there is no arbitrage.</param>
+public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
+{
+    private const double MinMultiple = 1e-6, MaxMultiple = 1e6;
+
+    /// <summary>Market price.</summary>
+    public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price");
+
+    /// <summary>Realised volatility of the market.</summary>
+    public Lane<Volatility> MarketVolatility { get; } = Lane.Input<Volatility>("market.volatility");
+
+    /// <summary>Liquidity multiplier of the current market regime.</summary>
+    public Lane<Number> MarketLiquidity { get; } = Lane.Input<Number>("market.liquidityScale", fallback: 1);
+
+    /// <summary>1 while the settlement chain is up. Always 1 without a chain.</summary>
+    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", fallback: 1);
+
+    /// <summary>
+    /// Trading halt, active at 0.5 or above. During a halt, no order is filled or settled and no liquidity enters or
+    /// leaves a pool. The market makers of an order book still update their quotes.
+    /// </summary>
+    public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
+
+    /// <summary>Base to sell in this tick.</summary>
+    public Lane<Token> Sell { get; } = Lane.Inbox<Token>();
+
+    /// <summary>Quote to spend on base in this tick.</summary>
+    public Lane<Usd> Buy { get; } = Lane.Inbox<Usd>();
+
+    /// <summary>Multiplier that shocks apply to the venue's liquidity, clamped to [1e-6, 1e6].</summary>
+    public Lane<Number> LiquidityMultiple { get; } = Lane.StressInput<Number>(1);
+
+    /// <summary>Base held in the pool and behind the asks of the order book.</summary>
+    [Balance("base")] [Bounds(0)] public Lane<Token> ReserveBase { get; } = Lane.Output<Token>();
+
+    /// <summary>Quote held in the pool and behind the bids of the order book.</summary>
+    [Balance("usd")] [Bounds(0)] public Lane<Usd> ReserveQuote { get; } = Lane.Output<Usd>();
+
+    /// <summary>
+    /// Price before fees at the end of the tick. For a pool, this is the marginal price. For an order book, it is the
+    /// mid price, or the market makers' reference price if one side is empty.
+    /// </summary>
+    public Lane<UsdPerToken> Spot { get; } = Lane.Output<UsdPerToken>(1);
+
+    /// <summary>Average price of this tick's sell orders, or the best bid after the fee if there were none.</summary>
+    public Lane<UsdPerToken> AverageSellPrice { get; } = Lane.Output<UsdPerToken>();
+
+    /// <summary>
+    /// Average price of this tick's buy orders, or the best ask including the fee if there were none.
+    /// </summary>
+    public Lane<UsdPerToken> AverageBuyPrice { get; } = Lane.Output<UsdPerToken>();
+
+    /// <summary>
+    /// Fill ratio of this tick's sell orders, which is the same for every sender. It is 0 if there were no sell orders.
+    /// </summary>
+    [Bounds(0, 1)] public Lane<Fraction> SellFill { get; } = Lane.Output<Fraction>();
+
+    /// <summary>
+    /// Fill ratio of this tick's buy orders, which is the same for every sender. It is 0 if there were no buy orders.
+    /// </summary>
+    [Bounds(0, 1)] public Lane<Fraction> BuyFill { get; } = Lane.Output<Fraction>();
+
+    /// <summary>Base sold by orders in this tick.</summary>
+    [Bounds(0)] public Lane<Token> SoldBase { get; } = Lane.Output<Token>();
+
+    /// <summary>Quote paid out to sell orders in this tick.</summary>
+    [Bounds(0)] public Lane<Usd> Proceeds { get; } = Lane.Output<Usd>();
+
+    /// <summary>Quote spent by orders in this tick.</summary>
+    [Bounds(0)] public Lane<Usd> SpentQuote { get; } = Lane.Output<Usd>();
+
+    /// <summary>Base paid out to buy orders in this tick.</summary>
+    [Bounds(0)] public Lane<Token> BoughtBase { get; } = Lane.Output<Token>();
+
+    /// <summary>
+    /// 1 while the venue accepts orders. It is 0 while trading is halted, the chain is down or a pool's circuit breaker
+    /// has tripped. For an order book without a pool, it is also 0 while the sequencer is down.
+    /// </summary>
+    [DisplayName("share of time open")]
+    [Bounds(0, 1)] public Lane<Fraction> IsUp { get; } = Lane.Output<Fraction>(1, Aggregation.Mean);
+
+    /// <summary>Ticks until a sender in an earlier stage can read the result of its order.</summary>
+    public Lane<Count> Latency { get; } = Lane.Output<Count>(1);
+
+    /// <summary>
+    /// Ticks until arbitrageurs respond to an order. It is 0 if they respond before the price is published, and -1 if
+    /// there is no arbitrage.
+    /// </summary>
+    public Lane<Count> ArbitrageLag { get; } = Lane.Output<Count>(arbitrageLag);
+
+    /// <summary>Source of the depth: 0 for the reserves of a constant-product pool, 1 for the depth ladder.</summary>
+    public Lane<Number> Curve { get; } = Lane.Output<Number>(isLadder ? 1 : 0);
+
+    /// <summary>
+    /// Base that can be sold, net of the fee, before the best price falls 10, 50, 100, 200 and 1000 bps below the spot
+    /// price, and to 1/1.25, 1/2 and 1/10 of it. It is 0 for a constant-product pool.
+    /// </summary>
+    [Bounds(0)] public Lane<Token> SellDepths { get; } = Lane.Output<Token>(rows: LiquidityLadder.ExtendedBins);
+
+    /// <summary>
+    /// Quote that can be spent, net of the fee, before the best price rises 10, 50, 100, 200 and 1000 bps above the
+    /// spot price, and to 1.25, 2 and 10 times it. It is 0 for a constant-product pool.
+    /// </summary>
+    [Bounds(0)] public Lane<Usd> BuyDepths { get; } = Lane.Output<Usd>(rows: LiquidityLadder.ExtendedBins);
+
+    /// <summary>Base inflow, excluding amounts that pass directly from one trader to another.</summary>
+    [Inflow("base")] public Lane<Token> BaseIn { get; } = Lane.Output<Token>();
+
+    /// <summary>Base outflow, excluding amounts that pass directly from one trader to another.</summary>
+    [Outflow("base")] public Lane<Token> BaseOut { get; } = Lane.Output<Token>();
+
+    /// <summary>Quote inflow, excluding amounts that pass directly from one trader to another.</summary>
+    [Inflow("usd")] public Lane<Usd> QuoteIn { get; } = Lane.Output<Usd>();
+
+    /// <summary>Quote outflow, excluding amounts that pass directly from one trader to another.</summary>
+    [Outflow("usd")] public Lane<Usd> QuoteOut { get; } = Lane.Output<Usd>();
+
+    /// <summary>Net purchases by orders and noise traders, sent to markets that model price impact.</summary>
+    public Lane<Usd> NetFlow { get; } = Lane.Push<Usd>("market.netFlow");
+
+    /// <summary>
+    /// Volume traded by orders, by noise traders and, at a pool, by arbitrageurs. A buy and a sell that are matched
+    /// with each other both count.
+    /// </summary>
+    [Bounds(0)] public Lane<Usd> Volume { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+
+    /// <summary>Trading fees collected by the order book or the pool, including fees paid by arbitrageurs.</summary>
+    [Bounds(0)] public Lane<Usd> Fees { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+
+    /// <summary>
+    /// Largest execution shortfall of sell or buy orders relative to the spot price before them, including the fee.
+    /// </summary>
+    [Bounds(0, 1)] [DefinedWhen(nameof(SoldBase))] [DefinedWhen(nameof(SpentQuote))]
+    public Lane<Fraction> Slippage { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
+
+    /// <summary>Returns the paths on which the chain is up and trading is not halted.</summary>
+    public Mask IsOpen(int i) => (ChainIsUp[i] >= 0.5) & (Halted[i] < 0.5);
+
+    /// <summary>Publishes the tick's inflows, outflows, volume and fees.</summary>
+    public void Publish(int i, in Flows flows)
+    {
+        (BaseIn[i], BaseOut[i]) = (flows.BaseIn, flows.BaseOut);
+        (QuoteIn[i], QuoteOut[i]) = (flows.QuoteIn, flows.QuoteOut);
+        (Volume[i], Fees[i]) = (flows.Volume, flows.Fees);
+    }
+
+    /// <summary>Returns the combined liquidity multiplier of shocks and the market regime.</summary>
+    public Vec TargetLiquidityMultiple(int i) =>
+        Vec.Clamp(LiquidityMultiple[i] * MarketLiquidity[i], MinMultiple, MaxMultiple);
+
+    /// <summary>
+    /// Publishes the execution results of this tick's orders and returns the sellers' slippage. <paramref name="best"/>
+    /// holds the prices for the next seller and buyer. <paramref name="before"/> holds the spot prices before the sales
+    /// and before the purchases.
+    /// </summary>
+    public Vec Settle(int i, Fill sold, Fill bought, (Vec Bid, Vec Ask) best, (Vec Sale, Vec Purchase) before)
+    {
+        if ((sold.In + sold.Out + bought.In + bought.Out > 0).None)
+        {
+            SoldBase[i] = Proceeds[i] = SpentQuote[i] = BoughtBase[i] = SellFill[i] = BuyFill[i] = Slippage[i] = 0;
+            (AverageSellPrice[i], AverageBuyPrice[i]) = best;
+            return 0;
+        }
+
+        (SoldBase[i], Proceeds[i]) = (sold.In, sold.Out);
+        (SpentQuote[i], BoughtBase[i]) = (bought.In, bought.Out);
+        SellFill[i] = OrderFill.Share(sold.In, Sell[i]);
+        BuyFill[i] = OrderFill.Share(bought.In, Buy[i]);
+        AverageSellPrice[i] = Vec.Select(sold.In > 0, sold.Out / sold.In, best.Bid);
+        AverageBuyPrice[i] = Vec.Select(bought.Out > 0, bought.In / bought.Out, best.Ask);
+        var sellSlippage = OrderFill.Shortfall(sold.In * before.Sale, sold.Out);
+        Slippage[i] = Vec.Max(sellSlippage, OrderFill.Shortfall(bought.In, bought.Out * before.Purchase));
+        return sellSlippage;
+    }
+}
+
+/// <summary>The total input and output of a tick's sell orders or buy orders.</summary>
+public readonly record struct Fill(Vec In, Vec Out)
+{
+    /// <summary>Returns one sender's pro-rata share of the fill.</summary>
+    public Fill ProRataShare(Vec own, Vec others)
+    {
+        var share = Vec.Where(own > 0, own / (own + others));
+        return new Fill(In * share, Out * share);
+    }
+}
+
+/// <summary>Accumulators for a venue's inflows, outflows, volume and fees during a tick.</summary>
+public struct Flows
+{
+    public Vec BaseIn;
+    public Vec BaseOut;
+    public Vec QuoteIn;
+    public Vec QuoteOut;
+    public Vec Volume;
+    public Vec Fees;
+
+    /// <summary>
+    /// Records a change in the base held, as an inflow if it is positive and otherwise as an outflow.
+    /// </summary>
+    public void AddBase(Vec change)
+    {
+        var inflow = Vec.Max(change, 0);
+        BaseIn += inflow;
+        BaseOut += inflow - change;
+    }
+
+    /// <summary>
+    /// Records a change in the quote held, as an inflow if it is positive and otherwise as an outflow.
+    /// </summary>
+    public void AddQuote(Vec change)
+    {
+        var inflow = Vec.Max(change, 0);
+        QuoteIn += inflow;
+        QuoteOut += inflow - change;
+    }
+}

@@ -1,0 +1,83 @@
+using System.Collections.Concurrent;
+using System.Reflection;
+using System.Xml.Linq;
+using ScenarioGrid.Engine.Schema;
+using ScenarioGrid.Kernel.Components;
+
+namespace ScenarioGrid.Reporting.Reference;
+
+/// <summary>The documentation comments of types and properties, from the XML files beside their assemblies.</summary>
+/// <remarks>Everything is empty where an assembly was shipped without its XML file.</remarks>
+public static class XmlDocs
+{
+    private static readonly ConcurrentDictionary<Assembly, IReadOnlyDictionary<string, XElement>> Members = new();
+
+    /// <summary>The JSON Schema of campaign files, with what each parameter means.</summary>
+    public static string CreateSchema(ComponentCatalog catalog) =>
+        CampaignSchema.Generate(catalog, member => member is Type type ? Summary(type) : Summary((PropertyInfo)member));
+
+    /// <summary>What a type is.</summary>
+    public static string Summary(Type type) => Text(type, "summary");
+
+    /// <summary>What a property is.</summary>
+    public static string Summary(PropertyInfo property) => Text(Find(property.DeclaringType!, property), "summary");
+
+    /// <summary>What a port is, and of which part where its component has several alike.</summary>
+    public static string Summary(PortInfo port)
+    {
+        ArgumentNullException.ThrowIfNull(port);
+        var parts = port.PropertyChain.SkipLast(1).Where(part =>
+            part.ReflectedType!.GetProperties().Count(p => p.PropertyType == part.PropertyType) > 1).Select(Summary);
+        return parts.Aggregate(Summary(port.Property), (text, part) =>
+            $"{text.TrimEnd('.')} ({char.ToLowerInvariant(part[0])}{part[1..].TrimEnd('.')}).");
+    }
+
+    /// <summary>Equations, shapes, assumptions and sources of a type.</summary>
+    public static IReadOnlyList<DocParagraph> Remarks(Type type) => Remarks(Find(type, null));
+
+    /// <summary>Equations and sources of a kind, then those of its parts that have any.</summary>
+    public static IReadOnlyList<DocParagraph> Remarks(ComponentKind kind)
+    {
+        ArgumentNullException.ThrowIfNull(kind);
+        return [.. Remarks(kind.Type), .. kind.Parts.Where(part => Remarks(part).Count > 0)
+            .Select(part => (IReadOnlyList<DocParagraph>)[new DocParagraph(Summary(part), false), .. Remarks(part)])
+            .DistinctBy(DocParagraph.Join).SelectMany(p => p)];
+    }
+
+    /// <summary>What a property is besides its summary.</summary>
+    public static IReadOnlyList<DocParagraph> Remarks(PropertyInfo property) =>
+        Remarks(Find(property.DeclaringType!, property));
+
+    /// <summary>What a parameter of a record or primary constructor is.</summary>
+    public static string Parameter(Type type, string name) =>
+        Find(type, null)?.Elements("param").FirstOrDefault(p => (string?)p.Attribute("name") == name) is { } found
+            ? Flow(found)
+            : "";
+
+    /// <summary>Plain text of a documentation element: references by their short name, code as it stands.</summary>
+    internal static string Flow(XElement element) => DocParagraph.Join(DocParagraph.Of(element));
+
+    private static IReadOnlyList<DocParagraph> Remarks(XElement? member) =>
+        member?.Element("remarks") is { } found ? DocParagraph.Of(found) : [];
+
+    private static string Text(Type type, string part) => Text(Find(type, null), part);
+
+    private static string Text(XElement? member, string part) => member?.Element(part) is { } found ? Flow(found) : "";
+
+    private static XElement? Find(Type type, PropertyInfo? property)
+    {
+        var open = type.IsGenericType ? type.GetGenericTypeDefinition() : type;
+        var name = open.FullName!.Replace('+', '.');
+        var members = Members.GetOrAdd(type.Assembly, Load);
+        return members.GetValueOrDefault(property is null ? $"T:{name}" : $"P:{name}.{property.Name}");
+    }
+
+    private static IReadOnlyDictionary<string, XElement> Load(Assembly assembly)
+    {
+        var file = Path.ChangeExtension(assembly.Location, ".xml");
+        return File.Exists(file)
+            ? XDocument.Load(file).Descendants("member").Where(m => m.Attribute("name") is not null)
+                .DistinctBy(m => m.Attribute("name")!.Value).ToDictionary(m => m.Attribute("name")!.Value)
+            : new Dictionary<string, XElement>();
+    }
+}

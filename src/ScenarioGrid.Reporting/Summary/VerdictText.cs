@@ -1,0 +1,115 @@
+using System.Globalization;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Formatting;
+
+namespace ScenarioGrid.Reporting.Summary;
+
+/// <summary>A threshold as tables show it.</summary>
+/// <param name="Text">As written.</param>
+/// <param name="Value">Estimate in the cell.</param>
+/// <param name="Interval">Its 95 % confidence interval.</param>
+/// <param name="Verdict">Whether the bound holds.</param>
+/// <param name="Passing">In how many cells it holds.</param>
+public sealed record ThresholdLine(string Text, string Value, string Interval, Verdict Verdict, int Passing);
+
+/// <summary>Formats a <see cref="RunAssessment"/> for people. It decides nothing.</summary>
+public static class VerdictText
+{
+    /// <summary>Returns the status as a symbol and a word or two, such as "? Not tested".</summary>
+    public static string Label(RunStatus status) => status switch
+    {
+        RunStatus.Pass => "\u2713 Pass",
+        RunStatus.Fail => "\u2717 Fail",
+        RunStatus.Undecided => "? Undecided",
+        RunStatus.NotTested => "? Not tested",
+        RunStatus.Disputed => "? Disputed",
+        RunStatus.NoLimits => "\u25cb No limits",
+        _ => "? Incomplete",
+    };
+
+    /// <summary>Returns the headline of a report.</summary>
+    public static string Line(ReportData data) => Line(data.Assessment, data.Campaign.Limits.Count);
+
+    /// <summary>Returns the label of the status followed by the reason for it.</summary>
+    /// <param name="assessment">The assessment of the run.</param>
+    /// <param name="limitCount">The number of limits of the campaign.</param>
+    public static string Line(RunAssessment assessment, int limitCount) =>
+        $"{Label(assessment.Status)}: {GetReason(assessment, limitCount)}.";
+
+    /// <summary>Returns the reason for <see cref="RunStatus.Disputed"/>.</summary>
+    public static string DescribeDispute(long cells) => Invariant($"silos disagree on {cells:N0} of the results");
+
+    /// <summary>Returns every limit with its estimate and verdict in one cell.</summary>
+    public static IEnumerable<ThresholdLine> Thresholds(ReportData data, EvaluatedCell cell) =>
+        data.Campaign.Limits.Select((limit, i) =>
+        {
+            var unit = data.Campaign.GetUnit(limit.Measure, limit.Statistic);
+            var estimate = data.EstimateOf(cell.Index, limit.Measure, limit.Statistic)!.Value;
+            var interval = ReportData.Interval(estimate, unit)
+                + ReportData.Behind(estimate, data.Results[cell.Index])
+                + data.DescribeEffectiveSampleSize(limit.Statistic, estimate);
+            var passing = data.Cells.Count(other => other.Limits[i].Verdict == Verdict.Pass);
+            var value = DisplayUnit.Text(estimate.Value, unit);
+            return new ThresholdLine(limit.Text, value, interval, cell.Limits[i].Verdict, passing);
+        });
+
+    private static string GetReason(RunAssessment assessment, int limitCount)
+    {
+        var counts = assessment.Counts;
+        var limits = RecommendationText.All(limitCount);
+        var verb = counts.Passing == 1 ? "keeps" : "keep";
+        var tally = Invariant($"{counts.Passing} of {counts.Total} cells {verb} {limits}");
+        return (assessment.Status, assessment.Current) switch
+        {
+            (RunStatus.Disputed, _) => DescribeDispute(counts.Disputed),
+            (RunStatus.Incomplete, _) => DescribeIncomplete(counts),
+            (RunStatus.NoLimits, _) => "no thresholds are set, so nothing can fail",
+            (RunStatus.NotTested, _) => $"{tally}, but {ListUntestedAttacks(assessment)} cannot work in this scenario",
+            (_, Verdict.Pass) => $"today's settings pass; {tally}",
+            (_, Verdict.Fail) => $"today's settings fail; {tally}",
+            (_, Verdict.Undecided) => $"today's settings may fail; {tally}; {GetRemedy(assessment)}",
+            (RunStatus.Pass, _) => tally,
+            (RunStatus.Undecided, _) => Invariant($"{counts.Undecided} of {counts.Total} cells may keep {limits}, ")
+                + $"but not on the confidence bound; {GetRemedy(assessment)}",
+            _ => Invariant($"no cell of {counts.Total} keeps {limits}") + DescribeStressCases(assessment),
+        };
+    }
+
+    private static string DescribeIncomplete(CellCounts counts)
+    {
+        if (counts.Done < counts.Total)
+        {
+            return Invariant($"{counts.Done} of {counts.Total} cells have a result");
+        }
+
+        return counts.Errors > 0
+            ? Invariant($"{counts.Errors} of {counts.Total} cells could not be computed")
+            : "every cell has a result, but the run has not finished";
+    }
+
+    private static string ListUntestedAttacks(RunAssessment assessment) => RecommendationText.List(assessment.Findings
+        .Where(finding => finding.Code == FindingCode.AttackNotTested)
+        .Select(finding => finding.Subject!));
+
+    private static string GetRemedy(RunAssessment assessment)
+    {
+        var withoutData = assessment.Findings.FirstOrDefault(
+            finding => finding.Code == FindingCode.LimitUndecided && finding.GetFigure("value") is null);
+        return withoutData is null
+            ? "more paths are needed"
+            : $"there is no data for {withoutData.Subject}, because what it measures happened on no path";
+    }
+
+    private static string DescribeStressCases(RunAssessment assessment) =>
+        assessment.Findings.Any(finding => finding is
+        {
+            Code: FindingCode.StressCaseFailed, Severity: FindingSeverity.Error,
+        })
+            ? " in the required stress cases"
+            : "";
+
+    private static string Invariant(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
+}

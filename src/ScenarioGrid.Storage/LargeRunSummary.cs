@@ -1,0 +1,77 @@
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Storage;
+
+/// <summary>The summary of a run that is too large for a frontier, which needs all cells in memory.</summary>
+/// <param name="Assessment">The verdict and the cell counts.</param>
+/// <param name="Best">For each objective, the passing cell with the best estimate; null if no cell passes. Cells in
+/// which every attack was feasible take precedence.</param>
+/// <param name="FirstFailed">The first few cells that could not be computed.</param>
+/// <param name="ResultHash">SHA-256 of the canonical results in cell order.</param>
+public sealed record LargeRunSummary(
+    RunAssessment Assessment, IReadOnlyList<EvaluatedCell?> Best, IReadOnlyList<CellResult> FirstFailed,
+    string ResultHash)
+{
+    private const int MaxFailedNamed = 5;
+
+    /// <summary>Reads the results of a run one at a time and summarises them.</summary>
+    public static LargeRunSummary Compute(RunFolder folder)
+    {
+        var campaign = folder.Campaign;
+        var assessor = RunAssessor.Create(campaign, folder.Grid);
+        var failed = new List<CellResult>();
+        var best = new EvaluatedCell?[campaign.Objectives.Count];
+        using var hash = new ResultHash();
+        foreach (var result in folder.Read())
+        {
+            hash.Add(result);
+            if (result.Error is null)
+            {
+                var cell = Frontier.EvaluateCell(campaign, folder.Grid, result);
+                assessor.Add(cell);
+                KeepBest(campaign, best, cell);
+                continue;
+            }
+
+            assessor.Add(result);
+            if (failed.Count < MaxFailedNamed)
+            {
+                failed.Add(result);
+            }
+        }
+
+        var assessment = assessor.Assess(folder.Manifest.IsFinished, folder.Manifest.Doubtful);
+        return new LargeRunSummary(assessment, best, failed, hash.ToString());
+    }
+
+    private static void KeepBest(Campaign campaign, EvaluatedCell?[] best, EvaluatedCell cell)
+    {
+        if (!cell.Passes)
+        {
+            return;
+        }
+
+        for (var o = 0; o < best.Length; o++)
+        {
+            if (best[o] is not { } known || IsBetter(cell, known, o, campaign.Objectives[o].Maximise))
+            {
+                best[o] = cell;
+            }
+        }
+    }
+
+    private static bool IsBetter(EvaluatedCell cell, EvaluatedCell known, int objective, bool maximise)
+    {
+        if (cell.IsTested != known.IsTested)
+        {
+            return cell.IsTested;
+        }
+
+        var difference = cell.Objectives[objective].Value - known.Objectives[objective].Value;
+        return maximise ? difference > 0 : difference < 0;
+    }
+}

@@ -1,0 +1,248 @@
+using Parquet;
+using Parquet.Schema;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Storage;
+
+/// <summary>
+/// Results as a table with one row per cell: settings, and every statistic with its interval. What parts of a run hold.
+/// </summary>
+public sealed class ResultTable
+{
+    /// <summary>The largest number of columns that is stored or queried as one Parquet table.</summary>
+    /// <remarks>The Parquet library takes time quadratic in the number of columns. A system of 336 instances has about
+    /// 100,000 of them, and reading one part with all of them takes minutes.</remarks>
+    public const int MaxColumns = 10_000;
+
+    private const string ErrorColumn = "error", PackedColumn = "packed";
+
+    /// <summary>The column of a wide table's part that holds the whole <see cref="CellResult"/> in binary form.
+    /// </summary>
+    private const string ResultColumn = "result";
+
+    private static readonly string[] Fields = ["", "_ciLo", "_ciHi", "_se"];
+
+    private readonly Campaign _campaign;
+    private readonly CellGrid _grid;
+    private readonly DataField[] _fields;
+
+    /// <summary>Measures that some paths may not have: their numbers of paths have columns of their own.</summary>
+    private readonly int[] _partial;
+
+    public ResultTable(Campaign campaign, CellGrid grid)
+    {
+        (_campaign, _grid) = (campaign, grid);
+        _partial = [.. Enumerable.Range(0, campaign.Measures.Count).Where(m => campaign.Measures[m].Port.CanBeUndefined)];
+        var estimates = campaign.Measures.SelectMany(m =>
+            campaign.Statistics.SelectMany(s => Fields.Select(f => Column(m.Name, s) + f)));
+        _fields = [new DataField<long>("cell"), .. grid.Axes.Select(a => new DataField<double>(Column(a.Name, null))),
+            new DataField<int>("paths"), new DataField<string>(ErrorColumn),
+            .. estimates.Select(e => new DataField<double>(e)),
+            .. _partial.Select(m => new DataField<int>(Column(campaign.Measures[m].Name, "paths"))),
+            new DataField<string>(PackedColumn)];
+    }
+
+    /// <summary>Names of the columns that people read: all but what is packed for comparisons.</summary>
+    public IReadOnlyList<string> Columns => [.. _fields[..^1].Select(f => f.Name)];
+
+    /// <summary>Whether the table has more than <see cref="MaxColumns"/> columns.</summary>
+    public bool IsWide => _fields.Length > MaxColumns;
+
+    /// <summary>The number of leading columns: the cell, its settings, the paths and the error.</summary>
+    private int KeyColumns => 3 + _grid.Axes.Count;
+
+    /// <summary>What stands in these columns behind the error: numbers, or nulls of a cell that failed.</summary>
+    public IEnumerable<object?> Numbers(CellResult result)
+    {
+        ArgumentNullException.ThrowIfNull(result);
+        return result.Error is not null
+            ? Enumerable.Repeat<object?>(null, _fields.Length - 1 - KeyColumns)
+            : result.Estimates.SelectMany(e => new object?[] { e.Value, e.Low, e.High, e.StandardError })
+                .Concat(_partial.Select(m => (object?)result.At(m, 0, _campaign.Statistics.Count).Paths));
+    }
+
+    /// <summary>Writes one row per result, with all columns.</summary>
+    public Task WriteAsync(Stream to, IReadOnlyList<CellResult> results) => WriteColumnsAsync(to, results, _ => true);
+
+    /// <summary>Writes one row per result, with the cell, its settings, paths and error, and some other columns.
+    /// </summary>
+    /// <param name="to">Receives the Parquet file.</param>
+    /// <param name="results">The results, in cell order.</param>
+    /// <param name="isIncluded">Selects the other columns by name.</param>
+    public Task WriteColumnsAsync(Stream to, IReadOnlyList<CellResult> results, Func<string, bool> isIncluded)
+    {
+        var columns = Enumerable.Range(KeyColumns, _fields.Length - KeyColumns)
+            .Where(column => isIncluded(_fields[column].Name))
+            .ToList();
+        DataField[] fields = [.. _fields[..KeyColumns], .. columns.Select(column => _fields[column])];
+        return ChecksummedParquet.WriteAsync(to, fields, async group =>
+        {
+            await WriteKeyColumnsAsync(group, results);
+            foreach (var column in columns)
+            {
+                await WriteValueColumnAsync(group, column, results);
+            }
+        }, ChecksummedParquet.Compressed);
+    }
+
+    /// <summary>Writes a part of a run, which <see cref="ReadAsync"/> reads back.</summary>
+    /// <remarks>A wide table has one binary column in place of its value columns.</remarks>
+    public Task WritePartAsync(Stream to, IReadOnlyList<CellResult> results)
+    {
+        if (!IsWide)
+        {
+            return WriteAsync(to, results);
+        }
+
+        var resultField = new DataField<byte[]>(ResultColumn);
+        return ChecksummedParquet.WriteAsync(to, [.. _fields[..KeyColumns], resultField], async group =>
+        {
+            await WriteKeyColumnsAsync(group, results);
+            await group.WriteAsync(resultField, results.Select(result => result.ToBytes()).ToList());
+        }, ChecksummedParquet.Compressed);
+    }
+
+    /// <summary>Reads back the results of a part, bit for bit.</summary>
+    /// <exception cref="InvalidDataException">The file is damaged, or has not the columns of the campaign.</exception>
+    public async Task<IReadOnlyList<CellResult>> ReadAsync(string path)
+    {
+        try
+        {
+            using var file = new MemoryStream(ChecksummedParquet.Read(path));
+            await using var reader = await ParquetReader.CreateAsync(file);
+            using var group = reader.OpenRowGroupReader(0);
+            var rows = (int)group.RowCount;
+            var fields = reader.Schema.GetDataFields();
+            if (fields[^1].Name == ResultColumn)
+            {
+                var results = new byte[]?[rows];
+                await group.ReadAsync(fields[^1], results.AsMemory());
+                return [.. results.Select(bytes => CellResult.Read(bytes))];
+            }
+
+            var columns = new List<Array>();
+            foreach (var field in fields)
+            {
+                if (field.Name is ErrorColumn or PackedColumn)
+                {
+                    var texts = new string?[rows];
+                    await group.ReadAsync(field, texts.AsMemory());
+                    columns.Add(texts);
+                }
+                else
+                {
+                    columns.Add(field.ClrType == typeof(long) ? await ColumnAsync<long>(group, field, rows)
+                        : field.ClrType == typeof(int) ? await ColumnAsync<int>(group, field, rows)
+                        : await ColumnAsync<double>(group, field, rows));
+                }
+            }
+
+            return [.. Enumerable.Range(0, columns[0].Length).Select(row => Row(columns, row))];
+        }
+        catch (Exception e) when (e is not (OutOfMemoryException or OperationCanceledException))
+        {
+            throw new InvalidDataException(e.Message.Split('\n')[0], e);
+        }
+    }
+
+    /// <summary>"vaults.badDebt" and "es99" as vaults_badDebt_es99.</summary>
+    public static string Column(string name, string? statistic) =>
+        SafeName.ToColumnName(statistic is null ? name : $"{name}_{statistic}");
+
+    private static double Part(CellResult result, int estimate, int field) => result.Error is not null
+        ? double.NaN
+        : field switch
+        {
+            0 => result.Estimates[estimate].Value,
+            1 => result.Estimates[estimate].Low,
+            2 => result.Estimates[estimate].High,
+            _ => result.Estimates[estimate].StandardError,
+        };
+
+    private CellResult Row(List<Array> columns, int row)
+    {
+        var head = 1 + _grid.Axes.Count;
+        var error = (string)columns[head + 1].GetValue(row)!;
+        var cell = (long)columns[0].GetValue(row)!;
+        if (error.Length > 0)
+        {
+            return new CellResult(cell, [], error);
+        }
+
+        var paths = (int)columns[head].GetValue(row)!;
+        var estimates = new Estimate[_campaign.Measures.Count * _campaign.Statistics.Count];
+        for (var i = 0; i < estimates.Length; i++)
+        {
+            double At(int field) => ((double[])columns[head + 2 + i * Fields.Length + field])[row];
+            estimates[i] = new Estimate(At(0), At(1), At(2), At(3), paths);
+        }
+
+        foreach (var (place, measure) in _partial.Index())
+        {
+            var known = (int)columns[head + 2 + estimates.Length * Fields.Length + place].GetValue(row)!;
+            foreach (ref var estimate in estimates.AsSpan(
+                measure * _campaign.Statistics.Count, _campaign.Statistics.Count))
+            {
+                estimate = estimate with { Paths = known };
+            }
+        }
+
+        // The rest is kept as the bytes of a result that has no estimates of its own.
+        var packed = (string)columns[^1].GetValue(row)!;
+        return packed.Length == 0 ? new CellResult(cell, estimates, null)
+            : CellResult.Read(Convert.FromBase64String(packed)) with { Estimates = estimates };
+    }
+
+    private static string Packed(CellResult result) => result.StressCases.Count + result.Residuals.Count == 0
+        ? ""
+        : Convert.ToBase64String((result with { Estimates = [] }).ToBytes());
+
+    private async Task WriteKeyColumnsAsync(ParquetRowGroupWriter group, IReadOnlyList<CellResult> results)
+    {
+        var settings = results.Select(r => _grid.Settings(r.Cell)).ToList();
+        var column = 0;
+        await AddAsync(group, column++, results.Select(r => r.Cell).ToArray());
+        for (var axis = 0; axis < _grid.Axes.Count; axis++)
+        {
+            await AddAsync(group, column++, settings.Select(s => s[axis]).ToArray());
+        }
+
+        await AddAsync(group, column++, results.Select(r => r.Paths).ToArray());
+        await group.WriteAsync(_fields[column], [.. results.Select(r => r.Error ?? "")]);
+    }
+
+    private async Task WriteValueColumnAsync(ParquetRowGroupWriter group, int column, IReadOnlyList<CellResult> results)
+    {
+        var statistics = _campaign.Statistics.Count;
+        var estimateColumns = _campaign.Measures.Count * statistics * Fields.Length;
+        var position = column - KeyColumns;
+        if (position < estimateColumns)
+        {
+            var (estimate, field) = Math.DivRem(position, Fields.Length);
+            await AddAsync(group, column, results.Select(r => Part(r, estimate, field)).ToArray());
+        }
+        else if (position < estimateColumns + _partial.Length)
+        {
+            var measure = _partial[position - estimateColumns];
+            var paths = results.Select(r => r.Error is null ? r.At(measure, 0, statistics).Paths : 0);
+            await AddAsync(group, column, paths.ToArray());
+        }
+        else
+        {
+            await group.WriteAsync(_fields[column], [.. results.Select(Packed)]);
+        }
+    }
+
+    private async Task AddAsync<T>(ParquetRowGroupWriter group, int column, T[] values)
+        where T : struct => await group.WriteAsync<T>(_fields[column], values.AsMemory());
+
+    private static async Task<T[]> ColumnAsync<T>(ParquetRowGroupReader group, DataField field, int rows)
+        where T : struct
+    {
+        var values = new T[rows];
+        await group.ReadAsync(field, values.AsMemory());
+        return values;
+    }
+}

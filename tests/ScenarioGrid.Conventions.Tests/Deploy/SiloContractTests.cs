@@ -1,0 +1,23 @@
+namespace ScenarioGrid.Conventions.Tests.Deploy;
+
+/// <summary>The settings and metrics that deployment may use are read from the silo's source.</summary>
+public class SiloContractTests
+{
+    [Fact]
+    public void All_settings_of_the_silo_are_found()
+    {
+        var source = Repository.Read("src/ScenarioGrid.Silo/Settings/Setting.cs");
+        Assert.Equal(source.Split("public static Setting ").Length - 1, SiloContract.Settings.Count);
+        string[] some = ["SCENARIOGRID_REDIS", "SCENARIOGRID_REDIS_PASSWORD_FILE", "SCENARIOGRID_ADDRESS",
+            "SCENARIOGRID_HTTP", "SCENARIOGRID_TOKENS_FILE", "OTEL_EXPORTER_OTLP_ENDPOINT"];
+        Assert.Subset(SiloContract.Settings.ToHashSet(), some.ToHashSet());
+    }
+
+    [Fact]
+    public void All_instruments_of_the_meter_are_found()
+    {
+        var created = Repository.Files("src", ".cs").Select(Repository.Read)
+            .Sum(text => text.Split("eter.Create").Length - 1);
+        Assert.Equal(created, SiloContract.Metrics.Count);
+    }
+}

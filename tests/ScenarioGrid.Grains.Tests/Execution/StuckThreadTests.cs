@@ -1,0 +1,69 @@
+using ScenarioGrid.Bench;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Contracts;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
+
+namespace ScenarioGrid.Grains.Tests.Execution;
+
+/// <summary>Tests of a worker whose compute thread hangs.</summary>
+public sealed class StuckThreadTests
+{
+    private static readonly string Text = ReferenceCampaign.Text(paths: 16, skipIdle: false)
+        .Replace("horizon: 600000s", "horizon: 6000s", StringComparison.Ordinal)
+        .Replace("    pool:", "    knot: {kind: test-knot}\n    pool:", StringComparison.Ordinal)
+        + "\nsweep:\n  knot.level: {from: 1, to: 8, steps: 8}\n";
+
+    [Fact]
+    public async Task The_instances_of_an_abandoned_thread_are_not_reused()
+    {
+        await using var cluster = await TestCluster.Start(1, sliceTimeout: TimeSpan.FromSeconds(3));
+        try
+        {
+            var (status, results) = await cluster.Run(new CampaignSubmission(Text, 64, Id: "knot"));
+            Assert.Equal((8, 8, 1), (status.Cells, status.Done, status.Failed));
+            var error = results.Single(r => r.Cell == 1).Error;
+            Assert.Contains("did not finish within 3 s", error, StringComparison.Ordinal);
+            var worker = cluster.Cluster.Silos[0].SiloAddress.ToParsableString() + "#0";
+            var checkedOut = 0;
+            for (var attempt = 0; attempt < 10; attempt++)
+            {
+                var key = GrainId.Create("venues", $"knot/{worker}/{status.SubmittedMs:x}.{attempt}/pool");
+                checkedOut += (await cluster.Grains.GetGrain<IInstanceGrain>(key).Inspect()).IsCheckedOut ? 1 : 0;
+            }
+
+            Assert.Equal(ShardRecord.MaxErrors, checkedOut);
+        }
+        finally
+        {
+            HangingComponent.Release.Set();
+        }
+    }
+}
+
+/// <summary>A component that hangs in the second cell until it is released.</summary>
+[Component("test-knot", Family.Bonds)]
+public sealed class HangingComponent(HangingComponent.Parameters p) : Component
+{
+    public sealed record Parameters
+    {
+        /// <summary>A swept value that identifies the cell.</summary>
+        [Bounds(0, 100)]
+        public Quantity<Number> Level { get; init; } = new(1);
+    }
+
+    /// <summary>The event that releases the hanging threads.</summary>
+    public static ManualResetEventSlim Release { get; } = new();
+
+    public Lane<Number> Value { get; } = Lane.Output<Number>(0, Aggregation.Final);
+
+    public override void Step(in Tick tick)
+    {
+        Value.Span.Fill(p.Level.Value);
+        if (p.Level.Value == 2)
+        {
+            Release.Wait();
+        }
+    }
+}

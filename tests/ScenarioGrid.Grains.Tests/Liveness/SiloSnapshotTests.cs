@@ -1,0 +1,71 @@
+using System.Text.Json;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Liveness;
+
+namespace ScenarioGrid.Grains.Tests.Liveness;
+
+public sealed class SiloSnapshotTests
+{
+    private const long RequestedMs = 100_000;
+
+    private static readonly ShardLease s_lease =
+        new(Token: 7, Attempt: 0, "ann", Slot: 0, TakenMs: 0, IsHedge: false, new CellSet([0, 1]));
+
+    [Theory]
+    [InlineData(500, true, 1_000, double.MaxValue, LeaseHolderState.Alive)]
+    [InlineData(500, true, 50_000, 5_000, LeaseHolderState.Suspected)]
+    [InlineData(3_500, true, 4_000, double.MaxValue, LeaseHolderState.Suspected)]
+    [InlineData(10_500, true, 11_000, double.MaxValue, LeaseHolderState.Dead)]
+    [InlineData(10_500, false, 1_000, double.MaxValue, LeaseHolderState.Dead)]
+    [InlineData(500, false, 10_000, double.MaxValue, LeaseHolderState.Alive)]
+    [InlineData(500, false, 10_600, double.MaxValue, LeaseHolderState.Idle)]
+    [InlineData(-1, false, 9_000, double.MaxValue, LeaseHolderState.Alive)]
+    [InlineData(-1, false, 10_500, double.MaxValue, LeaseHolderState.Idle)]
+    [InlineData(500, false, -20_000, double.MaxValue, LeaseHolderState.Alive)]
+    public void The_state_of_a_lease_holder_follows_from_its_heartbeat_and_the_age_of_the_lease(
+        long heartbeatAgeMs, bool isWorking, long ageMs, double deadlineMs, LeaseHolderState expected) =>
+        Assert.Equal(expected, CreateSnapshot(heartbeatAgeMs, isWorking ? "job" : "other")
+            .GetHolderState(s_lease with { TakenMs = RequestedMs - ageMs }, "job", 3, deadlineMs));
+
+    [Fact]
+    public void The_current_cell_is_matched_by_campaign_shard_and_token()
+    {
+        Assert.Equal(1, CreateSnapshot(0, "job").GetCurrentCell(s_lease, "job", 3));
+        Assert.Equal(-1, CreateSnapshot(0, "job").GetCurrentCell(s_lease, "job", 4));
+        Assert.Equal(-1, CreateSnapshot(0, "other").GetCurrentCell(s_lease, "job", 3));
+        Assert.Equal(-1, CreateSnapshot(0, "job").GetCurrentCell(s_lease with { Token = 8 }, "job", 3));
+    }
+
+    [Theory]
+    [InlineData("job", 0, 2)]
+    [InlineData("job", 1, 1)]
+    [InlineData("other", 0, 1)]
+    public void Only_the_cells_that_a_holder_has_started_are_counted(string campaign, int first, int started) =>
+        Assert.Equal(started,
+            CreateSnapshot(0, campaign).CountStartedCells(
+                s_lease with { Cells = new CellSet(Enumerable.Range(first, 16)) }, "job", 3));
+
+    [Fact]
+    public void A_silo_that_shut_down_cleanly_is_removed_but_not_dead()
+    {
+        Assert.Equal((true, false), GetState(heartbeatAgeMs: -1));
+        Assert.Equal((true, true), GetState(heartbeatAgeMs: 10_001));
+        Assert.Equal((false, false), GetState(heartbeatAgeMs: 9_999));
+
+        static (bool IsDeadOrRemoved, bool IsDead) GetState(long heartbeatAgeMs)
+        {
+            var silos = CreateSnapshot(heartbeatAgeMs, "job");
+            return (silos.IsDeadOrRemoved("ann"), silos.IsDead("ann"));
+        }
+    }
+
+    /// <summary>
+    /// Creates a snapshot in which the silo "ann" computes cell 1 of shard 3. A negative heartbeat age leaves the silo
+    /// out.
+    /// </summary>
+    private static SiloSnapshot CreateSnapshot(long heartbeatAgeMs, string campaign) => new(heartbeatAgeMs < 0 ? [] :
+        [new HeartbeatRecord("ann", JsonSerializer.SerializeToUtf8Bytes(new HeartbeatService.HeartbeatPayload("1", 0, "working", 0, 0,
+            [new HeartbeatService.WorkerActivity(campaign, 3, 7, 3 * Shard.Capacity + 1)], "host")), heartbeatAgeMs)],
+            RequestedMs);
+}

@@ -1,0 +1,199 @@
+using ScenarioGrid.Models.Attacks;
+using ScenarioGrid.Models.Tests.Kernel;
+using LiquidityLadder = ScenarioGrid.Models.Formulas.Routing.LiquidityLadder;
+using Parameters = ScenarioGrid.Models.Attacks.StolenFundsSale.Parameters;
+
+namespace ScenarioGrid.Models.Tests.Attacks;
+
+/// <summary>
+/// Tests the sale of funds stolen from a bridge into a pool that arbitrage restores after every tick.
+/// </summary>
+public class StolenFundsSaleTests
+{
+    private const double Price = 2000, Base = 10_000, Fee = 0.003, Seconds = 12;
+
+    private static readonly Parameters Fast = new()
+    {
+        Pace = new(1e9), SellImpact = new(0.02), Laundering = new(0),
+    };
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public void Every_token_stolen_is_sold_held_or_frozen(double latency) =>
+        Gen.Select(Gen.Double[1e3, 1e9], Gen.Double[0.001, 0.5], Gen.Double[0, 1e4], Gen.Double[10, 1e7]).Sample(
+            (freeze, impact, pace, stolen) =>
+            {
+                var scene = new Scene(
+                    Fast with { FreezeTime = new(freeze), SellImpact = new(impact), Pace = new(pace) }, latency);
+                var (taken, sold) = (0.0, 0.0);
+                for (var tick = 0; tick < 60; tick++)
+                {
+                    scene.Step(stolen: tick % 7 == 3 ? stolen : 0, isDraining: tick < 30);
+                    taken += Value(scene.Attack.Taken);
+                    sold += Value(scene.Attack.Sold);
+                }
+
+                Assert.Equal(9 * stolen / Price, taken, 1e-9 * taken);
+                Assert.Equal(taken, sold + Value(scene.Attack.Held) + Value(scene.Attack.Frozen), 1e-9 * taken);
+            }, iter: 50);
+
+    // Constant product: s' = s (X / (X + dx))^2, so dx = X (1 / sqrt(1 - impact) - 1) moves it by the impact.
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void An_order_lowers_the_spot_price_by_the_accepted_impact(bool hasLadder)
+    {
+        var scene = new Scene(Fast, hasLadder: hasLadder);
+        scene.Step(stolen: 1e9);
+        var expected = Base * (1 / Math.Sqrt(0.98) - 1) / (1 - Fee);
+        Assert.Equal(expected, Value(scene.Attack.Sales.Order), 1e-9 * expected);
+        Assert.Equal(0.02, Value(scene.Attack.Impact), 1e-9);
+    }
+
+    /// <summary>
+    /// The lender accepts 1M USD of collateral at a loan-to-value ratio of 75 %. The attacker posts only as much as the
+    /// loan needs.
+    /// </summary>
+    [Theory]
+    [InlineData(300e3, 400e3, 300e3)]
+    [InlineData(900e3, 1e6, 750e3)]
+    public void Tokens_that_cannot_be_sold_immediately_are_borrowed_against(
+        double lendable, double posted, double owed)
+    {
+        var scene = new Scene(Fast with { Pace = new(500) }, lender: (0.75, 1e6, lendable));
+        for (var tick = 0; tick < 4; tick++)
+        {
+            scene.Step(stolen: tick == 0 ? 2e6 : 0);
+        }
+
+        Assert.Equal(posted / Price, Value(scene.Attack.UnpaidLoan.Lender.Posted), 1e-9);
+        Assert.Equal(owed, Value(scene.Attack.UnpaidLoan.Owed), 1e-6);
+        Assert.True(Value(scene.Attack.Profit) >= owed);
+    }
+
+    [Fact]
+    public void Sales_are_limited_by_the_pace()
+    {
+        var scene = new Scene(Fast with { Pace = new(500) });
+        scene.Step(stolen: 1e9);
+        Assert.Equal(500 * Seconds / Price, Value(scene.Attack.Sales.Order), 1e-12);
+    }
+
+    [Fact]
+    public void A_price_fall_after_detection_reduces_the_attackers_profit()
+    {
+        double Profit(double backing)
+        {
+            var scene = new Scene(Fast with { Pace = new(10_000) });
+            scene.Step(stolen: 1.2e6);
+            for (var tick = 1; tick < 60; tick++)
+            {
+                scene.Step(price: tick < 5 ? Price : backing * Price, isDraining: tick < 5);
+            }
+
+            Assert.Equal(0, Value(scene.Attack.Held), 1e-9);
+            return Value(scene.Attack.Profit);
+        }
+
+        // Half is sold at the full price, in five orders of 120,000 USD.
+        var (full, half) = (Profit(1), Profit(0.5));
+        Assert.InRange(full, 0.98 * 1.2e6, 1.2e6);
+        Assert.Equal(0.75 * full, half, 0.01 * full);
+    }
+
+    [Fact]
+    public void Tokens_are_frozen_at_the_freeze_rate_only_after_the_theft_is_stopped()
+    {
+        var scene = new Scene(Fast with { Pace = new(0), FreezeTime = new(3600) });
+        scene.Step(stolen: 2e6);
+        scene.Step();
+        Assert.Equal(0, Value(scene.Attack.Frozen));
+        for (var tick = 0; tick < 300; tick++)
+        {
+            scene.Step(isDraining: false);
+        }
+
+        Assert.Equal(1000 * (1 - Math.Exp(-1)), Value(scene.Attack.Frozen), 1e-9);
+    }
+
+    [Fact]
+    public void Thefts_before_the_onset_are_ignored()
+    {
+        var scene = new Scene(Fast, onset: 2 * Seconds);
+        scene.Step(stolen: 1e6);
+        scene.Step(stolen: 1e6);
+        Assert.Equal(0, Value(scene.Attack.Held));
+        scene.Step(stolen: 2e5);
+        Assert.Equal(100, Value(scene.Attack.Taken), 1e-9);
+    }
+
+    [Fact]
+    public void Results_match_the_pinned_values()
+    {
+        var scene = new Scene(new());
+        scene.Step(stolen: 1e6);
+        for (var tick = 0; tick < 50; tick++)
+        {
+            scene.Step();
+        }
+
+        Assert.Equal([538058.13362446555, 200], new[] { Value(scene.Attack.Profit), Value(scene.Attack.Held) });
+    }
+
+    private static double Value(Lane lane) => lane.Span[0];
+
+    private sealed class Scene
+    {
+        private readonly Harness _harness;
+        private readonly Queue<(double Sold, double Paid)> _orders = new();
+        private readonly (double Limit, double Room, double Cash) _lender;
+        private double _stolen, _lent, _asked;
+
+        public Scene(Parameters parameters, double latency = 1, bool hasLadder = false, double onset = 0,
+            (double Limit, double Room, double Cash) lender = default)
+        {
+            Attack = new(parameters) { Onset = onset };
+            _harness = new Harness(Attack, seconds: Seconds);
+            _harness.Set(Attack.Sales.Reserve, Base).Set(Attack.Sales.Fee, Fee).Set(Attack.Sales.IsUp, 1)
+                .Set(Attack.Sales.Latency, latency).Set(Attack.Sales.Curve, hasLadder ? 1 : 0);
+            for (var knot = 0; knot < LiquidityLadder.ExtendedBins; knot++)
+            {
+                _harness.Set(Attack.Sales.Depths, knot, Base * (LiquidityLadder.SellRoots[knot] - 1));
+            }
+
+            for (var tick = 0; tick < latency; tick++)
+            {
+                _orders.Enqueue((0, 0));
+            }
+
+            _lender = lender;
+            _harness.Set(Attack.UnpaidLoan.OraclePrice, Price)
+                .Set(Attack.UnpaidLoan.Lender.BorrowLimit, lender.Limit).Start();
+        }
+
+        public StolenFundsSale Attack { get; }
+
+        /// <summary>
+        /// Advances one tick. The pool fills the attacker's order and reports the fill after its latency.
+        /// </summary>
+        public void Step(double stolen = 0, double price = Price, bool isDraining = true)
+        {
+            _stolen += stolen;
+            var (sold, paid) = _orders.Dequeue();
+            // The lender processes a request one tick later and reports the result in the tick after that.
+            var loan = Attack.UnpaidLoan;
+            var granted = Math.Min(_asked, _lender.Cash - _lent);
+            _lent += granted;
+            _harness.Set(loan.Lender.SupplyRoom, Math.Max(_lender.Room / Price - Value(loan.Lender.Posted), 0))
+                .Set(loan.Lender.Lendable, _lender.Cash - _lent).Set(loan.Lender.Granted, granted)
+                .Set(loan.Lender.TotalRequested, _asked);
+            _asked = Value(loan.Lender.AttackDebt);
+            _harness.Set(Attack.TargetStolen, _stolen).Set(Attack.TargetIsDraining, isDraining ? 1 : 0)
+                .Set(Attack.MarketPrice, price).Set(Attack.Sales.Spot, price)
+                .Set(Attack.Sales.Fill, 1).Set(Attack.Sales.AveragePrice, sold > 0 ? paid / sold : price).Step();
+            var net = Value(Attack.Sales.Order) * (1 - Fee);
+            _orders.Enqueue((Value(Attack.Sales.Order), price * Base * net / (Base + net)));
+        }
+    }
+}

@@ -1,0 +1,91 @@
+using ScenarioGrid.Models.Formulas.Options;
+using ScenarioGrid.Models.Markets;
+using ScenarioGrid.Models.Oracles;
+using ScenarioGrid.Models.Parts.Options;
+using ScenarioGrid.Models.Tests.Kernel;
+
+namespace ScenarioGrid.Models.Tests.Oracles;
+
+public class VolatilitySurfaceTests
+{
+    [Fact]
+    public void The_surface_reflects_the_market_at_the_last_publication()
+    {
+        var surface = new VolatilitySurface(new() { Premium = new(0), Interval = new(600) });
+        var harness = Run(surface, seconds: 60).Start();
+        Assert.Equal(0.8, surface.MonthVolatility.Span[0], 1e-12);
+
+        harness.Set(surface.MarketCurrentVariance, 2.56).Step(9);
+        Assert.Equal(0.8, surface.MonthVolatility.Span[0], 1e-12);
+        harness.Step();
+        Assert.Equal(2.56, surface.VarianceNow.Span[0]);
+        Assert.InRange(surface.MonthVolatility.Span[0], 1.4, 1.6);
+
+        harness.Set(surface.MarketCurrentVariance, 0.64).Set(surface.Halted, 1).Step(10);
+        Assert.Equal(2.56, surface.VarianceNow.Span[0]);
+    }
+
+    /// <summary>
+    /// The volatility is 1.8 times its usual level for one day on average, which is a thirtieth of the option's life.
+    /// </summary>
+    [Fact]
+    public void A_one_day_shock_has_little_effect_on_a_one_month_option()
+    {
+        var surface = new VolatilitySurface(new() { Premium = new(0), Interval = new(60) });
+        Run(surface, seconds: 60).Start().Set(surface.MarketStress, 1.8).Step();
+        Assert.Equal(0.64 * 2.24, surface.VarianceAdded.Span[0], 1e-12);
+        Assert.Equal(Math.Sqrt(0.64 * (1 + 2.24 / 30)), surface.MonthVolatility.Span[0], 1e-6);
+    }
+
+    [Fact]
+    public void A_smile_with_arbitrage_is_rejected() => Assert.Contains("above 2 the surface has arbitrage",
+        Assert.Single(new VolatilitySurface.Parameters { Curvature = new(1.9) }.Check()).Message);
+
+    /// <summary>Nothing is published or paid for while the chain is down.</summary>
+    [Fact]
+    public void Every_publication_costs_gas()
+    {
+        var surface = new VolatilitySurface(new() { Interval = new(120), PublicationGas = new(500_000) });
+        var harness = Run(surface, seconds: 60)
+            .Set(surface.GasCost.GasPrice, 20).Set(surface.GasCost.NativePrice, 3000);
+        harness.Start().Step();
+        Assert.Equal(0, surface.GasPaid.Span[0]);
+        harness.Step();
+        Assert.Equal(30, surface.GasPaid.Span[0], 1e-9);
+        harness.Set(surface.ChainIsUp, 0).Set(surface.MarketCurrentVariance, 1).Step(2);
+        Assert.Equal((0, 0.64 * 1.1), (surface.GasPaid.Span[0], surface.VarianceNow.Span[0]));
+    }
+
+    /// <summary>
+    /// Compares the smile with the implied volatilities of Heston option prices, for expiries from two days to three
+    /// months and strikes within two standard deviations of the money.
+    /// </summary>
+    [Theory]
+    [InlineData(2)]
+    [InlineData(7)]
+    [InlineData(30)]
+    [InlineData(90)]
+    public void The_default_smile_is_close_to_that_of_the_Heston_market(double days)
+    {
+        var (market, quoted, years) = (new HestonMarket.Parameters(), new VolatilitySurface.Parameters(), days / 365);
+        var option = new HestonOption(years, new(market.Variance.MeanReversion, market.Variance.VarianceMean,
+            market.Variance.VolatilityOfVariance, market.Variance.Leverage), 0, default, market.Variance.VarianceStart);
+        var atTheMoney = Smile.AtTheMoney(
+            market.Variance.VarianceStart, market.Variance.VarianceMean, market.Variance.MeanReversion, 0, 365, years);
+        var phi = quoted.Curvature / (LaneMath.Pow(atTheMoney, quoted.Decay)
+            * LaneMath.Pow(1 + atTheMoney, 1 - quoted.Decay));
+        var slice = new SmileSlice(atTheMoney, phi, quoted.Skew);
+        for (var z = -2; z <= 2; z++)
+        {
+            var strike = Math.Exp(z * Math.Sqrt(atTheMoney[0]));
+            var implied = ImpliedVolatility.ComputeStdDev(
+                option.Price(1, strike, market.Variance.VarianceStart, z < 0 ? -1 : 1), 1, strike, z < 0 ? -1 : 1)[0];
+            Assert.Equal(implied / Math.Sqrt(years),
+                Math.Sqrt(slice.Variance(Math.Log(strike))[0] / years), 0.026);
+        }
+    }
+
+    private static Harness Run(VolatilitySurface surface, double seconds) => new Harness(surface, seconds: seconds)
+        .Set(surface.MarketCurrentVariance, 0.64).Set(surface.MarketLongRunVariance, 0.64).Set(surface.MarketMeanReversion, 3)
+        .Set(surface.MarketStress, 1);
+}

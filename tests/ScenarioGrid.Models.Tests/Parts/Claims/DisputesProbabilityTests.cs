@@ -1,0 +1,99 @@
+using ScenarioGrid.Models.Attacks;
+using ScenarioGrid.Models.Parts.Claims;
+
+namespace ScenarioGrid.Models.Tests.Parts.Claims;
+
+/// <summary>Rows CW-5 to CW-9 and RU-9: closed forms evaluated with 40 digits (mpmath).</summary>
+public class DisputesProbabilityTests
+{
+    /// <summary>
+    /// Watchers that are always online and detect fraud immediately, and a dispute game without errors.
+    /// </summary>
+    private static readonly DisputesParameters Perfect =
+        new() { Availability = new(1), CommonCause = new(0), DetectionTime = new(0), Bug = new(0) };
+
+    [Theory]
+    [InlineData(0.05, 0.559873331348)]
+    [InlineData(0.2, 0.971852502329)]
+    [InlineData(0.1, 0.814697981115)]
+    [InlineData(0.35, 0.998984654832)]
+    public void One_honest_includer_of_sixteen_is_enough(double honest, double expected) =>
+        AssertClose(expected, ChallengeCensorship.InclusionListProbability(honest));
+
+    [Theory]
+    [InlineData(3, 0.9, 0.01, 0.98901)]
+    [InlineData(5, 0.95, 0.001, 0.998999687812)]
+    public void Common_cause_outages_limit_the_watchers(
+        int watchers, double availability, double common, double expected) =>
+        AssertClose(expected, 1 - FraudProbability(Perfect with
+        {
+            Watchers = new(watchers), Availability = new(availability), CommonCause = new(common),
+        }));
+
+    [Fact]
+    public void The_bribe_ratio_solves_the_bidding_game()
+    {
+        // CW-6: f(T, k) = f(T, k-1) (1 + f(T-1, k)) / (1 + f(T, k-1)), f(0, k) = 0, f(T, 1) = T.
+        const int Size = 50;
+        var value = new double[Size + 1, Size + 1];
+        for (var k = 1; k <= Size; k++)
+        {
+            for (var t = 1; t <= Size; t++)
+            {
+                value[t, k] = k == 1 ? t : value[t, k - 1] * (1 + value[t - 1, k]) / (1 + value[t, k - 1]);
+                AssertClose(value[t, k], ChallengeCensorship.BribeRatio(t, k)[0]);
+            }
+        }
+
+        AssertClose(5, ChallengeCensorship.BribeRatio(5, 1)[0]);
+        AssertClose(3, ChallengeCensorship.BribeRatio(6, 2)[0]);
+        AssertClose(10 / 3.0, ChallengeCensorship.BribeRatio(10, 3)[0]);
+        AssertClose(1, ChallengeCensorship.BribeRatio(50, 50)[0]);
+        AssertClose(7000, 10 * ChallengeCensorship.BribeRatio(50_400, 72)[0]);
+    }
+
+    [Fact]
+    public void The_miss_probability_falls_exponentially_with_watchers_detection_rate_and_window() =>
+        AssertClose(0.049787068367863944,
+            FraudProbability(Perfect with { Watchers = new(5), DetectionTime = new(10), Window = new(6) }));
+
+    [Fact]
+    public void Locking_a_bond_for_a_week_costs_one_week_of_interest()
+    {
+        // CW-9 and RU-8.
+        AssertClose(958.904109589, DelayCost(1e6, 0.05, 7 * 86_400));
+        AssertClose(5_192_307.69231, DelayCost(5.4e9, 0.05, Tick.SecondsPerYear / 52));
+    }
+
+    [Fact]
+    public void The_fraud_probability_combines_watchers_inclusion_and_dispute_errors()
+    {
+        // RU-9: n = 3, a = .9, c = .01, inclusion .01 per block, 1000 blocks, bug .001.
+        var window = -Math.Log(ChallengeWindowFormulas.Miss(0.01, 1000)) / (3 * 0.9);
+        AssertClose(0.0120216640986, FraudProbability(new()
+        {
+            Watchers = new(3), Availability = new(0.9), CommonCause = new(0.01), DetectionTime = new(1),
+            Window = new(window), Bug = new(0.001),
+        }));
+    }
+
+    /// <summary>
+    /// Returns the capital cost of locking a bond for a window, inferred from the share of attackers who act on a
+    /// certain gain.
+    /// </summary>
+    internal static double DelayCost(double bond, double rate, double window)
+    {
+        var unwatched = Perfect with
+        {
+            Watchers = new(0), Bond = new(bond), Window = new(window), Rationality = new(1),
+        };
+        var prize = bond * rate * window / 1e7;
+        return prize * (1 / new Disputes(unwatched, rate).AttackerShare(prize, 0)[0] - 1);
+    }
+
+    private static double FraudProbability(DisputesParameters p) => new Disputes(p, 0).EstimatedFraudProbability;
+
+    private static void AssertClose(double expected, double actual, double relative = 1e-9) =>
+        Assert.True(
+            Math.Abs(actual - expected) <= relative * Math.Abs(expected) + 1e-300, $"{actual:R}, not {expected:R}");
+}

@@ -1,0 +1,81 @@
+using ScenarioGrid.Models.Bridges;
+using ScenarioGrid.Models.Parts.Credit;
+using ScenarioGrid.Models.Tests.Kernel;
+
+namespace ScenarioGrid.Models.Tests.Parts.Credit;
+
+/// <summary>Tests of external insurance that pays a protocol's shortfall.</summary>
+public class InsuranceCoverTests
+{
+    /// <summary>The reorganisation is deeper than the number of confirmations that a deposit requires.</summary>
+    [Fact]
+    public void A_bridge_is_fully_backed_again_after_its_shortfall_is_paid()
+    {
+        const double Loss = 72_000;
+        var bridge = new MultisigBridge(new()
+        {
+            Escrow = new()
+            {
+                Inflow = new(50), Outflow = new(0), TransferSize = new(1),
+                Confirmations = new() { SpentTwice = new(Loss) },
+            },
+        });
+        var (escrow, harness) = (bridge.Escrow, new Harness(bridge, seconds: 600));
+        harness.Set(escrow.ChainIsUp, 1).Set(escrow.Price, 1).Start();
+        harness.Set(escrow.Confirmations.ReorgDepth, 200).Set(escrow.Confirmations.BlockInterval, 12).Step();
+        Assert.Equal(Loss, escrow.Cover.Shortfall.Span[0], 1e-3);
+
+        harness.Set(escrow.Confirmations.ReorgDepth, 0).Set(escrow.Cover.CoverPaid, Loss).Step();
+        Assert.Equal(0, escrow.Cover.Shortfall.Span[0], 1e-3);
+        Assert.Equal(1, escrow.Backing.Span[0], 1e-12);
+    }
+
+    /// <summary>
+    /// A third of the claims is unbacked. With a run multiplier of 30 and no cover, withdrawals are eleven times as
+    /// fast.
+    /// </summary>
+    [Theory]
+    [InlineData(0, 11)]
+    [InlineData(50e6, 6)]
+    [InlineData(100e6, 1)]
+    public void Insurance_cover_reduces_a_run_on_a_bridge(double cover, double times)
+    {
+        var bridge = new MultisigBridge(new()
+        {
+            Escrow = new()
+            {
+                Tvl = new(300e6), Inflow = new(0), Outflow = new(100), TransferSize = new(1), Race = new(30),
+                LargeShare = new(0),
+            },
+        });
+        var (escrow, harness) = (bridge.Escrow, new Harness(bridge, seconds: 3600));
+        harness.Set(escrow.ChainIsUp, 1).Set(escrow.Price, 1).Start();
+        escrow.KnownBacking.Span.Fill(2.0 / 3);
+        harness.Set(escrow.Cover.CoverLeft, cover).Step();
+        Assert.Equal(times, escrow.Outgoing.Span[0] / 360_000, 0.1);
+    }
+
+    /// <summary>
+    /// The fund pays 900 of a loss of 1000. The insurer then pays 60 twice, which is 20 more than needed.
+    /// </summary>
+    [Fact]
+    public void A_lender_credits_cover_to_depositors_and_keeps_the_excess_in_its_reserve()
+    {
+        var pool = new LoanPool(new() { InsuranceStart = new(900), UtilisationStart = new(0.7) },
+            new LoanRules(0.8, 0.75, 0.05, RateCurve.Flat(0)), 7000);
+        pool.CreateHarness();
+        pool.Start(0);
+        pool.AllocateLoss(1000, 1, 1, 0);
+        var cash = pool.Cash.Span[0];
+        foreach (var (shortfall, reserve) in new[] { (40.0, 0.0), (0, 20) })
+        {
+            pool.Cover.CoverPaid.Span.Fill(60);
+            pool.BeginTick(10, 1, 0);
+            pool.PublishCover(1, 1, 0);
+            Assert.Equal((shortfall, reserve), (pool.Cover.Shortfall.Span[0], pool.Reserve.Span[0]));
+            Assert.Equal((60, 10), (pool.UsdIn.Span[0], pool.UsdOut.Span[0]));
+        }
+
+        Assert.Equal((cash + 100, 1), (pool.Cash.Span[0], pool.IsCovered.Span[0]));
+    }
+}

@@ -1,0 +1,34 @@
+using ScenarioGrid.Models.Parts.Services;
+
+namespace ScenarioGrid.Models.Tests.Parts.Services;
+
+public class LatencyMomentsTests
+{
+    /// <summary>
+    /// With an exponential tail and a hedge at time h, the quantile t solves exp(-t) exp(-(t - h)) = q.
+    /// </summary>
+    [Fact]
+    public void The_hedged_quantile_solves_the_tail_equation() =>
+        Gen.Select(Gen.Double[0.001, 0.04], Gen.Double[0.05, 0.5]).Sample((q, x) =>
+        {
+            var times = new LatencyMoments { Count = 1, Sum = 1, SumOfSquares = 2 };
+            double z = Gaussian.Inverse(1 - q), late = Gaussian.Inverse(1 - x);
+            double unhedged = times.Quantile(z)[0], hedge = times.Quantile(late)[0], t = times.HedgedQuantile(z, late)[0];
+            Assert.Equal(Math.Exp(-unhedged), Math.Exp(-t) * Math.Exp(-(t - hedge)), 1e-12);
+            Assert.InRange(t, hedge, unhedged);
+        });
+
+    /// <summary>
+    /// Half of the latencies have mean 1 and half have mean 3. The between-group variance of 1 adds to the within-group
+    /// variance of 0.5.
+    /// </summary>
+    [Fact]
+    public void Combined_latencies_have_the_mean_and_variance_of_their_mixture()
+    {
+        var times = default(LatencyMoments);
+        times.Add(Vec.Zero >= 0, 1, 0.5);
+        times.Add(Vec.Zero >= 0, 3, 0.5);
+        times.Add(Vec.Zero > 0, 100, 100);
+        Assert.Equal((2, 2, 1.5), (times.Count[0], times.Mean[0], times.Variance[0]));
+    }
+}

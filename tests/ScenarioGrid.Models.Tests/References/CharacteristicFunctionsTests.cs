@@ -1,0 +1,57 @@
+namespace ScenarioGrid.Models.Tests.References;
+
+public class CharacteristicFunctionsTests
+{
+    private static readonly Func<ComplexNumber, ComplexNumber>[] Models =
+    [
+        z => CharacteristicFunctions.Merton(z, 0.3, 0.7, 12, -0.03, 0.07),
+        z => CharacteristicFunctions.Kou(z, 0.3, 0.7, 15, 0.4, 20, 15),
+        z => CharacteristicFunctions.Heston(z, 0.3, 0.64, 3, 0.7, 1.5, -0.3),
+    ];
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    [InlineData(2)]
+    public void The_function_is_1_at_0_and_the_expected_price_is_the_forward(int model)
+    {
+        foreach (var z in new[] { new ComplexNumber(0, 0), new ComplexNumber(0, -1) })
+        {
+            var one = Models[model](z);
+            Assert.Equal(1, one.Real, 1e-13);
+            Assert.Equal(0, one.Imaginary, 1e-13);
+        }
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    [InlineData(2)]
+    public void The_function_is_bounded_by_1_and_conjugate_symmetric(int model) => Gen.Double[0, 200].Sample(u =>
+    {
+        var (right, left) = (Models[model](u), Models[model](-u));
+        Assert.True(right.ModulusSquared <= 1 + 1e-13);
+        Assert.Equal(right.Real, left.Real, 1e-13);
+        Assert.Equal(right.Imaginary, -left.Imaginary, 1e-13);
+    });
+
+    [Fact]
+    public void Heston_with_nearly_constant_variance_approximates_a_diffusion() => Gen.Double[0, 20].Sample(u =>
+    {
+        var heston = CharacteristicFunctions.Heston(u, 0.5, 0.49, 2, 0.49, 1e-4, -0.3);
+        var diffusion = CharacteristicFunctions.Merton(u, 0.5, 0.7, 0, 0, 0);
+        Assert.Equal(diffusion.Real, heston.Real, 1e-4);
+        Assert.Equal(diffusion.Imaginary, heston.Imaginary, 1e-4);
+    });
+
+    [Fact]
+    public void The_expansion_of_the_log_at_0_gives_the_cumulants()
+    {
+        // The log is i u c1 - u^2 c2/2 - i u^3 c3/6 + u^4 c4/24.
+        const double u = 0.05;
+        var kou = KouCumulants.Compute(0.3, 0, 0.7, 15, 0.4, 20, 15);
+        var log = ComplexNumber.Log(Models[1](u));
+        Assert.Equal(u * kou.First - u * u * u * kou.Third / 6, log.Imaginary, 1e-9);
+        Assert.Equal(-u * u * kou.Second / 2 + u * u * u * u * kou.Fourth / 24, log.Real, 1e-9);
+    }
+}

@@ -1,0 +1,30 @@
+using Microsoft.Extensions.Logging.Abstractions;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Liveness;
+using ScenarioGrid.Silo.Hosting;
+
+namespace ScenarioGrid.Silo.Tests.Hosting;
+
+public sealed class DrainMonitorTests
+{
+    private readonly MemoryStore _store = new(TimeProvider.System);
+    private readonly Lifetime _lifetime = new();
+
+    [Fact]
+    public async Task A_silo_that_is_asked_to_end_does_so_once_and_no_other()
+    {
+        var (own, other) = (Watch("s1"), Watch("s2"));
+        await own.LookAsync();
+        Assert.False(_lifetime.IsStopping);
+        Assert.True(await _store.ApplyAsync(new StoreChange(StoreKeys.Drain("s1"), 0, [1])));
+        await other.LookAsync();
+        Assert.False(_lifetime.IsStopping);
+        await own.LookAsync();
+        Assert.True(_lifetime.IsStopping);
+        Assert.Null((await _store.ReadAsync(StoreKeys.Drain("s1")))[0].Value);
+    }
+
+    private DrainMonitor Watch(string silo) => new(_store,
+        new HeartbeatService(_store, silo, 1, "1", TimeProvider.System, new SiloFence(), NullLogger<HeartbeatService>.Instance),
+        _lifetime, TimeProvider.System, NullLogger<DrainMonitor>.Instance);
+}

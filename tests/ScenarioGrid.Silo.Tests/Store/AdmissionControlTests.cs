@@ -1,0 +1,48 @@
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Redis;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Silo.Store;
+
+namespace ScenarioGrid.Silo.Tests.Store;
+
+/// <summary>How much work a cluster takes on, whoever asks at the same time.</summary>
+public sealed class AdmissionControlTests(RedisServer server) : IClassFixture<RedisServer>
+{
+    [Fact]
+    public async Task Submissions_at_the_same_time_do_not_exceed_the_limits_together()
+    {
+        await using var store = await RedisStore.OpenAsync(RedisOptions.Parse(server.Address), "sg:test:");
+        var campaigns = new CampaignRepository(store, new AdmissionLimits(MaxCampaignsPerOwner: 3, MaxQueuedCells: 100));
+        var answers = await Task.WhenAll(Enumerable.Range(0, 20).Select(async n =>
+        {
+            try
+            {
+                var submission = new CampaignSubmission($"text {n}", 8);
+                return (await campaigns.AcceptAsync(submission, $"job{n}", 20, n % 2 == 0 ? "ann" : "bob", "1")).IsNew;
+            }
+            catch (GridException e) when (e.Code == "BUSY")
+            {
+                return false;
+            }
+        }));
+        var active = await campaigns.ListAsync(isActive: true);
+        Assert.Equal((5, 5), (answers.Count(isNew => isNew), active.Count));
+        Assert.All(active.GroupBy(c => c.Owner), own => Assert.InRange(own.Count(), 2, 3));
+    }
+
+    [Fact]
+    public async Task A_list_names_the_newest_thousand_campaigns_of_its_reader()
+    {
+        await using var store = await RedisStore.OpenAsync(RedisOptions.Parse(server.Address), "sg:many:");
+        await Task.WhenAll(Enumerable.Range(0, 1200).Select(n =>
+        {
+            var record = new CampaignRecord($"c{n}", n % 10 == 0 ? "bob" : "ann", "1", 1, Priority.Normal, "", n);
+            return store.ApplyAsync(new(StoreKeys.Campaign(record.Id), 0, record.ToBytes(),
+                new StoreEffect.Include(StoreKeys.Campaigns, record.Id)));
+        }));
+        var (front, _) = await PlainSilo.Start(store, "silo");
+        var all = await front.ListAsync(new Caller("eve", Role.Operator));
+        Assert.Equal((1000, "c1199", "c200"), (all.Length, all[0].Campaign, all[^1].Campaign));
+        Assert.Equal(120, (await front.ListAsync(new Caller("bob", Role.Viewer))).Length);
+    }
+}

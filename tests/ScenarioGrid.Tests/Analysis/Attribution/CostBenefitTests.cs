@@ -1,0 +1,93 @@
+using ScenarioGrid.Analysis.Attribution;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Models;
+
+namespace ScenarioGrid.Tests.Analysis.Attribution;
+
+public class CostBenefitTests
+{
+    private const string Text = """
+        version: 1
+        campaign: money
+        paths: 64
+        scenario:
+          horizon: 73d
+          tick: 1d
+          instances:
+            eth: {kind: merton-jump-market}
+            ethereum: {kind: proof-of-stake-chain, market: eth}
+            bridge: {kind: multisig-bridge, chain: ethereum, market: eth, signers: 9, threshold: 5}
+        measures: {upkeep: bridge.runningCost + 10k USD/yr * bridge.signers}
+        ledger:
+          thefts: bridge.expectedLoss
+          upkeep-twice: 2 * upkeep
+          capital: 5 %/yr * bridge.tvl
+        sweep: {bridge.keyRotation: [0.5 /yr, 4 /yr], bridge.threshold: [5, 7]}
+        current: {bridge.keyRotation: 0.5 /yr, bridge.threshold: 5}
+        across: {}
+        objectives: {cost: minimise ledger.mean}
+        """;
+
+    [Fact]
+    public void Causes_add_up_to_the_ledger_and_prices_over_time_are_for_the_whole_run()
+    {
+        var campaign = TestCampaigns.Parse(Text);
+        var ends = SeriesRecorder.Record(new ScenarioPlan(campaign), 0, []).FinalValues;
+        double[] Of(string measure) => ends[campaign.IndexOfMeasure(measure)];
+
+        // A fifth of a year.
+        Assert.All(Of("capital"), c => Assert.Equal(0.05 * 300e6 / 5, c, 1e-3));
+        Assert.All(Of("upkeep").Zip(Of("bridge.runningCost")),
+            u => Assert.Equal(u.Second + 9 * 10_000 / 5.0, u.First, 1e-6));
+        Assert.All(Enumerable.Range(0, 64), path => Assert.Equal(
+            Of("thefts")[path] + 2 * Of("upkeep")[path] + Of("capital")[path], Of("ledger")[path], 1e-3));
+    }
+
+    [Fact]
+    public void Change_to_the_choice_and_each_part_of_it_are_compared_path_by_path()
+    {
+        var campaign = TestCampaigns.Parse(Text);
+        double[][] Ends(long cell) => SeriesRecorder.Record(new ScenarioPlan(campaign), cell, []).FinalValues;
+
+        var change = CostBenefit.Of(campaign, 0, 3, Ends);
+
+        Assert.Equal(["thefts", "upkeep twice", "capital", "total cost"], change.Lines.Select(l => l.Cause));
+        Assert.Equal(change.Lines.SkipLast(1).Sum(l => l.More.Value), change.Lines[^1].More.Value, 1e-3);
+        Assert.Equal(-change.Lines[^1].More.Value, change.NetBenefit.Value);
+        Assert.Equal((0, 0), (change.Lines[2].More.Value, change.Lines[2].More.StandardError));
+    }
+
+    // security.md section 12, row CB-4: 25k USD a year save 80 % of five losses of 15k USD; the return is 1.4.
+    [Fact]
+    public void What_gets_dearer_stands_beside_what_gets_cheaper()
+    {
+        var campaign = TestCampaigns.Parse(Text);
+        double[][] Ends(double losses, double upkeep) => [.. campaign.Measures.Select(m => m.Name switch
+        {
+            "thefts" => new[] { losses, losses },
+            "upkeep-twice" => [upkeep, upkeep],
+            _ => [0.0, 0],
+        })];
+
+        var change = CostBenefit.Of(campaign, 0, 1, cell => cell == 0 ? Ends(75_000, 0) : Ends(15_000, 25_000));
+
+        Assert.Equal(1.4, (change.Cheaper - change.Dearer) / change.Dearer, 1e-12);
+    }
+
+    [Theory]
+    [InlineData("thefts: bridge.delay", "UNIT")]
+    [InlineData("thefts: 5k USD * bridge.stolen", "UNIT")]
+    [InlineData("thefts: 5 EUR * bridge.signers", "UNIT")]
+    [InlineData("thefts: bridge.stollen", "UNKNOWN_MEASURE")]
+    public void What_is_no_money_is_refused(string entry, string code)
+    {
+        var problems = new DiagnosticBag();
+
+        CampaignFile.Read(Text.Replace("thefts: bridge.expectedLoss", entry, StringComparison.Ordinal),
+            BuiltInComponents.Catalog, problems);
+
+        Assert.Contains(problems.Sorted(), p => p.Code == code);
+    }
+}

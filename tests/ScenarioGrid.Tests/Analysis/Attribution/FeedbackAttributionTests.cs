@@ -1,0 +1,71 @@
+using ScenarioGrid.Analysis.Attribution;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
+using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Tests.Bands;
+
+namespace ScenarioGrid.Tests.Analysis.Attribution;
+
+public class FeedbackAttributionTests
+{
+    private const long Indebted = 1;
+
+    [Fact]
+    public void Where_the_market_does_not_follow_forced_sales_they_add_nothing()
+    {
+        var loop = Loop("loop-calm");
+        Assert.InRange(loop.Gain, -0.1, 0.1);
+        Assert.Equal((0, 0, false), (loop.BadDebt.Whole, loop.BadDebt.Cut, loop.Adds));
+    }
+
+    [Fact]
+    public void In_a_thin_market_most_liquidations_are_the_doing_of_others_before_them()
+    {
+        var loop = Loop("loop-thin");
+        Assert.InRange(loop.Gain, 2, 6);
+        Assert.InRange(loop.BadDebt.Whole, 4e6, 7e6);
+        Assert.Equal((0, true), (loop.BadDebt.Cut, loop.Adds));
+    }
+
+    [Fact]
+    public void A_report_cuts_the_loops_of_the_cells_that_it_compares()
+    {
+        var outcome = CampaignRuns.RunAllCells(TestCampaigns.Parse(TestCampaigns.ReadCase("loop-thin")));
+        var looped = DiagnosticReruns.Looped(outcome.Campaign, outcome.Frontier);
+        Assert.Equal([0, Indebted], looped);
+        var (series, loops, _, _) = DiagnosticReruns.Of(new ScenarioPlan(outcome.Campaign), outcome.Frontier, looped);
+        Assert.Equal([0], series.Select(s => s.Cell).Distinct());
+        Assert.Equal([(0, false), (Indebted, true)], loops.Select(l => (l.Cell, l.Adds)));
+        Assert.StartsWith("With the debt at 30M USD, forced sales of vaults feed on themselves: ",
+            Assert.Single(FeedbackText.Sentences(new ReportData(outcome with { Loops = loops }))), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Sales_on_a_cut_wire_are_filled_at_the_price_of_the_market()
+    {
+        var campaign = TestCampaigns.Parse(TestCampaigns.ReadCase("loop-thin"));
+        var values = PathTrace.ComputeValues(new ScenarioPlan(campaign, withoutFeedback: true), Indebted);
+        double Mean(string measure) => values[campaign.IndexOfMeasure(measure)].Average();
+        Assert.True(Mean("vaults.liquidated") > 1e6);
+        Assert.Equal(0, Mean("router.backlog"), 1e-6);
+        Assert.InRange(Mean("vaults.keeperProfit") / Mean("vaults.bonusPaid"), 0.5, 1);
+    }
+
+    [Fact]
+    public void Every_loop_names_measures_of_its_own_kind()
+    {
+        var loops = BuiltInComponents.Catalog.Components.Values
+            .SelectMany(k => k.Ports.Where(p => p.FeedbackLoop is not null).Select(p => (Kind: k, Port: p))).ToList();
+        Assert.NotEmpty(loops);
+        Assert.All(loops, l => Assert.Equal((LaneKind.Push, Aggregation.Total, Aggregation.Final), (
+            l.Port.Kind, l.Kind.FindPort(l.Port.FeedbackLoop!.Value.Forced)!.Aggregation, l.Kind.FindPort(l.Port.FeedbackLoop.Value.Loss)!.Aggregation)));
+    }
+
+    private static FeedbackAttribution Loop(string name)
+    {
+        var campaign = TestCampaigns.Parse(TestCampaigns.ReadCase(name));
+        return Assert.Single(FeedbackAttribution.Of(campaign, Indebted, PathTrace.ComputeValues(new ScenarioPlan(campaign), Indebted),
+            PathTrace.ComputeValues(new ScenarioPlan(campaign, withoutFeedback: true), Indebted)));
+    }
+}

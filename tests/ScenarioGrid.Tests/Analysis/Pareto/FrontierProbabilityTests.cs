@@ -1,0 +1,50 @@
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Statistics;
+using static ScenarioGrid.Analysis.Pareto.Direction;
+
+namespace ScenarioGrid.Tests.Analysis.Pareto;
+
+public class FrontierProbabilityTests
+{
+    [Fact]
+    public void With_one_objective_the_result_is_the_probability_of_being_the_minimum()
+    {
+        // P(N(0, 1) < N(1, 1)) is Phi(1 / sqrt(2)) = 0.760250.
+        var shares = FrontierProbability.Compute([[Normal(0, 1)], [Normal(1, 1)]], [Minimise], 20_000, seed: 1);
+        Assert.Equal(0.760250, shares[0], 0.01);
+        Assert.Equal(1, shares[0] + shares[1], 1e-12);
+    }
+
+    [Fact]
+    public void Without_sampling_error_every_probability_is_0_or_1() =>
+        Assert.Equal([1, 0, 1], FrontierProbability.Compute(
+            [[Normal(0, 0), Normal(1, 0)], [Normal(1, 0), Normal(1, 0)], [Normal(1, 0), Normal(0, 0)]],
+            [Minimise, Minimise], 50, seed: 1));
+
+    [Fact]
+    public void The_seed_determines_the_result()
+    {
+        Estimate[][] cells = [.. Enumerable.Range(0, 12).Select(i => new[] { Normal(i, 3), Normal(12 - i % 5, 3) })];
+        var first = FrontierProbability.Compute(cells, [Minimise, Minimise], 200, seed: 1);
+        Assert.Equal(first, FrontierProbability.Compute(cells, [Minimise, Minimise], 200, seed: 1));
+        Assert.NotEqual(first, FrontierProbability.Compute(cells, [Minimise, Minimise], 200, seed: 2));
+    }
+
+    [Fact]
+    public void A_cell_best_at_everything_is_first_under_all_weights()
+    {
+        var (tau, first) = FrontierProbability.RankStability([[0, 0], [1, 1], [2, 2]], [Minimise, Minimise], 100, seed: 1);
+        Assert.Equal(1, tau, 1e-12);
+        Assert.Equal([1, 0, 0], first);
+    }
+
+    [Fact]
+    public void Two_opposed_cells_share_the_weights_evenly()
+    {
+        var (_, first) = FrontierProbability.RankStability([[0, 1], [1, 0]], [Minimise, Minimise], 10_000, seed: 1);
+        Assert.Equal(0.5, first[0], 0.02);
+    }
+
+    private static Estimate Normal(double value, double error) =>
+        new(value, value - 2 * error, value + 2 * error, error, 1000);
+}

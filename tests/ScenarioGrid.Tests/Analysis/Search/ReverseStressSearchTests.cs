@@ -1,0 +1,66 @@
+using ScenarioGrid.Analysis.Search;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Tests.Analysis.Search;
+
+public class ReverseStressSearchTests
+{
+    /// <summary>Collateral C at price P that is sold into a constant-product pool of X tokens covers a debt D until the
+    /// price has fallen by 1 - D / (P X C / (X + C)).</summary>
+    // security.md section 10, row RE-7; computed independently.
+    [Theory]
+    [InlineData(10_000, 12e6, 0.37)]
+    [InlineData(50_000, 60e6, 0.25)]
+    public async Task The_search_finds_the_price_fall_that_makes_a_loan_insolvent(
+        double collateral, double debt, double fall)
+    {
+        var search = Search([10], s => 2000 * (1 - s[0] / 10) * 200_000 * collateral / (200_000 + collateral) - debt);
+
+        var point = Assert.Single(await search.SearchSingleAsync())!;
+
+        Assert.Equal(fall, point.Evaluation.Distance / 10, 0.005);
+        Assert.InRange(fall, point.LastPassDistance / 10, point.FirstFailureDistance / 10);
+    }
+
+    /// <summary>The nearest point of the plane a x = c is at the distance c / |a|.</summary>
+    [Theory]
+    [InlineData(1, 1, 1)]
+    [InlineData(3, 1, 0)]
+    [InlineData(1, 0.2, 0.1)]
+    public async Task The_combined_search_finds_the_nearest_point_of_a_linear_boundary(double a, double b, double c)
+    {
+        var search = Search([16, 16, 16], s => 3 - a * s[0] - b * s[1] - c * s[2]);
+
+        var alone = await search.SearchSingleAsync();
+        var together = await search.SearchCombinedAsync(alone);
+
+        Assert.Equal(3 / a, alone[0]!.Evaluation.Distance, 0.05 * 3 / a);
+        Assert.Equal(3 / Math.Sqrt(a * a + b * b + c * c), together!.Evaluation.Distance, 0.03 * 3);
+    }
+
+    /// <summary>The first failing case is reported, although a more severe case passes again.</summary>
+    [Fact]
+    public async Task A_failure_between_two_passing_ranges_is_found()
+    {
+        var point = Assert.Single(await Search([4], s => s[0] is >= 1 and <= 2 ? -1 : 1).SearchSingleAsync())!;
+
+        Assert.Equal(1, point.Evaluation.Distance, 0.3);
+    }
+
+    [Fact]
+    public async Task A_configuration_that_always_passes_has_no_breaking_point()
+    {
+        var search = Search([2, 16], _ => 1);
+
+        Assert.All(await search.SearchSingleAsync(), Assert.Null);
+        Assert.Null(await search.SearchCombinedAsync([null, null]));
+    }
+
+    private static ReverseStressSearch Search(double[] maxima, Func<double[], double> equity) => new(maxima, (cases, _) =>
+    {
+        Assert.All(cases, w => Assert.All(w.Zip(maxima), s => Assert.InRange(s.First, 0, s.Second + 1e-9)));
+        return Task.FromResult<IReadOnlyList<StressEvaluation>>([.. cases.Select(w => new StressEvaluation(w,
+            new CellResult(0, [], null), [LimitVerdict.Evaluate("equity >= 0",
+                new Estimate(equity(w), equity(w), equity(w), 0, 1), Comparison.GreaterOrEqual, 0)]))]);
+    });
+}

@@ -1,0 +1,51 @@
+using ScenarioGrid.Analysis.Search;
+
+namespace ScenarioGrid.Tests.Analysis.Search;
+
+public class StressDirectionTests
+{
+    private const string Text = """
+        version: 1
+        campaign: hard
+        paths: 8
+        scenario:
+          horizon: 1d
+          tick: 1h
+          instances:
+            eth: {kind: gbm-market}
+            ethereum: {kind: proof-of-stake-chain, market: eth}
+            bridge: {kind: multisig-bridge, chain: ethereum, keyCompromise: 0.1 /yr}
+          stress:
+            - {name: fall, at: 1h, shock: price-jump, market: eth, size: -25 %}
+        thresholds:
+          - bridge.stolen.mean < 1M USD
+        """;
+
+    [Fact]
+    public void Each_side_of_an_uncertainty_gives_a_direction_scaled_to_its_most_extreme_level()
+    {
+        var found = StressDirection.FromCampaign(TestCampaigns.Parse(Text + """
+
+            across:
+              fall.size: [-30 %, -35 %, 25 %]
+              bridge.keyCompromise: [0.4 /yr]
+            """));
+
+        Assert.Equal([-0.1, 0.5, 0.3], found.Select(h => Math.Round(h.Steps.Single(s => s != 0), 12)));
+        Assert.Equal([0, 0, 1], found.Select(h => h.Axis));
+
+        // A price cannot fall by more than 100 %.
+        Assert.Equal(7.5, found[0].MaxSeverity, 0.01);
+    }
+
+    [Fact]
+    public void Without_uncertainties_the_default_stress_cases_define_the_directions()
+    {
+        var found = StressDirection.FromCampaign(TestCampaigns.Parse(Text));
+
+        Assert.Equal(found.Select(h => h.Name).Distinct(), found.Select(h => h.Name));
+        Assert.Contains("harsher shocks", found.Select(h => h.Name));
+        Assert.Contains("weaker keys", found.Select(h => h.Name));
+        Assert.DoesNotContain(found, h => h.Name.StartsWith("all of it", StringComparison.Ordinal));
+    }
+}

@@ -1,0 +1,93 @@
+using System.Text;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Numerics;
+using ScenarioGrid.Models;
+using ScenarioGrid.Tests.Engine.Loading;
+
+namespace ScenarioGrid.Tests.Bands;
+
+/// <summary>Helpers that run whole campaigns for comparison with published figures.</summary>
+internal static class CampaignRuns
+{
+    /// <summary>Reads a campaign from this folder or from the examples, and applies the overrides.</summary>
+    public static Campaign Read(string name, params string[] overrides)
+    {
+        var localFile = Path.Combine(Corpus.Root, "tests", "ScenarioGrid.Tests", "Bands", name + ".yaml");
+        var file = File.Exists(localFile) ? localFile : Path.Combine(Corpus.Root, "examples", name + ".yaml");
+        var (bytes, problems) = (File.ReadAllBytes(file), new DiagnosticBag());
+        var root = (SpecMap)SpecReader.Read(name, bytes, problems)!;
+        var campaign = overrides.Length == 0
+            ? CampaignFile.Bind(root, Encoding.UTF8.GetString(bytes), BuiltInComponents.Catalog, problems)
+            : CampaignOverrides.Read(name, root, overrides, BuiltInComponents.Catalog, problems);
+        Assert.Equal("", problems.ToString());
+        return campaign! with { StressCases = StressCaseSet.None };
+    }
+
+    /// <summary>Runs the cell with the given settings and returns a lookup of means by measure name.</summary>
+    public static Func<string, double> RunMeans(Campaign campaign, params (string Axis, double Value)[] settings)
+    {
+        var plan = new ScenarioPlan(campaign);
+        var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), [FindCell(plan, settings)]);
+        while (!runner.IsDone)
+        {
+            runner.Advance(long.MaxValue / 2);
+        }
+
+        var result = Assert.Single(runner.TakeResults());
+        Assert.Null(result.Error);
+        var mean = campaign.Statistics.ToList().IndexOf("mean");
+        return measure => result.At(campaign.IndexOfMeasure(measure), mean, campaign.Statistics.Count).Value;
+    }
+
+    /// <summary>Runs every cell of the campaign, without recording time series.</summary>
+    public static RunOutcome RunAllCells(Campaign campaign)
+    {
+        var plan = new ScenarioPlan(campaign);
+        var runner = new CellRunner(
+            plan, ScenarioFactory.CreateInstances(plan), Enumerable.Range(0, (int)plan.Cells.Count).Select(c => (long)c));
+        while (!runner.IsDone)
+        {
+            runner.Advance(long.MaxValue / 2);
+        }
+
+        var results = runner.TakeResults();
+        return new RunOutcome(campaign, plan.Cells, results, Frontier.Compute(campaign, plan.Cells, results), [],
+            new Provenance("", "", "", "", ""));
+    }
+
+    /// <summary>Runs the cell with the given settings and records the given ports at every tick.</summary>
+    /// <returns>The values, indexed by port ("instance.port"), tick and path.</returns>
+    public static double[][][] RecordSeries(
+        Campaign campaign, string[] ports, params (string Axis, double Value)[] settings)
+    {
+        var plan = new ScenarioPlan(campaign, (campaign.Paths + Vec.MaxWidth - 1) / Vec.MaxWidth * Vec.MaxWidth);
+        var instances = ScenarioFactory.CreateInstances(plan);
+        var block = ScenarioFactory.StartBlock(plan, plan.Cells.Settings(FindCell(plan, settings)), instances, 0, null);
+        var lanes = ports.Select(port => port.Split('.')).Select(names =>
+            Array.Find(instances, i => i.Name == names[0])!.Port(names[1])[0]).ToArray();
+        var values = ports.Select(_ => new double[campaign.Ticks][]).ToArray();
+        block.AfterTick = tick =>
+        {
+            for (var port = 0; port < lanes.Length; port++)
+            {
+                values[port][tick] = lanes[port].Span[..campaign.Paths].ToArray();
+            }
+        };
+        block.Run(campaign.Ticks);
+        return values;
+    }
+
+    private static long FindCell(ScenarioPlan plan, (string Axis, double Value)[] settings)
+    {
+        var axes = plan.Cells.Axes.Select(axis => axis.Name).ToList();
+        Assert.Equal(axes.Order(), settings.Select(s => s.Axis).Order());
+        return Enumerable.Range(0, (int)plan.Cells.Count).Single(cell =>
+            Array.TrueForAll(settings, s => plan.Cells.Settings(cell)[axes.IndexOf(s.Axis)] == s.Value));
+    }
+}

@@ -1,0 +1,194 @@
+using System.Globalization;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Models;
+
+namespace ScenarioGrid.Tests.Engine.Loading;
+
+public class UncertaintyBinderTests
+{
+    [Fact]
+    public void Uncertainties_are_varied_one_at_a_time_and_then_all_together()
+    {
+        var cases = Read("""
+            across:
+              pool.liquidity: [20M USD, 10M USD]
+              price-jump.severity: [1, 1.5]
+            """).StressCases;
+        Assert.True(cases.IsUserDefined);
+        Assert.Equal([20e6, 1], cases.BaseValues);
+        Assert.Equal(["pool.liquidity 10M USD", "price-jump.severity 1.5", "all uncertainties at their worst"],
+            cases.All.Select(w => w.Name));
+        Assert.Equal([10e6, 1], cases.All[0].Settings!);
+        Assert.Equal([20e6, 1.5], cases.All[1].Settings!);
+        Assert.Null(cases.All[2].Settings);
+    }
+
+    [Fact]
+    public void Listed_stress_cases_precede_the_combined_worst_case()
+    {
+        var cases = Read("""
+            across:
+              pool.liquidity: [20M USD, 10M USD]
+              price-jump.severity: [1, 1.5]
+              worlds: [{pool.liquidity: 15M USD, price-jump.severity: 1.2}]
+            """).StressCases;
+        Assert.Equal(["pool.liquidity 15M USD, price-jump.severity 1.2", "all uncertainties at their worst"],
+            cases.All.Skip(2).Select(w => w.Name));
+        Assert.Equal([15e6, 1.2], cases.All[2].Settings!);
+    }
+
+    [Fact]
+    public void A_product_design_has_every_combination_except_the_base_case()
+    {
+        var cases = Read("""
+            across:
+              design: product
+              pool.liquidity: [20M USD, 10M USD]
+              price-jump.severity: [1, 1.5]
+            """).StressCases;
+        Assert.Equal(3, cases.All.Count);
+        Assert.Equal([10e6, 1.5], cases.All[^1].Settings!);
+    }
+
+    [Fact]
+    public void Sampled_stress_cases_lie_between_the_levels_and_do_not_depend_on_the_seed()
+    {
+        const string Lines = """
+            across:
+              sample: {design: sobol, points: 16}
+              pool.liquidity: {from: 20M USD, to: 10M USD, steps: 2}
+              price-jump.severity: [1, 1.5]
+            """;
+        var cases = Read(Lines).StressCases.All;
+        Assert.Equal(16, cases.Count);
+        Assert.All(cases, w => Assert.InRange(w.Settings![0], 10e6, 20e6));
+        Assert.All(cases, w => Assert.InRange(w.Settings![1], 1, 1.5));
+        Assert.Equal(cases.Select(w => w.Name), Read($"seed: 99\n{Lines}").StressCases.All.Select(w => w.Name));
+    }
+
+    [Fact]
+    public void Sampling_discrete_levels_gives_no_duplicate_stress_cases() => Assert.Equal(
+        ["pool.fee 5 bps", "pool.fee 60 bps"],
+        Read("across: {sample: {design: sobol, points: 16}, pool.fee: [5 bps, 30 bps, 60 bps]}").StressCases.All
+            .Select(w => w.Name).Order(StringComparer.Ordinal));
+
+    [Fact]
+    public void A_correlation_can_be_an_uncertainty()
+    {
+        var campaign = Read("across: {correlation.btc.eth: [0.9]}", "\n    btc: {kind: gbm-market}",
+            "\n  correlations: [{between: [eth, btc], correlation: 0.5}]");
+        Assert.Equal([0.5], campaign.StressCases.BaseValues);
+        var plan = new ScenarioPlan(campaign);
+        Assert.Equal(0.5, plan.GetCholeskyFactor([])[1][0], 1e-12);
+        Assert.Equal(0.9, plan.GetCholeskyFactor(campaign.StressCases.All[0].Settings!)[1][0], 1e-12);
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(40)]
+    public void Jointly_infeasible_correlations_are_rejected_for_any_number_of_levels(int levels)
+    {
+        // Either correlation can be 0.72 on its own while that of btc and sol stays at -0.2, but not both.
+        var list = string.Join(", ", Enumerable.Range(0, levels).Select(l =>
+            (0.72 * (l + 1) / levels).ToString("R", CultureInfo.InvariantCulture)));
+        var problems = new DiagnosticBag();
+        Assert.Null(CampaignFile.Read(
+            Text($"across: {"{"}correlation.eth.btc: [{list}], correlation.eth.sol: [{list}]{"}"}",
+                "\n    btc: {kind: gbm-market}\n    sol: {kind: gbm-market}",
+                "\n  correlations: [{between: [eth, btc], correlation: 0}, {between: [eth, sol], correlation: 0}, "
+                    + "{between: [btc, sol], correlation: -0.2}]"),
+            BuiltInComponents.Catalog, problems));
+        Assert.Contains("not positive semidefinite", problems.ToString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_campaign_without_uncertainties_gets_default_stress_cases()
+    {
+        var cases = Read("").StressCases;
+        Assert.False(cases.IsUserDefined);
+        Assert.Equal(
+            ["harsher shocks", "thinner pools", "more debt", "slower keepers", "moderate combined stress",
+                "severe combined stress"], cases.All.Select(w => w.Name).Order(Comparer<string>.Create((a, b) =>
+                Array.IndexOf(Order, a) - Array.IndexOf(Order, b))));
+        var liquidity = cases.Axes.ToList().FindIndex(a => a.Name == "pool.liquidity");
+        Assert.Equal(20e6 / 1.5, cases.All.Single(w => w.Name == "thinner pools").Settings![liquidity], 1e-6);
+        Assert.Equal(20e6, cases.All.Single(w => w.Name == "more debt").Settings![liquidity]);
+    }
+
+    [Theory]
+    [InlineData("across: {}")]
+    [InlineData("thresholds: []")]
+    public void Default_stress_cases_are_omitted_if_disabled_or_if_there_are_no_limits(string line) =>
+        Assert.Empty(Read(line).StressCases.All);
+
+    [Fact]
+    public void A_swept_parameter_is_not_a_default_uncertainty() => Assert.DoesNotContain(
+        Read("sweep: {pool.liquidity: [20M USD, 30M USD]}").StressCases.Axes, a => a.Name == "pool.liquidity");
+
+    [Theory]
+    [InlineData("sweep: {price-jump.severity: [0.2, 1]}\nobjectives: {a: minimise vaults.badDebt.mean}",
+        "price-jump.severity is an uncertainty")]
+    [InlineData("sweep: {eth.volatility: [50 %/yr]}\nobjectives: {a: minimise vaults.badDebt.mean}",
+        "eth.volatility is an uncertainty")]
+    [InlineData("sweep: {pool.fee: [5 bps]}\nacross: {pool.fee: [30 bps]}", "pool.fee is also listed under sweep")]
+    [InlineData("across: {design: some, pool.fee: [30 bps]}", "it must be one of one-by-one, product")]
+    [InlineData("across: {design: product, sample: {design: sobol, points: 4}, pool.fee: [1 bps]}", "remove one of")]
+    [InlineData("across: {sample: {design: sobol, points: 4000}, pool.fee: [1 bps]}",
+        "4000 stress cases exceed the maximum of 1000")]
+    [InlineData("across: {correlation.btc.eth: [0.9]}", "the scenario does not declare 'correlation.btc.eth'")]
+    [InlineData("across: {pool.fee: {from: 1 bps, to: 30 bps, steps: 1200}}",
+        "1200 stress cases exceed the maximum of 1000")]
+    [InlineData("across: {pool.fee: {from: 1 bps, to: 30 bps, steps: 2000000000}}", "steps")]
+    [InlineData("across: {eth: [nobody]}", "instance 'nobody' is not defined")]
+    [InlineData("across: {eth: [pool]}",
+        "pool cannot replace eth: a constant-product-venue is not in the market stage")]
+    [InlineData("across: {eth: [eth]}", "eth cannot replace eth: they are the same instance")]
+    [InlineData("across: {eth: []}", "the list of substitutes for eth is empty")]
+    [InlineData("across: {eth: other}", "a list of substitute instances")]
+    [InlineData("across: {eth: [{a: b}]}", "names of instances")]
+    [InlineData("sweep: {twap.window: [1m]}\nacross: {twap: [twap]}", "twap.window is a decision variable")]
+    public void Invalid_decision_variables_and_uncertainties_are_rejected(string lines, string message)
+    {
+        var problems = new DiagnosticBag();
+        Assert.Null(CampaignFile.Read(Text(lines), BuiltInComponents.Catalog, problems));
+        Assert.Contains(message, problems.ToString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_current_configuration_is_matched_to_its_grid_cell()
+    {
+        const string Sweep = "sweep: {pool.fee: [5 bps, 30 bps], vaults.liquidationThreshold: [70 %, 80 %, 85 %]}\n";
+        Assert.Equal(4, Read(Sweep + "current: {pool.fee: 30 bps, vaults.liquidationThreshold: 80 %}").Current);
+        Assert.Equal(5, Read(Sweep + "current: {vaults.liquidationThreshold: 85 %}").Current);
+        Assert.Equal(1, Read("sweep: {price-jump.severity: [2, 1]}\ncurrent: {}").Current);
+        Assert.Null(Read(Sweep).Current);
+    }
+
+    private static readonly string[] Order =
+        ["harsher shocks", "thinner pools", "more debt", "slower keepers", "moderate combined stress",
+            "severe combined stress"];
+
+    internal static Campaign Read(string lines, string instance = "", string scenario = "") =>
+        TestCampaigns.Parse(Text(lines, instance, scenario));
+
+    internal static string Text(string lines, string instance = "", string scenario = "") => $"""
+        version: 1
+        campaign: worlds
+        paths: 8
+        scenario:
+          horizon: 2h
+          tick: 10m
+          instances:
+            eth: {"{"}kind: gbm-market{"}"}
+            pool: {"{"}kind: constant-product-venue, market: eth, liquidity: 20M USD, fee: 30 bps{"}"}
+            twap: {"{"}kind: twap-oracle, venue: pool, window: 30m{"}"}
+            vaults: {"{"}kind: cdp-lending, oracle: twap, router: pool, debt: 10M USD{"}"}{instance}{scenario}
+          stress:
+            - {"{"}at: 1h, shock: price-jump, market: eth, size: -30 %{"}"}
+        {(lines.Contains("thresholds", StringComparison.Ordinal) ? "" : "thresholds: [vaults.badDebt.mean < 1M USD]")}
+        {lines}
+        """;
+}

@@ -1,0 +1,66 @@
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Numerics;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Models;
+
+namespace ScenarioGrid.Tests.Engine.Simulation;
+
+public class MeasureAccumulatorTests
+{
+    [Fact]
+    public void A_mean_over_requests_counts_each_request_once()
+    {
+        var (share, requests) = (Attach(Lane.State<Fraction>()), Attach(Lane.State<Count>()));
+        var overRequests = Measure("rejectShare", share, requests);
+        var overTime = Measure("isUp", share, requests);
+        foreach (var (failed, all) in new[] { (0.0, 10.0), (45, 90), (0, 0) })
+        {
+            share.Span.Fill(all > 0 ? failed / all : 1);
+            requests.Span.Fill(all);
+            overRequests.Add();
+            overTime.Add();
+        }
+
+        Assert.Equal(0.45, Read(overRequests), 1e-15);
+        Assert.Equal(0.5, Read(overTime), 1e-15);
+    }
+
+    [Fact]
+    public void A_mean_over_requests_has_no_value_without_requests()
+    {
+        var (share, requests) = (Attach(Lane.State<Fraction>()), Attach(Lane.State<Count>()));
+        var measure = Measure("rejectShare", share, requests);
+        share.Span.Fill(0.7);
+        measure.Add();
+        Assert.Equal(double.NaN, Read(measure));
+        Assert.False(measure.HasData(0));
+    }
+
+    [Fact]
+    public void A_NaN_count_is_not_treated_as_missing_data()
+    {
+        var (share, requests) = (Attach(Lane.State<Fraction>()), Attach(Lane.State<Count>()));
+        var measure = Measure("rejectShare", share, requests);
+        requests.Span.Fill(double.NaN);
+        measure.Add();
+        Assert.True(measure.HasData(0));
+    }
+
+    private static MeasureAccumulator Measure(string port, Lane share, Lane requests) => new(
+        BuiltInComponents.Catalog.Components["service-pool"].Ports.First(p => p.Name == port),
+        name => name == port ? share : requests);
+
+    private static double Read(MeasureAccumulator measure)
+    {
+        var values = new double[Vec.MaxWidth];
+        measure.Read(3, values);
+        return values[^1];
+    }
+
+    private static Lane Attach(Lane lane)
+    {
+        lane.Attach(Vec.MaxWidth);
+        return lane;
+    }
+}

@@ -1,0 +1,130 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Tests.Engine.Simulation;
+
+public class StressCaseSequenceTests
+{
+    [Fact]
+    public void A_stress_case_matches_a_scenario_written_with_its_values()
+    {
+        var (campaign, cell) = Run("20M USD", "1", "across: {pool.liquidity: [5M USD], price-jump.severity: [1.4]}");
+        Assert.Equal(GetCriteria(Run("5M USD", "1", "across: {}")), cell.StressCases[0]);
+        Assert.Equal(GetCriteria(Run("20M USD", "1.4", "across: {}")), cell.StressCases[1]);
+
+        // Here a thinner pool absorbs fewer forced sales and leaves less bad debt, so the base liquidity is the worst
+        // level. The combined worst case therefore equals the second stress case, whose result is reused.
+        Assert.Equal(3, cell.StressCases.Count);
+        Assert.Equal(cell.StressCases[1], cell.StressCases[2]);
+        Assert.Equal(2, campaign.CriterionStatistics().Count);
+    }
+
+    [Fact]
+    public void Default_stress_cases_use_fewer_paths()
+    {
+        var (campaign, cell) = Run("20M USD", "1", "");
+        Assert.Equal(campaign.StressCases.All.Count, cell.StressCases.Count);
+        Assert.All(cell.StressCases, w => Assert.Equal(64, w[0].Paths));
+    }
+
+    [Fact]
+    public void A_cell_that_fails_the_base_case_skips_the_stress_cases()
+    {
+        var (_, cell) = Run("20M USD", "1", "across: {pool.liquidity: [5M USD]}", limit: "-1 USD");
+        Assert.Empty(cell.StressCases);
+    }
+
+    [Fact]
+    public void Results_do_not_depend_on_the_block_size_and_survive_serialisation()
+    {
+        var bytes = Run("20M USD", "1", "").Cell.ToBytes();
+        Assert.Equal(bytes, Run("20M USD", "1", "", block: 8).Cell.ToBytes());
+        Assert.Equal(bytes, CellResult.Read(bytes).ToBytes());
+    }
+
+    [Fact]
+    public void Without_limits_all_cases_run_and_the_combined_case_uses_the_last_levels()
+    {
+        const string Lines = "across: {pool.liquidity: [10M USD, 5M USD], price-jump.severity: [1.4]}";
+        var (_, cell) = Run("20M USD", "1", Lines, limit: null);
+        Assert.Equal(4, cell.StressCases.Count);
+        Assert.Equal(GetCriteria(Run("5M USD", "1.4", "across: {}", limit: null)), cell.StressCases[3]);
+    }
+
+    [Theory]
+    [InlineData("1", "-1 USD", 72), InlineData("1", "1B USD", 600)]
+    [InlineData("0", "1B USD", 600)] // An unobserved loss does not justify stopping early.
+    public void Sequential_sampling_stops_when_decided_and_matches_a_run_with_that_many_paths(
+        string severity, string limit, int paths)
+    {
+        const string Range = "{from: 72, to: 600}";
+        var cell = Run("20M USD", severity, "across: {}", limit, paths: Range).Cell;
+        Assert.Equal(paths, cell.Paths);
+        Assert.Equal(cell.ToBytes(), Run("20M USD", severity, "across: {}", limit, paths: $"{paths}").Cell.ToBytes());
+        var small = Run("20M USD", severity, "across: {}", limit, block: 8, paths: Range).Cell;
+        Assert.Equal(cell.ToBytes(), small.ToBytes());
+    }
+
+    [Theory]
+    [InlineData("72"), InlineData("200"), InlineData("{from: 72, to: 200}")]
+    public void Cached_paths_are_reused_and_give_identical_results(string more)
+    {
+        var fresh = Run("20M USD", "1", "", paths: more).Cell.ToBytes();
+        var paths = new InMemoryPathCache();
+        Run("20M USD", "1", "", cache: paths);
+        Assert.Equal(fresh, Run("20M USD", "1", "", paths: more, cache: paths).Cell.ToBytes());
+
+        // Changing a cached value changes the result, which proves that the cache is used.
+        Run("20M USD", "1", "", cache: paths);
+        Array.ForEach(paths.Worlds[0].Values, v => v![0] += 1);
+        Assert.NotEqual(fresh, Run("20M USD", "1", "", paths: more, cache: paths).Cell.ToBytes());
+    }
+
+    private static Estimate[] GetCriteria((Campaign Campaign, CellResult Cell) run) => [.. run.Campaign.CriterionStatistics()
+        .Select(j => run.Cell.At(j.Measure, j.Statistic, run.Campaign.Statistics.Count))];
+
+    private static (Campaign Campaign, CellResult Cell) Run(
+        string liquidity, string severity, string lines, string? limit = "1B USD", int block = 64,
+        string paths = "72", IPathValueCache? cache = null)
+    {
+        var campaign = TestCampaigns.Parse($$"""
+            version: 1
+            campaign: worlds
+            paths: {{paths}}
+            scenario:
+              horizon: 4h
+              tick: 10m
+              instances:
+                eth: {kind: gbm-market}
+                pool: {kind: constant-product-venue, market: eth, liquidity: {{liquidity}}, fee: 30 bps}
+                twap: {kind: twap-oracle, venue: pool, window: 30m}
+                vaults: {kind: cdp-lending, oracle: twap, router: pool, debt: 60M USD}
+              stress:
+                - {at: 1h, shock: price-jump, market: eth, size: -40 %, severity: {{severity}}}
+            objectives:
+              robustness: minimise vaults.badDebt.es95
+            thresholds: [{{(limit is null ? "" : $"vaults.badDebt.mean < {limit}")}}]
+            {{lines}}
+            """);
+        var plan = new ScenarioPlan(campaign, block);
+        var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), [0], cache);
+        while (!runner.IsDone)
+        {
+            runner.Advance(10_000);
+        }
+
+        return (campaign, Assert.Single(runner.TakeResults()));
+    }
+
+    private sealed class InMemoryPathCache : IPathValueCache
+    {
+        public IReadOnlyList<StressCasePaths> Worlds { get; private set; } = [];
+
+        public bool HasRoom => true;
+
+        public IReadOnlyList<StressCasePaths> Read(long cell) => Worlds;
+
+        public void Write(long cell, IReadOnlyList<StressCasePaths> worlds) => Worlds = worlds;
+    }
+}

@@ -1,0 +1,89 @@
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Numerics;
+
+namespace ScenarioGrid.Tests.Properties;
+
+/// <summary>One random test scenario for a kind: its parameter values, tick settings and input signals.</summary>
+internal sealed record PropertyCase(
+    ComponentKind Kind, int Seed, double[] Values, double Onset, double TickSeconds, int Ticks, int Paths,
+    int[] ListCounts, InputSignals Inputs)
+{
+    /// <summary>Limit on the simulated time, because some components process long ticks block by block.</summary>
+    private const int MaxSeconds = 36_000;
+
+    private const int MinTicks = 12;
+
+    private static readonly double[] TickLengths = [1, 12, 60, 600, 3600];
+
+    /// <summary>Generates the scenario with the given number.</summary>
+    /// <param name="kind">Kind under test.</param>
+    /// <param name="seed">Number of the scenario.</param>
+    /// <param name="ticks">Number of ticks, which is reduced if the ticks are long.</param>
+    /// <param name="paths">Paths, a multiple of <see cref="Vec.MaxWidth"/>.</param>
+    /// <param name="longest">An extra tick length that is exempt from the time limit, for slow effects.</param>
+    public static PropertyCase Draw(ComponentKind kind, int seed, int ticks, int paths, double longest = 60)
+    {
+        var caseSeed = ComputeSeed(kind.Name, seed);
+        var random = new Random(caseSeed);
+        var length = random.Next(TickLengths.Length + 1);
+        var seconds = length == TickLengths.Length ? longest : TickLengths[length];
+        ticks = seconds == longest ? ticks : Math.Min(ticks, Math.Max(MinTicks, (int)(MaxSeconds / seconds)));
+        var lists = kind.Slots.Where(s => s.IsList).ToDictionary(s => s.Name, _ => 1 + random.Next(4));
+        int[] counts = [.. kind.Ports.Select(p => p.IsList ? lists[p.Route!.Slots[0]] : 1)];
+        return new PropertyCase(kind, seed, ParameterDraw.Values(kind, random),
+            Math.Floor(random.NextDouble() * ticks / 2) * seconds,
+            seconds, ticks, paths, counts, InputSignals.Draw(kind, counts, caseSeed, ticks, seconds, paths));
+    }
+
+    /// <summary>Generates a scenario of the standard size, with a number of ticks that depends on the seed.</summary>
+    public static PropertyCase DrawStandard(ComponentKind kind, int seed, int paths = 32) =>
+        Draw(kind, seed, 40 + seed * 37 % 121, paths);
+
+    /// <summary>
+    /// Returns true if a scenario uses the extra tick length, which can make it a hundred times slower.
+    /// </summary>
+    public static bool UsesExtraTickLength(ComponentKind kind, int seed) =>
+        new Random(ComputeSeed(kind.Name, seed)).Next(TickLengths.Length + 1) == TickLengths.Length;
+
+    /// <summary>Creates a random generator that is specific to this scenario and one purpose.</summary>
+    public Random Random(int purpose) => new(ComputeSeed(Kind.Name, unchecked(Seed * 31 + purpose)));
+
+    /// <summary>Creates the tick with the given index for a block of paths.</summary>
+    public Tick TickAt(int index, int firstPath, int paths) => new(
+        index, Ticks, TickSeconds, firstPath, paths, PhiloxKey.Create((ulong)Seed, Kind.Name),
+        PhiloxKey.Create((ulong)Seed, ""));
+
+    /// <summary>Creates a new instance for a block of paths.</summary>
+    public Instance Bind(int paths)
+    {
+        var instance = new Instance(Kind.Name, Kind);
+        instance.Bind(Values, Onset, null, ListCounts, paths);
+        return instance;
+    }
+
+    /// <summary>Formats everything needed to reproduce a failure.</summary>
+    public string Describe(int tick = -1, int path = -1)
+    {
+        var values = string.Join(", ", Kind.Parameters.Select((p, i) =>
+            p.Choices is null ? FormattableString.Invariant($"{p.Name} = {Values[i]:R}")
+                : $"{p.Name} = {p.Choices[(int)Values[i]]}"));
+        var inputs = tick < 0 || tick >= Ticks || path < 0 ? ""
+            : $"\n  inputs at that tick and path: {Inputs.Describe(tick, path)}";
+        return FormattableString.Invariant($"  scenario {Seed}: {Ticks} ticks of {TickSeconds} s, {Paths} paths")
+            + FormattableString.Invariant($", onset {Onset} s")
+            + $"\n  parameters: {values}{inputs}";
+    }
+
+    /// <summary>Computes the FNV-1a hash of a name and a number, which is stable across runs and machines.</summary>
+    private static int ComputeSeed(string name, int number)
+    {
+        var hash = 2166136261u;
+        foreach (var c in name)
+        {
+            hash = (hash ^ c) * 16777619;
+        }
+
+        return unchecked((int)((hash ^ (uint)number) * 16777619) & int.MaxValue);
+    }
+}

@@ -1,0 +1,98 @@
+using ScenarioGrid.Kernel.Components;
+
+namespace ScenarioGrid.Tests.Properties;
+
+/// <summary>The properties that every shock must satisfy.</summary>
+internal static class ShockProperties
+{
+    private const int Scenarios = 200;
+
+    /// <summary>The property checks by name. Each returns a description of a violation, or null.</summary>
+    public static IReadOnlyDictionary<string, Func<ComponentKind, ComponentCatalog, string?>> All { get; } =
+        new Dictionary<string, Func<ComponentKind, ComponentCatalog, string?>>(StringComparer.Ordinal)
+        {
+            ["stress input exists"] = StressInputExists,
+            ["severity 0 is neutral"] = ZeroIsNeutral,
+            ["values are finite"] = IsFinite,
+            ["values are deterministic"] = IsDeterministic,
+            ["no allocation"] = AllocatesNothing,
+            ["every parameter matters"] = EveryParameterMatters,
+        };
+
+    private static string? StressInputExists(ComponentKind kind, ComponentCatalog catalog)
+    {
+        var neutrals = GetStressInputs(kind, catalog).Select(d => d.Initial).Distinct().ToArray();
+        return neutrals.Length == 1 ? null
+            : $"{kind.Name}: {kind.Shock!.StressInput} must have one neutral value, but has [{string.Join(", ", neutrals)}]";
+    }
+
+    private static string? ZeroIsNeutral(ComponentKind kind, ComponentCatalog catalog)
+    {
+        var neutral = GetStressInputs(kind, catalog).Select(d => d.Initial).FirstOrDefault(double.NaN);
+        return FindViolation(kind, (shock, seconds, _) => shock.ValueAt(seconds, 0) is var value && value != neutral
+            ? FormattableString.Invariant($"At({seconds:R}, 0) is {value:R}, neutral is {neutral:R}") : null);
+    }
+
+    private static string? IsFinite(ComponentKind kind, ComponentCatalog catalog) =>
+        FindViolation(kind, (shock, seconds, severity) =>
+        shock.ValueAt(seconds, severity) is var value && !double.IsFinite(value)
+            ? FormattableString.Invariant($"At({seconds:R}, {severity:R}) is {value}") : null);
+
+    private static string? IsDeterministic(ComponentKind kind, ComponentCatalog catalog) =>
+        FindViolation(kind, (shock, seconds, severity) =>
+        (shock.ValueAt(seconds, severity), shock.ValueAt(seconds, severity)) is var (one, two) && !one.Equals(two)
+            ? FormattableString.Invariant($"At({seconds:R}, {severity:R}) is {one:R}, then {two:R}") : null);
+
+    private static string? AllocatesNothing(ComponentKind kind, ComponentCatalog catalog) =>
+        FindViolation(kind, (shock, seconds, severity) =>
+    {
+        shock.ValueAt(seconds, severity);
+        var before = GC.GetAllocatedBytesForCurrentThread();
+        shock.ValueAt(seconds, severity);
+        var bytes = GC.GetAllocatedBytesForCurrentThread() - before;
+        return bytes == 0 ? null
+            : FormattableString.Invariant($"At({seconds:R}, {severity:R}) allocates {bytes} bytes");
+    });
+
+    private static string? EveryParameterMatters(ComponentKind kind, ComponentCatalog catalog)
+    {
+        var unused = Enumerable.Range(0, kind.Parameters.Count).Where(p => !Enumerable.Range(1, Scenarios).Any(seed =>
+        {
+            var random = new Random(seed);
+            var values = ParameterDraw.Values(kind, random);
+            return ParameterDraw.Redraw(kind, values, p, random) is { } other
+                && Times(random).Any(t => kind.CreateShock(values).ValueAt(t, 1) != kind.CreateShock(other).ValueAt(t, 1));
+        })).Select(p => kind.Parameters[p].Name).ToArray();
+        return unused.Length == 0 ? null
+            : $"{kind.Name}: nothing changes with {string.Join(", ", unused)} in {Scenarios} scenarios";
+    }
+
+    private static string? FindViolation(ComponentKind kind, Func<Shock, double, double, string?> check)
+    {
+        for (var seed = 1; seed <= Scenarios; seed++)
+        {
+            var random = new Random(seed);
+            var values = ParameterDraw.Values(kind, random);
+            var shock = kind.CreateShock(values);
+            foreach (var seconds in Times(random))
+            {
+                if (check(shock, seconds, 2 * random.NextDouble()) is { } violation)
+                {
+                    var parameters = kind.Parameters.Select((p, i) =>
+                        FormattableString.Invariant($"{p.Name} = {values[i]:R}"));
+                    return $"{kind.Name}: {violation}\n  scenario {seed}: {string.Join(", ", parameters)}";
+                }
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>Draws log-uniform times from the onset to a hundred days after it.</summary>
+    private static double[] Times(Random random) =>
+        [0, .. Enumerable.Range(0, 23).Select(_ => Math.Floor(Math.Pow(8_640_000, random.NextDouble()))), 8_640_000];
+
+    private static IEnumerable<PortInfo> GetStressInputs(ComponentKind kind, ComponentCatalog catalog) =>
+        catalog.Components.Values
+        .SelectMany(c => c.Ports).Where(p => p.Kind == LaneKind.StressInput && p.Name == kind.Shock!.StressInput);
+}

@@ -1,0 +1,183 @@
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Models.Formulas.Routing;
+
+namespace ScenarioGrid.Tests.Properties;
+
+/// <summary>
+/// The generator of a component's inputs on one path: a price, reserves that are consistent with it, and simple random
+/// processes for all other ports.
+/// </summary>
+internal sealed class SignalGenerator
+{
+    private const int MaxItems = 16;
+
+    private static readonly string[] SignedFlows = ["netFlow", "liquidityFlow"];
+
+    /// <summary>Names of cumulative ports, whose values never decrease.</summary>
+    private static readonly string[] Totals = ["stolen", "slashed", "badDebt", "griefBurn"];
+
+    private readonly Random _random;
+    private readonly double _deviation;
+    private readonly double _idle;
+    private readonly int _latency;
+    private readonly double[] _share = new double[MaxItems];
+    private readonly double[] _premium = new double[MaxItems];
+    private double _price;
+    private double _reserve;
+
+    /// <param name="random">Random numbers of this path.</param>
+    /// <param name="seconds">Length of a tick.</param>
+    /// <param name="calm">From 0 for a busy scenario to 1 for one with few flows and failures.</param>
+    /// <param name="latency">Ticks until the result of an order can be read.</param>
+    /// <param name="common">The initial price and base reserve of all paths, or null to draw them.</param>
+    public SignalGenerator(Random random, double seconds, double calm, int latency, (double Price, double Reserve)? common)
+    {
+        _random = random;
+        _deviation = Math.Min((0.2 + 1.5 * random.NextDouble()) * Math.Sqrt(seconds / Tick.SecondsPerYear), 0.2);
+        _idle = calm;
+        _latency = latency;
+        var (price, reserve) = (LogUniform(1, 1e5), LogUniform(1e2, 1e7));
+        (_price, _reserve) = common ?? (price, reserve);
+        Array.Fill(_share, 1);
+        Array.Fill(_premium, 1);
+        for (var item = 1; item < MaxItems; item++)
+        {
+            (_share[item], _premium[item]) = (LogUniform(0.03, 1), Math.Exp(0.01 * Normal()));
+        }
+    }
+
+    /// <summary>Moves price and reserves to the next tick.</summary>
+    public void Advance()
+    {
+        var jump = Bernoulli(0.02) ? 0.15 * Normal() : 0;
+        _price = Math.Clamp(_price * Math.Exp(_deviation * Normal() + jump), 1, 1e5);
+        _reserve = Math.Clamp(_reserve * Math.Exp(0.01 * Normal()), 1e2, 1e7);
+    }
+
+    /// <summary>Generates the value of a port for this tick.</summary>
+    /// <param name="port">An input, inbox, stress input or risk factor.</param>
+    /// <param name="item">The index of the source instance in a list slot.</param>
+    /// <param name="row">The row of the lane.</param>
+    /// <param name="last">The value in the previous tick, or NaN in the first tick.</param>
+    public double Next(PortInfo port, int item, int row, double last)
+    {
+        var name = port.Route?.Port ?? port.Name;
+        var value = port.Kind switch
+        {
+            LaneKind.Factor => Normal(),
+            LaneKind.StressInput => StressInput(port, last),
+            LaneKind.Inbox => Flow(port, name),
+            _ => Input(port, name, item, row, last),
+        };
+        var (low, high) = PortRanges.Get(name, port);
+        return Math.Clamp(value, low, high);
+    }
+
+    private double Input(PortInfo port, string name, int item, int row, double last) => (port.Unit.Name, name) switch
+    {
+        (_, "latency") => _latency,
+        (_, "liquidityScale" or "demandScale") => RandomWalk(last, 0.3, 3),
+        (_, "reserveBase") => _reserve * _share[item],
+        (_, "reserveQuote") => _reserve * _share[item] * _price * _premium[item],
+        (_, "liquidityMoved") => Bernoulli(0.5) ? 1e12 : -1e12,
+        (_, "curve") => _share[item] is > 0.1 and < 0.5 ? 1 : 0,
+        (_, "sellDepths") => Depth(item) * (LiquidityLadder.SellRoots[row] - 1),
+        (_, "buyDepths") => Depth(item) * _price * _premium[item] * (LiquidityLadder.BuyRoots[row] - 1),
+        (_, "fee") => double.IsNaN(last) ? 0.02 * _random.NextDouble() * _random.NextDouble() : last,
+        _ when name.StartsWith("is", StringComparison.Ordinal) || name.Contains("Is", StringComparison.Ordinal) =>
+            Flag(last),
+        _ when Totals.Contains(name) => (double.IsNaN(last) ? 0 : last) + (Bernoulli(0.95) ? 0 : LogUniform(1, 1e8)),
+        _ when port.Unit == UsdPerToken.Info => _price * _premium[item] * Math.Exp(0.005 * Normal()),
+        _ when port.Unit == Fraction.Info => Share(last),
+        _ when port.Unit == Volatility.Info => RandomWalk(last, 0.05, 4),
+        _ when port.Unit == Gwei.Info => RandomWalk(last, 1, 500),
+        _ when port.Unit == Gas.Info => RandomWalk(last, 1e4, 1e8),
+        _ when port.Unit == Second.Info => RandomWalk(last, 1, 1e6),
+        _ when port.Unit == PerYear.Info => RandomWalk(last, 1e-3, 10),
+        _ when port.Unit == Count.Info => Math.Round(RandomWalk(last, 1, 20)),
+        _ when port.Unit == Block.Info => Bernoulli(0.1) ? 0 : Math.Round(LogUniform(1, 100)),
+        _ when port.Unit == Token.Info => RandomWalk(last, 1e-2, 1e6),
+        _ when port.Unit == Number.Info => 0.1 * Normal(),
+        _ => RandomWalk(last, 1, 1e9),
+    };
+
+    /// <summary>
+    /// Returns the base reserve of a constant-product pool that is as deep as a venue with a liquidity ladder. It is
+    /// four times the venue's own reserve.
+    /// </summary>
+    private double Depth(int item) => 4 * _reserve * _share[item];
+
+    /// <summary>Generates an inflow, which is usually zero and occasionally large.</summary>
+    private double Flow(PortInfo port, string name)
+    {
+        if (Bernoulli(0.3 + 0.68 * _idle))
+        {
+            return 0;
+        }
+
+        var isSigned = SignedFlows.Contains(name);
+        var amount = port.Unit switch
+        {
+            var unit when unit == Fraction.Info => _random.NextDouble(),
+            var unit when unit == Token.Info => _reserve * LogUniform(1e-6, 0.3),
+            var unit when unit == Usd.Info => Math.Min(_reserve * _price * LogUniform(1e-6, 0.3), 1e9),
+            _ => LogUniform(1e-2, 1e4),
+        };
+        return isSigned && Bernoulli(0.5) ? -amount : amount;
+    }
+
+    /// <summary>Generates a stress input that is occasionally shocked and later returns to neutral.</summary>
+    private double StressInput(PortInfo port, double last)
+    {
+        var neutral = port.Initial;
+        if (double.IsNaN(last) || Bernoulli(0.15))
+        {
+            return neutral;
+        }
+
+        if (!Bernoulli(0.02 + 0.08 * (1 - _idle)))
+        {
+            return last;
+        }
+
+        if (neutral != 0)
+        {
+            return LogUniform(0.05, 20);
+        }
+
+        return port.Unit == Fraction.Info ? _random.NextDouble() : 0.3 * Normal();
+    }
+
+    private double Flag(double last)
+    {
+        if (last >= 0.5)
+        {
+            return Bernoulli(0.002 + 0.05 * (1 - _idle)) ? 0 : 1;
+        }
+
+        var setProbability = double.IsNaN(last) ? 0.95 : 0.3;
+        return Bernoulli(setProbability) ? 1 : 0;
+    }
+
+    private double Share(double last)
+    {
+        if (double.IsNaN(last) || Bernoulli(0.03))
+        {
+            return _random.Next(4) switch { 0 => 0, 1 => 1, _ => _random.NextDouble() };
+        }
+
+        return Math.Clamp(last + 0.03 * Normal(), 0, 1);
+    }
+
+    private double RandomWalk(double last, double low, double high) => double.IsNaN(last) || Bernoulli(0.02)
+        ? LogUniform(low, high)
+        : Math.Clamp(last * Math.Exp(0.05 * Normal()), low, high);
+
+    private bool Bernoulli(double probability) => _random.NextDouble() < probability;
+
+    private double LogUniform(double low, double high) => low * Math.Pow(high / low, _random.NextDouble());
+
+    private double Normal() =>
+        Math.Sqrt(-2 * Math.Log(1 - _random.NextDouble())) * Math.Cos(2 * Math.PI * _random.NextDouble());
+}

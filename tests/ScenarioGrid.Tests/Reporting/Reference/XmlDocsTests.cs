@@ -1,0 +1,53 @@
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Models;
+using ScenarioGrid.Reporting.Reference;
+
+namespace ScenarioGrid.Tests.Reporting.Reference;
+
+public class XmlDocsTests
+{
+    [Fact]
+    public void Summaries_of_types_and_properties_are_plain_sentences()
+    {
+        Assert.Equal("Market of the sample outcomes; it is never stepped.", XmlDocs.Summary(typeof(SampleMarket)));
+        Assert.Equal("Price at the start.",
+            XmlDocs.Summary(typeof(SampleMarket.Parameters).GetProperty(nameof(SampleMarket.Parameters.Spot))!));
+        Assert.Equal("", XmlDocs.Summary(typeof(XmlDocsTests)));
+    }
+
+    [Fact]
+    public void Remarks_keep_paragraphs_and_the_shape_of_equations() => Assert.Equal(
+        "The price stands still:\n\nprice' = price\n  for every path\n\nSource: none, see SampleVaults.",
+        DocParagraph.Join(XmlDocs.Remarks(typeof(SampleMarket))));
+
+    [Fact]
+    public void Parameters_of_records_are_found_by_name() => Assert.Equal(
+        "Symbol of the base unit, empty for pure numbers.", XmlDocs.Parameter(typeof(UnitInfo), "Symbol"));
+
+    [Fact]
+    public void Ports_of_parts_that_are_alike_say_whose_they_are()
+    {
+        var router = BuiltInComponents.Catalog.Components["optimal-router"];
+        Assert.Equal("Largest value that waited unfilled (orders of users).",
+            XmlDocs.Summary(router.FindPort("userBacklog")!));
+        Assert.Equal("Mean fee, weighted by quote reserves.", XmlDocs.Summary(router.FindPort("fee")!));
+    }
+
+    [Fact]
+    public void No_two_measures_of_a_kind_read_the_same() => Assert.Empty(
+        from kind in BuiltInComponents.Catalog.Components.Values
+        from alike in kind.Ports.Where(p => p.Aggregation != Aggregation.None).GroupBy(XmlDocs.Summary)
+        where alike.Count() > 1
+        select $"{kind.Name}: {string.Join(", ", alike.Select(p => p.Name))}: {alike.Key}");
+
+    [Fact]
+    public void Every_component_and_parameter_of_the_models_has_a_summary()
+    {
+        var kinds = BuiltInComponents.Catalog.Components.Values.Concat(BuiltInComponents.Catalog.Shocks.Values).ToList();
+        var silent = kinds.Where(k => XmlDocs.Summary(k.Type).Length == 0).Select(k => k.Name)
+            .Concat(kinds.SelectMany(k => k.Parameters.Where(p => XmlDocs.Summary(p.Property).Length == 0)
+                .Select(p => $"{k.Name}.{p.Name}")));
+        Assert.Empty(silent);
+    }
+}
