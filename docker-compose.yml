@@ -1,10 +1,10 @@
-# A cluster on one machine: Redis and three silos. deploy/up.sh starts it, and makes what has to be there before:
+# A single-machine cluster of Redis and three silos. Start it with deploy/up.sh, which first creates these files:
 #
-#   deploy/secrets/redis-password   password of Redis, at least 32 characters
-#   deploy/secrets/tokens/tokens    who may use the HTTP API: lines of `scenariogrid token new`
+#   deploy/secrets/redis-password   the Redis password, at least 32 characters
+#   deploy/secrets/tokens/tokens    the users of the HTTP API, one line from `scenariogrid token new` each
 #
-# Only the HTTP ports of the silos are published, and only to this machine. Redis and the ports of silos among themselves
-# are on a network without a way out.
+# Only the HTTP ports of the silos are published, and only on the loopback interface. Redis and the traffic between
+# silos use an internal network with no external access.
 name: scenariogrid
 
 x-silo-settings: &silo-settings
@@ -18,12 +18,12 @@ x-silo-settings: &silo-settings
   SCENARIOGRID_GATEWAY_PORT: "30000"
   SCENARIOGRID_HTTP: http://0.0.0.0:8080
   SCENARIOGRID_TOKENS_FILE: /etc/scenariogrid/tokens
-  # Names that users type, comma separated, when a proxy with TLS stands in front.
+  # Comma-separated host names that the HTTP server accepts. Set this when the silos are behind a TLS proxy.
   SCENARIOGRID_HOSTS: ${SCENARIOGRID_HOSTS:-localhost}
   # The address or network from which that proxy connects.
   SCENARIOGRID_TRUSTED_PROXIES: ${SCENARIOGRID_TRUSTED_PROXIES:-}
 
-x-confined: &confined
+x-hardened: &hardened
   read_only: true
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
@@ -33,11 +33,11 @@ x-confined: &confined
     options: {max-size: 10m, max-file: "3"}
 
 x-silo: &silo
-  <<: *confined
+  <<: *hardened
   # Only silo-1 builds the image, because parallel builds of one tag collide. No registry has it, so it is never pulled.
   image: scenariogrid/silo:0.1.0
   pull_policy: never
-  # The user of the image, by number so that nobody can rename it to root.
+  # The image's non-root user. A numeric ID is used because a name could be mapped to root.
   user: "1654:1654"
   tmpfs: ["/tmp:mode=1777,size=64m,noexec,nosuid,nodev"]
   cpus: 2
@@ -45,28 +45,29 @@ x-silo: &silo
   memswap_limit: 1g
   pids_limit: 256
   secrets: [redis-password]
-  # The folder and not the file: a file that an editor replaces would stay the old one in here.
+  # Mount the folder, because a mounted file is not updated when an editor replaces it.
   volumes: ["./deploy/secrets/tokens:/etc/scenariogrid:ro"]
   depends_on:
     redis: {condition: service_healthy}
-  # Live means that the silo makes progress, not that a port answers; the image has no shell, so the program asks itself.
+  # The liveness endpoint checks that the silo is making progress. The image has no shell, so the silo executable sends
+  # the request.
   healthcheck:
     test: [CMD, /app/ScenarioGrid.Silo, --health, "http://127.0.0.1:8080/health/live"]
     interval: 10s
     timeout: 5s
     retries: 3
     start_period: 60s
-  # A silo finishes at most 10 s of work after SIGTERM; the rest is for releasing leases and leaving the cluster.
+  # A silo keeps working for at most 10 s after SIGTERM. It uses the rest to release leases and leave the cluster.
   stop_grace_period: 30s
 
 services:
   redis:
-    <<: *confined
+    <<: *hardened
     image: redis:7.2.11-alpine
     user: "999:1000"
     entrypoint: [sh, /etc/redis/start.sh, /run/secrets/redis-password, /data, /tmp]
     tmpfs: ["/tmp:mode=1777,size=1m,noexec,nosuid,nodev"]
-    # Room for maxmemory of redis.conf twice: a rewrite of the append-only file may copy every page.
+    # The memory is twice the maxmemory of redis.conf, because rewriting the append-only file may copy every page.
     cpus: 2
     mem_limit: 3g
     memswap_limit: 3g
@@ -89,7 +90,7 @@ services:
     build:
       context: .
       dockerfile: deploy/Dockerfile
-    # Two networks, so the address is named: silo and gateway ports are opened on the inner one only.
+    # Each silo is on two networks. Setting the address binds the silo and gateway ports to the internal one only.
     environment:
       <<: *silo-settings
       SCENARIOGRID_ADDRESS: 10.84.30.11
@@ -123,7 +124,7 @@ networks:
     internal: true
     ipam:
       config: [{subnet: 10.84.30.0/24, gateway: 10.84.30.1}]
-  # A port can only be published from a network that is not internal; nothing but the silos' HTTP listens here.
+  # Ports cannot be published from an internal network. Only the silos' HTTP servers listen on this one.
   front: {}
 
 secrets:

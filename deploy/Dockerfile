@@ -1,11 +1,11 @@
-# The silo: docker build -f deploy/Dockerfile -t scenariogrid/silo:0.1.0 .
-# Built on the builder's own processor for the target's; nothing of the build stage but the published files goes on.
+# The silo image. Build it with: docker build -f deploy/Dockerfile -t scenariogrid/silo:0.1.0 .
+# The build stage cross-compiles for the target architecture. Only its published files go into the final image.
 FROM --platform=$BUILDPLATFORM mcr.microsoft.com/dotnet/sdk:10.0-noble AS build
 ARG TARGETARCH
 ENV DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
 WORKDIR /source
 
-# Projects and lock files first: packages are restored again only when they change.
+# Copy the project and lock files first, so that packages are restored again only when these files change.
 COPY global.json Directory.Build.props Directory.Packages.props .editorconfig ./
 COPY src/ScenarioGrid.Models/ScenarioGrid.Models.csproj src/ScenarioGrid.Models/packages.lock.json src/ScenarioGrid.Models/
 COPY src/ScenarioGrid/ScenarioGrid.csproj src/ScenarioGrid/packages.lock.json src/ScenarioGrid/
@@ -20,13 +20,13 @@ RUN case "${TARGETARCH:-amd64}" in amd64) rid=linux-x64 ;; arm64) rid=linux-arm6
     && dotnet publish --no-restore -c Release -r "$rid" --self-contained false -p:PublishReadyToRun=true \
        -o /app src/ScenarioGrid.Silo
 
-# Chiseled: no shell, no package manager, no root.
+# The chiseled base image has no shell and no package manager, and runs as a non-root user.
 FROM mcr.microsoft.com/dotnet/aspnet:10.0-noble-chiseled AS final
 WORKDIR /app
 COPY --from=build /app ./
-# No debugger's pipe in /tmp: nothing in the container may open the process.
+# Disable the diagnostics socket in /tmp, so that other processes in the container cannot attach to the silo.
 ENV DOTNET_EnableDiagnostics=0
-# .NET stops at vectors of 256 bits unless asked.
+# By default, .NET limits Vector<T> to 256 bits.
 ENV DOTNET_MaxVectorTBitWidth=512
 EXPOSE 8080 11111 30000
 STOPSIGNAL SIGTERM

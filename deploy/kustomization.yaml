@@ -9,7 +9,7 @@ resources:
   - kubernetes/redis.yaml
   - kubernetes/silo.yaml
   - kubernetes/scaling.yaml
-# The same files as docker-compose.yml mounts.
+# docker-compose.yml mounts the same files.
 configMapGenerator:
   - name: redis
     files:

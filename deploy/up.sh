@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# up.sh: starts the cluster of docker-compose.yml. Secrets that are missing are made first, in deploy/secrets, which only
-# its owner may enter: the password of Redis, and a token for whoever starts the cluster. Those that are there stay.
+# Starts the cluster defined in docker-compose.yml. First creates the Redis password and an operator token in
+# deploy/secrets, unless they already exist. Only the owner of that folder can access it.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 secrets=deploy/secrets
@@ -11,10 +11,11 @@ if [ ! -s "$secrets/redis-password" ]; then
   head -c 32 /dev/urandom | sha256sum | cut -c 1-64 > "$secrets/redis-password"
 fi
 if [ ! -s "$secrets/tokens/tokens" ]; then
-  ./scenariogrid version >&2 # builds the console on first use, so that only the token's line is written below
+  # Build the CLI now if necessary, so that build output does not end up in the tokens file.
+  ./scenariogrid version >&2
   ./scenariogrid token new --name operator --role operator > "$secrets/operator.token" 2> "$secrets/tokens/tokens"
 fi
-# Containers read both as users of their own.
+# The containers run as other users and must be able to read both files.
 chmod 444 "$secrets/redis-password"
 chmod 644 "$secrets/tokens/tokens"
 docker compose build

@@ -1,5 +1,5 @@
-# Silos watch the pods of their cluster: a pod that is gone is a silo that is dead, known at once instead of by probes.
-# These are the verbs that Orleans' Kubernetes hosting uses, on pods of this namespace only.
+# Silos watch the pods of their cluster, so they detect a deleted pod immediately instead of waiting for probes to fail.
+# The role grants the verbs that Orleans' Kubernetes hosting uses, on pods in this namespace only.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

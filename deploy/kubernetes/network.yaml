@@ -1,5 +1,5 @@
-# Nothing may talk to anything in this namespace but what is said below. Who can reach a gateway is inside the trust
-# zone, so silo and gateway ports are for silos alone.
+# All traffic in this namespace is denied unless a policy below allows it. Any client that can reach an Orleans gateway
+# is fully trusted, so only silos may connect to the silo and gateway ports.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -42,7 +42,7 @@ spec:
       ports:
         - {protocol: TCP, port: 11111}
         - {protocol: TCP, port: 30000}
-    # HTTP from namespaces that carry the label: that of the ingress controller, and that of Prometheus.
+    # Allow HTTP from namespaces with this label. Add it to the namespaces of the ingress controller and Prometheus.
     - from:
         - namespaceSelector:
             matchLabels: {scenariogrid/http: allowed}
@@ -66,11 +66,11 @@ spec:
       ports:
         - {protocol: UDP, port: 53}
         - {protocol: TCP, port: 53}
-    # The API server of Kubernetes, whose address no selector can name.
+    # The Kubernetes API server, which cannot be matched by a selector.
     - ports:
         - {protocol: TCP, port: 443}
         - {protocol: TCP, port: 6443}
-    # Collectors of OpenTelemetry, wherever otlpEndpoint says they are: gRPC and HTTP.
+    # OpenTelemetry collectors (gRPC and HTTP) at any address that otlpEndpoint specifies.
     - ports:
         - {protocol: TCP, port: 4317}
         - {protocol: TCP, port: 4318}

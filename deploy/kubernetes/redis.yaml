@@ -10,8 +10,8 @@ spec:
   ports:
     - {name: redis, port: 6379, targetPort: redis}
 ---
-# One Redis whose answers are on its disk. A replica would not help: a failover may lose what was answered, and the
-# ledger treats that as STORE_LOST.
+# A single Redis instance that syncs each write to disk before acknowledging it. A replica would not help, because a
+# failover can lose acknowledged writes, which the job store reports as STORE_LOST.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -47,11 +47,11 @@ spec:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities: {drop: [ALL]}
-          # Twice the maxmemory of redis.conf: a rewrite of the append-only file may copy every page.
+          # The memory is twice the maxmemory of redis.conf, because rewriting the append-only file may copy every page.
           resources:
             requests: {cpu: 500m, memory: 3Gi}
             limits: {cpu: "2", memory: 3Gi}
-          # Loading a large append-only file takes minutes; until then nothing may kill it.
+          # Loading a large append-only file takes minutes. The startup probe prevents a restart during that time.
           startupProbe:
             exec:
               command: [sh, /etc/redis/health.sh, /run/secrets/redis/redis-password, scenariogrid]

@@ -1,5 +1,5 @@
-# Four silos at least, three of them safe from voluntary eviction: a node can always be drained, and a cluster never has
-# fewer than three live silos, where one vote would evict a healthy one.
+# At least four silos run, and three are protected from voluntary eviction. A node can therefore always be drained
+# without leaving fewer than three silos. With fewer, a single vote could declare a healthy silo dead.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
@@ -10,8 +10,8 @@ spec:
   selector:
     matchLabels: {app.kubernetes.io/name: silo}
 ---
-# By the depth of the queue: cells that wait over all campaigns, as every silo reports it, served to Kubernetes by the
-# Prometheus adapter (deploy/prometheus/adapter.yaml). Without the adapter the number of silos stays as it is.
+# Scales on queue depth, the number of waiting cells across all campaigns. The Prometheus adapter serves this metric to
+# Kubernetes (deploy/prometheus/adapter.yaml). Without the adapter, the number of silos does not change.
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
 metadata:
@@ -28,7 +28,7 @@ spec:
     - type: External
       external:
         metric: {name: scenariogrid_queue_cells}
-        # Cells for one silo. What a cell takes depends on the campaign: see "Sizing" in docs/operations.md.
+        # Waiting cells per silo. The time per cell depends on the campaign. See "Sizing" in docs/operations.md.
         target: {type: AverageValue, averageValue: "2000"}
   behavior:
     scaleUp:

@@ -1,5 +1,5 @@
-# A template, in no kustomization: applying it as it stands would replace real secrets. Fill a copy outside the
-# repository, or make the secrets with kubectl as docs/operations.md shows.
+# This template is not part of the kustomization, because applying it would overwrite the real secrets. Fill in a copy
+# outside the repository, or create the secrets with kubectl as described in docs/operations.md.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -7,7 +7,8 @@ metadata:
   namespace: scenariogrid
 type: Opaque
 stringData:
-  redis-password: "" # at least 32 characters; Redis does not start with fewer
+  # Redis does not start unless the password has at least 32 characters.
+  redis-password: ""
 ---
 apiVersion: v1
 kind: Secret
@@ -16,4 +17,5 @@ metadata:
   namespace: scenariogrid
 type: Opaque
 stringData:
-  tokens: "" # lines of `scenariogrid token new`: name, role, SHA-256 of the token, expiry
+  # One line per token, as printed by `scenariogrid token new`: name, role, SHA-256 of the token, expiry.
+  tokens: ""

@@ -10,7 +10,7 @@ spec:
   ports:
     - {name: http, port: 80, targetPort: http}
 ---
-# No replicas here: the autoscaler sets them, and applying this again must not undo what it set.
+# The replica count is omitted so that reapplying this file does not override the autoscaler.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -18,7 +18,8 @@ metadata:
   namespace: scenariogrid
   labels: {app.kubernetes.io/name: silo, app.kubernetes.io/part-of: scenariogrid}
 spec:
-  # A new silo is ready before an old one goes, one at a time: below three live silos one vote evicts a healthy one.
+  # Replace one silo at a time, and stop the old one only when the new one is ready. With fewer than three silos, a
+  # single vote could declare a healthy silo dead.
   strategy:
     type: RollingUpdate
     rollingUpdate: {maxUnavailable: 0, maxSurge: 1}
@@ -36,7 +37,7 @@ spec:
       serviceAccountName: silo
       automountServiceAccountToken: true
       enableServiceLinks: false
-      # A silo finishes at most 10 s of work after SIGTERM; the rest is for releasing leases and leaving the cluster.
+      # A silo keeps working for at most 10 s after SIGTERM. It uses the rest to release leases and leave the cluster.
       terminationGracePeriodSeconds: 30
       securityContext:
         runAsNonRoot: true
@@ -58,7 +59,7 @@ spec:
             - {name: silo, containerPort: 11111}
             - {name: gateway, containerPort: 30000}
           env:
-            # What Orleans' Kubernetes hosting reads; the ids are those of the pod's labels.
+            # Variables for Orleans' Kubernetes hosting. The IDs come from the pod's labels.
             - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             - {name: POD_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
             - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
@@ -71,7 +72,7 @@ spec:
             - {name: SCENARIOGRID_SILO_PORT, value: "11111"}
             - {name: SCENARIOGRID_GATEWAY_PORT, value: "30000"}
             - {name: SCENARIOGRID_HTTP, value: "http://0.0.0.0:8080"}
-            # Names that HTTP answers to, comma separated: the service's, and that of an Ingress.
+            # Comma-separated host names that the HTTP server accepts: the service name and any Ingress host.
             - {name: SCENARIOGRID_HOSTS, value: scenariogrid}
             # Addresses or networks of the ingress controller, comma separated, such as 10.244.0.0/16.
             - {name: SCENARIOGRID_TRUSTED_PROXIES, value: ""}
@@ -105,7 +106,8 @@ spec:
           volumeMounts:
             - {name: tmp, mountPath: /tmp}
             - {name: password, mountPath: /run/secrets/redis, readOnly: true}
-            # A folder and not a subPath: only folders follow a changed secret, and a deleted line must revoke.
+            # Mount the folder, because a subPath mount is not updated when the secret changes. Deleting a line from the
+            # secret must revoke that token.
             - {name: tokens, mountPath: /etc/scenariogrid, readOnly: true}
       volumes:
         - name: tmp

@@ -1,5 +1,5 @@
-# Values of the chart prometheus-adapter: serves the depth of the queue to the HorizontalPodAutoscaler.
-# Every silo reports the same depth, that of all campaigns, so the largest is taken and not the sum.
+# Values for the prometheus-adapter Helm chart, which serves the queue depth to the HorizontalPodAutoscaler. Every silo
+# reports the same cluster-wide depth, so the query takes the maximum and not the sum.
 rules:
   external:
     - seriesQuery: scenariogrid_queue_cells

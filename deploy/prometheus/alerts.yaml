@@ -1,4 +1,4 @@
-# Alarms of a cluster, as rules of Prometheus. The runbook of each is a section of docs/operations.md.
+# Prometheus alerting rules for a cluster. Each runbook is a section of docs/operations.md.
 groups:
   - name: scenariogrid
     rules:
@@ -7,7 +7,7 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: No silo answers Prometheus.
+          summary: Prometheus cannot scrape any silo.
           runbook: docs/operations.md#no-silo
       - alert: ScenarioGridSiloMissing
         expr: count(scenariogrid_workers) < 3
@@ -21,21 +21,21 @@ groups:
         for: 15s
         labels: {severity: critical}
         annotations:
-          summary: Silo {{ $labels.instance }} has fenced itself and leases no work.
+          summary: Silo {{ $labels.instance }} has fenced itself and is not taking new work.
           runbook: docs/operations.md#silo-fenced
       - alert: ScenarioGridStoreFailing
         expr: sum by (instance) (rate(scenariogrid_store_failures_total[2m])) > 0
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: Redis fails or does not answer silo {{ $labels.instance }}.
+          summary: Redis operations from silo {{ $labels.instance }} are failing or timing out.
           runbook: docs/operations.md#store-failing
       - alert: ScenarioGridStoreSlow
         expr: histogram_quantile(0.99, sum by (le) (rate(scenariogrid_store_milliseconds_bucket[5m]))) > 250
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: One store operation in a hundred takes {{ $value | humanize }} ms or more.
+          summary: The p99 latency of Redis operations is {{ $value | humanize }} ms.
           runbook: docs/operations.md#store-slow
       - alert: ScenarioGridStalled
         expr: >-
@@ -45,7 +45,7 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: Campaigns run, but no cell has been finished for ten minutes.
+          summary: Campaigns are running, but no cell has been completed for ten minutes.
           runbook: docs/operations.md#stalled
       - alert: ScenarioGridIdleWorkers
         expr: >-
@@ -54,28 +54,28 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: Cells wait while more than half of the workers are idle.
+          summary: Cells are queued while more than half of the workers are idle.
           runbook: docs/operations.md#idle-workers
       - alert: ScenarioGridConflict
         expr: sum(scenariogrid_conflicts_total) > 0
         labels: {severity: critical}
         annotations:
-          summary: A cell computed twice gave different bits.
+          summary: Two computations of the same cell gave different results.
           runbook: docs/operations.md#conflict
       - alert: ScenarioGridQuarantine
-        # A counter is first exported when it is first raised, so its first value counts as an increase.
+        # A counter is not exported until its first increment, so its first value also counts as an increase.
         expr: >-
           sum(increase(scenariogrid_quarantined_total[15m])) > 0
           or sum(scenariogrid_quarantined_total unless scenariogrid_quarantined_total offset 15m) > 0
         labels: {severity: warning}
         annotations:
-          summary: Cells failed for good and are quarantined.
+          summary: Cells failed permanently and were quarantined.
           runbook: docs/operations.md#quarantine
       - alert: ScenarioGridStuckThreads
         expr: scenariogrid_stuck_threads > 0
         labels: {severity: warning}
         annotations:
-          summary: Silo {{ $labels.instance }} has given up {{ $value }} compute threads whose work did not end.
+          summary: Silo {{ $labels.instance }} has abandoned {{ $value }} compute threads that did not finish.
           runbook: docs/operations.md#stuck-threads
       - alert: ScenarioGridReexecution
         expr: >-
@@ -83,14 +83,14 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: More than three cells in a hundred are computed twice.
+          summary: More than 3 % of cells are being computed again.
           runbook: docs/operations.md#re-execution
       - alert: ScenarioGridHedging
         expr: sum(rate(scenariogrid_hedges_total[10m])) > 0.05 * sum(rate(scenariogrid_leases_total[10m]))
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: More than five leases in a hundred are given to a second worker; a silo is slow or cut off.
+          summary: More than 5 % of leases are also given to a second worker. A silo may be slow or unreachable.
           runbook: docs/operations.md#hedging
       - alert: ScenarioGridZombie
         expr: >-
@@ -98,12 +98,12 @@ groups:
           or sum by (instance) (scenariogrid_stale_commits_total unless scenariogrid_stale_commits_total offset 10m) > 0
         labels: {severity: info}
         annotations:
-          summary: Silo {{ $labels.instance }} handed in work of a lease it had lost; it was refused.
+          summary: Silo {{ $labels.instance }} submitted results for a lease it had lost. They were rejected.
           runbook: docs/operations.md#zombie
       - alert: ScenarioGridQueueDeep
         expr: max(scenariogrid_queue_cells) > 4e6
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $value | humanize }} cells wait; submissions are refused above five million."
+          summary: "{{ $value | humanize }} cells are queued. Submissions are rejected above five million."
           runbook: docs/operations.md#queue-deep

@@ -1,4 +1,4 @@
-# Part of a Prometheus configuration: silos of the Kubernetes manifests. The token is one of role viewer.
+# Prometheus configuration fragment that scrapes the silos on Kubernetes. The token needs the viewer role.
 rule_files: [alerts.yaml]
 scrape_configs:
   - job_name: scenariogrid

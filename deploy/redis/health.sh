@@ -1,5 +1,5 @@
 #!/bin/sh
-# health.sh PASSWORD_FILE USER [PORT]: succeeds while Redis has loaded all its data and its writes reach the disk.
+# health.sh PASSWORD_FILE USER [PORT]: succeeds if Redis has loaded all its data and can write to disk.
 set -eu
 REDISCLI_AUTH=$(cat "$1")
 export REDISCLI_AUTH

@@ -1,4 +1,4 @@
-# Functions that the tests of the deployment files share.
+# Functions shared by the deployment tests.
 
 fail() {
   echo "FAIL: $*" >&2

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Redis with the files of deploy/redis keeps scripted writes over a restart, and never looks healthy after a failed replay.
+# Checks that Redis, configured by deploy/redis, keeps writes made by scripts across a restart and is never reported as
+# healthy after a failed replay of its append-only file.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 . tests/deploy/lib.sh
@@ -29,7 +30,9 @@ stop() { # stop SIGNAL
 }
 
 # A script with two writes becomes a transaction in the append-only file, as every change of a campaign does.
-write() { cli eval "redis.call('set', KEYS[1], ARGV[1]) redis.call('set', KEYS[2], ARGV[1])" 2 sg:a sg:b "$1" >/dev/null; }
+write() {
+  cli eval "redis.call('set', KEYS[1], ARGV[1]) redis.call('set', KEYS[2], ARGV[1])" 2 sg:a sg:b "$1" >/dev/null
+}
 
 start deploy/redis || fail "Redis did not start: $(cat "$work/log")"
 for signal in TERM KILL; do

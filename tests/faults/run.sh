@@ -1,15 +1,16 @@
 #!/usr/bin/env bash
-# One case of the fault matrix: real silos in network namespaces, a real store, real faults.
-# usage: tests/faults/run.sh CASE [SEED]      CASE is F00 to F26; SEED chooses victims and moments
-#   FAULTS_CELLS=800   cells of the reference campaign (a multiple of 100; default 5000)
-#   FAULTS_LOGS=DIR    keeps the logs of silos, store and client there
-# Prints what is done when, then one line "faults=K jobs=J cells=N lost=0 dup=0 reexec=E stall=S s sha=...", and fails
-# on any loss, duplicate, changed hash, orphan process or missed bound.
+# Runs one fault case against real silo processes in network namespaces and a real Redis.
+# usage: tests/faults/run.sh CASE [SEED]      CASE is F00 to F26; SEED selects the target silos and the timing
+#   FAULTS_CELLS=800   number of cells in the reference campaign (a multiple of 100; default 5000)
+#   FAULTS_LOGS=DIR    keeps the logs of the silos, the store and the client in DIR
+# Prints a timeline of events, then the summary "faults=K jobs=J cells=N lost=0 dup=0 reexec=E stall=S s sha=...". Fails
+# on a lost or duplicated cell, a wrong result hash, an orphan process or a violated bound.
 set -uo pipefail
 cd "$(dirname "$0")/../.."
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
 
-# case  stall s  re-executed cells  throughput %  whole case s   (- : not judged by the common rules)
+# Columns: case, maximum stall (s), maximum re-executed cells, minimum throughput after the fault (%), timeout (s). A
+# dash means that the shared checks do not apply that bound.
 bounds='
 F00     5        0                  -             900
 F01     5        -                  60            300
@@ -44,19 +45,20 @@ case_id=${1:-}
 seed=${2:-1}
 read -r _ stall_bound reexec_bound rate_bound case_seconds < <(grep "^${case_id:-none} " <<<"$bounds") ||
   { echo "usage: tests/faults/run.sh F00..F26 [SEED]" >&2; exit 64; }
-[[ $seed =~ ^[0-9]+$ ]] || { echo "SEED is a whole number" >&2; exit 64; }
+[[ $seed =~ ^[0-9]+$ ]] || { echo "SEED must be a non-negative integer" >&2; exit 64; }
 RANDOM=$seed
 cells=${FAULTS_CELLS:-5000}
 end_seconds=$((120 + cells / 4))
-silos=$((cells < 2000 ? 2 : 3)) # of cases that need no third: short runs spend their time on starting silos
+# Cases that do not need a third silo use two for small campaigns, where start-up time dominates.
+silos=$((cells < 2000 ? 2 : 3))
 work=$(mktemp -d "${TMPDIR:-/tmp}/faults.XXXXXX")
 stall=0 hash=none note=
 
-for part in tools process net store inject silo campaign report end; do . "tests/faults/lib/$part.sh"; done
-for part in tests/faults/cases/*.sh; do . "$part"; done
+for script in tools process net store inject silo campaign report end; do . "tests/faults/lib/$script.sh"; done
+for script in tests/faults/cases/*.sh; do . "$script"; done
 
 trap cleanup EXIT
-trap 'echo "FAIL $case_id: stopped after $case_seconds s or by a signal"; exit 1' INT TERM
+trap 'echo "FAIL $case_id: timed out after $case_seconds s or was interrupted"; exit 1' INT TERM
 (
   sleep "$case_seconds" &
   sleeper=$!
@@ -66,19 +68,20 @@ trap 'echo "FAIL $case_id: stopped after $case_seconds s or by a signal"; exit 1
 ) >/dev/null 2>&1 &
 watchdog=$!
 
-need_tools
-need_namespaces
-need_silo
-reference_file
-tokens_up
+require_tools
+require_namespaces
+require_binaries
+write_reference_campaign
+create_operator_token
 case $case_id in
-  F20 | F23 | F24 | F26) h0=any ;; # judged by other means
-  *) h0=$(reference_hash) || { echo "$h0"; exit 1; } ;;
+  # These cases check their results in another way.
+  F20 | F23 | F24 | F26) expected_hash=any ;;
+  *) expected_hash=$(reference_hash) || { echo "$expected_hash"; exit 1; } ;;
 esac
-# An error of the shell in a case drops the rest of this list, so what was not reached is noticed.
-whole=
-{ "case_$case_id"; whole=yes; }
-[ "$whole" ] || bad "the case broke off"
-end_meter
-end_silos
+# A shell error inside the case aborts the whole command group, which leaves $case_finished empty.
+case_finished=
+{ "case_$case_id"; case_finished=yes; }
+[ "$case_finished" ] || record_failure "the case was aborted by a shell error"
+stop_progress_monitor
+terminate_all_silos
 report

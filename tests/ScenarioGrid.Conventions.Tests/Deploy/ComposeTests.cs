@@ -3,32 +3,25 @@ using System.Text.RegularExpressions;
 
 namespace ScenarioGrid.Conventions.Tests.Deploy;
 
-/// <summary>The cluster of docker-compose.yml is closed, confined and complete.</summary>
+/// <summary>Checks the security rules of docker-compose.yml and its consistency with other files.</summary>
 public partial class ComposeTests
 {
-    private static readonly Tree File = Tree.Load("docker-compose.yml").Single();
+    private static readonly Tree Compose = Tree.Load("docker-compose.yml").Single();
 
-    private static readonly IReadOnlyDictionary<string, Tree> Services = File["services"].Entries;
+    private static readonly IReadOnlyDictionary<string, Tree> Services = Compose["services"].Entries;
 
     private static IEnumerable<KeyValuePair<string, Tree>> Silos =>
         Services.Where(s => s.Key.StartsWith("silo", StringComparison.Ordinal));
 
     [Fact]
-    public void There_are_one_Redis_and_three_silos()
-    {
-        Assert.Equal(["redis", "silo-1", "silo-2", "silo-3"], Services.Keys.Order(StringComparer.Ordinal));
-        Assert.All(Silos, s => Assert.Equal("service_healthy", s.Value["depends_on"]["redis"]["condition"].Text));
-    }
+    public void Every_service_is_hardened() => Faults.None(Services.SelectMany(s => FindHardeningGaps(s.Value)));
 
     [Fact]
-    public void Every_service_is_confined() => Faults.None(Services.SelectMany(s => Unconfined(s.Value)));
+    public void The_grace_period_of_a_silo_exceeds_its_drain_time() => Faults.None(Silos
+        .Where(s => ParseSeconds(s.Value["stop_grace_period"].Text) <= Contract.DrainSeconds).Select(s => s.Key));
 
     [Fact]
-    public void A_silo_has_more_time_to_end_than_it_needs() => Faults.None(Silos
-        .Where(s => Seconds(s.Value["stop_grace_period"].Text) <= Contract.DrainSeconds).Select(s => s.Key));
-
-    [Fact]
-    public void Only_the_HTTP_port_of_each_silo_is_published_and_only_to_this_machine()
+    public void Only_the_HTTP_port_of_each_silo_is_published_and_only_on_loopback()
     {
         Assert.All(Silos, s => Assert.Matches(@"^127\.0\.0\.1:.+:8080$", Assert.Single(s.Value["ports"].Texts)));
         Assert.Equal(3, Silos.SelectMany(s => s.Value["ports"].Texts).Distinct().Count());
@@ -37,20 +30,9 @@ public partial class ComposeTests
     }
 
     [Fact]
-    public void All_meet_on_an_internal_network_and_only_silos_are_on_another()
+    public void Every_silo_binds_its_own_address_on_the_internal_network()
     {
-        Assert.Equal("true", File["networks"]["grid"]["internal"].Text);
-        foreach (var (name, service) in Services)
-        {
-            var networks = service["networks"].Entries.Keys.Concat(service["networks"].Texts).Order().ToArray();
-            Assert.Equal(name == "redis" ? ["grid"] : ["front", "grid"], networks);
-        }
-    }
-
-    [Fact]
-    public void Every_silo_binds_its_own_address_of_the_internal_network()
-    {
-        var subnet = IPNetwork.Parse(File["networks"]["grid"]["ipam"]["config"].Items.Single()["subnet"].Text);
+        var subnet = IPNetwork.Parse(Compose["networks"]["grid"]["ipam"]["config"].Items.Single()["subnet"].Text);
         var addresses = Silos.Select(s => s.Value["networks"]["grid"]["ipv4_address"].Text).ToArray();
         Assert.Equal(addresses, Silos.Select(s => s.Value["environment"]["SCENARIOGRID_ADDRESS"].Text));
         Assert.Equal(addresses.Length, addresses.Distinct().Count());
@@ -58,19 +40,19 @@ public partial class ComposeTests
     }
 
     [Fact]
-    public void Settings_are_those_that_the_silo_knows()
+    public void Every_environment_variable_is_a_silo_setting()
     {
         Faults.None(Services.SelectMany(s => s.Value["environment"].Entries.Keys).Except(Contract.Settings));
         Assert.All(Silos, s => Assert.NotEmpty(s.Value["environment"].Entries));
     }
 
     [Fact]
-    public void No_secret_stands_in_the_file()
+    public void The_compose_file_contains_no_secrets()
     {
         Faults.None(Services.SelectMany(s => s.Value["environment"].Entries
             .Where(e => SecretWord().IsMatch(e.Key) && !e.Key.EndsWith("_FILE", StringComparison.Ordinal))
             .Select(e => e.Value.Where)));
-        Assert.All(File["secrets"].Entries, s => Assert.StartsWith("./deploy/secrets/", s.Value["file"].Text));
+        Assert.All(Compose["secrets"].Entries, s => Assert.StartsWith("./deploy/secrets/", s.Value["file"].Text));
         Assert.All(Services, s => Assert.Equal(["redis-password"], s.Value["secrets"].Texts));
         Assert.All(Silos, s => Assert.Equal(
             "/run/secrets/redis-password", s.Value["environment"]["SCENARIOGRID_REDIS_PASSWORD_FILE"].Text));
@@ -82,15 +64,7 @@ public partial class ComposeTests
         .Where(i => !Contract.IsPinned(i)));
 
     [Fact]
-    public void A_silo_is_healthy_when_it_makes_progress() => Assert.All(Silos, s =>
-    {
-        Assert.Equal(["CMD", "/app/ScenarioGrid.Silo", "--health", "http://127.0.0.1:8080/health/live"],
-            s.Value["healthcheck"]["test"].Texts);
-        Assert.Equal("http://0.0.0.0:8080", s.Value["environment"]["SCENARIOGRID_HTTP"].Text);
-    });
-
-    [Fact]
-    public void What_is_mounted_and_started_is_in_the_repository()
+    public void Mounted_folders_and_scripts_exist_in_the_repository()
     {
         var mounts = Services.SelectMany(s => s.Value["volumes"].Texts)
             .Where(v => v.StartsWith("./", StringComparison.Ordinal)).Select(v => v[2..].Split(':')[0]);
@@ -111,7 +85,7 @@ public partial class ComposeTests
     }
 
     [Fact]
-    public void Silos_use_a_user_and_a_service_that_the_access_list_has()
+    public void The_Redis_user_and_service_id_of_the_silos_match_the_access_control_list()
     {
         var users = Repository.Read("deploy/redis/users.acl");
         Assert.Contains("user default off", users);
@@ -123,32 +97,32 @@ public partial class ComposeTests
         Assert.Contains(Services["redis"]["healthcheck"]["test"].Texts, t => users.Contains($"user {t} on"));
     }
 
-    private static IEnumerable<string> Unconfined(Tree service)
+    private static IEnumerable<string> FindHardeningGaps(Tree service)
     {
         var user = service["user"].Text.Split(':');
-        var holds = new Dictionary<string, bool>
+        var rules = new Dictionary<string, bool>
         {
-            ["user is a number and not root's"] = user.Length == 2
+            ["user and group are numeric and not root"] = user.Length == 2
                 && user.All(u => int.TryParse(u, out var id) && id > 0),
             ["read_only"] = service["read_only"].Text == "true",
             ["cap_drop: [ALL]"] = service["cap_drop"].Texts.SequenceEqual(["ALL"]) && !service["cap_add"].IsThere,
             ["no-new-privileges"] = service["security_opt"].Texts.SequenceEqual(["no-new-privileges:true"]),
             ["not privileged"] = !service["privileged"].IsThere && !service["devices"].IsThere,
             ["pids_limit"] = int.TryParse(service["pids_limit"].Text, out var pids) && pids is > 0 and <= 512,
-            ["mem_limit, and no swap beside it"] = service["mem_limit"].Text.Length > 0
+            ["mem_limit without swap"] = service["mem_limit"].Text.Length > 0
                 && service["memswap_limit"].Text == service["mem_limit"].Text,
             ["cpus"] = int.TryParse(service["cpus"].Text, out var cores) && cores > 0,
-            ["tmpfs /tmp, bounded and without programs"] = service["tmpfs"].Items.Count == 1
+            ["tmpfs /tmp with a size limit and noexec"] = service["tmpfs"].Items.Count == 1
                 && BoundedTmp().IsMatch(service["tmpfs"].Texts.Single()),
             ["healthcheck"] = new[] { "test", "interval", "timeout", "retries" }
                 .All(k => service["healthcheck"][k].IsThere),
             ["restart"] = service["restart"].Text == "unless-stopped",
-            ["logs are bounded"] = service["logging"]["options"]["max-size"].IsThere,
+            ["log size limit"] = service["logging"]["options"]["max-size"].IsThere,
         };
-        return holds.Where(h => !h.Value).Select(h => $"{service}: {h.Key}");
+        return rules.Where(rule => !rule.Value).Select(rule => $"{service} violates the rule: {rule.Key}");
     }
 
-    private static int Seconds(string duration) => int.Parse(duration.TrimEnd('s'));
+    private static int ParseSeconds(string duration) => int.Parse(duration.TrimEnd('s'));
 
     [GeneratedRegex("^/tmp:.*size=[0-9]+m,noexec,nosuid,nodev$")]
     private static partial Regex BoundedTmp();

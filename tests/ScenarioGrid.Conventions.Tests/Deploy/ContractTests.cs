@@ -1,6 +1,6 @@
 namespace ScenarioGrid.Conventions.Tests.Deploy;
 
-/// <summary>The settings and metrics that deployment may use are read from the silo's source.</summary>
+/// <summary>Checks that all settings and metrics are extracted from the silo's source code.</summary>
 public class ContractTests
 {
     [Fact]
@@ -8,9 +8,9 @@ public class ContractTests
     {
         var source = Repository.Read("src/ScenarioGrid.Silo/Settings/Setting.cs");
         Assert.Equal(source.Split("public static Setting ").Length - 1, Contract.Settings.Count);
-        string[] some = ["SCENARIOGRID_REDIS", "SCENARIOGRID_REDIS_PASSWORD_FILE", "SCENARIOGRID_ADDRESS",
+        string[] sample = ["SCENARIOGRID_REDIS", "SCENARIOGRID_REDIS_PASSWORD_FILE", "SCENARIOGRID_ADDRESS",
             "SCENARIOGRID_HTTP", "SCENARIOGRID_TOKENS_FILE", "OTEL_EXPORTER_OTLP_ENDPOINT"];
-        Assert.Subset(Contract.Settings.ToHashSet(), some.ToHashSet());
+        Assert.Subset(Contract.Settings.ToHashSet(), sample.ToHashSet());
     }
 
     [Fact]

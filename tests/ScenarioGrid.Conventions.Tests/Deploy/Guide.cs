@@ -1,15 +1,15 @@
 namespace ScenarioGrid.Conventions.Tests.Deploy;
 
-/// <summary>The operations guide, by its headings.</summary>
+/// <summary>The headings and sections of the operations guide.</summary>
 internal static class Guide
 {
     public const string File = "docs/operations.md";
 
-    /// <summary>Names by which a link finds the headings, in order.</summary>
+    /// <summary>Returns the link anchors of all headings, in order.</summary>
     public static IEnumerable<string> Anchors() => Repository.Lines(File)
-        .Where(l => l.StartsWith('#')).Select(l => Anchor(l.TrimStart('#').Trim()));
+        .Where(l => l.StartsWith('#')).Select(l => ToAnchor(l.TrimStart('#').Trim()));
 
-    /// <summary>Sections of the third level in one of the second, with their lines.</summary>
+    /// <summary>Returns the lines of each third-level section under a second-level heading, by anchor.</summary>
     public static IReadOnlyDictionary<string, List<string>> Sections(string chapter)
     {
         var sections = new OrderedDictionary<string, List<string>>();
@@ -19,7 +19,7 @@ internal static class Guide
         {
             if (line.StartsWith("### ", StringComparison.Ordinal))
             {
-                sections.Add(Anchor(line[4..]), []);
+                sections.Add(ToAnchor(line[4..]), []);
             }
             else if (sections.Count > 0)
             {
@@ -30,6 +30,6 @@ internal static class Guide
         return sections;
     }
 
-    private static string Anchor(string heading) => string.Concat(heading.ToLowerInvariant()
+    private static string ToAnchor(string heading) => string.Concat(heading.ToLowerInvariant()
         .Where(c => char.IsLetterOrDigit(c) || c is ' ' or '-' or '_').Select(c => c == ' ' ? '-' : c));
 }

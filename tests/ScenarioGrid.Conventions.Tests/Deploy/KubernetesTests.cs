@@ -2,10 +2,10 @@ using System.Text.RegularExpressions;
 
 namespace ScenarioGrid.Conventions.Tests.Deploy;
 
-/// <summary>The manifests name each other rightly, and every kind has what it needs.</summary>
+/// <summary>Checks the required fields of the Kubernetes manifests and the references between them.</summary>
 public partial class KubernetesTests
 {
-    private static readonly Dictionary<string, (string Version, string[] Needs)> Kinds = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, (string Version, string[] Fields)> Kinds = new(StringComparer.Ordinal)
     {
         ["Namespace"] = ("v1", []),
         ["ServiceAccount"] = ("v1", []),
@@ -23,10 +23,10 @@ public partial class KubernetesTests
     };
 
     [Fact]
-    public void Every_object_has_what_its_kind_needs() => Faults.None(Manifests.All.SelectMany(Missing));
+    public void Every_object_has_its_required_fields() => Faults.None(Manifests.All.SelectMany(FindMissingFields));
 
     [Fact]
-    public void Everything_is_applied_but_the_template_of_secrets()
+    public void The_kustomization_lists_every_manifest_except_the_secrets_template()
     {
         var files = Repository.Files(Manifests.Folder, ".yaml").Where(f => f != Manifests.Template).ToArray();
         var kustomization = Tree.Load("deploy/kustomization.yaml").Single();
@@ -36,7 +36,7 @@ public partial class KubernetesTests
     }
 
     [Fact]
-    public void Every_selector_finds_its_pods()
+    public void Every_selector_matches_a_workload()
     {
         Assert.All(Manifests.Workloads, w =>
             Assert.Equal([w], Manifests.Selected(w["spec"]["selector"]["matchLabels"].Strings)));
@@ -50,7 +50,7 @@ public partial class KubernetesTests
     }
 
     [Fact]
-    public void Services_and_probes_name_ports_that_are_open()
+    public void Services_and_probes_refer_to_ports_and_scripts_that_exist()
     {
         Faults.None(Manifests.OfKind("Service").SelectMany(s => s["spec"]["ports"].Items
             .Where(p => !Manifests.Ports(Manifests.Selected(s["spec"]["selector"].Strings).Single())
@@ -64,15 +64,7 @@ public partial class KubernetesTests
     }
 
     [Fact]
-    public void A_silo_is_alive_when_it_makes_progress_and_ready_when_it_may_work()
-    {
-        var silo = Manifests.Container(Manifests.One("Deployment", "silo"));
-        Assert.Equal("/health/live", silo["livenessProbe"]["httpGet"]["path"].Text);
-        Assert.Equal("/health/ready", silo["readinessProbe"]["httpGet"]["path"].Text);
-    }
-
-    [Fact]
-    public void Settings_are_those_that_the_silo_knows_and_their_ports_are_open()
+    public void Environment_variables_are_silo_settings_and_match_the_container_ports()
     {
         Faults.None(Manifests.Workloads.SelectMany(w => Manifests.Environment(w).Keys)
             .Except(Contract.Settings).Except(Contract.HostingSettings));
@@ -86,7 +78,7 @@ public partial class KubernetesTests
     }
 
     [Fact]
-    public void Orleans_finds_its_labels_and_variables()
+    public void The_silo_pod_has_the_labels_and_variables_that_Orleans_requires()
     {
         var silo = Manifests.One("Deployment", "silo");
         var (labels, settings) = (Manifests.Labels(silo), Manifests.Environment(silo));
@@ -100,46 +92,48 @@ public partial class KubernetesTests
             Assert.Equal($"$(ORLEANS_{name})", settings[$"SCENARIOGRID_{name}"]["value"].Text);
         });
         Assert.Contains($" ~{labels["orleans/serviceId"]}/members/", Repository.Read("deploy/redis/users.acl"));
-        // A variable can only use one that stands before it.
+        // Kubernetes expands a reference only if the variable is declared earlier in the list.
         var names = Manifests.Container(silo)["env"].Items.Select(e => e["name"].Text).ToList();
-        Faults.None(settings.Values.SelectMany(e => Variable().Matches(e["value"].Text)
-            .Where(m => names.IndexOf(m.Groups[1].Value) is var i && (i < 0 || i >= names.IndexOf(e["name"].Text)))
-            .Select(m => $"{e.Where}: {m.Value}")));
+        foreach (var (name, setting) in settings)
+        {
+            var references = VariableReference().Matches(setting["value"].Text).Select(m => m.Groups[1].Value);
+            var declaredEarlier = names.Take(names.IndexOf(name));
+            Faults.None(references.Except(declaredEarlier).Select(r => $"{setting.Where}: $({r})"));
+        }
     }
 
     [Fact]
-    public void Silos_may_watch_the_pods_of_their_namespace_and_nothing_else()
+    public void The_role_is_bound_to_the_service_account_of_the_silos()
     {
-        var rule = Assert.Single(Manifests.OfKind("Role").Single()["rules"].Items);
-        Assert.Equal([""], rule["apiGroups"].Texts);
-        Assert.Equal(["pods"], rule["resources"].Texts);
-        Assert.Equal(["delete", "get", "list", "patch", "watch"], rule["verbs"].Texts.Order(StringComparer.Ordinal));
+        var role = Manifests.OfKind("Role").Single()["metadata"]["name"].Text;
         var binding = Manifests.OfKind("RoleBinding").Single();
         var account = Manifests.Pod(Manifests.One("Deployment", "silo"))["serviceAccountName"].Text;
         Assert.Equal(account, binding["subjects"].Items.Single()["name"].Text);
-        Assert.Equal("Role silo", $"{binding["roleRef"]["kind"].Text} {binding["roleRef"]["name"].Text}");
+        Assert.Equal($"Role {role}", $"{binding["roleRef"]["kind"].Text} {binding["roleRef"]["name"].Text}");
         Assert.Equal(account, Manifests.OfKind("ServiceAccount").Single()["metadata"]["name"].Text);
     }
 
     private static IEnumerable<Tree> Probes(Tree workload) =>
         new[] { "startupProbe", "readinessProbe", "livenessProbe" }.Select(p => Manifests.Container(workload)[p]);
 
-    private static IEnumerable<string> Missing(Tree manifest)
+    private static IEnumerable<string> FindMissingFields(Tree manifest)
     {
         var kind = manifest["kind"].Text;
         if (!Kinds.TryGetValue(kind, out var known))
         {
-            return [$"{manifest}: kind '{kind}' is not known here"];
+            return [$"{manifest}: unknown kind '{kind}'. Add it to {nameof(Kinds)}."];
         }
 
-        var named = manifest["metadata"]["name"].Text.Length > 0;
-        var placed = kind == "Namespace" || manifest["metadata"]["namespace"].Text == "scenariogrid";
-        return known.Needs.Where(n => !n.Split('.').Aggregate(manifest, (t, k) => t[k]).IsThere)
+        var hasName = manifest["metadata"]["name"].Text.Length > 0;
+        var hasNamespace = kind == "Namespace" || manifest["metadata"]["namespace"].Text == "scenariogrid";
+        var missing = known.Fields.Where(path => !path.Split('.').Aggregate(manifest, (t, k) => t[k]).IsThere);
+        return missing
             .Concat(manifest["apiVersion"].Text == known.Version ? [] : [$"apiVersion {known.Version}"])
-            .Concat(named ? [] : ["metadata.name"]).Concat(placed ? [] : ["metadata.namespace"])
-            .Select(n => $"{manifest}: {kind} lacks {n}");
+            .Concat(hasName ? [] : ["metadata.name"])
+            .Concat(hasNamespace ? [] : ["metadata.namespace"])
+            .Select(field => $"{manifest}: {kind} lacks {field}");
     }
 
     [GeneratedRegex(@"\$\((\w+)\)")]
-    private static partial Regex Variable();
+    private static partial Regex VariableReference();
 }

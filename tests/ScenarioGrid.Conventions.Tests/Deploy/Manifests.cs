@@ -1,6 +1,6 @@
 namespace ScenarioGrid.Conventions.Tests.Deploy;
 
-/// <summary>The objects of deploy/kubernetes.</summary>
+/// <summary>The Kubernetes objects declared in deploy/kubernetes.</summary>
 internal static class Manifests
 {
     public const string Folder = "deploy/kubernetes", Template = $"{Folder}/secrets.template.yaml";
@@ -22,15 +22,15 @@ internal static class Manifests
     public static IReadOnlyDictionary<string, string> Labels(Tree workload) =>
         workload["spec"]["template"]["metadata"]["labels"].Strings;
 
-    /// <summary>Workloads whose pods a selector takes; an empty selector takes all.</summary>
+    /// <summary>Returns the workloads whose pods match a label selector. An empty selector matches all.</summary>
     public static IEnumerable<Tree> Selected(IReadOnlyDictionary<string, string> labels) =>
         Workloads.Where(w => labels.All(l => Labels(w).GetValueOrDefault(l.Key) == l.Value));
 
-    /// <summary>Ports of a workload's container by name.</summary>
+    /// <summary>Returns the ports of a workload's container, by name.</summary>
     public static IReadOnlyDictionary<string, string> Ports(Tree workload) => Container(workload)["ports"].Items
         .ToDictionary(p => p["name"].Text, p => p["containerPort"].Text, StringComparer.Ordinal);
 
-    /// <summary>Environment of a workload's container by name.</summary>
+    /// <summary>Returns the environment variables of a workload's container, by name.</summary>
     public static IReadOnlyDictionary<string, Tree> Environment(Tree workload) => Container(workload)["env"].Items
         .ToDictionary(e => e["name"].Text, e => e, StringComparer.Ordinal);
 }

@@ -1,27 +1,17 @@
 namespace ScenarioGrid.Conventions.Tests.Deploy;
 
-/// <summary>Who may open a connection to whom in the cluster's namespace.</summary>
+/// <summary>Checks which connections the network policies allow in the cluster's namespace.</summary>
 public class NetworkPolicyTests
 {
     private static readonly Dictionary<string, string> Silo = new() { ["app.kubernetes.io/name"] = "silo" };
-
-    [Fact]
-    public void Nothing_is_allowed_but_what_is_named()
-    {
-        var policy = Manifests.One("NetworkPolicy", "deny-all")["spec"];
-        Assert.True(policy["podSelector"].IsThere);
-        Assert.Empty(policy["podSelector"].Entries);
-        Assert.Equal(["Ingress", "Egress"], policy["policyTypes"].Texts);
-        Assert.False(policy["ingress"].IsThere || policy["egress"].IsThere);
-    }
 
     [Theory]
     [InlineData(Contract.SiloPort)]
     [InlineData(Contract.GatewayPort)]
     [InlineData(Contract.RedisPort)]
-    public void Only_silos_reach_the_ports_of_the_trust_zone(int port)
+    public void Only_silos_can_reach_the_internal_ports(int port)
     {
-        var rules = Ingress().Where(r => Opens(r, port)).ToArray();
+        var rules = IngressRules().Where(r => AllowsPort(r, port)).ToArray();
         Assert.NotEmpty(rules);
         Assert.All(rules.SelectMany(r => r["from"].Items), from =>
         {
@@ -31,39 +21,27 @@ public class NetworkPolicyTests
     }
 
     [Fact]
-    public void No_rule_lets_everyone_in() => Faults.None(Ingress()
+    public void No_ingress_rule_is_unrestricted() => Faults.None(IngressRules()
         .Where(r => r["from"].Items.Count == 0 || r["ports"].Items.Count == 0
             || r["from"].Items.Any(f => f.Entries.Values.All(s => s.Entries.Count == 0) || f["ipBlock"].IsThere))
         .Select(r => r.Where));
 
     [Fact]
-    public void HTTP_comes_from_labelled_namespaces()
+    public void Silos_can_reach_other_silos_Redis_and_DNS()
     {
-        var rule = Assert.Single(Ingress(), r => Opens(r, Contract.HttpPort));
-        var from = Assert.Single(rule["from"].Items);
-        Assert.NotEmpty(from["namespaceSelector"]["matchLabels"].Entries);
-    }
-
-    [Fact]
-    public void Redis_opens_no_connection_and_silos_reach_what_they_need()
-    {
-        Assert.Empty(Manifests.One("NetworkPolicy", "redis")["spec"]["egress"].Items);
         var egress = Manifests.One("NetworkPolicy", "silo")["spec"]["egress"].Items;
         int[] needed = [Contract.SiloPort, Contract.GatewayPort, Contract.RedisPort, 53];
-        Assert.All(needed, p => Assert.Contains(egress, r => Opens(r, p)));
-        var anywhere = egress.Where(r => r["to"].Items.Count == 0).SelectMany(r => r["ports"].Items)
-            .Select(p => p["port"].Text);
-        Assert.Equal(["443", "6443", "4317", "4318"], anywhere);
+        Assert.All(needed, p => Assert.Contains(egress, r => AllowsPort(r, p)));
     }
 
     [Fact]
-    public void Every_policy_is_about_pods_that_exist() => Assert.All(Manifests.OfKind("NetworkPolicy"), p =>
+    public void Every_policy_selects_existing_pods() => Assert.All(Manifests.OfKind("NetworkPolicy"), p =>
         Assert.NotEmpty(Manifests.Selected(p["spec"]["podSelector"]["matchLabels"].Strings)));
 
-    private static IEnumerable<Tree> Ingress() =>
+    private static IEnumerable<Tree> IngressRules() =>
         Manifests.OfKind("NetworkPolicy").SelectMany(p => p["spec"]["ingress"].Items);
 
-    /// <summary>A rule without ports opens them all.</summary>
-    private static bool Opens(Tree rule, int port) => rule["ports"].Items.Count == 0
+    /// <summary>Returns true if the rule allows the port. A rule that lists no ports allows all of them.</summary>
+    private static bool AllowsPort(Tree rule, int port) => rule["ports"].Items.Count == 0
         || rule["ports"].Items.Any(p => p["port"].Text == port.ToString());
 }

@@ -2,24 +2,26 @@ using System.Text.RegularExpressions;
 
 namespace ScenarioGrid.Conventions.Tests.Deploy;
 
-/// <summary>The operations guide names files, sections and settings that exist.</summary>
+/// <summary>Checks that the files, sections and settings mentioned in the operations guide exist.</summary>
 public partial class OperationsTests
 {
     private static readonly string Text = Repository.Read(Guide.File);
 
     [Fact]
-    public void Links_lead_to_sections() => Faults.None(Link().Matches(Text).Select(m => m.Groups[1].Value)
+    public void Internal_links_point_to_existing_sections() =>
+        Faults.None(Link().Matches(Text).Select(m => m.Groups[1].Value)
         .Except(Guide.Anchors()));
 
     [Fact]
-    public void Files_exist() => Faults.None(DeployedFile().Matches(Text).Select(m => m.Value.TrimEnd('.'))
+    public void Mentioned_files_exist() => Faults.None(DeployedFile().Matches(Text).Select(m => m.Value.TrimEnd('.'))
         .Where(f => !f.StartsWith("deploy/secrets", StringComparison.Ordinal) && !Repository.Exists(f)));
 
     [Fact]
-    public void Settings_exist() => Faults.None(Setting().Matches(Text).Select(m => m.Value).Except(Contract.Settings));
+    public void Mentioned_settings_exist() =>
+        Faults.None(Setting().Matches(Text).Select(m => m.Value).Except(Contract.Settings));
 
     [Fact]
-    public void Figures_are_those_of_the_files()
+    public void Figures_in_the_guide_match_the_deployment_files()
     {
         Assert.Contains("appendfsync always", Repository.Lines("deploy/redis/redis.conf"));
         var wanted = Manifests.OfKind("HorizontalPodAutoscaler").Single()["spec"]["metrics"].Items.Single()

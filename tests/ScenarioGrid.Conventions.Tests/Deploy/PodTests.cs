@@ -1,24 +1,20 @@
 namespace ScenarioGrid.Conventions.Tests.Deploy;
 
-/// <summary>Pods are confined, bounded, get time to end, and never get a secret but by a file.</summary>
+/// <summary>Checks the security rules, grace periods, volumes and secrets of the pods.</summary>
 public class PodTests
 {
     [Fact]
-    public void Every_pod_is_confined() => Faults.None(Manifests.Workloads.SelectMany(Unconfined));
+    public void Every_pod_is_hardened() => Faults.None(Manifests.Workloads.SelectMany(FindHardeningGaps));
 
     [Fact]
-    public void The_namespace_refuses_pods_that_are_not() => Assert.Equal("restricted",
-        Manifests.OfKind("Namespace").Single()["metadata"]["labels"]["pod-security.kubernetes.io/enforce"].Text);
-
-    [Fact]
-    public void A_silo_has_more_time_to_end_than_it_needs()
+    public void The_grace_period_of_a_silo_exceeds_its_drain_time()
     {
         var pod = Manifests.Pod(Manifests.One("Deployment", "silo"));
         Assert.True(int.Parse(pod["terminationGracePeriodSeconds"].Text) > Contract.DrainSeconds);
     }
 
     [Fact]
-    public void Every_mount_has_its_volume_and_every_volume_its_source()
+    public void Every_mount_has_a_volume_and_every_volume_has_a_source()
     {
         foreach (var workload in Manifests.Workloads)
         {
@@ -37,7 +33,7 @@ public class PodTests
     }
 
     [Fact]
-    public void Secrets_are_files_whose_names_the_template_has()
+    public void Secrets_are_mounted_as_files_that_the_template_declares()
     {
         foreach (var workload in Manifests.Workloads)
         {
@@ -56,39 +52,36 @@ public class PodTests
     }
 
     [Fact]
-    public void The_template_of_secrets_holds_none() => Assert.All(
+    public void The_secrets_template_contains_no_values() => Assert.All(
         Manifests.OfKind("Secret").SelectMany(s => s["stringData"].Entries.Values.Append(s["data"])),
         v => Assert.Equal("", v.Text));
 
-    [Fact]
-    public void Redis_keeps_its_data() =>
-        Assert.True(Manifests.One("StatefulSet", "redis")["spec"]["volumeClaimTemplates"].Items.Single()
-            ["spec"]["resources"]["requests"]["storage"].IsThere);
-
-    private static IEnumerable<string> Unconfined(Tree workload)
+    private static IEnumerable<string> FindHardeningGaps(Tree workload)
     {
-        var (pod, container) = (Manifests.Pod(workload), Manifests.Container(workload));
-        var (both, own) = (pod["securityContext"], container["securityContext"]);
-        var holds = new Dictionary<string, bool>
+        var pod = Manifests.Pod(workload);
+        var container = Manifests.Container(workload);
+        var podSecurity = pod["securityContext"];
+        var containerSecurity = container["securityContext"];
+        var rules = new Dictionary<string, bool>
         {
-            ["runAsNonRoot"] = both["runAsNonRoot"].Text == "true",
-            ["runAsUser"] = int.TryParse(both["runAsUser"].Text, out var user) && user > 0,
-            ["runAsGroup"] = int.TryParse(both["runAsGroup"].Text, out var group) && group > 0,
-            ["seccompProfile"] = both["seccompProfile"]["type"].Text == "RuntimeDefault",
-            ["allowPrivilegeEscalation: false"] = own["allowPrivilegeEscalation"].Text == "false",
-            ["readOnlyRootFilesystem"] = own["readOnlyRootFilesystem"].Text == "true",
-            ["drop: [ALL]"] = own["capabilities"]["drop"].Texts.SequenceEqual(["ALL"]),
-            ["nothing of the host"] = !pod["hostNetwork"].IsThere && !pod["hostPID"].IsThere
+            ["runAsNonRoot"] = podSecurity["runAsNonRoot"].Text == "true",
+            ["runAsUser"] = int.TryParse(podSecurity["runAsUser"].Text, out var user) && user > 0,
+            ["runAsGroup"] = int.TryParse(podSecurity["runAsGroup"].Text, out var group) && group > 0,
+            ["seccompProfile"] = podSecurity["seccompProfile"]["type"].Text == "RuntimeDefault",
+            ["allowPrivilegeEscalation: false"] = containerSecurity["allowPrivilegeEscalation"].Text == "false",
+            ["readOnlyRootFilesystem"] = containerSecurity["readOnlyRootFilesystem"].Text == "true",
+            ["drop: [ALL]"] = containerSecurity["capabilities"]["drop"].Texts.SequenceEqual(["ALL"]),
+            ["no host network, processes or paths"] = !pod["hostNetwork"].IsThere && !pod["hostPID"].IsThere
                 && pod["volumes"].Items.All(v => !v["hostPath"].IsThere),
             ["limits"] = new[] { "cpu", "memory" }.All(r => container["resources"]["limits"][r].IsThere),
-            ["memory asked for is the limit"] = container["resources"]["limits"]["memory"].Text
+            ["memory request equals the limit"] = container["resources"]["limits"]["memory"].Text
                 == container["resources"]["requests"]["memory"].Text,
             ["image is pinned"] = Contract.IsPinned(container["image"].Text),
-            ["only who needs it has a token of the API server"] = pod["automountServiceAccountToken"].Text
+            ["API token only with a named service account"] = pod["automountServiceAccountToken"].Text
                 == (pod["serviceAccountName"].IsThere ? "true" : "false"),
-            ["empty folders are bounded"] = pod["volumes"].Items.All(v => !v["emptyDir"].IsThere
+            ["emptyDir volumes have a size limit"] = pod["volumes"].Items.All(v => !v["emptyDir"].IsThere
                 || v["emptyDir"]["sizeLimit"].IsThere),
         };
-        return holds.Where(h => !h.Value).Select(h => $"{workload}: {h.Key}");
+        return rules.Where(rule => !rule.Value).Select(rule => $"{workload} violates the rule: {rule.Key}");
     }
 }

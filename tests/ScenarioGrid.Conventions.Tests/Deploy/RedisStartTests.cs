@@ -5,8 +5,7 @@ using System.Text;
 
 namespace ScenarioGrid.Conventions.Tests.Deploy;
 
-/// <summary>The script that starts Redis, run by a shell with a program in Redis' place that prints how it was
-/// started.</summary>
+/// <summary>Runs deploy/redis/start.sh against a stub redis-server that prints its arguments.</summary>
 [UnsupportedOSPlatform("windows")]
 public sealed class RedisStartTests : IDisposable
 {
@@ -27,36 +26,36 @@ public sealed class RedisStartTests : IDisposable
             [ "$1" = --version ] && echo "Redis server v=7.2.11 sha=0" && exit 0
             echo "$@"
             """);
-        File.SetUnixFileMode(Place("bin/redis-server"), UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        File.SetUnixFileMode(PathTo("bin/redis-server"), UnixFileMode.UserRead | UnixFileMode.UserExecute);
     }
 
     public void Dispose() => _folder.Delete(recursive: true);
 
     [Fact]
-    public void Redis_gets_the_configuration_the_data_and_the_users()
+    public void Redis_is_started_with_the_configuration_the_data_folder_and_the_users()
     {
         var (code, output, _) = Start();
         Assert.Equal(0, code);
-        Assert.Equal($"{Path.Combine(Repository.Root, "deploy/redis/redis.conf")} --dir {Place("data")} "
-            + $"--aclfile {Place("run/users.acl")} --port 1", output.Trim());
+        Assert.Equal($"{Path.Combine(Repository.Root, "deploy/redis/redis.conf")} --dir {PathTo("data")} "
+            + $"--aclfile {PathTo("run/users.acl")} --port 1", output.Trim());
     }
 
     [Fact]
     public void Only_the_hash_of_the_password_is_written()
     {
         var (_, output, error) = Start();
-        var users = File.ReadAllText(Place("run/users.acl"));
+        var users = File.ReadAllText(PathTo("run/users.acl"));
         Assert.DoesNotContain(Password, users + output + error);
         var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(Password)));
         Assert.Contains($"user scenariogrid on #{hash} ", users);
         Assert.Contains(" +client|setinfo ", users);
-        Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(Place("run/users.acl")));
+        Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(PathTo("run/users.acl")));
     }
 
     [Theory]
     [InlineData("")]
     [InlineData("short")]
-    public void A_weak_password_is_refused(string password)
+    public void A_short_password_is_rejected(string password)
     {
         Write("password", password);
         var (code, output, error) = Start();
@@ -66,27 +65,27 @@ public sealed class RedisStartTests : IDisposable
     }
 
     [Fact]
-    public void A_restored_snapshot_becomes_the_base_of_the_log()
+    public void A_restored_snapshot_becomes_the_base_of_the_append_only_file()
     {
         Write("data/restore.rdb", "snapshot");
         Assert.Equal(0, Start().Code);
-        Assert.Equal("snapshot", File.ReadAllText(Place("data/appendonlydir/appendonly.aof.1.base.rdb")));
+        Assert.Equal("snapshot", File.ReadAllText(PathTo("data/appendonlydir/appendonly.aof.1.base.rdb")));
         Assert.Equal("file appendonly.aof.1.base.rdb seq 1 type b\n",
-            File.ReadAllText(Place("data/appendonlydir/appendonly.aof.manifest")));
-        Assert.False(File.Exists(Place("data/restore.rdb")));
+            File.ReadAllText(PathTo("data/appendonlydir/appendonly.aof.manifest")));
+        Assert.False(File.Exists(PathTo("data/restore.rdb")));
     }
 
     [Fact]
-    public void Nothing_is_restored_over_a_log()
+    public void A_restore_never_overwrites_an_existing_append_only_file()
     {
         Write("data/restore.rdb", "snapshot");
         _folder.CreateSubdirectory("data/appendonlydir");
         Assert.Equal(78, Start().Code);
-        Assert.True(File.Exists(Place("data/restore.rdb")));
+        Assert.True(File.Exists(PathTo("data/restore.rdb")));
     }
 
     [Fact]
-    public void A_lost_log_beside_a_snapshot_is_no_empty_start()
+    public void Redis_does_not_start_with_a_snapshot_but_no_append_only_file()
     {
         Write("data/dump.rdb", "snapshot");
         var (code, _, error) = Start();
@@ -100,10 +99,10 @@ public sealed class RedisStartTests : IDisposable
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,
-            Environment = { ["PATH"] = $"{Place("bin")}:{Environment.GetEnvironmentVariable("PATH")}" },
+            Environment = { ["PATH"] = $"{PathTo("bin")}:{Environment.GetEnvironmentVariable("PATH")}" },
         };
-        string[] arguments = [Path.Combine(Repository.Root, "deploy/redis/start.sh"), Place("password"), Place("data"),
-            Place("run"), "--port", "1"];
+        string[] arguments = [Path.Combine(Repository.Root, "deploy/redis/start.sh"), PathTo("password"),
+            PathTo("data"), PathTo("run"), "--port", "1"];
         Array.ForEach(arguments, start.ArgumentList.Add);
         using var process = Process.Start(start)!;
         var error = process.StandardError.ReadToEndAsync();
@@ -112,7 +111,7 @@ public sealed class RedisStartTests : IDisposable
         return (process.ExitCode, output, error.GetAwaiter().GetResult());
     }
 
-    private string Place(string name) => Path.Combine(_folder.FullName, name);
+    private string PathTo(string name) => Path.Combine(_folder.FullName, name);
 
-    private void Write(string name, string text) => File.WriteAllText(Place(name), text);
+    private void Write(string name, string text) => File.WriteAllText(PathTo(name), text);
 }

@@ -2,23 +2,26 @@ using YamlDotNet.RepresentationModel;
 
 namespace ScenarioGrid.Conventions.Tests.Deploy;
 
-/// <summary>A value of a YAML file; what is not there is a tree too, without text, items and entries.</summary>
+/// <summary>
+/// A value in a YAML file. A missing value is represented by an instance with no text, items or entries, so lookups can
+/// be chained.
+/// </summary>
 internal sealed class Tree
 {
     private readonly YamlNode? _node;
 
-    private Tree(YamlNode? node, string where)
+    private Tree(YamlNode? node, string location)
     {
         _node = node;
-        Where = where;
+        Where = location;
     }
 
-    /// <summary>File and path of the value, for messages.</summary>
+    /// <summary>The file and key path of the value, for use in messages.</summary>
     public string Where { get; }
 
     public bool IsThere => _node is not null;
 
-    /// <summary>A scalar as it is written, or "".</summary>
+    /// <summary>The text of a scalar, or an empty string for any other value.</summary>
     public string Text => (_node as YamlScalarNode)?.Value ?? "";
 
     public IReadOnlyList<Tree> Items => _node is YamlSequenceNode sequence
@@ -26,7 +29,7 @@ internal sealed class Tree
 
     public IEnumerable<string> Texts => Items.Select(i => i.Text);
 
-    /// <summary>Entries of a mapping, those that it merges from others (<c>&lt;&lt;</c>) among them.</summary>
+    /// <summary>The entries of a mapping, including those merged in with <c>&lt;&lt;</c>.</summary>
     public IReadOnlyDictionary<string, Tree> Entries
     {
         get
@@ -42,7 +45,7 @@ internal sealed class Tree
 
     public Tree this[string key] => Entries.GetValueOrDefault(key) ?? new Tree(null, $"{Where}.{key}");
 
-    /// <summary>The documents of a file.</summary>
+    /// <summary>Loads all documents of a YAML file.</summary>
     public static IReadOnlyList<Tree> Load(string file)
     {
         var stream = new YamlStream();
@@ -50,7 +53,7 @@ internal sealed class Tree
         return [.. stream.Documents.Select(d => new Tree(d.RootNode, file))];
     }
 
-    /// <summary>This value and everything in it.</summary>
+    /// <summary>Returns this value and all its descendants.</summary>
     public IEnumerable<Tree> All() => Items.Concat(Entries.Values).SelectMany(c => c.All()).Prepend(this);
 
     public override string ToString() => Where;

@@ -3,7 +3,7 @@ using System.Runtime.Versioning;
 
 namespace ScenarioGrid.Conventions.Tests.Deploy;
 
-/// <summary>The script that starts the cluster, with a program in Docker's place.</summary>
+/// <summary>Runs deploy/up.sh against stubs of Docker and the CLI.</summary>
 [UnsupportedOSPlatform("windows")]
 public sealed class UpTests : IDisposable
 {
@@ -15,12 +15,12 @@ public sealed class UpTests : IDisposable
     {
         _folder.CreateSubdirectory("deploy");
         _folder.CreateSubdirectory("bin");
-        File.Copy(Path.Combine(Repository.Root, "deploy/up.sh"), Place("deploy/up.sh"));
-        Program("scenariogrid", """
+        File.Copy(Path.Combine(Repository.Root, "deploy/up.sh"), PathTo("deploy/up.sh"));
+        WriteStub("scenariogrid", """
             [ "$1" = token ] && echo secret-token && echo "operator operator HASH 2027-01-01" >&2
             exit 0
             """);
-        Program("bin/docker", """
+        WriteStub("bin/docker", """
             [ "$2" = port ] && echo "127.0.0.1:${3#silo-}"
             exit 0
             """);
@@ -29,44 +29,44 @@ public sealed class UpTests : IDisposable
     public void Dispose() => _folder.Delete(recursive: true);
 
     [Fact]
-    public void One_command_makes_the_secrets_and_says_how_to_use_the_cluster()
+    public void The_script_creates_the_secrets_and_prints_the_cluster_URLs()
     {
-        var output = Up();
-        Assert.Matches("^[0-9a-f]{64}\n$", File.ReadAllText(Place("deploy/secrets/redis-password")));
-        Assert.Equal("secret-token\n", File.ReadAllText(Place("deploy/secrets/operator.token")));
-        Assert.Equal("operator operator HASH 2027-01-01\n", File.ReadAllText(Place("deploy/secrets/tokens/tokens")));
+        var output = RunScript();
+        Assert.Matches("^[0-9a-f]{64}\n$", File.ReadAllText(PathTo("deploy/secrets/redis-password")));
+        Assert.Equal("secret-token\n", File.ReadAllText(PathTo("deploy/secrets/operator.token")));
+        Assert.Equal("operator operator HASH 2027-01-01\n", File.ReadAllText(PathTo("deploy/secrets/tokens/tokens")));
         Assert.Contains("SCENARIOGRID_CLUSTER=http://127.0.0.1:1,http://127.0.0.1:2,http://127.0.0.1:3\n", output);
         Assert.DoesNotContain("secret-token", output);
     }
 
     [Fact]
-    public void Containers_can_read_the_secrets_and_others_on_the_machine_cannot()
+    public void Containers_can_read_the_secrets_but_other_local_users_cannot()
     {
-        Up();
+        RunScript();
         Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute,
-            File.GetUnixFileMode(Place("deploy/secrets")));
-        Assert.Equal(ReadableByAll, File.GetUnixFileMode(Place("deploy/secrets/redis-password")));
+            File.GetUnixFileMode(PathTo("deploy/secrets")));
+        Assert.Equal(ReadableByAll, File.GetUnixFileMode(PathTo("deploy/secrets/redis-password")));
         Assert.Equal(
-            ReadableByAll | UnixFileMode.UserWrite, File.GetUnixFileMode(Place("deploy/secrets/tokens/tokens")));
+            ReadableByAll | UnixFileMode.UserWrite, File.GetUnixFileMode(PathTo("deploy/secrets/tokens/tokens")));
     }
 
     [Fact]
-    public void Secrets_that_are_there_stay()
+    public void Existing_secrets_are_kept()
     {
-        Up();
-        var password = File.ReadAllText(Place("deploy/secrets/redis-password"));
-        File.AppendAllText(Place("deploy/secrets/tokens/tokens"), "ada submitter HASH 2027-01-01\n");
-        Up();
-        Assert.Equal(password, File.ReadAllText(Place("deploy/secrets/redis-password")));
-        Assert.Contains("ada", File.ReadAllText(Place("deploy/secrets/tokens/tokens")));
+        RunScript();
+        var password = File.ReadAllText(PathTo("deploy/secrets/redis-password"));
+        File.AppendAllText(PathTo("deploy/secrets/tokens/tokens"), "ada submitter HASH 2027-01-01\n");
+        RunScript();
+        Assert.Equal(password, File.ReadAllText(PathTo("deploy/secrets/redis-password")));
+        Assert.Contains("ada", File.ReadAllText(PathTo("deploy/secrets/tokens/tokens")));
     }
 
-    private string Up()
+    private string RunScript()
     {
-        var start = new ProcessStartInfo("bash", [Place("deploy/up.sh")])
+        var start = new ProcessStartInfo("bash", [PathTo("deploy/up.sh")])
         {
             RedirectStandardOutput = true,
-            Environment = { ["PATH"] = $"{Place("bin")}:{Environment.GetEnvironmentVariable("PATH")}" },
+            Environment = { ["PATH"] = $"{PathTo("bin")}:{Environment.GetEnvironmentVariable("PATH")}" },
         };
         using var process = Process.Start(start)!;
         var output = process.StandardOutput.ReadToEnd();
@@ -75,11 +75,11 @@ public sealed class UpTests : IDisposable
         return output;
     }
 
-    private string Place(string name) => Path.Combine(_folder.FullName, name);
+    private string PathTo(string name) => Path.Combine(_folder.FullName, name);
 
-    private void Program(string name, string text)
+    private void WriteStub(string name, string text)
     {
-        File.WriteAllText(Place(name), $"#!/bin/sh\n{text}\n");
-        File.SetUnixFileMode(Place(name), UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        File.WriteAllText(PathTo(name), $"#!/bin/sh\n{text}\n");
+        File.SetUnixFileMode(PathTo(name), UnixFileMode.UserRead | UnixFileMode.UserExecute);
     }
 }

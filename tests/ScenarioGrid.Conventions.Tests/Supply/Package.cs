@@ -3,15 +3,15 @@ using System.Xml.Linq;
 
 namespace ScenarioGrid.Conventions.Tests.Supply;
 
-/// <summary>A package that a program of the product is built from.</summary>
-/// <param name="Name">Its id.</param>
-/// <param name="Version">Its version.</param>
-/// <param name="Licence">Its licence by its SPDX name.</param>
-/// <param name="Authors">Who wrote it.</param>
+/// <summary>A NuGet package that one of the product's executables depends on.</summary>
+/// <param name="Name">The package ID.</param>
+/// <param name="Version">The resolved version.</param>
+/// <param name="Licence">The SPDX identifier of the licence.</param>
+/// <param name="Authors">The authors listed in the package metadata.</param>
 internal sealed record Package(string Name, string Version, string Licence, string Authors)
 {
-    /// <summary>Licences that a package names by a file or an address only, as read there.</summary>
-    private static readonly Dictionary<string, string> Read = new(StringComparer.OrdinalIgnoreCase)
+    /// <summary>Manually reviewed licences of packages that give only a licence file or URL.</summary>
+    private static readonly Dictionary<string, string> ReviewedLicences = new(StringComparer.OrdinalIgnoreCase)
     {
         ["CommandLineParser"] = "MIT", ["diskann-garnet"] = "MIT", ["K4os.Compression.LZ4"] = "MIT",
         ["KeraLua"] = "MIT", ["System.Security.Cryptography.ProtectedData"] = "MIT",
@@ -20,27 +20,28 @@ internal sealed record Package(string Name, string Version, string Licence, stri
     private static readonly string Folder = Environment.GetEnvironmentVariable("NUGET_PACKAGES")
         ?? Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".nuget", "packages");
 
-    /// <summary>All packages of console, silo and store, as their lock files have them.</summary>
+    /// <summary>All packages in the lock files of the CLI, the silo and the store.</summary>
     public static IReadOnlyList<Package> All { get; } = [.. new[] { "Cli", "Silo", "Store" }
-        .SelectMany(p => Locked($"src/ScenarioGrid.{p}/packages.lock.json")).Distinct()
+        .SelectMany(p => ReadLockFile($"src/ScenarioGrid.{p}/packages.lock.json")).Distinct()
         .OrderBy(p => p.Name, StringComparer.OrdinalIgnoreCase).ThenBy(p => p.Version, StringComparer.Ordinal)
-        .Select(p => Of(p.Name, p.Version))];
+        .Select(p => Load(p.Name, p.Version))];
 
-    private static IEnumerable<(string Name, string Version)> Locked(string file) => JsonDocument
+    private static IEnumerable<(string Name, string Version)> ReadLockFile(string file) => JsonDocument
         .Parse(Repository.Read(file)).RootElement.GetProperty("dependencies").EnumerateObject()
         .SelectMany(framework => framework.Value.EnumerateObject())
         .Where(p => p.Value.GetProperty("type").GetString() != "Project")
         .Select(p => (p.Name, p.Value.GetProperty("resolved").GetString()!));
 
-    private static Package Of(string name, string version)
+    private static Package Load(string name, string version)
     {
         var file = Path.Combine(
             Folder, name.ToLowerInvariant(), version.ToLowerInvariant(), $"{name.ToLowerInvariant()}.nuspec");
-        var about = XDocument.Load(file).Root!.Elements().First().Elements()
+        var metadata = XDocument.Load(file).Root!.Elements().First().Elements()
             .GroupBy(e => e.Name.LocalName).ToDictionary(g => g.Key, g => g.First());
-        var licence = about.GetValueOrDefault("license");
-        return new(name, version,
-            licence?.Attribute("type")?.Value == "expression" ? licence.Value : Read.GetValueOrDefault(name, ""),
-            about["authors"].Value.Trim());
+        var licence = metadata.GetValueOrDefault("license");
+        var spdxId = licence?.Attribute("type")?.Value == "expression"
+            ? licence.Value
+            : ReviewedLicences.GetValueOrDefault(name, "");
+        return new(name, version, spdxId, metadata["authors"].Value.Trim());
     }
 }

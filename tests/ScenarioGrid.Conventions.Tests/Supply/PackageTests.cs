@@ -4,19 +4,21 @@ using System.Xml.Linq;
 
 namespace ScenarioGrid.Conventions.Tests.Supply;
 
-/// <summary>What others wrote and we hand on is known, allowed, and comes from where we say.</summary>
-/// <remarks><c>PACKAGES_REWRITE=1</c> writes both lists anew, for whoever reviews the difference.</remarks>
+/// <summary>Checks that third-party packages are listed, acceptably licensed and pinned by hash.</summary>
+/// <remarks>
+/// Set <c>PACKAGES_REWRITE=1</c> to regenerate the notices and the bill of materials, then review the diff.
+/// </remarks>
 public class PackageTests
 {
-    private const string Heading = "## Packages\n", Notices = "THIRD-PARTY.md", Bill = "deploy/sbom.json";
+    private const string Heading = "## Packages\n", Notices = "THIRD-PARTY.md", Sbom = "deploy/sbom.json";
 
     private static readonly string[] Allowed = ["MIT", "Apache-2.0", "BSD-3-Clause"];
 
-    private static readonly JsonSerializerOptions Plain =
+    private static readonly JsonSerializerOptions JsonOptions =
         new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     [Fact]
-    public void Every_package_has_a_licence_that_lets_us_hand_it_on() =>
+    public void Every_package_has_a_licence_that_allows_redistribution() =>
         Faults.None(Package.All.Where(p => !Allowed.Contains(p.Licence)).Select(p => $"{p.Name}: '{p.Licence}'"));
 
     [Fact]
@@ -24,7 +26,8 @@ public class PackageTests
     {
         var text = Repository.Read(Notices);
         var head = text[..text.IndexOf(Heading, StringComparison.Ordinal)];
-        Same(Notices, head + Heading + "\nOf console, silo and store, as their lock files have them.\n\n"
+        AssertFileEquals(Notices, head + Heading
+            + "\nThese packages are listed in the lock files of the CLI, the silo and the store.\n\n"
             + "| package | version | licence | authors |\n|---|---|---|---|\n"
             + string.Concat(Package.All.Select(p => $"| {p.Name} | {p.Version} | {p.Licence} | {p.Authors} |\n")));
     }
@@ -34,13 +37,14 @@ public class PackageTests
     {
         var version = XDocument.Load(Path.Combine(Repository.Root, "Directory.Build.props"))
             .Descendants("Version").Single().Value;
-        var product = JsonSerializer.Serialize(new { type = "application", name = "ScenarioGrid", version }, Plain);
+        var product = JsonSerializer.Serialize(
+            new { type = "application", name = "ScenarioGrid", version }, JsonOptions);
         var packages = Package.All.Select(p => JsonSerializer.Serialize(new
         {
             type = "library", name = p.Name, version = p.Version, purl = $"pkg:nuget/{p.Name}@{p.Version}",
             licenses = new[] { new { license = new { id = p.Licence } } },
-        }, Plain));
-        Same(Bill, $$"""
+        }, JsonOptions));
+        AssertFileEquals(Sbom, $$"""
             {"bomFormat":"CycloneDX","specVersion":"1.6","version":1,"metadata":{"component":{{product}}},"components":[
             {{string.Join(",\n", packages)}}
             ]}
@@ -48,22 +52,26 @@ public class PackageTests
             """);
     }
 
-    /// <summary>Whatever source a machine restores from, a package with another content under the same name is
-    /// refused.</summary>
+    /// <summary>
+    /// The hash makes a restore reject a package with different content, whichever feed it comes from.
+    /// </summary>
     [Fact]
-    public void Lock_files_hold_the_hash_of_every_package()
+    public void Lock_files_contain_the_hash_of_every_package()
     {
         var files = Repository.Files(".", "packages.lock.json");
         Assert.NotEmpty(files);
-        Faults.None(files.SelectMany(f => JsonDocument.Parse(Repository.Read(f)).RootElement.GetProperty("dependencies")
-            .EnumerateObject().SelectMany(framework => framework.Value.EnumerateObject())
-            .Where(p => p.Value.GetProperty("type").GetString() != "Project"
-                && !p.Value.TryGetProperty("contentHash", out _))
-            .Select(p => $"{f}: {p.Name}")));
+        foreach (var file in files)
+        {
+            var frameworks = JsonDocument.Parse(Repository.Read(file)).RootElement.GetProperty("dependencies");
+            var packages = frameworks.EnumerateObject().SelectMany(framework => framework.Value.EnumerateObject())
+                .Where(p => p.Value.GetProperty("type").GetString() != "Project");
+            var withoutHash = packages.Where(p => !p.Value.TryGetProperty("contentHash", out _));
+            Faults.None(withoutHash.Select(p => $"{file}: {p.Name}"));
+        }
     }
 
     [Fact]
-    public void Known_vulnerabilities_are_looked_for_in_all_packages_and_fail_the_pipeline()
+    public void The_build_and_CI_audit_all_packages_for_known_vulnerabilities()
     {
         var properties = XDocument.Load(Path.Combine(Repository.Root, "Directory.Build.props")).Descendants().ToList();
         Assert.Equal("all", properties.Single(p => p.Name == "NuGetAuditMode").Value);
@@ -71,7 +79,7 @@ public class PackageTests
         Assert.Contains("--vulnerable --include-transitive", Repository.Read(".ci/run"), StringComparison.Ordinal);
     }
 
-    private static void Same(string file, string expected)
+    private static void AssertFileEquals(string file, string expected)
     {
         if (Environment.GetEnvironmentVariable("PACKAGES_REWRITE") == "1")
         {

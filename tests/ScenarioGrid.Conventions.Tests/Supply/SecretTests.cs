@@ -2,23 +2,27 @@ using System.Text.RegularExpressions;
 
 namespace ScenarioGrid.Conventions.Tests.Supply;
 
-/// <summary>No secret is in the repository.</summary>
+/// <summary>Checks that the repository contains no secrets.</summary>
 public partial class SecretTests
 {
-    private static readonly string[] Pictures = [".png", ".parquet"];
+    private static readonly string[] BinaryExtensions = [".png", ".parquet"];
 
-    /// <summary>What stands for a secret in tests.</summary>
+    /// <summary>Placeholder secrets that tests use.</summary>
     private static readonly string[] Samples = ["canary", "0123456789abcdef0123456789abcdef"];
 
     [Fact]
-    public void No_file_holds_a_secret() => Faults.None(Repository.Files("", "").Concat(Repository.Files(".ci", ""))
-        .Where(f => !Pictures.Contains(Path.GetExtension(f))
-            && !f.StartsWith("deploy/secrets/", StringComparison.Ordinal))
-        .SelectMany(f => Repository.Lines(f).Select((text, i) => (Place: $"{f}:{i + 1}", text)))
-        .Where(l => Secret().IsMatch(l.text) && !Samples.Any(s => l.text.Contains(s, StringComparison.Ordinal)))
-        .Select(l => l.Place));
+    public void No_file_contains_a_secret()
+    {
+        var files = Repository.Files("", "").Concat(Repository.Files(".ci", ""))
+            .Where(f => !BinaryExtensions.Contains(Path.GetExtension(f)))
+            .Where(f => !f.StartsWith("deploy/secrets/", StringComparison.Ordinal));
+        var lines = files.SelectMany(f => Repository.Lines(f).Select((text, i) => (Location: $"{f}:{i + 1}", text)));
+        Faults.None(lines
+            .Where(l => Secret().IsMatch(l.text) && !Samples.Any(s => l.text.Contains(s, StringComparison.Ordinal)))
+            .Select(l => l.Location));
+    }
 
-    /// <remarks>Each is put together here, so that this file holds none.</remarks>
+    /// <remarks>Each sample is split in two so that the scan does not report this file.</remarks>
     [Theory]
     [InlineData("-----BEGIN ", "PRIVATE KEY-----")]
     [InlineData("-----BEGIN OPENSSH ", "PRIVATE KEY-----")]
@@ -28,7 +32,7 @@ public partial class SecretTests
     [InlineData("eyJhbGciOiJIUzI1NiJ9.", "eyJzdWIiOiIxMjM0NTY3ODkwIn0.c2lnbmF0dXJl")]
     [InlineData("redis://user:", "hunter2hunter2@redis:6379")]
     [InlineData("\"password\": \"", "c0rrecth0rsebattery\"")]
-    public void A_secret_is_found(string begin, string end) => Assert.Matches(Secret(), begin + end);
+    public void The_pattern_detects_a_secret(string prefix, string suffix) => Assert.Matches(Secret(), prefix + suffix);
 
     [GeneratedRegex("""
         -----BEGIN[ A-Z]*PRIVATE\ KEY-----

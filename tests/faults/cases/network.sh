@@ -1,107 +1,115 @@
-# Links that break, one way or both, lose or delay.
+# Network faults: broken links, one-way partitions, packet loss and delay.
 
+# The link of one silo goes down and comes back.
 case_F07() {
   local length lengths=(20 70)
   [ "$cells" -ge 2000 ] || lengths=(13)
-  cluster 3
-  pick 3
-  running "$picked"
+  start_cluster 3
+  pick_target 3
+  start_reference_campaign "$target"
   for length in "${lengths[@]}"; do
-    await_part 10
-    link_down "$picked"
-    local at=$moment
+    await_percent 10
+    link_down "$target"
+    local event_ms=$last_event_ms
     sleep "$length"
-    link_up "$picked"
-    keeps_rate "$at" 10000 "${length}000"
-    until_true 20 gone "silo$picked" || bad "silo $picked did not learn that the others gave it up"
-    revive_if_gone "$picked"
-    await_silos "$picked"
+    link_up "$target"
+    check_throughput "$event_ms" 10000 "${length}000"
+    wait_until 20 has_exited "silo$target" || record_failure "silo $target did not exit after it was declared dead"
+    restart_if_exited "$target"
+    await_silos "$target"
   done
-  keep_alive
-  conclude "$(others "$picked" | head -n 1)"
+  supervise_until_end
+  check_reference_campaign "$(other_silos "$target" | head -n 1)"
 }
 
-case_F08() { # first one direction, then the other
+# A one-way partition between two silos, first in one direction and then in the other.
+case_F08() {
   local pair one=1 two=2
-  cluster 3
+  start_cluster 3
   submit 3 reference
-  meter reference 3 1 2
-  await_part 5
+  start_progress_monitor reference 3 1 2
+  await_percent 5
   for pair in 1 2; do
-    drop "$two" "$one"
-    local at=$moment
+    partition_one_way "$two" "$one"
+    local event_ms=$last_event_ms
     sleep 30
-    heal
-    keeps_rate "$at" 15000 30000
-    warns_of "$two" "$one"
+    restore_network
+    check_throughput "$event_ms" 15000 30000
+    check_partition_warning "$two" "$one"
     one=2 two=1
     sleep 3
   done
-  keep_alive
-  conclude 3
+  supervise_until_end
+  check_reference_campaign 3
 }
 
-warns_of() { # the operator reads which pair does not hear each other
+# Checks that a logged warning names both silos of a partition.
+check_partition_warning() {
   grep -hi warn "$work"/silo?.log | grep "$(silo_ip "$1")" | grep -q "$(silo_ip "$2")" ||
-    bad "no warning names silo $1 and silo $2"
+    record_failure "no warning names silo $1 and silo $2"
 }
 
+# One silo is isolated from the other silos but still reaches the store.
 case_F09() {
-  cluster 3
+  start_cluster 3
   submit 3 reference
-  meter reference 3 1
-  await_part 10
-  cut_from_peers 2
-  local at=$moment
+  start_progress_monitor reference 3 1
+  await_percent 10
+  isolate_from_peers 2
+  local event_ms=$last_event_ms
   sleep 25
-  fences_itself 2
-  warns_of 2 1
-  heal
-  keeps_rate "$at" 15000 25000
-  keep_alive
-  conclude 3
+  check_fenced 2
+  check_partition_warning 2 1
+  restore_network
+  check_throughput "$event_ms" 15000 25000
+  supervise_until_end
+  check_reference_campaign 3
 }
 
-fences_itself() { # a silo that the others have given up takes no work any more
-  grep -Eq 'no more work|the silo ends with code 70' "$work/silo$1.log" || bad "silo $1 did not fence itself"
+# Checks that a silo stopped taking work after the other silos declared it dead.
+check_fenced() {
+  grep -Eq 'no more work|the silo ends with code 70' "$work/silo$1.log" || record_failure "silo $1 did not fence itself"
 }
 
-evictions() { # silos that were declared dead, by their own account
+# Prints the number of silos that logged that they were declared dead.
+count_evictions() {
   grep -l 'declared this silo dead\|the silo ends with code 70' "$work"/silo?.log | wc -l
 }
 
-case_F10() { # loss on the bridge, then a line with delay behind the user-space switch
+# Packet loss and then delay on every link, injected by the user-space switch.
+case_F10() {
   net_up_switched 3
   store_up
   start_silos 3
-  local plain_ms id rule
+  local baseline_ms id rule
   submit 1 plain
-  meter plain 1 2 3
+  start_progress_monitor plain 1 2 3
   await_end
-  end_meter
-  plain_ms=$(length_ms)
-  judge 1 plain
+  stop_progress_monitor
+  baseline_ms=$(duration_ms)
+  check_campaign 1 plain
   for rule in loss=0.05 loss=0.10 'delay=80 jitter=20'; do
     echo "* * $rule" >"$work/switch.next"
     mv "$work/switch.next" "$work/switch.rules"
     faults=$((faults + 1))
     sleep 0.3
-    mark "$rule: $("${hub[@]}" ping -c 20 -i 0.05 -q "$(silo_ip 1)" | tail -n 2 | tr '\n' ' ')"
+    log_event "$rule: $("${hub[@]}" ping -c 20 -i 0.05 -q "$(silo_ip 1)" | tail -n 2 | tr '\n' ' ')"
     id=line$faults
     submit 1 "$id"
-    meter "$id" 1 2 3
+    start_progress_monitor "$id" 1 2 3
     await_end
-    end_meter
+    stop_progress_monitor
     stall=$(stall_ms)
-    at_most "longest stall with $rule in s" "$(seconds "$stall")" "$stall_bound"
-    at_most "time with $rule, % of the plain time" "$(share "$(length_ms)" "$plain_ms")" 300
-    judge 1 "$id"
-    [ "$rule" != loss=0.05 ] || equal "silos evicted at 5 % loss" "$(evictions)" 0
+    expect_max "longest stall with $rule in s" "$(to_seconds "$stall")" "$stall_bound"
+    expect_max "time with $rule, % of the fault-free time" "$(percent_of "$(duration_ms)" "$baseline_ms")" 300
+    check_campaign 1 "$id"
+    [ "$rule" != loss=0.05 ] || expect_equal "silos evicted at 5 % loss" "$(count_evictions)" 0
     : >"$work/switch.rules"
     sleep 1
   done
 }
 
-length_ms() { # from the first cell to the end
+# Prints the time from the first completed cell to the end of the campaign.
+duration_ms() {
   awk '$2 > 0 && !t { t = $1 } { e = $1 } $3 == "completed" { exit } END { print e - t }' "$work/progress"
 }

@@ -1,19 +1,22 @@
-# Silos that come, go, die and hang.
+# Silo faults: silos that join, leave, crash and hang.
 
-cluster() { # cluster N: namespaces, store, silos
+# start_cluster N: creates the namespaces and starts the store and N silos.
+start_cluster() {
   net_up "$1"
   store_up
   start_silos "$1"
 }
 
-pick() { picked=$((RANDOM % $1 + 1)); }
-others() { local k; for k in 1 2 3; do [ "$k" -eq "$1" ] || echo "$k"; done; }
-running() { # running VICTIM: the reference campaign, submitted to and watched through the silos that stay
-  submit "$(others "$1" | head -n 1)" reference
-  meter reference $(others "$1")
+pick_target() { target=$((RANDOM % $1 + 1)); }
+other_silos() { local k; for k in 1 2 3; do [ "$k" -eq "$1" ] || echo "$k"; done; }
+# start_reference_campaign TARGET: submits and monitors the reference campaign through silos other than TARGET.
+start_reference_campaign() {
+  submit "$(other_silos "$1" | head -n 1)" reference
+  start_progress_monitor reference $(other_silos "$1")
 }
 
-case_F00() { # 1, 2 and 3 silos, blocks of 256, 1024 and 4096 paths: the bits of the embedded run
+# No faults. One, two and three silos, with blocks of 256, 1024 and 4096 paths, reproduce the single-process result.
+case_F00() {
   local k
   net_up 3
   store_up
@@ -22,120 +25,130 @@ case_F00() { # 1, 2 and 3 silos, blocks of 256, 1024 and 4096 paths: the bits of
     await_silos "$k"
     local id=silos$k blocks=(- 256 1024 4096)
     submit "$k" "$id" "" "&blockPaths=${blocks[k]}"
-    meter "$id" "$k"
+    start_progress_monitor "$id" "$k"
     await_end
-    end_meter
+    stop_progress_monitor
     stall=$(stall_ms)
-    at_most "longest stall in s" "$(seconds "$stall")" "$stall_bound"
-    judge "$k" "$id"
+    expect_max "longest stall in s" "$(to_seconds "$stall")" "$stall_bound"
+    check_campaign "$k" "$id"
   done
-  at_most "re-executed cells" "$reexec" "$reexec_bound"
+  expect_max "re-executed cells" "$reexec" "$reexec_bound"
 }
 
+# One silo is killed.
 case_F01() {
-  cluster 3
-  pick 3
-  running "$picked"
-  await_part $((cells < 2000 ? 10 : 30)) # a small campaign is over before the silos left can be measured
-  kill_silo "$picked"
-  local at=$moment
+  start_cluster 3
+  pick_target 3
+  start_reference_campaign "$target"
+  # Kill the silo earlier in a small campaign, to leave time for measuring the remaining silos.
+  await_percent $((cells < 2000 ? 10 : 30))
+  kill_silo "$target"
+  local event_ms=$last_event_ms
   await_end
-  keeps_rate "$at" 10000 25000
-  conclude "$(others "$picked" | head -n 1)"
+  check_throughput "$event_ms" 10000 25000
+  check_reference_campaign "$(other_silos "$target" | head -n 1)"
 }
 
-case_F02() { # a random silo every 15 s, until done
-  cluster 3
+# A random silo is killed and restarted every 15 s until the campaign ends.
+case_F02() {
+  start_cluster 3
   submit 1 reference
-  meter reference 1 2 3
+  start_progress_monitor reference 1 2 3
   while :; do
     local k
     for k in $(seq 75); do has_ended && break 2; sleep 0.2; done
-    pick 3
-    kill_silo "$picked"
-    start_silo "$picked"
+    pick_target 3
+    kill_silo "$target"
+    start_silo "$target"
   done
-  at_least "silos killed" "$faults" $((cells / 625))
+  expect_min "silos killed" "$faults" $((cells / 625))
   await_silos 1 2 3
-  conclude 1
+  check_reference_campaign 1
 }
 
+# One silo is suspended and later resumed.
 case_F03() {
-  cluster 3
-  pick 3
-  running "$picked"
-  await_part 10
-  stop_silo "$picked"
-  local at=$moment length=20
+  start_cluster 3
+  pick_target 3
+  start_reference_campaign "$target"
+  await_percent 10
+  suspend_silo "$target"
+  local event_ms=$last_event_ms length=20
   [ "$cells" -ge 2000 ] || length=13
   sleep "$length"
-  cont_silo "$picked"
+  resume_silo "$target"
   await_end
-  sleep 3 # the silo that slept wakes and offers what it has
-  keeps_rate "$at" 10000 "${length}000"
-  local refused ended=0
-  gone "silo$picked" && ended=1
-  revive_if_gone "$picked"
-  await_silos "$picked"
-  conclude "$(others "$picked" | head -n 1)"
-  refused=$(jq '.staleCommits // 0' <<<"$counts")
-  note="$note refused=$refused"
-  [ "$refused" -gt 0 ] || [ "$ended" -eq 1 ] || bad "the silo that slept neither was refused nor ended itself"
+  # Give the resumed silo time to try to commit its stale results.
+  sleep 3
+  check_throughput "$event_ms" 10000 "${length}000"
+  local rejected ended=0
+  has_exited "silo$target" && ended=1
+  restart_if_exited "$target"
+  await_silos "$target"
+  check_reference_campaign "$(other_silos "$target" | head -n 1)"
+  rejected=$(jq '.staleCommits // 0' <<<"$counts")
+  note="$note rejected=$rejected"
+  [ "$rejected" -gt 0 ] || [ "$ended" -eq 1 ] ||
+    record_failure "the resumed silo neither had a commit rejected nor exited"
 }
 
+# One silo shuts down gracefully on SIGTERM.
 case_F04() {
-  cluster 3
-  pick 3
-  running "$picked"
-  await_part 30
-  mark "SIGTERM silo $picked"
+  start_cluster 3
+  pick_target 3
+  start_reference_campaign "$target"
+  await_percent 30
+  log_event "SIGTERM silo $target"
   faults=1
-  end_silo "$picked"
-  mark "silo $picked ended after $ended_after ms"
-  at_most "end after SIGTERM in ms" "$ended_after" 10000
+  terminate_silo "$target"
+  log_event "silo $target exited after $shutdown_ms ms"
+  expect_max "shutdown time after SIGTERM in ms" "$shutdown_ms" 10000
   await_end
-  if grep -qh "gave up silo" "$work"/silo*.log; then bad "a silo that left is named as one that was given up"; fi
-  conclude "$(others "$picked" | head -n 1)"
+  if grep -qh "gave up silo" "$work"/silo*.log; then record_failure "a graceful shutdown was logged as a death"; fi
+  check_reference_campaign "$(other_silos "$target" | head -n 1)"
 }
 
+# All silos are killed and restarted.
 case_F05() {
-  cluster 3
+  start_cluster 3
   submit 1 reference
-  meter reference 1 2 3
-  await_part 30
-  local k at
+  start_progress_monitor reference 1 2 3
+  await_percent 30
+  local k event_ms
   for k in 1 2 3; do kill_silo "$k"; done
   sleep 3
   for k in 1 2 3; do start_silo "$k"; done
-  mark "restarted"
-  at=$moment
+  log_event "restarted"
+  event_ms=$last_event_ms
   await_end
-  at_most "recovery after the restart in s" "$(seconds "$(recovered_ms "$at")")" 15
-  conclude 1
+  expect_max "recovery after the restart in s" "$(to_seconds "$(recovery_ms "$event_ms")")" 15
+  check_reference_campaign 1
 }
 
-case_F06() { # the silo that the client watches through, three times: the client goes on with the next one
+# The silo that a client is watching is killed, three times. Each time the client continues with the next silo.
+case_F06() {
   local round watched
-  cluster 3
+  start_cluster 3
   submit 1 reference
-  meter reference 1 2 3
+  start_progress_monitor reference 1 2 3
   spawn watch "$work/watch" "${hub[@]}" bash tests/faults/lib/watch.sh "$work" reference \
     "$(silo_ip 1)" "$(silo_ip 2)" "$(silo_ip 3)"
   for round in 1 2 3; do
-    await_part $((20 * round))
+    await_percent $((20 * round))
     watched=$(tail -n 1 "$work/watch" | cut -d' ' -f1)
     kill_silo "${watched##*.}"
     start_silo "${watched##*.}"
     await_silos "${watched##*.}"
   done
   await_end
-  until_true 10 gone watch || bad "the client still watches: $(tail -n 1 "$work/watch")"
-  reap watch || bad "the client ended with $?"
-  awk '$2 < last { exit 1 } { last = $2 }' "$work/watch" || bad "the client saw progress go back"
-  at_least "silos that the client watched through" "$(cut -d' ' -f1 "$work/watch" | uniq | wc -l)" 4
-  conclude 1
+  wait_until 10 has_exited watch || record_failure "the client is still watching: $(tail -n 1 "$work/watch")"
+  reap watch || record_failure "the client exited with code $?"
+  awk '$2 < last { exit 1 } { last = $2 }' "$work/watch" || record_failure "the client saw progress decrease"
+  expect_min "silos that the client watched through" "$(cut -d' ' -f1 "$work/watch" | uniq | wc -l)" 4
+  check_reference_campaign 1
 }
 
+# Silos with different vector instruction sets produce identical results.
 case_F21() {
   net_up "$silos"
   store_up
@@ -145,8 +158,8 @@ case_F21() {
   await_silos $(seq "$silos")
   faults=1
   submit 2 reference
-  meter reference 2
+  start_progress_monitor reference 2
   await_end
-  conclude 2
-  for k in $(seq "$silos"); do computed "$k"; done
+  check_reference_campaign 2
+  for k in $(seq "$silos"); do check_silo_computed "$k"; done
 }

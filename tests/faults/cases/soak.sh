@@ -1,69 +1,79 @@
-# Many faults in a row, chosen by the seed, while one campaign follows the other.
+# Soak test: a long sequence of faults, chosen by the seed, during consecutive campaigns.
 
 case_F25() {
   local end k round=0 minutes=${FAULTS_MINUTES:-30}
-  end_codes='0 70' # the others may have given it up a moment before
-  cluster 3
+  # A silo exits with 70 if the others declared it dead just before it received SIGTERM.
+  accepted_exit_codes='0 70'
+  start_cluster 3
   end=$(($(now) + minutes * 60000))
   while [ "$(now)" -lt "$end" ]; do
     round=$((round + 1))
     submit 1 "soak$round"
-    meter "soak$round" 1 2 3
+    start_progress_monitor "soak$round" 1 2 3
     while ! has_ended && [ "$(now)" -lt $((end + 300000)) ]; do
-      fault_of_soak
-      for k in 1 2 3; do revive_if_gone "$k"; done
+      inject_random_fault
+      for k in 1 2 3; do restart_if_exited "$k"; done
       for k in $(seq $((25 + RANDOM % 50))); do has_ended && break; sleep 0.2; done
     done
     await_end
-    end_meter
+    stop_progress_monitor
     k=$(stall_ms)
     [ "$k" -gt "$stall" ] && stall=$k
-    until_true 60 settled || refuse "not all silos came back"
-    judge 1 "soak$round"
+    wait_until 60 ensure_silos_ready || abort "not all silos became ready again"
+    check_campaign 1 "soak$round"
   done
-  at_least "faults" "$faults" $((2 * minutes))
+  expect_min "faults" "$faults" $((2 * minutes))
 }
 
-keep_alive() { # until the campaign ended, silos that end themselves are started again, as an operator's platform does
+# Restarts silos that exit, as an orchestrator would, until the campaign ends.
+supervise_until_end() {
   local k end=$(($(now) + end_seconds * 1000))
   until has_ended || [ "$(now)" -gt "$end" ]; do
-    for k in 1 2 3; do revive_if_gone "$k"; done
+    for k in 1 2 3; do restart_if_exited "$k"; done
     sleep 0.5
   done
   await_end 1
   sleep 2
-  until_true 60 settled || refuse "not all silos came back"
+  wait_until 60 ensure_silos_ready || abort "not all silos became ready again"
 }
 
-settled() { # all silos are ready, also those that ended themselves after the campaign had ended
+# Succeeds if all silos are ready. Restarts any that exited after the campaign ended.
+ensure_silos_ready() {
   local k
   for k in 1 2 3; do
-    revive_if_gone "$k"
+    restart_if_exited "$k"
     is_ready "$k" || return 1
   done
 }
 
-revive_if_gone() { # a silo that its cluster takes for dead ends itself
+# restart_if_exited SILO: restarts a silo that shut itself down after the cluster declared it dead.
+restart_if_exited() {
   local code=0
-  gone "silo$1" || return 0
+  has_exited "silo$1" || return 0
   reap "silo$1" || code=$?
-  mark "silo $1 had ended itself with $code"
-  case $code in 70 | 134) ;; *) bad "silo $1 ended itself with $code" ;; esac
+  log_event "silo $1 had exited with code $code"
+  case $code in 70 | 134) ;; *) record_failure "silo $1 exited with unexpected code $code" ;; esac
   start_silo "$1"
 }
 
-fault_of_soak() {
-  pick 3
-  local k=$picked other=$((picked % 3 + 1))
+inject_random_fault() {
+  pick_target 3
+  local k=$target other=$((target % 3 + 1))
   case $((RANDOM % 9)) in
     0) kill_silo "$k"; start_silo "$k" ;;
-    1) stop_silo "$k"; sleep $((2 + RANDOM % 18)); cont_silo "$k" ;;
-    2) mark "SIGTERM silo $k"; faults=$((faults + 1)); end_silo "$k"; start_silo "$k" ;;
+    1) suspend_silo "$k"; sleep $((2 + RANDOM % 18)); resume_silo "$k" ;;
+    2) log_event "SIGTERM silo $k"; faults=$((faults + 1)); terminate_silo "$k"; start_silo "$k" ;;
     3) link_down "$k"; sleep $((2 + RANDOM % 18)); link_up "$k" ;;
-    4) drop "$k" "$other"; sleep $((2 + RANDOM % 18)); heal ;;
-    5) cut_from_peers "$k"; sleep $((2 + RANDOM % 18)); heal ;;
-    6) lose $((5 + RANDOM % 6)); sleep $((2 + RANDOM % 8)); heal ;;
-    7) mark "kill -9 store"; faults=$((faults + 1)); store_kill; sleep $((1 + RANDOM % 5)); store_up ;;
-    8) mark "SIGSTOP store"; faults=$((faults + 1)); signal STOP store; sleep $((2 + RANDOM % 10)); signal CONT store ;;
+    4) partition_one_way "$k" "$other"; sleep $((2 + RANDOM % 18)); restore_network ;;
+    5) isolate_from_peers "$k"; sleep $((2 + RANDOM % 18)); restore_network ;;
+    6) drop_frames $((5 + RANDOM % 6)); sleep $((2 + RANDOM % 8)); restore_network ;;
+    7) log_event "kill -9 store"; faults=$((faults + 1)); store_kill; sleep $((1 + RANDOM % 5)); store_up ;;
+    8)
+      log_event "SIGSTOP store"
+      faults=$((faults + 1))
+      signal STOP store
+      sleep $((2 + RANDOM % 10))
+      signal CONT store
+      ;;
   esac
 }

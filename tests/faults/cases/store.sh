@@ -1,104 +1,110 @@
-# The store dies, hangs, forgets or is full.
+# Store faults: Redis crashes, hangs, loses its data or runs out of disk space.
 
-names_store() { # errors of a silo name the store and not what a serializer made of it
-  grep -hq 'CodecNotFoundException' "$work"/silo?.log && bad "CodecNotFoundException in a silo's log"
-  grep -hqi 'store\|redis' "$work"/silo?.log || bad "no silo said that the store does not answer"
+# Checks that the silos logged the store outage itself and not a secondary serialisation error.
+check_outage_logged() {
+  grep -hq 'CodecNotFoundException' "$work"/silo?.log && record_failure "CodecNotFoundException in a silo's log"
+  grep -hqi 'store\|redis' "$work"/silo?.log || record_failure "no silo logged the store outage"
 }
 
+# Redis is killed and restarted after 5 s.
 case_F11() {
-  cluster "$silos"
+  start_cluster "$silos"
   submit 1 reference
-  meter reference $(seq "$silos")
-  await_part 30
-  mark "kill -9 store"
+  start_progress_monitor reference $(seq "$silos")
+  await_percent 30
+  log_event "kill -9 store"
   faults=1
   store_kill
   sleep 5
   store_up
-  mark "store is back"
-  local at=$moment
+  log_event "store is back"
+  local event_ms=$last_event_ms
   await_end
-  at_most "recovery after the store's return in s" "$(seconds "$(recovered_ms "$at")")" 8
-  names_store
-  conclude 1
+  expect_max "recovery after the store's return in s" "$(to_seconds "$(recovery_ms "$event_ms")")" 8
+  check_outage_logged
+  check_reference_campaign 1
 }
 
+# Redis is suspended for 15 s, and later pauses its clients for 10 s.
 case_F12() {
-  cluster 3
+  start_cluster 3
   submit 1 reference
-  meter reference 1 2 3
-  await_part 10
-  mark "SIGSTOP store"
+  start_progress_monitor reference 1 2 3
+  await_percent 10
+  log_event "SIGSTOP store"
   signal STOP store
   sleep 15
   signal CONT store
-  mark "SIGCONT store"
-  local at=$moment
-  await_part 50
-  at_most "recovery after SIGSTOP in s" "$(seconds "$(recovered_ms "$at")")" 8
+  log_event "SIGCONT store"
+  local event_ms=$last_event_ms
+  await_percent 50
+  expect_max "recovery after SIGSTOP in s" "$(to_seconds "$(recovery_ms "$event_ms")")" 8
   store client pause 10000 all >/dev/null
-  mark "CLIENT PAUSE 10 s"
-  at=$((moment + 10000))
+  log_event "CLIENT PAUSE 10 s"
+  event_ms=$((last_event_ms + 10000))
   faults=2
   await_end
-  at_most "recovery after CLIENT PAUSE in s" "$(seconds "$(recovered_ms "$at")")" 8
-  names_store
-  conclude 1
+  expect_max "recovery after CLIENT PAUSE in s" "$(to_seconds "$(recovery_ms "$event_ms")")" 8
+  check_outage_logged
+  check_reference_campaign 1
 }
 
-case_F13() { # never a success that is none; a new submission gives the same bits
-  cluster 3
+# Redis loses all data. The campaign must not be reported as completed, and a new submission gives the same result.
+case_F13() {
+  start_cluster 3
   submit 1 reference
-  meter reference 1 2 3
-  await_part 30
+  start_progress_monitor reference 1 2 3
+  await_percent 30
   store flushall >/dev/null
-  mark "FLUSHALL"
+  log_event "FLUSHALL"
   faults=1
-  local at=$moment
-  until_true 20 says_lost 1 || bad "no silo said STORE_LOST within 20 s: $(api 1 GET /api/v1/campaigns/reference)"
-  mark "STORE_LOST after $(($(now) - at)) ms"
-  note="$note detected=$(seconds $(($(now) - at)))s"
+  local event_ms=$last_event_ms
+  wait_until 20 reports_store_lost 1 ||
+    record_failure "no silo reported STORE_LOST within 20 s: $(api 1 GET /api/v1/campaigns/reference)"
+  log_event "STORE_LOST after $(($(now) - event_ms)) ms"
+  note="$note detected=$(to_seconds $(($(now) - event_ms)))s"
   sleep 2
-  grep -q completed "$work/progress" && bad "success was reported"
-  grep -hq STORE_LOST "$work"/silo?.log || bad "no log line says STORE_LOST"
-  end_meter
+  grep -q completed "$work/progress" && record_failure "success was reported"
+  grep -hq STORE_LOST "$work"/silo?.log || record_failure "no log line contains STORE_LOST"
+  stop_progress_monitor
   local k
-  for k in 1 2 3; do gone "silo$k" || signal TERM "silo$k"; done
+  for k in 1 2 3; do has_exited "silo$k" || signal TERM "silo$k"; done
   for k in 1 2 3; do
-    until_true 35 gone "silo$k" || { bad "silo $k did not end"; signal KILL "silo$k"; }
+    wait_until 35 has_exited "silo$k" || { record_failure "silo $k did not exit"; signal KILL "silo$k"; }
     reap "silo$k" || true
   done
   start_silos 3
   submit 1 again
-  meter again 1 2 3
+  start_progress_monitor again 1 2 3
   await_end
-  end_meter
-  judge 1 again
+  stop_progress_monitor
+  check_campaign 1 again
 }
 
-says_lost() { [[ $(api "$1" GET /api/v1/campaigns/reference) == *STORE_LOST* ]]; }
+reports_store_lost() { [[ $(api "$1" GET /api/v1/campaigns/reference) == *STORE_LOST* ]]; }
 
+# The disk of Redis fills up, and space is freed later.
 case_F14() {
   net_up 3
-  full_disk "$store_folder" 6
+  mount_small_disk "$store_folder" 6
   store_up
   start_silos 3
   submit 1 reference
-  meter reference 1 2 3
-  await_part 10
-  mark "disk of the store is filled"
+  start_progress_monitor reference 1 2 3
+  await_percent 10
+  log_event "disk of the store is filled"
   faults=1
   head -c 6M /dev/zero >"$store_folder/ballast" 2>/dev/null
-  until_true 60 gone store || bad "the store did not stop on a full disk"
-  mark "store stopped: $(tail -n 1 "$work/redis.log")"
+  wait_until 60 has_exited store || record_failure "the store did not stop on a full disk"
+  log_event "store stopped: $(tail -n 1 "$work/redis.log")"
   reap store || true
   sleep 3
   rm "$store_folder/ballast"
   store_up
-  mark "space freed, store is back"
-  local at=$moment
+  log_event "space freed, store is back"
+  local event_ms=$last_event_ms
   await_end
-  at_most "recovery after the store's return in s" "$(seconds "$(recovered_ms "$at")")" 15
-  names_store
-  conclude 1
+  expect_max "recovery after the store's return in s" "$(to_seconds "$(recovery_ms "$event_ms")")" 15
+  check_outage_logged
+  check_reference_campaign 1
 }

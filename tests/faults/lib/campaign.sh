@@ -1,46 +1,51 @@
-# Campaigns: submit, follow, judge.
+# Functions that submit campaigns, track their progress and check their results.
 
-is_yaml='Content-Type: application/yaml'
+yaml_header='Content-Type: application/yaml'
 
-reference_file() { # the reference campaign with as many cells as this run may spend; all but one axis are fixed
+# Writes the reference campaign, with its sweep resized to $cells cells.
+write_reference_campaign() {
   local steps=$((cells / 100)) windows=10
   [ "$cells" -gt 100 ] || steps=2 windows=5
   sed -e "s/steps: 50}/steps: $steps}/" -e "/^  twap.window: /s/steps: 10}/steps: $windows}/" \
     tests/faults/reference.yaml >"$work/reference.yaml"
 }
 
-reference_hash() { # hash of the fault-free embedded run, kept for this build and this file
+# Prints the result hash of a fault-free, single-process run. It is cached per build and campaign file.
+reference_hash() {
   local key folder=${TMPDIR:-/tmp}/scenariogrid-faults-$(id -u)
   key=$(cat "$work/reference.yaml" "$(dirname "$cli_dll")"/ScenarioGrid*.dll | sha256sum | cut -c1-32)
   mkdir -p "$folder"
   if ! [ -s "$folder/$key" ]; then
-    dotnet "$cli_dll" run "$work/reference.yaml" --id h0 --runs "$work/runs" >"$work/h0.log" 2>&1 ||
-      refuse "the embedded run failed: $(tail -n 2 "$work/h0.log")"
-    jq -er .resultHash "$work/runs/h0/manifest.json" >"$work/h0"
-    mv "$work/h0" "$folder/$key"
+    dotnet "$cli_dll" run "$work/reference.yaml" --id baseline --runs "$work/runs" >"$work/baseline.log" 2>&1 ||
+      abort "the single-process run failed: $(tail -n 2 "$work/baseline.log")"
+    jq -er .resultHash "$work/runs/baseline/manifest.json" >"$work/baseline"
+    mv "$work/baseline" "$folder/$key"
   fi
   cat "$folder/$key"
 }
 
-submit() { # submit K ID [FILE [QUERY]]: the campaign is named after its id
-  local answer
+# submit SILO ID [FILE [QUERY]]: submits a campaign, using ID as its name.
+submit() {
+  local response
   sed "s/^campaign: .*/campaign: $2/" "${3:-$work/reference.yaml}" >"$work/$2.text"
-  answer=$(api "$1" POST "/api/v1/campaigns?id=$2${4:-}" --data-binary "@$work/$2.text" \
-    -H "$is_yaml") || refuse "submit: $answer"
+  response=$(api "$1" POST "/api/v1/campaigns?id=$2${4:-}" --data-binary "@$work/$2.text" \
+    -H "$yaml_header") || abort "submit: $response"
   jobs=$((jobs + 1))
-  mark "submitted $2"
+  log_event "submitted $2"
 }
 
-rows() { # rows K ID CELLS: counts what is stored, row by row, without asking the ledger's counters
+# check_stored_rows SILO ID CELLS: counts the stored result rows, independently of the job store's counters.
+check_stored_rows() {
   local counted
   counted=$("${hub[@]}" dotnet "$poison_dll" rows "http://$(silo_ip "$1"):8080" "$work/token" "$2" \
     2>"$work/rows.log" | tee "$work/$2.rows" | awk '{ n[$1]++ } END { for (c in n) { cells++; more += n[c] - 1 }
-      print cells + 0, more + 0 }') || { bad "rows of $2: $(tail -n 1 "$work/rows.log")"; return; }
-  equal "cells with a stored row of $2" "${counted% *}" "$3"
+      print cells + 0, more + 0 }') || { record_failure "rows of $2: $(tail -n 1 "$work/rows.log")"; return; }
+  expect_equal "cells with a stored row of $2" "${counted% *}" "$3"
   duplicates=$((duplicates + ${counted#* }))
 }
 
-meter() { # meter ID K...: follows a campaign by asking these silos
+# start_progress_monitor ID SILO...: polls these silos for the progress of a campaign.
+start_progress_monitor() {
   local id=$1 k
   shift
   for k in "$@"; do silo_ip "$k"; done | tr '\n' ' ' >"$work/order"
@@ -48,29 +53,35 @@ meter() { # meter ID K...: follows a campaign by asking these silos
   spawn meter "$work/progress" "${hub[@]}" bash tests/faults/lib/meter.sh "$work" "$id"
 }
 
-end_meter() { alive meter && { signal KILL meter; reap meter || true; }; }
+stop_progress_monitor() { is_alive meter && { signal KILL meter; reap meter || true; }; }
 
 done_cells() { tail -n 1 "$work/progress" | cut -d' ' -f2; }
-done_part() { [ "$(done_cells)" -ge $(($1 * cells / 100)) ]; }
-await_part() { until_true "${2:-120}" done_part "$1" || bad "$1 % was not reached: $(tail -n 1 "$work/progress")"; }
+reached_percent() { [ "$(done_cells)" -ge $(($1 * cells / 100)) ]; }
+await_percent() {
+  wait_until "${2:-120}" reached_percent "$1" || record_failure "$1 % was not reached: $(tail -n 1 "$work/progress")"
+}
 has_ended() { [[ $(tail -n 1 "$work/progress") =~ (completed|cancelled|lost) ]]; }
-await_end() { # await_end [SECONDS]
-  until_true "${1:-$end_seconds}" has_ended || bad "not ended after ${1:-$end_seconds} s: $(tail -n 1 "$work/progress")"
+# await_end [SECONDS]: waits for the monitored campaign to end.
+await_end() {
+  wait_until "${1:-$end_seconds}" has_ended ||
+    record_failure "campaign still running after ${1:-$end_seconds} s: $(tail -n 1 "$work/progress")"
 }
 
-stall_ms() { # stall_ms [FROM [TO]]: longest time without a new cell, from the first cell on
+# stall_ms [FROM [TO]]: prints the longest time without a completed cell, starting from the first one.
+stall_ms() {
   awk -v from="${1:-0}" -v to="${2:-9e15}" '
-    $2 > 0 && !was { was = 1; last = $1; cells = $2 }
-    was && $1 >= from && $1 <= to {
+    $2 > 0 && !started { started = 1; last = $1; cells = $2 }
+    started && $1 >= from && $1 <= to {
       start = last < from ? from : last
-      if ($1 - start > most) most = $1 - start
+      if ($1 - start > max) max = $1 - start
     }
-    was && $2 > cells { cells = $2; last = $1 }
+    started && $2 > cells { cells = $2; last = $1 }
     $3 == "completed" { exit }
-    END { print most + 0 }' "$work/progress"
+    END { print max + 0 }' "$work/progress"
 }
 
-rate() { # rate FROM TO: cells per second between two moments, up to the end of the campaign
+# throughput FROM TO: prints the cells per second between two times, or until the campaign ended.
+throughput() {
   awk -v from="$1" -v to="$2" '
     $1 >= from && $2 > 0 && !t0 { t0 = $1; c0 = $2 }
     $1 <= to && t0 && !over { t1 = $1; c1 = $2 }
@@ -78,41 +89,47 @@ rate() { # rate FROM TO: cells per second between two moments, up to the end of 
     END { print (t1 > t0 ? 1000 * (c1 - c0) / (t1 - t0) : 0) }' "$work/progress"
 }
 
-recovered_ms() { # recovered_ms MOMENT: how long after it the first new cell was counted
+# recovery_ms TIME: prints the delay from TIME until the next cell was completed.
+recovery_ms() {
   awk -v from="$1" '$1 < from { before = $2; next }
     $2 > before { print $1 - from; found = 1; exit } END { if (!found) print 999999 }' "$work/progress"
 }
 
-conclude() { # conclude K: the account of the ended reference campaign and the bounds that all cases share
-  end_meter
+# check_reference_campaign SILO: checks the finished reference campaign and the bounds that all cases share.
+check_reference_campaign() {
+  stop_progress_monitor
   stall=$(stall_ms)
-  [ "$stall_bound" = - ] || at_most "longest stall in s" "$(seconds "$stall")" "$stall_bound"
-  judge "$1" reference
+  [ "$stall_bound" = - ] || expect_max "longest stall in s" "$(to_seconds "$stall")" "$stall_bound"
+  check_campaign "$1" reference
   case $reexec_bound in
     -) ;;
-    *%) at_most "re-executed cells" "$reexec" $((cells * ${reexec_bound%\%} / 100 + 10)) ;; # and the last leases
-    *) at_most "re-executed cells" "$reexec" "$reexec_bound" ;;
+    # The extra 10 cells allow for the last leases of the campaign.
+    *%) expect_max "re-executed cells" "$reexec" $((cells * ${reexec_bound%\%} / 100 + 10)) ;;
+    *) expect_max "re-executed cells" "$reexec" "$reexec_bound" ;;
   esac
 }
 
-keeps_rate() { # keeps_rate MOMENT FROM TO: cells per second FROM to TO ms after a fault, as a share of those before it
-  local before after part
-  before=$(rate 0 "$1") after=$(rate $(($1 + $2)) $(($1 + $3)))
+# check_throughput TIME FROM TO: compares the throughput FROM to TO ms after a fault with the throughput before it.
+check_throughput() {
+  local before after percent
+  before=$(throughput 0 "$1") after=$(throughput $(($1 + $2)) $(($1 + $3)))
   if [ "$after" = 0 ] && has_ended; then
-    bad "the campaign was over before its throughput after the fault was measured: FAULTS_CELLS is too small"
+    record_failure "the campaign ended before its throughput after the fault could be measured. Increase FAULTS_CELLS."
     return
   fi
-  part=$(share "$after" "$before")
-  mark "throughput $before cells/s before, $after cells/s after: $part %"
-  note="$note rate=$part%"
-  [ "$rate_bound" = - ] || at_least "throughput in %" "$part" "$rate_bound"
+  percent=$(percent_of "$after" "$before")
+  log_event "throughput $before cells/s before, $after cells/s after: $percent %"
+  note="$note rate=$percent%"
+  [ "$rate_bound" = - ] || expect_min "throughput in %" "$percent" "$rate_bound"
 }
 
-share() { awk -v a="$1" -v b="$2" 'BEGIN { print int(b > 0 ? 100 * a / b : 0) }'; }
+percent_of() { awk -v a="$1" -v b="$2" 'BEGIN { print int(b > 0 ? 100 * a / b : 0) }'; }
 
-judge() { # judge K ID [HASH]: accounts of an ended campaign, as silo K tells them
-  local k=$1 id=$2 wanted=${3:-$h0} status
-  status=$(api "$k" GET "/api/v1/campaigns/$id") || { bad "no status of $id: $status"; return; }
+# check_campaign SILO ID [HASH]: checks the state, counts and result hash that a silo reports for a campaign.
+check_campaign() {
+  local k=$1 id=$2 expected=${3:-$expected_hash} status
+  status=$(api "$k" GET "/api/v1/campaigns/$id") ||
+    { record_failure "could not get the status of $id: $status"; return; }
   count() { jq -r ".counts.$1 // 0" <<<"$status"; }
   local total finished failed
   total=$(jq .cells <<<"$status") finished=$(jq .done <<<"$status") failed=$(jq .failed <<<"$status")
@@ -122,8 +139,8 @@ judge() { # judge K ID [HASH]: accounts of an ended campaign, as silo K tells th
   reexec=$((reexec + $(count repeated)))
   duplicates=$((duplicates + $(count conflicts)))
   counts=$(jq -c .counts <<<"$status")
-  rows "$k" "$id" "$total"
-  equal "state of $id" "$(jq -r '.state' <<<"$status")" completed
-  equal "failed cells of $id" "$failed" "${failed_wanted:-0}"
-  [ "$wanted" = any ] || equal "hash of $id" "$hash" "$wanted"
+  check_stored_rows "$k" "$id" "$total"
+  expect_equal "state of $id" "$(jq -r '.state' <<<"$status")" completed
+  expect_equal "failed cells of $id" "$failed" "${expected_failed_cells:-0}"
+  [ "$expected" = any ] || expect_equal "hash of $id" "$hash" "$expected"
 }

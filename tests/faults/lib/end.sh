@@ -1,6 +1,6 @@
-# Whatever happens, nothing of a case stays: its processes, groups, mounts, namespaces and files.
+# Removes the processes, cgroups, mounts, namespaces and files of a case, however it ends.
 
-namespaces=() mounts=() groups=() before=()
+namespaces=() mounts=() groups=() launcher=()
 
 cleanup() {
   local code=$? item
@@ -8,7 +8,7 @@ cleanup() {
   trap '' INT TERM
   [ -n "${watchdog:-}" ] && kill "$watchdog" 2>/dev/null
   kill_all
-  for item in "${groups[@]}"; do until_true 5 rmdir "$item"; done
+  for item in "${groups[@]}"; do wait_until 5 rmdir "$item"; done
   for item in "${mounts[@]}"; do umount -l "$item"; done
   net_down
   if [ -n "${FAULTS_LOGS:-}" ]; then

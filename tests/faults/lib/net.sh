@@ -1,12 +1,13 @@
-# Network namespaces: one per silo and a hub that holds the bridge, the store and the client. Nothing is created
-# outside the hub, so two runs share neither a name nor an address.
+# Network namespaces: one for each silo, and a hub that contains the network bridge, the store and the client. Nothing
+# is created in the host's namespace, so concurrent runs cannot clash on names or addresses.
 
 net=sgf$$
 hub=(ip netns exec "$net-hub")
 hub_ip=10.231.0.254
 silo_ip() { echo "10.231.0.$1"; }
 
-net_up() { # net_up N: silos 1..N on a bridge
+# net_up N: connects silos 1 to N through a network bridge.
+net_up() {
   local k
   for k in hub $(seq "$1"); do
     ip netns add "$net-$k"
@@ -24,7 +25,8 @@ net_up() { # net_up N: silos 1..N on a bridge
   done
 }
 
-net_up_switched() { # net_up_switched N: the same addresses behind the user-space switch, which can delay
+# net_up_switched N: like net_up, but uses a user-space switch that can delay frames.
+net_up_switched() {
   local k
   for k in hub $(seq "$1"); do
     ip netns add "$net-$k"
@@ -34,7 +36,7 @@ net_up_switched() { # net_up_switched N: the same addresses behind the user-spac
   : >"$work/switch.rules"
   spawn switch "$work/switch.log" "${hub[@]}" dotnet "$switch_dll" --rules "$work/switch.rules" --seed "$seed" \
     taphub $(seq -f 'tap%g' "$1")
-  until_true 10 grep -q ready "$work/switch.log" || refuse "the delay switch did not start: $(cat "$work/switch.log")"
+  wait_until 10 grep -q ready "$work/switch.log" || abort "the delay switch did not start: $(cat "$work/switch.log")"
   ip -n "$net-hub" address add "$hub_ip/24" dev taphub
   ip -n "$net-hub" link set taphub up
   for k in $(seq "$1"); do
@@ -49,7 +51,8 @@ net_down() {
   for name in "${namespaces[@]}"; do ip netns delete "$name" 2>/dev/null; done
 }
 
-orphans() { # processes that still live in a namespace of a silo
+# Prints the IDs of processes that are still running in the namespace of a silo.
+list_orphans() {
   local name
   for name in "${namespaces[@]}"; do [ "$name" = "$net-hub" ] || ip netns pids "$name"; done
 }

@@ -1,19 +1,23 @@
-# Processes by name. Only those that a case started itself are ever signalled.
+# Tracks processes by name. A case only signals processes that it started.
 
 declare -A pid_of
 
-spawn() { # spawn NAME LOG PROGRAM...: the program itself must be the process, so no shell function
+# spawn NAME LOG PROGRAM...: starts a background process. PROGRAM must be an executable and not a shell function, so
+# that signals reach it.
+spawn() {
   local name=$1 log=$2
   shift 2
   "$@" >>"$log" 2>&1 </dev/null &
   pid_of[$name]=$!
 }
 
-alive() { kill -0 "${pid_of[$1]:-0}" 2>/dev/null && [ -n "${pid_of[$1]:-}" ]; }
+is_alive() { kill -0 "${pid_of[$1]:-0}" 2>/dev/null && [ -n "${pid_of[$1]:-}" ]; }
 
-signal() { kill "-$1" "${pid_of[$2]}"; } # signal KILL NAME
+# signal SIGNAL NAME: sends a signal to a process.
+signal() { kill "-$1" "${pid_of[$2]}"; }
 
-reap() { # reap NAME: waits for its end; its exit code
+# reap NAME: waits for a process to exit and returns its exit code.
+reap() {
   local code=0
   wait "${pid_of[$1]}" 2>/dev/null || code=$?
   unset "pid_of[$1]"
@@ -30,7 +34,8 @@ kill_all() {
   done
 }
 
-until_true() { # until_true SECONDS COMMAND...: asks five times a second
+# wait_until SECONDS COMMAND...: retries the command five times a second until it succeeds or the time is up.
+wait_until() {
   local end=$(($(now) + $1 * 1000))
   shift
   until "$@" >/dev/null 2>&1; do
@@ -39,7 +44,8 @@ until_true() { # until_true SECONDS COMMAND...: asks five times a second
   done
 }
 
-now() { # milliseconds of a clock that nobody sets
+# Prints the time of a monotonic clock in milliseconds.
+now() {
   local up rest
   read -r up rest </proc/uptime
   up=${up/./}

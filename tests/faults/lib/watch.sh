@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Watches a campaign as a console does: one stream of events, and when its silo dies the stream of the next one.
-# Writes "SILO DONE STATE" lines and ends with the campaign.
-# usage: watch.sh WORK CAMPAIGN ADDRESS..., in the hub's namespace
+# Watches a campaign as the CLI does: reads the event stream of one silo, and switches to the next silo if it dies.
+# Writes "SILO DONE STATE" lines and exits when the campaign completes.
+# usage: watch.sh WORK CAMPAIGN ADDRESS...   Run it in the hub's namespace.
 work=$1
 campaign=$2
 shift 2
