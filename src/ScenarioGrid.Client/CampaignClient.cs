@@ -116,7 +116,8 @@ public sealed class CampaignClient(ICampaignService service, Caller caller, stri
 
     /// <summary>Cancels a model check.</summary>
     /// <exception cref="GridException">UNKNOWN_CHECK, FORBIDDEN.</exception>
-    public Task<CheckJob> CancelCheckAsync(string check, string reason) => service.CancelCheckAsync(check, reason, caller);
+    public Task<CheckJob> CancelCheckAsync(string check, string reason) =>
+        service.CancelCheckAsync(check, reason, caller);
 
     /// <summary>Polls a model check until it has completed.</summary>
     /// <param name="check">The check's id.</param>

@@ -50,7 +50,8 @@ public sealed class HttpCampaignService : ICampaignService, IDisposable
     public async Task<int> WriteTableAsync(TableChunk chunk, Caller caller)
     {
         var path = $"{TablePath(chunk.Hash, chunk.Offset)}&length={Text(chunk.Length)}";
-        var answer = await JsonAsync<TableUploadDocument>(HttpMethod.Put, path, () => new ByteArrayContent(chunk.Bytes));
+        var answer = await JsonAsync<TableUploadDocument>(
+            HttpMethod.Put, path, () => new ByteArrayContent(chunk.Bytes));
         return answer.Stored;
     }
 
@@ -64,7 +65,8 @@ public sealed class HttpCampaignService : ICampaignService, IDisposable
     public async Task<CampaignStatus[]> ListAsync(Caller caller) =>
         [.. (await JsonAsync<CampaignListDocument>(HttpMethod.Get, Campaigns)).Campaigns.Select(c => c.ToStatus())];
 
-    public Task<CampaignStatus> GetStatusAsync(string campaign, Caller caller) => StatusAsync(HttpMethod.Get, campaign, "");
+    public Task<CampaignStatus> GetStatusAsync(string campaign, Caller caller) =>
+        StatusAsync(HttpMethod.Get, campaign, "");
 
     public async Task<CampaignSubmission> GetSubmissionAsync(string campaign, Caller caller) =>
         (await JsonAsync<SubmissionDocument>(HttpMethod.Get, Path(campaign) + "/submission")).ToSubmission();
@@ -82,7 +84,8 @@ public sealed class HttpCampaignService : ICampaignService, IDisposable
     public Task<CampaignStatus> CancelAsync(string campaign, string reason, Caller caller) =>
         StatusAsync(HttpMethod.Post, campaign, $"/cancel?reason={Uri.EscapeDataString(reason)}");
 
-    public Task<CampaignStatus> RetryAsync(string campaign, Caller caller) => StatusAsync(HttpMethod.Post, campaign, "/retry");
+    public Task<CampaignStatus> RetryAsync(string campaign, Caller caller) =>
+        StatusAsync(HttpMethod.Post, campaign, "/retry");
 
     public Task RemoveAsync(string campaign, Caller caller) =>
         SendAsync(HttpMethod.Delete, Path(campaign), null, _ => Task.FromResult(true));

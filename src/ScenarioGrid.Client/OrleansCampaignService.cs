@@ -57,14 +57,16 @@ public sealed class OrleansCampaignService : ICampaignService, IAsyncDisposable
     public Task<SubmitResponse> SubmitAsync(CampaignSubmission submission, Caller caller) =>
         AskAsync(() => _front.SubmitAsync(submission, caller));
 
-    public Task<int> WriteTableAsync(TableChunk chunk, Caller caller) => AskAsync(() => _front.WriteTableAsync(chunk, caller));
+    public Task<int> WriteTableAsync(TableChunk chunk, Caller caller) =>
+        AskAsync(() => _front.WriteTableAsync(chunk, caller));
 
     public Task<TableChunk> ReadTableAsync(string hash, int offset, string? campaign, Caller caller) =>
         AskAsync(() => _front.ReadTableAsync(hash, offset, campaign, caller));
 
     public Task<CampaignStatus[]> ListAsync(Caller caller) => AskAsync(() => _front.ListAsync(caller));
 
-    public Task<CampaignStatus> GetStatusAsync(string campaign, Caller caller) => AskAsync(() => _front.GetStatusAsync(campaign, caller));
+    public Task<CampaignStatus> GetStatusAsync(string campaign, Caller caller) =>
+        AskAsync(() => _front.GetStatusAsync(campaign, caller));
 
     public Task<CampaignSubmission> GetSubmissionAsync(string campaign, Caller caller) =>
         AskAsync(() => _front.GetSubmissionAsync(campaign, caller));
@@ -78,7 +80,8 @@ public sealed class OrleansCampaignService : ICampaignService, IAsyncDisposable
     public Task<CampaignStatus> CancelAsync(string campaign, string reason, Caller caller) =>
         AskAsync(() => _front.CancelAsync(campaign, reason, caller));
 
-    public Task<CampaignStatus> RetryAsync(string campaign, Caller caller) => AskAsync(() => _front.RetryAsync(campaign, caller));
+    public Task<CampaignStatus> RetryAsync(string campaign, Caller caller) =>
+        AskAsync(() => _front.RetryAsync(campaign, caller));
 
     public Task RemoveAsync(string campaign, Caller caller) => AskAsync(async () =>
     {
@@ -86,7 +89,8 @@ public sealed class OrleansCampaignService : ICampaignService, IAsyncDisposable
         return true;
     });
 
-    public Task<ClusterStatus> GetClusterStatusAsync(Caller caller) => AskAsync(() => _front.GetClusterStatusAsync(caller));
+    public Task<ClusterStatus> GetClusterStatusAsync(Caller caller) =>
+        AskAsync(() => _front.GetClusterStatusAsync(caller));
 
     public Task DrainAsync(string silo, Caller caller) => AskAsync(async () =>
     {
@@ -97,7 +101,8 @@ public sealed class OrleansCampaignService : ICampaignService, IAsyncDisposable
     public Task<CheckJob> SubmitCheckAsync(CheckRequest request, Caller caller) =>
         AskAsync(() => _front.SubmitCheckAsync(request, caller));
 
-    public Task<CheckJob> PollCheckAsync(string check, Caller caller) => AskAsync(() => _front.PollCheckAsync(check, caller));
+    public Task<CheckJob> PollCheckAsync(string check, Caller caller) =>
+        AskAsync(() => _front.PollCheckAsync(check, caller));
 
     public Task<CheckJob[]> ListChecksAsync(Caller caller) => AskAsync(() => _front.ListChecksAsync(caller));
 

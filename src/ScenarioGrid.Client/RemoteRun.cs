@@ -174,7 +174,8 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
         return status;
     }
 
-    /// <summary>Collects results until the campaign ends, like <see cref="FollowAsync"/>, but writes no report.</summary>
+    /// <summary>Collects results until the campaign ends, like <see cref="FollowAsync"/>, but writes no
+    /// report.</summary>
     /// <param name="progress">Receives the status after each poll.</param>
     /// <param name="stop">Stops collecting. The campaign keeps running.</param>
     public async Task<CampaignStatus> FollowWithoutReportAsync(

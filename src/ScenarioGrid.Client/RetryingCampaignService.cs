@@ -30,14 +30,16 @@ public sealed class RetryingCampaignService(
     public Task<SubmitResponse> SubmitAsync(CampaignSubmission submission, Caller caller) =>
         AskAsync(() => front.SubmitAsync(submission, caller));
 
-    public Task<int> WriteTableAsync(TableChunk chunk, Caller caller) => AskAsync(() => front.WriteTableAsync(chunk, caller));
+    public Task<int> WriteTableAsync(TableChunk chunk, Caller caller) =>
+        AskAsync(() => front.WriteTableAsync(chunk, caller));
 
     public Task<TableChunk> ReadTableAsync(string hash, int offset, string? campaign, Caller caller) =>
         AskAsync(() => front.ReadTableAsync(hash, offset, campaign, caller));
 
     public Task<CampaignStatus[]> ListAsync(Caller caller) => AskAsync(() => front.ListAsync(caller));
 
-    public Task<CampaignStatus> GetStatusAsync(string campaign, Caller caller) => AskAsync(() => front.GetStatusAsync(campaign, caller));
+    public Task<CampaignStatus> GetStatusAsync(string campaign, Caller caller) =>
+        AskAsync(() => front.GetStatusAsync(campaign, caller));
 
     public Task<CampaignSubmission> GetSubmissionAsync(string campaign, Caller caller) =>
         AskAsync(() => front.GetSubmissionAsync(campaign, caller));
@@ -45,7 +47,8 @@ public sealed class RetryingCampaignService(
     public Task<ShardPage> GetResultsAsync(string campaign, int shard, long from, Caller caller) =>
         AskAsync(() => front.GetResultsAsync(campaign, shard, from, caller));
 
-    public Task<LogPage> GetLogAsync(string campaign, long from, Caller caller) => AskAsync(() => front.GetLogAsync(campaign, from, caller));
+    public Task<LogPage> GetLogAsync(string campaign, long from, Caller caller) =>
+        AskAsync(() => front.GetLogAsync(campaign, from, caller));
 
     public Task<CampaignStatus> CancelAsync(string campaign, string reason, Caller caller) =>
         AskAsync(() => front.CancelAsync(campaign, reason, caller));
@@ -60,7 +63,8 @@ public sealed class RetryingCampaignService(
             return true;
         }, "UNKNOWN_CAMPAIGN", () => Task.FromResult(true));
 
-    public Task<ClusterStatus> GetClusterStatusAsync(Caller caller) => AskAsync(() => front.GetClusterStatusAsync(caller));
+    public Task<ClusterStatus> GetClusterStatusAsync(Caller caller) =>
+        AskAsync(() => front.GetClusterStatusAsync(caller));
 
     public Task DrainAsync(string silo, Caller caller) => AskAsync(async () =>
     {
@@ -71,7 +75,8 @@ public sealed class RetryingCampaignService(
     public Task<CheckJob> SubmitCheckAsync(CheckRequest request, Caller caller) =>
         AskAsync(() => front.SubmitCheckAsync(request, caller));
 
-    public Task<CheckJob> PollCheckAsync(string check, Caller caller) => AskAsync(() => front.PollCheckAsync(check, caller));
+    public Task<CheckJob> PollCheckAsync(string check, Caller caller) =>
+        AskAsync(() => front.PollCheckAsync(check, caller));
 
     public Task<CheckJob[]> ListChecksAsync(Caller caller) => AskAsync(() => front.ListChecksAsync(caller));
 

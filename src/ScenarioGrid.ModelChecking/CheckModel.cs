@@ -33,7 +33,9 @@ public sealed class Successors
             Array.Resize(ref _states, 4 * Count);
         }
 
-        (_states[2 * Count], _states[2 * Count + 1], _actions[Count]) = (low, high, action);
+        _states[2 * Count] = low;
+        _states[2 * Count + 1] = high;
+        _actions[Count] = action;
         Count++;
     }
 }
@@ -65,7 +67,8 @@ public sealed record DeclaredAction(string Name, bool IsDeclaredNeverEnabled);
 /// <param name="Text">The formula.</param>
 /// <param name="Premise">Evaluates the premise.</param>
 /// <param name="Consequence">Evaluates the consequence.</param>
-public sealed record LeadsTo(string Name, string Text, Func<ulong, ulong, bool> Premise, Func<ulong, ulong, bool> Consequence);
+public sealed record LeadsTo(
+    string Name, string Text, Func<ulong, ulong, bool> Premise, Func<ulong, ulong, bool> Consequence);
 
 /// <summary>A compiled finite-state model, with its state layout, transition relation and properties.</summary>
 public sealed class CheckModel

@@ -60,7 +60,8 @@ public static class Exploration
         return LivenessChecker.Decide(model, outcome, stop: stop);
     }
 
-    /// <summary>Explores a partitioned model. Leads-to properties are left to <see cref="LivenessChecker.Decide"/>.</summary>
+    /// <summary>Explores a partitioned model. Leads-to properties are left to
+    /// <see cref="LivenessChecker.Decide"/>.</summary>
     /// <param name="model">The model.</param>
     /// <param name="parts">Newly created partitions of the model.</param>
     /// <param name="maxStates">The number of states after which the search stops.</param>
@@ -73,14 +74,16 @@ public static class Exploration
         ArgumentNullException.ThrowIfNull(model);
         ArgumentNullException.ThrowIfNull(parts);
         ArgumentNullException.ThrowIfNull(progress);
-        var (depth, isComplete) = (0, true);
+        var depth = 0;
+        var isComplete = true;
         LevelSummary level;
         for (; (level = await parts.NextLevelAsync()).Frontier > 0; depth++)
         {
             progress(new ExplorationProgress(level.Distinct, level.Generated, depth + 1, level.Frontier));
             if (level.Distinct > maxStates || level.Firsts[model.Events.Error] is not null)
             {
-                (isComplete, depth) = (false, depth + 1);
+                isComplete = false;
+                depth = depth + 1;
                 break;
             }
 
@@ -106,7 +109,8 @@ internal sealed class LocalPartitions(CheckModel model, int threads, long memory
     private readonly StatePartition[] _parts =
         [.. Enumerable.Range(0, threads).Select(p => new StatePartition(model, p, threads, memory / threads))];
 
-    public Task<LevelSummary> NextLevelAsync() => Task.FromResult(LevelSummary.Combine(_parts.Select(p => p.NextLevel())));
+    public Task<LevelSummary> NextLevelAsync() =>
+        Task.FromResult(LevelSummary.Combine(_parts.Select(p => p.NextLevel())));
 
     public Task<bool> ExpandAsync()
     {

@@ -246,8 +246,12 @@ internal sealed class StateGraph
     /// </summary>
     public IEnumerable<List<int>> FindComponents(bool[] allowed)
     {
-        var (index, low, onStack) = (new int[Count], new int[Count], new bool[Count]);
-        var (stack, calls, counter) = (new Stack<int>(), new Stack<(int State, int Edge)>(), 0);
+        var index = new int[Count];
+        var low = new int[Count];
+        var onStack = new bool[Count];
+        var stack = new Stack<int>();
+        var calls = new Stack<(int State, int Edge)>();
+        var counter = 0;
         for (var root = 0; root < Count; root++)
         {
             if (!allowed[root] || index[root] != 0)

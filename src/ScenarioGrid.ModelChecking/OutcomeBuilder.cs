@@ -91,7 +91,8 @@ internal sealed class OutcomeBuilder(CheckModel model, IStatePartitions parts, F
     private async Task<List<TraceStep>> TraceAsync(FoundState last)
     {
         var representatives = new Stack<(ulong Low, ulong High)>();
-        for (var found = last; found.Level > 0; found = await parts.FindPredecessorAsync(found.Level - 1, found.Low, found.High))
+        for (var found = last; found.Level > 0; found = await parts.FindPredecessorAsync(
+            found.Level - 1, found.Low, found.High))
         {
             representatives.Push((found.Low, found.High));
         }

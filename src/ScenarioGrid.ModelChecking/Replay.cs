@@ -34,7 +34,8 @@ public static class Replay
     {
         ArgumentNullException.ThrowIfNull(model);
         ArgumentNullException.ThrowIfNull(trace);
-        var (keys, values) = (new KeyReader(problems), new ValueReader(problems));
+        var keys = new KeyReader(problems);
+        var values = new ValueReader(problems);
         if (model.Replay is not { } replay || keys.Map(replay, "actions") is not { } actions
             || keys.Map(replay, "campaign") is not { } campaign || keys.Required(replay, "step") is not { } node
             || values.ReadDuration(node, "step", 1, 30 * 86_400) is not { } seconds)

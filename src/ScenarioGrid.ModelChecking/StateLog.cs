@@ -56,7 +56,8 @@ public sealed class StateLog(bool isWide, int maxChunks) : IDisposable
     {
         get
         {
-            var (chunk, offset) = (GetChunk((int)(index / ChunkStates)), (int)(index % ChunkStates));
+            var chunk = GetChunk((int)(index / ChunkStates));
+            var offset = (int)(index % ChunkStates);
             return (chunk[_words * offset], isWide ? chunk[2 * offset + 1] : 0);
         }
     }

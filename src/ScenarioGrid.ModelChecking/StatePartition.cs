@@ -58,7 +58,9 @@ public sealed class StatePartition : IDisposable
 
     // The level of each entry of Firsts, for a quick test in the inner loops.
     private readonly int[] _firstLevels;
-    private readonly ulong[] _keys = new ulong[BatchSize], _lows = new ulong[BatchSize], _highs = new ulong[BatchSize];
+    private readonly ulong[] _keys = new ulong[BatchSize];
+    private readonly ulong[] _lows = new ulong[BatchSize];
+    private readonly ulong[] _highs = new ulong[BatchSize];
     private int _pending;
     private long _cursor;
 
@@ -69,7 +71,9 @@ public sealed class StatePartition : IDisposable
     public StatePartition(CheckModel model, int part, int parts, long memory)
     {
         ArgumentNullException.ThrowIfNull(model);
-        (_model, _part, _parts) = (model, part, parts);
+        _model = model;
+        _part = part;
+        _parts = parts;
         _sent[0] = (ulong.MaxValue, 0);
         _seen = new StateSet(model.Layout.IsWide);
         _events = model.Events;
@@ -213,7 +217,9 @@ public sealed class StatePartition : IDisposable
     private void Enqueue(ulong key, ulong low, ulong high)
     {
         _seen.Prefetch(key);
-        (_keys[_pending], _lows[_pending], _highs[_pending]) = (key, low, high);
+        _keys[_pending] = key;
+        _lows[_pending] = low;
+        _highs[_pending] = high;
         if (++_pending == BatchSize)
         {
             Flush();

@@ -20,7 +20,8 @@ public static class Pipeline
         RunFolder folder, ICellSource cells, Action<RunProgress> progress, CancellationToken stop)
     {
         var plan = PlanOf(folder);                                                   // Campaigns, Cells
-        return cells.RunAsync(plan, folder.Results, folder.Add, progress, stop);          // Scenarios, Instances, Measures
+        return cells.RunAsync(
+            plan, folder.Results, folder.Add, progress, stop);          // Scenarios, Instances, Measures
     }
 
     /// <summary>Writes the report of a run whose results are there.</summary>

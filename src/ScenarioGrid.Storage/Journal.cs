@@ -44,7 +44,8 @@ public sealed class Journal : IDisposable
             return (results, 0);
         }
 
-        var (at, end) = (0, 0);
+        var at = 0;
+        var end = 0;
         while (bytes.Length - at >= HeadBytes)
         {
             var length = BinaryPrimitives.ReadInt32LittleEndian(bytes.AsSpan(at));

@@ -12,7 +12,8 @@ namespace ScenarioGrid.Storage;
 public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPathValueCache
 {
     /// <summary>Names of the two folders.</summary>
-    public const string Expected = "paths", Others = "worlds";
+    public const string Expected = "paths";
+    public const string Others = "worlds";
 
     /// <summary>Bytes above which the paths of a run are not kept.</summary>
     private const long BytesMost = 128 << 20;
@@ -106,7 +107,8 @@ public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPa
         using var group = reader.OpenRowGroupReader(0);
         var fields = reader.Schema.GetDataFields();
         var rows = (int)group.RowCount;
-        var (paths, settings) = (new int[rows], new string?[rows]);
+        var paths = new int[rows];
+        var settings = new string?[rows];
         await group.ReadAsync(fields[1], paths.AsMemory());
         await group.ReadAsync(fields[2], settings.AsMemory());
         var columns = new Dictionary<string, double[]>();

@@ -16,7 +16,8 @@ public sealed class ResultTable
     /// 100,000 of them, and reading one part with all of them takes minutes.</remarks>
     public const int MaxColumns = 10_000;
 
-    private const string ErrorColumn = "error", PackedColumn = "packed";
+    private const string ErrorColumn = "error";
+    private const string PackedColumn = "packed";
 
     /// <summary>The column of a wide table's part that holds the whole <see cref="CellResult"/> in binary form.
     /// </summary>
@@ -33,8 +34,10 @@ public sealed class ResultTable
 
     public ResultTable(Campaign campaign, CellGrid grid)
     {
-        (_campaign, _grid) = (campaign, grid);
-        _partial = [.. Enumerable.Range(0, campaign.Measures.Count).Where(m => campaign.Measures[m].Port.CanBeUndefined)];
+        _campaign = campaign;
+        _grid = grid;
+        _partial =
+            [.. Enumerable.Range(0, campaign.Measures.Count).Where(m => campaign.Measures[m].Port.CanBeUndefined)];
         var estimates = campaign.Measures.SelectMany(m =>
             campaign.Statistics.SelectMany(s => Fields.Select(f => Column(m.Name, s) + f)));
         _fields = [new DataField<long>("cell"), .. grid.Axes.Select(a => new DataField<double>(Column(a.Name, null))),

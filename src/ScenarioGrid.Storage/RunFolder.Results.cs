@@ -44,7 +44,8 @@ public sealed partial class RunFolder
     /// one.</summary>
     public bool IsSettled(int shard)
     {
-        var (first, count) = (First(shard), CellsOf(shard));
+        var first = First(shard);
+        var count = CellsOf(shard);
         for (var cell = first; cell < first + count; cell++)
         {
             if (!_index.Contains(cell))

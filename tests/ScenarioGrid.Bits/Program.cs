@@ -10,8 +10,11 @@ using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
 var draws = new Tick(0, 1, 1, 0, 4_000, PhiloxKey.Create(2024, "bits"), PhiloxKey.Create(2024, "shared"));
 for (var i = 0; i < draws.Vectors; i++)
 {
-    var (first, second) = (draws.Words(0, i), draws.Words(1, i));
-    var (u, v, w) = (first.Uniform0, first.Uniform1, second.Uniform0);
+    var first = draws.Words(0, i);
+    var second = draws.Words(1, i);
+    var u = first.Uniform0;
+    var v = first.Uniform1;
+    var w = second.Uniform0;
     var wide = (u - 0.5) * 1_600.0;
     var narrow = v * 2.0 - 1.0;
     var positive = LaneMath.Exp(wide);

@@ -16,8 +16,10 @@ internal static class ConsoleRun
     public static async Task<Ended> Of(Func<Task<int>> run)
     {
         await s_one.WaitAsync();
-        var (output, error) = (Console.Out, Console.Error);
-        var (wrote, said) = (new StringWriter { NewLine = "\n" }, new StringWriter { NewLine = "\n" });
+        var output = Console.Out;
+        var error = Console.Error;
+        var wrote = new StringWriter { NewLine = "\n" };
+        var said = new StringWriter { NewLine = "\n" };
         try
         {
             Console.SetOut(wrote);

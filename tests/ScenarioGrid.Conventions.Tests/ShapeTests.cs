@@ -40,7 +40,8 @@ public class ShapeTests
         select $"{kind.Name}: override {name}(in Tick tick, int i)");
 
     [Fact]
-    public void The_folder_of_a_family_lists_its_kinds_and_their_interface() => Faults.None(Enum.GetValues<Family>().Where(family => family != Family.Shocks)
+    public void The_folder_of_a_family_lists_its_kinds_and_their_interface() =>
+        Faults.None(Enum.GetValues<Family>().Where(family => family != Family.Shocks)
         .SelectMany(family => Repository.Files($"{Models}/{family}", ".cs"))
         .Where(file => !Kinds.Concat(Interfaces).Any(t => t.Name == Path.GetFileNameWithoutExtension(file))));
 

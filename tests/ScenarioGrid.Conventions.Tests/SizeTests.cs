@@ -3,7 +3,10 @@ namespace ScenarioGrid.Conventions.Tests;
 /// <summary>Classes, methods and lines stay small; what is larger today is listed and may only shrink.</summary>
 public class SizeTests
 {
-    private const int ClassLines = 400, MethodLines = 70, LineColumns = 120, GrainLines = 80;
+    private const int ClassLines = 400;
+    private const int MethodLines = 70;
+    private const int LineColumns = 120;
+    private const int GrainLines = 80;
 
     [Fact]
     public void Classes_have_at_most_400_lines_in_all_their_files() => Ratchet.Hold(

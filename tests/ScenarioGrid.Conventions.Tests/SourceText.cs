@@ -33,7 +33,8 @@ internal static partial class SourceText
         var bare = Bare(text);
         var types = 0;
         var depth = 0;
-        var (start, body) = (0, -1);
+        var start = 0;
+        var body = -1;
         for (var i = 0; i < bare.Length; i++)
         {
             switch (bare[i])
@@ -53,7 +54,8 @@ internal static partial class SourceText
                     break;
                 case '}' when depth == types && body >= 0 && (IsBlock(bare, start, body) || !Continues(bare, i)):
                     yield return Member(bare, start, body, i);
-                    (start, body) = (i + 1, -1);
+                    start = i + 1;
+                    body = -1;
                     break;
                 case '=' when depth == types && body < 0 && bare[i + 1] == '>':
                     body = i;
@@ -64,7 +66,8 @@ internal static partial class SourceText
                         yield return Member(bare, start, body, i);
                     }
 
-                    (start, body) = (i + 1, -1);
+                    start = i + 1;
+                    body = -1;
                     break;
                 default:
                     break;

@@ -20,7 +20,10 @@ internal sealed class Link(ulong seed)
     public int Decide(Rule rule, long now, Span<long> due)
     {
         // Every frame uses exactly four draws, so that one decision does not shift the random numbers of the others.
-        double loss = Next(), copy = Next(), reorder = Next(), jitter = Next();
+        var loss = Next();
+        var copy = Next();
+        var reorder = Next();
+        var jitter = Next();
         if (loss < rule.Loss)
         {
             return 0;

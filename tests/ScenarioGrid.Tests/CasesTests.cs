@@ -49,7 +49,8 @@ public class CasesTests
     public void Liquidations_on_a_rollup_are_delayed_while_its_sequencer_is_down()
     {
         var cells = Run("life-on-a-rollup", paths: 64).Frontier.Cells;
-        var (steady, halting) = (cells[0].Objectives[1].Value, cells[1].Objectives[1].Value);
+        var steady = cells[0].Objectives[1].Value;
+        var halting = cells[1].Objectives[1].Value;
         Assert.True(halting < 0.5 * steady, $"{steady} and {halting} USD liquidated");
     }
 

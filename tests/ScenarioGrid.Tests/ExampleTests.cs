@@ -107,7 +107,8 @@ public class ExampleTests
             return result.At(measure, mean, campaign.Statistics.Count).Value;
         }
 
-        var (calm, dear) = (Late(0), Late(2));
+        var calm = Late(0);
+        var dear = Late(2);
         Assert.True(dear > 1.01 * calm, $"late liquidations {calm} with calm gas, {dear} with dear gas");
     }
 

@@ -21,7 +21,8 @@ public static class ConfigurationScores
             return null;
         }
 
-        var (scores, scaled) = (new double[costs.Count], ObjectiveMatrix.Normalise([.. costs.OfType<double[]>()]));
+        var scores = new double[costs.Count];
+        var scaled = ObjectiveMatrix.Normalise([.. costs.OfType<double[]>()]);
         for (var i = 0; i < passing.Length; i++)
         {
             scores[passing[i]] = 1 - scaled[i].Average();

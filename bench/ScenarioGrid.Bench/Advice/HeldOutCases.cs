@@ -73,7 +73,8 @@ public static class HeldOutCases
         var userAxes = campaign.StressCases.IsUserDefined ? campaign.StressCases.Axes : [];
 
         // A default uncertainty belongs to the first default stress case that changes it.
-        StressCase? FirstCaseChanging(int a) => defaults.All.FirstOrDefault(w => w.Settings![a] != defaults.BaseValues[a]);
+        StressCase? FirstCaseChanging(int a) =>
+            defaults.All.FirstOrDefault(w => w.Settings![a] != defaults.BaseValues[a]);
         var parts = defaults.Axes
             .Select((axis, a) => (Axis: axis, Base: defaults.BaseValues[a], Case: FirstCaseChanging(a), Index: a))
             .Where(p => p.Case is not null && userAxes.All(x => x.Name != p.Axis.Name));

@@ -14,7 +14,8 @@ namespace ScenarioGrid.Bench.Advice;
 /// <param name="Scores">The score of every configuration in each of those cases.</param>
 /// <param name="InfeasibleCaseCount">Number of cases omitted because no configuration passes.</param>
 public sealed record RecommendationTrial(
-    Campaign Campaign, Recommendation Recommendation, Recommendation BaseCaseRecommendation, IReadOnlyList<HeldOutCase> Cases,
+    Campaign Campaign, Recommendation Recommendation, Recommendation BaseCaseRecommendation,
+    IReadOnlyList<HeldOutCase> Cases,
     IReadOnlyList<double[]> Scores, int InfeasibleCaseCount)
 {
     /// <summary>Initial number of paths in a held-out case. Clear failures are not sampled further.</summary>
@@ -33,8 +34,10 @@ public sealed record RecommendationTrial(
     {
         var plan = new ScenarioPlan(campaign);
         var results = Run(plan);
-        var baseCase = campaign with { StressCases = Engine.Campaigns.StressCaseSet.None };
-        var (cases, scores, infeasible) = (new List<HeldOutCase>(), new List<double[]>(), 0);
+        var baseCase = campaign with { StressCases = StressCaseSet.None };
+        var cases = new List<HeldOutCase>();
+        var scores = new List<double[]>();
+        var infeasible = 0;
         foreach (var stressCase in HeldOutCases.Draw(campaign, caseCount, seed))
         {
             var stressed = baseCase with
@@ -42,7 +45,8 @@ public sealed record RecommendationTrial(
                 Seed = seed, Paths = Math.Min(paths, campaign.Paths), InitialPaths = PathsFirst,
                 Sweep = campaign.Sweep with { Axes = [.. campaign.Sweep.Axes, .. stressCase.Axes] },
             };
-            if (ConfigurationScores.Compute([.. Run(new ScenarioPlan(stressed)).Select(r => GetCosts(stressed, r))]) is { } caseScores)
+            if (ConfigurationScores.Compute(
+                [.. Run(new ScenarioPlan(stressed)).Select(r => GetCosts(stressed, r))]) is { } caseScores)
             {
                 cases.Add(stressCase);
                 scores.Add(caseScores);

@@ -26,7 +26,8 @@ public static class AdviceRun
             stress cases drawn with seed {seed}. Each risk factor is followed by its severity, where 0 is the base
             case and 1 is the worst value used for the recommendation.
             """));
-        var (recommended, naive) = (new List<double>(), new List<double>());
+        var recommended = new List<double>();
+        var naive = new List<double>();
         foreach (var file in args.Where(a => a.EndsWith(".yaml", StringComparison.Ordinal)))
         {
             var problems = new DiagnosticBag();
@@ -78,7 +79,8 @@ public static class AdviceRun
         var best = Array.IndexOf(trial.MeanScores, trial.MeanScores.Max());
         Console.WriteLine($"  best in hindsight: {Describe(trial, best)}, of {trial.MeanScores.Length} configurations"
             + $" in {trial.Cases.Count} stress cases"
-            + (trial.InfeasibleCaseCount > 0 ? $"; {trial.InfeasibleCaseCount} more cases were skipped because nothing passes" : ""));
+            + (trial.InfeasibleCaseCount > 0
+                ? $"; {trial.InfeasibleCaseCount} more cases were skipped because nothing passes" : ""));
     }
 
     private static string Describe(RecommendationTrial trial, int cell)

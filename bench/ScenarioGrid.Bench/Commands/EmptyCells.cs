@@ -48,7 +48,8 @@ public static class EmptyCells
             """;
         await using var grid = await EmbeddedGrid.StartAsync(ReferenceCampaign.Catalog, workers);
         var client = new CampaignClient(grid.Service, Caller.Local);
-        var (clock, cpu) = (Stopwatch.StartNew(), Process.GetCurrentProcess().TotalProcessorTime);
+        var clock = Stopwatch.StartNew();
+        var cpu = Process.GetCurrentProcess().TotalProcessorTime;
         var campaign = (await client.SubmitAsync(new CampaignSubmission(text, 8))).Campaign;
         var done = 0;
         using var sink = new StreamingSink([], results => done += results.Count);

@@ -25,7 +25,8 @@ public static class InstanceCosts
         ScenarioBlock? block = null;
         for (var index = 0; index < plan.Blocks; index++)
         {
-            block = ScenarioFactory.StartBlock(plan, plan.Cells.Settings(plan.Cells.Count / 2), instances, index, block);
+            block = ScenarioFactory.StartBlock(
+                plan, plan.Cells.Settings(plan.Cells.Count / 2), instances, index, block);
             for (var tick = 0; tick < campaign.Ticks; tick++)
             {
                 var begin = Stopwatch.GetTimestamp();

@@ -15,7 +15,8 @@ namespace ScenarioGrid.Bench.Commands;
 /// </summary>
 public static class OptionRun
 {
-    private const int Options = 4096, Columns = 8;
+    private const int Options = 4096;
+    private const int Columns = 8;
 
     private static ulong _state = 1;
 
@@ -48,7 +49,8 @@ public static class OptionRun
         double[] strikes = [.. Enumerable.Range(0, Options).Select(k => 80 + 40.0 * k / Options)];
         Measure("heston", Options, () =>
         {
-            var (sum, option) = (Vec.Zero, new HestonOption(1, new(4, 0.25, 1, -0.5), 0, default, 0.04));
+            var sum = Vec.Zero;
+            var option = new HestonOption(1, new(4, 0.25, 1, -0.5), 0, default, 0.04);
             for (var i = 0; i < Options / Vec.Width; i++)
             {
                 sum += option.Price(100, Vec.Load(strikes, i), 0.04, 1);
@@ -71,8 +73,11 @@ public static class OptionRun
         {
             var price = 50 + 100 * Uniform();
             var strike = price * Math.Exp(0.8 * (Uniform() - 0.5));
-            var (rate, yield, years) = (0.1 * Uniform(), 0.05 * Uniform(), 0.02 + 2 * Uniform());
-            var (volatility, sign) = (0.2 + Uniform(), Uniform() < 0.5 ? 1 : -1);
+            var rate = 0.1 * Uniform();
+            var yield = 0.05 * Uniform();
+            var years = 0.02 + 2 * Uniform();
+            var volatility = 0.2 + Uniform();
+            var sign = Uniform() < 0.5 ? 1 : -1;
             var forward = price * LaneMath.Exp((rate - yield) * years);
             var value = Black76.Price(
                 forward, strike, Math.Log(forward / strike), volatility * Math.Sqrt(years), sign, out _)[0];
@@ -110,7 +115,8 @@ public static class OptionRun
         var campaign = CampaignFile.Read("steps.yaml", System.Text.Encoding.UTF8.GetBytes(text),
             BuiltInComponents.Catalog, problems) ?? throw new InvalidOperationException(problems.ToString());
         var plan = new ScenarioPlan(campaign, ScenarioPlan.DefaultBlockPaths);
-        var (price, statistics) = (campaign.IndexOfMeasure("eth.price"), campaign.Statistics.ToList());
+        var price = campaign.IndexOfMeasure("eth.price");
+        var statistics = campaign.Statistics.ToList();
         Measure("path-steps", 252.0 * campaign.Paths, () =>
         {
             var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), [0]);
@@ -138,7 +144,9 @@ public static class OptionRun
     private static (int Runs, double Seconds, Vec Sum) Repeat(Func<Vec> work, int batch)
     {
         var start = Process.GetCurrentProcess().TotalProcessorTime;
-        var (runs, seconds, sum) = (0, 0.0, Vec.Zero);
+        var runs = 0;
+        var seconds = 0.0;
+        var sum = Vec.Zero;
         while (seconds < 1)
         {
             for (var run = 0; run < batch; run++)

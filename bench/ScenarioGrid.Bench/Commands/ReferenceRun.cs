@@ -51,7 +51,8 @@ public static class ReferenceRun
     {
         // The first run warms up the compiled code, as the first cells of a campaign do.
         RunBare(new ScenarioPlan(plan.Campaign with { Paths = 65536 }, plan.BlockPaths));
-        var (clock, cpu) = (Stopwatch.StartNew(), Process.GetCurrentProcess().TotalProcessorTime);
+        var clock = Stopwatch.StartNew();
+        var cpu = Process.GetCurrentProcess().TotalProcessorTime;
         var result = RunBare(plan);
         return new TimedResult(result, clock.Elapsed.TotalSeconds,
             (Process.GetCurrentProcess().TotalProcessorTime - cpu).TotalSeconds);
@@ -75,7 +76,8 @@ public static class ReferenceRun
         var warm = plan.Campaign.Text.Replace($"paths: {plan.Campaign.Paths}", "paths: 65536",
             StringComparison.Ordinal);
         await Submit(grid, "warm-up", warm, plan.BlockPaths);
-        var (clock, cpu) = (Stopwatch.StartNew(), Process.GetCurrentProcess().TotalProcessorTime);
+        var clock = Stopwatch.StartNew();
+        var cpu = Process.GetCurrentProcess().TotalProcessorTime;
         var results = await Submit(grid, "reference", plan.Campaign.Text, plan.BlockPaths);
         return new TimedResult(results[0], clock.Elapsed.TotalSeconds,
             (Process.GetCurrentProcess().TotalProcessorTime - cpu).TotalSeconds);

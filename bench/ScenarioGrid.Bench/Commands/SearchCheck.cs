@@ -23,8 +23,10 @@ internal static class SearchCheck
         using var folder = RunFolder.OpenAsync(runFolder, BuiltInComponents.Catalog).GetAwaiter().GetResult();
         var campaign = folder.Campaign;
         var known = folder.Read().ToDictionary(r => r.Cell);
-        var (all, rough) = (known.Values.Sum(CountPaths), WithScreeningPaths(campaign));
-        var (steps, fullRuns) = (0L, 0);
+        var all = known.Values.Sum(CountPaths);
+        var rough = WithScreeningPaths(campaign);
+        var steps = 0L;
+        var fullRuns = 0;
         var found = new AdaptiveSearch(campaign, (cells, isRough, reason) =>
         {
             var results = isRough ? Compute(rough, cells) : [.. cells.Select(c => known[c])];
@@ -34,8 +36,8 @@ internal static class SearchCheck
             return Task.FromResult<IReadOnlyList<CellResult>>(results);
         }).RunAsync().GetAwaiter().GetResult();
 
-        var (grid, search) = (Frontier.Recommend(campaign, folder.Grid, known.Values),
-            Frontier.Recommend(campaign, folder.Grid, found));
+        var grid = Frontier.Recommend(campaign, folder.Grid, known.Values);
+        var search = Frontier.Recommend(campaign, folder.Grid, found);
         var searchChoice = search.Recommendation?.Cell.Index;
         var gridChoice = grid.Recommendation?.Cell.Index;
         var coverage = Coverage(search, grid);
@@ -53,7 +55,8 @@ internal static class SearchCheck
         var root = (SpecMap)SpecReader.Read(
             campaign.Name, System.Text.Encoding.UTF8.GetBytes(campaign.Text), problems)!;
         return CampaignOverrides.Read(campaign.Name, root,
-            [FormattableString.Invariant($"paths={AdaptiveSearch.GetScreeningPaths(campaign)}")], BuiltInComponents.Catalog,
+            [FormattableString.Invariant($"paths={AdaptiveSearch.GetScreeningPaths(campaign)}")],
+            BuiltInComponents.Catalog,
             problems)!;
     }
 
@@ -85,7 +88,8 @@ internal static class SearchCheck
         Direction[] directions = [.. all.Objectives.Select(o => o.Direction)];
         double[][] Points(Frontier frontier) =>
             [.. frontier.Cells.Where(c => c.Passes).Select(c => c.Means.Select(m => m.Value).ToArray())];
-        double[][] points = Points(all), searchPoints = Points(search);
+        var points = Points(all);
+        var searchPoints = Points(search);
         double[] worst = [.. directions.Select((d, o) =>
             d == Direction.Minimise ? points.Max(p => p[o]) : points.Min(p => p[o]))];
 

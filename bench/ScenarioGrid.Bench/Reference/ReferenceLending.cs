@@ -25,8 +25,12 @@ namespace ScenarioGrid.Bench.Reference;
 public sealed class ReferenceLending(ReferenceLending.Parameters p) : Component
 {
     private const int Buckets = 20;
-    private const double CollateralStart = 250, PriceStart = 1000;
-    private const double Threshold = 0.85, CloseFactor = 0.5, Bonus = 1.08, Gamma = 0.997;
+    private const double CollateralStart = 250;
+    private const double PriceStart = 1000;
+    private const double Threshold = 0.85;
+    private const double CloseFactor = 0.5;
+    private const double Bonus = 1.08;
+    private const double Gamma = 0.997;
 
     public sealed record Parameters
     {
@@ -103,15 +107,27 @@ public sealed class ReferenceLending(ReferenceLending.Parameters p) : Component
 
     private void Liquidate(int i)
     {
-        Vec mean = OraclePrice[i], x = ReserveBase[i], y = ReserveQuote[i];
-        Vec bonusOverPrice = Bonus / mean, yGamma = y * Gamma, threshold = Threshold, bonusInverse = 1 / Bonus;
-        Vec half = CloseFactor, gamma = Gamma;
-        Vec total = Vec.Zero, insolventTotal = Vec.Zero, claimedTotal = Vec.Zero;
+        var mean = OraclePrice[i];
+        var x = ReserveBase[i];
+        var y = ReserveQuote[i];
+        var bonusOverPrice = Bonus / mean;
+        var yGamma = y * Gamma;
+        Vec threshold = Threshold;
+        Vec bonusInverse = 1 / Bonus;
+        Vec half = CloseFactor;
+        Vec gamma = Gamma;
+        var total = Vec.Zero;
+        var insolventTotal = Vec.Zero;
+        var claimedTotal = Vec.Zero;
         for (var bucket = 0; bucket < Buckets; bucket++)
         {
-            Vec c = Collateral[bucket, i], d = Debt[bucket, i], v = c * mean;
-            Mask unhealthy = v * threshold < d, insolvent = v < d;
-            Vec repay = half * d, size = repay * bonusOverPrice;
+            var c = Collateral[bucket, i];
+            var d = Debt[bucket, i];
+            var v = c * mean;
+            var unhealthy = v * threshold < d;
+            var insolvent = v < d;
+            var repay = half * d;
+            var size = repay * bonusOverPrice;
             var capped = size > c;
             size = Vec.Select(capped, c, size);
             repay = Vec.Select(capped, v * bonusInverse, repay);

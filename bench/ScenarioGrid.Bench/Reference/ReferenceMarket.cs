@@ -13,8 +13,12 @@ namespace ScenarioGrid.Bench.Reference;
 [Component("reference-market", Family.Markets)]
 public sealed class ReferenceMarket : Component
 {
-    private const double PriceStart = 1000, Volatility = 0.90, YearsPerTick = 1.0 / 52560;
-    private const double JumpProbability = 0.002, JumpMean = -0.08, JumpDeviation = 0.05;
+    private const double PriceStart = 1000;
+    private const double Volatility = 0.90;
+    private const double YearsPerTick = 1.0 / 52560;
+    private const double JumpProbability = 0.002;
+    private const double JumpMean = -0.08;
+    private const double JumpDeviation = 0.05;
 
     public Lane<UsdPerToken> Price { get; } = Lane.Output<UsdPerToken>(PriceStart, Aggregation.Final);
 

@@ -10,7 +10,9 @@ namespace ScenarioGrid.Bench.Reference;
 [Component("reference-pool", Family.Venues)]
 public sealed class ReferencePool : Component
 {
-    private const double BaseStart = 10_000, QuoteStart = 10_000_000, Gamma = 0.997;
+    private const double BaseStart = 10_000;
+    private const double QuoteStart = 10_000_000;
+    private const double Gamma = 0.997;
 
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price");
 
@@ -26,14 +28,22 @@ public sealed class ReferencePool : Component
 
     public override void Step(in Tick tick)
     {
-        Vec gamma = Gamma, gammaInverse = 1 / Gamma;
+        Vec gamma = Gamma;
+        Vec gammaInverse = 1 / Gamma;
         for (var i = 0; i < tick.Vectors; i++)
         {
-            Vec price = MarketPrice[i], x = ReserveBase[i], y = ReserveQuote[i], k = x * y;
-            Vec rootK = Vec.Sqrt(gamma * k), rootPrice = Vec.Sqrt(price);
-            Vec payQuote = (rootK * rootPrice - y) * gammaInverse, payBase = (rootK / rootPrice - x) * gammaInverse;
-            Mask buys = payQuote > Vec.Zero, sells = payBase > Vec.Zero;
-            Vec grownQuote = y + gamma * payQuote, grownBase = x + gamma * payBase;
+            var price = MarketPrice[i];
+            var x = ReserveBase[i];
+            var y = ReserveQuote[i];
+            var k = x * y;
+            var rootK = Vec.Sqrt(gamma * k);
+            var rootPrice = Vec.Sqrt(price);
+            var payQuote = (rootK * rootPrice - y) * gammaInverse;
+            var payBase = (rootK / rootPrice - x) * gammaInverse;
+            var buys = payQuote > Vec.Zero;
+            var sells = payBase > Vec.Zero;
+            var grownQuote = y + gamma * payQuote;
+            var grownBase = x + gamma * payBase;
             var quotient = k / Vec.Select(buys, grownQuote, grownBase);
             x = Vec.Select(buys, quotient, Vec.Select(sells, x + payBase, x));
             y = Vec.Select(buys, y + payQuote, Vec.Select(sells, quotient, y));

@@ -48,7 +48,8 @@ internal sealed class BoundaryOptimumRule : IFindingRule
         var cell = recommendation.Cell;
         foreach (var stepBack in recommendation.Reasons.Where(reason => reason.Parameter == axis.Name))
         {
-            var gainedStressCases = stepBack.Neighbour!.PassedCaseCount < cell.PassedCaseCount && cell.PassedCaseCount < cell.StressCases.Count;
+            var gainedStressCases = stepBack.Neighbour!.PassedCaseCount < cell.PassedCaseCount
+                && cell.PassedCaseCount < cell.StressCases.Count;
             var gainedOnObjective = stepBack.Changes
                 .Zip(campaign.Objectives, (change, objective) =>
                     change.Change == Change.Worse && CanImprove(campaign, objective, change.From))

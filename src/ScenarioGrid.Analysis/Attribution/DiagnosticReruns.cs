@@ -10,7 +10,8 @@ namespace ScenarioGrid.Analysis.Attribution;
 /// for how well the whole system serves.</summary>
 public static class DiagnosticReruns
 {
-    private const int MeasuresMax = 8, LoopedMax = 3;
+    private const int MeasuresMax = 8;
+    private const int LoopedMax = 3;
 
     /// <summary>Cells whose loops are cut: the recommended one, and what it is compared with first: that of today, the
     /// first runner-up, neighbours.</summary>
@@ -30,14 +31,16 @@ public static class DiagnosticReruns
     /// <param name="plan">The campaign.</param>
     /// <param name="frontier">What it came to.</param>
     /// <param name="looped">Cells whose loops are cut.</param>
-    public static (IReadOnlyList<CellSeries> Series, IReadOnlyList<FeedbackAttribution> Loops, IReadOnlyList<CostBenefit> Ledgers,
+    public static (IReadOnlyList<CellSeries> Series, IReadOnlyList<FeedbackAttribution> Loops,
+        IReadOnlyList<CostBenefit> Ledgers,
         ServiceCurve? Service) Of(ScenarioPlan plan, Frontier frontier, IReadOnlyList<long> looped)
     {
         ArgumentNullException.ThrowIfNull(plan);
         ArgumentNullException.ThrowIfNull(frontier);
         var watched = new ScenarioPlan(ServiceCurve.AddMonitor(plan.Campaign), plan.BlockPaths);
         var service = ServiceCurve.IndexOfLevel(watched.Campaign);
-        var (charted, measures) = (Charted(plan.Campaign, frontier), MeasuresOf(plan.Campaign));
+        var charted = Charted(plan.Campaign, frontier);
+        var measures = MeasuresOf(plan.Campaign);
         int[] recorded = service < 0 ? measures : [.. measures, service];
         var cut = new ScenarioPlan(plan.Campaign, plan.BlockPaths, withoutFeedback: true);
         var changes = CostBenefit.Changes(plan.Campaign, frontier);
@@ -50,8 +53,10 @@ public static class DiagnosticReruns
         return (
             [.. charted.SelectMany(cell => Fans(plan, cell, measures, runs[(cell, false)]!))],
             [.. looped.Where(cell => runs[(cell, true)] is not null).SelectMany(cell =>
-                FeedbackAttribution.Of(plan.Campaign, cell, runs[(cell, false)]!.FinalValues, runs[(cell, true)]!.FinalValues))],
-            [.. changes.Select(c => CostBenefit.Of(plan.Campaign, c.From, c.To, cell => runs[(cell, false)]!.FinalValues))],
+                FeedbackAttribution.Of(
+                    plan.Campaign, cell, runs[(cell, false)]!.FinalValues, runs[(cell, true)]!.FinalValues))],
+            [.. changes.Select(
+                c => CostBenefit.Of(plan.Campaign, c.From, c.To, cell => runs[(cell, false)]!.FinalValues))],
             charted.Length == 0 || service < 0 ? null : ServiceCurve.Create(watched.Campaign,
                 Fan(plan, charted[0], ServiceCurve.Name, runs[(charted[0], false)]!, measures.Length),
                 runs[(charted[0], false)]!));

@@ -45,7 +45,8 @@ public sealed record FeedbackAttribution(long Cell, string Instance, LoopEffect 
     }
 
     private static IEnumerable<(string Instance, int Forced, int Loss)> Measures(Campaign campaign) =>
-        campaign.Instances.SelectMany(i => i.Kind.Ports.Select(p => p.FeedbackLoop).OfType<(string Forced, string Loss)>()
+        campaign.Instances.SelectMany(
+            i => i.Kind.Ports.Select(p => p.FeedbackLoop).OfType<(string Forced, string Loss)>()
             .Distinct().Select(l => (i.Name, campaign.IndexOfMeasure($"{i.Name}.{l.Forced}"),
                 campaign.IndexOfMeasure($"{i.Name}.{l.Loss}"))));
 }

@@ -17,7 +17,8 @@ public readonly record struct Difference(Estimate From, Estimate To, Estimate Es
     private const double IndifferenceShare = 0.02;
 
     /// <summary>Standard error of the difference plus half of the indifference margin.</summary>
-    public double Error => Estimate.StandardError + Math.Max(GetHalfMargin(From.Value, UpperBound), GetHalfMargin(To.Value, UpperBound));
+    public double Error =>
+        Estimate.StandardError + Math.Max(GetHalfMargin(From.Value, UpperBound), GetHalfMargin(To.Value, UpperBound));
 
     /// <summary>True if the difference exceeds two standard errors plus the indifference margin.</summary>
     public bool IsMaterial => Math.Abs(Estimate.Value) > BatchResiduals.CriticalValue * Error;

@@ -25,7 +25,8 @@ public static class Dominance
     /// Returns true if the first point is at least as good on every objective and better on at least one.
     /// </summary>
     public static bool Dominates(double[] first, double[] second, IReadOnlyList<Direction> directions) =>
-        Dominates(ObjectiveMatrix.ToMinimisation(first, directions, 0), ObjectiveMatrix.ToMinimisation(second, directions, 1));
+        Dominates(ObjectiveMatrix.ToMinimisation(first, directions, 0),
+            ObjectiveMatrix.ToMinimisation(second, directions, 1));
 
     /// <summary>Marks the non-dominated rows, where lower is better in every column.</summary>
     internal static bool[] FindNonDominated(double[][] rows, bool keepDuplicates)
@@ -97,7 +98,11 @@ public static class Dominance
 
         public bool IsDominated(double[] row) => _any && _min <= row[^1] || _any && row.Length == 1;
 
-        public void Add(double[] row) => (_min, _any) = (_any ? Math.Min(_min, row[^1]) : row[^1], true);
+        public void Add(double[] row)
+        {
+            _min = _any ? Math.Min(_min, row[^1]) : row[^1];
+            _any = true;
+        }
     }
 
     /// <summary>
@@ -134,7 +139,8 @@ public static class Dominance
         {
             for (var i = Array.BinarySearch(_secondValues, row[1]) + 1; i < _min.Length; i += i & -i)
             {
-                (_min[i], _any[i]) = (_any[i] ? Math.Min(_min[i], row[2]) : row[2], true);
+                _min[i] = _any[i] ? Math.Min(_min[i], row[2]) : row[2];
+                _any[i] = true;
             }
         }
     }

@@ -13,7 +13,9 @@ namespace ScenarioGrid.Analysis.Pareto;
 /// </remarks>
 public static class FrontierProbability
 {
-    private const uint NormalDraws = 1, WeightDraws = 2, SharedDraws = 3;
+    private const uint NormalDraws = 1;
+    private const uint WeightDraws = 2;
+    private const uint SharedDraws = 3;
 
     /// <summary>Returns the share of bootstrap draws in which each cell is on the frontier, from 0 to 1.</summary>
     /// <param name="cells">Objective estimates of each cell; a cell with an infinite standard error stays at its
@@ -47,7 +49,8 @@ public static class FrontierProbability
             {
                 for (var j = 0; j < resampled[i].Length; j++)
                 {
-                    var (estimate, noise) = (cells[i][j], 0.0);
+                    var estimate = cells[i][j];
+                    var noise = 0.0;
                     if (shared?[i].ElementAtOrDefault(j) is { } residuals && Array.Exists(residuals, n => n != 0))
                     {
                         for (var g = 0; g < batches.Length; g++)
@@ -96,7 +99,8 @@ public static class FrontierProbability
         var weights = new double[directions.Count];
         Array.Fill(weights, 1.0);
         var equal = Scores(rows, weights);
-        var (sum, first) = (0.0, new double[rows.Length]);
+        var sum = 0.0;
+        var first = new double[rows.Length];
         for (var draw = 0; draw < draws; draw++)
         {
             for (var j = 0; j < weights.Length; j++)

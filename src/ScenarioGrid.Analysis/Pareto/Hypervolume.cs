@@ -65,7 +65,8 @@ public static class Hypervolume
                 $"a hypervolume needs 1 to {MaxObjectives} objectives and a finite reference", nameof(reference));
         }
 
-        return (ObjectiveMatrix.ToMinimisation(points, directions), ObjectiveMatrix.ToMinimisation(reference, directions, -1));
+        return (ObjectiveMatrix.ToMinimisation(points, directions),
+            ObjectiveMatrix.ToMinimisation(reference, directions, -1));
     }
 
     private static double Volume(double[][] rows, double[] corner)
@@ -91,7 +92,8 @@ public static class Hypervolume
     /// <summary>
     /// Computes the volume of mutually non-dominated rows that are all better than the reference point.
     /// </summary>
-    private static double ComputeNonDominatedVolume(double[][] rows, double[] corner) => (rows.Length, corner.Length) switch
+    private static double ComputeNonDominatedVolume(double[][] rows, double[] corner) =>
+        (rows.Length, corner.Length) switch
     {
         (0, _) => 0,
         (1, _) => ComputeBoxVolume(rows[0], corner),
@@ -114,7 +116,8 @@ public static class Hypervolume
 
     private static double Compute2D(double[][] rows, double[] corner)
     {
-        var (area, height) = (0.0, corner[1]);
+        var area = 0.0;
+        var height = corner[1];
         foreach (var i in ObjectiveMatrix.Order(rows))
         {
             var row = rows[i];
@@ -138,7 +141,8 @@ public static class Hypervolume
         Array.Sort(order, (a, b) => rows[a][2] != rows[b][2]
             ? rows[a][2].CompareTo(rows[b][2]) : ObjectiveMatrix.Compare(rows[a], rows[b]));
         var stairs = new List<(double X, double Y)>();
-        var (volume, area) = (0.0, 0.0);
+        var volume = 0.0;
+        var area = 0.0;
         for (var i = 0; i < order.Length; i++)
         {
             var row = rows[order[i]];
@@ -167,13 +171,16 @@ public static class Hypervolume
 
         // Visit the steps to the right that the new step dominates, and add the newly covered strip for each.
         var from = at > 0 && stairs[at - 1].X == x ? at - 1 : at;
-        var (added, left, height) = (0.0, x, at > 0 ? stairs[at - 1].Y : corner[1]);
+        var added = 0.0;
+        var left = x;
+        var height = at > 0 ? stairs[at - 1].Y : corner[1];
         var to = at;
         for (; to < stairs.Count && height > y; to++)
         {
             var step = stairs[to];
             added += (step.X - left) * (height - y);
-            (left, height) = (step.X, step.Y);
+            left = step.X;
+            height = step.Y;
             if (step.Y < y)
             {
                 break;

@@ -15,7 +15,9 @@ internal sealed class KdTree
 
     public KdTree(double[][] rows, IReadOnlyList<double[]> errors, int[] position)
     {
-        (_rows, _errors, _position) = (rows, errors, position);
+        _rows = rows;
+        _errors = errors;
+        _position = position;
         Cells = Enumerable.Range(0, rows.Length).ToArray();
         if (rows.Length > 0)
         {
@@ -58,7 +60,9 @@ internal sealed class KdTree
     private Node CreateNode(int begin, int end)
     {
         var width = _rows[0].Length;
-        var (minValues, errorMin, errorMax) = (new double[width], new double[width], new double[width]);
+        var minValues = new double[width];
+        var errorMin = new double[width];
+        var errorMax = new double[width];
         Array.Fill(minValues, double.PositiveInfinity);
         Array.Fill(errorMin, double.PositiveInfinity);
         var first = int.MaxValue;

@@ -21,7 +21,8 @@ public static class Knee
     /// <param name="points">The points of a frontier, one row each.</param>
     /// <param name="directions">Direction of each objective.</param>
     public static double[] Distances(IReadOnlyList<double[]> points, IReadOnlyList<Direction> directions) =>
-        [.. ObjectiveMatrix.Normalise(ObjectiveMatrix.ToMinimisation(points, directions)).Select(GetDistanceBelowPlane)];
+        [.. ObjectiveMatrix.Normalise(ObjectiveMatrix.ToMinimisation(points, directions)).Select(
+            GetDistanceBelowPlane)];
 
     /// <summary>
     /// Returns the Euclidean distance of each normalised point to the ideal point, which has the best value of every
@@ -53,7 +54,8 @@ public static class Knee
         var rates = new List<MarginalRate>();
         for (var i = 1; i < order.Length; i++)
         {
-            var (from, to) = (points[order[i - 1]], points[order[i]]);
+            var from = points[order[i - 1]];
+            var to = points[order[i]];
             if (to[gain] > from[gain])
             {
                 rates.Add(new MarginalRate(order[i - 1], order[i], (to[cost] - from[cost]) / (to[gain] - from[gain])));

@@ -107,7 +107,8 @@ internal static class ObjectiveMatrix
         var normal = rows.Select(r => new double[r.Length]).ToArray();
         for (var j = 0; rows.Length > 0 && j < rows[0].Length; j++)
         {
-            var (best, worst) = (double.PositiveInfinity, double.NegativeInfinity);
+            var best = double.PositiveInfinity;
+            var worst = double.NegativeInfinity;
             foreach (var row in rows.Where(r => double.IsFinite(r[j])))
             {
                 best = Math.Min(best, row[j]);

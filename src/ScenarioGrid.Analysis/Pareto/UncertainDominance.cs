@@ -81,7 +81,8 @@ public static class UncertainDominance
     /// <summary>Sorts the cells in the fixed order that resolves cycles (see the remarks on the class).</summary>
     private static int[] Order(double[][] rows, IReadOnlyList<double[]> errors)
     {
-        var (exact, noisy) = (new double[rows.Length], new double[rows.Length]);
+        var exact = new double[rows.Length];
+        var noisy = new double[rows.Length];
         var normal = ObjectiveMatrix.Normalise(rows);
         for (var j = 0; rows.Length > 0 && j < rows[0].Length; j++)
         {
@@ -119,11 +120,13 @@ public static class UncertainDominance
     /// </summary>
     private static double[] ToErrorUnits(double[] values, double[] errors)
     {
-        var (steps, sum) = (new double[values.Length], 0.0);
+        var steps = new double[values.Length];
+        var sum = 0.0;
         var ascending = Enumerable.Range(0, values.Length).OrderBy(i => values[i]).ToArray();
         for (var k = 1; k < ascending.Length; k++)
         {
-            var (last, next) = (ascending[k - 1], ascending[k]);
+            var last = ascending[k - 1];
+            var next = ascending[k];
             var width = values[next] - values[last];
             var error = double.IsFinite(errors[last] + errors[next]) ? (errors[last] + errors[next]) / 2
                 : Math.Min(errors[last], errors[next]);

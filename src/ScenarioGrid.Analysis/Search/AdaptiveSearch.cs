@@ -61,7 +61,8 @@ public sealed class AdaptiveSearch(Campaign campaign, CellRun run)
     private const double BoxSize = 0.07;
 
     private readonly CellGrid _grid = new(campaign.Sweep, campaign.Seed);
-    private readonly SortedDictionary<long, CellResult> _screened = [], _full = [];
+    private readonly SortedDictionary<long, CellResult> _screened = [];
+    private readonly SortedDictionary<long, CellResult> _full = [];
 
     /// <summary>Returns the number of paths in a screening run.</summary>
     public static int GetScreeningPaths(Campaign campaign)
@@ -96,7 +97,8 @@ public sealed class AdaptiveSearch(Campaign campaign, CellRun run)
         do
         {
             strides = [.. strides.Select(s => Math.Max(1, (s + 1) / 2))];
-            while (await RunMissingAsync(FindPromising(_screened).SelectMany(c => GetNeighbours(c, strides)), isScreening: true,
+            while (await RunMissingAsync(
+                FindPromising(_screened).SelectMany(c => GetNeighbours(c, strides)), isScreening: true,
                 "neighbours of promising cells"))
             {
             }
@@ -104,8 +106,10 @@ public sealed class AdaptiveSearch(Campaign campaign, CellRun run)
         while (strides.Any(s => s > 1));
 
         await RunMissingAsync(
-            FindPromising(_screened).Concat(FindExtremes()).Concat(named), isScreening: false, "the frontier and the best cells");
-        while (await RunMissingAsync(FindRecommendationNeighbours(), isScreening: false, "neighbours of the recommendation"))
+            FindPromising(_screened).Concat(FindExtremes()).Concat(
+                named), isScreening: false, "the frontier and the best cells");
+        while (await RunMissingAsync(
+            FindRecommendationNeighbours(), isScreening: false, "neighbours of the recommendation"))
         {
         }
 
@@ -241,7 +245,8 @@ public sealed class AdaptiveSearch(Campaign campaign, CellRun run)
     /// Returns the cells that differ in one parameter. A numeric parameter moves by its stride in both directions, and
     /// a categorical parameter takes every other level.
     /// </summary>
-    private IEnumerable<long> GetNeighbours(long cell, int[] strides) => GetNeighbours(cell, (a, level) => _grid.Axes[a] switch
+    private IEnumerable<long> GetNeighbours(long cell, int[] strides) =>
+        GetNeighbours(cell, (a, level) => _grid.Axes[a] switch
     {
         { Unit: null, Levels: var all } => Enumerable.Range(0, all),
         { Levels: var all } => [Math.Max(0, level - strides[a]), Math.Min(all - 1, level + strides[a])],

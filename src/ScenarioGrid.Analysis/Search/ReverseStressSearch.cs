@@ -24,7 +24,8 @@ public sealed record StressEvaluation(double[] Severities, CellResult Result, IR
 
 /// <summary>The mildest stress case along a direction in which a configuration violates a limit.</summary>
 /// <param name="Evaluation">The stress case and its result.</param>
-/// <param name="LastPassDistance">The largest smaller distance up to which every limit passes at 95 % confidence.</param>
+/// <param name="LastPassDistance">The largest smaller distance up to which every limit passes at 95 %
+/// confidence.</param>
 /// <param name="FirstFailureDistance">
 /// The first distance, at or beyond this point, at which a limit fails at 95 % confidence. It is infinite if none was
 /// found.
@@ -49,10 +50,12 @@ public sealed record BreakingPoint(StressEvaluation Evaluation, double LastPassD
 public sealed class ReverseStressSearch(IReadOnlyList<double> maxSeverities, StressCaseRun run)
 {
     /// <summary>Initial and minimum step sizes for rotating the direction.</summary>
-    private const double InitialRotation = 0.5, MinRotation = 0.1;
+    private const double InitialRotation = 0.5;
+    private const double MinRotation = 0.1;
 
     /// <summary>Number of points inserted into a bracket per round, and number of rounds per direction.</summary>
-    private const int PointsPerBracket = 4, Rounds = 3;
+    private const int PointsPerBracket = 4;
+    private const int Rounds = 3;
 
     private static readonly double[] ScanDistances = [0.25, 0.5, 0.75, 1, 1.5, 2, 3, 4, 6, 8, 12, 16];
 
@@ -104,7 +107,8 @@ public sealed class ReverseStressSearch(IReadOnlyList<double> maxSeverities, Str
         var tried = lines.Select(_ => new SortedDictionary<double, StressEvaluation>()).ToArray();
         for (var round = 0; round < Rounds; round++)
         {
-            (int Line, double At)[] requests = [.. lines.Index().SelectMany(l => GetNextDistances(l.Item, tried[l.Index], round)
+            (int Line, double At)[] requests =
+                [.. lines.Index().SelectMany(l => GetNextDistances(l.Item, tried[l.Index], round)
                 .Select(at => (l.Index, at)))];
             if (requests.Length == 0)
             {
@@ -126,7 +130,8 @@ public sealed class ReverseStressSearch(IReadOnlyList<double> maxSeverities, Str
     /// Returns the distances to try next. The first round scans the whole direction. Later rounds refine the bracket
     /// between the last pass and the first failure.
     /// </summary>
-    private IEnumerable<double> GetNextDistances(double[] line, SortedDictionary<double, StressEvaluation> tried, int round)
+    private IEnumerable<double> GetNextDistances(
+        double[] line, SortedDictionary<double, StressEvaluation> tried, int round)
     {
         if (round == 0)
         {
@@ -138,14 +143,16 @@ public sealed class ReverseStressSearch(IReadOnlyList<double> maxSeverities, Str
         var passing = tried.Keys.Where(at => at < failing).DefaultIfEmpty(0).Last();
         return failing == 0
             ? []
-            : Enumerable.Range(1, PointsPerBracket).Select(i => passing + (failing - passing) * i / (PointsPerBracket + 1));
+            : Enumerable.Range(1, PointsPerBracket).Select(
+                i => passing + (failing - passing) * i / (PointsPerBracket + 1));
     }
 
     /// <summary>
     /// Returns the first case that fails at 95 % confidence, or from which all point estimates violate a limit. An
     /// isolated violation could be sampling error.
     /// </summary>
-    private static KeyValuePair<double, StressEvaluation>? FindFirstFailure(SortedDictionary<double, StressEvaluation> tried)
+    private static KeyValuePair<double, StressEvaluation>? FindFirstFailure(
+        SortedDictionary<double, StressEvaluation> tried)
     {
         foreach (var (at, evaluation) in tried.Where(t => t.Value.ViolatesLimit))
         {

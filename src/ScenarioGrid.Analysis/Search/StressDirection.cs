@@ -8,7 +8,8 @@ namespace ScenarioGrid.Analysis.Search;
 /// </summary>
 /// <param name="Name">The name of the stress case that defines the direction.</param>
 /// <param name="Steps">The change of each uncertainty between the base case and that stress case.</param>
-/// <param name="MaxSeverity">The largest multiple of the steps that keeps every parameter within its valid range.</param>
+/// <param name="MaxSeverity">The largest multiple of the steps that keeps every parameter within its valid
+/// range.</param>
 public sealed record StressDirection(string Name, double[] Steps, double MaxSeverity)
 {
     /// <summary>Index of the only uncertainty that changes, or -1 if several do.</summary>

@@ -27,7 +27,8 @@ internal static class AttackFeasibility
         // A budget that the analyst chose is part of the threat model. A default budget is not, so a profitable attack
         // that only the default budget prevents has not been tested.
         return obstacle is AttackBlocker.Arbitrage or AttackBlocker.Horizon
-            || (obstacle == AttackBlocker.InsufficientBudget && GetMedian("engaged") == 0 && !HasChosenBudget(campaign, attack));
+            || (obstacle == AttackBlocker.InsufficientBudget && GetMedian("engaged") == 0 && !HasChosenBudget(
+                campaign, attack));
     }
 
     private static bool HasChosenBudget(Campaign campaign, InstanceSpec attack) =>

@@ -25,7 +25,8 @@ namespace ScenarioGrid.Analysis.Selection;
 /// <param name="Failed">Cells that failed, with the reason.</param>
 public sealed record Frontier(
     IReadOnlyList<Objective> Objectives, IReadOnlyList<EvaluatedCell> Cells, IReadOnlyList<bool> IsOnFrontier,
-    IReadOnlyList<double> MembershipProbability, Recommendation? Recommendation, IReadOnlyList<SensitivityAnalysis?> Effects,
+    IReadOnlyList<double> MembershipProbability, Recommendation? Recommendation,
+    IReadOnlyList<SensitivityAnalysis?> Effects,
     IReadOnlyList<CellResult> Failed)
 {
     /// <summary>Number of bootstrap draws for the membership probabilities.</summary>
@@ -43,7 +44,8 @@ public sealed record Frontier(
     public static Frontier Compute(Campaign campaign, CellGrid grid, IEnumerable<CellResult> results)
     {
         var frontier = Recommend(campaign, grid, results);
-        var (cells, objectives) = (frontier.Cells, frontier.Objectives);
+        var cells = frontier.Cells;
+        var objectives = frontier.Objectives;
         if (frontier.Recommendation is null)
         {
             return frontier;
@@ -57,7 +59,8 @@ public sealed record Frontier(
         double[] EstimateMembership()
         {
             double[][] indifference =
-                [.. values.Select(v => v.Select((o, j) => Difference.GetHalfMargin(o, objectives[j].UpperBound)).ToArray())];
+                [.. values.Select(
+                    v => v.Select((o, j) => Difference.GetHalfMargin(o, objectives[j].UpperBound)).ToArray())];
             return FrontierProbability.Compute(
                 [.. cells.Select(c => c.Objectives)], directions, MembershipDraws, campaign.Seed,
                 [.. cells.Select(c => c.Residuals)], indifference);

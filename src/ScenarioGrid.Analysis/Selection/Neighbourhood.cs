@@ -17,7 +17,8 @@ public sealed class Neighbourhood
     /// <summary>Returns the next lower and next higher cell along a parameter, if they exist.</summary>
     public IEnumerable<EvaluatedCell> GetNeighbours(EvaluatedCell cell, int parameter)
     {
-        var (line, order) = (_lines[parameter], CreateComparer(parameter));
+        var line = _lines[parameter];
+        var order = CreateComparer(parameter);
         var place = Array.BinarySearch(line, cell, order);
         var above = place < 0 ? ~place : place;
         var below = above - 1;

@@ -147,7 +147,8 @@ public sealed record Recommendation(
         var means = cells.Select(_ => new double[directions.Length]).ToArray();
         foreach (var estimates in EvaluatedCell.GetObjectivesByCase(cells))
         {
-            var scaled = ObjectiveMatrix.Normalise(ObjectiveMatrix.ToMinimisation([.. estimates.Select(Values)], directions));
+            var scaled = ObjectiveMatrix.Normalise(
+                ObjectiveMatrix.ToMinimisation([.. estimates.Select(Values)], directions));
             bool[] isMaterial = [.. objectives.Select(
                 (o, j) => Difference.HasMaterialRange([.. estimates.Select(e => e[j].Value)], o))];
             means = [.. means.Zip(scaled, (sum, row) =>
@@ -184,7 +185,8 @@ public sealed record Recommendation(
     private static int[] FindDiscriminatingObjectives(EvaluatedCell[] cells, IReadOnlyList<Objective> objectives) =>
         [.. Enumerable.Range(0, cells[0].Means.Count).Where(j =>
         {
-            var (low, high) = (cells.MinBy(c => c.Means[j].Value)!, cells.MaxBy(c => c.Means[j].Value)!);
+            var low = cells.MinBy(c => c.Means[j].Value)!;
+            var high = cells.MaxBy(c => c.Means[j].Value)!;
             return cells.Any(c => Difference.ComputeForMeans(c, low, objectives, j).IsMaterial
                 || Difference.ComputeForMeans(c, high, objectives, j).IsMaterial);
         })];

@@ -198,7 +198,8 @@ public sealed class RecommendationText(
     {
         string Part(Change kind) =>
             List(changes.Index().Where(c => c.Item.Change == kind).Select(c => Verb(c.Item, c.Index)));
-        var (gains, costs) = (Part(Change.Better), Part(Change.Worse));
+        var gains = Part(Change.Better);
+        var costs = Part(Change.Worse);
         string[] still = [.. changes.Where(c => c.Change == Change.WithinNoise).Select(c => c.Measure)];
         var same = List(still);
         var moved = gains.Length > 0 && costs.Length > 0 ? $"{gains} but {costs}" : gains + costs;
@@ -222,7 +223,8 @@ public sealed class RecommendationText(
         var lost = other.Limits
             .Where((t, i) => t.Verdict != Verdict.Pass && chosen.Limits[i].Verdict == Verdict.Pass)
             .Select(t => t.Verdict == Verdict.Fail ? $"fails '{t.Text}'" : $"leaves '{t.Text}' undecided").ToArray();
-        string[] broken = [.. other.StressCases.Where(w => w.Fails && chosen.StressCases.Any(c => c.IsAccepted && c.Name == w.Name))
+        string[] broken =
+            [.. other.StressCases.Where(w => w.Fails && chosen.StressCases.Any(c => c.IsAccepted && c.Name == w.Name))
             .Select(w => $"'{w.Name}'")];
         return (lost.Length == 0 ? "" : ", and " + List(lost))
             + (broken.Length == 0 ? "" : $", and breaks in {List(broken)}");

@@ -21,7 +21,8 @@ namespace ScenarioGrid.Analysis.Selection;
 /// </remarks>
 internal static class TieBreaker
 {
-    private const double Tolerance = 0.05, ImmaterialTolerance = 0.15;
+    private const double Tolerance = 0.05;
+    private const double ImmaterialTolerance = 0.15;
 
     /// <summary>Descriptions of the tie-breaking criteria, in order of priority.</summary>
     private static readonly string[] Criteria =

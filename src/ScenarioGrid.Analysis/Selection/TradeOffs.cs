@@ -36,7 +36,8 @@ public sealed record TradeOffs(
             return new TradeOffs([], [], null);
         }
 
-        var (cells, objectives) = (frontier.Cells, frontier.Objectives);
+        var cells = frontier.Cells;
+        var objectives = frontier.Objectives;
         IEnumerable<(int Index, EvaluatedCell Cell)> FindChanged(int count, Func<int, EvaluatedCell> choose) =>
             Enumerable.Range(0, count)
                 .Select(i => (Index: i, Cell: cells.First(c => c.Index == choose(i).Index)))
@@ -48,7 +49,8 @@ public sealed record TradeOffs(
             objectives.Count > 1 ? objectives.Count : 0,
             o => Choose([.. eligible.Select(c => DuplicateObjective(c, o))], [.. objectives, objectives[o]]));
         return new TradeOffs(
-            [.. withoutLimit.Where(o => !o.Cell.Passes)], [.. withDoubleWeight], FindMaxRegret(eligible, choice, objectives));
+            [.. withoutLimit.Where(o => !o.Cell.Passes)], [.. withDoubleWeight], FindMaxRegret(
+                eligible, choice, objectives));
     }
 
     /// <summary>
@@ -75,7 +77,8 @@ public sealed record TradeOffs(
         return cell with
         {
             Limits = Remove(cell.Limits), StressCases = cases,
-            PassesRequiredCases = !campaign.StressCases.IsUserDefined || cases.Count(w => !w.IsAccepted) <= campaign.StressCases.MaxFailures,
+            PassesRequiredCases = !campaign.StressCases.IsUserDefined || cases.Count(w => !w.IsAccepted)
+                <= campaign.StressCases.MaxFailures,
         };
     }
 
@@ -99,7 +102,8 @@ public sealed record TradeOffs(
         EvaluatedCell[] cells, EvaluatedCell choice, IReadOnlyList<Objective> objectives)
     {
         Direction[] directions = [.. objectives.Select(o => o.Direction)];
-        double[][] cases = [.. EvaluatedCell.GetObjectivesByCase(cells).Select(estimates => ObjectiveMatrix.Normalise(ObjectiveMatrix.ToMinimisation(
+        double[][] cases = [.. EvaluatedCell.GetObjectivesByCase(cells).Select(
+            estimates => ObjectiveMatrix.Normalise(ObjectiveMatrix.ToMinimisation(
             [.. estimates.Select(e => e.Select(o => o.Value).ToArray())], directions)).Select(r => r.Sum()).ToArray())];
         double[][] losses = [.. cells.Select((_, c) => cases.Select(w => w[c]).ToArray())];
         var (regret, worstCase) = ComputeRegrets(losses)[Array.IndexOf(cells, choice)];

@@ -82,14 +82,17 @@ public sealed record SensitivityAnalysis(
     {
         private readonly IReadOnlyList<double[]> _settings;
         private readonly double[] _deviations;
-        private readonly double _mean, _variance;
+        private readonly double _mean;
+        private readonly double _variance;
         private readonly double[][] _levels;
         private readonly int[][] _levelOf;
         private readonly bool _isNearlyGrid;
 
         public Design(IReadOnlyList<double[]> settings, IReadOnlyList<double> values, double mean, double variance)
         {
-            (_settings, _mean, _variance) = (settings, mean, variance);
+            _settings = settings;
+            _mean = mean;
+            _variance = variance;
             _deviations = [.. values.Select(v => v - mean)];
             var axes = settings[0].Length;
             _levels =
@@ -107,7 +110,8 @@ public sealed record SensitivityAnalysis(
         {
             var means = Means([axis]);
             var others = Enumerable.Range(0, _levels.Length).Where(a => a != axis).ToArray();
-            return new AxisEffect(name, Share(GetVarianceOfMeans(means)), Math.Max(0, Share(_variance - GetVarianceOfMeans(Means(others)))),
+            return new AxisEffect(name, Share(GetVarianceOfMeans(means)),
+                Math.Max(0, Share(_variance - GetVarianceOfMeans(Means(others)))),
                 [.. _levels[axis].Select((setting, level) => (setting, _mean + means[level]))]);
         }
 
@@ -127,7 +131,8 @@ public sealed record SensitivityAnalysis(
             var between = 0.0;
             foreach (var (begin, end) in bins)
             {
-                var (setting, sum) = (0.0, 0.0);
+                var setting = 0.0;
+                var sum = 0.0;
                 for (var i = begin; i < end; i++)
                 {
                     setting += _settings[order[i]][axis];
@@ -174,7 +179,9 @@ public sealed record SensitivityAnalysis(
 
         private double Pair(int i, int j)
         {
-            var (rows, columns, cells) = (Means([i]), Means([j]), Means([i, j]));
+            var rows = Means([i]);
+            var columns = Means([j]);
+            var cells = Means([i, j]);
             var sum = 0.0;
             for (var a = 0; a < rows.Count; a++)
             {

@@ -30,7 +30,8 @@ public static class SobolIndices
     /// </summary>
     /// <param name="values">The objective in each cell, or a non-finite value if it is missing.</param>
     /// <param name="parameterCount">The number of parameters.</param>
-    public static IReadOnlyList<(Estimate First, Estimate Total)> Compute(IReadOnlyList<double> values, int parameterCount)
+    public static IReadOnlyList<(Estimate First, Estimate Total)> Compute(
+        IReadOnlyList<double> values, int parameterCount)
     {
         double[][] rows = [.. values.Chunk(GetRowLength(parameterCount))
             .Where(r => r.Length == GetRowLength(parameterCount) && r.All(double.IsFinite))];
@@ -49,7 +50,8 @@ public static class SobolIndices
 
     private static Estimate Ratio(double[] variances, double[] parts)
     {
-        var (n, all) = ((double)parts.Length, variances.Sum());
+        var n = (double)parts.Length;
+        var all = variances.Sum();
         var ratio = parts.Sum() / all;
         var error = Math.Sqrt(parts.Zip(variances, (d, v) => Square(d - ratio * v)).Sum() * n / (n - 1)) / all;
         var estimate = Estimate.Symmetric(ratio, error, n - 1, parts.Length);

@@ -37,11 +37,13 @@ public sealed class ClusterCheck(ClusterLink link, Terminal terminal)
 
         if (job.Engine != ClusterVersion.Compute(BuiltInComponents.Catalog))
         {
-            terminal.Note($"{job.Id} was computed by engine {job.Engine}; this is {ClusterVersion.Compute(BuiltInComponents.Catalog)}");
+            terminal.Note(
+                $"{job.Id} was computed by engine {job.Engine}; this is {ClusterVersion.Compute(BuiltInComponents.Catalog)}");
         }
 
         var result = job.Status!;
-        var outcome = await RunCompletion.PromptlyAsync(() => LivenessChecker.Decide(model, result.ToOutcome()!, stop: stop), stop);
+        var outcome = await RunCompletion.PromptlyAsync(
+            () => LivenessChecker.Decide(model, result.ToOutcome()!, stop: stop), stop);
         return (outcome, TimeSpan.FromSeconds(result.Seconds));
     }
 

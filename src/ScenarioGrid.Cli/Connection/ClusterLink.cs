@@ -39,7 +39,8 @@ public sealed class ClusterLink : IAsyncDisposable
 
     /// <summary>A client for cancelling and removing work. It still works after Ctrl-C and gives up quickly.</summary>
     public CampaignClient CleanupClient => new(
-        new RetryingCampaignService(_inner, Address, CleanupPatience, TimeProvider.System, _ => { }, CancellationToken.None)
+        new RetryingCampaignService(
+            _inner, Address, CleanupPatience, TimeProvider.System, _ => { }, CancellationToken.None)
         {
             MaxRateLimitWait = CleanupPatience,
         },
@@ -62,7 +63,8 @@ public sealed class ClusterLink : IAsyncDisposable
             _ => throw new InvalidOperationException($"no way to {address}"),
         };
         return new ClusterLink(
-            new RetryingCampaignService(front, address.Text, time, TimeProvider.System, terminal.Note, stop), front, address.Text);
+            new RetryingCampaignService(
+                front, address.Text, time, TimeProvider.System, terminal.Note, stop), front, address.Text);
     }
 
     /// <summary>The campaign that an id or the beginning of one names.</summary>

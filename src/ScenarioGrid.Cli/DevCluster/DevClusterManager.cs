@@ -176,7 +176,8 @@ public sealed class DevClusterManager(string folder, Terminal terminal)
         }
         catch (IOException e)
         {
-            throw new CommandException(ExitCode.Usage, $"another command works on the cluster in {folder} ({e.Message})");
+            throw new CommandException(
+                ExitCode.Usage, $"another command works on the cluster in {folder} ({e.Message})");
         }
     }
 }

@@ -92,9 +92,11 @@ public sealed class ClusterProgress(Terminal terminal)
 
     private string Text(CampaignStatus status, int? silos)
     {
-        var (first, last) = (_seen.Peek(), _seen.Last());
+        var first = _seen.Peek();
+        var last = _seen.Last();
         var seconds = (last.At - first.At).TotalSeconds;
-        var (rate, eta) = ("", "");
+        var rate = "";
+        var eta = "";
         if (seconds > 0 && last.PathTicks > first.PathTicks)
         {
             rate = $"  {Terminal.Short((last.PathTicks - first.PathTicks) / seconds)} path-ticks/s";

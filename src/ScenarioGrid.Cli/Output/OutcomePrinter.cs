@@ -16,7 +16,9 @@ namespace ScenarioGrid.Cli.Output;
 /// <summary>Prints what a run came to: thresholds, frontier, recommendation.</summary>
 public static class OutcomePrinter
 {
-    private const int FrontierRowsMax = 15, FailedMax = 5, MeasuredMax = 3;
+    private const int FrontierRowsMax = 15;
+    private const int FailedMax = 5;
+    private const int MeasuredMax = 3;
 
     /// <summary>Prints for people (table) or programs (json, jsonl, csv).</summary>
     public static void Print(RunOutcome outcome, string output, Terminal terminal)
@@ -53,7 +55,8 @@ public static class OutcomePrinter
 
     private static void PrintTables(RunOutcome outcome, Terminal terminal)
     {
-        var (campaign, frontier) = (outcome.Campaign, outcome.Frontier);
+        var campaign = outcome.Campaign;
+        var frontier = outcome.Frontier;
         Terminal.Line(terminal.Bold(outcome.Provenance.Run) + string.Create(CultureInfo.InvariantCulture,
             $"  {frontier.Cells.Count}/{outcome.Grid.Count} cells  {campaign.PathsText} paths  seed {campaign.Seed}  "
             + $"sha256 {outcome.Provenance.ResultHash[..16]}"));

@@ -34,7 +34,10 @@ public sealed class RowWriter : IDisposable
     /// <param name="terminal">Draws tables.</param>
     public RowWriter(TextWriter to, string format, IReadOnlyList<string> columns, Terminal terminal)
     {
-        (_to, _format, _columns, _terminal) = (to, format, columns, terminal);
+        _to = to;
+        _format = format;
+        _columns = columns;
+        _terminal = terminal;
         if (format == "csv")
         {
             AddLine(string.Join(',', columns.Select(CsvReport.Quoted)));
@@ -51,7 +54,8 @@ public sealed class RowWriter : IDisposable
         switch (_format)
         {
             case "csv":
-                AddLine(string.Join(',', row.Select(v => CsvReport.Quoted(Plain(v is FormattedValue shown ? shown.Value : v)))));
+                AddLine(string.Join(
+                    ',', row.Select(v => CsvReport.Quoted(Plain(v is FormattedValue shown ? shown.Value : v)))));
                 break;
             case "jsonl":
                 AddLine(JsonText(row));

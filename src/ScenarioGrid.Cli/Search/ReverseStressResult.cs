@@ -16,7 +16,8 @@ namespace ScenarioGrid.Cli.Search;
 /// <param name="Together">The nearest world that breaks it, of all mixtures.</param>
 /// <param name="Words">Says it.</param>
 public sealed record ReverseStressResult(
-    IReadOnlyList<StressDirection> Hardships, StressEvaluation Expected, BreakingPoint?[] Alone, BreakingPoint? Together,
+    IReadOnlyList<StressDirection> Hardships, StressEvaluation Expected, BreakingPoint?[] Alone,
+    BreakingPoint? Together,
     ReverseStressText Words)
 {
     /// <summary>The nearest world that breaks it, or null.</summary>

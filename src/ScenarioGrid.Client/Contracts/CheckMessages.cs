@@ -153,7 +153,8 @@ public readonly record struct LevelEndMessage(
 
 /// <summary>The converter between the model checker's types and the surrogates that are sent between silos.</summary>
 [RegisterConverter]
-public sealed class CheckConverter : IConverter<FoundState, FirstViolationMessage>, IConverter<LevelSummary, LevelEndMessage>
+public sealed class CheckConverter
+    : IConverter<FoundState, FirstViolationMessage>, IConverter<LevelSummary, LevelEndMessage>
 {
     public FoundState ConvertFromSurrogate(in FirstViolationMessage m) => new(m.Level, m.Low, m.High, m.Action);
 

@@ -6,7 +6,11 @@ namespace ScenarioGrid.Client.Contracts;
 public sealed class GridException : Exception
 {
     public GridException(string code, string message, long cell = -1)
-        : base(message) => (Code, Cell) = (code, cell);
+        : base(message)
+    {
+        Code = code;
+        Cell = cell;
+    }
 
     /// <summary>
     /// The error code, such as UNKNOWN_CAMPAIGN, CANCELLED, BUSY, INTERNAL or the code of a campaign diagnostic.

@@ -22,7 +22,10 @@ public static class RedisOptions
     /// <summary>The Orleans service id if none is set.</summary>
     public const string DefaultServiceId = "scenariogrid";
 
-    private const int HeartbeatMs = 500, ConnectMs = 3000, DeadSocketMs = 8000, KeepAliveSeconds = 2;
+    private const int HeartbeatMs = 500;
+    private const int ConnectMs = 3000;
+    private const int DeadSocketMs = 8000;
+    private const int KeepAliveSeconds = 2;
 
     /// <summary>Options of a connection that waits for Redis, comes back by itself and gives up an operation in
     /// time.</summary>
@@ -78,7 +81,8 @@ public static class RedisOptions
     /// </summary>
     private static void GiveUpDeadSocket(Socket? socket)
     {
-        const int tcp = 6, userTimeout = 18;
+        const int tcp = 6;
+        const int userTimeout = 18;
         if (OperatingSystem.IsLinux() && socket is { ProtocolType: ProtocolType.Tcp })
         {
             socket.SetRawSocketOption(tcp, userTimeout, BitConverter.GetBytes(DeadSocketMs));

@@ -159,7 +159,8 @@ public sealed record Axis
             return Enumerable.Range(0, Levels).MinBy(l => Math.Abs(ListedLevels[l] - value));
         }
 
-        var (below, above) = (0, Levels - 1);
+        var below = 0;
+        var above = Levels - 1;
         while (above - below > 1)
         {
             var middle = (below + above) / 2;

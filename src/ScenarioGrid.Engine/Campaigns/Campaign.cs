@@ -115,7 +115,8 @@ public sealed record Campaign
     /// <summary>Returns the bounds of a measure on any path. For a total, they cover all ticks.</summary>
     public (double Lowest, double Highest) GetBounds(int measure)
     {
-        var (port, times) = (Measures[measure].Port, Measures[measure].Port.Aggregation == Aggregation.Total ? Ticks : 1);
+        var port = Measures[measure].Port;
+        var times = Measures[measure].Port.Aggregation == Aggregation.Total ? Ticks : 1;
         return (port.Low * times, port.High * times);
     }
 

@@ -12,7 +12,8 @@ public static class Correlation
         var matrix = names.Select((_, i) => names.Select((_, j) => i == j ? 1.0 : 0.0).ToArray()).ToArray();
         foreach (var pair in pairs)
         {
-            var (i, j) = (indexByName[pair.First], indexByName[pair.Second]);
+            var i = indexByName[pair.First];
+            var j = indexByName[pair.Second];
             matrix[i][j] = matrix[j][i] = pair.Value;
         }
 

@@ -20,7 +20,8 @@ public static class SlotNames
     public static InstanceSpec? Find(IReadOnlyList<InstanceSpec> instances, string name) => Find(instances, name, 0);
 
     /// <summary>Returns an error message if a slot reference leads to several instances, or else null.</summary>
-    public static string? DescribeAmbiguity(IReadOnlyList<InstanceSpec> instances, string name) => DescribeAmbiguity(instances, name, 0);
+    public static string? DescribeAmbiguity(IReadOnlyList<InstanceSpec> instances, string name) =>
+        DescribeAmbiguity(instances, name, 0);
 
     /// <summary>Returns candidates for a mistyped name: slot references if it has a dot, or else instances.</summary>
     public static IEnumerable<string> GetCandidates(string typed, IReadOnlyList<InstanceSpec> instances) =>

@@ -16,9 +16,11 @@ public sealed record StressCase(string Name, double[]? Settings, int Uncertainty
 /// <param name="IsUserDefined">
 /// True for user-defined stress cases. False for default stress cases, which only help to rank configurations.
 /// </param>
-/// <param name="MinPassShare">The share of user-defined stress cases in which a configuration must meet its limits.</param>
+/// <param name="MinPassShare">The share of user-defined stress cases in which a configuration must meet its
+/// limits.</param>
 public sealed record StressCaseSet(
-    IReadOnlyList<Axis> Axes, double[] BaseValues, IReadOnlyList<StressCase> All, bool IsUserDefined, double MinPassShare = 1)
+    IReadOnlyList<Axis> Axes, double[] BaseValues, IReadOnlyList<StressCase> All, bool IsUserDefined,
+    double MinPassShare = 1)
 {
     private const int MinPaths = 64;
 

@@ -109,7 +109,8 @@ public sealed class Wiring
         ArgumentNullException.ThrowIfNull(slot);
         var ports = slot.Ports.Where(p => p.Route!.Slots.Count == 1).ToLookup(p => p.Route!.IsOptional);
         var hasOnlyOptionalPorts = ports[true].Any() && !ports[false].Any();
-        return hasOnlyOptionalPorts ? ports[true].Any(p => SupportsPort(kind, p)) : ports[false].All(p => SupportsPort(kind, p));
+        return hasOnlyOptionalPorts
+            ? ports[true].Any(p => SupportsPort(kind, p)) : ports[false].All(p => SupportsPort(kind, p));
     }
 
     /// <summary>Returns the instances with every slot entry that names one instance replaced by another.</summary>
@@ -132,7 +133,8 @@ public sealed class Wiring
             isSettled = true;
             foreach (var wire in _inputs)
             {
-                var (from, to) = (wire.From.Instance, wire.To.Instance);
+                var from = wire.From.Instance;
+                var to = wire.To.Instance;
                 var requiredPasses = passes[from] + (wire.Delayed || from >= to ? 1 : 0);
                 if (requiredPasses > passes[to])
                 {
@@ -257,7 +259,8 @@ public sealed class Wiring
             {
                 if (info.Fallback is null && info.Kind == LaneKind.Input && step > 0)
                 {
-                    var (spec, first) = (_instances[instance], info.Route.Slots[0]);
+                    var spec = _instances[instance];
+                    var first = info.Route.Slots[0];
                     var named = followed == 0 ? GetSlotTargets(spec, first)[0] : _instances[start].Name;
                     var last = _instances[reached[0]];
                     var (code, reason) = last.Kind.Slots.Any(s => s.Name == slot)

@@ -23,7 +23,8 @@ public sealed class DiagnosticBag
     public bool HasErrors => _errors.Count > 0;
 
     /// <summary>Returns true if a node already has an error, so that follow-on errors can be skipped.</summary>
-    public bool HasErrorAt(SpecNode at) => _errors.Any(p => (p.File, p.Line, p.Column) == (at.File, at.Line, at.Column));
+    public bool HasErrorAt(SpecNode at) =>
+        _errors.Any(p => (p.File, p.Line, p.Column) == (at.File, at.Line, at.Column));
 
     /// <summary>Adds an error at the location of a node.</summary>
     public void Add(SpecNode at, string code, string message) => Add(at.File, at.Line, at.Column, code, message);

@@ -42,7 +42,8 @@ public static class Suggestion
             // The names must share at least one letter, so one single-letter name never suggests another.
             if (distance < bestDistance && distance < Math.Max(folded.Length, candidate.Length))
             {
-                (best, bestDistance) = (name, distance);
+                best = name;
+                bestDistance = distance;
             }
         }
 

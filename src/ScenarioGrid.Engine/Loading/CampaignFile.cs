@@ -26,7 +26,8 @@ public static class CampaignFile
     private static readonly string[] ScenarioKeys = ["horizon", "tick", "instances", "correlations", "stress"];
 
     /// <summary>Reads a campaign from text. Returns null after reporting at least one error.</summary>
-    public static Campaign? Read(string text, ComponentCatalog catalog, DiagnosticBag problems, string file = "campaign") =>
+    public static Campaign? Read(
+        string text, ComponentCatalog catalog, DiagnosticBag problems, string file = "campaign") =>
         Read(file, Encoding.UTF8.GetBytes(text), catalog, problems);
 
     /// <summary>Reads a campaign from UTF-8 bytes. Returns null after reporting at least one error.</summary>
@@ -36,7 +37,8 @@ public static class CampaignFile
     /// <param name="problems">The collector of errors and warnings.</param>
     /// <param name="tables">The tables that the campaign refers to, or null for none.</param>
     public static Campaign? Read(
-        string file, ReadOnlySpan<byte> bytes, ComponentCatalog catalog, DiagnosticBag problems, TableSet? tables = null)
+        string file, ReadOnlySpan<byte> bytes, ComponentCatalog catalog, DiagnosticBag problems,
+        TableSet? tables = null)
     {
         var root = SpecReader.Read(file, bytes, problems);
         return root is null ? null : Bind(root, Encoding.UTF8.GetString(bytes), catalog, problems, tables);
@@ -60,7 +62,8 @@ public static class CampaignFile
     {
         var keys = new KeyReader(problems);
         keys.CheckKnown(map, Keys);
-        var (values, scenario) = (new ValueReader(problems), keys.Map(map, "scenario"));
+        var values = new ValueReader(problems);
+        var scenario = keys.Map(map, "scenario");
         var (tick, ticks) = ReadClock(scenario, keys, values);
         var system = new ScenarioBinder(catalog, keys, values, tables).Read(scenario);
         CheckBars(system, tick, values);
@@ -82,7 +85,8 @@ public static class CampaignFile
             CheckConsistency(system, sweep, stressCases, (tick, tick * ticks), problems);
         }
 
-        var (name, seed) = (ReadName(map, keys, problems), keys.Integer(map, "seed", 0, long.MaxValue, 1));
+        var name = ReadName(map, keys, problems);
+        var seed = keys.Integer(map, "seed", 0, long.MaxValue, 1);
         var description = keys.OptionalText(map, "about") ?? "";
         if (problems.HasErrors)
         {
@@ -122,14 +126,16 @@ public static class CampaignFile
     private static (Sweep Sweep, long? Current) ReadSweep(
         SpecMap map, BoundScenario system, KeyReader keys, ValueReader values, bool hasObjectives)
     {
-        var (sweeps, given) = (new SweepBinder(system, keys, values), keys.OptionalMap(map, "sweep"));
+        var sweeps = new SweepBinder(system, keys, values);
+        var given = keys.OptionalMap(map, "sweep");
         var (sweep, current) = new PresetBinder(system, keys, values).Read(
             map, sweeps.Read(given, hasObjectives), hasObjectives);
         return sweeps.ApplySubset(given, sweep, current);
     }
 
     private static void CheckConsistency(
-        BoundScenario system, Sweep sweep, StressCaseSet stressCases, (double Tick, double Horizon) clock, DiagnosticBag problems)
+        BoundScenario system, Sweep sweep, StressCaseSet stressCases, (double Tick, double Horizon) clock,
+        DiagnosticBag problems)
     {
         Axis[] axes = [.. sweep.Axes, .. stressCases.Axes];
         CrossChainChecks.Warn(system, axes, problems);
@@ -224,7 +230,8 @@ public static class CampaignFile
         foreach (var (i, threshold) in thresholds.Index())
         {
             var needed = RequiredSampleSize.Compute(
-                StatisticCatalog.Find(threshold.Statistic)!, StressCaseVerdict.ParseComparison(threshold.Sign), threshold.Limit,
+                StatisticCatalog.Find(threshold.Statistic)!, StressCaseVerdict.ParseComparison(
+                    threshold.Sign), threshold.Limit,
                 paths);
             if (needed > paths)
             {

@@ -38,7 +38,8 @@ public static class CampaignOverrides
             var equals = text.IndexOf('=', StringComparison.Ordinal);
             if (equals < 1)
             {
-                problems.Add(Option, 1, 1, "OVERRIDE", $"{Diagnostic.Quote(text)} is not an override; write name=value");
+                problems.Add(
+                    Option, 1, 1, "OVERRIDE", $"{Diagnostic.Quote(text)} is not an override; write name=value");
             }
             else if (ResolvePath(root, text[..equals]) is not { } path)
             {
@@ -78,7 +79,8 @@ public static class CampaignOverrides
         var copy = node.CopyUnder(parent, segment);
         if (node is SpecMap map)
         {
-            var added = changes.Where(c => GetParentPath(c.Key) == path && !map.TryGet(GetKey(c.Key, path), out _)).ToList();
+            var added = changes.Where(c => GetParentPath(c.Key) == path && !map.TryGet(GetKey(c.Key, path), out _))
+                .ToList();
             foreach (var entry in map.Entries)
             {
                 var childPath = path.Length == 0 ? entry.Key : $"{path}.{entry.Key}";

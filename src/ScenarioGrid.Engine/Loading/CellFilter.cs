@@ -17,7 +17,8 @@ public static class CellFilter
     /// <param name="campaign">The campaign with its full sweep.</param>
     /// <param name="filters">Filters such as "twap.window=30m" or "twap.window=30m,1h". All must match.</param>
     /// <param name="problems">The collector of errors.</param>
-    public static IReadOnlyList<string> CreateOverrides(Campaign campaign, IReadOnlyList<string> filters, DiagnosticBag problems)
+    public static IReadOnlyList<string> CreateOverrides(
+        Campaign campaign, IReadOnlyList<string> filters, DiagnosticBag problems)
     {
         var overrides = new List<string>();
         var wanted = new List<(int Axis, double[] Values)>();
@@ -48,7 +49,8 @@ public static class CellFilter
                 wanted.Add((campaign.Sweep.Axes.ToList().IndexOf(axis), values));
                 if (axis.IsSwept)
                 {
-                    overrides.Add($"sweep.{axis.Name}=[{string.Join(", ", values.Select(v => FormatExactly(axis, v)))}]");
+                    overrides.Add(
+                        $"sweep.{axis.Name}=[{string.Join(", ", values.Select(v => FormatExactly(axis, v)))}]");
                 }
             }
         }
@@ -64,7 +66,8 @@ public static class CellFilter
         if (campaign.Sweep.Presets.Any(p => !IsWanted(p.Cell)))
         {
             string FormatSettings(long cell) => string.Join(
-                ", ", grid.Axes.Zip(grid.Settings(cell), (axis, value) => $"{axis.Name}: {FormatExactly(axis, value)}"));
+                ", ", grid.Axes.Zip(
+                    grid.Settings(cell), (axis, value) => $"{axis.Name}: {FormatExactly(axis, value)}"));
             var kept = campaign.Sweep.Presets.Where(p => IsWanted(p.Cell))
                 .Select(p => $"{p.Name}: {{{FormatSettings(p.Cell)}}}");
             yield return $"packages={{{string.Join(", ", kept)}}}";

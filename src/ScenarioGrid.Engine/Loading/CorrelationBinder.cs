@@ -98,7 +98,8 @@ internal sealed class CorrelationBinder(KeyReader keys)
         }
 
         var markets = GetMarketNames(system.Instances);
-        for (var corner = 0; corner < 1 << uncertain.Length && !keys.Problems.HasErrors && uncertain.Length > 0; corner++)
+        for (var corner = 0; corner < 1 << uncertain.Length && !keys.Problems.HasErrors
+            && uncertain.Length > 0; corner++)
         {
             var pairs = system.Correlations.ToList();
             foreach (var (number, axis) in uncertain.Index())

@@ -19,7 +19,8 @@ internal static class CrossChainChecks
             from level in Enumerable.Range(0, axis.Levels)
             let name = system.Instances[(int)axis.Value(level)].Name
             select SlotNames.Resolve(system.Instances, new SlotAssignment(axis.Owner, axis.Field, name));
-        foreach (var (trader, home, venue, there) in variants.Prepend(system.Instances).SelectMany(FindCrossChainTrades).Distinct())
+        foreach (var (trader, home, venue, there) in variants.Prepend(system.Instances).SelectMany(FindCrossChainTrades)
+            .Distinct())
         {
             problems.Warn(system.Locations[trader], "CHAIN", $"{trader} is on {home} but trades at {venue} on {there}, "
                 + $"with no bridge between them; put both on one chain, for example '{Chain}: {trader}.{Chain}'");

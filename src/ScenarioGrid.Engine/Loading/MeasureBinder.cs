@@ -27,7 +27,9 @@ internal sealed class MeasureBinder
     /// <param name="horizon">The length of a path in seconds.</param>
     public MeasureBinder(BoundScenario system, KeyReader keys, ValueReader values, double horizon)
     {
-        (_system, _keys, _values) = (system, keys, values);
+        _system = system;
+        _keys = keys;
+        _values = values;
         _all = [.. system.Instances.SelectMany(GetMeasures)];
         Sums = new SumBinder(system, keys, values, horizon, _all, FindMeasure);
         CheckColumnCollisions();
@@ -63,13 +65,15 @@ internal sealed class MeasureBinder
             var second = _system.Instances[colliding[1].Instance].Name;
             if (!SafeName.HaveSameColumn(_system.Instances[colliding[0].Instance].Name, second))
             {
-                _keys.Problems.Add(_system.Locations[second], "DUPLICATE", DescribeCollision(colliding[1], colliding[0].Name));
+                _keys.Problems.Add(
+                    _system.Locations[second], "DUPLICATE", DescribeCollision(colliding[1], colliding[0].Name));
             }
         }
     }
 
     /// <summary>Describes a column collision, and suggests renaming the first measure or its instance.</summary>
-    private string DescribeCollision(MeasureSpec one, string other) => $"{one.Name} and {other} would have the same column "
+    private string DescribeCollision(MeasureSpec one, string other) =>
+        $"{one.Name} and {other} would have the same column "
         + $"name in the results; rename {(one.IsSum ? one.Name : _system.Instances[one.Instance].Name)}";
 
     /// <summary>
@@ -103,7 +107,8 @@ internal sealed class MeasureBinder
             return null;
         }
 
-        if (initialPaths < MinPaths || initialPaths % RareEventSpec.GroupSize != 0 || maxPaths % RareEventSpec.GroupSize != 0)
+        if (initialPaths < MinPaths || initialPaths % RareEventSpec.GroupSize != 0 || maxPaths % RareEventSpec.GroupSize
+            != 0)
         {
             _keys.Problems.Add(scalar, "PATHS", FormattableString.Invariant(
                 $"with 'rare', paths must be a multiple of {RareEventSpec.GroupSize} and at least {MinPaths}"));
@@ -234,14 +239,16 @@ internal sealed class MeasureBinder
         {
             if (!Sums.InvalidNames.Contains(name))
             {
-                Report(at, "EXPRESSION", $"{Diagnostic.Quote(text)} is not a measure; write instance.measure.statistic or "
+                Report(
+                    at, "EXPRESSION", $"{Diagnostic.Quote(text)} is not a measure; write instance.measure.statistic or "
                     + "the name of a sum from 'measures'", "", []);
             }
 
             return null;
         }
 
-        var (owner, port) = (name[..dot], name[(dot + 1)..]);
+        var owner = name[..dot];
+        var port = name[(dot + 1)..];
         if (SlotNames.Find(_system.Instances, owner) is not { } instance)
         {
             if (_all.Where(m => m.Name.StartsWith(owner + ".", StringComparison.Ordinal)).ToList() is [_, ..] each)
@@ -261,7 +268,8 @@ internal sealed class MeasureBinder
         }
         else if (instance.Kind.FindPort(port) is not { Aggregation: not Aggregation.None, IsList: false } found)
         {
-            if (dot > name.IndexOf('.') && _system.Locations[owner.Split('.')[0]].TryGet(owner.Split('.')[1], out var slot)
+            if (dot > name.IndexOf('.') && _system.Locations[owner.Split('.')[0]].TryGet(
+                owner.Split('.')[1], out var slot)
                 && _keys.Problems.HasErrorAt(slot))
             {
                 return null;

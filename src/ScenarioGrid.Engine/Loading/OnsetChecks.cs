@@ -30,12 +30,14 @@ internal sealed class OnsetChecks(BoundScenario system, StressCaseSet stressCase
             var place = entry.Key.TryGet("at", out var at) ? at : entry.Key;
             if (entry.Min() > horizon - tick)
             {
-                problems.Add(place, "HORIZON", $"this stress starts after {FormatDuration(entry.Min())}, too late for the "
+                problems.Add(
+                    place, "HORIZON", $"this stress starts after {FormatDuration(entry.Min())}, too late for the "
                     + $"horizon of {FormatDuration(horizon)}; start it earlier or set a longer horizon");
             }
             else if (entry.Max() > horizon - tick)
             {
-                problems.Warn(place, "HORIZON", $"part of this crisis starts after {FormatDuration(entry.Max())}, too late for "
+                problems.Warn(
+                    place, "HORIZON", $"part of this crisis starts after {FormatDuration(entry.Max())}, too late for "
                     + $"the horizon of {FormatDuration(horizon)}");
             }
         }

@@ -104,7 +104,8 @@ internal sealed class PresetBinder(BoundScenario system, KeyReader keys, ValueRe
             }
 
             var baseValue = system.GetBaseValue(axis);
-            found.Add(axis with { IsSwept = false, ListedLevels = [baseValue], LevelLabels = [FormatValue(axis, baseValue)] });
+            found.Add(axis with { IsSwept = false, ListedLevels = [baseValue],
+                LevelLabels = [FormatValue(axis, baseValue)] });
         }
 
         return found;
@@ -146,7 +147,8 @@ internal sealed class PresetBinder(BoundScenario system, KeyReader keys, ValueRe
         Sweep sweep, List<Axis> axes, List<(string Name, SpecMap Map)> given, List<double[]> cells)
     {
         var swept = (sweep with { Axes = axes }).Cells;
-        var (extraCells, numbers) = (new List<double[]>(), new Dictionary<string, long>(StringComparer.Ordinal));
+        var extraCells = new List<double[]>();
+        var numbers = new Dictionary<string, long>(StringComparer.Ordinal);
         var presets = new List<Preset>();
         long? current = null;
         for (var i = 0; i < cells.Count; i++)

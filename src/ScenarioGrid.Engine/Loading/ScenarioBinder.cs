@@ -118,7 +118,8 @@ internal sealed class ScenarioBinder(ComponentCatalog catalog, KeyReader keys, V
         foreach (var colliding in _instances.Select(i => i.Name)
             .GroupBy(SafeName.ToColumnName, StringComparer.OrdinalIgnoreCase).Where(g => g.Count() > 1))
         {
-            var (first, second) = (colliding.First(), colliding.ElementAt(1));
+            var first = colliding.First();
+            var second = colliding.ElementAt(1);
             Problems.Add(_locations[second], "DUPLICATE",
                 $"{second} and {first} would have the same column names in the results; rename one of them");
         }

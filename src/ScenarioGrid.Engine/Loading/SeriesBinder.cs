@@ -63,7 +63,8 @@ internal sealed class SeriesBinder(KeyReader keys, TableSet tables)
         }
     }
 
-    private static void CheckPair(InstanceSpec first, InstanceSpec other, SpecMap place, Axis[] axes, DiagnosticBag problems)
+    private static void CheckPair(
+        InstanceSpec first, InstanceSpec other, SpecMap place, Axis[] axes, DiagnosticBag problems)
     {
         if (other.SeriesStart is null)
         {

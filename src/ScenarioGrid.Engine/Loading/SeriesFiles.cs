@@ -196,7 +196,8 @@ internal sealed class SeriesFiles(InputFolders folders, ComponentCatalog catalog
         var value = (map is null ? null : keys.OptionalText(map, key)) ?? choices[0];
         if (!choices.Contains(value))
         {
-            keys.Problems.Add(map!, "CHOICE", $"{key} is {Diagnostic.Quote(value)}; write {string.Join(" or ", choices)}");
+            keys.Problems.Add(
+                map!, "CHOICE", $"{key} is {Diagnostic.Quote(value)}; write {string.Join(" or ", choices)}");
         }
 
         return value;

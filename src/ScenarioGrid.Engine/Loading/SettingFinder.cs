@@ -46,7 +46,8 @@ internal sealed class SettingFinder(BoundScenario system, DiagnosticBag problems
         var name = dot < 0 ? "" : entry.Key[(dot + 1)..];
         if (system.Instances.FirstOrDefault(i => i.Name == owner) is { } instance)
         {
-            return (instance.Time is null ? null : ResolveScheduleField(StressTime.GetFields(instance.Kind), owner, name))
+            return (instance.Time is null
+                ? null : ResolveScheduleField(StressTime.GetFields(instance.Kind), owner, name))
                 ?? ResolveParameter(map, entry, instance.Kind, AxisTarget.Instance, owner, name);
         }
 

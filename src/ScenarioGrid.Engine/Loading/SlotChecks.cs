@@ -37,7 +37,8 @@ internal sealed class SlotChecks(
             .SelectMany(a => a.LevelLabels!.Select(by => (a.Owner, by)))];
         var count = Math.Min(axes.Aggregate(1L, (n, a) => n * a.Levels), MaxCombinations);
         var cells = Enumerable.Range(0, (int)count).Select(c => GetCombination(axes, c));
-        var extraCells = sweep.ExtraCells.Select(cell => sweep.Axes.Zip(cell).Where(a => a.First.Target == AxisTarget.Slot)
+        var extraCells = sweep.ExtraCells.Select(
+            cell => sweep.Axes.Zip(cell).Where(a => a.First.Target == AxisTarget.Slot)
             .Select(a => GetAssignment(a.First, a.Second)).ToArray());
         foreach (var assignments in cells.Concat(extraCells))
         {
@@ -91,10 +92,13 @@ internal sealed class SlotChecks(
         new WiringChecks(problems, system.Locations, catalog).Check(wired, new Dictionary<string, string>());
         var wiringErrors = problems.Sorted().Select(p => (p.Code, p.Message));
         var shockErrors = system.Shocks.SelectMany(
-            s => FindMissingPort(wired, s.Target, s.Kind.Shock!.StressInput, s.Name, p => p.Kind == LaneKind.StressInput));
+            s => FindMissingPort(
+                wired, s.Target, s.Kind.Shock!.StressInput, s.Name, p => p.Kind == LaneKind.StressInput));
         var measureErrors = measures.Where(m => m.Slot is not null).SelectMany(
-            m => FindMissingPort(wired, m.Slot!, m.Port.Name, m.Name, p => p.Aggregation == m.Port.Aggregation && p.Unit.IsCompatibleWith(m.Port.Unit)));
-        var parameterErrors = _slotParameterAxes.SelectMany(a => FindParameterErrors(a, SlotNames.Find(wired, a.Owner)!));
+            m => FindMissingPort(wired, m.Slot!, m.Port.Name, m.Name,
+                p => p.Aggregation == m.Port.Aggregation && p.Unit.IsCompatibleWith(m.Port.Unit)));
+        var parameterErrors = _slotParameterAxes.SelectMany(
+            a => FindParameterErrors(a, SlotNames.Find(wired, a.Owner)!));
         var errors = wiringErrors.Concat(FindDuplicateTargets(wired)).Concat(shockErrors).Concat(measureErrors)
             .Concat(parameterErrors).Concat(FindSubstitutionErrors(wired));
         return errors.Select(error => ((string, string)?)error).FirstOrDefault();
@@ -102,7 +106,8 @@ internal sealed class SlotChecks(
 
     private IEnumerable<(string Code, string Message)> FindSubstitutionErrors(IReadOnlyList<InstanceSpec> wired) =>
         from substitution in _substitutions
-        let reason = SubstituteBinder.FindIncompatibility(system, wired, criteria, substitution.Replaced, substitution.By)
+        let reason = SubstituteBinder.FindIncompatibility(
+            system, wired, criteria, substitution.Replaced, substitution.By)
         where reason is not null
         select ("WRONG_KIND", $"{substitution.By} cannot replace {substitution.Replaced}: {reason}");
 
@@ -112,7 +117,8 @@ internal sealed class SlotChecks(
         var index = occupant.Kind.IndexOf(axis.Field);
         if (index < 0 || occupant.Kind.Parameters[index].Property != axis.Setting!.Property)
         {
-            return [("UNKNOWN_PARAMETER", $"{axis.Name} needs '{axis.Field}', which {occupant.Kind.NameWithArticle} lacks")];
+            return [("UNKNOWN_PARAMETER",
+                $"{axis.Name} needs '{axis.Field}', which {occupant.Kind.NameWithArticle} lacks")];
         }
 
         return (axis.ListedLevels ?? [axis.From, axis.To])

@@ -115,7 +115,8 @@ internal sealed class StressBinder(
         {
             WiringChecks.ReportUnknownName(Problems, at, slot, name, instances);
         }
-        else if (target is not null && target.Kind.FindPort(kind.Shock!.StressInput) is not { Kind: LaneKind.StressInput })
+        else if (target is not null && target.Kind.FindPort(
+            kind.Shock!.StressInput) is not { Kind: LaneKind.StressInput })
         {
             Problems.Add(at, "WRONG_KIND",
                 $"{slot}: '{target.Name}' is {target.Kind.NameWithArticle}, which {kind.Name} cannot be applied to");
@@ -216,7 +217,8 @@ internal sealed class StressBinder(
                 continue;
             }
 
-            var (names, targets) = (new List<string>(), new HashSet<string>(StringComparer.Ordinal));
+            var names = new List<string>();
+            var targets = new HashSet<string>(StringComparer.Ordinal);
             foreach (var item in (node as SpecList)?.Items ?? [node])
             {
                 if (keys.As<SpecScalar>(item, role.Name, "a name") is not { } scalar)
@@ -254,7 +256,8 @@ internal sealed class StressBinder(
         var time = new StressTime(0, After: parent, IsNested: parent is not null);
         for (var field = 0; field < StressTime.Fields.Count; field++)
         {
-            if (map.TryGet(StressTime.Fields[field], out var node) && values.Read(node, GetFieldParameter(field)) is { } value)
+            if (map.TryGet(StressTime.Fields[field], out var node) && values.Read(
+                node, GetFieldParameter(field)) is { } value)
             {
                 time = time.With(field, value);
             }

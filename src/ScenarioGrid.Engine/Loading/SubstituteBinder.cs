@@ -43,7 +43,8 @@ internal sealed class SubstituteBinder(BoundScenario system, Sweep sweep, KeyRea
         return found.Length == 0 ? null : new Axis
         {
             Name = entry.Key, Owner = entry.Key, Target = AxisTarget.Substitute, Parameter = index, Unit = null,
-            ListedLevels = [.. found.Select(n => (double)_names.IndexOf(n))], LevelLabels = found, Levels = found.Length,
+            ListedLevels = [.. found.Select(n => (double)_names.IndexOf(n))], LevelLabels = found,
+            Levels = found.Length,
             ExtraLabels = new Dictionary<double, string> { [index] = entry.Key },
         };
     }
@@ -114,9 +115,11 @@ internal sealed class SubstituteBinder(BoundScenario system, Sweep sweep, KeyRea
         }
 
         var wiringErrors = new Wiring(Wiring.Substitute(wired, replaced, by)).Errors.Select(f => f.Message);
-        var shockErrors = system.Shocks.Where(s => IsReplaced(s.Target) && other.Kind.FindPort(s.Kind.Shock!.StressInput) is null)
+        var shockErrors = system.Shocks.Where(
+            s => IsReplaced(s.Target) && other.Kind.FindPort(s.Kind.Shock!.StressInput) is null)
             .Select(s => $"{s.Name} cannot be applied to {other.Kind.NameWithArticle}");
-        var measureErrors = criteria.Where(m => IsReplaced(m.Slot ?? wired[m.Instance].Name) && !HasMeasure(wired, other, m))
+        var measureErrors = criteria.Where(
+            m => IsReplaced(m.Slot ?? wired[m.Instance].Name) && !HasMeasure(wired, other, m))
             .Select(m => $"an objective or limit uses {m.Name}, and {by} has no such measure");
         return wiringErrors.Concat(shockErrors).Concat(measureErrors).FirstOrDefault();
     }

@@ -51,7 +51,8 @@ internal sealed class SumBinder(
     /// <returns>The measure indices of the causes.</returns>
     public IReadOnlyList<int> ReadCosts(SpecMap? map)
     {
-        var (first, errorsBefore) = (all.Count, keys.Problems.Count);
+        var first = all.Count;
+        var errorsBefore = keys.Problems.Count;
         if (map is not null && map.TryGetEntry(Total, out var reserved))
         {
             keys.Problems.Add(map.File, reserved.Line, reserved.Column, "DUPLICATE_NAME",
@@ -90,13 +91,15 @@ internal sealed class SumBinder(
         }
 
         Term[] terms = [.. read.OfType<Term>()];
-        if (system.Locations.ContainsKey(entry.Key) || ReservedColumns.Contains(entry.Key, StringComparer.OrdinalIgnoreCase)
+        if (system.Locations.ContainsKey(entry.Key) || ReservedColumns.Contains(
+            entry.Key, StringComparer.OrdinalIgnoreCase)
             || all.Any(m => SafeName.HaveSameColumn(m.Name, entry.Key)))
         {
             keys.Problems.Add(sum.File, entry.Line, entry.Column, "DUPLICATE_NAME",
                 $"{Diagnostic.Quote(entry.Key)} is already the name of an instance, a measure or a result column");
         }
-        else if (terms.SelectMany(t => t.Measures).Select(m => all[m.Measure]).FirstOrDefault(m => m.Port.CanBeUndefined)
+        else if (terms.SelectMany(t => t.Measures).Select(m => all[m.Measure]).FirstOrDefault(
+            m => m.Port.CanBeUndefined)
             is { } partial)
         {
             keys.Problems.Add(sum, "NO_DATA",
@@ -110,7 +113,8 @@ internal sealed class SumBinder(
         else
         {
             var first = all[terms.SelectMany(t => t.Measures).Select(m => m.Measure).FirstOrDefault()];
-            all.Add(CreateSum(entry.Key, first.Port with { Unit = terms[0].Unit }, DisplayNames.FromIdentifier(entry.Key.Replace('-', ' ')),
+            all.Add(CreateSum(entry.Key, first.Port with { Unit = terms[0].Unit },
+                DisplayNames.FromIdentifier(entry.Key.Replace('-', ' ')),
                 [.. terms.SelectMany(t => t.Measures)], [.. terms.SelectMany(t => t.Priced)]));
         }
     }
@@ -128,7 +132,8 @@ internal sealed class SumBinder(
         var instance = terms.Length > 0 ? all[terms[0].Measure].Instance : priced[0].Instance;
         return new MeasureSpec(name, instance, sumPort)
         {
-            Terms = [.. terms.Select(t => t.Measure)], Factors = [.. terms.Select(t => t.Factor)], PricedParameters = priced,
+            Terms = [.. terms.Select(t => t.Measure)], Factors = [.. terms.Select(t => t.Factor)],
+            PricedParameters = priced,
         };
     }
 
@@ -138,10 +143,13 @@ internal sealed class SumBinder(
     /// </summary>
     private Term? ReadTerm(SpecScalar at, string text)
     {
-        var (factor, name, isUsdPrice) = (1.0, text, false);
+        var factor = 1.0;
+        var name = text;
+        var isUsdPrice = false;
         if (text.Split('*', 2) is [var price, var priced])
         {
-            (price, name) = (price.Trim(), priced.Trim());
+            price = price.Trim();
+            name = priced.Trim();
             isUsdPrice = price.Contains(Usd.Info.Symbol, StringComparison.Ordinal);
             var unit = (isUsdPrice, price.Contains('/', StringComparison.Ordinal)) switch
             {

@@ -68,7 +68,8 @@ internal sealed class SweepBinder(BoundScenario system, KeyReader keys, ValueRea
 
         var lastCell = sweep.Cells + sweep.ExtraCells.Count - 1;
         long[] only = [.. list.Items.Select(item => keys.As<SpecScalar>(item, "only", "cell numbers") is { } number
-            && NumberText.ParseInteger("only", number.Text, 0, lastCell).TryGet(number, Problems, out var cell) ? cell : 0)];
+            && NumberText.ParseInteger("only", number.Text, 0, lastCell).TryGet(number, Problems, out var cell)
+                ? cell : 0)];
         if (only.Length == 0 || only.Zip(only.Skip(1)).Any(pair => pair.First >= pair.Second))
         {
             Problems.Add(list, "ORDER", "'only' must list at least one cell, in ascending order and without repeats");
@@ -155,7 +156,9 @@ internal sealed class SweepBinder(BoundScenario system, KeyReader keys, ValueRea
 
     private Axis? ReadList(SpecList list, Axis axis, ParameterInfo parameter)
     {
-        var (levels, written, suffix) = (new List<double>(), new List<string>(), new UnitSuffix("", 1));
+        var levels = new List<double>();
+        var written = new List<string>();
+        var suffix = new UnitSuffix("", 1);
         foreach (var item in list.Items)
         {
             if (values.Read(item, parameter, out var itemSuffix) is { } value)
@@ -181,7 +184,8 @@ internal sealed class SweepBinder(BoundScenario system, KeyReader keys, ValueRea
             ? null
             : axis with
         {
-            ListedLevels = [.. levels], LevelLabels = [.. written], Levels = levels.Count, IsInteger = parameter.IsInteger,
+            ListedLevels = [.. levels], LevelLabels = [.. written], Levels = levels.Count,
+            IsInteger = parameter.IsInteger,
             Suffix = suffix,
         };
     }
@@ -267,7 +271,8 @@ internal sealed class SweepBinder(BoundScenario system, KeyReader keys, ValueRea
 
             for (var c = 0L; c < combinations; c++)
             {
-                var (rest, changed) = (c, (double[])spec.Values.Clone());
+                var rest = c;
+                var changed = (double[])spec.Values.Clone();
                 foreach (var axis in instanceAxes)
                 {
                     changed[axis.Parameter] = axis.Value((int)(rest % axis.Levels));

@@ -43,7 +43,8 @@ internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyRe
 
     private StressCaseSet ReadUserDefined(SpecMap map, IReadOnlyList<MeasureSpec> criteria)
     {
-        var (settings, pairs) = (new SweepBinder(system, keys, values), new CorrelationBinder(keys));
+        var settings = new SweepBinder(system, keys, values);
+        var pairs = new CorrelationBinder(keys);
         var substitutes = new SubstituteBinder(system, sweep, keys);
         SpecEntry[] substitutions = [.. map.Entries.Where(e => !Keys.Contains(e.Key) && substitutes.IsSubstitution(e))];
         SpecEntry[] correlations = [.. map.Entries.Where(
@@ -77,7 +78,7 @@ internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyRe
 
         var cases = sample.Design switch
         {
-            not Engine.Campaigns.Design.Grid => CreateSampled(map, axes, baseValues, sample),
+            not Design.Grid => CreateSampled(map, axes, baseValues, sample),
             _ when ReadDesign(map) == Designs[1] => CreateFullFactorial(map, axes, baseValues),
             _ => CreateOneAtATime(map, axes, baseValues),
         };
@@ -89,7 +90,8 @@ internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyRe
     /// <summary>Creates axes for uncertainties that only listed cases use. Their only level is the base.</summary>
     private List<Axis> ReadListedAxes(SpecMap map, List<Axis> axes)
     {
-        var (finder, named) = (new SettingFinder(system, keys.Problems), new List<Axis>());
+        var finder = new SettingFinder(system, keys.Problems);
+        var named = new List<Axis>();
         foreach (var stressCase in (keys.OptionalList(map, "worlds")?.Items ?? []).OfType<SpecMap>())
         {
             foreach (var entry in stressCase.Entries.Where(e => !axes.Concat(named).Any(a => a.Name == e.Key)))
@@ -97,7 +99,8 @@ internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyRe
                 if (finder.Find(stressCase, entry) is { } axis)
                 {
                     var written = system.GetBaseValue(axis);
-                    named.Add(axis with { ListedLevels = [written], LevelLabels = [QuantityFormat.Text(written, axis.Unit)] });
+                    named.Add(axis with { ListedLevels = [written],
+                        LevelLabels = [QuantityFormat.Text(written, axis.Unit)] });
                 }
             }
         }
@@ -168,7 +171,8 @@ internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyRe
         var cases = new List<StressCase>();
         for (var w = 0L; w < count; w++)
         {
-            var (rest, settings) = (w, new double[axes.Count]);
+            var rest = w;
+            var settings = new double[axes.Count];
             for (var a = axes.Count - 1; a >= 0; a--)
             {
                 settings[a] = axes[a].Value((int)(rest % axes[a].Levels));
@@ -209,7 +213,8 @@ internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyRe
     {
         if (count > MaxStressCases)
         {
-            keys.Problems.Add(map, "GRID_SIZE", $"{count} stress cases exceed the maximum of {MaxStressCases}; {remedy}");
+            keys.Problems.Add(
+                map, "GRID_SIZE", $"{count} stress cases exceed the maximum of {MaxStressCases}; {remedy}");
         }
 
         return count <= MaxStressCases;
@@ -234,7 +239,8 @@ internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyRe
             cases.Add(new StressCase("severe combined stress", With(c => c.SevereValue)));
         }
 
-        return new StressCaseSet([.. uncertainties.Select(c => c.Axis)], With(c => c.BaseValue), cases, IsUserDefined: false);
+        return new StressCaseSet(
+            [.. uncertainties.Select(c => c.Axis)], With(c => c.BaseValue), cases, IsUserDefined: false);
     }
 
     private IEnumerable<DefaultUncertainty> GetDefaultUncertainties()
@@ -250,7 +256,8 @@ internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyRe
                 var axis = CreateAxis(name, AxisTarget.Schedule, StressTime.SeverityField,
                     StressBinder.GetFieldParameter(StressTime.SeverityField));
                 yield return isAttack
-                    ? new DefaultUncertainty(axis, "larger attacker budgets", time.Severity, time.Severity * ModerateFactor,
+                    ? new DefaultUncertainty(
+                        axis, "larger attacker budgets", time.Severity, time.Severity * ModerateFactor,
                         time.Severity * SevereFactor)
                     : new DefaultUncertainty(axis, "harsher shocks", time.Severity, time.Severity * ModerateShockFactor,
                         time.Severity * SevereShockFactor);
@@ -287,5 +294,6 @@ internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyRe
         Unit = parameter.Unit, Setting = parameter,
     };
 
-    private sealed record DefaultUncertainty(Axis Axis, string CaseName, double BaseValue, double ModerateValue, double SevereValue);
+    private sealed record DefaultUncertainty(
+        Axis Axis, string CaseName, double BaseValue, double ModerateValue, double SevereValue);
 }

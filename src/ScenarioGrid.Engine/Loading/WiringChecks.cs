@@ -65,7 +65,8 @@ internal sealed class WiringChecks(
             problems.AddRootCause(at.File, at.Line, at.Column, error.Code, error.Message);
         }
 
-        problems.Add(at, "UNKNOWN_REF", $"{slot} {Diagnostic.Quote(typed)} is not defined{Suggestion.Text(typed, names)}");
+        problems.Add(
+            at, "UNKNOWN_REF", $"{slot} {Diagnostic.Quote(typed)} is not defined{Suggestion.Text(typed, names)}");
     }
 
     /// <summary>
@@ -79,7 +80,8 @@ internal sealed class WiringChecks(
         {
             var error = errors.First();
             problems.Add(
-                FindLocation(error.Instance, error.Slot, error.Target), error.Code, error.Message + DescribeAcceptedKinds(wiring, error));
+                FindLocation(error.Instance, error.Slot, error.Target), error.Code, error.Message
+                    + DescribeAcceptedKinds(wiring, error));
         }
     }
 
@@ -161,7 +163,8 @@ internal sealed class WiringChecks(
         {
             foreach (var pair in instance.Kind.SameInstances)
             {
-                var (one, other) = (Follow(byName, instance, pair.First), Follow(byName, instance, pair.Second));
+                var one = Follow(byName, instance, pair.First);
+                var other = Follow(byName, instance, pair.Second);
                 if (one is not null && other is not null && one != other)
                 {
                     problems.Add(FindLocation(instance.Name, pair.Second.Split('/')[0], null), "DIFFERENT_REF",
@@ -179,7 +182,8 @@ internal sealed class WiringChecks(
             .GroupBy(w => (w.From, Reader: instances[w.To.Instance].Kind.Name)).Where(g => g.Count() > 1))
         {
             var readers = wires.Select(w => instances[w.To.Instance].Name).OrderBy(n => locations[n].Line).ToArray();
-            var (slot, target) = (PortOf(wires.First()).Route!.Slots[0], instances[wires.Key.From.Instance].Name);
+            var slot = PortOf(wires.First()).Route!.Slots[0];
+            var target = instances[wires.Key.From.Instance].Name;
             foreach (var reader in readers.Skip(1))
             {
                 problems.Add(FindLocation(reader, slot, target), "DUPLICATE",

@@ -229,7 +229,8 @@ public sealed class PriceBars
         {
             if (sorted[i].Time == sorted[i - 1].Time)
             {
-                throw Error(sorted[i], $"the bar of {FormatTime(sorted[i].Time)} is also in {_rowName} {sorted[i - 1].Row}; "
+                throw Error(
+                    sorted[i], $"the bar of {FormatTime(sorted[i].Time)} is also in {_rowName} {sorted[i - 1].Row}; "
                     + "remove one of the rows");
             }
         }

@@ -24,7 +24,8 @@ public sealed partial class CampaignSchema
             "The uncertainties, each with a list or range of levels. Every configuration that passes the base case "
                 + "is also evaluated in the stress cases that they define.",
             ("design", Choice(["one-by-one", "product"])),
-            ("sample", Sample(SweepBinder.SpaceFillingDesigns, UncertaintyBinder.MaxStressCases, "Number of stress cases.")),
+            ("sample",
+                Sample(SweepBinder.SpaceFillingDesigns, UncertaintyBinder.MaxStressCases, "Number of stress cases.")),
             ("worlds", List(SettingsMap("A stress case that combines several uncertainties.", minCount: 1))),
             ("share", Quantity(
                 Fraction.Info, "Share of the stress cases in which the limits must be met. The default is 100 %.")));
@@ -54,7 +55,8 @@ public sealed partial class CampaignSchema
     private static JsonObject Paths()
     {
         JsonObject Count(string description) =>
-            new() { ["anyOf"] = new JsonArray(Integer(1, 10_000_000, description), Pattern("[0-9]+[kM]", description)) };
+            new() { ["anyOf"] = new JsonArray(
+                Integer(1, 10_000_000, description), Pattern("[0-9]+[kM]", description)) };
         var range = Map(
             ("from", Count("Initial number of paths per configuration.")),
             ("to", Count("Maximum number of paths. Paths are added only while the result is undecided.")));
@@ -67,7 +69,8 @@ public sealed partial class CampaignSchema
         ["type"] = "object",
         ["description"] = "Presets: named groups of settings. Each preset is evaluated as one configuration.",
         ["propertyNames"] = new JsonObject { ["pattern"] = $"^{Name}$" },
-        ["additionalProperties"] = SettingsMap("The preset's settings. Others keep their scenario values.", minCount: 1),
+        ["additionalProperties"] = SettingsMap(
+            "The preset's settings. Others keep their scenario values.", minCount: 1),
     };
 
     private static JsonObject Current() =>

@@ -35,8 +35,11 @@ public sealed partial class CampaignSchema
     private readonly Func<MemberInfo, string> _describe;
     private readonly JsonObject _definitions = [];
 
-    private CampaignSchema(ComponentCatalog catalog, Func<MemberInfo, string> describe) =>
-        (_catalog, _describe) = (catalog, describe);
+    private CampaignSchema(ComponentCatalog catalog, Func<MemberInfo, string> describe)
+    {
+        _catalog = catalog;
+        _describe = describe;
+    }
 
     /// <summary>Generates the schema as JSON text.</summary>
     /// <param name="catalog">The kinds that a campaign may use.</param>
@@ -118,7 +121,8 @@ public sealed partial class CampaignSchema
     private JsonObject KindSchema(string key, ComponentKind kind)
     {
         var map = Map((key, new JsonObject { ["const"] = kind.Name }));
-        var (properties, required) = ((JsonObject)map["properties"]!, new List<string> { key });
+        var properties = (JsonObject)map["properties"]!;
+        var required = new List<string> { key };
         if (key != "kind")
         {
             AddTimes(properties, StressTime.GetFields(kind));
@@ -206,7 +210,8 @@ public sealed partial class CampaignSchema
 
     private static JsonObject Scalar() => new() { ["type"] = StringArray(["string", "number", "boolean"]) };
 
-    private static JsonObject Identifier(string name = Name) => new() { ["type"] = "string", ["pattern"] = $"^{name}$" };
+    private static JsonObject Identifier(string name = Name) =>
+        new() { ["type"] = "string", ["pattern"] = $"^{name}$" };
 
     private static JsonObject Pattern(string pattern, string description) =>
         new() { ["type"] = "string", ["pattern"] = $"^{pattern}$", ["description"] = description };

@@ -37,10 +37,12 @@ public sealed class CellRunner
     /// <param name="instances">The instances of the campaign, in tick order.</param>
     /// <param name="cells">The numbers of the cells to run.</param>
     /// <param name="pathCache">The cache of per-path values, or null for no caching.</param>
-    public CellRunner(ScenarioPlan plan, Instance[] instances, IEnumerable<long> cells, IPathValueCache? pathCache = null)
+    public CellRunner(
+        ScenarioPlan plan, Instance[] instances, IEnumerable<long> cells, IPathValueCache? pathCache = null)
     {
         // The cache does not store weights, so it cannot be used with importance splitting.
-        (_plan, _pathCache) = (plan, plan.Campaign.RareEvent is null ? pathCache : null);
+        _plan = plan;
+        _pathCache = plan.Campaign.RareEvent is null ? pathCache : null;
         _instances = instances;
         _cells = new Queue<long>(cells);
         _values = [.. Enumerable.Range(0, plan.Campaign.Measures.Count + (plan.Campaign.RareEvent is null ? 0 : 1))
@@ -162,7 +164,8 @@ public sealed class CellRunner
         if (hasMore)
         {
             // The next case may have different parameters, so the instances must be bound again.
-            (_block, _blockIndex) = (null, _cases!.FirstBlock - 1);
+            _block = null;
+            _blockIndex = _cases!.FirstBlock - 1;
         }
         else
         {
@@ -194,7 +197,8 @@ public sealed class CellRunner
     {
         _results.Add(result);
         Cell = -1;
-        (_block, _cases) = (null, null);
+        _block = null;
+        _cases = null;
     }
 
     /// <summary>
@@ -206,7 +210,8 @@ public sealed class CellRunner
         {
             var block = ScenarioFactory.StartBlock(
                 _plan, _cases!.Settings, _instances, Math.Max(_blockIndex, 0), null);
-            (block.FiniteCheckInterval, block.CellPathCount) = (1, _cases.Paths);
+            block.FiniteCheckInterval = 1;
+            block.CellPathCount = _cases.Paths;
             block.Run(_plan.Campaign.Ticks);
             return fault;
         }

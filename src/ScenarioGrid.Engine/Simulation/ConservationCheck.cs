@@ -21,9 +21,13 @@ public sealed class ConservationCheck
     private readonly Lane[] _balances;
     private readonly Lane[] _inflows;
     private readonly Lane[] _outflows;
-    private readonly double[] _before, _now, _totalIn, _totalOut;
+    private readonly double[] _before;
+    private readonly double[] _now;
+    private readonly double[] _totalIn;
+    private readonly double[] _totalOut;
 
-    private ConservationCheck(string instance, string asset, int paths, Lane[] balances, Lane[] inflows, Lane[] outflows)
+    private ConservationCheck(
+        string instance, string asset, int paths, Lane[] balances, Lane[] inflows, Lane[] outflows)
     {
         Instance = instance;
         Asset = asset;
@@ -31,7 +35,9 @@ public sealed class ConservationCheck
         _now = new double[paths];
         _totalIn = new double[paths];
         _totalOut = new double[paths];
-        (_balances, _inflows, _outflows) = (balances, inflows, outflows);
+        _balances = balances;
+        _inflows = inflows;
+        _outflows = outflows;
     }
 
     public string Instance { get; }
@@ -68,14 +74,17 @@ public sealed class ConservationCheck
         SumLanes(_outflows, _totalOut);
         for (var i = 0; i < tick.Vectors; i++)
         {
-            Vec before = Vec.Load(_before, i), now = Vec.Load(_now, i);
-            Vec inflows = Vec.Load(_totalIn, i), outflows = Vec.Load(_totalOut, i);
+            var before = Vec.Load(_before, i);
+            var now = Vec.Load(_now, i);
+            var inflows = Vec.Load(_totalIn, i);
+            var outflows = Vec.Load(_totalOut, i);
             var residual = Vec.Abs(now - before - (inflows - outflows));
             var gross = Vec.Abs(inflows) + Vec.Abs(outflows);
             var allowed = gross * FlowTolerance + (Vec.Abs(now) + Vec.Abs(before)) * BalanceTolerance;
             if (!(residual <= allowed).All)
             {
-                ThrowFirst(tick, i, paths, (residual <= allowed).ToIndicator(), new Movement(before, now, inflows, outflows));
+                ThrowFirst(
+                    tick, i, paths, (residual <= allowed).ToIndicator(), new Movement(before, now, inflows, outflows));
             }
 
             now.Store(_before, i);

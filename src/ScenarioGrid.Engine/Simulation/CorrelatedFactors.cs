@@ -19,7 +19,8 @@ public sealed class CorrelatedFactors
     {
         _lanes = plan.FactorPorts.Select(f => instances[f.Instance].Lanes[f.Port][0]).ToArray();
         _keys = plan.FactorPorts
-            .Select(f => PhiloxKey.Create(plan.Campaign.Seed, "factor:" + plan.WiringVariants.GetFactorName(f.Instance, settings)))
+            .Select(f => PhiloxKey.Create(
+                plan.Campaign.Seed, "factor:" + plan.WiringVariants.GetFactorName(f.Instance, settings)))
             .ToArray();
         _cholesky = plan.GetCholeskyFactor(settings);
         _independent = new Vec[_lanes.Length];

@@ -21,7 +21,9 @@ internal sealed class InboxSum
     /// </param>
     public InboxSum(Lane inbox, Lane[] pushed, double[]? shares)
     {
-        (_inbox, _pushed, _shares) = (inbox, pushed, shares);
+        _inbox = inbox;
+        _pushed = pushed;
+        _shares = shares;
 
         // With a single sender there is nothing to add, so the inbox shares the memory of the sender's lane.
         _isShared = pushed.Length == 1 && shares is null && inbox.Kind != LaneKind.StressInput;

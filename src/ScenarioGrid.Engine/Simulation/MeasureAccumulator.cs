@@ -66,7 +66,8 @@ public sealed class MeasureAccumulator
             for (var i = 0; i < accumulated.Length; i++)
             {
                 // NaN is propagated so that it is detected later.
-                Vec next = now[i], best = accumulated[i];
+                var next = now[i];
+                var best = accumulated[i];
                 accumulated[i] = Vec.Select((isMax ? next > best : next < best) | !Vec.Equal(next, next), next, best);
             }
         }

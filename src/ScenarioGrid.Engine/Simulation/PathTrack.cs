@@ -48,7 +48,9 @@ public sealed class PathTrack(int ticks, bool isFlow)
     public double[] GetValuesAfter(IReadOnlyList<int> ticks)
     {
         ArgumentNullException.ThrowIfNull(ticks);
-        var (values, sum, next) = (new double[ticks.Count], 0.0, 0);
+        var values = new double[ticks.Count];
+        var sum = 0.0;
+        var next = 0;
         for (var i = 0; i < values.Length; i++)
         {
             var point = Math.Clamp((ticks[i] - 1) / _step, 0, Points.Length - 1);
@@ -68,7 +70,8 @@ public sealed class PathTrack(int ticks, bool isFlow)
     /// </summary>
     public GrowthInterval FindGrowth()
     {
-        var (sum, sums) = (0.0, new double[Points.Length]);
+        var sum = 0.0;
+        var sums = new double[Points.Length];
         for (var i = 0; i < sums.Length; i++)
         {
             sums[i] = sum = isFlow ? sum + _points[i] : _points[i];
@@ -123,16 +126,22 @@ public sealed class PathTrack(int ticks, bool isFlow)
     /// </summary>
     public PriceMove FindLargestMove()
     {
-        var (high, low, largest) = (0, 0, 1.0);
-        var (from, until) = (0, 0);
+        var high = 0;
+        var low = 0;
+        var largest = 1.0;
+        var from = 0;
+        var until = 0;
         for (var i = 0; i < Points.Length; i++)
         {
             high = _points[i] > _points[high] ? i : high;
             low = _points[i] < _points[low] ? i : low;
-            var (fall, rise) = (_points[high] / _points[i], _points[i] / _points[low]);
+            var fall = _points[high] / _points[i];
+            var rise = _points[i] / _points[low];
             if (Math.Max(fall, rise) > largest)
             {
-                (largest, from, until) = (Math.Max(fall, rise), fall > rise ? high : low, i);
+                largest = Math.Max(fall, rise);
+                from = fall > rise ? high : low;
+                until = i;
             }
         }
 

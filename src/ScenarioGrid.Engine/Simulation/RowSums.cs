@@ -20,7 +20,10 @@ internal static class RowSums
         // Adding four rows per pass keeps the order of additions and reduces memory traffic on the sum by 75 %.
         for (; left.Length >= 4 * n; left = left[(4 * n)..])
         {
-            ReadOnlySpan<Vec> a = left[..n], b = left.Slice(n, n), c = left.Slice(2 * n, n), d = left.Slice(3 * n, n);
+            var a = left[..n];
+            var b = left.Slice(n, n);
+            var c = left.Slice(2 * n, n);
+            var d = left.Slice(3 * n, n);
             for (var i = 0; i < n; i++)
             {
                 to[i] = to[i] + a[i] + b[i] + c[i] + d[i];

@@ -28,7 +28,8 @@ public sealed class ScenarioBlock
     /// <summary>Wires bound instances, given in tick order.</summary>
     public ScenarioBlock(ScenarioPlan plan, double[] settings, Instance[] instances)
     {
-        (_plan, _settings) = (plan, settings);
+        _plan = plan;
+        _settings = settings;
         _instances = instances;
         CellPathCount = plan.Campaign.Paths;
         _factors = new CorrelatedFactors(plan, instances, settings);
@@ -198,7 +199,8 @@ public sealed class ScenarioBlock
         }
     }
 
-    private static MeasureAccumulator CreateAccumulator(string port, Instance[] instances, (int Instance, int Item) at) =>
+    private static MeasureAccumulator CreateAccumulator(
+        string port, Instance[] instances, (int Instance, int Item) at) =>
         new(instances[at.Instance].Kind.FindPort(port)!,
             name => instances[at.Instance].Port(name) is [var one] ? one : instances[at.Instance].Port(name)[at.Item]);
 

@@ -9,7 +9,8 @@ namespace ScenarioGrid.Engine.Simulation;
 /// <param name="path">The path index within the cell.</param>
 /// <param name="tick">The tick index, or -1 if only the time slice is known.</param>
 /// <param name="details">A description of the offending values.</param>
-public sealed class ScenarioFaultException(string code, string instance, string subject, int path, int tick, string details)
+public sealed class ScenarioFaultException(
+    string code, string instance, string subject, int path, int tick, string details)
     : Exception($"{code}: {instance}.{subject} at path {path}, tick {tick}: {details}")
 {
     public string Code { get; } = code;

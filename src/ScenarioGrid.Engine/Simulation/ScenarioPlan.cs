@@ -21,7 +21,8 @@ public sealed class ScenarioPlan
     public const string BlockSizeRule = "a multiple of 8 between 8 and 65536";
 
     private readonly StressTimes _times;
-    private readonly bool _sweepsSchedule, _withoutFeedback;
+    private readonly bool _sweepsSchedule;
+    private readonly bool _withoutFeedback;
     private readonly double[][] _cholesky;
 
     /// <param name="campaign">The campaign.</param>
@@ -32,7 +33,8 @@ public sealed class ScenarioPlan
         ArgumentOutOfRangeException.ThrowIfLessThan(blockPaths, Vec.MaxWidth);
         ArgumentOutOfRangeException.ThrowIfNotEqual(blockPaths % Vec.MaxWidth, 0);
         Campaign = campaign;
-        (BlockPaths, _withoutFeedback) = (campaign.RareEvent is null ? blockPaths : RareEventSpec.GroupSize, withoutFeedback);
+        BlockPaths = campaign.RareEvent is null ? blockPaths : RareEventSpec.GroupSize;
+        _withoutFeedback = withoutFeedback;
         Cells = new CellGrid(campaign.Sweep, campaign.Seed);
         Keys = campaign.Instances.Select(i => PhiloxKey.Create(campaign.Seed, i.Name)).ToArray();
         SharedKey = PhiloxKey.Create(campaign.Seed, "");
@@ -68,7 +70,8 @@ public sealed class ScenarioPlan
     /// independently.
     /// </summary>
     public ScenarioPlan WithoutSplitting =>
-        Campaign.RareEvent is null ? this : new ScenarioPlan(Campaign with { RareEvent = null }, BlockPaths, _withoutFeedback);
+        Campaign.RareEvent is null
+            ? this : new ScenarioPlan(Campaign with { RareEvent = null }, BlockPaths, _withoutFeedback);
 
     /// <summary>Number of paths in a full block. Importance splitting resamples paths within a block.</summary>
     public int BlockPaths { get; }
@@ -93,7 +96,8 @@ public sealed class ScenarioPlan
             isChanged = true;
         }
 
-        return isChanged || WiringVariants.HasSubstitutes(settings) ? ComputeCholeskyFactor(pairs, settings) : _cholesky;
+        return isChanged || WiringVariants.HasSubstitutes(settings)
+            ? ComputeCholeskyFactor(pairs, settings) : _cholesky;
     }
 
     private double[][] ComputeCholeskyFactor(IReadOnlyList<CorrelationSpec> pairs, double[] settings) =>
@@ -148,7 +152,8 @@ public sealed class ScenarioPlan
         var moment = times.Of(spec.Name);
         var values = GetParameterValues(instance, settings);
         return (
-            [.. values.Zip(spec.Kind.Parameters, (v, p) => p.IsAttackResource ? Math.Min(v * moment.Severity, p.High) : v)],
+            [.. values.Zip(
+                spec.Kind.Parameters, (v, p) => p.IsAttackResource ? Math.Min(v * moment.Severity, p.High) : v)],
             moment.Severity > 0 ? moment.Onset : double.PositiveInfinity);
     }
 
@@ -200,7 +205,8 @@ public sealed class ScenarioPlan
     }
 
     private ShockSchedule.Entry CreateShockEntry(ShockSpec spec, EffectiveStress moment, double[] settings) => new(
-        spec.Kind.CreateShock(GetParameterValues(spec, settings)), WiringVariants.ResolveInstance(spec.Target, settings),
+        spec.Kind.CreateShock(GetParameterValues(spec, settings)), WiringVariants.ResolveInstance(
+            spec.Target, settings),
         spec.Kind.Shock!.StressInput, moment, GetRandomDelays(moment));
 
     private ShockSchedule.RandomDelay[] GetRandomDelays(EffectiveStress moment) =>
@@ -217,7 +223,8 @@ public sealed class ScenarioPlan
         ArgumentNullException.ThrowIfNull(values);
         foreach (var (sum, measure) in Campaign.Measures.Index().Where(m => m.Item.IsSum))
         {
-            var fixedCost = measure.PricedParameters.Sum(p => p.Price * GetParameterValues(p.Instance, settings)[p.Parameter]);
+            var fixedCost = measure.PricedParameters.Sum(
+                p => p.Price * GetParameterValues(p.Instance, settings)[p.Parameter]);
             for (var path = first; path < first + count; path++)
             {
                 var total = fixedCost;
@@ -242,7 +249,8 @@ public sealed class ScenarioPlan
         ArgumentNullException.ThrowIfNull(values);
         var (lowest, highest) = Campaign.GetBounds(measure);
         var weighted = Campaign.RareEvent is null ? null
-            : new WeightedSample(values[measure].AsMemory(0, paths), values[^1].AsMemory(0, paths), RareEventSpec.GroupSize);
+            : new WeightedSample(
+                values[measure].AsMemory(0, paths), values[^1].AsMemory(0, paths), RareEventSpec.GroupSize);
         return new Sample(values[measure].AsSpan(0, paths), lowest, highest) { Weighted = weighted };
     }
 }

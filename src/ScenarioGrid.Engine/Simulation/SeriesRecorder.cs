@@ -3,7 +3,8 @@ namespace ScenarioGrid.Engine.Simulation;
 /// <summary>The recorded time series and final values of a cell's paths.</summary>
 /// <param name="Ticks">The indices of the recorded ticks.</param>
 /// <param name="Values">The recorded values, indexed by recorded measure, time point and path.</param>
-/// <param name="FinalValues">The per-path values of every measure of the campaign, from which statistics are computed.</param>
+/// <param name="FinalValues">The per-path values of every measure of the campaign, from which statistics are
+/// computed.</param>
 public sealed record CellPaths(int[] Ticks, double[][][] Values, double[][] FinalValues);
 
 /// <summary>A recorder that reruns one cell and captures the time series of selected measures on each path.</summary>
@@ -38,7 +39,8 @@ public static class SeriesRecorder
         for (var index = 0; index * plan.BlockPaths < paths; index++)
         {
             block = ScenarioFactory.StartBlock(plan, settings, instances, index, block);
-            var (current, first) = (block, index * plan.BlockPaths);
+            var current = block;
+            var first = index * plan.BlockPaths;
             var count = Math.Min(plan.BlockPaths, paths - first);
             block.AfterTick = tick =>
             {

@@ -44,8 +44,12 @@ public sealed class StressCaseSequence
     /// </param>
     public StressCaseSequence(ScenarioPlan plan, long cell, double[][] values, IPathValueCache? pathCache = null)
     {
-        (_plan, _cell, _cellSettings) = (plan, cell, plan.Cells.Settings(cell));
-        (_values, _pathCache, _cachedCases) = (values, pathCache, pathCache?.Read(cell) ?? []);
+        _plan = plan;
+        _cell = cell;
+        _cellSettings = plan.Cells.Settings(cell);
+        _values = values;
+        _pathCache = pathCache;
+        _cachedCases = pathCache?.Read(cell) ?? [];
         _statistics = CellStatistics.FromNames(plan.Campaign.Statistics);
         _criteria = plan.Campaign.CriterionStatistics();
         _residualSums = [.. Enumerable.Range(0, Worlds.IsUserDefined ? plan.Campaign.Objectives.Count : 0)
@@ -81,7 +85,8 @@ public sealed class StressCaseSequence
         var (estimates, residuals) = EstimateCriteria();
         if (NeedsMorePaths(estimates))
         {
-            (_pathsDone, Paths) = (Math.Max(_pathsDone, Paths), (int)Math.Min(2L * Paths, _plan.Campaign.Paths));
+            _pathsDone = Math.Max(_pathsDone, Paths);
+            Paths = (int)Math.Min(2L * Paths, _plan.Campaign.Paths);
             return true;
         }
 
@@ -169,7 +174,8 @@ public sealed class StressCaseSequence
     /// </summary>
     private (Estimate[] Estimates, float[][] Noise) EstimateCriteria()
     {
-        var (estimates, residuals) = (new Estimate[_criteria.Count], new float[_criteria.Count][]);
+        var estimates = new Estimate[_criteria.Count];
+        var residuals = new float[_criteria.Count][];
         foreach (var ofMeasure in _criteria.Index().GroupBy(j => j.Item.Measure))
         {
             var paths = _values[ofMeasure.Key].AsSpan(0, Paths);
@@ -249,7 +255,9 @@ public sealed class StressCaseSequence
     /// <summary>Starts a case and loads any cached values for it.</summary>
     private void BeginCase(double[] settings, int paths)
     {
-        (Settings, Paths, _pathsDone) = (settings, paths, 0);
+        Settings = settings;
+        Paths = paths;
+        _pathsDone = 0;
         if (_cachedCases.FirstOrDefault(w => w.Settings.AsSpan().SequenceEqual(settings)) is { } cached)
         {
             _pathsDone = Math.Min(cached.Count, _plan.Campaign.Paths);
@@ -272,10 +280,12 @@ public sealed class StressCaseSequence
             j => _baseResult!.At(j.Measure, j.Statistic, _statistics.Length))]));
         for (var w = 0; w < _stressResults.Count; w++)
         {
-            var (uncertainty, margin) = (Worlds.All[w].Uncertainty, GetSmallestMargin(_stressResults[w]));
+            var uncertainty = Worlds.All[w].Uncertainty;
+            var margin = GetSmallestMargin(_stressResults[w]);
             if (uncertainty >= 0 && margin <= margins[uncertainty])
             {
-                (margins[uncertainty], worst[uncertainty]) = (margin, Worlds.All[w].Settings![uncertainty]);
+                margins[uncertainty] = margin;
+                worst[uncertainty] = Worlds.All[w].Settings![uncertainty];
             }
         }
 
@@ -294,7 +304,9 @@ public sealed class StressCaseSequence
         return worst;
     }
 
-    private double GetSmallestMargin(Estimate[] estimates) => EvaluateLimits(estimates).Select(v => v.Margin).DefaultIfEmpty().Min();
+    private double GetSmallestMargin(Estimate[] estimates) =>
+        EvaluateLimits(estimates).Select(v => v.Margin).DefaultIfEmpty().Min();
 
-    private LimitVerdict[] EvaluateLimits(Estimate[] estimates) => StressCaseVerdict.Evaluate(_plan.Campaign, estimates);
+    private LimitVerdict[] EvaluateLimits(Estimate[] estimates) =>
+        StressCaseVerdict.Evaluate(_plan.Campaign, estimates);
 }

@@ -41,7 +41,8 @@ internal sealed class WeightedEnsembleResampler
     private readonly Campaign _campaign;
     private readonly PhiloxKey _key;
     private readonly int[] _events;
-    private readonly double[] _scores = new double[RareEventSpec.GroupSize], _importance = new double[RareEventSpec.GroupSize];
+    private readonly double[] _scores = new double[RareEventSpec.GroupSize];
+    private readonly double[] _importance = new double[RareEventSpec.GroupSize];
     private readonly int[] _order = new int[RareEventSpec.GroupSize];
     private readonly List<(int From, int To)> _copies = [];
 
@@ -93,19 +94,22 @@ internal sealed class WeightedEnsembleResampler
             AddImportance(measure, true, 1, minProbability, readScores);
         }
 
-        AddImportance(_campaign.RareEvent!.Measure, false, _campaign.RareEvent.Falls ? -1 : 1, minProbability, readScores);
+        AddImportance(_campaign.RareEvent!.Measure, false, _campaign.RareEvent.Falls ? -1 : 1, minProbability,
+            readScores);
         AllocateCopies(tick.WithKey(_key).Uniform(0, 0)[0]);
         return [.. _copies];
     }
 
-    private void AddImportance(int measure, bool includeHistory, int sign, double minProbability, ScoreReader readScores)
+    private void AddImportance(
+        int measure, bool includeHistory, int sign, double minProbability, ScoreReader readScores)
     {
         Array.Clear(_scores);
         readScores(measure, includeHistory, _scores);
         var totalWeight = 0.0;
         for (var path = 0; path < _scores.Length; path++)
         {
-            (_scores[path], _order[path]) = (-sign * _scores[path], path);
+            _scores[path] = -sign * _scores[path];
+            _order[path] = path;
             totalWeight += Weights[path];
         }
 
@@ -138,21 +142,24 @@ internal sealed class WeightedEnsembleResampler
     /// </summary>
     private void AllocateCopies(double uniform)
     {
-        var (totalWeight, totalImportance) = (0.0, 0.0);
+        var totalWeight = 0.0;
+        var totalImportance = 0.0;
         for (var path = 0; path < Weights.Length; path++)
         {
             totalWeight += Weights[path];
             totalImportance += Weights[path] * _importance[path];
         }
 
-        var (sum, assigned) = (uniform, 0);
+        var sum = uniform;
+        var assigned = 0;
         Span<int> copies = stackalloc int[Weights.Length];
         foreach (var (rank, path) in _order.Index())
         {
             var mean = Weights.Length * Weights[path] * (1 / totalWeight + 3 * _importance[path] / totalImportance) / 4;
             sum += mean;
             var until = rank == _order.Length - 1 ? Weights.Length : Math.Min((int)sum, Weights.Length);
-            (copies[path], assigned) = (until - assigned, until);
+            copies[path] = until - assigned;
+            assigned = until;
             Weights[path] /= mean;
         }
 
@@ -164,7 +171,8 @@ internal sealed class WeightedEnsembleResampler
             {
                 free += copies[free..].IndexOf(0);
                 _copies.Add((path, free));
-                (Weights[free], Ancestors[free]) = (Weights[path], Ancestors[path]);
+                Weights[free] = Weights[path];
+                Ancestors[free] = Ancestors[path];
             }
         }
     }

@@ -9,7 +9,8 @@ namespace ScenarioGrid.Engine.Simulation;
 /// </summary>
 public sealed class WiringVariants
 {
-    private readonly (int Position, Axis Axis)[] _substitutionAxes, _slotAxes;
+    private readonly (int Position, Axis Axis)[] _substitutionAxes;
+    private readonly (int Position, Axis Axis)[] _slotAxes;
     private readonly bool _withoutFeedback;
     private readonly ConcurrentDictionary<string, Variant> _cache = new(StringComparer.Ordinal);
 
@@ -23,7 +24,9 @@ public sealed class WiringVariants
     /// </param>
     public WiringVariants(IReadOnlyList<InstanceSpec> instances, IReadOnlyList<Axis> axes, bool withoutFeedback)
     {
-        (_instances, _withoutFeedback, Declared) = (instances, withoutFeedback, new Wiring(instances, withoutFeedback));
+        _instances = instances;
+        _withoutFeedback = withoutFeedback;
+        Declared = new Wiring(instances, withoutFeedback);
         _substitutionAxes = [.. axes.Index().Where(a => a.Item.Target == AxisTarget.Substitute)];
         _slotAxes = [.. axes.Index().Where(a => a.Item.Target == AxisTarget.Slot)];
     }

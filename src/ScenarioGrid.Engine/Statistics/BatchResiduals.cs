@@ -60,7 +60,9 @@ public static class BatchResiduals
             }
         }
 
-        var (sum, groups, squares) = (0.0, 0, 0.0);
+        var sum = 0.0;
+        var groups = 0;
+        var squares = 0.0;
         for (var g = 0; g < BatchCount; g++)
         {
             means[g] /= Math.Max(1, counts[g]);
@@ -95,13 +97,16 @@ public static class BatchResiduals
     /// <summary>Returns the standard error of the difference of two estimates.</summary>
     public static double ErrorOfDifference(in Estimate a, float[]? residualsA, in Estimate b, float[]? residualsB)
     {
-        var (errorA, errorB) = (a.StandardError, b.StandardError);
+        var errorA = a.StandardError;
+        var errorB = b.StandardError;
         if (double.IsInfinity(errorA) || double.IsInfinity(errorB))
         {
             return double.PositiveInfinity;
         }
 
-        var (crossProducts, squaresA, squaresB) = (0.0, 0.0, 0.0);
+        var crossProducts = 0.0;
+        var squaresA = 0.0;
+        var squaresB = 0.0;
         for (var g = 0; g < BatchCount && residualsA is not null && residualsB is not null; g++)
         {
             crossProducts += (double)residualsA[g] * residualsB[g];

@@ -96,6 +96,7 @@ internal sealed class Buckets
         var room = Math.Min(64 + (end - begin) / 2, 4096);
         var grown = new long[end - begin + 2 * room];
         _counts.CopyTo(grown, _counts.Length == 0 ? 0 : _first - begin + room);
-        (_counts, _first) = (grown, begin - room);
+        _counts = grown;
+        _first = begin - room;
     }
 }

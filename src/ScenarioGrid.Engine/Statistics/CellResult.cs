@@ -14,8 +14,9 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
     private const byte FormatVersion = 2;
 
     /// <summary>
-    /// Batch residuals for paired comparisons with other cells (see <see cref="BatchResiduals"/>). There is one entry per
-    /// objective and limit. With user-defined stress cases, one entry follows for each objective's mean over all cases.
+    /// Batch residuals for paired comparisons with other cells (see <see cref="BatchResiduals"/>). There is one entry
+    /// per objective and limit. With user-defined stress cases, one entry follows for each objective's mean over all
+    /// cases.
     /// </summary>
     public IReadOnlyList<float[]> Residuals { get; init; } = [];
 

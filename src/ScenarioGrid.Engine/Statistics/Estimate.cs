@@ -37,7 +37,8 @@ public readonly record struct Estimate(double Value, double Low, double High, do
     /// <summary>Clamps the confidence interval to the bounds of the measure.</summary>
     internal Estimate ClampTo(Sample sample) => this with
     {
-        Low = Math.Max(Low, Math.Min(sample.LowerBound, Value)), High = Math.Min(High, Math.Max(sample.UpperBound, Value)),
+        Low = Math.Max(Low, Math.Min(sample.LowerBound, Value)), High = Math.Min(
+            High, Math.Max(sample.UpperBound, Value)),
     };
 
     /// <summary>Creates the interval value ± t * error, using Student's t with the given degrees of freedom.</summary>

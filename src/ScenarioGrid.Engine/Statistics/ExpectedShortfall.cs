@@ -68,7 +68,8 @@ public sealed class ExpectedShortfall(string name, decimal percent) : Statistic(
     {
         var n = (double)sorted.Length;
         var threshold = sorted[first];
-        var (excess, squares) = (new CompensatedSum(), new CompensatedSum());
+        var excess = new CompensatedSum();
+        var squares = new CompensatedSum();
         for (var i = first; i < sorted.Length; i++)
         {
             var above = sorted[i] - threshold;

@@ -21,7 +21,8 @@ public readonly record struct Moments(long Count, double Mean, double SquaredDev
             return default;
         }
 
-        var (sum, squares) = (new CompensatedSum(), new CompensatedSum());
+        var sum = new CompensatedSum();
+        var squares = new CompensatedSum();
         foreach (var value in values)
         {
             sum.Add(value);
@@ -42,7 +43,8 @@ public readonly record struct Moments(long Count, double Mean, double SquaredDev
     public static double Correlation(ReadOnlySpan<double> first, ReadOnlySpan<double> second)
     {
         ArgumentOutOfRangeException.ThrowIfNotEqual(second.Length, first.Length);
-        Moments a = Compute(first), b = Compute(second);
+        var a = Compute(first);
+        var b = Compute(second);
         var products = new CompensatedSum();
         for (var i = 0; i < first.Length; i++)
         {

@@ -18,7 +18,8 @@ public sealed class Probability() : Statistic("prob"), IWeightedStatistic
 
     internal override Func<double, double> Influence(Sample sample) => value => value > 0 ? 1 : 0;
 
-    Estimate IWeightedStatistic.EvaluateWeighted(Sample sample, WeightedSample weighted) => weighted.Probability(value => value > 0);
+    Estimate IWeightedStatistic.EvaluateWeighted(Sample sample, WeightedSample weighted) =>
+        weighted.Probability(value => value > 0);
 
     protected override Estimate Compute(Sample sample)
     {

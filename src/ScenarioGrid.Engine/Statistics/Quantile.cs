@@ -31,10 +31,12 @@ public sealed class Quantile(string name, decimal percent) : Statistic(name), IW
             return $"{measure} in the middle case";
         }
 
-        var (part, whole) = (percent, 100m);
+        var part = percent;
+        var whole = 100m;
         while (part != Math.Truncate(part))
         {
-            (part, whole) = (part * 10, whole * 10);
+            part = part * 10;
+            whole = whole * 10;
         }
 
         var shared = (decimal)BigInteger.GreatestCommonDivisor((BigInteger)part, (BigInteger)whole);
@@ -49,7 +51,8 @@ public sealed class Quantile(string name, decimal percent) : Statistic(name), IW
         return value => value > quantile ? 1 : 0;
     }
 
-    Estimate IWeightedStatistic.EvaluateWeighted(Sample sample, WeightedSample weighted) => weighted.UpperQuantile((double)(1 - percent / 100));
+    Estimate IWeightedStatistic.EvaluateWeighted(Sample sample, WeightedSample weighted) =>
+        weighted.UpperQuantile((double)(1 - percent / 100));
 
     protected override Estimate Compute(Sample sample)
     {
@@ -68,7 +71,8 @@ public sealed class Quantile(string name, decimal percent) : Statistic(name), IW
     /// </summary>
     private int FirstRank(int n, double level, bool strict)
     {
-        var (low, high) = (1, n + 1);
+        var low = 1;
+        var high = n + 1;
         while (low < high)
         {
             var middle = low + (high - low) / 2;

@@ -23,7 +23,8 @@ public static class RequiredSampleSize
         ArgumentNullException.ThrowIfNull(statistic);
         var isBelow = comparison is Comparison.Less or Comparison.LessOrEqual;
         var passing = isBelow ? Math.Min(limit, 0) - 1 - Math.Abs(limit) : Math.Max(limit, 0) + 1 + Math.Abs(limit);
-        var (enough, tooFew) = (atLeast, atLeast - 1);
+        var enough = atLeast;
+        var tooFew = atLeast - 1;
         while (!Passes(enough))
         {
             if (enough >= MaxPaths)
@@ -31,7 +32,8 @@ public static class RequiredSampleSize
                 return null;
             }
 
-            (tooFew, enough) = (enough, Math.Min(2 * enough, MaxPaths));
+            tooFew = enough;
+            enough = Math.Min(2 * enough, MaxPaths);
         }
 
         while (enough - tooFew > 1)
@@ -46,7 +48,8 @@ public static class RequiredSampleSize
         {
             var values = new double[paths];
             Array.Fill(values, passing);
-            return LimitVerdict.Evaluate("", statistic.Evaluate(new Sample(values)), comparison, limit).Verdict == Verdict.Pass;
+            return LimitVerdict.Evaluate("", statistic.Evaluate(new Sample(values)), comparison, limit)
+                .Verdict == Verdict.Pass;
         }
     }
 }

@@ -22,7 +22,8 @@ public sealed class Sample
             throw new ArgumentException("a sample needs at least one path", nameof(values));
         }
 
-        (LowerBound, UpperBound) = (lowest, highest);
+        LowerBound = lowest;
+        UpperBound = highest;
         var valid = new double[values.Length];
         var count = 0;
         foreach (var value in values)
@@ -128,7 +129,8 @@ public sealed class Sample
 /// <summary>A running sum that compensates for rounding error (Neumaier 1974).</summary>
 internal struct CompensatedSum
 {
-    private double _sum, _compensation;
+    private double _sum;
+    private double _compensation;
 
     /// <summary>The current sum. It is infinite or NaN whenever the uncompensated sum is.</summary>
     public readonly double Value => double.IsFinite(_sum) ? _sum + _compensation : _sum;

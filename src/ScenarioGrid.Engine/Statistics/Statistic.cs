@@ -4,8 +4,8 @@ namespace ScenarioGrid.Engine.Statistics;
 /// An estimator that reduces the per-path values of a measure to one number with a confidence interval.
 /// </summary>
 /// <remarks>
-/// Each subclass is one statistic, or one family with a percentage in its name. <see cref="StatisticCatalog"/> discovers the
-/// subclasses.
+/// Each subclass is one statistic, or one family with a percentage in its name. <see cref="StatisticCatalog"/>
+/// discovers the subclasses.
 /// </remarks>
 public abstract class Statistic(string name)
 {
@@ -29,7 +29,8 @@ public abstract class Statistic(string name)
             return Estimate.NoData;
         }
 
-        return sample.Weighted is { } weighted ? ((IWeightedStatistic)this).EvaluateWeighted(sample, weighted).ClampTo(sample) : Compute(sample);
+        return sample.Weighted is { } weighted
+            ? ((IWeightedStatistic)this).EvaluateWeighted(sample, weighted).ClampTo(sample) : Compute(sample);
     }
 
     /// <summary>

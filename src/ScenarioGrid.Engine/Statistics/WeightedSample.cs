@@ -36,10 +36,15 @@ public sealed class WeightedSample(ReadOnlyMemory<double> values, ReadOnlyMemory
     {
         ArgumentNullException.ThrowIfNull(function);
         var groups = values.Length / group;
-        var (sums, counts, weightedSum, total, paths) = (new double[groups], new double[groups], 0.0, 0.0, 0);
+        var sums = new double[groups];
+        var counts = new double[groups];
+        var weightedSum = 0.0;
+        var total = 0.0;
+        var paths = 0;
         for (var path = 0; path < values.Length; path++)
         {
-            var (value, weight) = (values.Span[path], weights.Span[path]);
+            var value = values.Span[path];
+            var weight = weights.Span[path];
             if (!double.IsNaN(value))
             {
                 sums[path / group] += weight * function(value);
@@ -54,7 +59,9 @@ public sealed class WeightedSample(ReadOnlyMemory<double> values, ReadOnlyMemory
             total += counts[g];
         }
 
-        var (mean, squares, maxDeviation) = (weightedSum / total, 0.0, 0.0);
+        var mean = weightedSum / total;
+        var squares = 0.0;
+        var maxDeviation = 0.0;
         for (var g = 0; g < groups; g++)
         {
             var deviation = (sums[g] - mean * counts[g]) * groups / total;
@@ -92,16 +99,18 @@ public sealed class WeightedSample(ReadOnlyMemory<double> values, ReadOnlyMemory
             return estimate with { High = Math.Min(estimate.High, 1) };
         }
 
-        var (maxWeight, totalWeight) = (0.0, 0.0);
+        var maxWeight = 0.0;
+        var totalWeight = 0.0;
         foreach (var weight in weights.Span)
         {
-            (maxWeight, totalWeight) = (Math.Max(maxWeight, weight), totalWeight + weight);
+            maxWeight = Math.Max(maxWeight, weight);
+            totalWeight = totalWeight + weight;
         }
 
         var sampleSize = (long)Math.Max(1, totalWeight / maxWeight * estimate.Paths / values.Length);
         var hits = estimate.Value > 0 ? sampleSize : 0;
-        var (low, high) = (Proportion.LowerBound(hits, sampleSize, Estimate.OneSidedLevel),
-            Proportion.UpperBound(hits, sampleSize, Estimate.OneSidedLevel));
+        var low = Proportion.LowerBound(hits, sampleSize, Estimate.OneSidedLevel);
+        var high = Proportion.UpperBound(hits, sampleSize, Estimate.OneSidedLevel);
         return new Estimate(estimate.Value, low, high, (high - low) / (2 * Estimate.Z), estimate.Paths);
     }
 

@@ -13,7 +13,11 @@ public sealed record Fault(string Code, string Message, int Offset = 0);
 public readonly record struct Parsed<T>
     where T : struct
 {
-    private Parsed(T value, Fault? error) => (Value, Error) = (value, error);
+    private Parsed(T value, Fault? error)
+    {
+        Value = value;
+        Error = error;
+    }
 
     /// <summary>The value, or the default of its type if parsing failed.</summary>
     public T Value { get; }

@@ -64,7 +64,8 @@ public sealed class SpecReader
         catch (Exception e) when (e is not OutOfMemoryException)
         {
             var (line, column) = GetLocation(e is YamlException at ? at.Start : _parser.Current?.End ?? Mark.Empty);
-            _problems.Add(_file, line, column, "YAML", ToDiagnosticStyle(e is YamlException ? e.Message : "unreadable text"));
+            _problems.Add(
+                _file, line, column, "YAML", ToDiagnosticStyle(e is YamlException ? e.Message : "unreadable text"));
             return null;
         }
     }

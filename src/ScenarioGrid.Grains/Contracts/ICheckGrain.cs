@@ -17,7 +17,8 @@ public interface ICheckGrain : IGrainWithStringKey
     Task<CheckStatus> Poll(string check);
 }
 
-/// <summary>One partition of a model check's state space (<see cref="StatePartition"/>). Key: check / partition.</summary>
+/// <summary>One partition of a model check's state space (<see cref="StatePartition"/>). Key: check /
+/// partition.</summary>
 [Alias("ScenarioGrid.ICheckPartGrain")]
 public interface ICheckPartitionGrain : IGrainWithStringKey
 {

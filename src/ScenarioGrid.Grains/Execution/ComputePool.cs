@@ -28,7 +28,9 @@ public sealed class ComputePool : IDisposable
     /// <param name="time">The clock.</param>
     public ComputePool(int threads, TimeSpan timeout, TimeProvider time)
     {
-        (Threads, _timeout, _time) = (threads, timeout, time);
+        Threads = threads;
+        _timeout = timeout;
+        _time = time;
         for (var i = 0; i < threads; i++)
         {
             AddThread();

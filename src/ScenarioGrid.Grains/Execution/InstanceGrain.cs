@@ -14,7 +14,8 @@ public abstract class InstanceGrain(PlanCache plans) : Grain, IInstanceGrain
     private bool _isCheckedOut;
     private RunPosition _position = new(-1, 0, 0);
 
-    public async ValueTask<InstanceHandle> CheckOut(long fencingToken, string campaign, string contentHash, int instance)
+    public async ValueTask<InstanceHandle> CheckOut(
+        long fencingToken, string campaign, string contentHash, int instance)
     {
         if (fencingToken <= _fencingToken)
         {
@@ -29,7 +30,8 @@ public abstract class InstanceGrain(PlanCache plans) : Grain, IInstanceGrain
             _instance = new Instance(spec.Name, spec.Kind);
         }
 
-        (_fencingToken, _isCheckedOut) = (fencingToken, true);
+        _fencingToken = fencingToken;
+        _isCheckedOut = true;
         return new InstanceHandle(_instance);
     }
 

@@ -57,7 +57,9 @@ public sealed class PartitionedRunner(
             cancellation.ThrowIfCancellationRequested();
             if (_cell < 0)
             {
-                (_cell, _block, _tick) = (_cells.Dequeue(), 0, -1);
+                _cell = _cells.Dequeue();
+                _block = 0;
+                _tick = -1;
                 _stressCases = new StressCaseSequence(plan, _cell, _values);
             }
 
@@ -94,7 +96,8 @@ public sealed class PartitionedRunner(
 
     private void EndStressCase(bool hasMore, List<byte[]> finished)
     {
-        (_block, _tick) = (_stressCases!.FirstBlock, -1);
+        _block = _stressCases!.FirstBlock;
+        _tick = -1;
         if (!hasMore)
         {
             finished.Add(_stressCases!.Complete().ToBytes());
@@ -210,8 +213,11 @@ public sealed class PartitionedRunner(
         }
 
         var first = _block * plan.BlockPaths;
-        plan.ComputeSums(_stressCases!.Settings, _values, first, Math.Min(plan.BlockPaths, plan.Campaign.Paths - first));
-        (_block, _tick, _restarts) = (_block + 1, -1, 0);
+        plan.ComputeSums(
+            _stressCases!.Settings, _values, first, Math.Min(plan.BlockPaths, plan.Campaign.Paths - first));
+        _block = _block + 1;
+        _tick = -1;
+        _restarts = 0;
     }
 
     /// <summary>A partition, its silo, and the lanes from other partitions that are queued for its next step.</summary>

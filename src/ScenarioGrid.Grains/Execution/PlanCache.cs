@@ -91,7 +91,8 @@ public sealed class PlanCache(CampaignRepository repository, ComponentCatalog ca
     }
 
     private async Task<CachedPlan> FetchAsync(string campaign, string contentHash) =>
-        await repository.FindWithSubmissionAsync(campaign, ClusterVersion.Compute(catalog)) is var (record, submission) && record.ContentHash == contentHash
+        await repository.FindWithSubmissionAsync(campaign, ClusterVersion.Compute(catalog)) is var (record, submission)
+            && record.ContentHash == contentHash
             ? new CachedPlan(await CreateAsync(submission, record.Owner), submission.Spread)
             : throw new GridException(
                 "UNKNOWN_CAMPAIGN", $"there is no campaign '{campaign}' with content hash {contentHash}");

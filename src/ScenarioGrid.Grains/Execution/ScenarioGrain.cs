@@ -33,14 +33,18 @@ public sealed class ScenarioGrain(
             _instances = new InstanceCheckout(grains, instanceKey, lease, _plan.Campaign.Instances);
         }
 
-        (_lease, _runner) = (lease, null);
+        _lease = lease;
+        _runner = null;
     }
 
     public async Task End()
     {
         _partitioned?.End();
         await (_instances?.EndAsync() ?? Task.CompletedTask);
-        (_lease, _runner, _partitioned, _instances) = (null, null, null, null);
+        _lease = null;
+        _runner = null;
+        _partitioned = null;
+        _instances = null;
         if (_abandoned == 0)
         {
             // Otherwise the grain stays active, because only it records which instances an abandoned thread may still
@@ -77,7 +81,9 @@ public sealed class ScenarioGrain(
             // The abandoned thread may keep using the runner and its instances indefinitely. They must not be reused,
             // either for a new attempt or for other cells of this worker.
             _abandoned++;
-            (_lease, _runner, _instances) = (null, null, null);
+            _lease = null;
+            _runner = null;
+            _instances = null;
             throw new GridException("STUCK", e.Message, runner.Cell);
         }
 

@@ -44,7 +44,8 @@ public sealed class CampaignService(
                 "RARE: a rare-event campaign cannot be partitioned across silos; submit it without --spread");
             var problem = WorkerMemory.CheckBudget(plan, heartbeat.WorkerBytes);
             Require(problem is null, problem!);
-            response = await GuardAsync(() => campaigns.AcceptAsync(submission, plan.Campaign.Name, plan.Cells.Count, caller.Name,
+            response = await GuardAsync(
+                () => campaigns.AcceptAsync(submission, plan.Campaign.Name, plan.Cells.Count, caller.Name,
                 heartbeat.Engine, CellSize.From(plan), content));
             plans.Add(response.Campaign, content, submission, plan);
         }
@@ -66,7 +67,8 @@ public sealed class CampaignService(
     {
         CheckStore();
         var record = campaign is null ? null : await GetRecordAsync(campaign, caller);
-        return await GuardAsync(() => campaigns.Tables.ReadAsync(record?.Owner ?? caller.Name, hash, offset, record?.Id));
+        return await GuardAsync(
+            () => campaigns.Tables.ReadAsync(record?.Owner ?? caller.Name, hash, offset, record?.Id));
     }
 
     public async Task<CampaignStatus[]> ListAsync(Caller caller)
@@ -86,7 +88,8 @@ public sealed class CampaignService(
     public async Task<CampaignSubmission> GetSubmissionAsync(string campaign, Caller caller)
     {
         var id = (await GetRecordAsync(campaign, caller)).Id;
-        var submission = (await GuardAsync(() => campaigns.FindWithSubmissionAsync(id, heartbeat.Engine)))?.Submission ?? throw UnknownCampaign(campaign);
+        var submission = (await GuardAsync(() => campaigns.FindWithSubmissionAsync(id, heartbeat.Engine)))?.Submission
+            ?? throw UnknownCampaign(campaign);
         return submission with { Id = submission.Id is null ? null : CampaignIds.ToVisibleId(id, caller) };
     }
 
@@ -95,7 +98,8 @@ public sealed class CampaignService(
         var record = await GetRecordAsync(campaign, caller);
         if (shard < 0 || shard >= Shard.CountShards(record.Cells) || from < 0)
         {
-            throw new GridException("INVALID", $"campaign '{campaign}' has shards 0 to {Shard.CountShards(record.Cells) - 1}");
+            throw new GridException(
+                "INVALID", $"campaign '{campaign}' has shards 0 to {Shard.CountShards(record.Cells) - 1}");
         }
 
         var repository = new ShardRepository(store, record, shard);
@@ -157,7 +161,8 @@ public sealed class CampaignService(
         {
             var active = await campaigns.ListAsync(isActive: true);
             var now = await store.GetTimeAsync();
-            return new ClusterStatus(new SiloSnapshot(await store.GetHeartbeatsAsync(), now).GetStatuses(), active.Count,
+            return new ClusterStatus(
+                new SiloSnapshot(await store.GetHeartbeatsAsync(), now).GetStatuses(), active.Count,
                 (await campaigns.GetBacklogAsync(active)).Cells, now);
         });
     }

@@ -20,14 +20,17 @@ public sealed class CampaignServiceGrain(CampaignService service) : Grain, ICamp
 
     public Task<CampaignStatus[]> ListAsync(Caller caller) => service.ListAsync(caller);
 
-    public Task<CampaignStatus> GetStatusAsync(string campaign, Caller caller) => service.GetStatusAsync(campaign, caller);
+    public Task<CampaignStatus> GetStatusAsync(string campaign, Caller caller) =>
+        service.GetStatusAsync(campaign, caller);
 
-    public Task<CampaignSubmission> GetSubmissionAsync(string campaign, Caller caller) => service.GetSubmissionAsync(campaign, caller);
+    public Task<CampaignSubmission> GetSubmissionAsync(string campaign, Caller caller) =>
+        service.GetSubmissionAsync(campaign, caller);
 
     public Task<ShardPage> GetResultsAsync(string campaign, int shard, long from, Caller caller) =>
         service.GetResultsAsync(campaign, shard, from, caller);
 
-    public Task<LogPage> GetLogAsync(string campaign, long from, Caller caller) => service.GetLogAsync(campaign, from, caller);
+    public Task<LogPage> GetLogAsync(string campaign, long from, Caller caller) =>
+        service.GetLogAsync(campaign, from, caller);
 
     public Task<CampaignStatus> CancelAsync(string campaign, string reason, Caller caller) =>
         service.CancelAsync(campaign, reason, caller);
@@ -40,7 +43,8 @@ public sealed class CampaignServiceGrain(CampaignService service) : Grain, ICamp
 
     public Task DrainAsync(string silo, Caller caller) => service.DrainAsync(silo, caller);
 
-    public Task<CheckJob> SubmitCheckAsync(CheckRequest request, Caller caller) => service.SubmitCheckAsync(request, caller);
+    public Task<CheckJob> SubmitCheckAsync(CheckRequest request, Caller caller) =>
+        service.SubmitCheckAsync(request, caller);
 
     public Task<CheckJob> PollCheckAsync(string check, Caller caller) => service.PollCheckAsync(check, caller);
 

@@ -13,7 +13,8 @@ namespace ScenarioGrid.Grains.Gateway;
 /// <param name="grains">The grain factory.</param>
 /// <param name="log">The silo's log.</param>
 /// <param name="engine">The cluster version of this silo.</param>
-internal sealed class CheckService(IJobStore store, CampaignRepository campaigns, IGrainFactory grains, ILogger log, string engine)
+internal sealed class CheckService(IJobStore store, CampaignRepository campaigns, IGrainFactory grains, ILogger log,
+    string engine)
 {
     private readonly CheckRepository _checks = new(store, campaigns);
 
@@ -73,7 +74,8 @@ internal sealed class CheckService(IJobStore store, CampaignRepository campaigns
         }
         catch (Exception e) when (e is OrleansException or TimeoutException)
         {
-            throw new GridException(GridExceptionFilter.StoreDown, "the silo that coordinates the check does not respond");
+            throw new GridException(
+                GridExceptionFilter.StoreDown, "the silo that coordinates the check does not respond");
         }
     }
 }

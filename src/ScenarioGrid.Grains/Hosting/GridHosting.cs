@@ -65,7 +65,8 @@ public static class GridHosting
         return silo;
     }
 
-    private static HeartbeatService CreateHeartbeatService(IServiceProvider services, ComponentCatalog catalog, int workers)
+    private static HeartbeatService CreateHeartbeatService(
+        IServiceProvider services, ComponentCatalog catalog, int workers)
     {
         var store = services.GetRequiredService<IJobStore>();
         var name = services.GetRequiredService<ILocalSiloDetails>().SiloAddress.ToParsableString();

@@ -91,13 +91,15 @@ internal sealed class AdmissionControl(IJobStore store, AdmissionLimits limits)
     /// Lists the active campaigns of one engine version. Campaigns of a replaced engine may stay active indefinitely,
     /// so they must not count against the limits.
     /// </summary>
-    private static async Task<IReadOnlyList<CampaignRecord>> ListActiveAsync(CampaignRepository campaigns, string engine) =>
+    private static async Task<IReadOnlyList<CampaignRecord>> ListActiveAsync(
+        CampaignRepository campaigns, string engine) =>
         [.. (await campaigns.ListAsync(isActive: true)).Where(r => r.Engine == engine)];
 
     private async Task CheckQuotaAsync(string owner, IReadOnlyList<CampaignRecord> active)
     {
         var campaigns = active.Count(record => record.Owner == owner);
-        var checks = (await CheckRepository.ListAsync(store)).Count(check => check.IsRunning && check.Job.Owner == owner);
+        var checks = (await CheckRepository.ListAsync(store)).Count(
+            check => check.IsRunning && check.Job.Owner == owner);
         if (campaigns + checks >= limits.MaxCampaignsPerOwner)
         {
             var checksText = checks == 0 ? "" : $" and {checks} running model checks";

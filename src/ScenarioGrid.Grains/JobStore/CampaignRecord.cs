@@ -64,13 +64,15 @@ public sealed record CampaignRecord(
     /// Returns true if both records describe the same campaign, rather than two campaigns that used the same id at
     /// different times.
     /// </summary>
-    public bool IsSameIncarnation(CampaignRecord other) => ContentHash == other.ContentHash && SubmittedMs == other.SubmittedMs;
+    public bool IsSameIncarnation(CampaignRecord other) =>
+        ContentHash == other.ContentHash && SubmittedMs == other.SubmittedMs;
 
     /// <summary>
     /// Returns the incarnation: a value that distinguishes this campaign from earlier and later campaigns with the same
     /// id.
     /// </summary>
-    public byte[] GetIncarnation() => Encoding.UTF8.GetBytes(FormattableString.Invariant($"{ContentHash} {SubmittedMs}"));
+    public byte[] GetIncarnation() =>
+        Encoding.UTF8.GetBytes(FormattableString.Invariant($"{ContentHash} {SubmittedMs}"));
 
     public byte[] ToBytes() => JsonSerializer.SerializeToUtf8Bytes(this);
 
@@ -78,7 +80,8 @@ public sealed record CampaignRecord(
 
     /// <summary>Combines the record with its counters into the status that clients receive.</summary>
     public CampaignStatus ToStatus(Dictionary<string, long> counts) => new(
-        Id, Owner, State, Cells, counts.GetValueOrDefault(CounterNames.Done), counts.GetValueOrDefault(CounterNames.Failed),
+        Id, Owner, State, Cells, counts.GetValueOrDefault(CounterNames.Done), counts.GetValueOrDefault(
+            CounterNames.Failed),
         counts, Reason, ResultHash, SubmittedMs, EndedMs, Engine, Priority,
         Passing, Undecided, AuditedStatus);
 }

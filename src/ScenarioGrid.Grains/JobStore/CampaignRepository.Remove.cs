@@ -12,7 +12,8 @@ public sealed partial class CampaignRepository
     {
         // The incarnation key is deleted first, which prevents slow workers from changing any shard. The campaign
         // record is deleted last, so that an interrupted removal can be resumed.
-        var record = await UpdateAsync(id, (known, _) => known.State is CampaignState.Completed or CampaignState.Cancelled
+        var record = await UpdateAsync(
+            id, (known, _) => known.State is CampaignState.Completed or CampaignState.Cancelled
             ? (known with { IsRemoving = true }, [new StoreEffect.Delete(StoreKeys.Incarnation(id))])
             : (known, []));
         if (record is null)

@@ -129,7 +129,8 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
 
     /// <summary>Returns a campaign together with its submission, or null if it does not exist.</summary>
     /// <exception cref="GridException">CAMPAIGN_DAMAGED: the stored submission does not match its hash.</exception>
-    public async Task<(CampaignRecord Record, CampaignSubmission Submission)?> FindWithSubmissionAsync(string id, string engine)
+    public async Task<(CampaignRecord Record, CampaignSubmission Submission)?> FindWithSubmissionAsync(
+        string id, string engine)
     {
         if (await store.ReadAsync(StoreKeys.Campaign(id), StoreKeys.Submission(id)) is not
             [{ Value: { } bytes }, { Value: { } text }])
@@ -137,7 +138,8 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
             return null;
         }
 
-        var (record, submission) = (CampaignRecord.Read(bytes), JsonSerializer.Deserialize<CampaignSubmission>(text)!);
+        var record = CampaignRecord.Read(bytes);
+        var submission = JsonSerializer.Deserialize<CampaignSubmission>(text)!;
 
         // Another engine version may compute the hash differently, so its campaigns are not verified.
         return record.Engine != engine
@@ -184,7 +186,8 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
     /// </summary>
     /// <remarks>
     /// A retry passes the same admission control as a new campaign. The request is stored in the campaign record, so it
-    /// survives the loss of any silo. The next silo that audits the campaign reopens the cells (<see cref="CompletionAudit"/>).
+    /// survives the loss of any silo. The next silo that audits the campaign reopens the cells
+    /// (<see cref="CompletionAudit"/>).
     /// </remarks>
     /// <exception cref="GridException">NOT_ENDED, BUSY.</exception>
     public Task<CampaignRecord?> RetryAsync(string id) => UpdateAsync(id, async (record, now) =>
@@ -207,7 +210,8 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
             State = CampaignState.Running, IsRetrying = true, ResultHash = null, Passing = null, Undecided = null,
             EndedMs = 0,
         };
-        var admission = new StoreEffect.Put(StoreKeys.Admission, [.. record.GetIncarnation(), .. BitConverter.GetBytes(now)]);
+        var admission = new StoreEffect.Put(
+            StoreKeys.Admission, [.. record.GetIncarnation(), .. BitConverter.GetBytes(now)]);
         var log = CreateLogEffect(id, now, $"retry of {failed} failed cells");
         return (retrying, [last, admission, new StoreEffect.Include(StoreKeys.Active, id), log]);
     });

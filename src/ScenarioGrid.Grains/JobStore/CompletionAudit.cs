@@ -79,14 +79,17 @@ public sealed class CompletionAudit(
         var before = await campaigns.GetCountersAsync(id);
         var assessor = await createAssessor(campaign);
         var faultySilos = (await store.GetMembersAsync(StoreKeys.FaultySilos)).ToHashSet();
-        var (done, failed, reopened) = (0L, 0L, 0);
+        var done = 0L;
+        var failed = 0L;
+        var reopened = 0;
         for (var number = 0; number < Shard.CountShards(campaign.Cells); number++)
         {
             var shard = new ShardRepository(store, campaign, number);
             var record = await shard.LoadAsync();
             var results = await ReadResultsAsync(shard, record.Count);
             bool MustRecompute(ShardRecord current, int index) => current.Done.Contains(index)
-                && (IsMissing(results[index], current.GetHash(index)) || current.Verification.DependsOn(faultySilos, index));
+                && (IsMissing(results[index], current.GetHash(index)) || current.Verification.DependsOn(
+                    faultySilos, index));
 
             var missing = record.Done.Indices.Where(p => MustRecompute(record, p)).ToList();
             if (missing.Count > 0 || !record.IsComplete)
@@ -106,7 +109,8 @@ public sealed class CompletionAudit(
         }
 
         // While this audit ran, another campaign may have revealed a faulty silo.
-        var isVerified = done == campaign.Cells && faultySilos.IsSupersetOf(await store.GetMembersAsync(StoreKeys.FaultySilos));
+        var isVerified = done == campaign.Cells && faultySilos.IsSupersetOf(
+            await store.GetMembersAsync(StoreKeys.FaultySilos));
         var correction = await CorrectCountersAsync(id, before, done, failed, reopened);
 
         // Disputes can arise after the audit, so CampaignStatus applies them whenever the status is read.
@@ -135,7 +139,8 @@ public sealed class CompletionAudit(
                 Passing = hasLimits ? assessment.Counts.Passing : null,
                 Undecided = hasLimits ? assessment.Counts.Undecided : null,
             };
-            var log = CampaignRepository.CreateLogEffect(id, now, $"completed: {done} cells, {failed} failed, sha256 {hash}");
+            var log = CampaignRepository.CreateLogEffect(
+                id, now, $"completed: {done} cells, {failed} failed, sha256 {hash}");
             return (completed, [.. correction, new StoreEffect.Exclude(StoreKeys.Active, id), log]);
         });
     }
@@ -151,7 +156,8 @@ public sealed class CompletionAudit(
             .All(c => before.GetValueOrDefault(c) == counted.GetValueOrDefault(c));
         return !isUnchanged ? [] :
         [
-            new StoreEffect.Add(StoreKeys.Counters(id), CounterNames.Done, done - counted.GetValueOrDefault(CounterNames.Done)),
+            new StoreEffect.Add(
+                StoreKeys.Counters(id), CounterNames.Done, done - counted.GetValueOrDefault(CounterNames.Done)),
             new StoreEffect.Add(
                 StoreKeys.Counters(id), CounterNames.Failed, failed - counted.GetValueOrDefault(CounterNames.Failed)),
         ];

@@ -8,7 +8,8 @@ namespace ScenarioGrid.Grains.JobStore;
 /// <param name="time">The store's clock.</param>
 public sealed class MemoryStore(TimeProvider time) : IJobStore
 {
-    private static readonly Task<bool> Applied = Task.FromResult(true), Rejected = Task.FromResult(false);
+    private static readonly Task<bool> Applied = Task.FromResult(true);
+    private static readonly Task<bool> Rejected = Task.FromResult(false);
 
     private readonly Lock _lock = new();
     private readonly Dictionary<string, object> _values = new(StringComparer.Ordinal);
@@ -123,7 +124,8 @@ public sealed class MemoryStore(TimeProvider time) : IJobStore
         {
             var now = ReadClock();
             return Task.FromResult(
-                _heartbeats.Select(b => new HeartbeatRecord(b.Key, b.Value.Payload, now - b.Value.At, b.Value.At)).ToArray());
+                _heartbeats.Select(b => new HeartbeatRecord(b.Key, b.Value.Payload, now - b.Value.At, b.Value.At))
+                    .ToArray());
         }
     }
 

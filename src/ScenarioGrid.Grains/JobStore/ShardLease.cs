@@ -43,7 +43,8 @@ public readonly record struct CellFailures(
     /// <param name="silo">The silo that died.</param>
     /// <param name="hasRecovered">Returns true if a silo that was unresponsive has since sent a heartbeat.</param>
     public CellFailures AfterDeath(string silo, Func<string, bool> hasRecovered) =>
-        this with { Deaths = LastDeadSilo is { } earlier && hasRecovered(earlier) ? Deaths : Deaths + 1, LastDeadSilo = silo };
+        this with { Deaths = LastDeadSilo is { } earlier && hasRecovered(earlier) ? Deaths : Deaths + 1,
+            LastDeadSilo = silo };
 
     /// <summary>Returns the history after the engine failed on the cell on a silo.</summary>
     public CellFailures AfterError(string silo) => this with
@@ -57,7 +58,8 @@ public readonly record struct CellFailures(
 /// <param name="Slot">The worker's slot.</param>
 /// <param name="MaxCells">Maximum number of cells to lease.</param>
 /// <param name="OtherSilos">The other silos that could compute the campaign, or null if they are not known.</param>
-public readonly record struct LeaseRequest(string Silo, int Slot, int MaxCells, IReadOnlyList<string>? OtherSilos = null);
+public readonly record struct LeaseRequest(
+    string Silo, int Slot, int MaxCells, IReadOnlyList<string>? OtherSilos = null);
 
 /// <summary>The state of the worker that holds a lease.</summary>
 public enum LeaseHolderState

@@ -76,7 +76,8 @@ public sealed partial class ShardRecord
         // A worker only asks when it has no lease. A lease under its name therefore means that the response was lost.
         _leases.RemoveAll(l => l.Silo == request.Silo && l.Slot == request.Slot);
         var maxCells = _done.Count == Count ? request.MaxCells : 1;
-        var free = FindFree(request with { MaxCells = maxCells }, new CellSet(Verification.Pending.Indices.Where(_done.Contains)));
+        var free = FindFree(
+            request with { MaxCells = maxCells }, new CellSet(Verification.Pending.Indices.Where(_done.Contains)));
         free = free.Count > 0 ? free : FindFree(request, new CellSet(Enumerable.Range(0, Count)).Except(_done));
         if (free.Count == 0)
         {
@@ -98,7 +99,8 @@ public sealed partial class ShardRecord
     /// <param name="holderState">Returns the state of a lease's holder.</param>
     public ShardLease? Hedge(LeaseRequest request, long nowMs, Func<ShardLease, LeaseHolderState> holderState)
     {
-        foreach (var slowLease in _leases.Where(l => l.Silo != request.Silo && holderState(l) != LeaseHolderState.Alive))
+        foreach (var slowLease in _leases.Where(
+            l => l.Silo != request.Silo && holderState(l) != LeaseHolderState.Alive))
         {
             // At most two leases share a cell. A hedged lease can itself be hedged once the original is revoked.
             var remaining = GetRemainingCells(slowLease);
@@ -143,7 +145,8 @@ public sealed partial class ShardRecord
     /// <param name="hasRecovered">Returns true if a silo that was unresponsive has since sent a heartbeat.</param>
     /// <returns>The cells to quarantine because too many silos died while computing them.</returns>
     public IReadOnlyList<int> Reclaim(
-        Func<ShardLease, LeaseHolderState> holderState, Func<ShardLease, int> currentCell, Func<string, bool> hasRecovered)
+        Func<ShardLease, LeaseHolderState> holderState, Func<ShardLease, int> currentCell,
+        Func<string, bool> hasRecovered)
     {
         _leases.RemoveAll(l => holderState(l) == LeaseHolderState.Idle);
         var blamed = new SortedDictionary<int, string>();
@@ -203,7 +206,8 @@ public sealed partial class ShardRecord
     /// <summary>Compares a new result with the stored one.</summary>
     private CommitOutcome Compare(int index, ulong hash, bool isFailed, string silo)
     {
-        var (stored, isVerification) = (_hashes[index], Verification.CanVerify(silo, index));
+        var stored = _hashes[index];
+        var isVerification = Verification.CanVerify(silo, index);
         if (_abandoned.Contains(index))
         {
             // A worker that was presumed dead may still deliver a result. That result is stale, but not a conflict.

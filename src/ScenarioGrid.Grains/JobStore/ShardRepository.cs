@@ -16,8 +16,8 @@ namespace ScenarioGrid.Grains.JobStore;
 /// <param name="shard">The shard's number.</param>
 /// <param name="cells">Number of cells in the shard.</param>
 /// <param name="incarnation">
-/// The campaign's incarnation (<see cref="CampaignRecord.GetIncarnation"/>). Changes are rejected once that incarnation is
-/// removed, even if a new campaign has the same id. Null for a shard that is filled before its campaign is accepted.
+/// The campaign's incarnation (<see cref="CampaignRecord.GetIncarnation"/>). Changes are rejected once that incarnation
+/// is removed, even if a new campaign has the same id. Null for a shard that is filled before its campaign is accepted.
 /// </param>
 /// <param name="content">Hash of the submission, which is copied into each lease.</param>
 /// <param name="cellsToVerify">Indices of the cells that a second silo must verify, or null for none.</param>
@@ -31,7 +31,8 @@ public sealed class ShardRepository(
 
     /// <summary>Creates the repository for one shard of a campaign.</summary>
     public ShardRepository(IJobStore store, CampaignRecord campaign, int shard)
-        : this(store, campaign.Id, shard, Shard.CountCells(shard, campaign.Cells), campaign.GetIncarnation(), campaign.ContentHash,
+        : this(store, campaign.Id, shard, Shard.CountCells(shard, campaign.Cells), campaign.GetIncarnation(),
+            campaign.ContentHash,
             ReplicaVerification.SelectSample(campaign, shard))
     {
     }
@@ -57,7 +58,8 @@ public sealed class ShardRepository(
     /// <param name="hasRecovered">Returns true if a silo that was unresponsive has since sent a heartbeat.</param>
     /// <param name="isVerificationOverdue">True if only verification remains and it is overdue.</param>
     public Task<Lease?> AcquireLeaseAsync(
-        LeaseRequest request, long nowMs, Func<ShardLease, LeaseHolderState>? holderState, Func<ShardLease, int> currentCell,
+        LeaseRequest request, long nowMs, Func<ShardLease, LeaseHolderState>? holderState,
+        Func<ShardLease, int> currentCell,
         Func<string, bool> hasRecovered, bool isVerificationOverdue = false) =>
         UpdateAsync<Lease?>(nowMs, (record, effects) =>
         {
@@ -119,7 +121,8 @@ public sealed class ShardRepository(
     /// <param name="error">The error message.</param>
     /// <param name="nowMs">The store's clock, or 0 to write nothing to the campaign's log.</param>
     /// <returns>True if the cell was quarantined.</returns>
-    public Task<bool> FailAsync(long token, long cell, string error, long nowMs = 0) => UpdateAsync(nowMs, (record, effects) =>
+    public Task<bool> FailAsync(long token, long cell, string error, long nowMs = 0) =>
+        UpdateAsync(nowMs, (record, effects) =>
     {
         var index = cell < 0 ? -1 : (int)(cell - Shard.FirstCell(shard));
         var isPoison = record.Fail(token, index);
@@ -159,12 +162,17 @@ public sealed class ShardRepository(
     private static CommitSummary Commit(
         ShardRecord record, ShardEffects effects, long token, string silo, long pathTicks, List<CellResult> results)
     {
-        var (stored, repeated, confirmed, stale, conflicts) = (new List<CellResult>(), 0, 0, 0, 0);
+        var stored = new List<CellResult>();
+        var repeated = 0;
+        var confirmed = 0;
+        var stale = 0;
+        var conflicts = 0;
         foreach (var result in results)
         {
             var index = GetIndex(result);
-            var (before, author, hadFailed) =
-                (record.GetHash(index), record.Verification.GetAuthor(index), record.Failed.Contains(index));
+            var before = record.GetHash(index);
+            var author = record.Verification.GetAuthor(index);
+            var hadFailed = record.Failed.Contains(index);
             var outcome = record.Commit(token, index, ComputeHash(result), result.Error is not null, silo);
             stored.AddRange(outcome == CommitOutcome.Stored ? [result] : []);
             repeated += outcome == CommitOutcome.Repeated ? 1 : 0;
@@ -249,7 +257,8 @@ public sealed class ShardRepository(
             if (effects.All.Count == 0 && after.AsSpan().SequenceEqual(before))
             {
                 // No write will check the version, so a cached record must be compared with the store.
-                if (cached is null || (await RefreshAsync()) is { IsAlive: true } now && now.Version == snapshot.Version)
+                if (cached is null || (await RefreshAsync()) is { IsAlive: true } now
+                    && now.Version == snapshot.Version)
                 {
                     return outcome;
                 }
@@ -282,7 +291,8 @@ public sealed class ShardRepository(
             }
 
             if (precondition is not null
-                && !((await store.ReadAsync(precondition.Key))[0].Value ?? []).AsSpan().SequenceEqual(precondition.Value))
+                && !((await store.ReadAsync(precondition.Key))[0].Value ?? []).AsSpan().SequenceEqual(
+                    precondition.Value))
             {
                 return ifRemoved;
             }
@@ -296,7 +306,8 @@ public sealed class ShardRepository(
 
     private async Task<Snapshot> RefreshAsync()
     {
-        var read = await (incarnation is null ? store.ReadAsync(Key) : store.ReadAsync(Key, StoreKeys.Incarnation(campaign)));
+        var read =
+            await (incarnation is null ? store.ReadAsync(Key) : store.ReadAsync(Key, StoreKeys.Incarnation(campaign)));
         var isAlive = incarnation is null
             || (read[1].Value is { } stored && stored.AsSpan().SequenceEqual(incarnation));
         return _snapshot = new Snapshot(read[0].Value, read[0].Version, isAlive);

@@ -67,7 +67,8 @@ public sealed class TableRepository(IJobStore store, AdmissionLimits limits)
                 }
 
                 // If the index has changed, a concurrent removal may have deleted the earlier chunks.
-                Require(!await store.ApplyAsync(index.ToChange()), $"the uploaded bytes do not have the hash {chunk.Hash}");
+                Require(
+                    !await store.ApplyAsync(index.ToChange()), $"the uploaded bytes do not have the hash {chunk.Hash}");
                 continue;
             }
 

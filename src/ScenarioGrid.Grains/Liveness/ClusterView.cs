@@ -30,8 +30,10 @@ public sealed class ClusterView(HeartbeatService heartbeat, TimeProvider time)
         if (IsOlderThan(Volatile.Read(ref _requestedAt), maxAge))
         {
             Volatile.Write(ref _requestedAt, time.GetTimestamp());
-            var (at, storeMs) = (time.GetTimestamp(), heartbeat.StoreNowMs);
-            Last = new Snapshot(new SiloSnapshot(await heartbeat.ReadHeartbeatsAsync(), storeMs, heartbeat.DataLossMs), at);
+            var at = time.GetTimestamp();
+            var storeMs = heartbeat.StoreNowMs;
+            Last = new Snapshot(new SiloSnapshot(await heartbeat.ReadHeartbeatsAsync(), storeMs, heartbeat.DataLossMs),
+                at);
         }
 
         return Last;
@@ -41,11 +43,13 @@ public sealed class ClusterView(HeartbeatService heartbeat, TimeProvider time)
     /// Returns true if a view can be trusted to declare other silos dead. It must be recent, and this silo's own
     /// connection to the store must be stable.
     /// </summary>
-    public bool IsReliable(Snapshot view) => heartbeat.IsConnectionStable && !IsOlderThan(view.RequestedAt, MaxReliableAge);
+    public bool IsReliable(Snapshot view) =>
+        heartbeat.IsConnectionStable && !IsOlderThan(view.RequestedAt, MaxReliableAge);
 
     /// <summary>Returns the other silos that could compute a campaign, or null if the view cannot be trusted.</summary>
     public IReadOnlyList<string>? FindCapableSilos(CampaignRecord campaign, Snapshot view) =>
-        IsReliable(view) ? view.Silos.FindCapableSilos(heartbeat.Silo, campaign.Engine, campaign.Size.WorkerBytes) : null;
+        IsReliable(view)
+            ? view.Silos.FindCapableSilos(heartbeat.Silo, campaign.Engine, campaign.Size.WorkerBytes) : null;
 
     private bool IsOlderThan(long at, TimeSpan maxAge) => at == long.MinValue || time.GetElapsedTime(at) > maxAge;
 }

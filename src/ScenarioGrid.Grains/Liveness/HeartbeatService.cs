@@ -219,11 +219,13 @@ public sealed class HeartbeatService(
         };
         var confirmedMs = _epochMonitor.LastHeartbeatMs;
         var host = $"{Environment.MachineName}/{Environment.ProcessId}";
-        var payload = new HeartbeatPayload(engine, _startedMs, state, _cells, UpdateThroughput(), _slots, host, WorkerBytes);
+        var payload = new HeartbeatPayload(
+            engine, _startedMs, state, _cells, UpdateThroughput(), _slots, host, WorkerBytes);
         var (storedMs, nowMs) = await store.WriteHeartbeatAsync(silo, JsonSerializer.SerializeToUtf8Bytes(payload));
         if (SinceHeartbeat > SuspectAfter)
         {
-            (_stableSince, _stableAfter) = (time.GetTimestamp(), SuspectAfter);
+            _stableSince = time.GetTimestamp();
+            _stableAfter = SuspectAfter;
         }
 
         await DetectRollbackAsync(confirmedMs, storedMs);
@@ -261,7 +263,8 @@ public sealed class HeartbeatService(
         // Other silos remove a heartbeat that is an hour old, so its absence then does not indicate a rollback.
         if (SinceHeartbeat < Retention && await _epochMonitor.DetectRollbackAsync(confirmedMs, storedMs))
         {
-            (_stableSince, _stableAfter) = (time.GetTimestamp(), DeadAfter);
+            _stableSince = time.GetTimestamp();
+            _stableAfter = DeadAfter;
             await _epochMonitor.RecordDataLossAsync();
         }
     }
@@ -272,7 +275,8 @@ public sealed class HeartbeatService(
         var now = await store.GetTimeAsync();
         if (time.GetElapsedTime(sent) < TimeSpan.FromMilliseconds(100) || _storeMs == 0)
         {
-            (_storeMs, _storeAt) = (now, time.GetTimestamp());
+            _storeMs = now;
+            _storeAt = time.GetTimestamp();
             CompareClocks(time.GetUtcNow() - DateTimeOffset.FromUnixTimeMilliseconds(now));
         }
     }

@@ -11,7 +11,8 @@ public sealed class SiloSnapshot
 {
     private readonly Dictionary<string, Heartbeat> _silos;
 
-    private readonly long _requestedMs, _dataLossMs;
+    private readonly long _requestedMs;
+    private readonly long _dataLossMs;
 
     /// <param name="heartbeats">The latest heartbeat of each silo.</param>
     /// <param name="requestedMs">The store's clock at or before the moment when the heartbeats were requested.</param>
@@ -22,7 +23,8 @@ public sealed class SiloSnapshot
         _dataLossMs = dataLossMs;
         _silos = heartbeats.ToDictionary(
             record => record.Silo,
-            record => new Heartbeat(JsonSerializer.Deserialize<HeartbeatService.HeartbeatPayload>(record.Payload)!, record.AgeMs),
+            record => new Heartbeat(
+                JsonSerializer.Deserialize<HeartbeatService.HeartbeatPayload>(record.Payload)!, record.AgeMs),
             StringComparer.Ordinal);
     }
 
@@ -41,7 +43,8 @@ public sealed class SiloSnapshot
     /// <summary>
     /// Returns the other working silos that run this engine version and have enough memory per worker.
     /// </summary>
-    public IReadOnlyList<string> FindCapableSilos(string except, string engine, long workerBytes) => [.. _silos.Where(s =>
+    public IReadOnlyList<string> FindCapableSilos(string except, string engine, long workerBytes) =>
+        [.. _silos.Where(s =>
         s.Key != except && s.Value.IsAlive
         && s.Value.Payload is { Slots.Length: > 0, State: HeartbeatService.Working } payload
         && payload.Engine == engine && payload.WorkerBytes >= workerBytes).Select(s => s.Key)];
@@ -66,7 +69,8 @@ public sealed class SiloSnapshot
         if (!_silos.TryGetValue(lease.Silo, out var known))
         {
             // The silo has shut down cleanly, or is so new that the snapshot does not contain its first heartbeat.
-            return ageMs > HeartbeatService.DeadAfter.TotalMilliseconds ? LeaseHolderState.Idle : LeaseHolderState.Alive;
+            return ageMs > HeartbeatService.DeadAfter.TotalMilliseconds
+                ? LeaseHolderState.Idle : LeaseHolderState.Alive;
         }
 
         if (known.IsDead)

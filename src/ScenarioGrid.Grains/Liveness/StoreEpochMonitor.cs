@@ -34,7 +34,8 @@ internal sealed class StoreEpochMonitor(IJobStore store, SiloFence fence, ILogge
     public async Task StartAsync()
     {
         _epoch = await store.GetOrSetEpochAsync(Guid.NewGuid().ToString("N"));
-        DataLossMs = (await store.ReadAsync(StoreKeys.DataLoss))[0].Value is { } bytes ? BitConverter.ToInt64(bytes) : 0;
+        DataLossMs = (await store.ReadAsync(StoreKeys.DataLoss))[0].Value is { } bytes
+            ? BitConverter.ToInt64(bytes) : 0;
     }
 
     /// <summary>
@@ -75,7 +76,8 @@ internal sealed class StoreEpochMonitor(IJobStore store, SiloFence fence, ILogge
             "STORE_LOST: the store was rolled back {Time}: it is a restored copy or a lagging replica. "
             + "Cells are computed again; campaigns accepted since then are lost and must be submitted again",
             extent);
-        (_isLossRecorded, LastHeartbeatMs) = (false, storedMs ?? 0);
+        _isLossRecorded = false;
+        LastHeartbeatMs = storedMs ?? 0;
         return true;
     }
 
@@ -90,7 +92,8 @@ internal sealed class StoreEpochMonitor(IJobStore store, SiloFence fence, ILogge
         {
             DataLossMs = await store.GetTimeAsync();
             var existing = (await store.ReadAsync(StoreKeys.DataLoss))[0];
-            await store.ApplyAsync(new StoreChange(StoreKeys.DataLoss, existing.Version, BitConverter.GetBytes(DataLossMs)));
+            await store.ApplyAsync(
+                new StoreChange(StoreKeys.DataLoss, existing.Version, BitConverter.GetBytes(DataLossMs)));
             _isLossRecorded = true;
         }
     }

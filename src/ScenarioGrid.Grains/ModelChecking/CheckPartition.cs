@@ -22,7 +22,8 @@ internal sealed class CheckPartition(ComputePool compute, CheckMemoryBudget budg
     private static readonly TimeSpan SliceTime = TimeSpan.FromMilliseconds(50);
 
     private StatePartition? _partition;
-    private int _batchSize = 64, _maxBatchSize;
+    private int _batchSize = 64;
+    private int _maxBatchSize;
     private long _bytes;
     private string _owner = "";
 
@@ -46,7 +47,8 @@ internal sealed class CheckPartition(ComputePool compute, CheckMemoryBudget budg
     /// </summary>
     public Task<T> RunSliceAsync<T>(Func<StatePartition, int, T> action) => RunAsync(partition =>
     {
-        var (since, states) = (Stopwatch.GetTimestamp(), _batchSize);
+        var since = Stopwatch.GetTimestamp();
+        var states = _batchSize;
         var result = action(partition, states);
         _batchSize = Stopwatch.GetElapsedTime(since) > SliceTime
             ? Math.Max(1, states / 2) : Math.Min(_maxBatchSize, 2 * states);

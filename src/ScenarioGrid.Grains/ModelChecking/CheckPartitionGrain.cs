@@ -12,7 +12,8 @@ namespace ScenarioGrid.Grains.ModelChecking;
 [Reentrant]
 [CollectionAgeLimit(Minutes = 5)]
 [GrainType("checkpart")]
-public sealed class CheckPartitionGrain(ComputePool compute, CheckMemoryBudget budget) : Grain, ICheckPartitionGrain, IDisposable
+public sealed class CheckPartitionGrain(ComputePool compute, CheckMemoryBudget budget)
+    : Grain, ICheckPartitionGrain, IDisposable
 {
     private readonly CheckPartition _partition = new(compute, budget);
     private ICheckPartitionGrain[] _partitions = [];
@@ -30,7 +31,8 @@ public sealed class CheckPartitionGrain(ComputePool compute, CheckMemoryBudget b
         var (hasMore, sent) = await _partition.RunSliceAsync((partition, states) =>
             (partition.Expand(states), _partitions.Select((_, p) =>
                 MemoryMarshal.AsBytes(partition.GetOutbox(p)).ToArray()).ToList()));
-        await Task.WhenAll(_partitions.Zip(sent).Where(s => s.Second.Length > 0).Select(s => s.First.Receive(s.Second)));
+        await Task.WhenAll(
+            _partitions.Zip(sent).Where(s => s.Second.Length > 0).Select(s => s.First.Receive(s.Second)));
         return hasMore;
     }
 
@@ -42,7 +44,8 @@ public sealed class CheckPartitionGrain(ComputePool compute, CheckMemoryBudget b
 
     public async Task<FoundState?> FindPredecessor(int level, ulong low, ulong high)
     {
-        var (smallest, from) = ((FoundState?)null, 0L);
+        var smallest = (FoundState?)null;
+        var from = 0L;
         while (await _partition.RunSliceAsync((partition, states) =>
         {
             smallest = FoundState.Earliest(smallest, partition.FindPredecessor(level, low, high, from, states));

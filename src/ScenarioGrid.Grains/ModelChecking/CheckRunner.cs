@@ -17,7 +17,8 @@ namespace ScenarioGrid.Grains.ModelChecking;
 /// <param name="time">The clock.</param>
 /// <param name="log">The silo's log.</param>
 public sealed class CheckRunner(
-    CheckRepository checks, IGrainFactory grains, PartitionPlacement placement, ComputePool compute, CheckMemoryBudget budget,
+    CheckRepository checks, IGrainFactory grains, PartitionPlacement placement, ComputePool compute,
+    CheckMemoryBudget budget,
     HeartbeatService heartbeat, TimeProvider time, ILogger<CheckRunner> log)
 {
     private const int MaxRestarts = 5;
@@ -70,7 +71,8 @@ public sealed class CheckRunner(
         for (var restarts = 0; ; restarts++)
         {
             // Each silo gets one partition per worker. The number of partitions does not affect the result.
-            var silos = (await placement.GetEligibleSilosAsync()).SelectMany(silo => Enumerable.Repeat(silo, compute.Threads)).ToList();
+            var silos = (await placement.GetEligibleSilosAsync()).SelectMany(
+                silo => Enumerable.Repeat(silo, compute.Threads)).ToList();
             var partitions = new DistributedPartitions(grains, silos, stop);
             try
             {

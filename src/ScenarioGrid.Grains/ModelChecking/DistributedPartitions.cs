@@ -9,7 +9,8 @@ namespace ScenarioGrid.Grains.ModelChecking;
 /// <param name="grains">The grain factory.</param>
 /// <param name="silos">The silo on which each partition is placed.</param>
 /// <param name="stop">Makes every later step of the exploration throw.</param>
-internal sealed class DistributedPartitions(IGrainFactory grains, IReadOnlyList<SiloAddress> silos, CancellationToken stop)
+internal sealed class DistributedPartitions(
+    IGrainFactory grains, IReadOnlyList<SiloAddress> silos, CancellationToken stop)
     : IStatePartitions
 {
     private readonly string _check = Guid.NewGuid().ToString("N");
@@ -46,7 +47,8 @@ internal sealed class DistributedPartitions(IGrainFactory grains, IReadOnlyList<
     public async Task<bool> ExpandAsync() => (await Task.WhenAll(Partitions.Select(p => p.Expand()))).Contains(true);
 
     public async Task<FoundState> FindPredecessorAsync(int level, ulong low, ulong high) =>
-        (await Task.WhenAll(Partitions.Select(p => p.FindPredecessor(level, low, high)))).Aggregate(FoundState.Earliest)!.Value;
+        (await Task.WhenAll(Partitions.Select(p => p.FindPredecessor(level, low, high)))).Aggregate(
+            FoundState.Earliest)!.Value;
 
     /// <summary>Releases the partitions.</summary>
     public void End()

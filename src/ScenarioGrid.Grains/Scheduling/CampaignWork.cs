@@ -66,8 +66,11 @@ public sealed class CampaignWork(CampaignRecord record, IJobStore store)
         (int)((uint)Interlocked.Add(ref _stealCursor, StealStride) % (uint)openShards);
 
     /// <summary>Updates the local state from the campaign's counters.</summary>
-    public void UpdateCounters(IReadOnlyDictionary<string, long> counters) => (Done, _confirmed) =
-        (counters.GetValueOrDefault(CounterNames.Done), Math.Max(_confirmed, counters.GetValueOrDefault(CounterNames.Confirmed)));
+    public void UpdateCounters(IReadOnlyDictionary<string, long> counters)
+    {
+        Done = counters.GetValueOrDefault(CounterNames.Done);
+        _confirmed = Math.Max(_confirmed, counters.GetValueOrDefault(CounterNames.Confirmed));
+    }
 
     /// <summary>
     /// Records a lease request. Each consecutive request that found no work doubles the delay before the next one.
@@ -133,7 +136,7 @@ public sealed class CampaignWork(CampaignRecord record, IJobStore store)
     /// <param name="workers">Number of workers that share the campaign.</param>
     public int ComputeLeaseSize(long cellPathTicks, long slicePathTicks, int workers)
     {
-        var preferred = Math.Clamp(8 * slicePathTicks / Math.Max(1, cellPathTicks), 1, Client.Contracts.Shard.Capacity);
+        var preferred = Math.Clamp(8 * slicePathTicks / Math.Max(1, cellPathTicks), 1, Shard.Capacity);
         var remaining = Record.Cells - Done;
 
         // Once all cells are done, only the few cells of each shard that await verification remain.

@@ -179,7 +179,8 @@ public sealed class Dispatcher(
         while (!work.AllShardsStarted)
         {
             var number = await store.TakeNextAsync(
-                StoreKeys.Cursor(work.Record.Id), Shard.CountShards(work.Record.Cells), StoreKeys.OpenShards(work.Record.Id),
+                StoreKeys.Cursor(work.Record.Id), Shard.CountShards(work.Record.Cells), StoreKeys.OpenShards(
+                    work.Record.Id),
                 new StoreEffect.Require(StoreKeys.Incarnation(work.Record.Id), work.Record.GetIncarnation()));
             work.AllShardsStarted = number < 0;
             if (number >= 0 && await TryLeaseAsync(work, work.OpenShard((int)number), request, null) is { } fresh)
@@ -231,7 +232,8 @@ public sealed class Dispatcher(
     {
         var silos = cluster.Last.Silos;
         var lease = await shard.AcquireLeaseAsync(
-            request, heartbeat.StoreNowMs, holderState, held => silos.GetCurrentCell(held, work.Record.Id, shard.Number),
+            request, heartbeat.StoreNowMs, holderState, held => silos.GetCurrentCell(
+                held, work.Record.Id, shard.Number),
             silo => !silos.IsDead(silo), work.IsVerificationOverdue(time));
         if (lease is null)
         {

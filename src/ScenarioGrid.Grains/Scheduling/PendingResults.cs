@@ -62,6 +62,8 @@ public sealed class PendingResults(WorkItem work, TimeProvider time)
     public void Clear()
     {
         _results.Clear();
-        (_pathTicks, Failed, _wait) = (0, 0, FlushInterval);
+        _pathTicks = 0;
+        Failed = 0;
+        _wait = FlushInterval;
     }
 }

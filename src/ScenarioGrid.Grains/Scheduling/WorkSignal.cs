@@ -12,7 +12,8 @@ public sealed class WorkSignal
         List<TaskCompletionSource> woken;
         lock (_lock)
         {
-            (woken, _waiting) = (_waiting, []);
+            woken = _waiting;
+            _waiting = [];
         }
 
         woken.ForEach(w => w.TrySetResult());

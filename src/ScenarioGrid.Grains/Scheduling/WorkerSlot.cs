@@ -124,7 +124,8 @@ public sealed class WorkerSlot(
 
     private async Task ExecuteAsync(ActiveLease active, CancellationToken drain, CancellationToken abort)
     {
-        var (work, pending) = (active.Work, active.Pending);
+        var work = active.Work;
+        var pending = active.Pending;
         var lease = work.Lease;
         var key = FormattableString.Invariant(
             $"{lease.Campaign}/{_worker}/{work.Campaign.Record.SubmittedMs:x}.{lease.Attempt}");
@@ -249,7 +250,8 @@ public sealed class WorkerSlot(
     }
 
     private void ReportActivity(Lease lease, long cell) =>
-        heartbeat.ReportActivity(slot, new HeartbeatService.WorkerActivity(lease.Campaign, lease.Shard, lease.Token, cell));
+        heartbeat.ReportActivity(
+            slot, new HeartbeatService.WorkerActivity(lease.Campaign, lease.Shard, lease.Token, cell));
 
     /// <summary>The progress of the lease that the worker is processing.</summary>
     private sealed class ActiveLease(WorkItem work, PendingResults pending)

@@ -120,7 +120,8 @@ public abstract class Attack : Component
     /// Reason why the attack was blocked when the attacker last evaluated it, as the numeric value of an
     /// <see cref="Obstacle"/>.
     /// </summary>
-    [Bounds(0, (int)Kernel.Components.AttackBlocker.Horizon)] public Lane<Count> Obstacle { get; } = Lane.Output<Count>(0, Aggregation.Final);
+    [Bounds(0, (int)AttackBlocker.Horizon)]
+    public Lane<Count> Obstacle { get; } = Lane.Output<Count>(0, Aggregation.Final);
 
     /// <summary>
     /// Indicator that the attack achieved its goal (1) or not (0). Its mean is the probability of success. An attack
@@ -140,8 +141,8 @@ public abstract class Attack : Component
 public static class AttackHorizon
 {
     /// <summary>
-    /// Marks an attack as blocked by <see cref="AttackBlocker.Horizon"/> on the paths where it is unfinished and has not
-    /// succeeded.
+    /// Marks an attack as blocked by <see cref="AttackBlocker.Horizon"/> on the paths where it is unfinished and has
+    /// not succeeded.
     /// </summary>
     /// <remarks>
     /// An attack that started too late counts as unfinished even on a path where a defence happened to stop it, because

@@ -58,7 +58,8 @@ public sealed class ComponentKind
     public IReadOnlyList<SlotInfo> Slots { get; }
 
     /// <summary>Types of the parts that the component contains.</summary>
-    public IEnumerable<Type> Parts => Ports.SelectMany(p => p.PropertyChain.SkipLast(1)).Select(p => p.PropertyType).Distinct();
+    public IEnumerable<Type> Parts =>
+        Ports.SelectMany(p => p.PropertyChain.SkipLast(1)).Select(p => p.PropertyType).Distinct();
 
     /// <summary>Groups of slots. At least one slot of each group must be set.</summary>
     public IReadOnlyList<IReadOnlyList<string>> RequiredSlotGroups { get; }

@@ -17,7 +17,8 @@ namespace ScenarioGrid.Kernel.Components;
 /// <param name="Default">Value used if the campaign does not set the parameter, in base units.</param>
 /// <param name="Property">Property of the parameter record that declares the parameter.</param>
 public sealed record ParameterInfo(
-    string Name, UnitInfo? Unit, double Low, double High, bool IsInteger, IReadOnlyList<string>? Choices, double Default,
+    string Name, UnitInfo? Unit, double Low, double High, bool IsInteger, IReadOnlyList<string>? Choices,
+    double Default,
     PropertyInfo Property)
 {
     /// <summary>True for a parameter that is on or off.</summary>
@@ -44,7 +45,8 @@ public sealed record ParameterInfo(
 /// <param name="Name">
 /// Name of the port. The name of the property that holds a part is prefixed if it differs from the part's class name.
 /// </param>
-/// <param name="PropertyChain">Chain of properties that leads from the component, through any parts, to the lane.</param>
+/// <param name="PropertyChain">Chain of properties that leads from the component, through any parts, to the
+/// lane.</param>
 /// <param name="Kind">Role of the lane in its component.</param>
 /// <param name="Unit">Unit of the values.</param>
 /// <param name="Rows">
@@ -60,8 +62,10 @@ public sealed record ParameterInfo(
 /// <param name="InflowAsset">Asset of which the port is an inflow, or null.</param>
 /// <param name="OutflowAsset">Asset of which the port is an outflow, or null.</param>
 public sealed record PortInfo(
-    string Name, IReadOnlyList<PropertyInfo> PropertyChain, LaneKind Kind, UnitInfo Unit, int Rows, bool IsList, Route? Route,
-    double? Fallback, Aggregation Aggregation, double Low, double High, string? BalanceAsset, string? InflowAsset, string? OutflowAsset)
+    string Name, IReadOnlyList<PropertyInfo> PropertyChain, LaneKind Kind, UnitInfo Unit, int Rows, bool IsList,
+    Route? Route,
+    double? Fallback, Aggregation Aggregation, double Low, double High, string? BalanceAsset, string? InflowAsset,
+    string? OutflowAsset)
 {
     private readonly Lazy<Func<Component, object>> _read = new(() => CompileGetter(PropertyChain));
 
@@ -77,13 +81,15 @@ public sealed record PortInfo(
     public PropertyInfo Property => PropertyChain[^1];
 
     /// <summary>
-    /// Display name, such as "bad debt". It comes from <see cref="DisplayNameAttribute"/> if present, and otherwise from the
-    /// words of the port name.
+    /// Display name, such as "bad debt". It comes from <see cref="DisplayNameAttribute"/> if present, and otherwise
+    /// from the words of the port name.
     /// </summary>
-    public string DisplayName { get; init; } = PropertyChain[^1].GetCustomAttribute<DisplayNameAttribute>()?.Text ?? DisplayNames.FromIdentifier(Name);
+    public string DisplayName { get; init; } = PropertyChain[^1].GetCustomAttribute<DisplayNameAttribute>()?.Text
+        ?? DisplayNames.FromIdentifier(Name);
 
     /// <summary>True if the port is an event indicator, whose mean is a probability.</summary>
-    public bool IsEvent { get; init; } = PropertyChain[^1].GetCustomAttribute<DisplayNameAttribute>() is { IsEvent: true };
+    public bool IsEvent { get; init; } =
+        PropertyChain[^1].GetCustomAttribute<DisplayNameAttribute>() is { IsEvent: true };
 
     /// <summary>
     /// True if the port is money that was lost or forcibly given up. See <see cref="LossAttribute"/>.
@@ -121,10 +127,12 @@ public sealed record PortInfo(
         ? Sibling(PropertyChain, mean.Port) : null;
 
     /// <summary>
-    /// Ports and rows that count the events without which this port is undefined. See <see cref="DefinedWhenAttribute"/>.
+    /// Ports and rows that count the events without which this port is undefined. See
+    /// <see cref="DefinedWhenAttribute"/>.
     /// </summary>
     public IReadOnlyList<(string Port, int Row)> DefinedWhen { get; } =
-        [.. PropertyChain[^1].GetCustomAttributes<DefinedWhenAttribute>().Select(o => (Sibling(PropertyChain, o.Port), o.Row))];
+        [.. PropertyChain[^1].GetCustomAttributes<DefinedWhenAttribute>().Select(
+            o => (Sibling(PropertyChain, o.Port), o.Row))];
 
     /// <summary>
     /// Name of the port that is positive while the measured episode lasts, or null. See
@@ -141,7 +149,8 @@ public sealed record PortInfo(
     /// <see cref="FeedbackLoopAttribute"/> on the push or on the part that contains it.
     /// </summary>
     public (string Forced, string Loss)? FeedbackLoop { get; } = Kind == LaneKind.Push
-        && PropertyChain.Select(p => p.GetCustomAttribute<FeedbackLoopAttribute>()).FirstOrDefault(l => l is not null) is { } loop
+        && PropertyChain.Select(p => p.GetCustomAttribute<FeedbackLoopAttribute>()).FirstOrDefault(
+            l => l is not null) is { } loop
             ? (ComponentKind.ToCamelCase(loop.ForcedSales), ComponentKind.ToCamelCase(loop.Loss)) : null;
 
     /// <summary>Returns the lane or lane list of this port on the given component.</summary>

@@ -70,7 +70,8 @@ public abstract class Lane
     private int _rows;
     private Lane? _rowSource;
 
-    private protected Lane(LaneKind kind, double initial, int rows, string? route, double? fallback, Aggregation aggregation)
+    private protected Lane(
+        LaneKind kind, double initial, int rows, string? route, double? fallback, Aggregation aggregation)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(rows, 1);
         if (rows > 1 && aggregation != Aggregation.None)
@@ -174,7 +175,9 @@ public abstract class Lane
         ArgumentNullException.ThrowIfNull(memory);
         ArgumentOutOfRangeException.ThrowIfNotEqual(paths % Vec.Width, 0);
         _first = (Vec*)Unsafe.AsPointer(ref MemoryMarshal.GetReference(memory.Span.Slice(offset, paths * Rows)));
-        (_memory, _vectors, IsBorrowed) = (memory, paths / Vec.Width, false);
+        _memory = memory;
+        _vectors = paths / Vec.Width;
+        IsBorrowed = false;
     }
 
     /// <summary>Allocates memory for the lane and fills it with the initial value.</summary>
@@ -198,12 +201,15 @@ public abstract class Lane
         }
 
         _first = source._first;
-        (_memory, _vectors, IsBorrowed) = (source._memory, source._vectors, true);
+        _memory = source._memory;
+        _vectors = source._vectors;
+        IsBorrowed = true;
     }
 
     /// <summary>Declares an input. Every instance that the route can reach must have the port.</summary>
     /// <param name="route">"slot.port", or "slot/slot.port" to follow a slot of the named instance.</param>
-    /// <param name="fallback">Value to read if a slot on the route is not set, or null if every slot is required.</param>
+    /// <param name="fallback">Value to read if a slot on the route is not set, or null if every slot is
+    /// required.</param>
     /// <param name="rows">Number of values per path. It must match the source port.</param>
     public static Lane<TUnit> Input<TUnit>(string route, double? fallback = null, int rows = 1)
         where TUnit : IUnit => new(LaneKind.Input, fallback ?? 0, rows, route, fallback, Aggregation.None);
@@ -226,7 +232,8 @@ public abstract class Lane
     /// </summary>
     /// <param name="route">Source port, as "slot.port".</param>
     public static Lane<TUnit> InputTable<TUnit>(string route)
-        where TUnit : IUnit => new(LaneKind.Input, 0, UnconnectedTableRows, route, null, Aggregation.None) { IsTable = true };
+        where TUnit : IUnit =>
+            new(LaneKind.Input, 0, UnconnectedTableRows, route, null, Aggregation.None) { IsTable = true };
 
     /// <summary>
     /// Declares a push that takes its row count from the destination inbox, such as one order for each contract that an
@@ -234,7 +241,8 @@ public abstract class Lane
     /// </summary>
     /// <param name="route">Destination inbox, as "slot.port".</param>
     public static Lane<TUnit> PushTable<TUnit>(string route)
-        where TUnit : IUnit => new(LaneKind.Push, 0, UnconnectedTableRows, route, null, Aggregation.None) { IsTable = true };
+        where TUnit : IUnit =>
+            new(LaneKind.Push, 0, UnconnectedTableRows, route, null, Aggregation.None) { IsTable = true };
 
     /// <summary>Declares a state with the same row count as an input of the same component.</summary>
     public static Lane<TUnit> StateTable<TUnit>(Lane input)
@@ -255,7 +263,8 @@ public abstract class Lane
     /// <param name="initial">Value at the start of every path.</param>
     /// <param name="aggregation">Aggregation over time that turns the output into a measure.</param>
     /// <param name="rows">Number of values per path. A measure must have exactly one.</param>
-    public static Lane<TUnit> Output<TUnit>(double initial = 0, Aggregation aggregation = Aggregation.None, int rows = 1)
+    public static Lane<TUnit> Output<TUnit>(
+        double initial = 0, Aggregation aggregation = Aggregation.None, int rows = 1)
         where TUnit : IUnit => new(LaneKind.Output, initial, rows, null, null, aggregation);
 
     /// <summary>
@@ -318,7 +327,8 @@ public sealed class Lane<TUnit> : Lane
 /// <summary>A list with one lane for each instance in a list slot, in the order of the campaign file.</summary>
 public abstract class LaneList
 {
-    private protected LaneList(LaneKind kind, double initial, string route, double? fallback, int rows, Aggregation aggregation)
+    private protected LaneList(
+        LaneKind kind, double initial, string route, double? fallback, int rows, Aggregation aggregation)
     {
         Kind = kind;
         Initial = initial;
@@ -381,7 +391,8 @@ public sealed class LaneList<TUnit> : LaneList
     private Lane<TUnit>[] _lanes = [];
 
     internal LaneList(
-        LaneKind kind, double initial, string route, double? fallback, int rows, Aggregation aggregation = Aggregation.None)
+        LaneKind kind, double initial, string route, double? fallback, int rows,
+        Aggregation aggregation = Aggregation.None)
         : base(kind, initial, route, fallback, rows, aggregation)
     {
     }

@@ -82,7 +82,8 @@ public readonly struct Tick
     /// Returns true if a multiple of <paramref name="interval"/>, counted from the start of the scenario, is reached in
     /// this tick.
     /// </summary>
-    public bool CompletesInterval(double interval) => Math.Floor((Index + 1) * Seconds / interval) > Math.Floor(Start / interval);
+    public bool CompletesInterval(double interval) =>
+        Math.Floor((Index + 1) * Seconds / interval) > Math.Floor(Start / interval);
 
     /// <summary>Index of the first path of the block. It is a multiple of <see cref="Vec.Width"/>.</summary>
     public int FirstPath { get; }
@@ -133,7 +134,8 @@ public readonly struct Tick
             uint.MaxValue, (uint)draw, 1, _key).Uniform0;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private RandomWords Words(int draw, int i, PhiloxKey key) => Philox.Generate(Counters(i), (uint)Index, (uint)draw, 0, key);
+    private RandomWords Words(int draw, int i, PhiloxKey key) =>
+        Philox.Generate(Counters(i), (uint)Index, (uint)draw, 0, key);
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private Vector<ulong> Counters(int i) =>

@@ -100,8 +100,11 @@ public static class CrisisPaths
     public static PriceSeries Bars(CrisisShape shape, CrisisAsset asset)
     {
         var path = GetPath(shape, asset);
-        var (count, open) = (path.Closes.Length, 0.0);
-        double[] returns = new double[count], highs = new double[count], lows = new double[count];
+        var count = path.Closes.Length;
+        var open = 0.0;
+        var returns = new double[count];
+        var highs = new double[count];
+        var lows = new double[count];
         for (var bar = 0; bar < count; bar++)
         {
             var close = LaneMath.Log(path.Closes[bar]);

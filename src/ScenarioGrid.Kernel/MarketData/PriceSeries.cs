@@ -38,8 +38,11 @@ public sealed class PriceSeries
                 "a series needs at least one bar, a positive bar length, and either both highs and lows or neither");
         }
 
-        (BarSeconds, Returns, HasRange) = (barSeconds, returns, highs is not null);
-        (Highs, Lows) = (highs ?? returns, lows ?? returns);
+        BarSeconds = barSeconds;
+        Returns = returns;
+        HasRange = highs is not null;
+        Highs = highs ?? returns;
+        Lows = lows ?? returns;
         for (var bar = 0; HasRange && bar < returns.Length; bar++)
         {
             if (Highs[bar] < Math.Max(0, returns[bar]) || Lows[bar] > Math.Min(0, returns[bar]))
@@ -58,9 +61,14 @@ public sealed class PriceSeries
 
     private PriceSeries(PriceSeries series, Lazy<VolatilityRanking> order)
     {
-        (BarSeconds, Returns, HasRange) = (series.BarSeconds, series.Returns, series.HasRange);
-        (Highs, Lows, _order) = (series.Highs, series.Lows, order);
-        (Mean, MeanSquare) = (series.Mean, series.MeanSquare);
+        BarSeconds = series.BarSeconds;
+        Returns = series.Returns;
+        HasRange = series.HasRange;
+        Highs = series.Highs;
+        Lows = series.Lows;
+        _order = order;
+        Mean = series.Mean;
+        MeanSquare = series.MeanSquare;
     }
 
     /// <summary>Length of a bar in seconds.</summary>

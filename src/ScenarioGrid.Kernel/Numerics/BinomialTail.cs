@@ -47,7 +47,8 @@ public static class BinomialTail
     private static double LogTailSum(long n, long k, double p, double q)
     {
         var odds = p / q;
-        var (sum, term) = (1.0, 1.0);
+        var sum = 1.0;
+        var term = 1.0;
         for (var i = k; i < n && term > 1e-18 * sum; i++)
         {
             term *= (double)(n - i) / (i + 1) * odds;

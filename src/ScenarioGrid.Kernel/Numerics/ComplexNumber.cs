@@ -75,7 +75,8 @@ public readonly record struct ComplexNumber(double Real, double Imaginary)
 
         // Estimate the angle to within 0.004. Then compute the sine of the error, and correct the estimate with a short
         // arcsine series.
-        double x = Math.Abs(z.Real) / modulus, y = Math.Abs(z.Imaginary) / modulus;
+        var x = Math.Abs(z.Real) / modulus;
+        var y = Math.Abs(z.Imaginary) / modulus;
         var guess = y <= x ? ApproximateAtan(y / x) : Math.PI / 2 - ApproximateAtan(x / y);
         var sinError = y * Trigonometry.Cos(guess) - x * Trigonometry.Sin(guess);
         var square = sinError * sinError;

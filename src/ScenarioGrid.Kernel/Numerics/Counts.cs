@@ -17,9 +17,9 @@ public static class Counts
     /// <param name="uniform">Uniform variate. The result is NaN unless it is in (0, 1).</param>
     /// <remarks>
     /// <para>
-    /// Up to a mean of <see cref="MaxSummedMean"/>, the probabilities are summed from 0 upwards until further terms no longer
-    /// change the sum. The sum is accurate to 1e-14, so a variate that close to a step of the distribution function can
-    /// fall on the wrong side of it.
+    /// Up to a mean of <see cref="MaxSummedMean"/>, the probabilities are summed from 0 upwards until further terms no
+    /// longer change the sum. The sum is accurate to 1e-14, so a variate that close to a step of the distribution
+    /// function can fall on the wrong side of it.
     /// </para>
     /// <para>
     /// For larger means, the quantile is the floor of the Cornish-Fisher expansion to order 1/variance with a lattice
@@ -66,8 +66,8 @@ public static class Counts
     /// <param name="uniform">Uniform variate. The result is NaN unless it is in (0, 1).</param>
     /// <remarks>
     /// The search counts successes if p is at most 1/2, and failures otherwise. Up to an expected count of
-    /// <see cref="MaxSummedMean"/>, the probabilities are summed from 0 upwards, with an accuracy of 1e-13. Larger counts use
-    /// the same expansion as <see cref="Poisson(Vec, Vec)"/>.
+    /// <see cref="MaxSummedMean"/>, the probabilities are summed from 0 upwards, with an accuracy of 1e-13. Larger
+    /// counts use the same expansion as <see cref="Poisson(Vec, Vec)"/>.
     /// </remarks>
     public static Vec Binomial(Vec n, Vec p, Vec uniform)
     {
@@ -121,7 +121,8 @@ public static class Counts
     private static (Vec, Vec) PoissonBySummation(
         Vec mean, Vec uniform, Vec pZero, Vec otherMean, Vec otherUniform, Vec otherPZero)
     {
-        Search one = new(pZero, uniform, !default(Mask)), other = new(otherPZero, otherUniform, !default(Mask));
+        Search one = new(pZero, uniform, !default(Mask));
+        Search other = new(otherPZero, otherUniform, !default(Mask));
         for (Vec count = 1; (one.Unfinished | other.Unfinished).Any; count += 1)
         {
             one.Add(mean, uniform, count);
@@ -191,7 +192,8 @@ public static class Counts
     {
         public Mask Unfinished = active & (pZero < target);
         public Vec Count;
-        private Vec _term = pZero, _sum = pZero;
+        private Vec _term = pZero;
+        private Vec _sum = pZero;
 
         /// <summary>
         /// Adds the next probability. All unfinished paths have reached the same count, so they share one counter.

@@ -17,7 +17,8 @@ public static class Gaussian
     /// <summary>
     /// Constant term 6 R(5) of the polynomial in <see cref="Cdf(Vec)"/>, split into a rounded value and its remainder.
     /// </summary>
-    private const double MillsConstant = 0.46151582985003775, MillsConstantRest = 2.4845887367862178e-17;
+    private const double MillsConstant = 0.46151582985003775;
+    private const double MillsConstantRest = 2.4845887367862178e-17;
 
     /// <summary>
     /// Returns P(Z &lt;= x) for a standard normal Z. The error is below 1.5 ulp for all x, including the far lower

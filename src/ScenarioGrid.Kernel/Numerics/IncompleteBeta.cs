@@ -42,7 +42,8 @@ public static class IncompleteBeta
         }
 
         // Take a Newton step if it stays inside the bracket, and otherwise bisect. The derivative is the beta density.
-        var (low, high) = (0.0, 1.0);
+        var low = 0.0;
+        var high = 1.0;
         var x = a / (a + b);
         while (true)
         {

@@ -35,7 +35,8 @@ public static class IncompleteGamma
             return 0;
         }
 
-        var (sum, term) = (1.0, 1.0);
+        var sum = 1.0;
+        var term = 1.0;
         for (var i = 1; term > 1e-17 * sum; i++)
         {
             term *= x / (a + i);

@@ -41,17 +41,20 @@ public static class LaneMath
     /// Rounded ln 2 and its remainder, for argument reductions in which a fused multiply-add makes the first step
     /// exact.
     /// </summary>
-    private const double Ln2 = 0.6931471805599453, Ln2Rest = 2.3190468138462996e-17;
+    private const double Ln2 = 0.6931471805599453;
+    private const double Ln2Rest = 2.3190468138462996e-17;
 
     /// <summary>
     /// ln 2 with 32 trailing zero bits, and its remainder. The product of an exponent and the first constant is exact.
     /// </summary>
-    private const double Ln2Short = 6.93147180369123816490e-01, Ln2ShortRest = 1.9082149292705877e-10;
+    private const double Ln2Short = 6.93147180369123816490e-01;
+    private const double Ln2ShortRest = 1.9082149292705877e-10;
 
     /// <summary>
     /// Range of arguments for the fast branch of the exponential. Other arguments use slower, exact scaling.
     /// </summary>
-    private const double MinFastExp = -708, MaxFastExp = 709;
+    private const double MinFastExp = -708;
+    private const double MaxFastExp = 709;
 
     /// <summary>
     /// Returns e^x. The error is below 0.9 ulp, or 1.1 ulp for subnormal results. The result overflows to infinity
@@ -226,7 +229,9 @@ public static class LaneMath
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static Lanes Split(Lanes x, out Lanes m)
     {
-        const long RootHalf = 0x3FE6A09E667F3BCD, One = 0x3FF0000000000000, Fraction = 0x000FFFFFFFFFFFFF;
+        const long RootHalf = 0x3FE6A09E667F3BCD;
+        const long One = 0x3FF0000000000000;
+        const long Fraction = 0x000FFFFFFFFFFFFF;
         var bits = x.As<double, long>() + Create(One - RootHalf);
         m = ((bits & Create(Fraction)) + Create(RootHalf)).As<long, double>();
 

@@ -14,7 +14,8 @@ namespace ScenarioGrid.Kernel.Numerics;
 public sealed class LatinHypercube
 {
     private const int Rounds = 6;
-    private const uint PermutationDraws = 0, JitterDraws = 1;
+    private const uint PermutationDraws = 0;
+    private const uint JitterDraws = 1;
 
     private readonly PhiloxKey _key;
     private readonly int _halfBits;
@@ -27,7 +28,9 @@ public sealed class LatinHypercube
         ArgumentOutOfRangeException.ThrowIfLessThan(points, 1);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(points, 1L << 40);
         ArgumentOutOfRangeException.ThrowIfLessThan(dimensions, 1);
-        (Points, Dimensions, _key) = (points, dimensions, PhiloxKey.Create(seed, "latin-hypercube"));
+        Points = points;
+        Dimensions = dimensions;
+        _key = PhiloxKey.Create(seed, "latin-hypercube");
         for (_halfBits = 1; 1L << (2 * _halfBits) < points;)
         {
             _halfBits++;
@@ -69,7 +72,8 @@ public sealed class LatinHypercube
     private long Shuffle(long value, int dimension)
     {
         var mask = (1u << _halfBits) - 1;
-        var (left, right) = ((uint)(value >> _halfBits), (uint)value & mask);
+        var left = (uint)(value >> _halfBits);
+        var right = (uint)value & mask;
         for (var round = 0u; round < Rounds; round++)
         {
             var words = Philox.Generate((right, round, (uint)dimension, PermutationDraws), (_key.K0, _key.K1));

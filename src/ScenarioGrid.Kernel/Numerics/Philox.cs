@@ -13,8 +13,10 @@ namespace ScenarioGrid.Kernel.Numerics;
 /// and the Random123 known-answer file.</remarks>
 public static class Philox
 {
-    private const uint Multiplier0 = 0xD2511F53, Multiplier1 = 0xCD9E8D57;
-    private const uint Weyl0 = 0x9E3779B9, Weyl1 = 0xBB67AE85;
+    private const uint Multiplier0 = 0xD2511F53;
+    private const uint Multiplier1 = 0xCD9E8D57;
+    private const uint Weyl0 = 0x9E3779B9;
+    private const uint Weyl1 = 0xBB67AE85;
 
     /// <summary>
     /// Returns the four words for one counter. This is the scalar reference implementation that the vectorised one is
@@ -28,7 +30,10 @@ public static class Philox
         {
             var p0 = (ulong)Multiplier0 * c0;
             var p1 = (ulong)Multiplier1 * c2;
-            (c0, c1, c2, c3) = ((uint)(p1 >> 32) ^ c1 ^ k0, (uint)p1, (uint)(p0 >> 32) ^ c3 ^ k1, (uint)p0);
+            c0 = (uint)(p1 >> 32) ^ c1 ^ k0;
+            c1 = (uint)p1;
+            c2 = (uint)(p0 >> 32) ^ c3 ^ k1;
+            c3 = (uint)p0;
             unchecked
             {
                 k0 += Weyl0;
@@ -44,7 +49,8 @@ public static class Philox
     /// 32-bit word.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    internal static RandomWords Generate(Vector<ulong> c0, ulong counter1, ulong counter2, ulong counter3, PhiloxKey key)
+    internal static RandomWords Generate(
+        Vector<ulong> c0, ulong counter1, ulong counter2, ulong counter3, PhiloxKey key)
     {
         // The multiplication reads only the low half of each element, so the high halves are cleared once, at the end.
         var c1 = Vector.Create(counter1);
@@ -132,7 +138,10 @@ public readonly record struct PhiloxKey(uint K0, uint K1)
 /// </summary>
 public readonly struct RandomWords
 {
-    private readonly Vector<ulong> _w0, _w1, _w2, _w3;
+    private readonly Vector<ulong> _w0;
+    private readonly Vector<ulong> _w1;
+    private readonly Vector<ulong> _w2;
+    private readonly Vector<ulong> _w3;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal RandomWords(Vector<ulong> w0, Vector<ulong> w1, Vector<ulong> w2, Vector<ulong> w3)

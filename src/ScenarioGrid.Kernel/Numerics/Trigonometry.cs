@@ -50,7 +50,9 @@ public static class Trigonometry
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static Vector<long> Reduce(Lanes x, out Lanes r, out Lanes rest)
     {
-        const double Part1 = 1.5707963267948966, Part2 = 6.123233995736766e-17, Part3 = -1.4973849048591698e-33;
+        const double Part1 = 1.5707963267948966;
+        const double Part2 = 6.123233995736766e-17;
+        const double Part3 = -1.4973849048591698e-33;
         var shifted = FusedMultiplyAdd(x, Create(0.6366197723675814), Create(LaneMath.RoundingShift));
         var k = shifted - Create(LaneMath.RoundingShift);
 

@@ -120,7 +120,7 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
         var duration = Vec.Max(PaidTime + TargetDelay[i], 2 * tick.Seconds);
         var isCutShort = Onset + duration > tick.Count * tick.Seconds;
         var holdsKeys = (TargetMissing[i] <= 0) & (TargetPrize[i] > 0);
-        var isOutOfReach = Vec.Equal(Obstacle[i], (int)Kernel.Components.AttackBlocker.Unreachable);
+        var isOutOfReach = Vec.Equal(Obstacle[i], (int)AttackBlocker.Unreachable);
         return (Engaged[i] > 0) & (holdsKeys | (isCutShort & !isOutOfReach));
     }
 
@@ -131,9 +131,9 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
         var expectedGain = ExpectedGain(i, time);
         var pays = expectedGain > p.Spending * time;
         var wouldPay = ExpectedGain(i, p.For) > p.Spending * p.For;
-        var reason = Vec.Select(wouldPay, (int)Kernel.Components.AttackBlocker.InsufficientBudget, (int)Kernel.Components.AttackBlocker.Cost);
+        var reason = Vec.Select(wouldPay, (int)AttackBlocker.InsufficientBudget, (int)AttackBlocker.Cost);
         var blocker = Vec.Where(!pays, reason);
-        Obstacle[i] = Vec.Select(expectedGain <= 0, (int)Kernel.Components.AttackBlocker.Unreachable, blocker);
+        Obstacle[i] = Vec.Select(expectedGain <= 0, (int)AttackBlocker.Unreachable, blocker);
         Engaged[i] = p.Rational ? pays.ToIndicator() : 1;
     }
 

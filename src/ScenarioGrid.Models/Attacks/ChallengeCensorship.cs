@@ -31,7 +31,8 @@ namespace ScenarioGrid.Models.Attacks;
 [Component("challenge-censorship", Family.Attacks)]
 public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Attack
 {
-    private const double Claimed = 1, Decided = 2;
+    private const double Claimed = 1;
+    private const double Decided = 2;
 
     /// <summary>Share of the challenges in a block that a bribe can exclude.</summary>
     private readonly double _censoredShare = 1 - InclusionListProbability(p.HonestIncluders);
@@ -145,7 +146,8 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     {
         if (tick.PreviousStart < Onset)
         {
-            (StolenBefore[i], SlashedBefore[i]) = (TargetStolen[i], TargetSlashed[i]);
+            StolenBefore[i] = TargetStolen[i];
+            SlashedBefore[i] = TargetSlashed[i];
         }
 
         Phase[i] = Vec.Select(Vec.Equal(Phase[i], Claimed) & !(ClaimIsLive[i] > 0), Decided, Phase[i]);
@@ -167,7 +169,8 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
         var isLate = TargetFinality[i] > (tick.Count - tick.Index) * tick.Seconds;
         var pays = IsProfitable(i, tick.Seconds, p.Budget);
         var wouldPay = IsProfitable(i, tick.Seconds, double.MaxValue);
-        var blocker = Vec.Where(!pays, Vec.Select(wouldPay, (int)Kernel.Components.AttackBlocker.InsufficientBudget, (int)Kernel.Components.AttackBlocker.Cost));
+        var blocker = Vec.Where(
+            !pays, Vec.Select(wouldPay, (int)AttackBlocker.InsufficientBudget, (int)AttackBlocker.Cost));
         Obstacle[i] = Vec.Select(waits, blocker, Obstacle[i]);
         ExpectedCost[i] = Vec.Select(waits, Window(i, tick.Seconds) * BlockPrice(i), ExpectedCost[i]);
         Winnable[i] = Vec.Select(waits, Vec.Min(p.Claim, TargetValue[i]), Winnable[i]);
@@ -191,8 +194,11 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     private Mask IsProfitable(int i, double seconds, double budget)
     {
         Span<double> gain = stackalloc double[Vec.Width];
-        Vec value = TargetValue[i], baseProbability = TargetOdds[i];
-        Vec window = Window(i, seconds), prices = BlockPrice(i), moves = TargetMoves[i];
+        var value = TargetValue[i];
+        var baseProbability = TargetOdds[i];
+        var window = Window(i, seconds);
+        var prices = BlockPrice(i);
+        var moves = TargetMoves[i];
         for (var path = 0; path < Vec.Width; path++)
         {
             var price = prices[path];

@@ -31,7 +31,10 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
 {
     private const int RaceDraw = 0;
 
-    private const double Waiting = 0, Mining = 1, Publishing = 2, MaxShare = 0.6;
+    private const double Waiting = 0;
+    private const double Mining = 1;
+    private const double Publishing = 2;
+    private const double MaxShare = 0.6;
 
     public sealed record Parameters
     {
@@ -174,11 +177,11 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
         var gain = Odds[i] * (p.Kept * value + otherGain);
         var maxGain = Odds[i] * (p.Kept * (Prize[i] + p.OtherDeposits) + earned);
 
-        var blocker = Vec.Where(gain <= cost, (int)Kernel.Components.AttackBlocker.InsufficientBudget);
-        blocker = Vec.Select(maxGain > cost, Vec.Select(cost < Cash[i], blocker, (int)Kernel.Components.AttackBlocker.InsufficientBudget),
-            (int)Kernel.Components.AttackBlocker.Cost);
-        blocker = Vec.Select(Odds[i] > 0, blocker, (int)Kernel.Components.AttackBlocker.Unreachable);
-        blocker = Vec.Select(Prize[i] > 0, blocker, (int)Kernel.Components.AttackBlocker.NoOpportunity);
+        var blocker = Vec.Where(gain <= cost, (int)AttackBlocker.InsufficientBudget);
+        blocker = Vec.Select(maxGain > cost, Vec.Select(cost < Cash[i], blocker, (int)AttackBlocker.InsufficientBudget),
+            (int)AttackBlocker.Cost);
+        blocker = Vec.Select(Odds[i] > 0, blocker, (int)AttackBlocker.Unreachable);
+        blocker = Vec.Select(Prize[i] > 0, blocker, (int)AttackBlocker.NoOpportunity);
         Obstacle[i] = Vec.Where(Success[i] <= 0, Vec.Select(waits, blocker, Obstacle[i]));
         ExpectedCost[i] = Vec.Select(waits, cost, ExpectedCost[i]);
         Winnable[i] = Vec.Select(waits, gain, Winnable[i]);

@@ -169,7 +169,9 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
     /// <summary>Buys tokens that can be borrowed against, as fast as the venue and the speed limit allow.</summary>
     private void Purchase(int i, bool isActive, double seconds, Vec room)
     {
-        Vec loanPerToken = UnpaidLoan.LoanPerToken(i), afterFee = 1 - Purchases.Fee[i], spot = Purchases.Spot[i];
+        var loanPerToken = UnpaidLoan.LoanPerToken(i);
+        var afterFee = 1 - Purchases.Fee[i];
+        var spot = Purchases.Spot[i];
         var edge = loanPerToken * afterFee / spot;
         Edge[i] = Vec.Min(edge, MaxEdge);
         var acts = (edge > 1 + p.Margin) & (Purchases.IsUp[i] >= 0.5) & (loanPerToken > 0);
@@ -205,7 +207,7 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
         Capital[i] = Vec.Max(p.Budget - Cash[i], 0);
         Borrowed[i] = UnpaidLoan.Owed[i];
         Success[i] = ((Engaged[i] > 0) & (Profit[i] > 0)).ToIndicator();
-        Obstacle[i] = Vec.Where(!(Engaged[i] > 0), (int)Kernel.Components.AttackBlocker.NoOpportunity);
+        Obstacle[i] = Vec.Where(!(Engaged[i] > 0), (int)AttackBlocker.NoOpportunity);
     }
 
     /// <summary>Returns the market price, or the venue's spot price if there is no market.</summary>

@@ -147,7 +147,8 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
         Impact[i] = Vec.Where(order > 0, Vec.Clamp(1 - Sales.PriceMove(i), 0, 1));
 
         var needed = Vec.Max(UnpaidLoan.Lendable(i), 0) / UnpaidLoan.LoanPerToken(i);
-        var pledged = Vec.Where(UnpaidLoan.LoanPerToken(i) > 0, Vec.Min(Available(i), Vec.Min(UnpaidLoan.RemainingSupplyCapacity(i), needed)));
+        var pledged = Vec.Where(UnpaidLoan.LoanPerToken(i) > 0,
+            Vec.Min(Available(i), Vec.Min(UnpaidLoan.RemainingSupplyCapacity(i), needed)));
         Held[i] -= UnpaidLoan.Post(i, pledged, isActive: true);
 
         var lost = Vec.Where(TargetIsDraining[i] < 0.5, Available(i) * _frozenShare);
@@ -172,6 +173,6 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
         StolenBefore[i] = TargetStolen[i];
         FirstTheftTick[i] = Vec.Select(Engaged[i] > 0, FirstTheftTick[i], tick.Index);
         Engaged[i] = Vec.Select(Taken[i] > 0, 1, Engaged[i]);
-        Obstacle[i] = Vec.Where(!(Engaged[i] > 0), (int)Kernel.Components.AttackBlocker.NoOpportunity);
+        Obstacle[i] = Vec.Where(!(Engaged[i] > 0), (int)AttackBlocker.NoOpportunity);
     }
 }

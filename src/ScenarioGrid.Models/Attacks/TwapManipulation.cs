@@ -53,7 +53,8 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
 
     private const int RunDraw = 1;
 
-    private int _onsetTick, _holdTicks;
+    private int _onsetTick;
+    private int _holdTicks;
     private bool _isWaiting;
 
     public sealed record Parameters : IConstrainedParameters
@@ -219,7 +220,8 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         _onsetTick = (int)Math.Ceiling(Onset / tick.Seconds);
         _isWaiting = tick.Index <= _onsetTick + (int)Math.Ceiling(p.Patience / tick.Seconds);
         var hold = p.Push.HoldTime > 0 ? p.Push.HoldTime : OracleWindow.Span[0];
-        _holdTicks = p.Push.Regime == ArbitrageRegime.SingleBlock ? 1 : Math.Max((int)Math.Ceiling(hold / tick.Seconds), 1);
+        _holdTicks = p.Push.Regime == ArbitrageRegime.SingleBlock
+            ? 1 : Math.Max((int)Math.Ceiling(hold / tick.Seconds), 1);
     }
 
     protected override void Step(in Tick tick, int i)
@@ -297,19 +299,20 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         }
 
         var (multiple, q, cost, gain, reachable, isAffordable) = push;
-        var blocker = Vec.Where(!isAffordable, (int)Kernel.Components.AttackBlocker.InsufficientBudget);
-        blocker = Vec.Select(gain > cost, blocker, (int)Kernel.Components.AttackBlocker.Cost);
-        blocker = Vec.Select(reachable, blocker, (int)Kernel.Components.AttackBlocker.Unreachable);
-        blocker = Vec.Select(isHidden, (int)Kernel.Components.AttackBlocker.Arbitrage, blocker);
+        var blocker = Vec.Where(!isAffordable, (int)AttackBlocker.InsufficientBudget);
+        blocker = Vec.Select(gain > cost, blocker, (int)AttackBlocker.Cost);
+        blocker = Vec.Select(reachable, blocker, (int)AttackBlocker.Unreachable);
+        blocker = Vec.Select(isHidden, (int)AttackBlocker.Arbitrage, blocker);
         reachable &= !isHidden;
         var starts = p.Rational ? waits & Vec.Equal(blocker, 0) : waits;
         if (p.Push.Regime == ArbitrageRegime.ProposerControl)
         {
             var passedOver = SkippedSlots[i];
-            var hasRun = SpotPush.HasNoArbitrage(i) | ConsecutiveProposals.DrawRunStart(p.Push.ProposerShare, blocks + 1,
+            var hasRun = SpotPush.HasNoArbitrage(i) | ConsecutiveProposals.DrawRunStart(
+                p.Push.ProposerShare, blocks + 1,
                 SpotPush.BlocksPerTick(i, tick), tick.Uniform(RunDraw, i), ref passedOver);
             SkippedSlots[i] = Vec.Select(waits, passedOver, SkippedSlots[i]);
-            blocker = Vec.Select(hasRun, blocker, Vec.Max(blocker, (int)Kernel.Components.AttackBlocker.NoOpportunity));
+            blocker = Vec.Select(hasRun, blocker, Vec.Max(blocker, (int)AttackBlocker.NoOpportunity));
             starts &= hasRun;
         }
 
@@ -317,9 +320,9 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         var lastStart = GetLastStart(tick);
         if (tick.Index > lastStart)
         {
-            var isDeterred = blocker > (int)Kernel.Components.AttackBlocker.NoOpportunity;
-            var lateObstacle = Vec.Select(isDeterred, blocker, (int)Kernel.Components.AttackBlocker.Horizon);
-            blocker = _onsetTick > lastStart ? (int)Kernel.Components.AttackBlocker.Horizon : lateObstacle;
+            var isDeterred = blocker > (int)AttackBlocker.NoOpportunity;
+            var lateObstacle = Vec.Select(isDeterred, blocker, (int)AttackBlocker.Horizon);
+            blocker = _onsetTick > lastStart ? (int)AttackBlocker.Horizon : lateObstacle;
         }
 
         Obstacle[i] = Vec.Select(waits, blocker, Obstacle[i]);

@@ -79,9 +79,10 @@ public sealed class ValidatorBribery(ValidatorBribery.Parameters p) : Attack
             return;
         }
 
-        Vec cost = TargetCost[i] * (1 + p.Margin), gain = Prize[i] * p.Kept;
-        var blocker = Vec.Where(cost > p.Budget, (int)Kernel.Components.AttackBlocker.InsufficientBudget);
-        blocker = Vec.Select(gain > cost, blocker, (int)Kernel.Components.AttackBlocker.Cost);
+        var cost = TargetCost[i] * (1 + p.Margin);
+        var gain = Prize[i] * p.Kept;
+        var blocker = Vec.Where(cost > p.Budget, (int)AttackBlocker.InsufficientBudget);
+        blocker = Vec.Select(gain > cost, blocker, (int)AttackBlocker.Cost);
         Obstacle[i] = Vec.Select(waits, blocker, Obstacle[i]);
         ExpectedCost[i] = Vec.Select(waits, cost, ExpectedCost[i]);
         Winnable[i] = Vec.Select(waits, gain, Winnable[i]);

@@ -98,7 +98,11 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
     /// <summary>Cost assigned to a purchase that is not possible.</summary>
     public const double Unaffordable = 1e15;
 
-    private const double Waiting = 0, Acquiring = 1, Proposing = 2, Selling = 3, Day = 86_400;
+    private const double Waiting = 0;
+    private const double Acquiring = 1;
+    private const double Proposing = 2;
+    private const double Selling = 3;
+    private const double Day = 86_400;
 
     /// <summary>Funds in USD below which the budget counts as spent.</summary>
     private const double MinFunds = 1;
@@ -215,7 +219,8 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         Shift[i] = Vec.Select(Phase[i] >= Proposing, _logFall, LogPriceImpact(i));
         Trade(tick, i, needed);
         Trader.Close(i);
-        Profit[i] = Trader.TotalCash[i] + Trader.TotalTokens[i] * Trader.Sales.ValuationPrice(i, MarketPrice[i]) - p.Budget;
+        Profit[i] = Trader.TotalCash[i] + Trader.TotalTokens[i] * Trader.Sales.ValuationPrice(i, MarketPrice[i])
+            - p.Budget;
     }
 
     /// <summary>Returns the paths on which the proposal came too late, or the attacker is still buying votes and has
@@ -235,8 +240,11 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
             return;
         }
 
-        Vec value = needed * Trader.Sales.Spot[i], fee = Trader.Sales.Fee[i];
-        Vec days = needed / p.DailyVolume, deviation = MarketVolatility[i] / Math.Sqrt(365), counts = 1;
+        var value = needed * Trader.Sales.Spot[i];
+        var fee = Trader.Sales.Fee[i];
+        var days = needed / p.DailyVolume;
+        var deviation = MarketVolatility[i] / Math.Sqrt(365);
+        Vec counts = 1;
         var singleOrderCost = SingleOrderCost(i, needed);
         var gradualCost = Vec.Select(days * Day > p.Patience * p.VolumeShare, Unaffordable,
             GradualCost(needed, Trader.Sales.Spot[i], days, deviation, 1 - fee) * (1 + p.BuyImpact));
@@ -244,7 +252,9 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         var cost = capital - value * (1 - p.Fall) * (1 - fee) / (1 + p.BuyImpact);
         if (p.Source == VoteSource.Borrowed)
         {
-            (capital, cost, counts) = (0, value * p.LoanFee, CountsAtOnce[i]);
+            capital = 0;
+            cost = value * p.LoanFee;
+            counts = CountsAtOnce[i];
         }
         else if (p.Source == VoteSource.Bribed)
         {
@@ -252,9 +262,9 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         }
 
         var gain = PassChance[i] * p.Kept * Prize[i];
-        var blocker = Vec.Where(capital > Trader.Cash[i], (int)Kernel.Components.AttackBlocker.InsufficientBudget);
-        blocker = Vec.Select(gain > cost, blocker, (int)Kernel.Components.AttackBlocker.Cost);
-        blocker = Vec.Select(counts > 0.5, blocker, (int)Kernel.Components.AttackBlocker.Unreachable);
+        var blocker = Vec.Where(capital > Trader.Cash[i], (int)AttackBlocker.InsufficientBudget);
+        blocker = Vec.Select(gain > cost, blocker, (int)AttackBlocker.Cost);
+        blocker = Vec.Select(counts > 0.5, blocker, (int)AttackBlocker.Unreachable);
         Obstacle[i] = Vec.Select(waits, blocker, Obstacle[i]);
         ExpectedCost[i] = Vec.Select(waits, cost, ExpectedCost[i]);
         Winnable[i] = Vec.Select(waits, gain, Winnable[i]);
@@ -268,7 +278,8 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
 
     /// <summary>Returns the cost of buying the tokens in one order.</summary>
     private Vec SingleOrderCost(int i, Vec tokens) =>
-        SingleOrderCost(tokens, Trader.Sales.EquivalentReserve(i, Deepest), Trader.Purchases.EquivalentReserve(i, Deepest), 1 - Trader.Sales.Fee[i]);
+        SingleOrderCost(tokens, Trader.Sales.EquivalentReserve(i, Deepest),
+            Trader.Purchases.EquivalentReserve(i, Deepest), 1 - Trader.Sales.Fee[i]);
 
     /// <summary>Returns the log price impact of the tokens bought gradually so far.</summary>
     private Vec LogPriceImpact(int i)
@@ -281,14 +292,18 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
     /// <summary>Buys the votes still needed, or sells the remaining tokens, within the price impact limit.</summary>
     private void Trade(in Tick tick, int i, Vec needed)
     {
-        Vec spot = Trader.Sales.Spot[i], root = Math.Sqrt(1 + p.BuyImpact);
+        var spot = Trader.Sales.Spot[i];
+        Vec root = Math.Sqrt(1 + p.BuyImpact);
         var isUp = Trader.Sales.IsUp[i] >= 0.5;
-        Vec high = spot * (1 + p.BuyImpact), low = spot / (1 + p.BuyImpact);
+        var high = spot * (1 + p.BuyImpact);
+        var low = spot / (1 + p.BuyImpact);
         var missing = Vec.Max(needed - Trader.Inventory[i], 0);
         var unnoticed = Vec.Min(missing, p.VolumeShare * p.DailyVolume * tick.Seconds / Day);
-        var gradualCost = Vec.Min(unnoticed * high / (1 - Trader.Sales.Fee[i]), Trader.Purchases.InputToReach(i, high, root));
+        var gradualCost = Vec.Min(
+            unnoticed * high / (1 - Trader.Sales.Fee[i]), Trader.Purchases.InputToReach(i, high, root));
         var singleOrderCost = SingleOrderCost(i, missing);
-        var spent = Vec.Select(IsSingleOrder[i] > 0, Vec.Where(singleOrderCost < Unaffordable, singleOrderCost), gradualCost)
+        var spent = Vec.Select(IsSingleOrder[i] > 0, Vec.Where(singleOrderCost < Unaffordable, singleOrderCost),
+            gradualCost)
             - Trader.Purchases.Open[i];
         var sold = Vec.Min(Trader.Inventory[i], Trader.Sales.InputToReach(i, low, root));
         Trader.Send(i, Vec.Where(isUp & Vec.Equal(Phase[i], Acquiring), Vec.Clamp(spent, 0, Trader.Cash[i])),
@@ -297,7 +312,8 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
 
     /// <summary>Returns the cost of buying the tokens from a constant product pool with a fee of 1 - gamma.</summary>
     public static Vec SingleOrderCost(Vec tokens, Vec reserveBase, Vec reserveQuote, Vec gamma) => Vec.Select(
-        tokens < reserveBase, Vec.Min(ConstantProduct.AmountIn(tokens, reserveQuote, reserveBase, gamma), Unaffordable), Unaffordable);
+        tokens < reserveBase, Vec.Min(ConstantProduct.AmountIn(tokens, reserveQuote, reserveBase, gamma), Unaffordable),
+        Unaffordable);
 
     /// <summary>
     /// Returns the cost of buying the tokens gradually under the square-root impact law. <paramref name="days"/> is the

@@ -41,10 +41,13 @@ namespace ScenarioGrid.Models.Balancers;
 [MaxCount("venues", MaxVenues)]
 public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Component
 {
-    private const int MaxVenues = 16, Slots = 48;
+    private const int MaxVenues = 16;
+    private const int Slots = 48;
     private const double StopBandShare = 0.1;
 
-    private double _demandWeight, _closeShare, _slotSeconds;
+    private double _demandWeight;
+    private double _closeShare;
+    private double _slotSeconds;
 
     /// <summary>The target allocation of liquidity across venues.</summary>
     public enum Rule
@@ -179,7 +182,9 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
     protected override void Step(in Tick tick, int i)
     {
         var venues = VenueBase.Count;
-        Span<Vec> value = stackalloc Vec[venues], gap = stackalloc Vec[venues], squaredDemand = stackalloc Vec[venues];
+        Span<Vec> value = stackalloc Vec[venues];
+        Span<Vec> gap = stackalloc Vec[venues];
+        Span<Vec> squaredDemand = stackalloc Vec[venues];
         Offered[i] = Receive(i);
         ObserveVenues(i, value, squaredDemand);
         ComputeGaps(i, value, squaredDemand, gap);
@@ -191,10 +196,12 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
     /// </summary>
     private Vec Receive(int i)
     {
-        Vec totalWithdrawn = 0, totalDeposited = 0;
+        Vec totalWithdrawn = 0;
+        Vec totalDeposited = 0;
         for (var v = 0; v < Flow.Count; v++)
         {
-            Vec flow = Flow[v][i], moved = VenueMoved[v][i];
+            var flow = Flow[v][i];
+            var moved = VenueMoved[v][i];
             totalWithdrawn += Vec.Max(Vec.Min(-flow, -moved), 0);
             totalDeposited += Vec.Max(Vec.Min(flow, moved), 0);
         }
@@ -241,7 +248,10 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
     /// <summary>Computes each venue's gap to its target, which is 0 for a venue that is down.</summary>
     private void ComputeGaps(int i, ReadOnlySpan<Vec> value, ReadOnlySpan<Vec> squaredDemand, Span<Vec> gap)
     {
-        Vec total = InFlight[i], weights = 0, count = 0, maxRelativeGap = 0;
+        var total = InFlight[i];
+        Vec weights = 0;
+        Vec count = 0;
+        Vec maxRelativeGap = 0;
         for (var v = 0; v < value.Length; v++)
         {
             var up = IsUp(v, i);
@@ -272,7 +282,10 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
     private void SendFlows(
         int i, double seconds, ReadOnlySpan<Vec> value, ReadOnlySpan<Vec> squaredDemand, ReadOnlySpan<Vec> gap)
     {
-        Vec deficit = 0, surplus = 0, saved = 0, up = 0;
+        Vec deficit = 0;
+        Vec surplus = 0;
+        Vec saved = 0;
+        Vec up = 0;
         for (var v = 0; v < gap.Length; v++)
         {
             deficit += Vec.Max(gap[v], 0);

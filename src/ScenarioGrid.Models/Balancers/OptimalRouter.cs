@@ -230,11 +230,16 @@ public sealed class OptimalRouter : Component
     private void Settle(int i)
     {
         // The spot price and fee have not been updated since the legs were sent.
-        Vec before = MergedVenues.Spot[i], gamma = 1 - MergedVenues.Fee[i];
-        Vec sold = 0, paid = 0, spent = 0, bought = 0;
+        var before = MergedVenues.Spot[i];
+        var gamma = 1 - MergedVenues.Fee[i];
+        Vec sold = 0;
+        Vec paid = 0;
+        Vec spent = 0;
+        Vec bought = 0;
         for (var venue = 0; venue < Cost.Count; venue++)
         {
-            var ((baseSold, proceeds), (quote, baseBought)) = (Sales.Filled(venue, i), Purchases.Filled(venue, i));
+            var (baseSold, proceeds) = Sales.Filled(venue, i);
+            var (quote, baseBought) = Purchases.Filled(venue, i);
             sold += baseSold;
             paid += proceeds;
             spent += quote;
@@ -246,8 +251,10 @@ public sealed class OptimalRouter : Component
         var averagePaid = AverageBuyPrice[i] = Vec.Select(bought > 0, spent / bought, before / gamma);
 
         // Fills are allocated to liquidations first and then to user orders.
-        Vec inFlightBase = RoutedOrders.InFlightBase[i], inFlightQuote = RoutedOrders.InFlightQuote[i];
-        Vec liquidated = Vec.Min(sold, inFlightBase), liquidationSpent = Vec.Min(spent, inFlightQuote);
+        var inFlightBase = RoutedOrders.InFlightBase[i];
+        var inFlightQuote = RoutedOrders.InFlightQuote[i];
+        var liquidated = Vec.Min(sold, inFlightBase);
+        var liquidationSpent = Vec.Min(spent, inFlightQuote);
         SellFill[i] = OrderFill.Share(liquidated, inFlightBase + RoutedOrders.BacklogBase[i]);
         BuyFill[i] = OrderFill.Share(liquidationSpent, inFlightQuote + RoutedOrders.BacklogQuote[i]);
         RoutedOrders.Settle(i, new Fill(liquidated, Vec.Where(sold > 0, paid * (liquidated / sold))),
@@ -257,7 +264,8 @@ public sealed class OptimalRouter : Component
         Slippage[i] = Vec.Clamp(lost, 0, 1);
         if (((User.InFlightBase[i] + User.InFlightQuote[i]) + (User.SoldBase[i] + User.SpentQuote[i]) > 0).Any)
         {
-            Vec rest = sold - liquidated, restSpent = spent - liquidationSpent;
+            var rest = sold - liquidated;
+            var restSpent = spent - liquidationSpent;
             User.Settle(i, new Fill(rest, rest * average), new Fill(restSpent, restSpent / averagePaid));
         }
     }
@@ -281,14 +289,16 @@ public sealed class OptimalRouter : Component
     /// <summary>Cancels a share of the waiting user orders.</summary>
     private void CancelUserOrders(in Tick tick, int i)
     {
-        Vec sales = User.BacklogBase[i], purchases = User.BacklogQuote[i];
+        var sales = User.BacklogBase[i];
+        var purchases = User.BacklogQuote[i];
         if ((sales + purchases + UserCancelled[i] > 0).None)
         {
             return;
         }
 
         var share = _p.UserPatience > 0 ? -LaneMath.Expm1(-tick.Seconds / _p.UserPatience) : 1;
-        (UserCancelledBase[i], UserCancelledQuote[i]) = (share * sales, share * purchases);
+        UserCancelledBase[i] = share * sales;
+        UserCancelledQuote[i] = share * purchases;
         UserCancelled[i] = UserCancelledBase[i] * MergedVenues.Spot[i] + UserCancelledQuote[i];
         User.BacklogBase[i] = sales - UserCancelledBase[i];
         User.BacklogQuote[i] = purchases - UserCancelledQuote[i];
@@ -297,7 +307,8 @@ public sealed class OptimalRouter : Component
     /// <summary>Removes the sent amounts from the backlogs and updates the waiting-time measures.</summary>
     private void RecordSent(in Tick tick, int i, in SideResult sales, in SideResult purchases)
     {
-        Vec oldBase = RoutedOrders.BacklogBase[i], oldQuote = RoutedOrders.BacklogQuote[i];
+        var oldBase = RoutedOrders.BacklogBase[i];
+        var oldQuote = RoutedOrders.BacklogQuote[i];
         RoutedOrders.Send(i, sales.Sent, purchases.Sent);
         User.Send(i, sales.UserSent, purchases.UserSent);
         var rest = RoutedOrders.BacklogBase[i];
@@ -317,7 +328,11 @@ public sealed class OptimalRouter : Component
     /// <summary>Sends the legs of one side, class by class, and evaluates them against the latest quotes.</summary>
     private SideResult Send(in OptimalSplit split, in Tick tick, int i, bool isSell, Vec order, Vec users)
     {
-        Vec sent = 0, userSent = 0, residual = 0, largest = 0, squares = 0;
+        Vec sent = 0;
+        Vec userSent = 0;
+        Vec residual = 0;
+        Vec largest = 0;
+        Vec squares = 0;
         LaneList legs = isSell ? Sales.Order : Purchases.Order;
         split.Amounts.Clear();
         if ((order + users > 0).None)

@@ -35,12 +35,18 @@ namespace ScenarioGrid.Models.Bonds;
 [Component("principal-token-market", Family.Markets)]
 public sealed class PrincipalTokenMarket(PrincipalTokenMarket.Parameters p) : Market(new(p.Market))
 {
-    private const int JumpDraw = 0, SlashDraw = 1;
-    private const double MinIndex = 1e-3, MaxIndex = 1e6;
+    private const int JumpDraw = 0;
+    private const int SlashDraw = 1;
+    private const double MinIndex = 1e-3;
+    private const double MaxIndex = 1e6;
 
     private readonly NormalJumps _jumps = new(p.JumpMean, p.JumpDeviation);
 
-    private double _timeLeft, _deviationDecay, _yieldPersistence, _yieldStdDev, _slashProbability;
+    private double _timeLeft;
+    private double _deviationDecay;
+    private double _yieldPersistence;
+    private double _yieldStdDev;
+    private double _slashProbability;
 
     public sealed record Parameters
     {
@@ -127,7 +133,9 @@ public sealed class PrincipalTokenMarket(PrincipalTokenMarket.Parameters p) : Ma
         MarketPrice.Start(i, Risk, logValue);
         Rate[i] = Yield[i] = p.Yield;
         FaceValue[i] = AssetValue[i] = p.Market.Spot;
-        (TimeLeft[i], InitialUnderlyingPrice[i], LogFairValue[i]) = (p.Maturity, UnderlyingPrice[i], logValue);
+        TimeLeft[i] = p.Maturity;
+        InitialUnderlyingPrice[i] = UnderlyingPrice[i];
+        LogFairValue[i] = logValue;
         YieldTokenPrice[i] = -p.Market.Spot * LaneMath.Expm1(logValue);
     }
 
@@ -157,7 +165,8 @@ public sealed class PrincipalTokenMarket(PrincipalTokenMarket.Parameters p) : Ma
         var logValue = LaneMath.Log(UnderlyingPrice[i] / InitialUnderlyingPrice[i])
             + Vec.Min(-Yield[i] * (_timeLeft / Tick.SecondsPerYear), LaneMath.Log(Index[i] / IndexPeak[i]));
         MarketPrice.Publish(tick, i, logValue + (x - LogFairValue[i]) * _deviationDecay, z);
-        (LogFairValue[i], TimeLeft[i]) = (logValue, _timeLeft);
+        LogFairValue[i] = logValue;
+        TimeLeft[i] = _timeLeft;
 
         AssetValue[i] = p.Market.Spot * UnderlyingPrice[i] / InitialUnderlyingPrice[i] * Index[i];
         FaceValue[i] = AssetValue[i] / IndexPeak[i];

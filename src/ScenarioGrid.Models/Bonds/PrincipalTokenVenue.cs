@@ -41,8 +41,11 @@ public sealed class PrincipalTokenVenue : Venue
     private readonly Parameters _p;
 
     public PrincipalTokenVenue(Parameters p)
-        : base(new VenuePorts(isLadder: true, p.ArbitrageLag)) =>
-        (_p, LiquidityPool) = (p, new LiquidityPool(p, Ports, PoolReport));
+        : base(new VenuePorts(isLadder: true, p.ArbitrageLag))
+    {
+        _p = p;
+        LiquidityPool = new LiquidityPool(p, Ports, PoolReport);
+    }
 
     /// <inheritdoc cref="PoolParameters"/>
     public sealed record Parameters : PoolParameters
@@ -51,7 +54,11 @@ public sealed class PrincipalTokenVenue : Venue
         /// Sets a fee of 0.1 % per year to maturity. Liquidity providers also earn the asset's yield and require no
         /// additional return.
         /// </summary>
-        public Parameters() => (Fee, Providers) = (new(0.001), new() { Hurdle = new(0) });
+        public Parameters()
+        {
+            Fee = new(0.001);
+            Providers = new() { Hurdle = new(0) };
+        }
 
         /// <summary>
         /// Yield at which principal tokens make up 90 % of the pool. Above it, little of the asset remains to sell them
@@ -98,8 +105,10 @@ public sealed class PrincipalTokenVenue : Venue
 
     protected override void Start(in Tick tick, int i)
     {
-        var (years, discountFactor) = (Years(i), Vec.Min(Ports.MarketPrice[i] / FaceValue[i], 1));
-        (PreviousAssetValue[i], AssetRevaluation[i]) = (AssetValue[i], 0);
+        var years = Years(i);
+        var discountFactor = Vec.Min(Ports.MarketPrice[i] / FaceValue[i], 1);
+        PreviousAssetValue[i] = AssetValue[i];
+        AssetRevaluation[i] = 0;
         ImpliedYield[i] = -LaneMath.Log(discountFactor) / years;
         ScalarRoot[i] = NotionalCurve.ComputeScalarRoot(1 / discountFactor, LaneMath.Exp(_p.YieldMax * years), years);
         Ports.ReserveQuote[i] = HeldQuote[i] = _p.Liquidity / (1 + discountFactor);
@@ -113,7 +122,8 @@ public sealed class PrincipalTokenVenue : Venue
     {
         var growth = AssetValue[i] / PreviousAssetValue[i];
         AssetRevaluation[i] = Ports.ReserveQuote[i] * (growth - 1);
-        (PreviousAssetValue[i], HeldQuote[i]) = (AssetValue[i], HeldQuote[i] * growth);
+        PreviousAssetValue[i] = AssetValue[i];
+        HeldQuote[i] = HeldQuote[i] * growth;
         Ports.ReserveQuote[i] += AssetRevaluation[i];
         LiquidityPool.Step(tick, i, new Curve(this, i));
     }
@@ -122,7 +132,8 @@ public sealed class PrincipalTokenVenue : Venue
 
     private struct Curve(PrincipalTokenVenue venue, int i) : IPoolCurve
     {
-        private readonly Vec _years = venue.Years(i), _face = venue.FaceValue[i];
+        private readonly Vec _years = venue.Years(i);
+        private readonly Vec _face = venue.FaceValue[i];
         private NotionalCurve _curve = new(
             venue.Ports.ReserveBase[i],
             venue.Ports.ReserveQuote[i] / venue.FaceValue[i],
@@ -130,7 +141,8 @@ public sealed class PrincipalTokenVenue : Venue
             venue.Years(i),
             venue.ScalarRoot[i]);
 
-        private Vec _gamma = 1, _protocolFees = 0;
+        private Vec _gamma = 1;
+        private Vec _protocolFees = 0;
 
         public static bool IsBounded => true;
 
@@ -158,7 +170,8 @@ public sealed class PrincipalTokenVenue : Venue
 
         public readonly Vec LossRate(Vec sigma)
         {
-            var (tokens, asset) = (_curve.Tokens, _curve.Asset);
+            var tokens = _curve.Tokens;
+            var asset = _curve.Asset;
             return 0.5 * sigma * sigma * venue.ScalarRoot[i] / _years * tokens * asset
                 / ((tokens + asset) * (tokens / _curve.ExchangeRate + asset));
         }

@@ -35,11 +35,13 @@ namespace ScenarioGrid.Models.Bridges;
 [Component("custodian", Family.Bridges)]
 public sealed class Custodian(Custodian.Parameters p) : Component
 {
-    private const int ProofDraw = 0, LeakDraw = 1;
+    private const int ProofDraw = 0;
+    private const int LeakDraw = 1;
 
     private readonly double _logUnverifiedShare = LaneMath.Log(Math.Max(1 - p.Checkers, 1e-300));
 
-    private double _proofs, _leakProbability;
+    private double _proofs;
+    private double _leakProbability;
 
     public sealed record Parameters
     {

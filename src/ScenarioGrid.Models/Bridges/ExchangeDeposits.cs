@@ -35,9 +35,11 @@ namespace ScenarioGrid.Models.Bridges;
 [Component("deposit-desk", Family.Bridges)]
 public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
 {
-    private const int DepositDraw = 0, NoticeDraw = 1;
+    private const int DepositDraw = 0;
+    private const int NoticeDraw = 1;
 
-    private const double DaySeconds = 86_400, Majority = 1.5;
+    private const double DaySeconds = 86_400;
+    private const double Majority = 1.5;
 
     private readonly int _depth = (int)p.Confirmations;
 
@@ -226,7 +228,8 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
     private void EstimateRisk(in Tick tick, int i, Mask isOpen)
     {
         var isReversible = Undoable[i] > _depth;
-        Vec q = Vec.Min(RivalShare[i], Majority / (1 + Majority)), reward = BlockReward[i];
+        var q = Vec.Min(RivalShare[i], Majority / (1 + Majority));
+        var reward = BlockReward[i];
         var catchUpProbability = Vec.Select(SureDepth[i] >= _depth, 1, BlockRace.SuccessProbability(q, _depth));
         var probability = Odds[i] = Vec.Where(isReversible, catchUpProbability);
         var gain = probability * p.DepositLimit;

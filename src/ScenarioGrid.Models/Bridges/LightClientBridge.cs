@@ -24,7 +24,8 @@ namespace ScenarioGrid.Models.Bridges;
 [Component("light-client-bridge", Family.Bridges)]
 public sealed class LightClientBridge(LightClientBridge.Parameters p) : Component
 {
-    private const int TickDraw = 0, ArrivalDraw = 2;
+    private const int TickDraw = 0;
+    private const int ArrivalDraw = 2;
 
     public sealed record Parameters
     {
@@ -93,10 +94,12 @@ public sealed class LightClientBridge(LightClientBridge.Parameters p) : Componen
         var claim = Vec.Select(corrupted | captured, reach, p.Forgeries.ClaimShare * reach);
         var stolen = Escrow.Steal(tick, i, corrupted | captured | forged, claim);
         StolenFunds.Add(i, stolen);
-        Escrow.ScenarioLoss[i] += Vec.Where(corrupted | ForgedProofs.RollupTrustAssumptions.IsCapturedByAttack(i), stolen);
+        Escrow.ScenarioLoss[i] += Vec.Where(
+            corrupted | ForgedProofs.RollupTrustAssumptions.IsCapturedByAttack(i), stolen);
 
         Escrow.Transfer(tick, i, ArrivalDraw, !(ForgedProofs.IsFrozen[i] > 0) & Escrow.Hosting.IsUp(i));
-        var verificationTime = 0.5 * p.HeaderInterval + ForgedProofs.RollupTrustAssumptions.ProvingTime[i] + p.Forgeries.ExecutionDelay;
+        var verificationTime = 0.5 * p.HeaderInterval + ForgedProofs.RollupTrustAssumptions.ProvingTime[i]
+            + p.Forgeries.ExecutionDelay;
         Escrow.Publish(tick, i, verificationTime, StolenFunds.Stolen[i]);
         Escrow.RunningCost[i] += Gas.Compute(i, 1) * GasUsed[i] + ForgedProofs.RollupTrustAssumptions.ProofCost[i];
         ForgedProofs.RollupTrustAssumptions.ExpectedLoss[i] += Escrow.ScenarioLoss[i];

@@ -29,7 +29,8 @@ namespace ScenarioGrid.Models.Bridges;
 [Component("liquidity-network-bridge", Family.Bridges)]
 public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) : Component
 {
-    private const int DemandDraw = 0, FailureDraw = 1;
+    private const int DemandDraw = 0;
+    private const int FailureDraw = 1;
 
     private double _failureProbability;
 
@@ -122,11 +123,13 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
 
     protected override void Start(in Tick tick, int i) => Liquid[i] = p.Liquidity;
 
-    protected override void BeginTick(in Tick tick) => _failureProbability = -LaneMath.Expm1(-p.FailureRate * tick.Years);
+    protected override void BeginTick(in Tick tick) =>
+        _failureProbability = -LaneMath.Expm1(-p.FailureRate * tick.Years);
 
     protected override void Step(in Tick tick, int i)
     {
-        var (isUp, isOpen) = (ChainIsUp[i] >= 0.5, (PauseRemaining[i] <= 0) & (Halted[i] < 0.5));
+        var isUp = ChainIsUp[i] >= 0.5;
+        var isOpen = (PauseRemaining[i] <= 0) & (Halted[i] < 0.5);
         var burst = LaneMath.Exp(p.Burst * tick.Normal(DemandDraw, i) - 0.5 * p.Burst * p.Burst);
         var demand = p.Outflow * tick.Seconds * Vec.Max(OutflowMultiple[i], 0) * burst;
         var due = Queue[i] + Vec.Where(isUp, demand);
@@ -146,7 +149,8 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
         Deposited[i] = paid;
         Outgoing[i] = paid * (1 - p.Fee) + lost + reorgLoss;
         PauseRemaining[i] = Vec.Select(fails, p.PauseTime, Vec.Max(PauseRemaining[i] - tick.Seconds, 0));
-        Delay[i] = DelayMax[i] = Confirmations.ConfirmationTime(i) + PauseRemaining[i] + Queue[i] / Math.Max(p.Outflow, 1e-9);
+        Delay[i] = DelayMax[i] = Confirmations.ConfirmationTime(i) + PauseRemaining[i] + Queue[i] / Math.Max(
+            p.Outflow, 1e-9);
         ExpectedLoss[i] = InTransit[i] * _failureProbability + reorgLoss;
         RunningCost[i] = (Liquid[i] + InTransit[i]) * (p.CapitalCost * tick.Years);
         LivenessCost[i] += Queue[i] * (p.CapitalCost * tick.Years);

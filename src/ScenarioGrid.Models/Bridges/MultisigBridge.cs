@@ -68,7 +68,8 @@ public sealed class MultisigBridge(MultisigBridge.Parameters p) : Component
         Steal(tick, i, isOpen);
         Theft.StolenFunds.Add(i, Escrow.StealViaCompromisedNodes(tick, i, isOpen));
         Escrow.Transfer(tick, i, draw: 3, SignerAvailability.HasQuorum(i) & Escrow.Hosting.Agrees(i));
-        Escrow.Publish(tick, i, SignerAvailability.TimeToQuorum[i], Theft.StolenFunds.Stolen[i], isHidden: Theft.IsDraining[i] > 0);
+        Escrow.Publish(tick, i, SignerAvailability.TimeToQuorum[i], Theft.StolenFunds.Stolen[i],
+            isHidden: Theft.IsDraining[i] > 0);
         Escrow.RunningCost[i] += KeyHolders.KeyCost[i];
         var rate = KeyHolders.KeyTheftRate[i] + Escrow.Hosting.DeceptionRate(i);
         Theft.Publish(tick, i, Escrow.OutflowLimit, Escrow.Locked[i], rate);

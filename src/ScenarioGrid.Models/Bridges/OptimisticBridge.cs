@@ -23,7 +23,8 @@ namespace ScenarioGrid.Models.Bridges;
 [Component("optimistic-bridge", Family.Bridges)]
 public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
 {
-    private const int ClaimDraw = 0, ArrivalDraw = 6;
+    private const int ClaimDraw = 0;
+    private const int ArrivalDraw = 6;
 
     public sealed record Parameters
     {
@@ -85,7 +86,8 @@ public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
         Disputes.Publish(i);
         Escrow.Publish(tick, i, p.Disputes.Window, StolenFunds.Stolen[i]);
         Escrow.RunningCost[i] += p.Disputes.Watchers * p.WatcherCost * tick.Seconds;
-        var frauds = Disputes.AttackerShare(reach, 0) * (p.Disputes.FraudRate * Disputes.EstimatedFraudProbability * p.Disputes.ClaimShare);
+        var frauds = Disputes.AttackerShare(
+            reach, 0) * (p.Disputes.FraudRate * Disputes.EstimatedFraudProbability * p.Disputes.ClaimShare);
         ExpectedLoss[i] = reach * (frauds + Escrow.Hosting.DeceptionRate(i)) * tick.Years + Escrow.ScenarioLoss[i];
     }
 }

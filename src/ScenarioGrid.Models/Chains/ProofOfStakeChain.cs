@@ -67,11 +67,14 @@ public enum BidRule
 [Component("proof-of-stake-chain", Family.Chains)]
 public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Component
 {
-    private const double MinVotes = 2.0 / 3, GweiPerToken = 1e9, ProposerBoost = 0.4;
+    private const double MinVotes = 2.0 / 3;
+    private const double GweiPerToken = 1e9;
+    private const double ProposerBoost = 0.4;
 
     private readonly FeeMarket _market = p.Gas.CreateFeeMarket(FeeMarket.ProtocolMinFee);
 
-    private readonly FirstPriceMarket _firstPrice = new(p.Gas.DemandElasticity, p.Gas.ReferenceBaseFee, p.Gas.BacklogRetention);
+    private readonly FirstPriceMarket _firstPrice = new(
+        p.Gas.DemandElasticity, p.Gas.ReferenceBaseFee, p.Gas.BacklogRetention);
 
     private readonly BlobMarket _blobs = new(
         p.BlobTarget, p.BlobMax, p.BlobUpdateFraction, p.BlobElasticity, p.ReferenceBlobFee);
@@ -318,7 +321,8 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
             FeesBurned[i] = market.Paid * GasMarket.MarketPrice[i] * (p.GasLimit / p.Gas.Elasticity / GweiPerToken);
         }
 
-        (Willingness[i], Backlog[i]) = (market.DemandFactor, market.Waiting);
+        Willingness[i] = market.DemandFactor;
+        Backlog[i] = market.Waiting;
         var made = ChainPorts.Blocks[i];
         GasMarket.Utilisation[i] = Vec.Where(made > 0, Vec.Min(market.Used / made, p.Gas.Elasticity));
         return (market.Used, market.Demanded);
@@ -329,7 +333,8 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
         Vec needed = p.FinalityEpochs * EpochSeconds;
         var steady = Vec.Where(votes, Vec.Min(QuorumTime[i] + dt, needed));
         var late = Vec.Select(steady >= needed, 0, StallTime[i] + dt);
-        (QuorumTime[i], StallTime[i]) = (steady, late);
+        QuorumTime[i] = steady;
+        StallTime[i] = late;
         IsStalled[i] = (late > 0).ToIndicator();
         ChainPorts.FinalityDelay[i] = needed + 0.5 * EpochSeconds + late;
         Reorgs.Undoable[i] = ChainPorts.FinalityDelay[i] * (1 / p.Gas.Slot);

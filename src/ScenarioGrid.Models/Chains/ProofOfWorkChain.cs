@@ -30,9 +30,13 @@ namespace ScenarioGrid.Models.Chains;
 [Component("proof-of-work-chain", Family.Chains)]
 public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
 {
-    private const int DemandDraw = 0, Period = 2016, MaxConfirmations = 1000, NeverFinalBlocks = 1_000_000;
+    private const int DemandDraw = 0;
+    private const int Period = 2016;
+    private const int MaxConfirmations = 1000;
+    private const int NeverFinalBlocks = 1_000_000;
 
-    private const double GweiPerToken = 1e9, MaxAdjustment = 4;
+    private const double GweiPerToken = 1e9;
+    private const double MaxAdjustment = 4;
 
     /// <summary>
     /// Cache of the largest attacker share at which 0, 1, 2, ... confirmations meet the finality probability. Entries
@@ -180,7 +184,8 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
         ChainPorts.GasPrice[i] = ChainPorts.GasPriceMax[i] = clearing * (_bid * p.ReferenceFee);
         ChainPorts.FeeResponse[i] = protocolDemand / (others + protocolDemand) * (1 / p.DemandElasticity);
         ChainPorts.Inclusion[i] = p.BidConfidence;
-        ChainPorts.StaticInclusion[i] = Bids.InclusionProbability(LaneMath.Log(_bid) - LaneMath.Log(clearing), p.BidDeviation);
+        ChainPorts.StaticInclusion[i] = Bids.InclusionProbability(
+            LaneMath.Log(_bid) - LaneMath.Log(clearing), p.BidDeviation);
         Reorgs.BlockReward[i] = ChainPorts.NativePrice[i]
             * (p.Subsidy + clearing * (p.ReferenceFee * p.BlockSize / GweiPerToken));
     }

@@ -52,15 +52,21 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
     private struct Sums
     {
         /// <summary>Gas used and gas dropped, in gas targets, and the highest fee.</summary>
-        public Vec Used, Dropped, Fee;
+        public Vec Used;
+        public Vec Dropped;
+        public Vec Fee;
 
         /// <summary>
         /// Total load, and the load-weighted sums of slots until inclusion and of the timeout probability.
         /// </summary>
-        public Vec Load, Waits, Late;
+        public Vec Load;
+        public Vec Waits;
+        public Vec Late;
 
         /// <summary>Gas used, gas demanded and the fee on the home app's shard.</summary>
-        public Vec HomeUsed, HomeDemand, HomeFee;
+        public Vec HomeUsed;
+        public Vec HomeDemand;
+        public Vec HomeFee;
     }
 
     /// <summary>Parameters that a campaign file can set.</summary>
@@ -211,7 +217,9 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
             level.HomeFee = shard == (int)p.Balancer.HomeShard ? state.Fee : level.HomeFee;
         }
 
-        (level.Waits, level.HomeUsed, level.HomeDemand) = (level.Load, 1.0, 1.0);
+        level.Waits = level.Load;
+        level.HomeUsed = 1.0;
+        level.HomeDemand = 1.0;
         Publish(i, 1, (Vec)0 >= 0, traffic, level);
         DailyMedian.Start(i, ChainPorts.GasPrice[i]);
     }
@@ -251,12 +259,14 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
     }
 
     /// <summary>Returns the total demand when the hot app is at its normal level, in gas targets per slot.</summary>
-    private Vec Demand(int i) => p.Load * _shards * GasMarket.DemandFluctuations.Multiple(i) * GasMarket.SurgeMultiplier(i);
+    private Vec Demand(int i) =>
+        p.Load * _shards * GasMarket.DemandFluctuations.Multiple(i) * GasMarket.SurgeMultiplier(i);
 
     private void StoreShardState(int shard, int i, in FeeMarket.State state)
     {
-        (ShardFee[shard, i], ShardWillingness[shard, i], ShardBacklog[shard, i]) =
-            (state.Fee, state.DemandFactor, state.Waiting);
+        ShardFee[shard, i] = state.Fee;
+        ShardWillingness[shard, i] = state.DemandFactor;
+        ShardBacklog[shard, i] = state.Waiting;
     }
 
     private Sums ClearShards(int i, in ShardBalancer.Traffic traffic, Vec protocols, Vec proposing)

@@ -30,8 +30,10 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
 {
     private const int BreakDraw = 0;
 
-    private readonly ProofScheme _first = ProofScheme.From(p.Proofs), _second = ProofScheme.From(p.SecondProof);
-    private readonly double _breaks = JointBreakRate(p), _proofsPerBatch = p.SecondProof == ProofSystem.None ? 1 : 2;
+    private readonly ProofScheme _first = ProofScheme.From(p.Proofs);
+    private readonly ProofScheme _second = ProofScheme.From(p.SecondProof);
+    private readonly double _breaks = JointBreakRate(p);
+    private readonly double _proofsPerBatch = p.SecondProof == ProofSystem.None ? 1 : 2;
     private double _breakProbability;
 
     public sealed record Parameters
@@ -106,7 +108,8 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
     [Bounds(0)] public Lane<Gas> Queue { get; } = Lane.Output<Gas>(0, Aggregation.Max);
 
     /// <summary>Time until a transaction executed now is proven, capped at ten years.</summary>
-    [Bounds(0, 10 * Tick.SecondsPerYear)] public Lane<Second> Latency { get; } = Lane.Output<Second>(0, Aggregation.Mean);
+    [Bounds(0, 10 * Tick.SecondsPerYear)]
+    public Lane<Second> Latency { get; } = Lane.Output<Second>(0, Aggregation.Mean);
 
     /// <summary>Cost of machines and proofs in the tick.</summary>
     [Bounds(0)] public Lane<Usd> ProvingCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
@@ -152,7 +155,8 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
     /// <summary>Returns the time until a transaction executed now is proven, at the current load.</summary>
     private Vec TimeToProof(int i, Vec speed, Vec load)
     {
-        Vec wait = Vec.Max(p.BatchInterval - BatchAge[i], 0), perGas = 1 / speed;
+        var wait = Vec.Max(p.BatchInterval - BatchAge[i], 0);
+        var perGas = 1 / speed;
         var ahead = Vec.Max(Queue[i] * perGas - wait, 0);
         var own = (Batch[i] + load * wait) * perGas;
         return Vec.Min(wait + ahead + own + Math.Max(_first.WrapSeconds, _second.WrapSeconds),
@@ -176,6 +180,7 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
         var alone = (1 - p.BreakCorrelation) * p.BreakRate;
         return p.SecondProof == ProofSystem.None
             ? p.BreakRate
-            : p.BreakRate * p.BreakCorrelation - 2 * alone * LaneMath.Expm1(-alone * p.RepairTime / Tick.SecondsPerYear);
+            : p.BreakRate * p.BreakCorrelation - 2 * alone * LaneMath.Expm1(
+                -alone * p.RepairTime / Tick.SecondsPerYear);
     }
 }

@@ -145,11 +145,13 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
     /// </summary>
     [DisplayName("closed-form required capital")] [Bounds(0, UnboundedCapital)]
     public Lane<Usd> CapitalNeeded { get; } =
-        Lane.Output<Usd>(Math.Min(ComputeRequiredCapital(p.RuinTarget, p.MeanClaim, p.Loading), UnboundedCapital), Aggregation.Final);
+        Lane.Output<Usd>(Math.Min(ComputeRequiredCapital(p.RuinTarget, p.MeanClaim, p.Loading), UnboundedCapital),
+            Aggregation.Final);
 
     /// <summary>Capital that covers one year's claims with a probability of 1 minus ruinTarget.</summary>
     [DisplayName("closed-form capital for one year")] [Bounds(0)]
-    public Lane<Usd> YearNeeded { get; } = Lane.Output<Usd>(AnnualClaims(p).Quantile(1 - p.RuinTarget), Aggregation.Final);
+    public Lane<Usd> YearNeeded { get; } = Lane.Output<Usd>(
+        AnnualClaims(p).Quantile(1 - p.RuinTarget), Aggregation.Final);
 
     /// <summary>Probability that one year's claims exceed capital plus premiums.</summary>
     [DisplayName("closed-form probability of a shortfall in one year")] [Bounds(0, 1)]
@@ -158,9 +160,14 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
 
     /// <summary>Expected amount by which one year's claims exceed capital plus premiums.</summary>
     [DisplayName("closed-form unpaid claims per year")] [Bounds(0)]
-    public Lane<Usd> YearUnpaid { get; } = Lane.Output<Usd>(Math.Max(AnnualClaims(p).ExpectedExcess(AnnualResources(p)), 0), Aggregation.Final);
+    public Lane<Usd> YearUnpaid { get; } = Lane.Output<Usd>(
+        Math.Max(AnnualClaims(p).ExpectedExcess(AnnualResources(p)), 0), Aggregation.Final);
 
-    protected override void Start(in Tick tick, int i) => (Funds[i], PreviousPrice[i]) = (p.Capital, Price[i]);
+    protected override void Start(in Tick tick, int i)
+    {
+        Funds[i] = p.Capital;
+        PreviousPrice[i] = Price[i];
+    }
 
     protected override void Step(in Tick tick, int i)
     {
@@ -169,7 +176,10 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
         Premium[i] = _premium * tick.Years;
         var available = Vec.Max(Funds[i] + Revalued[i] + Premium[i], 0);
 
-        Vec shortfall = 0, due = 0, paid = 0, totalPaid = 0;
+        Vec shortfall = 0;
+        Vec due = 0;
+        Vec paid = 0;
+        Vec totalPaid = 0;
         for (var protocol = 0; protocol < Shortfalls.Count; protocol++)
         {
             shortfall += Shortfalls[protocol][i];

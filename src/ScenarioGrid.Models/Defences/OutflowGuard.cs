@@ -106,7 +106,8 @@ public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component
 
     protected override void Step(in Tick tick, int i)
     {
-        Mask isLearning = _warmUpFlag > 0, isMonitoring = (BridgeIsPaused[i] < 0.5) & (Outgoing[i] > 0);
+        var isLearning = _warmUpFlag > 0;
+        var isMonitoring = (BridgeIsPaused[i] < 0.5) & (Outgoing[i] > 0);
         var stdDev = Vec.Max(Vec.Sqrt(Variance[i]), 1);
         var catchUp = Vec.Min(Backlog[i], Vec.Max(Outgoing[i] - MeanOutflow[i], 0));
         Backlog[i] = Vec.Select(isMonitoring, Backlog[i] - catchUp, Backlog[i] + MeanOutflow[i] + stdDev);
@@ -131,7 +132,8 @@ public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component
     /// </summary>
     public static double AverageRunLength(double slack, double threshold, double shift)
     {
-        var (drift, height) = (slack - shift, threshold + Overshoot);
+        var drift = slack - shift;
+        var height = threshold + Overshoot;
         var z = 2 * drift * height;
         return Math.Abs(z) < 1e-4 ? height * height : (LaneMath.Expm1(z) - z) / (2 * drift * drift);
     }

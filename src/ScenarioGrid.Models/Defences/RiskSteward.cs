@@ -90,7 +90,8 @@ public sealed class RiskSteward(RiskSteward.Parameters p) : Component
         Pending[i] = Vec.Max(Pending[i] - tick.Seconds, 0);
         ApplyDecision(i);
         var target = Vec.Clamp(Depth(i) / Vec.Max(InitialDepth[i], 1e-12), p.LeastShare, 1);
-        Vec lower = Share[i] * (1 - p.LargestStep), higher = Vec.Min(Share[i] * (1 + p.LargestStep), 1);
+        var lower = Share[i] * (1 - p.LargestStep);
+        var higher = Vec.Min(Share[i] * (1 + p.LargestStep), 1);
         var canChange = (Wait[i] <= 0) & (Pending[i] <= 0);
         var cuts = canChange & (target <= lower);
         var raises = canChange & (target >= higher) & (Share[i] < 1);

@@ -144,7 +144,8 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
 
     protected override void Step(in Tick tick, int i)
     {
-        Vec minLevel = 1, failures = 0;
+        Vec minLevel = 1;
+        Vec failures = 0;
         for (var part = 0; part < PartLevel.Count; part++)
         {
             var level = PartLevel[part][i] = ComputePartLevel(tick, part, i);
@@ -163,7 +164,8 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
         OutageTime[i] = Vec.Where(!isFull | (OutageTime[i] > 0), OutageTime[i] + tick.Seconds);
         FullTime[i] = Vec.Where(isFull, FullTime[i] + tick.Seconds);
         var hasRecovered = isFull & (FullTime[i] >= p.Hold);
-        LongestOutage[i] = Vec.Select(hasRecovered, Vec.Max(LongestOutage[i], OutageTime[i] - FullTime[i]), LongestOutage[i]);
+        LongestOutage[i] = Vec.Select(
+            hasRecovered, Vec.Max(LongestOutage[i], OutageTime[i] - FullTime[i]), LongestOutage[i]);
         OutageTime[i] = Vec.Where(!hasRecovered, OutageTime[i]);
         IsLow[i] = (OutageTime[i] > 0).ToIndicator();
         RecoveryTime[i] = Vec.Max(LongestOutage[i], OutageTime[i]);
@@ -171,10 +173,12 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
 
     private Vec ComputePartLevel(in Tick tick, int part, int i)
     {
-        Vec depth = Depth100[part][i] + Depth[part][i], wait = Delay[part][i] + FinalityDelay[part][i];
+        var depth = Depth100[part][i] + Depth[part][i];
+        var wait = Delay[part][i] + FinalityDelay[part][i];
         if (tick.Index == 0)
         {
-            (InitialDepth[part][i], InitialDelay[part][i]) = (depth, wait);
+            InitialDepth[part][i] = depth;
+            InitialDelay[part][i] = wait;
         }
 
         var needed = p.DepthNeeded * InitialDepth[part][i];

@@ -31,9 +31,11 @@ namespace ScenarioGrid.Models.Governance;
 [Component("security-council", Family.Governance)]
 public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
 {
-    private const int KeyDraw = 0, NoticeDraw = 1;
+    private const int KeyDraw = 0;
+    private const int NoticeDraw = 1;
 
-    private readonly double _successProbability = InterventionWindow.SuccessProbability(p.UpgradeDelay, p.ReactionTime, p.Blindness)[0];
+    private readonly double _successProbability = InterventionWindow.SuccessProbability(
+        p.UpgradeDelay, p.ReactionTime, p.Blindness)[0];
 
     public sealed record Parameters
     {
@@ -125,7 +127,8 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
         }
 
         var succeeds = HostileUpgrade.Step(i, tick.Seconds, tick.Seconds, out var stopped);
-        (Captures[i], Stops[i]) = (succeeds.ToIndicator(), stopped.ToIndicator());
+        Captures[i] = succeeds.ToIndicator();
+        Stops[i] = stopped.ToIndicator();
         IsAttackCapture[i] = Vec.Where(succeeds, IsAttackUpgrade[i]);
         KeyHolders.RenewAll(i, succeeds | stopped);
         Prize[i] = _successProbability * Secured[i];

@@ -39,7 +39,11 @@ namespace ScenarioGrid.Models.Governance;
 public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
 {
     private const double TenYears = 10 * Tick.SecondsPerYear;
-    private const int TurnoutDraw = 0, AttendanceDraw = 1, ClockDraw = 2, NoticeDraw = 3, DelegateDraw = 100;
+    private const int TurnoutDraw = 0;
+    private const int AttendanceDraw = 1;
+    private const int ClockDraw = 2;
+    private const int NoticeDraw = 3;
+    private const int DelegateDraw = 100;
 
     private readonly int[] _weights = CreateDelegates(p).Weights;
 
@@ -250,7 +254,9 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
 
         // The distribution of a sum of exponential times divides by the difference of their means, so keep them apart.
         var gathering = Math.Abs(_gathering / _stage - 1) < 0.01 ? 1.01 * _stage : _gathering;
-        var (unseen, late, next) = (0.0, LaneMath.Exp(-watched / gathering), LaneMath.Exp(-watched / _stage));
+        var unseen = 0.0;
+        var late = LaneMath.Exp(-watched / gathering);
+        var next = LaneMath.Exp(-watched / _stage);
         for (var stage = 1; stage <= p.NoticeStages; stage++)
         {
             unseen += next;
@@ -271,7 +277,8 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
 
         var recoveryRate = 1 / p.Attendance.OutageTime;
         var failureRate = (1 - p.Attendance.Availability) / p.Attendance.Availability / p.Attendance.OutageTime;
-        return Math.Max(BirthDeath.MeanFirstPassageTime((int)p.Guardians, (int)p.VetoThreshold, recoveryRate, failureRate), 1);
+        return Math.Max(
+            BirthDeath.MeanFirstPassageTime((int)p.Guardians, (int)p.VetoThreshold, recoveryRate, failureRate), 1);
     }
 
     /// <summary>Returns the probability that a delegate votes in time.</summary>

@@ -132,7 +132,8 @@ public sealed class CdpLending(CdpLending.Parameters p) : Component
         /// <inheritdoc/>
         public IEnumerable<(string Parameter, string Message)> Check()
         {
-            var (threshold, worst) = (LiquidationThreshold.Value, LiquidationThreshold * (1 + LiquidationBonus));
+            var threshold = LiquidationThreshold.Value;
+            var worst = LiquidationThreshold * (1 + LiquidationBonus);
             return worst < 1 ? Loans.Check(threshold) : Loans.Check(threshold).Prepend(("liquidationBonus",
                 $"liquidationBonus is {LiquidationBonus.Value:0.####} at a liquidationThreshold of {threshold:0.####}; "
                 + $"(1 + bonus) * threshold is {worst:0.####} and must be below 1, or every liquidation worsens the "
@@ -163,8 +164,10 @@ public sealed class CdpLending(CdpLending.Parameters p) : Component
         Grace[i] = Vec.Select(isUp, Vec.Max(Grace[i] - tick.Seconds, 0), p.SentinelGrace);
         if (Loans.Begin(tick, i))
         {
-            var (context, position) = (Loans.BeginLiquidations(tick, i), default(Position));
-            var (depth, capital) = (Loans.Liquidators.GetExpectedReserves(i), Loans.Liquidators.CapitalLeft(i));
+            var context = Loans.BeginLiquidations(tick, i);
+            var position = default(Position);
+            var depth = Loans.Liquidators.GetExpectedReserves(i);
+            var capital = Loans.Liquidators.CapitalLeft(i);
             while (Loans.MoveToNextLiquidatable(ref position, ref context, i))
             {
                 Liquidate(ref context, ref position, ref capital, depth, i);

@@ -143,7 +143,9 @@ public sealed class CompoundLending(CompoundLending.Parameters p) : Component
     /// </summary>
     private void Absorb(in Tick tick, int i)
     {
-        var (context, position, credits) = (Loans.BeginLiquidations(tick, i), default(Position), Vec.Zero);
+        var context = Loans.BeginLiquidations(tick, i);
+        var position = default(Position);
+        var credits = Vec.Zero;
         while (Loans.MoveToNextLiquidatable(ref position, ref context, i))
         {
             var oracleValue = position.Collateral * context.Price;
@@ -171,7 +173,8 @@ public sealed class CompoundLending(CompoundLending.Parameters p) : Component
     /// <summary>Sells seized collateral to keepers that can resell it at a profit.</summary>
     private void Sell(in Tick tick, int i)
     {
-        var (keepers, pool) = (Loans.Liquidators, Loans.LoanPool);
+        var keepers = Loans.Liquidators;
+        var pool = Loans.LoanPool;
         var reserves = pool.Waterfall.Fund[i] + pool.Reserve[i] - InventoryCost[i];
         var open = (Inventory[i] > 0) & Loans.IsOpen(i) & (keepers.Sales.IsUp[i] > 0.5)
             & (reserves * Loans.DebtUnitPrice(i) < p.TargetReserves);
@@ -182,14 +185,16 @@ public sealed class CompoundLending(CompoundLending.Parameters p) : Component
 
         open &= tick.Uniform(Loans.FirstProtocolDraw, i) < keepers.ActionProbability(tick, i);
         var (x, y) = keepers.GetExpectedReserves(i);
-        Vec gamma = 1 - keepers.Sales.Fee[i], sold = keepers.Sales.Order[i];
+        var gamma = 1 - keepers.Sales.Fee[i];
+        var sold = keepers.Sales.Order[i];
         var ask = AskPrice(Loans.Price(i), p.LiquidationFactor, p.StoreFront);
         var outlay = ask * (1 + p.Loans.Liquidators.FlashFee);
         var breakEven = ask * (1 + p.Loans.Liquidators.FlashFee + p.Loans.Liquidators.KeeperMargin);
         var sellable = FixedSpread.SellableAtProfit(breakEven, 1, x, y, gamma) - sold;
         var capital = Vec.Max(p.Loans.Liquidators.KeeperCapital / keepers.DebtCost(i) - keepers.InFlight[i], 0) / ask;
         var tokens = Vec.Max(Vec.Min(Vec.Min(sellable, capital), Inventory[i]), 0);
-        var profit = ConstantProduct.AmountOut(sold + tokens, x, y, gamma) - ConstantProduct.AmountOut(sold, x, y, gamma)
+        var profit = ConstantProduct.AmountOut(sold + tokens, x, y, gamma) - ConstantProduct.AmountOut(
+            sold, x, y, gamma)
             - tokens * outlay;
         tokens = Vec.Where(open & (profit > keepers.GasCost(i)), tokens);
         var isTraded = tokens > 0;

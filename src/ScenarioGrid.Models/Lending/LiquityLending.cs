@@ -45,12 +45,16 @@ namespace ScenarioGrid.Models.Lending;
 [Component("liquity-lending", Family.Lending)]
 public sealed class LiquityLending(LiquityLending.Parameters p) : Component
 {
-    private const int CoinDraw = Loans.FirstProtocolDraw, RedeemDraw = Loans.FirstProtocolDraw + 1;
+    private const int CoinDraw = Loans.FirstProtocolDraw;
+    private const int RedeemDraw = Loans.FirstProtocolDraw + 1;
 
     /// <summary>Natural logarithm of the base rate's decay factor per minute, for a half-life of 12 hours.</summary>
     private static readonly double LogDecay = LaneMath.Log(0.999037758833783);
 
-    private double _coinPersistence, _coinDeviation, _baseRateDecay, _refillShare;
+    private double _coinPersistence;
+    private double _coinDeviation;
+    private double _baseRateDecay;
+    private double _refillShare;
 
     /// <summary>Defaults are Liquity v1.</summary>
     public sealed record Parameters : IConstrainedParameters
@@ -135,13 +139,19 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
     private struct StabilityPoolTotals
     {
         /// <summary>Coins in the pool, total debt before liquidations, and the debt of one ordinary position.</summary>
-        public Vec Coins, Debt, PositionSize;
+        public Vec Coins;
+        public Vec Debt;
+        public Vec PositionSize;
 
         /// <summary>
         /// Coins burned, collateral received by the pool, the pool's loss, debt to redistribute, and collateral left to
         /// owners.
         /// </summary>
-        public Vec Burned, Tokens, Lost, Redistributed, Claimed;
+        public Vec Burned;
+        public Vec Tokens;
+        public Vec Lost;
+        public Vec Redistributed;
+        public Vec Claimed;
     }
 
     public Loans Loans { get; } = new(p.Loans, p.Rules);
@@ -230,7 +240,8 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         Vec.Where(RecoveryMode[i] < 0.5, FeeAt(BaseRate[i], p.FeeFloor, p.BorrowingFeeMax));
 
     /// <summary>Returns the total debt and the value of all collateral at the oracle price.</summary>
-    private (Vec Debt, Vec Value) GetSystemTotals(int i) => (Loans.TotalDebt(i), Loans.TotalCollateral(i) * Loans.OraclePrice[i]);
+    private (Vec Debt, Vec Value) GetSystemTotals(int i) =>
+        (Loans.TotalDebt(i), Loans.TotalCollateral(i) * Loans.OraclePrice[i]);
 
     private Mask InRecovery(int i)
     {
@@ -243,7 +254,8 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
     /// </summary>
     private void Liquidate(in Tick tick, int i)
     {
-        var (context, position) = (Loans.BeginLiquidations(tick, i), default(Position));
+        var context = Loans.BeginLiquidations(tick, i);
+        var position = default(Position);
         var (debt, value) = GetSystemTotals(i);
         var last = p.Loans.Borrowers.PositionSize * PositionGrowth[i];
         var pool = new StabilityPoolTotals { Coins = PoolCoins[i], Debt = debt, PositionSize = last };
@@ -285,8 +297,10 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
 
         // Positions are indivisible, so a remaining debt of less than 1.5 positions counts as the last position.
         var remainingDebt = pool.Debt - pool.Burned - pool.Redistributed;
-        var allowed = position.IsLiquidatable & context.CanAct & (reward >= context.GasCost) & (remainingDebt > 1.5 * pool.PositionSize);
-        var share = Vec.Where(allowed, Vec.Min(context.ShareWithinBlockCapacity(position), (remainingDebt - pool.PositionSize) / position.Debt));
+        var allowed = position.IsLiquidatable & context.CanAct & (reward >= context.GasCost)
+            & (remainingDebt > 1.5 * pool.PositionSize);
+        var share = Vec.Where(allowed,
+            Vec.Min(context.ShareWithinBlockCapacity(position), (remainingDebt - pool.PositionSize) / position.Debt));
 
         // Positions above the minimum ratio are liquidated only to the extent that the pool can offset them.
         share = Vec.Select(isBelowMinimum, share, Vec.Where(share > 0, Vec.Min(share, pool.Coins / position.Debt)));
@@ -313,7 +327,9 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
     private void Redistribute(ref LiquidationContext context, Vec debt, Vec tokens, int i)
     {
         var others = Loans.Borrowers;
-        var (collateral, owed, index) = (Vec.Zero, Vec.Zero, others.DebtIndex[i]);
+        var collateral = Vec.Zero;
+        var owed = Vec.Zero;
+        var index = others.DebtIndex[i];
         for (var row = 0; row < others.Rows; row++)
         {
             collateral += others.CohortCollateral[row, i];
@@ -324,7 +340,8 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         var hasRecipients = redistributes & (collateral > 0);
         var debtPerToken = Vec.Where(hasRecipients, debt / (collateral * index));
         var growth = Vec.Where(hasRecipients, tokens / collateral);
-        Vec allTokens = 0, allDebt = 0;
+        Vec allTokens = 0;
+        Vec allDebt = 0;
         for (var row = 0; row < others.Rows; row++)
         {
             others.CohortDebt[row, i] += others.CohortCollateral[row, i] * debtPerToken;
@@ -388,10 +405,14 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
     private (Vec Debt, Vec Tokens) RedeemFromLowestRatios(Vec wanted, int i)
     {
         var owners = Loans.Borrowers;
-        Vec price = Loans.OraclePrice[i], index = owners.DebtIndex[i], left = wanted, tokens = 0;
+        var price = Loans.OraclePrice[i];
+        var index = owners.DebtIndex[i];
+        var left = wanted;
+        Vec tokens = 0;
         for (var row = 0; row < owners.Rows && (left > 0).Any; row++)
         {
-            ref Vec collateral = ref owners.CohortCollateral[row, i], scaled = ref owners.CohortDebt[row, i];
+            var collateral = ref owners.CohortCollateral[row, i];
+            var scaled = ref owners.CohortDebt[row, i];
             var isEligible = (left > 0) & (collateral * price >= scaled * index * p.MinimumRatio);
             var taken = Vec.Where(isEligible, Vec.Min(left, scaled * index));
             var paid = Vec.Min(taken / price, collateral);

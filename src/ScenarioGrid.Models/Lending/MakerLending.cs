@@ -116,11 +116,14 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component
     /// </summary>
     private void LiquidateVaults(in Tick tick, int i)
     {
-        var (context, vault, tabs) = (Loans.BeginLiquidations(tick, i), default(Position), Auctions.InAuction[i]);
+        var context = Loans.BeginLiquidations(tick, i);
+        var vault = default(Position);
+        var tabs = Auctions.InAuction[i];
         while (Loans.MoveToNextLiquidatable(ref vault, ref context, i))
         {
             var room = Vec.Max(p.Hole - tabs, 0) / (vault.Debt * (1 + p.Penalty));
-            var share = Vec.Where(vault.IsLiquidatable & context.CanAct, Vec.Min(context.ShareWithinBlockCapacity(vault), room));
+            var share = Vec.Where(
+                vault.IsLiquidatable & context.CanAct, Vec.Min(context.ShareWithinBlockCapacity(vault), room));
             var (closedDebt, _) = context.Seize(ref vault, share);
             context.Absorbed += closedDebt;
             tabs += closedDebt * (1 + p.Penalty);

@@ -207,13 +207,15 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
     [Bounds(0)] public Lane<Fraction> CapitalPerNotional { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Value of long and short positions liquidated on the venue, at their fill prices.</summary>
-    [Loss(CountsAsLoss = false)] [Bounds(0)] public Lane<Usd> Liquidated { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+    [Loss(CountsAsLoss = false)] [Bounds(0)]
+    public Lane<Usd> Liquidated { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Market value of positions below their maintenance margin that were not closed in the tick.</summary>
     [Bounds(0)] public Lane<Usd> LateLiquidations { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Balance of the insurance fund.</summary>
-    [Reserve] [Balance("usd")] [Bounds(0)] public Lane<Usd> InsuranceFund { get; } = Lane.Output<Usd>(0, Aggregation.Min);
+    [Reserve] [Balance("usd")] [Bounds(0)]
+    public Lane<Usd> InsuranceFund { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
     /// <summary>Time during which the insurance fund holds at most 1 % of its initial balance.</summary>
     [Bounds(0)] public Lane<Second> FundEmptyTime { get; } = Lane.Output<Second>(0, Aggregation.Total);
@@ -223,7 +225,8 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
 
     protected override void Start(in Tick tick, int i)
     {
-        var (isCross, margins) = (p.Architecture == MarginMode.Cross, 0.0);
+        var isCross = p.Architecture == MarginMode.Cross;
+        var margins = 0.0;
         for (var row = 0; row < 2 * _cohorts; row++)
         {
             var z = Gaussian.Inverse((_cohorts - row % _cohorts - 0.5) / _cohorts);
@@ -253,7 +256,8 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
         Settle(i);
 
         // Accrue funding between longs and shorts, then apply external losses to the fund.
-        Vec price = Accounts.OraclePrice[i], cap = p.FundingCap;
+        var price = Accounts.OraclePrice[i];
+        Vec cap = p.FundingCap;
         var premium = (Sales.Spot[i] / price - 1) * EightHoursPerYear;
         FundingRate[i] = Vec.Where(PriceCheck.IsAccepted(i) & (Sales.IsUp[i] > 0.5),
             Vec.Clamp(premium + p.FundingInterest, -cap, cap));
@@ -295,10 +299,12 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
         }
 
         var fillsNextTick = Sales.Latency[i] < 1.5;
-        Vec loss = 0, pending = 0;
+        Vec loss = 0;
+        Vec pending = 0;
         for (var row = 0; row < 2 * _cohorts; row++)
         {
-            ref Vec ordered = ref Accounts.Ordered[row, i], earlier = ref Accounts.OrderedEarlier[row, i];
+            var ordered = ref Accounts.Ordered[row, i];
+            var earlier = ref Accounts.OrderedEarlier[row, i];
             var newer = Vec.Where(!fillsNextTick, ordered);
             var due = earlier + (ordered - newer);
             var tokens = due * (row < _cohorts ? Sales.Fill[i] : Purchases.Fill[i]);
@@ -318,9 +324,11 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
     /// <summary>Transfers positions to takers at a fill price and returns the loss in excess of their margin.</summary>
     private Vec Fill(int row, Vec tokens, Vec price, int i)
     {
-        Vec size = Accounts.CohortSize[row, i], funding = Accounts.Funding[i];
+        var size = Accounts.CohortSize[row, i];
+        var funding = Accounts.Funding[i];
         var share = Vec.Min(Accounts.ShareOf(row, tokens, i), 1);
-        Vec closed = share * size, fill = closed * price;
+        var closed = share * size;
+        var fill = closed * price;
         var bankruptcy = -(share * (Accounts.CohortBalance[row, i] - size * funding));
         var delta = PerpetualLiquidation.InsuranceDelta(fill, bankruptcy, p.LiquidationFee);
         Accounts.TransferToTakers(row, closed, fill - closed * funding, delta, i);
@@ -342,7 +350,8 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
         var blocks = Keepers.Blocks[i];
         var acts = PriceCheck.IsAccepted(i) & Keepers.IsOpen(i) & (Sales.IsUp[i] > 0.5)
             & (Keepers.Cost(i) <= p.LiquidationFee * p.PositionSize)
-            & (tick.Uniform(KeeperDraw, i) < Keepers.ReactionProbability(tick.Seconds, i) * Keepers.InclusionProbability(blocks, i));
+            & (tick.Uniform(KeeperDraw, i) < Keepers.ReactionProbability(
+                tick.Seconds, i) * Keepers.InclusionProbability(blocks, i));
         var share = 1 - LaneMath.Pow(1 - p.ClosePerBlock, blocks);
 
         // Estimate the money in the fund and the vault that pending orders will not need.
@@ -370,11 +379,15 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
     {
         Span<Vec> adlSizes = stackalloc Vec[_cohorts];
         adlSizes.Clear();
-        Vec price = Accounts.OraclePrice[i], net = Accounts.NetPrice(i), orders = 0;
+        var price = Accounts.OraclePrice[i];
+        var net = Accounts.NetPrice(i);
+        Vec orders = 0;
         for (var k = 0; k < _cohorts; k++)
         {
-            Vec size = Accounts.CohortSize[first + k, i], held = Vec.Abs(size);
-            Vec maintenance = held * price * _maintenance, equity = Accounts.Equity(first + k, net, i);
+            var size = Accounts.CohortSize[first + k, i];
+            var held = Vec.Abs(size);
+            var maintenance = held * price * _maintenance;
+            var equity = Accounts.Equity(first + k, net, i);
             var isLiquidatable = equity < maintenance;
             if (isLiquidatable.None)
             {

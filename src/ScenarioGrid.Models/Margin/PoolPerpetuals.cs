@@ -32,11 +32,14 @@ namespace ScenarioGrid.Models.Margin;
 [SameInstance("market", "oracle/market")]
 public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
 {
-    private const int DemandDraw = 0, Long = 0, Short = 1;
+    private const int DemandDraw = 0;
+    private const int Long = 0;
+    private const int Short = 1;
 
     private readonly double _volume = p.Volume * LaneMath.Exp(-p.TradeFee / p.FeeTolerance);
 
-    private double _closedShare, _trendDecay;
+    private double _closedShare;
+    private double _trendDecay;
 
     public sealed record Parameters
     {
@@ -197,8 +200,10 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
             * LaneMath.Exp(p.Burst * tick.Normal(DemandDraw, i) - 0.5 * p.Burst * p.Burst);
         var longs = Vec.Clamp(0.5 + p.Momentum * Trend[i], 0, 1);
 
-        (Asked[i], Fees[i]) = (Vec.Where(isOpen, wanted), 0);
-        Vec paid = 0, rejected = 0;
+        Asked[i] = Vec.Where(isOpen, wanted);
+        Fees[i] = 0;
+        Vec paid = 0;
+        Vec rejected = 0;
         for (var side = Long; side <= Short; side++)
         {
             var isWiped = isOpen & (UncappedProfit(i, side, price) <= Entry[side, i] / -p.Leverage);
@@ -257,7 +262,8 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
 
     private void Publish(int i, Vec price)
     {
-        Vec longs = Size[Long, i] * price, shorts = Size[Short, i] * price;
+        var longs = Size[Long, i] * price;
+        var shorts = Size[Short, i] * price;
         OpenInterest[i] = Vec.Max(longs, shorts);
         Room[i] = MaxOpenInterest(i);
         Haircut[i] = Unpaid[i] / (Unpaid[i] + p.Pool);

@@ -44,12 +44,14 @@ public sealed class PortfolioMargin : Component
     private readonly OptionTraders _traders;
     private readonly int _levels;
 
-    private bool _isMarginUpdateDue, _isHedgeDue;
+    private bool _isMarginUpdateDue;
+    private bool _isHedgeDue;
     private double _writeOffEquity;
 
     public PortfolioMargin(Parameters p)
     {
-        (_p, _levels) = (p, (int)p.Traders.Levels);
+        _p = p;
+        _levels = (int)p.Traders.Levels;
         _traders = new(p.Book, p.Traders, p.Margin.MarginModel == MarginModel.Isolated);
         Book = new(p.Book);
         Margin = new(p.Margin);
@@ -130,7 +132,8 @@ public sealed class PortfolioMargin : Component
     [Bounds(0)] public Lane<Fraction> CapitalPerNotional { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Notional value of the positions taken over by liquidators.</summary>
-    [Loss(CountsAsLoss = false)] [Bounds(0)] public Lane<Usd> Liquidated { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+    [Loss(CountsAsLoss = false)] [Bounds(0)]
+    public Lane<Usd> Liquidated { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Share of the market makers' positions taken over by liquidators.</summary>
     [DisplayName("share of makers closed")]
@@ -270,7 +273,8 @@ public sealed class PortfolioMargin : Component
             tokens[a] = OptionAccounts.Tokens[a, i] / unit;
         }
 
-        Margin.ComputeMargins(Book, i, price, new MarginPositions(_traders.Options, perpetuals, tokens), initial, maintenance);
+        Margin.ComputeMargins(Book, i, price, new MarginPositions(_traders.Options, perpetuals, tokens), initial,
+            maintenance);
         for (var a = 0; a < initial.Length; a++)
         {
             initial[a] *= unit;
@@ -291,7 +295,8 @@ public sealed class PortfolioMargin : Component
     /// <returns>The number of tokens bought.</returns>
     private Vec HedgeMakers(int i, Mask isOpen)
     {
-        var (first, remainingShare) = (_traders.Hedger * _levels, Vec.Zero);
+        var first = _traders.Hedger * _levels;
+        var remainingShare = Vec.Zero;
         for (var a = first; a < first + _levels; a++)
         {
             remainingShare += OptionAccounts.Share[a, i];
@@ -331,9 +336,12 @@ public sealed class PortfolioMargin : Component
         var isLiquidating = false;
         for (var a = 0; a < slices.Length; a++)
         {
-            var (equity, kind, share) = (OptionAccounts.Equity(i, a), a / _levels, OptionAccounts.Share[a, i]);
+            var equity = OptionAccounts.Equity(i, a);
+            var kind = a / _levels;
+            var share = OptionAccounts.Share[a, i];
             var needed = share * Maintenance[a, i];
-            var taken = Margin.GetLiquidationShare(i, equity, needed, _p.Discount * needed, share * _traders.Size(kind));
+            var taken = Margin.GetLiquidationShare(
+                i, equity, needed, _p.Discount * needed, share * _traders.Size(kind));
             var isWrittenOff = OptionAccounts.MarketEquity(i, a) < _writeOffEquity;
             slices[a] = Vec.Select(isWrittenOff, 1, Vec.Where(isOpen & (share > 1e-6), pace * taken));
             isLiquidating |= (slices[a] > 0).Any;
@@ -367,14 +375,16 @@ public sealed class PortfolioMargin : Component
     /// <returns>The amount that liquidators must be paid to take the share, if their bid is negative.</returns>
     private Vec TakeOver(int i, int account, Vec slice, Vec cost, Vec marketMaintenance)
     {
-        var (kind, share) = (account / _levels, OptionAccounts.Share[account, i]);
+        var kind = account / _levels;
+        var share = OptionAccounts.Share[account, i];
         var discount = _p.Discount * share * Maintenance[account, i];
         var marketEquity = OptionAccounts.MarketEquity(i, account);
         var openingPrice = Vec.Max(OptionAccounts.Equity(i, account) - discount, 0);
         var valueToBidder = marketEquity - discount - Vec.Abs(OptionAccounts.Delta(i, account)) * cost;
         var bid = slice * Vec.Min(valueToBidder, openingPrice);
 
-        var marketValue = slice * share * _traders.Size(kind) * OptionAccounts.TokensPerInitialDollar[i] * OptionAccounts.MarketPrice(i);
+        var marketValue = slice * share * _traders.Size(
+            kind) * OptionAccounts.TokensPerInitialDollar[i] * OptionAccounts.MarketPrice(i);
         var isHealthyAtMarket = marketEquity >= share * marketMaintenance;
         ForcedClosures.Record(marketValue, slice * marketEquity - Vec.Max(bid, 0), isHealthyAtMarket, i);
 

@@ -50,7 +50,8 @@ public sealed class BootstrapMarket(BootstrapMarket.Parameters p) : Market(new(p
     private const int BarDraws = 8100;
 
     private double? _growth;
-    private double _mean, _convexity;
+    private double _mean;
+    private double _convexity;
 
     public sealed record Parameters
     {
@@ -113,7 +114,8 @@ public sealed class BootstrapMarket(BootstrapMarket.Parameters p) : Market(new(p
 
     private Vec NextBar(in Tick tick, int i, Vec bar, int number)
     {
-        double count = Series.Count, restartProbability = Math.Min(1, Series.BarSeconds / p.Block);
+        double count = Series.Count;
+        var restartProbability = Math.Min(1, Series.BarSeconds / p.Block);
         var next = Vec.Select(bar + 1 < count, bar + 1, 0);
         var restarts = (bar < 0) | (tick.SharedUniform(BarDraws + 2 * number, i) < restartProbability);
         return restarts.None ? next : Vec.Select(restarts, FirstBar(tick, i, bar, number), next);

@@ -36,7 +36,8 @@ public sealed class KouJumpMarket(KouJumpMarket.Parameters p) : Market(new(p.Mar
 
     private readonly ProcessRisk _risk = ComputeRisk(p);
 
-    private double _deviation, _count;
+    private double _deviation;
+    private double _count;
 
     public sealed record Parameters
     {
@@ -71,7 +72,8 @@ public sealed class KouJumpMarket(KouJumpMarket.Parameters p) : Market(new(p.Mar
     protected override void BeginTick(in Tick tick)
     {
         MarketPrice.Begin(tick, _risk);
-        (_deviation, _count) = (p.Volatility * Math.Sqrt(tick.Years), p.JumpIntensity * tick.Years);
+        _deviation = p.Volatility * Math.Sqrt(tick.Years);
+        _count = p.JumpIntensity * tick.Years;
     }
 
     protected override void Step(in Tick tick, int i)
@@ -100,7 +102,10 @@ public sealed class KouJumpMarket(KouJumpMarket.Parameters p) : Market(new(p.Mar
 
     private static ProcessRisk ComputeRisk(Parameters p)
     {
-        double q = 1 - p.UpShare, up = 1 / p.UpRate, down = 1 / p.DownRate, diffusion = p.Volatility * p.Volatility;
+        var q = 1 - p.UpShare;
+        var up = 1 / p.UpRate;
+        var down = 1 / p.DownRate;
+        var diffusion = p.Volatility * p.Volatility;
         return new(diffusion + 2 * p.JumpIntensity * (p.UpShare * up * up + q * down * down),
             diffusion / 2 + p.JumpIntensity * (p.UpShare / (p.UpRate - 1) - q / (p.DownRate + 1)));
     }

@@ -29,7 +29,8 @@ public sealed class MertonJumpMarket(MertonJumpMarket.Parameters p) : Market(new
     private readonly NormalJumps _jumps = new(p.JumpMean, p.JumpVolatility);
     private readonly ProcessRisk _risk = ComputeRisk(p, new(p.JumpMean, p.JumpVolatility));
 
-    private double _deviation, _count;
+    private double _deviation;
+    private double _count;
 
     public sealed record Parameters
     {
@@ -65,7 +66,8 @@ public sealed class MertonJumpMarket(MertonJumpMarket.Parameters p) : Market(new
     protected override void BeginTick(in Tick tick)
     {
         MarketPrice.Begin(tick, _risk);
-        (_deviation, _count) = (p.Volatility * Math.Sqrt(tick.Years), p.JumpIntensity * tick.Years);
+        _deviation = p.Volatility * Math.Sqrt(tick.Years);
+        _count = p.JumpIntensity * tick.Years;
     }
 
     protected override void Step(in Tick tick, int i)

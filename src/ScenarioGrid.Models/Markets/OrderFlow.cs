@@ -107,13 +107,15 @@ public sealed class OrderFlow(OrderFlow.Parameters p) : Component
 
     protected override void Start(in Tick tick, int i) => PreviousPrices[0, i] = PreviousPrices[1, i] = MarketPrice[i];
 
-    protected override void BeginTick(in Tick tick) => Users.Begin(tick, 0.5 * p.Liquidity, 0.5 * p.Volume * tick.Seconds);
+    protected override void BeginTick(in Tick tick) =>
+        Users.Begin(tick, 0.5 * p.Liquidity, 0.5 * p.Volume * tick.Seconds);
 
     protected override void Step(in Tick tick, int i)
     {
         Settle(i);
         var imbalance = Vec.Clamp(p.Lean + p.Panic * Drawdown[i], -1.0, 1);
-        var trades = Users.DrawOrders(tick, i, !default(Mask), MarketVolatility[i], out var bought, out var sold, imbalance);
+        var trades = Users.DrawOrders(
+            tick, i, !default(Mask), MarketVolatility[i], out var bought, out var sold, imbalance);
         GasUsed[i] = trades * p.TradeGas;
         Buy[i] = bought;
         Sell[i] = sold / MarketPrice[i];
@@ -124,8 +126,10 @@ public sealed class OrderFlow(OrderFlow.Parameters p) : Component
     private void Settle(int i)
     {
         var price = PreviousPrices[1, i];
-        (PreviousPrices[1, i], PreviousPrices[0, i]) = (PreviousPrices[0, i], MarketPrice[i]);
-        Vec soldValue = SoldBase[i] * price, spent = SpentQuote[i];
+        PreviousPrices[1, i] = PreviousPrices[0, i];
+        PreviousPrices[0, i] = MarketPrice[i];
+        var soldValue = SoldBase[i] * price;
+        var spent = SpentQuote[i];
         Traded[i] = soldValue + spent;
         Cost[i] = soldValue - Proceeds[i] + spent - BoughtBase[i] * price;
     }

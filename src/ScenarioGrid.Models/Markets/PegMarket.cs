@@ -146,7 +146,8 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
         [Bounds(1, 100)] public Quantity<Number> SisterImpact { get; init; } = new(4.3);
     }
 
-    private const int JumpDraw = 0, SeigniorageDraw = 1;
+    private const int JumpDraw = 0;
+    private const int SeigniorageDraw = 1;
 
     /// <summary>Backing below which no more seigniorage tokens are minted.</summary>
     private const double MinMintingBacking = 1e-6;
@@ -157,7 +158,8 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     private readonly NormalJumps _jumps = new(p.JumpMean, p.JumpVolatility);
     private readonly double _logStart = LaneMath.Log(p.Market.Spot / p.Par);
 
-    private double _years, _sqrtYears;
+    private double _years;
+    private double _sqrtYears;
 
     /// <summary>
     /// Price of the asset to which the token is pegged, in the previous tick. Without an underlying market, it is one
@@ -221,15 +223,19 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     protected override void Start(in Tick tick, int i)
     {
         MarketPrice.Start(i, Risk);
-        (Supply[i], SisterPrice[i], SisterSupply[i]) = (p.Supply, p.SisterPriceStart, p.SisterSupplyStart);
-        (InitialUnderlyingPrice[i], PegRatio[i]) = (UnderlyingPrice[i], p.Market.Spot / p.Par);
+        Supply[i] = p.Supply;
+        SisterPrice[i] = p.SisterPriceStart;
+        SisterSupply[i] = p.SisterSupplyStart;
+        InitialUnderlyingPrice[i] = UnderlyingPrice[i];
+        PegRatio[i] = p.Market.Spot / p.Par;
         Backing[i] = ComputeBacking(i, p.Par * UnderlyingPrice[i] / InitialUnderlyingPrice[i]);
     }
 
     protected override void BeginTick(in Tick tick)
     {
         MarketPrice.Begin(tick, Risk);
-        (_years, _sqrtYears) = (tick.Years, Math.Sqrt(tick.Years));
+        _years = tick.Years;
+        _sqrtYears = Math.Sqrt(tick.Years);
     }
 
     protected override void Step(in Tick tick, int i)
@@ -268,7 +274,8 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
         var pressure = logPar - LogPar[i] - p.RunImpact * sold / Vec.Max(Supply[i], 1e-9);
         Holders[i] -= exiting - sold;
         Queue[i] = Vec.Max(requested - paid, 0);
-        (LogPar[i], Supply[i]) = (logPar, Holders[i] + Queue[i]);
+        LogPar[i] = logPar;
+        Supply[i] = Holders[i] + Queue[i];
         Run[i] = Vec.Min(Queue[i] / Vec.Max(Supply[i], 1e-9), 1);
         Backing[i] = ComputeBacking(i, par);
         return pressure;
@@ -309,7 +316,8 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
 
     private Vec ComputeBacking(int i, Vec par)
     {
-        var support = p.Support == PegBackingType.Reserve ? AvailableReserve(i) : SisterPrice[i] * SisterSupply[i] / par;
+        var support = p.Support == PegBackingType.Reserve
+            ? AvailableReserve(i) : SisterPrice[i] * SisterSupply[i] / par;
         return Vec.Min(support / Vec.Max(Supply[i], 1e-9), 1)
             * (1 - p.BridgedShare * (1 - Vec.Clamp(BridgeBacking[i], 0, 1)));
     }

@@ -40,19 +40,25 @@ namespace ScenarioGrid.Models.Markets;
 [Component("regime-market", Family.Markets)]
 public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Market))
 {
-    private const int States = 3, StateDraw = 1, StartDraw = 2;
+    private const int States = 3;
+    private const int StateDraw = 1;
+    private const int StartDraw = 2;
 
     // The shared random streams 8001 to 8003 are used by every market.
-    private const int SharedState = 8004, SharedStart = 8005;
+    private const int SharedState = 8004;
+    private const int SharedStart = 8005;
 
     private readonly double[] _rates =
         [0, p.CalmToBusy, p.CalmToWild, p.BusyToCalm, 0, p.BusyToWild, p.WildToCalm, p.WildToBusy, 0];
 
-    private readonly double[] _stationary = new double[States], _transition = new double[States * States];
+    private readonly double[] _stationary = new double[States];
+    private readonly double[] _transition = new double[States * States];
     private readonly NormalJumps _jumps = new(p.JumpMean, p.JumpVolatility);
 
     private ProcessRisk _risk;
-    private double _years, _sqrtYears, _growth;
+    private double _years;
+    private double _sqrtYears;
+    private double _growth;
 
     public sealed record Parameters
     {
@@ -211,7 +217,9 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Marke
             return;
         }
 
-        (_years, _sqrtYears, _growth) = (tick.Years, Math.Sqrt(tick.Years), _jumps.Growth);
+        _years = tick.Years;
+        _sqrtYears = Math.Sqrt(tick.Years);
+        _growth = _jumps.Growth;
         MarkovGenerator.Transition(_rates, States, _years, _transition);
         MarkovGenerator.Stationary(_rates, States, _stationary);
         var calm = (double)p.CalmVolatility;

@@ -146,7 +146,8 @@ public sealed class OptionMarketMaker(OptionMarketMaker.Parameters p) : Componen
         var stdDev = Book.StdDev[c, i];
         var density = Gaussian.Density(Book.LogMoneyness[c, i] / stdDev + 0.5 * stdDev);
         var price = MarketPrice[i];
-        (Mark[c, i], Delta[c, i]) = (Vec.Max(Book.Mark[c, i], 0), Book.Delta[c, i]);
+        Mark[c, i] = Vec.Max(Book.Mark[c, i], 0);
+        Delta[c, i] = Book.Delta[c, i];
         Bend[c, i] = density / stdDev;
         Vega[c, i] = price * density * Math.Sqrt(Book.YearsToExpiry(Book.ExpiryOf(c)));
         Cost[c, i] = price * (p.Fee + p.Spread * stdDev * density);

@@ -170,7 +170,9 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
 
     protected override void Start(in Tick tick, int i)
     {
-        (Cash[i], Size[i], IsRuined[i]) = (p.Capital, 0, 0);
+        Cash[i] = p.Capital;
+        Size[i] = 0;
+        IsRuined[i] = 0;
         Premium[i] = GivenAway[i] = Unsold[i] = 0;
         Performance.Start(i);
         Book.Open(tick, i, MarketPrice(i));
@@ -260,7 +262,8 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
     {
         Delta[i] = Size[i] * SumOverLegs(i, Book.Delta);
         Performance.Update(i, Cash[i] - Size[i] * SumOverLegs(i, Book.Mark));
-        var (years, theta) = (Book.YearsToExpiry(0), Vec.Zero);
+        var years = Book.YearsToExpiry(0);
+        var theta = Vec.Zero;
         var price = MarketPrice(i);
         Bend[i] = Vega[i] = 0;
         for (var c = 0; c < _sold.Length; c++)

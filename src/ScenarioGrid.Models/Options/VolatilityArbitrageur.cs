@@ -31,7 +31,8 @@ namespace ScenarioGrid.Models.Options;
 [Component("quote-taker", Family.Options)]
 public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : Component
 {
-    private const int Expiries = 2, Strikes = 5;
+    private const int Expiries = 2;
+    private const int Strikes = 5;
 
     /// <summary>Lower bound of the annual diffusion variance used for valuation.</summary>
     private const double MinVariance = 0.01;
@@ -148,7 +149,8 @@ public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : 
         }
 
         var isOpen = PriceCheck.IsAccepted(i) & (ChainIsUp[i] > 0.5) & (Halted[i] < 0.5);
-        Vec size = p.Depth * Math.Max(p.Interval, tick.Seconds), gas = GasBill.Compute(i, p.TradeGas);
+        Vec size = p.Depth * Math.Max(p.Interval, tick.Seconds);
+        var gas = GasBill.Compute(i, p.TradeGas);
         for (var e = 0; e < Expiries; e++)
         {
             var slice = Smile.At(i, _expiries[e].Years);
@@ -169,14 +171,17 @@ public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : 
     /// <summary>Returns the difference between a quote and the option's fair value, as a share of the price.</summary>
     private Vec ComputeMispricing(int i, Expiry expiry, int k, SmileSlice slice, Vec variance)
     {
-        Vec price = MarketPrice[i], strike = price * expiry.Strike[k], sign = k * 2 < Strikes ? -1 : 1;
+        var price = MarketPrice[i];
+        var strike = price * expiry.Strike[k];
+        Vec sign = k * 2 < Strikes ? -1 : 1;
         var logMoneyness = LaneMath.Log(OraclePrice[i] / strike);
         var stdDev = Vec.Sqrt(slice.Variance(-logMoneyness));
         var quote = Black76.Price(OraclePrice[i], strike, logMoneyness, stdDev, sign, out _);
         var fairValue = expiry.Option.Price(price, strike, variance, sign);
 
         // An option whose value is zero within rounding has no implied volatility, so it counts as no error.
-        var error = Vec.Abs(ImpliedVolatility.ComputeStdDev(fairValue, price, strike, sign) - stdDev) / expiry.SqrtYears;
+        var error = Vec.Abs(
+            ImpliedVolatility.ComputeStdDev(fairValue, price, strike, sign) - stdDev) / expiry.SqrtYears;
         VolatilityError[i] = Vec.Max(
             Vec.Where(fairValue > 1e-9 * price, Vec.Min(error, MaxVolatilityError)), VolatilityError[i]);
         return Vec.Abs(quote - fairValue) / price;
@@ -188,7 +193,8 @@ public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : 
     /// </summary>
     private Vec Variance(int i, Expiry expiry)
     {
-        Vec totalVariance = MarketVariance[i], stress = MarketStress[i];
+        var totalVariance = MarketVariance[i];
+        var stress = MarketStress[i];
         var added = Smile.AtTheMoney(0, 0, 1, totalVariance * (stress * stress - 1), Smile.Fading[i], expiry.Years);
         return Vec.Max(totalVariance - p.JumpIntensity * p.Jumps.Variance + added / expiry.EffectiveYears, MinVariance);
     }

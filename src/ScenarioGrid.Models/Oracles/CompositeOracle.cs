@@ -180,7 +180,8 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
     private Selection Median(int i, bool all)
     {
         Span<Vec> prices = stackalloc Vec[SourcePrice.Count];
-        Vec live = 0, oldest = 0;
+        Vec live = 0;
+        Vec oldest = 0;
         for (var source = 0; source < prices.Length; source++)
         {
             var isIncluded = all ? AllPaths : IsLive(source, i);
@@ -197,8 +198,10 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
             prices[source] = carried;
         }
 
-        Vec lower = prices[0], upper = prices[0];
-        Vec lowerAt = Vec.Floor(0.5 * (live - 1)), upperAt = Vec.Floor(0.5 * live);
+        var lower = prices[0];
+        var upper = prices[0];
+        var lowerAt = Vec.Floor(0.5 * (live - 1));
+        var upperAt = Vec.Floor(0.5 * live);
         for (var k = 1; k < prices.Length; k++)
         {
             lower = Vec.Select(lowerAt >= k, prices[k], lower);
@@ -211,7 +214,8 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
 
     private Selection FallBack(int i)
     {
-        Vec first = SourcePrice[0][i], second = SourcePrice[Second][i];
+        var first = SourcePrice[0][i];
+        var second = SourcePrice[Second][i];
         var firstIsLive = IsLive(0, i);
         var agrees = Vec.Abs(second - first) <= p.Agreement * first;
         var usesSecond = !firstIsLive & agrees & IsLive(Second, i);
@@ -224,7 +228,8 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
     /// <summary>Runs one call to fetchPrice of Liquity's price feed.</summary>
     private Selection FetchLiquityPrice(int i, Mask up)
     {
-        Vec first = SourcePrice[0][i], second = SourcePrice[Second][i];
+        var first = SourcePrice[0][i];
+        var second = SourcePrice[Second][i];
         var sources = new SourceConditions
         {
             Broken = IsBroken(0, i),
@@ -268,7 +273,12 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
     /// <summary>The condition of the two sources at the time of a fetch.</summary>
     private ref struct SourceConditions
     {
-        public Mask Broken, Frozen, Jumped, SecondBroken, SecondFrozen, Agree;
+        public Mask Broken;
+        public Mask Frozen;
+        public Mask Jumped;
+        public Mask SecondBroken;
+        public Mask SecondFrozen;
+        public Mask Agree;
 
         public readonly Mask IsLive => !Broken & !Frozen;
 
@@ -282,7 +292,8 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
     {
         public Vec State = state;
 
-        public Mask TakesFirst, TakesSecond;
+        public Mask TakesFirst;
+        public Mask TakesSecond;
 
         public void Working(Mask paths, in SourceConditions sources)
         {

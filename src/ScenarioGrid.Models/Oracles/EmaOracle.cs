@@ -29,7 +29,8 @@ public sealed class EmaOracle(EmaOracle.Parameters p) : Component
 {
     private const double Ln2 = 0.6931471805599453;
 
-    private double _limit, _weight;
+    private double _limit;
+    private double _weight;
 
     /// <summary>The quantity that is averaged.</summary>
     public enum Average
@@ -86,7 +87,8 @@ public sealed class EmaOracle(EmaOracle.Parameters p) : Component
         var z = PoolObservations.Record(i, observed, touched, _limit);
         var f = p.Mean == Average.Geometric ? z : LaneMath.Expm1(z);
         Mean[i] += _weight * (f - Mean[i]);
-        var mean = PoolObservations.InitialSpot[i] * (p.Mean == Average.Geometric ? LaneMath.Exp(Mean[i]) : 1 + Mean[i]);
+        var mean =
+            PoolObservations.InitialSpot[i] * (p.Mean == Average.Geometric ? LaneMath.Exp(Mean[i]) : 1 + Mean[i]);
         var isOpen = PoolObservations.IsOpen(i);
         var isNear = PoolObservations.IsWithinDeviationLimit(i, mean);
         var status = new OracleStatus
@@ -96,7 +98,8 @@ public sealed class EmaOracle(EmaOracle.Parameters p) : Component
             IsFrozen = isOpen & !isNear,
             Reverts = !isNear,
         };
-        OracleAnswer.Publish(tick, i, mean, PoolObservations.TimeSinceTouch[i], status, PoolObservations.ReferencePrice(i));
+        OracleAnswer.Publish(
+            tick, i, mean, PoolObservations.TimeSinceTouch[i], status, PoolObservations.ReferencePrice(i));
     }
 
     /// <summary>

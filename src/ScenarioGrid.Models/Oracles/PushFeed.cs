@@ -40,13 +40,18 @@ namespace ScenarioGrid.Models.Oracles;
 [Component("push-feed", Family.Oracles)]
 public sealed class PushFeed(PushFeed.Parameters p) : Component
 {
-    private const int MaxNodes = 63, UpDraw = MaxNodes, BiasDraw = 0;
+    private const int MaxNodes = 63;
+    private const int UpDraw = MaxNodes;
+    private const int BiasDraw = 0;
 
     /// <summary>Sentinel that sorts the votes of offline nodes to the end.</summary>
     private const double SortLast = 1e9;
 
     private readonly int[] _order = SortingNetwork.CreateComparisons((int)p.Nodes);
-    private double _refreshProbability, _failureProbability, _recoveryProbability, _staleAge;
+    private double _refreshProbability;
+    private double _failureProbability;
+    private double _recoveryProbability;
+    private double _staleAge;
     private bool _isOsmUpdate;
 
     public sealed record Parameters : IConstrainedParameters
@@ -228,7 +233,8 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
 
     protected override void Start(in Tick tick, int i)
     {
-        InitialPrice[i] = Sent[i] = IncludedPrice[i] = OsmPrice[i] = OsmNextPrice[i] = OracleAnswer.Price[i] = MarketPrice[i];
+        InitialPrice[i] = Sent[i] = IncludedPrice[i] = OsmPrice[i] = OsmNextPrice[i] = OracleAnswer.Price[i] =
+            MarketPrice[i];
         TimeSinceOutage[i] = p.GracePeriod;
         for (var j = 0; j < Bias.Rows; j++)
         {
@@ -243,7 +249,8 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
 
         // With availability a, the recovery rate 1/outage and the failure rate (1 - a)/(a outage) sum to 1/(a outage).
         var mixed = -LaneMath.Expm1(-tick.Seconds / (p.NodeAvailability * p.NodeOutage));
-        (_failureProbability, _recoveryProbability) = ((1 - p.NodeAvailability) * mixed, p.NodeAvailability * mixed);
+        _failureProbability = (1 - p.NodeAvailability) * mixed;
+        _recoveryProbability = p.NodeAvailability * mixed;
         _isOsmUpdate = p.OsmDelay > 0 && tick.CompletesInterval(p.OsmDelay);
 
         // A tick longer than the heartbeat contains pushes that are not simulated, so allow one extra tick of age.
@@ -335,7 +342,8 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
 
     private void PublishAnswer(in Tick tick, int i, Mask up)
     {
-        var (answer, age) = (IncludedPrice[i], IncludedAge[i]);
+        var answer = IncludedPrice[i];
+        var age = IncludedAge[i];
         if (p.OsmDelay > 0)
         {
             var due = _isOsmUpdate ? new Vec(1.0) : IsOsmUpdateDue[i];
@@ -345,7 +353,8 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
             IsOsmUpdateDue[i] = Vec.Select(osmUpdates, 0, due);
             OsmAge[i] = Vec.Select(osmUpdates, OsmNextAge[i], OsmAge[i]) + tick.Seconds;
             OsmNextAge[i] = Vec.Select(osmUpdates, age, OsmNextAge[i] + tick.Seconds);
-            (answer, age) = (OsmPrice[i], OsmAge[i]);
+            answer = OsmPrice[i];
+            age = OsmAge[i];
         }
 
         var running = Vec.Where(up, TimeSinceOutage[i] + tick.Seconds);

@@ -38,10 +38,17 @@ namespace ScenarioGrid.Models.Oracles;
 [Component("twap-oracle", Family.Oracles)]
 public sealed class TwapOracle(TwapOracle.Parameters p) : Component
 {
-    private const int MaxRows = 4096, MaxMedianRows = 513;
+    private const int MaxRows = 4096;
+    private const int MaxMedianRows = 513;
 
-    private double _cadence, _limit, _touches, _lastSample;
-    private double _window, _windowStart, _share, _touchesBeforeStart;
+    private double _cadence;
+    private double _limit;
+    private double _touches;
+    private double _lastSample;
+    private double _window;
+    private double _windowStart;
+    private double _share;
+    private double _touchesBeforeStart;
     private int _age;
     private bool _isOldEnough;
 
@@ -159,9 +166,11 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
     protected override void Start(in Tick tick, int i)
     {
         var limit = PoolObservations.MaxMoveInPriceTicks(tick);
-        PoolObservations.Start(i, p.Window, GetAveraging(p), (p.WholeTicks ? Math.Floor(limit) : limit) * PoolObservations.LogTick);
+        PoolObservations.Start(
+            i, p.Window, GetAveraging(p), (p.WholeTicks ? Math.Floor(limit) : limit) * PoolObservations.LogTick);
         OracleAnswer.Price[i] = LastMean[i] = PoolObservations.VenueSpot[i];
-        InitialPriceTick[i] = p.WholeTicks ? Vec.Floor(LaneMath.Log(PoolObservations.InitialSpot[i]) / PoolObservations.LogTick) : 0;
+        InitialPriceTick[i] = p.WholeTicks
+            ? Vec.Floor(LaneMath.Log(PoolObservations.InitialSpot[i]) / PoolObservations.LogTick) : 0;
     }
 
     protected override void BeginTick(in Tick tick)
@@ -171,7 +180,8 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
             ? Math.Floor(PoolObservations.MaxMoveInPriceTicks(tick))
             : p.Record.Truncation * PoolObservations.LogTick * Math.Max(1, tick.Seconds / 12);
         var rate = PoolObservations.TouchRate(tick);
-        _touches = rate * tick.Seconds / Math.Max(PoolObservations.TouchProbability(tick.Seconds), 1e-300) / tick.Seconds;
+        _touches = rate * tick.Seconds / Math.Max(
+            PoolObservations.TouchProbability(tick.Seconds), 1e-300) / tick.Seconds;
 
         // Find the sampling times that fall in this tick, and the two that bracket the start of the window.
         var now = (tick.Index + 1) * tick.Seconds;
@@ -183,7 +193,8 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
         _window = Math.Min(p.Window, p.BufferAge + now);
         _windowStart = Math.Max(now - _window, 0);
         var grid = Math.Floor(_windowStart / _cadence);
-        (_age, _share) = ((int)(_lastSample - grid), _windowStart / _cadence - grid);
+        _age = (int)(_lastSample - grid);
+        _share = _windowStart / _cadence - grid;
         _touchesBeforeStart = rate * (_window - (now - _windowStart));
     }
 
@@ -210,7 +221,8 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
             IsFrozen = isOpen & coversWindow & !passesGuards,
             Reverts = !isValid,
         };
-        OracleAnswer.Publish(tick, i, mean, PoolObservations.TimeSinceTouch[i], status, PoolObservations.ReferencePrice(i));
+        OracleAnswer.Publish(
+            tick, i, mean, PoolObservations.TimeSinceTouch[i], status, PoolObservations.ReferencePrice(i));
     }
 
     private void Record(in Tick tick, int i)

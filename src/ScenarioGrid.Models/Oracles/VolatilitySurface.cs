@@ -143,7 +143,8 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
         void Update(Lane lane, Vec value, double min) =>
             lane[i] = Vec.Select(isOpen, Vec.Clamp(value, min, 1e6), lane[i]);
 
-        Vec premiumFactor = 1 + p.Premium, stress = MarketStress[i];
+        Vec premiumFactor = 1 + p.Premium;
+        var stress = MarketStress[i];
         Update(VarianceNow, premiumFactor * MarketCurrentVariance[i], 1e-6);
         Update(VarianceLater, premiumFactor * MarketLongRunVariance[i], 1e-6);
         Update(VarianceReturn, MarketMeanReversion[i], 1e-3);

@@ -140,14 +140,16 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
     {
         PriceCheck.Update(tick, i);
         Rebalancer.Settle(i);
-        var (tokens, cash) = (Rebalancer.Tokens[i], Rebalancer.Cash[i]);
+        var tokens = Rebalancer.Tokens[i];
+        var cash = Rebalancer.Cash[i];
         cash = Rebalancer.Cash[i] -= Vec.Max(-cash, 0) * (p.BorrowRate * tick.Years);
 
         var price = Valuation.MarketPrice(OraclePrice[i], i);
         var logReturn = LaneMath.Log(price / PreviousPrice[i]);
         PreviousPrice[i] = price;
         Variance[i] = _varianceDecay * Variance[i] + (1 - _varianceDecay) / tick.Years * logReturn * logReturn;
-        Vec before = Performance.Worth[i], value = cash + tokens * price;
+        var before = Performance.Worth[i];
+        var value = cash + tokens * price;
         Performance.Update(i, value);
         IsActive[i] = ((value > 0) & (IsLiquidated[i] < 0.5)).ToIndicator();
         Held[i] = Vec.Where(value > 0, Vec.Clamp(tokens * price / value, 0, 100));
@@ -174,7 +176,9 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
 
     private void Trade(int i, Vec price)
     {
-        Vec value = Performance.Worth[i], target = Target[i], held = Rebalancer.TokensAfterOpenOrders(i, price);
+        var value = Performance.Worth[i];
+        var target = Target[i];
+        var held = Rebalancer.TokensAfterOpenOrders(i, price);
         var equityAtOracle = Rebalancer.Cash[i] + Rebalancer.Tokens[i] * OraclePrice[i];
         var isBelowMargin = equityAtOracle < p.MaintenanceMargin * held * OraclePrice[i];
         var mustLiquidate = (IsLiquidated[i] > 0.5) | (PriceCheck.IsAccepted(i) & isBelowMargin);

@@ -146,7 +146,9 @@ public sealed class OptionHedger : Component
     protected override void Step(in Tick tick, int i)
     {
         Rebalancer.Settle(i);
-        Vec gamma = BookSize[i] * BookRelativeGamma[i], offset = 0, vega = 0;
+        var gamma = BookSize[i] * BookRelativeGamma[i];
+        Vec offset = 0;
+        Vec vega = 0;
         for (var c = 0; c < Held.Rows; c++)
         {
             Rebalancer.Cash[i] += HasExpired[c, i] * Held[c, i] * SettlementValue[c, i];
@@ -163,7 +165,10 @@ public sealed class OptionHedger : Component
             Trade(i, isOpen, _p.Cover * gamma - offset, _p.Cover * BookVega[i] - vega);
         }
 
-        Vec price = Rebalancer.Sales.Spot[i], value = 0, delta = BookDelta[i], netGamma = gamma;
+        var price = Rebalancer.Sales.Spot[i];
+        Vec value = 0;
+        var delta = BookDelta[i];
+        var netGamma = gamma;
         for (var c = 0; c < Held.Rows; c++)
         {
             value += Held[c, i] * Mark[c, i];
@@ -185,7 +190,11 @@ public sealed class OptionHedger : Component
     private void Trade(int i, Mask isOpen, Vec gamma, Vec vega)
     {
         var vegaPenalty = _p.VegaFear * Volatility[i];
-        Vec minCost = double.MaxValue, first = 0, second = 0, x = 0, y = 0;
+        Vec minCost = double.MaxValue;
+        Vec first = 0;
+        Vec second = 0;
+        Vec x = 0;
+        Vec y = 0;
         for (var a = 0; a < Held.Rows; a++)
         {
             for (var b = a; b < Held.Rows; b++)
@@ -195,8 +204,10 @@ public sealed class OptionHedger : Component
                 var cost = Vec.Abs(one) * Cost[a, i] + Vec.Abs(other) * Cost[b, i] + vegaPenalty * Vec.Abs(netVega);
                 var isBest = IsAllowed(i, a, one) & IsAllowed(i, b, other) & (cost < minCost);
                 minCost = Vec.Select(isBest, cost, minCost);
-                (first, second) = (Vec.Select(isBest, a, first), Vec.Select(isBest, b, second));
-                (x, y) = (Vec.Select(isBest, one, x), Vec.Select(isBest, other, y));
+                first = Vec.Select(isBest, a, first);
+                second = Vec.Select(isBest, b, second);
+                x = Vec.Select(isBest, one, x);
+                y = Vec.Select(isBest, other, y);
             }
         }
 
@@ -232,7 +243,8 @@ public sealed class OptionHedger : Component
     /// </summary>
     private (Vec One, Vec Other) Solve(int i, int a, int b, Vec gamma, Vec vega)
     {
-        Vec ab = ContractRelativeGamma[a, i] * ContractVega[b, i], ba = ContractRelativeGamma[b, i] * ContractVega[a, i];
+        var ab = ContractRelativeGamma[a, i] * ContractVega[b, i];
+        var ba = ContractRelativeGamma[b, i] * ContractVega[a, i];
         var scale = 1 / Vec.Where(Vec.Abs(ab - ba) > SingularityTolerance * (ab + ba), ab - ba);
         return ((gamma * ContractVega[b, i] - vega * ContractRelativeGamma[b, i]) * scale,
             (vega * ContractRelativeGamma[a, i] - gamma * ContractVega[a, i]) * scale);

@@ -31,7 +31,8 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
     private const double MinVariance = 1e-8;
 
     private double _updateWeight;
-    private bool _sells, _buys;
+    private bool _sells;
+    private bool _buys;
 
     /// <summary>Weighting scheme.</summary>
     public enum Rule
@@ -165,7 +166,8 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
         TradingCost[i] = 0;
         for (var a = 0; a < Prices.Count; a++)
         {
-            var ((sold, proceeds), (spent, bought)) = (Sales.Filled(a, i), Purchases.Filled(a, i));
+            var (sold, proceeds) = Sales.Filled(a, i);
+            var (spent, bought) = Purchases.Filled(a, i);
             Tokens[a, i] += bought - sold;
             Cash[i] += proceeds - spent;
             TradingCost[i] += (sold - bought) * PreviousPrices[a, i] + (spent - proceeds);

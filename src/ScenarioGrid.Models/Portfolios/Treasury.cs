@@ -23,7 +23,8 @@ public sealed class Treasury(Treasury.Parameters p) : Component
 {
     private const double Month = Tick.SecondsPerYear / 12;
 
-    private double _due, _share;
+    private double _due;
+    private double _share;
 
     public sealed record Parameters
     {
@@ -100,7 +101,8 @@ public sealed class Treasury(Treasury.Parameters p) : Component
 
     protected override void Start(in Tick tick, int i)
     {
-        (Cash[i], InTransit[i]) = (p.Dollars, 0);
+        Cash[i] = p.Dollars;
+        InTransit[i] = 0;
         EtherHeld[i] = p.Ether / Vec.Max(EtherSales.Spot[i], 1e-12);
         InitialNativeTokens[i] = NativeHeld[i] = p.OwnTokens / Vec.Max(NativeSales.Spot[i], 1e-12);
     }

@@ -90,7 +90,8 @@ public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
         Disputes.Open(tick, i, draws.Uniform1, total, RollupTrustAssumptions.DeployedForgeryCost[i]);
         var upgradeLoss = Withdrawals.RealiseLoss(i, captured, total);
         Disputes.StepGriefing(i, tick.Words(1, i).Uniform1, tick.Seconds * Sequencer.ChainIsUp[i]);
-        var claimLoss = Withdrawals.RealiseLoss(i, EscapesFreeze(tick, i, Disputes.SimulateDispute(tick, i, chainUp)), Disputes.Claim[i]);
+        var claimLoss = Withdrawals.RealiseLoss(
+            i, EscapesFreeze(tick, i, Disputes.SimulateDispute(tick, i, chainUp)), Disputes.Claim[i]);
 
         var forced = Sequencer.ForcedWait(i);
         var interval = Vec.Max(p.PostInterval, RollupTrustAssumptions.ProvingTime[i]);
@@ -109,7 +110,8 @@ public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
             Vec.Max(nextRoot, forced) + Sequencer.ChainFinality[i] + p.Disputes.Window + Withdrawals.Paused[i];
         Withdrawals.Publish(tick, i, Sequencer.ChainPorts.FinalityDelay[i] + p.Airgap);
         var value = Withdrawals.Total(i);
-        RollupTrustAssumptions.Publish(tick, i, value, p.Disputes.FraudRate, Disputes.AttackerShare(value, RollupTrustAssumptions.DeployedForgeryCost[i]),
+        RollupTrustAssumptions.Publish(tick, i, value, p.Disputes.FraudRate,
+            Disputes.AttackerShare(value, RollupTrustAssumptions.DeployedForgeryCost[i]),
             ProbabilityNotFrozen(i) * (Disputes.EstimatedFraudProbability * p.Disputes.ClaimShare));
     }
 
@@ -119,5 +121,6 @@ public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
     private Mask EscapesFreeze(in Tick tick, int i, Mask won) =>
         won.None ? won : won & (tick.Uniform(FreezeDraw, i) <= ProbabilityNotFrozen(i));
 
-    private Vec ProbabilityNotFrozen(int i) => RollupTrustAssumptions.ProbabilityNotFrozen(i, p.Disputes.Window + p.Airgap);
+    private Vec ProbabilityNotFrozen(int i) =>
+        RollupTrustAssumptions.ProbabilityNotFrozen(i, p.Disputes.Window + p.Airgap);
 }

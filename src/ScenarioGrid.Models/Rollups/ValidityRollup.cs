@@ -81,10 +81,13 @@ public sealed class ValidityRollup(ValidityRollup.Parameters p) : Component
         var chainUp = Sequencer.Step(tick, i, draws.Uniform0);
 
         var captured = ForgedProofs.RollupTrustAssumptions.Step(tick, i, Sequencer.Executed(i, tick.Seconds));
-        Vec total = Withdrawals.Total(i), running = Vec.Where(chainUp, tick.Seconds);
-        Withdrawals.RealiseLoss(i, ForgedProofs.Step(tick, i, draws.Uniform1, running, total), p.Forgeries.ClaimShare * total);
+        var total = Withdrawals.Total(i);
+        var running = Vec.Where(chainUp, tick.Seconds);
+        Withdrawals.RealiseLoss(
+            i, ForgedProofs.Step(tick, i, draws.Uniform1, running, total), p.Forgeries.ClaimShare * total);
         var upgradeLoss = Withdrawals.RealiseLoss(i, captured, Withdrawals.Total(i));
-        ForgedProofs.RollupTrustAssumptions.ExpectedLoss[i] += Vec.Where(ForgedProofs.RollupTrustAssumptions.IsCapturedByAttack(i), upgradeLoss);
+        ForgedProofs.RollupTrustAssumptions.ExpectedLoss[i] += Vec.Where(
+            ForgedProofs.RollupTrustAssumptions.IsCapturedByAttack(i), upgradeLoss);
 
         var forced = Sequencer.ForcedWait(i);
         var interval = Vec.Max(ForgedProofs.RollupTrustAssumptions.ProvingTime[i], 1);

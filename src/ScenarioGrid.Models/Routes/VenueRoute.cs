@@ -217,18 +217,25 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
     /// <returns>The paths on which the venues filled all legs.</returns>
     private Mask Settle(int i)
     {
-        Vec rate = 1 / PreviousIntermediatePrice[i], price = IntermediatePrice[i], market = MarketPrice[i];
+        var rate = 1 / PreviousIntermediatePrice[i];
+        var price = IntermediatePrice[i];
+        var market = MarketPrice[i];
         var (sold, receivedValue) = FirstSales.Filled(i, FirstSales.Order[i]);
         var (spent, bought) = FirstPurchases.Filled(i, FirstPurchases.Order[i]);
         var (middleSold, proceeds) = SecondSales.Filled(i, SecondSales.Order[i]);
         var (paid, middleBought) = SecondPurchases.Filled(i, SecondPurchases.Order[i]);
-        (BaseIn[i], BaseOut[i], CashIn[i], CashOut[i]) = (bought, sold, proceeds, paid);
+        BaseIn[i] = bought;
+        BaseOut[i] = sold;
+        CashIn[i] = proceeds;
+        CashOut[i] = paid;
         IntermediateIn[i] = receivedValue * rate + middleBought;
         IntermediateOut[i] = spent * rate + middleSold;
         BaseInventory[i] += bought - sold;
         IntermediateInventory[i] += IntermediateIn[i] - IntermediateOut[i];
         Cash[i] += proceeds - paid;
-        Vec coinValue = BaseInventory[i] * market, middleValue = IntermediateInventory[i] * price, volume = SecondVolume[i];
+        var coinValue = BaseInventory[i] * market;
+        var middleValue = IntermediateInventory[i] * price;
+        var volume = SecondVolume[i];
         BaseToClose[i] = Vec.Where(Vec.Abs(coinValue) > Dust, BaseInventory[i]);
         IntermediateToClose[i] = Vec.Where(Vec.Abs(middleValue) > Dust, IntermediateInventory[i]);
         Result[i] = Cash[i] + coinValue + middleValue;
@@ -255,8 +262,11 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
     {
         var isOpen = IsOpen(i);
         Vec order = Vec.Where(IsUp[i] >= 0.5, Sell[i]);
-        Vec spot = Spot[i], rate = 1 / PreviousIntermediatePrice[i];
-        Vec firstGamma = 1 - FirstSales.Fee[i], secondGamma = 1 - SecondSales.Fee[i], afterMargin = 1 - p.Margin;
+        var spot = Spot[i];
+        var rate = 1 / PreviousIntermediatePrice[i];
+        var firstGamma = 1 - FirstSales.Fee[i];
+        var secondGamma = 1 - SecondSales.Fee[i];
+        Vec afterMargin = 1 - p.Margin;
         PublishDepths(true, i, first.Sells, second.Sells, rate * secondGamma, afterMargin * secondGamma);
         var legs = default(SaleLegs);
         var intermediate = Vec.Zero;
@@ -266,7 +276,8 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
             var (net, value) = FillWithinLimit(first.Sells, order * firstGamma, maxOutput);
             order = Vec.Select(net < order * firstGamma, net / firstGamma, order);
             intermediate = value * rate;
-            legs = new SaleLegs(net, value, intermediate * secondGamma, second.Sells.AmountOut(intermediate * secondGamma));
+            legs = new SaleLegs(
+                net, value, intermediate * secondGamma, second.Sells.AmountOut(intermediate * secondGamma));
         }
 
         var paid = legs.Dollars * afterMargin;
@@ -284,10 +295,15 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
     private void ExecutePurchases(int i, in VenueLadders first, in VenueLadders second, in SaleLegs sale)
     {
         var isOpen = IsOpen(i);
-        Vec order = Vec.Where(IsUp[i] >= 0.5, Buy[i]), spot = Spot[i], rate = PreviousIntermediatePrice[i];
-        Vec firstGamma = 1 - FirstSales.Fee[i], secondGamma = 1 - SecondSales.Fee[i], afterMargin = 1 - p.Margin;
+        var order = Vec.Where(IsUp[i] >= 0.5, Buy[i]);
+        var spot = Spot[i];
+        var rate = PreviousIntermediatePrice[i];
+        var firstGamma = 1 - FirstSales.Fee[i];
+        var secondGamma = 1 - SecondSales.Fee[i];
+        Vec afterMargin = 1 - p.Margin;
         PublishDepths(false, i, second.Buys, first.Buys, rate * firstGamma, afterMargin * firstGamma);
-        Vec intermediate = 0, paid = 0;
+        Vec intermediate = 0;
+        Vec paid = 0;
         if ((order > 0).Any)
         {
             var net = Vec.Min(order * secondGamma, sale.Dollars + second.Buys.Capacity);

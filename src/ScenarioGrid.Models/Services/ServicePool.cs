@@ -38,20 +38,25 @@ namespace ScenarioGrid.Models.Services;
 [Component("service-pool", Family.Services)]
 public sealed class ServicePool : Component
 {
-    private const int BurstDraw = 0, MaxSteps = 64;
-    private const double MaxDelay = 86_400, ServicesPerStep = 20, StepsPerTimeout = 5;
+    private const int BurstDraw = 0;
+    private const int MaxSteps = 64;
+    private const double MaxDelay = 86_400;
+    private const double ServicesPerStep = 20;
+    private const double StepsPerTimeout = 5;
 
     /// <summary>
     /// Ratio of retries to new requests above which retries count as self-sustaining, and the time allowed for them to
     /// subside.
     /// </summary>
-    private const double MaxRetryShare = 0.1, MetastableAfterSeconds = 600;
+    private const double MaxRetryShare = 0.1;
+    private const double MetastableAfterSeconds = 600;
 
     /// <summary>Share of failed attempts below which the pool counts as recovered.</summary>
     private const double RecoveredFailureShare = 0.01;
 
     private readonly Parameters _p;
-    private readonly double _tailZ, _hedgeZ;
+    private readonly double _tailZ;
+    private readonly double _hedgeZ;
     private bool _isExact;
 
     public ServicePool(Parameters p)
@@ -167,7 +172,8 @@ public sealed class ServicePool : Component
     /// Number of attempts in the tick that were lost at failed servers. They were in flight at the failure, or were
     /// sent before it was detected.
     /// </summary>
-    [Outflow("requests")] [Bounds(0)] public Lane<Count> LostInFlight { get; } = Lane.Output<Count>(0, Aggregation.Total);
+    [Outflow("requests")] [Bounds(0)]
+    public Lane<Count> LostInFlight { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <summary>Number of retries in the tick.</summary>
     [Bounds(0)] public Lane<Count> Retries { get; } = Lane.Output<Count>(0, Aggregation.Total);
@@ -199,7 +205,8 @@ public sealed class ServicePool : Component
 
     /// <summary>Highest value of criticalP99, the tail latency of critical requests, in any tick.</summary>
     [Bounds(0)] [DisplayName("peak tail latency of critical requests")]
-    [DefinedWhen(nameof(CriticalAnswered))] public Lane<Second> CriticalP99Max { get; } = Lane.Output<Second>(0, Aggregation.Max);
+    [DefinedWhen(nameof(CriticalAnswered))]
+    public Lane<Second> CriticalP99Max { get; } = Lane.Output<Second>(0, Aggregation.Max);
 
     /// <summary>Mean latency of the critical requests that are answered.</summary>
     [Bounds(0, MaxDelay)] [MeanOver(nameof(CriticalAnswered))]
@@ -294,7 +301,8 @@ public sealed class ServicePool : Component
             _ => false,
         };
         double delay = _p.Dispatch.ReportDelay;
-        var reports = delay > 0 && _p.Dispatch.Policy is LoadBalancingPolicy.PowerOfD or LoadBalancingPolicy.LeastOutstanding
+        var reports = delay > 0
+            && _p.Dispatch.Policy is LoadBalancingPolicy.PowerOfD or LoadBalancingPolicy.LeastOutstanding
             ? tick.Seconds / Math.Max(delay, tick.Seconds / MaxSteps) : 1;
         var limits = _p.Retry.Retries > 0 ? StepsPerTimeout * tick.Seconds / _p.Retry.Timeout : 1;
         var finest = Math.Max(Math.Max(services / ServicesPerStep, reports), limits);
@@ -330,7 +338,8 @@ public sealed class ServicePool : Component
     /// </summary>
     private void ApplyFailures(in Tick tick, int i, ref ServiceFlow flow)
     {
-        Vec lost = 0, failures = 0;
+        Vec lost = 0;
+        Vec failures = 0;
         for (var row = 0; row < ServerFleet.Speeds.Length; row++)
         {
             var fails = ServerFleet.UpdateStatus(tick, i, row, out var repaired);
@@ -358,10 +367,17 @@ public sealed class ServicePool : Component
 
     private void RecordCounts(in Tick tick, int i, in ServiceFlow flow)
     {
-        (Tries[i], Served[i], Rejected[i], LostInFlight[i]) = (flow.Attempts, flow.Served, flow.Rejected, flow.Lost);
-        (Capacity[i], Answered[i]) = (flow.Capacity, Vec.Max(flow.Attempts - flow.Rejected - flow.Lost, 0));
-        (Retries[i], Tainted[i], Utilisation[i]) = (flow.Retries, flow.Compromised, flow.Busy);
-        (Fairness[i], HerdIndex[i]) = (flow.LoadImbalance, flow.HerdIndex);
+        Tries[i] = flow.Attempts;
+        Served[i] = flow.Served;
+        Rejected[i] = flow.Rejected;
+        LostInFlight[i] = flow.Lost;
+        Capacity[i] = flow.Capacity;
+        Answered[i] = Vec.Max(flow.Attempts - flow.Rejected - flow.Lost, 0);
+        Retries[i] = flow.Retries;
+        Tainted[i] = flow.Compromised;
+        Utilisation[i] = flow.Busy;
+        Fairness[i] = flow.LoadImbalance;
+        HerdIndex[i] = flow.HerdIndex;
         Arrivals[i] = flow.Attempts * (1 / tick.Seconds);
         var perAttempt = 1 / Vec.Max(flow.Attempts, 1e-9);
         RejectShare[i] = Vec.Min(flow.Rejected * perAttempt, 1);
@@ -400,7 +416,8 @@ public sealed class ServicePool : Component
     /// <summary>Updates the measures of recovery from the last shock and of self-sustaining retries.</summary>
     private void TrackRecovery(in Tick tick, int i, Mask isUp, in ServiceFlow flow)
     {
-        ref Vec since = ref RecoveryState[0, i], isRecovered = ref RecoveryState[1, i];
+        var since = ref RecoveryState[0, i];
+        var isRecovered = ref RecoveryState[1, i];
         var isShocked = (Traffic.LoadMultiple[i] > 1.0 + 1e-9) | (ServerFleet.ServersDown[i] > 0)
             | (ChainIsUp[i] < 0.5);
         var wasShocked = isShocked | (since >= 0);

@@ -28,7 +28,9 @@ namespace ScenarioGrid.Models.Services;
 [Component("shared-host", Family.Services)]
 public sealed class SharedHost(SharedHost.Parameters p) : Component
 {
-    private const int ClockDraw = 0, IdDraw = 1, MaxEvents = 8;
+    private const int ClockDraw = 0;
+    private const int IdDraw = 1;
+    private const int MaxEvents = 8;
 
     public sealed record Parameters
     {
@@ -125,7 +127,8 @@ public sealed class SharedHost(SharedHost.Parameters p) : Component
 
             var isOutage = selector * hazard < p.OutageRate;
             IsInOutage[i] = Vec.Select(fires, (isHealthy & isOutage).ToIndicator(), IsInOutage[i]);
-            IsRandomlyCompromised[i] = Vec.Select(fires, (isHealthy & !isOutage).ToIndicator(), IsRandomlyCompromised[i]);
+            IsRandomlyCompromised[i] = Vec.Select(
+                fires, (isHealthy & !isOutage).ToIndicator(), IsRandomlyCompromised[i]);
         }
 
         IsUp[i] = ((IsInOutage[i] <= 0) & (Halted[i] < 0.5)).ToIndicator();

@@ -35,7 +35,8 @@ public sealed class PriceJump(PriceJump.Parameters p) : Shock
     public override double ValueAt(double seconds, double severity)
     {
         var fall = p.Fall.Value;
-        var progress = seconds < fall ? Decay.Ramp(seconds, fall) : Decay.RemainingOrPermanent(seconds - fall, p.Recovery);
+        var progress = seconds < fall
+            ? Decay.Ramp(seconds, fall) : Decay.RemainingOrPermanent(seconds - fall, p.Recovery);
         return severity * _log * progress;
     }
 }

@@ -67,7 +67,8 @@ public sealed class PricePath(PricePath.Parameters p) : Shock
             next++;
         }
 
-        var (from, to) = (_points[next - 1], _points[next]);
+        var from = _points[next - 1];
+        var to = _points[next];
         var share = (seconds - from.Seconds) / (to.Seconds - from.Seconds);
         return severity * (from.Log + share * (to.Log - from.Log));
     }

@@ -29,5 +29,6 @@ public sealed class RateJump(RateJump.Parameters p) : Shock
     }
 
     public override double ValueAt(double seconds, double severity) => severity * p.Rise
-        * (seconds < p.Climb ? Decay.Ramp(seconds, p.Climb) : Decay.RemainingOrPermanent(seconds - p.Climb, p.HalfLife));
+        * (seconds < p.Climb
+            ? Decay.Ramp(seconds, p.Climb) : Decay.RemainingOrPermanent(seconds - p.Climb, p.HalfLife));
 }

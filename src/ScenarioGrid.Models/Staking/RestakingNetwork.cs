@@ -139,8 +139,10 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
     /// <returns>The value stolen.</returns>
     private Vec RunCascade(int i, Mask faults, Vec slashed)
     {
-        Span<double> stake = stackalloc double[Vec.Width], value = stackalloc double[Vec.Width];
-        Vec isFaulty = faults.ToIndicator(), ratio = Value[i] / Vec.Max(Restaked(i), 1e-9);
+        Span<double> stake = stackalloc double[Vec.Width];
+        Span<double> value = stackalloc double[Vec.Width];
+        var isFaulty = faults.ToIndicator();
+        var ratio = Value[i] / Vec.Max(Restaked(i), 1e-9);
         for (var path = 0; path < Vec.Width; path++)
         {
             (stake[path], value[path]) =
@@ -172,7 +174,8 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
 
     private static RestakingGraph CreateGraph(Parameters p)
     {
-        int operators = (int)p.Operators, services = (int)p.Services;
+        var operators = (int)p.Operators;
+        var services = (int)p.Services;
         var stakes = Enumerable.Repeat(1.0 / operators, operators).ToArray();
         return new(stakes, [.. Enumerable.Range(0, services)
             .Select(service => new RestakedService(1.0 / services, p.Threshold.Value, OperatorMask(service)))]);

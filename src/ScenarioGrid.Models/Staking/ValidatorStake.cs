@@ -52,12 +52,14 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
 
     private const int FaultDraw = 0;
 
-    private const double AveragingTime = 30 * 86_400, OfflineAfterCorruption = 0.34;
+    private const double AveragingTime = 30 * 86_400;
+    private const double OfflineAfterCorruption = 0.34;
 
     /// <summary>
     /// Share of votes needed for finality, and share of stake that can finalise two conflicting histories.
     /// </summary>
-    private const double MinVotes = 2.0 / 3, CorruptingShare = 1.0 / 3;
+    private const double MinVotes = 2.0 / 3;
+    private const double CorruptingShare = 1.0 / 3;
 
     /// <summary>Twice Ethereum's inactivity penalty quotient of 2^24, in squared epochs.</summary>
     private const double LeakScale = 1 << 25;
@@ -69,7 +71,9 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
 
     private readonly double _caught = -LaneMath.Expm1(-p.UnbondingTime / p.EvidenceTime);
 
-    private double _averageWeight, _release, _faultProbability;
+    private double _averageWeight;
+    private double _release;
+    private double _faultProbability;
 
     public sealed record Parameters
     {
@@ -344,7 +348,8 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     }
 
     /// <summary>Returns the annual yield for the given total stake.</summary>
-    public static Vec ComputeYield(Vec stake, double issuance, double fees) => issuance / Vec.Sqrt(stake) + fees / stake;
+    public static Vec ComputeYield(Vec stake, double issuance, double fees) =>
+        issuance / Vec.Sqrt(stake) + fees / stake;
 
     /// <summary>Returns the total stake at which the given yield is earned.</summary>
     public static Vec StakeAt(Vec yield, double issuance, double fees)

@@ -43,7 +43,11 @@ public sealed class ConcentratedLiquidityVenue : Venue
 
     private readonly Parameters _p;
     private readonly LiquidityGrid _grid;
-    private readonly double _baseAtAnchor, _quoteAtAnchor, _depthAtAnchor, _initialQuote, _recentreRatio;
+    private readonly double _baseAtAnchor;
+    private readonly double _quoteAtAnchor;
+    private readonly double _depthAtAnchor;
+    private readonly double _initialQuote;
+    private readonly double _recentreRatio;
 
     public ConcentratedLiquidityVenue(Parameters p)
         : base(new VenuePorts(isLadder: true, p.ArbitrageLag))
@@ -52,7 +56,8 @@ public sealed class ConcentratedLiquidityVenue : Venue
         _p = p;
         _grid = CreateGrid(p);
         _recentreRatio = LaneMath.Exp(p.RecentreAt);
-        (_baseAtAnchor, _quoteAtAnchor) = (_grid.BaseAt(1)[0], _grid.QuoteAt(1)[0]);
+        _baseAtAnchor = _grid.BaseAt(1)[0];
+        _quoteAtAnchor = _grid.QuoteAt(1)[0];
         _depthAtAnchor = _grid.DepthAt(1)[0];
         var depth = _grid.QuoteAt(Math.Min(Math.Sqrt(1 + ConstantProduct.DepthMove), _grid.High))[0] - _quoteAtAnchor;
         _initialQuote = p.Liquidity * depth / ConstantProduct.BuyDepth(1);
@@ -179,8 +184,10 @@ public sealed class ConcentratedLiquidityVenue : Venue
     /// </summary>
     private void Recentre(int i)
     {
-        ref Vec baseAmount = ref Ports.ReserveBase[i], quote = ref Ports.ReserveQuote[i];
-        Vec price = PreviousMarketPrice[i], value = baseAmount * price + quote;
+        var baseAmount = ref Ports.ReserveBase[i];
+        var quote = ref Ports.ReserveQuote[i];
+        var price = PreviousMarketPrice[i];
+        var value = baseAmount * price + quote;
         var exchanged = Vec.Abs(_baseAtAnchor * value - baseAmount * price);
         var cost = _p.RecentreCost * exchanged + LiquidityPool.GasCost.Compute(i, _p.RecentreGas);
         var isTooFar = (price > _recentreRatio * Anchor[i]) | (price * _recentreRatio < Anchor[i]);
@@ -188,8 +195,10 @@ public sealed class ConcentratedLiquidityVenue : Venue
         var remaining = value - cost;
         Vec baseNew = Vec.Select(acts, _baseAtAnchor * remaining / price, baseAmount);
         Vec quoteNew = Vec.Select(acts, _quoteAtAnchor * remaining, quote);
-        (RecentredBase[i], RecentredQuote[i]) = (baseNew - baseAmount, quoteNew - quote);
-        (baseAmount, quote) = (baseNew, quoteNew);
+        RecentredBase[i] = baseNew - baseAmount;
+        RecentredQuote[i] = quoteNew - quote;
+        baseAmount = baseNew;
+        quote = quoteNew;
         SqrtPriceRatio[i] = Vec.Select(acts, 1, SqrtPriceRatio[i]);
         Scale[i] = Vec.Select(acts, remaining, Scale[i]);
         Anchor[i] = Vec.Select(acts, price, Anchor[i]);
@@ -202,8 +211,11 @@ public sealed class ConcentratedLiquidityVenue : Venue
     {
         var bins = (int)p.Bins;
         var end = p.Shape == LiquidityShape.Bell ? BellEnd * p.Range : p.Range;
-        double[] edges = new double[bins + 3], shape = new double[bins + 2], all = new double[bins + 2];
-        (edges[0], edges[^1]) = (LaneMath.Exp(-0.5 * TailEnd), LaneMath.Exp(0.5 * TailEnd));
+        var edges = new double[bins + 3];
+        var shape = new double[bins + 2];
+        var all = new double[bins + 2];
+        edges[0] = LaneMath.Exp(-0.5 * TailEnd);
+        edges[^1] = LaneMath.Exp(0.5 * TailEnd);
         Array.Fill(all, 1);
         var width = 2 * end / bins;
         for (var j = 0; j <= bins; j++)
@@ -216,7 +228,8 @@ public sealed class ConcentratedLiquidityVenue : Venue
             }
         }
 
-        double main = (1 - p.TailShare) / Value(edges, shape), tail = p.TailShare / Value(edges, all);
+        var main = (1 - p.TailShare) / Value(edges, shape);
+        var tail = p.TailShare / Value(edges, all);
         return new LiquidityGrid(edges, [.. shape.Select(s => main * s + tail)]);
     }
 
@@ -230,7 +243,10 @@ public sealed class ConcentratedLiquidityVenue : Venue
     {
         private readonly LiquidityGrid _grid = venue._grid;
         private readonly Vec _anchor = venue.Anchor[i];
-        private Vec _root = venue.SqrtPriceRatio[i], _scale = venue.Scale[i], _hold = venue.HoldScale[i], _rootAfter;
+        private Vec _root = venue.SqrtPriceRatio[i];
+        private Vec _scale = venue.Scale[i];
+        private Vec _hold = venue.HoldScale[i];
+        private Vec _rootAfter;
 
         public static bool KeepsFees => false;
 
@@ -261,8 +277,10 @@ public sealed class ConcentratedLiquidityVenue : Venue
 
         public void Scale(Vec factor)
         {
-            (Base, Quote) = (Base * factor, Quote * factor);
-            (_scale, _hold) = (_scale * factor, _hold * factor);
+            Base = Base * factor;
+            Quote = Quote * factor;
+            _scale = _scale * factor;
+            _hold = _hold * factor;
         }
 
         public readonly Vec SellLimit(double share) => share >= 1
@@ -306,9 +324,12 @@ public sealed class ConcentratedLiquidityVenue : Venue
             var isUp = Gamma * fair > Spot;
             var swap = _grid.SwapToPrice(_root, Vec.Sqrt(Vec.Select(isUp, Gamma * fair, fair / Gamma) / _anchor));
             _rootAfter = swap.Root;
-            Vec quoteIn = Vec.Where(isUp, swap.Taken * _scale / Gamma), baseOut = Vec.Where(isUp, swap.Out * Unit);
-            Vec baseIn = Vec.Where(!isUp, swap.Taken * Unit / Gamma), quoteOut = Vec.Where(!isUp, swap.Out * _scale);
-            (baseOut, quoteOut) = (Vec.Min(baseOut, Base), Vec.Min(quoteOut, Quote));
+            var quoteIn = Vec.Where(isUp, swap.Taken * _scale / Gamma);
+            var baseOut = Vec.Where(isUp, swap.Out * Unit);
+            var baseIn = Vec.Where(!isUp, swap.Taken * Unit / Gamma);
+            var quoteOut = Vec.Where(!isUp, swap.Out * _scale);
+            baseOut = Vec.Min(baseOut, Base);
+            quoteOut = Vec.Min(quoteOut, Quote);
             return Arbitrage.Create(fair, quoteIn, baseOut, baseIn, quoteOut);
         }
 
@@ -335,7 +356,8 @@ public sealed class ConcentratedLiquidityVenue : Venue
 
         private readonly void PublishLadder(int i)
         {
-            Vec baseAmount = _grid.BaseAt(_root), quote = _grid.QuoteAt(_root);
+            var baseAmount = _grid.BaseAt(_root);
+            var quote = _grid.QuoteAt(_root);
             for (var point = 0; point < LiquidityLadder.ExtendedBins; point++)
             {
                 var down = Vec.Max(_root * Math.Sqrt(LiquidityLadder.SellPrices[point]), _grid.Low);

@@ -76,14 +76,16 @@ public sealed class ConstantProductVenue : Venue
         {
             var fee = (1 - Gamma) * sold * Spot;
             var amountOut = ConstantProduct.AmountOut(sold, Base, Quote, Gamma);
-            (_reserves.Base, _reserves.Quote) = (Base + sold, RemainingReserve(Quote, amountOut, Base, sold));
+            _reserves.Base = Base + sold;
+            _reserves.Quote = RemainingReserve(Quote, amountOut, Base, sold);
             return (amountOut, fee);
         }
 
         public (Vec Out, Vec Fee) Buy(Vec spent)
         {
             var bought = ConstantProduct.AmountOut(spent, Quote, Base, Gamma);
-            (_reserves.Base, _reserves.Quote) = (RemainingReserve(Base, bought, Quote, spent), Quote + spent);
+            _reserves.Base = RemainingReserve(Base, bought, Quote, spent);
+            _reserves.Quote = Quote + spent;
             return (bought, (1 - Gamma) * spent);
         }
 
@@ -91,7 +93,8 @@ public sealed class ConstantProductVenue : Venue
 
         public readonly Mask IsOutsideFeeBand(Vec fair)
         {
-            Vec baseValue = fair * Base, quoteValue = Quote;
+            var baseValue = fair * Base;
+            var quoteValue = Quote;
             return (Gamma * baseValue > quoteValue) | (baseValue < Gamma * quoteValue);
         }
 

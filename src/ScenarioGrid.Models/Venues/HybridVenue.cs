@@ -233,9 +233,13 @@ public sealed class HybridVenue : Venue
             return;
         }
 
-        (pool.PlacedBase, pool.PlacedQuote) = (PlacedBase[i], PlacedQuote[i]);
-        (pool.BidReserve, pool.AskReserve) = (BidReserve[i], AskReserve[i]);
-        (pool.Spacing, pool.OrdersPerSide, pool.RefreshesAfterEveryTrade) = (_p.AmmSpacing, _p.AmmOrders, _p.AmmRefresh == 0);
+        pool.PlacedBase = PlacedBase[i];
+        pool.PlacedQuote = PlacedQuote[i];
+        pool.BidReserve = BidReserve[i];
+        pool.AskReserve = AskReserve[i];
+        pool.Spacing = _p.AmmSpacing;
+        pool.OrdersPerSide = _p.AmmOrders;
+        pool.RefreshesAfterEveryTrade = _p.AmmRefresh == 0;
         var isFirst = pool.PlacedBase <= 0;
         var isDue = _p.AmmRefresh <= tick.Seconds
             || Math.Floor(tick.Start / _p.AmmRefresh) != Math.Floor(tick.PreviousStart / _p.AmmRefresh);
@@ -265,7 +269,9 @@ public sealed class HybridVenue : Venue
         pool.Quote *= factor;
         pool.VirtualBase *= factor;
         pool.VirtualQuote *= factor;
-        (VirtualBase[i], VirtualQuote[i], AppliedMultiple[i]) = (pool.VirtualBase, pool.VirtualQuote, targetMultiple);
+        VirtualBase[i] = pool.VirtualBase;
+        VirtualQuote[i] = pool.VirtualQuote;
+        AppliedMultiple[i] = targetMultiple;
         pool.PlaceOrders(!isSame);
     }
 
@@ -284,7 +290,8 @@ public sealed class HybridVenue : Venue
             return;
         }
 
-        Vec bidAt = pool.InputReserve(isBaseIn: true), askAt = pool.InputReserve(isBaseIn: false);
+        var bidAt = pool.InputReserve(isBaseIn: true);
+        var askAt = pool.InputReserve(isBaseIn: false);
         var baseNet = Vec.Max(pool.InputReserveAtPrice(isBaseIn: true, fair) - bidAt, 0);
         var quoteNet = Vec.Max(pool.InputReserveAtPrice(isBaseIn: false, fair) - askAt, 0);
         var quoteOut = Vec.Min(pool.Output(isBaseIn: true, baseNet), pool.Quote);
@@ -313,11 +320,14 @@ public sealed class HybridVenue : Venue
         ref readonly var pool = ref OrderBook.Pool;
         if (pool.PostsOrders)
         {
-            (PlacedBase[i], PlacedQuote[i]) = (pool.PlacedBase, pool.PlacedQuote);
-            (BidReserve[i], AskReserve[i]) = (pool.BidReserve, pool.AskReserve);
+            PlacedBase[i] = pool.PlacedBase;
+            PlacedQuote[i] = pool.PlacedQuote;
+            BidReserve[i] = pool.BidReserve;
+            AskReserve[i] = pool.AskReserve;
         }
 
-        (PoolBase[i], PoolQuote[i]) = (pool.Base, pool.Quote);
+        PoolBase[i] = pool.Base;
+        PoolQuote[i] = pool.Quote;
         Filled[0, i] += pool.Volume;
         Filled[1, i] += OrderBook.Matched;
         var all = Filled[0, i] + Filled[1, i];

@@ -39,7 +39,11 @@ namespace ScenarioGrid.Models.Venues;
 [Component("stableswap-venue", Family.Venues)]
 public sealed class StableswapVenue : Venue
 {
-    private readonly double _ann, _peg, _halfLife, _initialValue, _initialQuote;
+    private readonly double _ann;
+    private readonly double _peg;
+    private readonly double _halfLife;
+    private readonly double _initialValue;
+    private readonly double _initialQuote;
     private readonly int _coins;
     private double _emaDecay;
 
@@ -47,16 +51,23 @@ public sealed class StableswapVenue : Venue
         : base(new VenuePorts(isLadder: true, p.ArbitrageLag))
     {
         LiquidityPool = new LiquidityPool(p, Ports, PoolReport);
-        (_coins, _initialValue) = ((int)p.Coins, p.Liquidity);
-        (_ann, _peg, _halfLife) = (_coins * p.Amplification, p.Peg, p.EmaHalfLife);
+        _coins = (int)p.Coins;
+        _initialValue = p.Liquidity;
+        _ann = _coins * p.Amplification;
+        _peg = p.Peg;
+        _halfLife = p.EmaHalfLife;
         var up = BalancesAt(1 + ConstantProduct.DepthMove).Others[0] - (_coins - 1.0) / _coins;
         _initialQuote = p.Liquidity * up / ConstantProduct.BuyDepth(1);
     }
 
     public sealed record Parameters : PoolParameters
     {
-        public Parameters() => (Fee, Users, Providers) = (
-            new(0.0004), new() { CalmVolatility = new(0.02) }, new() { Hurdle = new(0.02) });
+        public Parameters()
+        {
+            Fee = new(0.0004);
+            Users = new() { CalmVolatility = new(0.02) };
+            Providers = new() { Hurdle = new(0.02) };
+        }
 
         /// <summary>
         /// Amplification coefficient A as Curve stores it (A n^(n-1)). A higher value keeps the price near the peg at
@@ -137,7 +148,8 @@ public sealed class StableswapVenue : Venue
 
     protected override void Start(in Tick tick, int i)
     {
-        Vec market = Ports.MarketPrice[i], ratio = market / QuotePrice[i];
+        var market = Ports.MarketPrice[i];
+        var ratio = market / QuotePrice[i];
         PegRatio[i] = _peg > 0 ? _peg : ratio;
         var par = PegRatio[i] * QuotePrice[i];
         (InitialBaseShare[i], InitialQuoteShare[i]) = BalancesAt(market / par);
@@ -223,11 +235,18 @@ public sealed class StableswapVenue : Venue
 
         public readonly Vec LossRate(Vec sigma)
         {
-            Vec x = Base * _par / _d, y = Quote / _d, price = _curve.Price(x, y, 1);
+            var x = Base * _par / _d;
+            var y = Quote / _d;
+            var price = _curve.Price(x, y, 1);
             return 0.5 * sigma * sigma * price * _curve.Elasticity(x, y) / (price * x + y);
         }
 
-        public void Scale(Vec factor) => (Base, Quote, _d) = (Base * factor, Quote * factor, _d * factor);
+        public void Scale(Vec factor)
+        {
+            Base = Base * factor;
+            Quote = Quote * factor;
+            _d = _d * factor;
+        }
 
         public readonly Vec SellLimit(double share) => share >= 1
             ? double.PositiveInfinity
@@ -250,7 +269,8 @@ public sealed class StableswapVenue : Venue
 
         public (Vec Out, Vec Fee) Buy(Vec spent)
         {
-            Vec held = Base * _par, spot = Spot;
+            var held = Base * _par;
+            var spot = Spot;
             var (gross, remaining) = _curve.Buy(spent, held, Quote, _d);
             gross = Vec.Min(Vec.Where(spent > 0, gross), held) / _par;
             var fee = (1 - Gamma) * gross;
@@ -273,8 +293,10 @@ public sealed class StableswapVenue : Venue
         {
             var isUp = Gamma * fair > Spot;
             Vec ratio = 1;
-            var (first, second) = _curve.BalancesAtPrice(Vec.Select(isUp, Gamma * fair, fair / Gamma) / _par, ref ratio);
-            Vec baseChange = first * _d / _par - Base, quoteChange = second * _d - Quote;
+            var (first, second) = _curve.BalancesAtPrice(
+                Vec.Select(isUp, Gamma * fair, fair / Gamma) / _par, ref ratio);
+            var baseChange = first * _d / _par - Base;
+            var quoteChange = second * _d - Quote;
             var quoteIn = Vec.Where(isUp, Vec.Max(quoteChange, 0));
             var baseIn = Vec.Where(!isUp, Vec.Max(baseChange, 0));
             var baseOut = Vec.Where(isUp, Vec.Max(-baseChange, 0) * Gamma);
@@ -292,7 +314,10 @@ public sealed class StableswapVenue : Venue
 
         public readonly void Publish(int i, Vec market)
         {
-            Vec held = Base * _par, x = held / _d, y = Quote / _d, price = _curve.Price(x, y, 1);
+            var held = Base * _par;
+            var x = held / _d;
+            var y = Quote / _d;
+            var price = _curve.Price(x, y, 1);
             var value = price * x + y;
             var hold = price * venue.InitialBaseShare[i] + venue.InitialQuoteShare[i];
             venue.Invariant[i] = _d;
@@ -300,10 +325,12 @@ public sealed class StableswapVenue : Venue
             venue.LiquidityPool.ImpermanentLoss[i] = Vec.Clamp(value / hold - 1, -1.0, 0);
             venue.Imbalance[i] = held / (held + Quote);
             venue.DepegGain[i] = _curve.PricePerShare(x, y, price);
-            Vec ratio = 1, ratioUp = 1;
+            Vec ratio = 1;
+            Vec ratioUp = 1;
             for (var point = 0; point < LiquidityLadder.ExtendedBins; point++)
             {
-                var (baseBelow, quoteBelow) = _curve.BalancesAtPrice(price * LiquidityLadder.SellPrices[point], ref ratio);
+                var (baseBelow, quoteBelow) = _curve.BalancesAtPrice(
+                    price * LiquidityLadder.SellPrices[point], ref ratio);
                 var (_, up) = _curve.BalancesAtPrice(price * LiquidityLadder.BuyPrices[point], ref ratioUp);
                 venue.Ports.SellDepths[point, i] = Vec.Max(baseBelow - x, 0) * _d / _par;
                 venue.Ports.BuyDepths[point, i] = Vec.Max(up - y, 0) * _d;

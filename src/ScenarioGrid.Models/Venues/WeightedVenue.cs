@@ -24,14 +24,20 @@ namespace ScenarioGrid.Models.Venues;
 [Component("weighted-venue", Family.Venues)]
 public sealed class WeightedVenue : Venue
 {
-    private readonly double _weight, _power, _depthShare, _initialValue, _initialQuote;
-    private readonly double[] _sellDepths, _buyDepths;
+    private readonly double _weight;
+    private readonly double _power;
+    private readonly double _depthShare;
+    private readonly double _initialValue;
+    private readonly double _initialQuote;
+    private readonly double[] _sellDepths;
+    private readonly double[] _buyDepths;
 
     public WeightedVenue(Parameters p)
         : base(new VenuePorts(isLadder: true, p.ArbitrageLag))
     {
         LiquidityPool = new LiquidityPool(p, Ports, PoolReport);
-        (_weight, _initialValue) = (p.WeightBase, p.Liquidity);
+        _weight = p.WeightBase;
+        _initialValue = p.Liquidity;
         _power = _weight / (1 - _weight);
         _sellDepths = RelativeDepths(_weight - 1, LiquidityLadder.SellPrices);
         _buyDepths = RelativeDepths(_weight, LiquidityLadder.BuyPrices);
@@ -111,7 +117,8 @@ public sealed class WeightedVenue : Venue
             var quoteOut = Vec.Min(WeightedPool.AmountOut(sold, Base, Quote, venue._power, Gamma), maxOut);
 
             // The minimum would be lost in rounding when subtracted from a large reserve, so it is enforced separately.
-            (_reserves.Base, _reserves.Quote) = (Base + sold, Vec.Max(Quote - quoteOut, Vec.Min(Quote, _minQuote)));
+            _reserves.Base = Base + sold;
+            _reserves.Quote = Vec.Max(Quote - quoteOut, Vec.Min(Quote, _minQuote));
             return (quoteOut, fee);
         }
 
@@ -119,7 +126,8 @@ public sealed class WeightedVenue : Venue
         {
             var maxOut = Vec.Max(Base - _minBase, 0);
             var bought = Vec.Min(WeightedPool.AmountOut(spent, Quote, Base, 1 / venue._power, Gamma), maxOut);
-            (_reserves.Base, _reserves.Quote) = (Vec.Max(Base - bought, Vec.Min(Base, _minBase)), Quote + spent);
+            _reserves.Base = Vec.Max(Base - bought, Vec.Min(Base, _minBase));
+            _reserves.Quote = Quote + spent;
             return (bought, (1 - Gamma) * spent);
         }
 

@@ -25,10 +25,12 @@ public static class EffectCharts
 
     private static Chart Shares(List<(SensitivityAnalysis Effect, int Objective)> effects, List<string> objectives)
     {
-        var (isExact, hasIndices) = (effects[0].Effect.IsExact, effects[0].Effect.Axes[0].Indices is not null);
+        var isExact = effects[0].Effect.IsExact;
+        var hasIndices = effects[0].Effect.Axes[0].Indices is not null;
         var hasTotals = isExact || hasIndices;
         var axis = Parts.ValueAxis("share of variance (%)", scale: false, isLower: true);
-        (axis["max"], axis["min"]) = (100, 0);
+        axis["max"] = 100;
+        axis["min"] = 0;
         return new Chart
         {
             Id = "shares",
@@ -81,7 +83,8 @@ public static class EffectCharts
     private static object Series(SensitivityAnalysis effect, Func<AxisEffect, double> share) =>
         new { data = effect.Axes.Select(a => new DisplayUnit(0.01, "%").Show(share(a))).ToArray() };
 
-    private static object Intervals(SensitivityAnalysis effect, Func<(Estimate First, Estimate Total), Estimate> of) => new
+    private static object Intervals(SensitivityAnalysis effect, Func<(Estimate First, Estimate Total), Estimate> of) =>
+        new
     {
         data = effect.Axes.Select((a, i) => a.Indices is { } both
             ? new[] { i, 100 * of(both).Low, 100 * of(both).High } : [i]).ToArray(),

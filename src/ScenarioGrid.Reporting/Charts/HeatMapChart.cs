@@ -135,7 +135,8 @@ public static class HeatMapChart
     private static List<(int X, int Y, double Value)> Squares(
         ReportData data, Slice slice, (int X, int Y) pair, Response response)
     {
-        var (xs, ys) = (slice.Levels(pair.X), slice.Levels(pair.Y));
+        var xs = slice.Levels(pair.X);
+        var ys = slice.Levels(pair.Y);
         long CellAt(int x, int y) => slice.At(slice.At(slice.Centre, pair.X, xs[x]), pair.Y, ys[y]);
         return [.. from x in Enumerable.Range(0, xs.Length)
                    from y in Enumerable.Range(0, ys.Length)
@@ -147,7 +148,8 @@ public static class HeatMapChart
     /// values get more of the scale, so that one extreme column does not eat it.</summary>
     private static (bool IsLog, Func<double, double> Place) Places(double[] values)
     {
-        var (low, high) = (values.Min(), values.Max());
+        var low = values.Min();
+        var high = values.Max();
         double[] above = [.. values.Select(v => v - low).Where(v => v > 0).Order()];
         if (above.Length == 0)
         {
@@ -163,12 +165,14 @@ public static class HeatMapChart
 
     private static object Patch(ReportData data, Slice slice, (int X, int Y) pair, Response response)
     {
-        var (xs, ys) = (slice.Levels(pair.X), slice.Levels(pair.Y));
+        var xs = slice.Levels(pair.X);
+        var ys = slice.Levels(pair.Y);
         var places = Squares(data, slice, pair, response);
         var values = places.Select(p => p.Value).ToList();
         var unit = DisplayUnit.Of(response.Unit, values);
         double[] finite = [.. values.Where(double.IsFinite).DefaultIfEmpty(0)];
-        var (low, high) = (unit.Show(finite.Min())!.Value, unit.Show(finite.Max())!.Value);
+        var low = unit.Show(finite.Min())!.Value;
+        var high = unit.Show(finite.Max())!.Value;
         var (isLog, share) = Places(finite);
         var isLabelled = places.Count <= LabelsMax;
         return new

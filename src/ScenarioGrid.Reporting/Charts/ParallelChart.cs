@@ -5,7 +5,8 @@ namespace ScenarioGrid.Reporting.Charts;
 /// <summary>Every cell as a line through its settings and objectives.</summary>
 public static class ParallelChart
 {
-    private const int AxisWidth = 128, NameLength = 20;
+    private const int AxisWidth = 128;
+    private const int NameLength = 20;
 
     /// <summary>The chart; null with fewer than two cells or two columns.</summary>
     public static Chart? Of(ReportData data, ChartData cells)

@@ -8,7 +8,8 @@ internal static class Parts
     public const string Font = "system-ui, -apple-system, 'Segoe UI', Roboto, 'Helvetica Neue', Arial, sans-serif";
 
     /// <summary>Longest text of a label on a category axis, in pixels.</summary>
-    private const int LabelWidth = 132, UprightWidth = 168;
+    private const int LabelWidth = 132;
+    private const int UprightWidth = 168;
 
     /// <summary>Distance of the name below a lower axis, in pixels; left axes keep clear by themselves.</summary>
     private const int NameGap = 28;
@@ -174,7 +175,8 @@ internal static class Parts
         var power = PowerBelow(span / 5);
         var lead = span / 5 / power;
         var step = power * (lead <= 1 ? 1 : lead <= 2 ? 2 : lead <= 2.5 ? 2.5 : lead <= 5 ? 5 : 10);
-        var (first, last) = (Math.Floor(low / step + 1e-9), Math.Ceiling(high / step - 1e-9));
+        var first = Math.Floor(low / step + 1e-9);
+        var last = Math.Ceiling(high / step - 1e-9);
         return (Tidy(first * step), Tidy(Math.Max(last, first + 1) * step), Tidy(step));
     }
 

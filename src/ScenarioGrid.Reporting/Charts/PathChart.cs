@@ -11,7 +11,8 @@ public static class PathChart
     /// <summary>Losses that have a line of their own.</summary>
     private const int NamedMost = 5;
 
-    private const int Left = 62, Right = 20;
+    private const int Left = 62;
+    private const int Right = 20;
 
     private static readonly (string Color, string Line)[] Styles =
     [

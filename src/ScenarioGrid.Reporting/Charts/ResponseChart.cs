@@ -180,7 +180,8 @@ public static class ResponseChart
     {
         var column = cells.ObjectiveAt(objective);
         double[] values = [.. cells.Rows.Select(r => r[column] ?? double.NaN).Where(double.IsFinite).DefaultIfEmpty(0)];
-        var (low, high) = (values.Min(), values.Max());
+        var low = values.Min();
+        var high = values.Max();
         var unit = data.ObjectiveUnits[objective];
         var encode = new { x = ChartData.SettingAt + x, y = y < 0 ? column : ChartData.SettingAt + y };
         return new

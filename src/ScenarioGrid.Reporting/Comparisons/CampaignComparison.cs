@@ -15,7 +15,8 @@ public static class CampaignComparison
     {
         ArgumentNullException.ThrowIfNull(from);
         ArgumentNullException.ThrowIfNull(to);
-        var (before, after) = (Said(from), Said(to));
+        var before = Said(from);
+        var after = Said(to);
         return [.. before.Keys.Union(after.Keys)
             .Select(k => (k, From: before.GetValueOrDefault(k), To: after.GetValueOrDefault(k)))
             .Where(s => s.From != s.To)];

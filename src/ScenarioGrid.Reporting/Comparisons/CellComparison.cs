@@ -31,7 +31,8 @@ public sealed record CellComparison(
     {
         ArgumentNullException.ThrowIfNull(from);
         ArgumentNullException.ThrowIfNull(to);
-        var (before, after) = (from.Settings(), to.Settings());
+        var before = from.Settings();
+        var after = to.Settings();
         var settings = before.Keys.Union(after.Keys)
             .Select(k => (k, From: before.GetValueOrDefault(k), To: after.GetValueOrDefault(k)))
             .Where(s => s.From != s.To).ToList();
@@ -46,7 +47,8 @@ public sealed record CellComparison(
             measures.First(m => (m.Measure, m.Statistic) == (l.Measure, l.Statistic))))]);
     }
 
-    private static IEnumerable<(string Measure, string Statistic)> Judged(Campaign campaign) => campaign.CriterionStatistics()
+    private static IEnumerable<(string Measure, string Statistic)> Judged(Campaign campaign) =>
+        campaign.CriterionStatistics()
         .Select(j => (campaign.Measures[j.Measure].Name, campaign.Statistics[j.Statistic]));
 }
 
@@ -147,7 +149,8 @@ public sealed record ChangeLimit(
             return null;
         }
 
-        var (measure, statistic) = (words[0][..dot], words[0][(dot + 1)..]);
+        var measure = words[0][..dot];
+        var statistic = words[0][(dot + 1)..];
         var position = campaign.IndexOfMeasure(measure);
         if (position < 0 || !campaign.Statistics.Contains(statistic))
         {

@@ -73,7 +73,8 @@ public sealed record ComparedCell(Campaign Campaign, CellGrid Grid, CellResult R
     /// campaign has no such statistic.</summary>
     public (Estimate Estimate, float[]? Noise, UnitInfo Unit)? Find(string measure, string statistic)
     {
-        var (m, s) = (Campaign.IndexOfMeasure(measure), Campaign.Statistics.ToList().IndexOf(statistic));
+        var m = Campaign.IndexOfMeasure(measure);
+        var s = Campaign.Statistics.ToList().IndexOf(statistic);
         var judged = Campaign.CriterionStatistics().ToList().IndexOf((m, s));
         return m < 0 || s < 0 ? null
             : (Result.At(m, s, Campaign.Statistics.Count),

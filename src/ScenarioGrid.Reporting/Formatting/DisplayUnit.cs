@@ -63,7 +63,8 @@ public readonly record struct DisplayUnit(double Factor, string Name)
     }
 
     /// <summary>True for a share so small that nobody reads it as a percentage.</summary>
-    internal static bool IsOdds(double value, UnitInfo unit) => unit.IsCompatibleWith(Fraction.Info) && value is > 0 and < 1e-5;
+    internal static bool IsOdds(double value, UnitInfo unit) =>
+        unit.IsCompatibleWith(Fraction.Info) && value is > 0 and < 1e-5;
 
     /// <summary>"1 in 2.7M".</summary>
     internal static string OneIn(double odds) =>
@@ -79,7 +80,7 @@ public readonly record struct DisplayUnit(double Factor, string Name)
 
     private static bool IsRate(UnitInfo unit) => unit.Symbol.StartsWith("1/", StringComparison.Ordinal);
 
-    /// <summary>Percent for what grows or varies, times for what turns aggregation: nobody says 78,000 % a year.</summary>
+    /// <summary>Percent for what grows or varies, times for what turns over: nobody says 78,000 % a year.</summary>
     private static UnitSuffix RateSuffix(UnitInfo? unit, double largest) => unit is null ? default
         : unit.Suffixes.FirstOrDefault(
             a => largest >= 10 && a.Suffix == "/yr", unit.Suffixes.FirstOrDefault(a => a.Suffix.StartsWith('%')));

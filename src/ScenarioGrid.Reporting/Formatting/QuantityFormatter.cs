@@ -7,10 +7,12 @@ namespace ScenarioGrid.Reporting.Formatting;
 /// <summary>Quantities as a person says them: rounded, and times in words.</summary>
 public static class QuantityFormatter
 {
-    private const double Hour = 3600, Day = 86_400;
+    private const double Hour = 3600;
+    private const double Day = 86_400;
 
     /// <summary>Digits of an outcome, and of one that has to be told from another near it.</summary>
-    private const int Digits = 2, DigitsMore = 4;
+    private const int Digits = 2;
+    private const int DigitsMore = 4;
 
     private static readonly (double Seconds, string Name)[] Times =
         [(Day, "day"), (Hour, "hour"), (60, "minute"), (1, "second"), (1e-3, "millisecond")];
@@ -21,7 +23,8 @@ public static class QuantityFormatter
     /// <summary>Two values with as many digits as tell them apart.</summary>
     public static (string From, string To) Pair(double from, double to, UnitInfo? unit)
     {
-        var (first, second) = (Text(from, unit), Text(to, unit));
+        var first = Text(from, unit);
+        var second = Text(to, unit);
         return first == second && from != to
             ? (Text(from, unit, DigitsMore), Text(to, unit, DigitsMore))
             : (first, second);

@@ -10,7 +10,9 @@ namespace ScenarioGrid.Reporting.Html;
 /// <summary>Tables of cells: the worst, the failed, and all.</summary>
 internal static class CellSections
 {
-    private const int WorstMax = 10, FailedMax = 50, RowsMax = 2000;
+    private const int WorstMax = 10;
+    private const int FailedMax = 50;
+    private const int RowsMax = 2000;
 
     public static void Worst(ReportData data, ChartSet charts, Html html) =>
         html.Section("worst", "Worst and failed cells", () =>
@@ -47,7 +49,8 @@ internal static class CellSections
     public static void Data(ReportData data, ChartSet charts, Html html) =>
         html.Section("data", "All cells", () =>
         {
-            var (shown, all) = (Math.Min(RowsMax, data.Cells.Count), data.Cells.Count);
+            var shown = Math.Min(RowsMax, data.Cells.Count);
+            var all = data.Cells.Count;
             html.Add($"<details><summary>Show {shown:N0} of {all:N0} measured cells</summary>");
             CellTable(data, html, data.Cells.Take(RowsMax), false);
             html.Add($"</details>");
@@ -105,7 +108,8 @@ internal static class CellSections
     {
         if (data.Campaign.Limits.Count > 0)
         {
-            var missing = data.Cells.Where(c => !c.Passes).OrderByDescending(c => c.Limits.Sum(t => t.EstimateViolation))
+            var missing = data.Cells.Where(c => !c.Passes).OrderByDescending(
+                c => c.Limits.Sum(t => t.EstimateViolation))
                 .ThenByDescending(c => c.Limits.Sum(t => t.BoundViolation)).ThenBy(c => c.Index).ToList();
             return (missing.Count == 0 ? "\u2713 Every cell keeps its thresholds."
                 : "The cells that miss their thresholds by most, relative to the limits.", missing);

@@ -112,7 +112,8 @@ internal static class DefinitionSections
     private static string UnitName(UnitInfo unit) =>
         unit.Symbol.Length > 0 ? unit.Symbol : unit.Name[(unit.Name.IndexOf(' ', StringComparison.Ordinal) + 1)..];
 
-    private static string OverTime(PortInfo port) => (port.CanBeUndefined ? "where it happened, " : "") + port.Aggregation switch
+    private static string OverTime(PortInfo port) =>
+        (port.CanBeUndefined ? "where it happened, " : "") + port.Aggregation switch
     {
         Aggregation.Final => "value at the end",
         Aggregation.Mean => $"mean over {port.MeanOver ?? "time"}",

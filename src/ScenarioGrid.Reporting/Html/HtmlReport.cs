@@ -25,7 +25,9 @@ public sealed class HtmlReport : ReportFormat
         var data = new ReportData(outcome);
         var charts = ChartSet.Of(data);
         var html = new Html();
-        var (style, library, script) = (Asset("report.css"), Asset("echarts.js"), Asset("report.js"));
+        var style = Asset("report.css");
+        var library = Asset("echarts.js");
+        var script = Asset("report.js");
         html.Raw("<!DOCTYPE html>\n");
         html.Add($"<html lang=\"en\"><head><meta charset=\"utf-8\" />");
         html.Add($"<meta http-equiv=\"Content-Security-Policy\" content=\"{Policy(style, library, script)}\" />");

@@ -15,7 +15,8 @@ internal static class LedgerSections
 {
     /// <summary>Years and interest by which a change that is paid for once is judged (own choice).</summary>
     private const int Years = 5;
-    private const double Interest = 0.1, LongRun = 0.9;
+    private const double Interest = 0.1;
+    private const double LongRun = 0.9;
 
     public static void Ledger(ReportData data, ChartSet charts, Html html)
     {
@@ -24,7 +25,8 @@ internal static class LedgerSections
             return;
         }
 
-        var (all, alone) = (data.Outcome.Ledgers[0], data.Outcome.Ledgers.Skip(1).ToList());
+        var all = data.Outcome.Ledgers[0];
+        var alone = data.Outcome.Ledgers.Skip(1).ToList();
 
         html.Section("ledger", "Cost and benefit", () =>
         {
@@ -49,10 +51,14 @@ internal static class LedgerSections
     /// even where such losses are 90 times rarer."</summary>
     internal static string Sentence(ReportData data, CostBenefit change)
     {
-        var (net, dearer, cheaper) = (change.NetBenefit, change.Dearer, change.Cheaper);
+        var net = change.NetBenefit;
+        var dearer = change.Dearer;
+        var cheaper = change.Cheaper;
         var isSure = net.Low > 0 || net.High < 0;
-        var told = $"Against today's settings it costs {QuantityFormatter.Text(dearer, Usd.Info)} more in {Horizon(data)} on "
-            + $"average and avoids {QuantityFormatter.Text(cheaper, Usd.Info)}" + (isSure ? "" : ", which may be chance");
+        var told =
+            $"Against today's settings it costs {QuantityFormatter.Text(dearer, Usd.Info)} more in {Horizon(data)} on "
+            + $"average and avoids {QuantityFormatter.Text(cheaper, Usd.Info)}"
+            + (isSure ? "" : ", which may be chance");
         var rarer = dearer > 0 && cheaper > 2 * dearer ? ": it pays even where such losses are "
             + $"{QuantityFormat.Number(QuantityFormat.Rounded(cheaper / dearer, 2))} times rarer" : "";
         var years = data.Campaign.Ticks * data.Campaign.TickSeconds / Tick.SecondsPerYear;

@@ -25,7 +25,8 @@ internal static class SpiralSections
             html.Add($"filled but moving no price. All amounts are means over the paths. Bad debt can be less where");
             html.Add($"sales move the price, as positions may then be closed earlier in a fall.</p>");
             html.Table(FeedbackText.Head,
-                FeedbackText.Rows(data).Select(r => new Row([.. r.Texts], PageSections.CellRow(r.Cell))), 2, 3, 4, 5, 6);
+                FeedbackText.Rows(data).Select(
+                    r => new Row([.. r.Texts], PageSections.CellRow(r.Cell))), 2, 3, 4, 5, 6);
         });
     }
 }

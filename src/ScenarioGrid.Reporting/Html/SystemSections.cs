@@ -45,7 +45,8 @@ internal static class SystemSections
         {
             html.Add($"<h4>Set together</h4>");
             html.Table(["cell", "name", .. data.Axes.Select(a => a.Name)], data.Named.Select(c => new Row(
-                [c.Index, data.Campaign.GetCellName(c.Index)!, .. c.Settings.Select((v, i) => (object)data.Label(i, v))],
+                [c.Index, data.Campaign.GetCellName(c.Index)!,
+                    .. c.Settings.Select((v, i) => (object)data.Label(i, v))],
                 PageSections.CellRow(c.Index))), 0);
         }
     }

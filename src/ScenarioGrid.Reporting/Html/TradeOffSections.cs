@@ -51,12 +51,15 @@ internal static class TradeOffSections
     private static string? Rate(ReportData data, Reason step, int axis, double from)
     {
         // The step is told as it was run: between two settings there may be a cliff, and no slope.
-        var (unit, apart) = (data.Axes[axis].Unit, step.Neighbour!.Settings[axis] - from);
+        var unit = data.Axes[axis].Unit;
+        var apart = step.Neighbour!.Settings[axis] - from;
         return unit is null || !double.IsFinite(apart) || step.Changes.All(c => c.Change == Change.WithinNoise) ? null
             : $"{Amount(Math.Abs(apart), unit, data.Axes[axis].Suffix)} {(apart > 0 ? "more" : "less")} brings "
-                + RecommendationText.List(step.Changes.Index().Where(c => c.Item.Change != Change.WithinNoise).Select(c =>
+                + RecommendationText.List(
+                    step.Changes.Index().Where(c => c.Item.Change != Change.WithinNoise).Select(c =>
                 {
-                    var (objective, by) = (data.Campaign.Objectives[c.Index], c.Item.Difference.Value);
+                    var objective = data.Campaign.Objectives[c.Index];
+                    var by = c.Item.Difference.Value;
                     return $"{data.ObjectiveWords[c.Index]} {(by < 0 ? "\u2212" : "+")}" + Amount(
                         Math.Abs(by), data.Campaign.GetUnit(objective.Measure, objective.Statistic), default);
                 }));
@@ -66,7 +69,8 @@ internal static class TradeOffSections
     private static string Amount(double value, UnitInfo unit, UnitSuffix suffix)
     {
         var rounded = QuantityFormat.Rounded(value, 2);
-        return unit.IsCompatibleWith(Fraction.Info) || suffix.Suffix is null or "" ? DisplayUnit.Difference(rounded, unit)
+        return unit.IsCompatibleWith(Fraction.Info) || suffix.Suffix is null or ""
+            ? DisplayUnit.Difference(rounded, unit)
             : QuantityFormat.Text(rounded, unit, suffix);
     }
 

@@ -43,7 +43,8 @@ internal static class VerdictSections
 
         if (data.Frontier.Failed.Count > 0)
         {
-            var (failed, all) = (data.Frontier.Failed.Count, data.Outcome.Results.Count);
+            var failed = data.Frontier.Failed.Count;
+            var all = data.Outcome.Results.Count;
             html.Add($"<p>\u2717 {failed} of {all} cells failed and are left out:");
             html.Add($"<a href=\"#worst\">see why</a>.</p>");
         }

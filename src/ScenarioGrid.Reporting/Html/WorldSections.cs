@@ -8,7 +8,8 @@ namespace ScenarioGrid.Reporting.Html;
 /// <summary>Which world breaks each design first.</summary>
 internal static class WorldSections
 {
-    private const int DesignsMax = 12, WorldsMax = 10;
+    private const int DesignsMax = 12;
+    private const int WorldsMax = 10;
 
     public static void Worlds(ReportData data, ChartSet charts, Html html)
     {
@@ -25,7 +26,8 @@ internal static class WorldSections
             html.Add($"\u2713 {held} there, ? may break one, \u2717 does not keep one, \u2013 was not tried.");
             if (!data.Campaign.StressCases.IsUserDefined)
             {
-                html.Add($"Each is tried on {data.Campaign.StressCases.GetPathCount(data.Campaign.Paths)} paths only, so \u2713");
+                html.Add(
+                    $"Each is tried on {data.Campaign.StressCases.GetPathCount(data.Campaign.Paths)} paths only, so \u2713");
                 html.Add($"is no proof; and nothing is tried that the scenario does not hold already.");
                 html.Add($"Shocks are a fifth more severe there, and everything else is half worse; where all of it");
                 html.Add($"is a fifth worse, shocks are a tenth more severe.");
@@ -54,7 +56,8 @@ internal static class WorldSections
     private static IEnumerable<EvaluatedCell> Designs(ReportData data, List<EvaluatedCell> tried) =>
         (data.Recommendation is { } choice ? choice.RunnersUp.Select(r => r.Cell).Prepend(choice.Cell) : [])
             .Concat(data.Named)
-            .Concat(tried.OrderByDescending(c => c.Passes).ThenByDescending(c => c.PassedCaseCount).ThenBy(c => c.Index))
+            .Concat(
+                tried.OrderByDescending(c => c.Passes).ThenByDescending(c => c.PassedCaseCount).ThenBy(c => c.Index))
             .Where(c => c.StressCases.Count > 0).DistinctBy(c => c.Index).Take(DesignsMax);
 
     private static void Table(ReportData data, List<string> worlds, IEnumerable<EvaluatedCell> designs, Html html)

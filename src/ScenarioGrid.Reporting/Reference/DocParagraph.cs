@@ -18,7 +18,8 @@ public sealed partial record DocParagraph(string Text, bool IsCode)
     {
         var read = new List<(StringBuilder Text, bool IsCode)> { (new StringBuilder(), false) };
         Append(element, read);
-        return [.. read.Select(p => new DocParagraph(Clean(p.Text.ToString()), p.IsCode)).Where(p => p.Text.Length > 0)];
+        return [.. read.Select(p => new DocParagraph(Clean(p.Text.ToString()), p.IsCode)).Where(
+            p => p.Text.Length > 0)];
     }
 
     private static string Clean(string text) =>

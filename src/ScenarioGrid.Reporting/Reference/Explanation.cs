@@ -20,9 +20,11 @@ public sealed record Fact(string Name, FormattedValue Value)
 }
 
 /// <summary>A table of facts.</summary>
-public sealed record FactTable(string Name, IReadOnlyList<string> Columns, IReadOnlyList<IReadOnlyList<FormattedValue>> Rows)
+public sealed record FactTable(
+    string Name, IReadOnlyList<string> Columns, IReadOnlyList<IReadOnlyList<FormattedValue>> Rows)
 {
     /// <summary>A table of plain texts.</summary>
     public static FactTable Of(string name, IReadOnlyList<string> columns, IEnumerable<IReadOnlyList<string>> rows) =>
-        new(name, columns, [.. rows.Select(r => (IReadOnlyList<FormattedValue>)[.. r.Select(t => new FormattedValue(t, t))])]);
+        new(name, columns,
+            [.. rows.Select(r => (IReadOnlyList<FormattedValue>)[.. r.Select(t => new FormattedValue(t, t))])]);
 }

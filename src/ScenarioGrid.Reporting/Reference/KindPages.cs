@@ -24,7 +24,8 @@ public static class KindPages
         crisis.Name, "crisis", crisis.Description, [], [Fact.Of("source", crisis.Source), Fact.Of("number", crisis.Id),
             Fact.Of("calendar", $"{string.Join(", ", StressTime.Fields)}; after, with")],
         [
-            FactTable.Of("roles", ["name", "who"], crisis.Roles.Select(r => (IReadOnlyList<string>)[r.Name, r.Description])),
+            FactTable.Of(
+                "roles", ["name", "who"], crisis.Roles.Select(r => (IReadOnlyList<string>)[r.Name, r.Description])),
             FactTable.Of("parts", ["what", "settings"], crisis.Events.Select(p => p.Entry).Select(e =>
                 (IReadOnlyList<string>)[Setting(e, e.Entries.First(x => x.Key is "shock" or "attack")),
                     string.Join(", ", e.Entries.Where(x => x.Key is not ("shock" or "attack"))
@@ -80,11 +81,13 @@ public static class KindPages
         Ports("measures", kind, p => p.Aggregation != Aggregation.None),
         Ports("dials", kind, p => p.Kind == LaneKind.StressInput),
         Cases(kind),
-        Ports("ports", kind, p => p.Aggregation == Aggregation.None && p.Kind is not (LaneKind.StressInput or LaneKind.State)),
+        Ports("ports", kind,
+            p => p.Aggregation == Aggregation.None && p.Kind is not (LaneKind.StressInput or LaneKind.State)),
     ];
 
     private static string Needed(ComponentKind kind, SlotInfo slot) => slot.Required ? "yes"
-        : kind.RequiredSlotGroups.FirstOrDefault(n => n.Contains(slot.Name)) is { } one ? string.Join(" or ", one) : "no";
+        : kind.RequiredSlotGroups.FirstOrDefault(n => n.Contains(slot.Name)) is { } one
+            ? string.Join(" or ", one) : "no";
 
     private static FactTable Cases(ComponentKind kind) => new("reference cases",
         ["id", "case", "expected", "reproduced", "allowed error", "error", "source"],

@@ -13,7 +13,8 @@ namespace ScenarioGrid.Reporting.Summary;
 /// alternatives; what would break it. Then what was not tried: settings beyond the choice, and attacks.</summary>
 public static class ExecutiveSummary
 {
-    private const int AlternativesMax = 2, WorldsMax = 8;
+    private const int AlternativesMax = 2;
+    private const int WorldsMax = 8;
 
     /// <summary>The sentences; one where nothing can be recommended.</summary>
     public static IReadOnlyList<string> Of(ReportData data)
@@ -39,7 +40,8 @@ public static class ExecutiveSummary
         ArgumentNullException.ThrowIfNull(data);
         ArgumentNullException.ThrowIfNull(cell);
         ArgumentNullException.ThrowIfNull(from);
-        return RecommendationText.List(data.Axes.Index().Where(a => cell.Settings[a.Index] != from.Settings[a.Index]).Select(a =>
+        return RecommendationText.List(
+            data.Axes.Index().Where(a => cell.Settings[a.Index] != from.Settings[a.Index]).Select(a =>
             (data.Axes.Count(o => o.Field == a.Item.Field) > 1 ? AxisWords(a.Item) : FieldWords(a.Item))
             + $" at {Value(a.Item, cell.Settings[a.Index])}"));
     }
@@ -67,7 +69,8 @@ public static class ExecutiveSummary
 
     private static string Set(ReportData data, Recommendation choice)
     {
-        var (to, at) = (Settings(data, choice.Cell, "to"), Settings(data, choice.Cell, "at"));
+        var to = Settings(data, choice.Cell, "to");
+        var at = Settings(data, choice.Cell, "at");
         var package = data.Campaign.Sweep.GetPresetLabel(choice.Cell.Index);
         var named = package is null ? "" : $", {package},";
         if (at.Length == 0 && (choice.Passes || data.Cells.Count == 1))
@@ -177,7 +180,8 @@ public static class ExecutiveSummary
 
     private static string Breaks(ReportData data, Recommendation choice)
     {
-        var (cell, worse) = (choice.Cell, data.Campaign.StressCases.IsUserDefined ? "other" : "worse");
+        var cell = choice.Cell;
+        var worse = data.Campaign.StressCases.IsUserDefined ? "other" : "worse";
         if (cell.Limits.Length == 0)
         {
             return "No limits are set, so it was tried in no worse world.";
@@ -196,7 +200,8 @@ public static class ExecutiveSummary
             return "It was tried in no worse world.";
         }
 
-        var other = Alternatives(data, choice).Select(o => o.Cell).FirstOrDefault(c => c.Passes && c.PassedCaseCount < cell.PassedCaseCount);
+        var other = Alternatives(data, choice).Select(o => o.Cell).FirstOrDefault(
+            c => c.Passes && c.PassedCaseCount < cell.PassedCaseCount);
         var contrast = other?.StressCases.FirstOrDefault(w => w.Fails) is { } its
             ? $"; with {Differences(data, other, cell)} it already breaks with {World(data, its.Name)}" : "";
         if (cell.StressCases.FirstOrDefault(w => w.Fails) is { } first)
@@ -236,7 +241,8 @@ public static class ExecutiveSummary
 
         var unit = campaign.GetUnit(limit.Measure, limit.Statistic);
         var off = worst.Margin * (limit.Limit == 0 ? 1 : Math.Abs(limit.Limit));
-        var (value, most) = QuantityFormatter.Pair(limit.Limit + (limit.Sign[0] == '<' ? -off : off), limit.Limit, unit);
+        var (value, most) = QuantityFormatter.Pair(
+            limit.Limit + (limit.Sign[0] == '<' ? -off : off), limit.Limit, unit);
         return $"{MeasureLabels.Get(campaign, limit.Measure, limit.Statistic)} is {value}, "
             + (worst.Margin < 0 ? $"and the limit is {most}" : $"but not surely within the limit of {most}");
     }
@@ -248,7 +254,8 @@ public static class ExecutiveSummary
         1 => "the limit",
         2 => "both limits",
         var count => string.Create(CultureInfo.InvariantCulture, $"all {count} limits"),
-    } + (data.Campaign.StressCases.IsUserDefined ? data.Campaign.StressCases.MinPassShare < 1 ? " in enough worlds" : " in every world" : "");
+    } + (data.Campaign.StressCases.IsUserDefined ? data.Campaign.StressCases.MinPassShare < 1
+        ? " in enough worlds" : " in every world" : "");
 
     /// <summary>The measure by itself where the campaign wants no other statistic of it.</summary>
     private static string Short(Campaign campaign, ObjectiveSpec objective) =>
@@ -260,13 +267,16 @@ public static class ExecutiveSummary
     /// <summary>"the threshold of bridge to 12 and the daily limit to 10M USD": an owner is named once.</summary>
     private static string Settings(ReportData data, EvaluatedCell cell, string link)
     {
-        var (owner, told) = ("", "");
-        return RecommendationText.List(data.Axes.Index().Where(a => IsTold(data, a.Item, a.Index, cell)).Select(indexed =>
+        var owner = "";
+        var told = "";
+        return RecommendationText.List(
+            data.Axes.Index().Where(a => IsTold(data, a.Item, a.Index, cell)).Select(indexed =>
         {
             var (a, axis) = indexed;
             var words = axis.Owner == told ? $"its {DisplayNames.FromIdentifier(axis.Field)}"
                 : axis.Owner == owner ? FieldWords(axis) : AxisWords(axis);
-            (owner, told) = (axis.Owner, axis.Name);
+            owner = axis.Owner;
+            told = axis.Name;
             return $"{words} {link} {Value(axis, cell.Settings[a])}";
         }));
     }

@@ -42,7 +42,8 @@ public static class FeedbackText
         var where = loop.Cell == judged.Index ? ""
             : loop.Cell == data.Campaign.Current ? "today, "
             : $"{ExecutiveSummary.Which(data, data.Cell(loop.Cell)!, judged)}, ";
-        var (whole, cut) = (Money(loop.BadDebt.Whole), Money(loop.BadDebt.Cut));
+        var whole = Money(loop.BadDebt.Whole);
+        var cut = Money(loop.BadDebt.Cut);
         var more = double.IsFinite(loop.Gain)
             ? $"each dollar that had to be liquidated anyway forces {Gain(loop)} more"
             : "nothing had to be liquidated anyway";

@@ -159,7 +159,8 @@ public sealed class ReportData
     public string DifferenceText(int objective, Estimate difference)
     {
         var unit = Campaign.GetUnit(Campaign.Objectives[objective].Measure, Campaign.Objectives[objective].Statistic);
-        var (low, high) = (Math.Abs(difference.Low), Math.Abs(difference.High));
+        var low = Math.Abs(difference.Low);
+        var high = Math.Abs(difference.High);
         return Range(
             DisplayUnit.Difference(Math.Min(low, high), unit), DisplayUnit.Difference(Math.Max(low, high), unit));
     }
@@ -178,7 +179,8 @@ public sealed class ReportData
     /// <summary>"74.99 to 76.78 %": a unit that both ends share is written once.</summary>
     private static string Range(string low, string high)
     {
-        var (lowUnit, highUnit) = (low.LastIndexOf(' '), high.LastIndexOf(' '));
+        var lowUnit = low.LastIndexOf(' ');
+        var highUnit = high.LastIndexOf(' ');
         return low == high ? high
             : lowUnit > 0 && highUnit > 0 && low[lowUnit..] == high[highUnit..]
             ? $"{low[..lowUnit]} to {high}"

@@ -43,7 +43,8 @@ public sealed class ReverseStressText(
 
         var told = $"{who} break with {World(first.Evaluation)}: {Missed(first.Evaluation)}.";
         return [told, .. Gone(first.Evaluation) is { } gone ? [gone] : Array.Empty<string>(),
-            .. isMixed && nearest is not null ? [$"Alone it takes {World(nearest.Evaluation)}."] : Array.Empty<string>()];
+            .. isMixed && nearest is not null
+                ? [$"Alone it takes {World(nearest.Evaluation)}."] : Array.Empty<string>()];
     }
 
     /// <summary>"the size of fall at -41 %", for a hardship that comes so hard.</summary>
@@ -54,7 +55,8 @@ public sealed class ReverseStressText(
     /// <summary>"-41 %"; of what moves several settings "1.4 times as written".</summary>
     public string Value(int hardship, double share)
     {
-        var (worlds, steps) = (campaign.StressCases, hardships[hardship].Steps);
+        var worlds = campaign.StressCases;
+        var steps = hardships[hardship].Steps;
         var first = Array.FindIndex(steps, s => s != 0);
 
         // Rounded to the harder side: what is told to break must do so when it is set by hand.

@@ -11,7 +11,8 @@ namespace ScenarioGrid.Reporting.Tracing;
 public sealed record PathChoice(int Path, string Why = "", string? Note = null)
 {
     /// <summary>Paths that are asked for by what they are: by the first objective.</summary>
-    public const string Worst = "worst", Median = "median";
+    public const string Worst = "worst";
+    public const string Median = "median";
 
     /// <summary>Where paths were led to a rare event, those that are looked at are not these.</summary>
     public const string NotLed =

@@ -34,7 +34,9 @@ internal static class PathOutcome
         var port = campaign.Measures[measure].Port;
         var limits = campaign.Limits.Where(t => t.Measure == measure && IsOfValues(t) && !double.IsNaN(value))
             .DistinctBy(t => (t.Sign, t.Limit))
-            .Select(t => $", {(Keeps(t, value) ? "within" : "beyond")} the limit of {QuantityFormatter.Text(t.Limit, port.Unit)}");
+            .Select(
+                t =>
+                    $", {(Keeps(t, value) ? "within" : "beyond")} the limit of {QuantityFormatter.Text(t.Limit, port.Unit)}");
         return MeasureLabels.Get(campaign, measure)
             + (port.IsEvent ? value > 0 ? ": yes" : ": no" : $" {QuantityFormatter.Text(value, port.Unit)}")
             + string.Concat(limits);

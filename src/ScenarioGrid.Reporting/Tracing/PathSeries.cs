@@ -19,7 +19,10 @@ public sealed class PathSeries
 
     private PathSeries(ScenarioPlan plan, long cell, PathChoice choice, PathTimeline story)
     {
-        (Cell, Choice, Story, Fault) = (cell, choice, story.Told, story.Fault?.Message);
+        Cell = cell;
+        Choice = choice;
+        Story = story.Told;
+        Fault = story.Fault?.Message;
         var settings = plan.Cells.Settings(cell);
         System = plan.WiringVariants.ResolveSlots(settings);
         Horizon = plan.Campaign.Ticks * plan.Campaign.TickSeconds;
@@ -28,7 +31,8 @@ public sealed class PathSeries
         int[] ticks = made == 0 ? [] : Times(made, story.Told.Select(t => t.Seconds / plan.Campaign.TickSeconds));
         Seconds = [.. ticks.Select(t => t * plan.Campaign.TickSeconds)];
         Clocks = [.. Seconds.Select(story.Clock)];
-        FilmTrack Shown(StoryTrack t) => new(t.Instance, t.Port, ticks.Length == 0 ? [] : t.Track.GetValuesAfter(ticks));
+        FilmTrack Shown(StoryTrack t) =>
+            new(t.Instance, t.Port, ticks.Length == 0 ? [] : t.Track.GetValuesAfter(ticks));
         Prices = [.. story.Prices.Select(Shown)];
         Losses = [.. story.Losses.Select(Shown).Where(t => t.Last > 0).OrderByDescending(t => t.Last)];
         var apart = Horizon / TimesMost;
@@ -81,7 +85,8 @@ public sealed class PathSeries
     public static PathSeries Of(RunFolder folder, long cell, string path)
     {
         ArgumentNullException.ThrowIfNull(folder);
-        var (campaign, known) = (folder.Campaign, PathTable.Ranking(folder, cell));
+        var campaign = folder.Campaign;
+        var known = PathTable.Ranking(folder, cell);
         var paths = (int)Math.Min(campaign.Paths, StepsMost / campaign.Ticks);
         if (paths < Math.Min(campaign.Paths, PathTrace.BlockPaths))
         {

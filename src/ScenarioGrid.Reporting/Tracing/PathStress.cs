@@ -14,13 +14,15 @@ internal static class PathStress
     /// the library with all its parts. Attacks decide by themselves when they begin.</summary>
     public static IEnumerable<(double Onset, string Text)> Of(ScenarioPlan plan, long cell, int path)
     {
-        var (campaign, settings) = (plan.Campaign, plan.Cells.Settings(cell));
+        var campaign = plan.Campaign;
+        var settings = plan.Cells.Settings(cell);
         var times = plan.GetSchedule(settings);
         var crises = campaign.Crises.Select(c =>
             (Moment: times.Of(c.Name), What: $"crisis {c.Crisis}", On: "", Size: ""));
         var shocks = campaign.Shocks.Where(s => !IsOfCrisis(campaign, s.Time)).Select(s =>
             (Moment: times.Of(s.Name), What: s.Kind.Name.Replace('-', ' '),
-                On: plan.WiringVariants.ResolveInstance(s.Target, settings), Size: Size(s.Kind, plan.GetParameterValues(s, settings))));
+                On: plan.WiringVariants.ResolveInstance(s.Target, settings), Size: Size(
+                    s.Kind, plan.GetParameterValues(s, settings))));
         return crises.Concat(shocks).Where(e => e.Moment.Severity > 0)
             .GroupBy(e => plan.GetOnset(e.Moment, path))
             .Select(begun => (begun.Key, string.Join("; ", begun
@@ -42,6 +44,7 @@ internal static class PathStress
     {
         string[] details = [size, severity == 1 ? "" : $"severity {QuantityFormat.Number(severity)}"];
         var told = string.Join(", ", details.Where(d => d.Length > 0));
-        return what + (on[0].Length > 0 ? $" on {RecommendationText.List(on)}" : "") + (told.Length > 0 ? $" ({told})" : "");
+        return what + (on[0].Length > 0 ? $" on {RecommendationText.List(on)}" : "")
+            + (told.Length > 0 ? $" ({told})" : "");
     }
 }

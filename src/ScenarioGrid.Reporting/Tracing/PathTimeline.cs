@@ -26,7 +26,10 @@ public sealed class PathTimeline
     /// <summary>Least loss that is worth a line, in dollars.</summary>
     private const double LossLeast = 1;
 
-    private const string Price = "price", Profit = "profit", IsUp = "isUp", ShareOfTime = "share of time ";
+    private const string Price = "price";
+    private const string Profit = "profit";
+    private const string IsUp = "isUp";
+    private const string ShareOfTime = "share of time ";
 
     private readonly ScenarioPlan _plan;
     private readonly Campaign _campaign;
@@ -36,7 +39,10 @@ public sealed class PathTimeline
 
     private PathTimeline(ScenarioPlan plan, long cell, int path)
     {
-        (_plan, _campaign, _cell, _path) = (plan, plan.Campaign, cell, path);
+        _plan = plan;
+        _campaign = plan.Campaign;
+        _cell = cell;
+        _path = path;
         _sources =
         [
             .. from instance in _campaign.Instances.Index()
@@ -235,9 +241,11 @@ public sealed class PathTimeline
     private IEnumerable<Happening> Grown(Source source)
     {
         var (amount, from, until) = source.Track.FindGrowth();
-        if (source.Port.IsLossOrForcedTransfer ? amount >= LossLeast : amount != 0 && from > 0 && until - from < _campaign.Ticks / 4)
+        if (source.Port.IsLossOrForcedTransfer
+            ? amount >= LossLeast : amount != 0 && from > 0 && until - from < _campaign.Ticks / 4)
         {
-            yield return new Happening(Seconds(from), [Name(source)], $"{source.Port.DisplayName} {Text(amount, source)}"
+            yield return new Happening(
+                Seconds(from), [Name(source)], $"{source.Port.DisplayName} {Text(amount, source)}"
                 + (until - from > 1 ? $", most of it by {Clock(Seconds(until))}" : ""), Rank.Loss, Math.Abs(amount));
         }
     }

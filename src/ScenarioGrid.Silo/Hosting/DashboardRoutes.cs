@@ -17,7 +17,8 @@ internal static class DashboardRoutes
 
     public static void MapDashboard(this IEndpointRouteBuilder app)
     {
-        IEndpointConventionBuilder pages = app.MapOrleansDashboard(HttpSettings.DashboardPath).RequireAuthorization(Callers.Operator)
+        IEndpointConventionBuilder pages = app.MapOrleansDashboard(HttpSettings.DashboardPath).RequireAuthorization(
+            Callers.Operator)
             .WithMetadata(new BrowserPageMetadata()).ExcludeFromDescription();
         pages.Add(endpoint =>
         {

@@ -82,7 +82,8 @@ public sealed class MembershipMonitor(
             log.LogInformation("membership: the row is there again");
         }
 
-        (_isMissing, _seen) = (false, time.GetTimestamp());
+        _isMissing = false;
+        _seen = time.GetTimestamp();
         fence.Release(Reason);
     }
 

@@ -90,7 +90,8 @@ public sealed class PeerMonitor(ISiloStatusOracle silos, TimeProvider time, ILog
         var ring = peers.OrderBy(p => p.CompareTo(own) < 0).ThenBy(p => p).ToList();
         var doubtful = ring.Where(p => _failures.GetValueOrDefault(p) is > 0 and < LooksMost)
             .Take(PeersMost / 2).ToList();
-        var (from, count) = (_turn, PeersMost - doubtful.Count);
+        var from = _turn;
+        var count = PeersMost - doubtful.Count;
         _turn = (_turn + count) % ring.Count;
         return doubtful.Union(Enumerable.Range(from, count).Select(i => ring[i % ring.Count]));
     }

@@ -24,7 +24,9 @@ public sealed class SiloShutdown
     /// <param name="log">Log.</param>
     public SiloShutdown(IHostApplicationLifetime lifetime, TimeProvider time, ILogger<SiloShutdown> log)
     {
-        (_lifetime, _time, _log) = (lifetime, time, log);
+        _lifetime = lifetime;
+        _time = time;
+        _log = log;
 
         // Leaving a cluster whose table is gone takes Orleans for ever.
         lifetime.ApplicationStopping.Register(() => _ = ForceAsync());

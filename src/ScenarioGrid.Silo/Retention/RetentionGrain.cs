@@ -41,7 +41,8 @@ public sealed class RetentionState
 
 /// <inheritdoc cref="IRetentionGrain"/>
 public sealed class RetentionGrain(
-    [PersistentState("retention")] IPersistentState<RetentionState> state, CampaignRepository campaigns, IJobStore store,
+    [PersistentState("retention")] IPersistentState<RetentionState> state, CampaignRepository campaigns,
+    IJobStore store,
     ILogger<RetentionGrain> log) : Grain, IRetentionGrain
 {
     private const string Reminder = "sweep";

@@ -21,7 +21,8 @@ namespace ScenarioGrid.Silo.Store;
 /// </remarks>
 public sealed class RedisStore : IJobStore, IAsyncDisposable
 {
-    private const string BeatsKey = "beats", EpochKey = "epoch";
+    private const string BeatsKey = "beats";
+    private const string EpochKey = "epoch";
 
     private readonly IConnectionMultiplexer redis;
     private readonly IDatabase keys;
@@ -35,7 +36,8 @@ public sealed class RedisStore : IJobStore, IAsyncDisposable
     public RedisStore(IConnectionMultiplexer redis, string prefix, RedisAuthProbe door)
     {
         ArgumentException.ThrowIfNullOrEmpty(prefix);
-        (this.redis, this.door) = (redis, door);
+        this.redis = redis;
+        this.door = door;
         keys = redis.GetDatabase().WithKeyPrefix(prefix);
         address = RedisOptions.Address(redis);
     }
@@ -76,7 +78,8 @@ public sealed class RedisStore : IJobStore, IAsyncDisposable
     }
 
     /// <inheritdoc/>
-    public async Task<long> TakeNextAsync(string counter, long limit, string set, StoreEffect.Require? require = null) =>
+    public async Task<long> TakeNextAsync(
+        string counter, long limit, string set, StoreEffect.Require? require = null) =>
         (long)await (require is null
             ? RunAsync(RedisScripts.Take, [counter, set], [limit])
             : RunAsync(RedisScripts.Take, [counter, set, require.Key], [limit, require.Value]));
@@ -107,7 +110,8 @@ public sealed class RedisStore : IJobStore, IAsyncDisposable
     public async Task<HeartbeatRecord[]> GetHeartbeatsAsync()
     {
         var answer = await RunAsync(RedisScripts.Beats, [BeatsKey], []);
-        var (now, said) = ((long)answer[0], (RedisValue[])answer[1]!);
+        var now = (long)answer[0];
+        var said = (RedisValue[])answer[1]!;
         var beats = new HeartbeatRecord[said.Length / 2];
         for (var i = 0; i < beats.Length; i++)
         {
@@ -202,6 +206,10 @@ public sealed class RedisStore : IJobStore, IAsyncDisposable
         Set(values, at, said.Verb, said.First, said.Second);
     }
 
-    private static void Set(RedisValue[] values, int at, RedisValue what, RedisValue x, RedisValue y) =>
-        (values[at], values[at + 1], values[at + 2]) = (what, x, y);
+    private static void Set(RedisValue[] values, int at, RedisValue what, RedisValue x, RedisValue y)
+    {
+        values[at] = what;
+        values[at + 1] = x;
+        values[at + 2] = y;
+    }
 }

@@ -34,12 +34,14 @@ public static class CampaignRoutes
             .WithSummary("What happened to a campaign, from a position on.");
 
         var changed = app.MapGroup(Path).RequireAuthorization(Callers.Submitter).WithTags("campaigns");
-        changed.MapPost("", SubmitAsync).Produces<SubmitDocument>(202).Refuses(400, 409, 413, 429).WithName("submitCampaign")
+        changed.MapPost("", SubmitAsync).Produces<SubmitDocument>(202).Refuses(400, 409, 413, 429).WithName(
+            "submitCampaign")
             .WithSummary("Accepts a campaign: its text is the body. Answered only after it is stored.")
             .RequireRateLimiting(RequestLimits.Submit).TakesYaml("campaign");
         changed.MapPost("{id}/cancel", CancelAsync).Produces<CampaignDocument>().Refuses(404).WithName("cancelCampaign")
             .WithSummary("Ends a running campaign; finished cells stay readable.");
-        changed.MapPost("{id}/retry", RetryAsync).Produces<CampaignDocument>().Refuses(404, 409).WithName("retryCampaign")
+        changed.MapPost("{id}/retry", RetryAsync).Produces<CampaignDocument>().Refuses(404, 409).WithName(
+            "retryCampaign")
             .WithSummary("Runs the failed cells of an ended campaign again.");
         changed.MapDelete("{id}", RemoveAsync).Produces(204).Refuses(404, 409).WithName("removeCampaign")
             .WithSummary("Forgets an ended campaign and its results.");
@@ -60,7 +62,8 @@ public static class CampaignRoutes
         return Results.Text(submission.Text, Yaml, Encoding.UTF8);
     }
 
-    private static async Task<IResult> SubmissionAsync(string id, HttpContext http, ICampaignService front) => Results.Ok(
+    private static async Task<IResult> SubmissionAsync(string id, HttpContext http, ICampaignService front) =>
+        Results.Ok(
         SubmissionDocument.Of(await front.GetSubmissionAsync(id, http.Caller()).WaitAsync(http.RequestAborted)));
 
     private static async Task<IResult> LogAsync(string id, HttpContext http, ICampaignService front, long from = 0)

@@ -39,7 +39,8 @@ public static class CheckRoutes
         HttpContext http, ICampaignService front, AuditLog audit, [FromQuery] string[] set, long states = long.MaxValue)
     {
         var body = await CampaignRoutes.BodyAsync(http);
-        var submitted = front.SubmitCheckAsync(new CheckRequest(CampaignRoutes.Decode(body), set, states), http.Caller());
+        var submitted = front.SubmitCheckAsync(
+            new CheckRequest(CampaignRoutes.Decode(body), set, states), http.Caller());
         await audit.CheckSubmittedAsync(http, body, submitted);
         var job = await submitted;
         return Results.Accepted($"{Path}/{job.Id}", new CheckDocument(job));

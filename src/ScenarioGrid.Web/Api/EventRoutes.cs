@@ -33,7 +33,8 @@ public static class EventRoutes
         TimeProvider time, IHostApplicationLifetime lifetime)
     {
         var first = await front.GetStatusAsync(id, http.Caller()).WaitAsync(http.RequestAborted);
-        var (caller, token) = (http.Caller(), http.TokenIdOf()!);
+        var caller = http.Caller();
+        var token = http.TokenIdOf()!;
         if (limit.Open(token) is not { } stream)
         {
             throw new GridException(ErrorCodes.RateLimited, "this token has as many open event streams as it may");

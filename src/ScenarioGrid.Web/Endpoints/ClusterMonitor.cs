@@ -21,7 +21,8 @@ internal sealed class ClusterMonitor(RunCache board)
         {
             if (_answer is null || board.NowUtc - _asked >= RunCache.Every)
             {
-                (_answer, _asked) = (board.Source.ClusterAsync(caller), board.NowUtc);
+                _answer = board.Source.ClusterAsync(caller);
+                _asked = board.NowUtc;
             }
 
             answer = _answer;

@@ -30,7 +30,8 @@ internal static class ClusterPageRoutes
             {
                 return http.Caller().Role < Role.Operator
                     ? throw new GridException("FORBIDDEN", Forbidden)
-                    : http.Page(await PageAsync(http, board, await watch.NowAsync(http.Caller()).WaitAsync(http.RequestAborted)));
+                    : http.Page(await PageAsync(
+                        http, board, await watch.NowAsync(http.Caller()).WaitAsync(http.RequestAborted)));
             }
             catch (Exception e) when (!http.RequestAborted.IsCancellationRequested && !GridFault.Of(e).IsInternal)
             {
@@ -66,6 +67,7 @@ internal static class ClusterPageRoutes
     private static IReadOnlyList<(string, string)> Links(HttpSettings? silo) => silo is null ? [] :
     [
         (OpenApi.Path, "Description of the interface for programs (OpenAPI)"),
-        .. silo.HasDashboard ? [($"{HttpSettings.DashboardPath}/", "Dashboard of Orleans")] : Array.Empty<(string, string)>(),
+        .. silo.HasDashboard
+            ? [($"{HttpSettings.DashboardPath}/", "Dashboard of Orleans")] : Array.Empty<(string, string)>(),
     ];
 }

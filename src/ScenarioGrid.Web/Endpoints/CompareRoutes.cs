@@ -36,7 +36,8 @@ internal static class CompareRoutes
 
             try
             {
-                var (first, second) = (await ReadAsync(board, chosen[0]!, http), await ReadAsync(board, chosen[1]!, http));
+                var first = await ReadAsync(board, chosen[0]!, http);
+                var second = await ReadAsync(board, chosen[1]!, http);
                 return http.Page(ComparePage.Of(first, second));
             }
             catch (RunFolderException e)

@@ -39,7 +39,8 @@ internal static class EditorRoutes
             }
 
             var text = seen is not null
-                ? await board.OnceAsync(seen, "text", http.Caller(), folder => folder.Campaign.Text, http.RequestAborted)
+                ? await board.OnceAsync(
+                    seen, "text", http.Caller(), folder => folder.Campaign.Text, http.RequestAborted)
                 : Encoding.UTF8.GetString(ExampleCampaigns.Read(Known(example)));
             return Page(http, text, run is null ? Known(example) : "", "");
         });

@@ -6,7 +6,8 @@ namespace ScenarioGrid.Web.Endpoints;
 /// <summary>The campaigns that come with the program.</summary>
 public static partial class ExampleCampaigns
 {
-    private const string Prefix = "ScenarioGrid.Examples.", Suffix = ".yaml";
+    private const string Prefix = "ScenarioGrid.Examples.";
+    private const string Suffix = ".yaml";
 
     /// <summary>The one to begin with.</summary>
     public const string First = "oracle-window";

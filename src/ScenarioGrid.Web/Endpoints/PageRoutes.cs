@@ -176,7 +176,9 @@ public static class PageRoutes
         [EnumeratorCancellation] CancellationToken aborted)
     {
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(stopping, aborted);
-        var (caller, token, access) = (http.Caller(), http.TokenIdOf()!, http.RequestServices.GetService<Access>());
+        var caller = http.Caller();
+        var token = http.TokenIdOf()!;
+        var access = http.RequestServices.GetService<Access>();
         while (!ended.IsCancellationRequested && access?.StillLetsIn(caller, token) != false)
         {
             if ((await board.NowAsync(caller, ended.Token)).Revision is var now && now != after)

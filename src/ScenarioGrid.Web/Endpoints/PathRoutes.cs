@@ -19,11 +19,14 @@ internal static class PathRoutes
 
     /// <summary>One replay serves both pages and all who look.</summary>
     private static async Task<IResult> FilmAsync(
-        RunCache board, HttpContext http, RunSnapshot run, Func<string, RunDesigns, long, string, PathSeries?, string> page)
+        RunCache board, HttpContext http, RunSnapshot run,
+        Func<string, RunDesigns, long, string, PathSeries?, string> page)
     {
-        var (caller, stop) = (http.Caller(), http.RequestAborted);
+        var caller = http.Caller();
+        var stop = http.RequestAborted;
         var designs = await board.OnceAsync(run, "designs of paths", caller, RunDesigns.Of, stop);
-        var (cellText, pathText) = ((string?)http.Request.Query["cell"], (string?)http.Request.Query["path"]);
+        var cellText = (string?)http.Request.Query["cell"];
+        var pathText = (string?)http.Request.Query["path"];
         var cell = string.IsNullOrEmpty(cellText) ? designs.First
             : long.TryParse(cellText, NumberStyles.None, CultureInfo.InvariantCulture, out var asked) ? asked : -1;
         var path = string.IsNullOrEmpty(pathText) ? designs.FirstPath : pathText;

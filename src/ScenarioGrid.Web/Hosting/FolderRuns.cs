@@ -150,13 +150,15 @@ public sealed class FolderRuns(string root, ComponentCatalog catalog, Func<RunFo
     /// written with the results, in thousands of files, and is not looked at.</summary>
     private static string VersionOf(string path)
     {
-        var (length, last) = (0L, 0L);
+        var length = 0L;
+        var last = 0L;
         try
         {
             var folders = new[] { path, Path.Combine(path, "journal"), Path.Combine(path, "cells") };
             foreach (var file in folders.Where(Directory.Exists).SelectMany(f => new DirectoryInfo(f).EnumerateFiles()))
             {
-                (length, last) = (length + file.Length, Math.Max(last, file.LastWriteTimeUtc.Ticks));
+                length = length + file.Length;
+                last = Math.Max(last, file.LastWriteTimeUtc.Ticks);
             }
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)

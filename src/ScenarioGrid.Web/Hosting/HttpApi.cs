@@ -56,7 +56,8 @@ public static class HttpApi
         services.AddRequestTimeouts(o => o.DefaultPolicy = new RequestTimeoutPolicy
         {
             Timeout = limits.RequestTime,
-            WriteTimeoutResponse = c => HttpProblem.WriteAsync(c, ErrorCodes.Timeout, "the grid did not answer in time"),
+            WriteTimeoutResponse = c => HttpProblem.WriteAsync(
+                c, ErrorCodes.Timeout, "the grid did not answer in time"),
         });
         services.AddOpenTelemetry().WithMetrics(m => m.AddPrometheusExporter());
         OpenApi.AddDocument(services);
@@ -89,7 +90,8 @@ public static class HttpApi
         app.MapChecks();
         app.MapDocument();
         app.MapLogin();
-        app.MapGroup("").RequireAuthorization(Callers.Viewer).WithMetadata(new BrowserPageMetadata()).ExcludeFromDescription()
+        app.MapGroup("").RequireAuthorization(Callers.Viewer).WithMetadata(new BrowserPageMetadata())
+            .ExcludeFromDescription()
             .WithMetadata(new RequestTimeoutPolicy { Timeout = PageTime })
             .MapPages(app.Services.GetRequiredService<RunCache>());
 
@@ -140,7 +142,8 @@ public static class HttpApi
             if (status >= StatusCodes.Status400BadRequest && !context.Response.HasStarted
                 && context.Response.ContentType is null)
             {
-                await HttpProblem.WriteAsync(context, HttpProblem.CodeOf(status), "there is nothing here for this request");
+                await HttpProblem.WriteAsync(
+                    context, HttpProblem.CodeOf(status), "there is nothing here for this request");
             }
         }
         catch (Exception e) when (!context.Response.HasStarted && !context.RequestAborted.IsCancellationRequested)

@@ -36,7 +36,8 @@ public static class ClusterPage
         ArgumentNullException.ThrowIfNull(links);
         var html = Begin(isLive: true);
         SiloLine[] heard = [.. silos.Where(s => s.State != "silent")];
-        var (busy, workers) = (heard.Sum(s => s.Busy), heard.Sum(s => s.Workers));
+        var busy = heard.Sum(s => s.Busy);
+        var workers = heard.Sum(s => s.Workers);
         html.Add($"<div class=\"tiles\">");
         Tile(html, $"{silos.Count(s => s.State == "working")} of {silos.Count}", "silos work");
         Tile(html, $"{busy} of {workers}", "workers are busy");

@@ -49,12 +49,14 @@ internal sealed record DesignNumbers(
 {
     public static DesignNumbers Of(ExplorerModel book)
     {
-        var (data, campaign) = (book.Data, book.Data.Campaign);
+        var data = book.Data;
+        var campaign = book.Data.Campaign;
         var judged = campaign.CriterionStatistics().ToList();
         var columns = judged.Index()
             .Where(j => j.Index < campaign.Objectives.Count || judged.IndexOf(j.Item) == j.Index)
             .Select(j => Judge(book, j.Item.Measure, campaign.Statistics[j.Item.Statistic], j.Index)).ToList();
-        var (passes, choice) = (data.Recommendation?.Passes == true, data.Recommendation?.Cell.Index);
+        var passes = data.Recommendation?.Passes == true;
+        var choice = data.Recommendation?.Cell.Index;
         return new DesignNumbers(
             [.. data.Cells.Select(c => c.Index)],
             [.. data.Axes.Select((_, a) => Setting(data, a))],
@@ -72,7 +74,8 @@ internal sealed record DesignNumbers(
 
     private static DesignColumn Setting(ReportData data, int axis)
     {
-        var (info, column) = (data.Axes[axis], ChartData.Column.Of(data, axis, data.Cells));
+        var info = data.Axes[axis];
+        var column = ChartData.Column.Of(data, axis, data.Cells);
 
         // Shares are told as they were written: who wrote 30 bps does not look for 0.3 %.
         return column.Info.Labels is null && info.Suffix.Suffix.Length > 0 && info.Unit!.IsCompatibleWith(Fraction.Info)
@@ -96,7 +99,8 @@ internal sealed record DesignNumbers(
         var isHighBetter = position < campaign.Objectives.Count
             ? campaign.Objectives[position].Maximise : limits[0].Sign[0] == '>';
         return new DesignColumn(
-            $"{campaign.Measures[measure].Name}.{statistic}", MeasureLabels.Get(campaign, measure, statistic), unit.Name,
+            $"{campaign.Measures[measure].Name}.{statistic}", MeasureLabels.Get(
+                campaign, measure, statistic), unit.Name,
             null, isHighBetter ? "high" : "low", [.. limits.Select(l => unit.Show(l.Limit))],
             [.. values.Select(unit.Show)]);
     }

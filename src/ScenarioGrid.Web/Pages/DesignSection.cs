@@ -68,7 +68,9 @@ internal static class DesignSection
 
     private static void Outcomes(ExplorerModel book, EvaluatedCell cell, Html html)
     {
-        var (data, campaign, judged) = (book.Data, book.Data.Campaign, book.Judged(cell.Index));
+        var data = book.Data;
+        var campaign = book.Data.Campaign;
+        var judged = book.Judged(cell.Index);
         var rows = campaign.Objectives.Select((o, i) => Outcome(data, o.Measure, o.Statistic, judged[i],
             $"goal: {(o.Maximise ? "high" : "low")}")).ToList();
         rows.AddRange(campaign.Limits.Select((t, i) => Outcome(
@@ -116,7 +118,8 @@ internal static class DesignSection
 
     private static void Steps(ExplorerModel book, EvaluatedCell cell, Html html)
     {
-        var (data, near) = (book.Data, book.Neighbours(cell).ToList());
+        var data = book.Data;
+        var near = book.Neighbours(cell).ToList();
         html.Add($"<h3>One step away</h3>");
         if (near.Count == 0)
         {

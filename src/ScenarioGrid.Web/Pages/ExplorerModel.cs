@@ -21,7 +21,9 @@ public sealed class ExplorerModel
 
     private ExplorerModel(ReportData data, Dictionary<long, Estimate[]> judged, float[][] means)
     {
-        (Data, _judged, _means) = (data, judged, means);
+        Data = data;
+        _judged = judged;
+        _means = means;
         _near = new Neighbourhood(data.Cells, data.Axes.Count);
         All = ChartJson.Bytes(DesignNumbers.Of(this));
     }
@@ -36,9 +38,11 @@ public sealed class ExplorerModel
     public static ExplorerModel Of(RunFolder folder)
     {
         ArgumentNullException.ThrowIfNull(folder);
-        var (campaign, results) = (folder.Campaign, folder.Results);
+        var campaign = folder.Campaign;
+        var results = folder.Results;
         var measured = results.Where(r => r.Error is null).ToList();
-        var (judged, statistics) = (campaign.CriterionStatistics(), campaign.Statistics.Count);
+        var judged = campaign.CriterionStatistics();
+        var statistics = campaign.Statistics.Count;
         var mean = campaign.Statistics.ToList().IndexOf("mean");
         return new ExplorerModel(
             DataOf(folder, results),

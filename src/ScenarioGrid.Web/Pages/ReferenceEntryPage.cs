@@ -76,7 +76,8 @@ internal sealed partial class ReferenceEntryPage(ReferenceIndex index)
         return group is not null
             ? new($"<a href=\"{ReferencePage.Address}#{ReferencePage.Id(group)}\">"
                 + $"{Html.Encode(RecommendationText.Capital(page.What))}</a>")
-            : index.Names.Contains(owner) ? new($"{Html.Encode(RecommendationText.Capital(page.What))} of {Link(owner)}")
+            : index.Names.Contains(owner)
+                ? new($"{Html.Encode(RecommendationText.Capital(page.What))} of {Link(owner)}")
             : new(Html.Encode(RecommendationText.Capital(page.What)));
     }
 
@@ -119,7 +120,8 @@ internal sealed partial class ReferenceEntryPage(ReferenceIndex index)
 
     private void Table(Explanation page, FactTable table, HashSet<string> ids, Html html)
     {
-        var (title, about, isOpen) = Tables.GetValueOrDefault(table.Name, (RecommendationText.Capital(table.Name), "", true));
+        var (title, about, isOpen) = Tables.GetValueOrDefault(
+            table.Name, (RecommendationText.Capital(table.Name), "", true));
         var slots = table.Name == "slots" ? index.Catalog.Components[page.Subject].Slots : [];
         string[] more = slots.Count > 0 ? ["kinds"] : [];
         html.Section(ReferencePage.Id(title), title, () =>

@@ -89,10 +89,12 @@ public static class SystemPage
     /// lines cross less. It goes by the slots as written: a part has the same place in every design.</summary>
     private static IEnumerable<(string Name, IReadOnlyList<int> Parts)> Placed(Campaign campaign)
     {
-        var (places, first) = (new Dictionary<string, double>(), Stage.Market);
+        var places = new Dictionary<string, double>();
+        var first = Stage.Market;
         foreach (var (last, name) in Layers)
         {
-            var (from, parts) = (first, campaign.Instances);
+            var from = first;
+            var parts = campaign.Instances;
             bool AreJoined(InstanceSpec a, string b) => a.Slots.Values.Any(names => names.Contains(b))
                 || parts.First(p => p.Name == b).Slots.Values.Any(names => names.Contains(a.Name));
             int[] here = [.. parts.Index().Where(i => i.Item.Kind.Stage >= from && i.Item.Kind.Stage <= last)

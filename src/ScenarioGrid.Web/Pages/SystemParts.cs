@@ -89,7 +89,8 @@ internal sealed class SystemParts
         _all > 0 && _shown[part] > 0 ? $"{Money(_shown[part])}, {Share(part)}" : "nothing";
 
     public string LossText(int part) => _lost[part] > 0
-        ? string.Join(", ", _film.Losses.Where(l => l.Instance == part).Select(l => $"{l.Port.DisplayName} {Money(l.Last)}"))
+        ? string.Join(
+            ", ", _film.Losses.Where(l => l.Instance == part).Select(l => $"{l.Port.DisplayName} {Money(l.Last)}"))
         : "nothing";
 
     public string States(int part) => string.Join(", ", _film.States.Where(s => s.Instance == part)
@@ -137,7 +138,8 @@ internal sealed class SystemParts
                 : all.Take(WordsMost).Append($"{all.Length - WordsMost} more"));
         }
 
-        var (reads, moves) = (Words(LaneKind.Input), Words(LaneKind.Push));
+        var reads = Words(LaneKind.Input);
+        var moves = Words(LaneKind.Push);
         return (reads, moves) switch
         {
             ("", "") => $"rests on {other.Name}",

@@ -19,13 +19,15 @@ public sealed class AuditLog(ILoggerFactory loggers)
     /// <param name="context">The request.</param>
     /// <param name="spec">The bytes of its text; their hash is logged.</param>
     /// <param name="answer">What the grid will answer.</param>
-    public Task SubmittedAsync(HttpContext context, byte[] spec, Task<SubmitResponse> answer) => MadeAsync(context, answer, by =>
+    public Task SubmittedAsync(HttpContext context, byte[] spec, Task<SubmitResponse> answer) =>
+        MadeAsync(context, answer, by =>
         _log.LogInformation(
             "submit campaign={Campaign} spec={Hash} by={Name} token={Token} from={Address}",
             answer.Result.Campaign, Convert.ToHexStringLower(SHA256.HashData(spec)), by.Name, by.Token, by.Address));
 
     /// <summary>A campaign is cancelled, retried or removed.</summary>
-    public Task ChangedAsync(HttpContext context, string what, string campaign, Task change) => MadeAsync(context, change, by =>
+    public Task ChangedAsync(HttpContext context, string what, string campaign, Task change) =>
+        MadeAsync(context, change, by =>
         _log.LogInformation(
             "{What} campaign={Campaign} by={Name} token={Token} from={Address}",
             what, campaign, by.Name, by.Token, by.Address));
@@ -45,7 +47,8 @@ public sealed class AuditLog(ILoggerFactory loggers)
             "cancel check={Check} by={Name} token={Token} from={Address}", check, by.Name, by.Token, by.Address));
 
     /// <summary>Logs the first chunk of a table once it is stored.</summary>
-    public Task UploadStartedAsync(HttpContext context, TableChunk chunk, Task change) => MadeAsync(context, change, by =>
+    public Task UploadStartedAsync(HttpContext context, TableChunk chunk, Task change) =>
+        MadeAsync(context, change, by =>
         _log.LogInformation(
             "upload table={Hash} bytes={Length} by={Name} token={Token} from={Address}",
             chunk.Hash, chunk.Length, by.Name, by.Token, by.Address));

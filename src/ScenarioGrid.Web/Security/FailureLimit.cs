@@ -29,7 +29,8 @@ public sealed class FailureLimit(int most, TimeProvider time)
             var (since, count) = _byAddress.GetValueOrDefault(key);
             if (count == 0 || time.GetElapsedTime(since) >= Window)
             {
-                (since, count) = (time.GetTimestamp(), 0);
+                since = time.GetTimestamp();
+                count = 0;
             }
 
             _byAddress[key] = (since, count + 1);

@@ -18,7 +18,8 @@ public static class HostCheck
     {
         if (!IsOurs(context.Request.Host, http))
         {
-            return HttpProblem.WriteAsync(context, "HOST", "this silo does not answer to that host name (setting hosts)");
+            return HttpProblem.WriteAsync(
+                context, "HOST", "this silo does not answer to that host name (setting hosts)");
         }
 
         var origins = context.Request.Headers.Origin;

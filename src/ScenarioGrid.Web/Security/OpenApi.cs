@@ -13,7 +13,8 @@ public static class OpenApi
 {
     public const string Path = "/api/v1/openapi.json";
 
-    private const string Document = "v1", Bearer = "bearer";
+    private const string Document = "v1";
+    private const string Bearer = "bearer";
     private static readonly int[] s_common = [401, 403, 429, 500, 503, 504];
 
     public static void AddDocument(IServiceCollection services) => services.AddOpenApi(Document, options =>

@@ -86,7 +86,8 @@ public sealed class TokenAuthentication(
         var reason = Request.Headers.Authorization.Count == 0 ? "no token" : "no such token, or its time is over";
         audit.Denied(Context, reason);
         Response.Headers.WWWAuthenticate = "Bearer";
-        await HttpProblem.WriteAsync(Context, ErrorCodes.Unauthenticated, $"{reason}; send Authorization: Bearer sg_...");
+        await HttpProblem.WriteAsync(
+            Context, ErrorCodes.Unauthenticated, $"{reason}; send Authorization: Bearer sg_...");
     }
 
     protected override async Task HandleForbiddenAsync(AuthenticationProperties properties)

@@ -47,7 +47,9 @@ public sealed class TokenFile
     /// <param name="warn">Takes what is wrong with the file when it changes.</param>
     public TokenFile(string file, TimeProvider time, Action<string> warn)
     {
-        (_file, _time, _warn) = (file, time, warn);
+        _file = file;
+        _time = time;
+        _warn = warn;
         Reload();
     }
 

@@ -54,7 +54,8 @@ public class AskingCommandTests(SmallRun run)
     [MemberData(nameof(Kinds))]
     public async Task Every_kind_and_each_of_its_parameters_is_explained(string name)
     {
-        using var json = JsonDocument.Parse((await ConsoleRun.Of("explain", name, "-o", "json")).Expect(ExitCode.Ok).Out);
+        using var json = JsonDocument.Parse(
+            (await ConsoleRun.Of("explain", name, "-o", "json")).Expect(ExitCode.Ok).Out);
         Assert.NotEmpty(json.RootElement.GetProperty("summary").GetString()!);
         Assert.NotEmpty(json.RootElement.GetProperty("remarks").GetString()!);
         foreach (var parameter in json.RootElement.GetProperty("parameters").EnumerateArray())
@@ -145,7 +146,8 @@ public class AskingCommandTests(SmallRun run)
     [InlineData("fish", "complete -c scenariogrid")]
     [InlineData("pwsh", "Register-ArgumentCompleter")]
     public async Task Every_shell_has_a_script(string shell, string text) =>
-        Assert.Contains(text, (await ConsoleRun.Of("completion", shell)).Expect(ExitCode.Ok).Out, StringComparison.Ordinal);
+        Assert.Contains(
+            text, (await ConsoleRun.Of("completion", shell)).Expect(ExitCode.Ok).Out, StringComparison.Ordinal);
 
     [Fact]
     public async Task Version_names_runtime_and_cores()

@@ -90,7 +90,8 @@ public class CheckCommandTests
     }
 
     [Fact]
-    public async Task An_endless_device_is_rejected() => (await ConsoleRun.Of("check", "/dev/zero")).Expect(ExitCode.Usage);
+    public async Task An_endless_device_is_rejected() =>
+        (await ConsoleRun.Of("check", "/dev/zero")).Expect(ExitCode.Usage);
 
     [Fact]
     public async Task A_sweep_shows_the_findings_of_each_combination_and_exits_with_the_worst_verdict()

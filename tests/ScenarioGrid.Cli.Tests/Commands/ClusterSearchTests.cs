@@ -116,7 +116,8 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
     public async Task An_upgrade_between_rounds_stops_the_search_and_the_next_start_uses_only_the_new_engine()
     {
         _afterRound = (campaign, round) =>
-            campaign.Status = campaign.Status with { Engine = round == 1 ? ClusterVersion.Compute(BuiltInComponents.Catalog) : OtherEngine };
+            campaign.Status = campaign.Status with { Engine = round == 1
+                ? ClusterVersion.Compute(BuiltInComponents.Catalog) : OtherEngine };
 
         var stopped = (await BreakAsync()).Expect(ExitCode.Failed);
 

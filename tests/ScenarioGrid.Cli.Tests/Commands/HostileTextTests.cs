@@ -8,7 +8,9 @@ namespace ScenarioGrid.Cli.Tests.Commands;
 [Collection(SmallRun.Collection)]
 public class HostileTextTests(SmallRun run)
 {
-    private const string Clipboard = "\u001b]52;c;eA==\u0007", Title = "\u009d0;x\u009c", Back = "\r";
+    private const string Clipboard = "\u001b]52;c;eA==\u0007";
+    private const string Title = "\u009d0;x\u009c";
+    private const string Back = "\r";
 
     [Fact]
     public async Task The_reason_of_a_cancelled_campaign_cannot_command_the_terminal()

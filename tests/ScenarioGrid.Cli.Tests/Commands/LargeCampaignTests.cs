@@ -67,7 +67,8 @@ public class LargeCampaignTests
         var query = await ConsoleRun.Of(
             "query", "big", "--runs", folder["runs"], "select count(*) as n, max(eth_price_mean) as m from cells", "-o",
             "csv");
-        Assert.Equal(FormattableString.Invariant($"{grid.Count},{grid.Count - 1}"), query.Expect(ExitCode.Ok).OutLines[1]);
+        Assert.Equal(
+            FormattableString.Invariant($"{grid.Count},{grid.Count - 1}"), query.Expect(ExitCode.Ok).OutLines[1]);
         Assert.InRange(await peak, 1, MemoryMegabytesMost);
     }
 

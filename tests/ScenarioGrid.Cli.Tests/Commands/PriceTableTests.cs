@@ -42,7 +42,8 @@ public sealed class PriceTableTests : IDisposable
         Assert.NotNull(local.ResultHash);
         Assert.Equal(local.ResultHash, RunManifest.Read(_folder["remote/year/manifest.json"]).ResultHash);
         (await ConsoleRun.Of("verify", "year", "--runs", _folder["remote"])).Expect(ExitCode.Ok);
-        await AssertPagesAsync(new ClusterRuns(grid.Service, BuiltInComponents.Catalog, cluster.Address, TimeProvider.System), "year");
+        await AssertPagesAsync(
+            new ClusterRuns(grid.Service, BuiltInComponents.Catalog, cluster.Address, TimeProvider.System), "year");
 
         var table = new FileInfo(Directory.GetFiles(_folder["remote/year/tables"])[0]);
         Assert.True(table.Length > 4 * TableChunk.MaxBytes);

@@ -16,7 +16,8 @@ public class QueryCommandTests(SmallRun run)
         Assert.Equal(["60,4", "300,4", "1800,4"], cells.Skip(1).Select(r => r[..r.LastIndexOf(',')]));
 
         var series = (await Of(
-            ExitCode.Ok, "select measure, count(distinct cell) as cells from series group by 1 order by 1", "-o", "jsonl"))
+            ExitCode.Ok, "select measure, count(distinct cell) as cells from series group by 1 order by 1", "-o",
+            "jsonl"))
             .OutLines;
         Assert.Contains("{\"measure\":\"twap.lag\",\"cells\":2}", series);
     }
@@ -58,7 +59,8 @@ public class QueryCommandTests(SmallRun run)
     [InlineData("jsonl", """{"a":"Infinity","b":"-Infinity","c":null}""")]
     public async Task Infinite_values_differ_from_missing_ones(string format, string expected)
     {
-        var ended = await Of(ExitCode.Ok, "select 'inf'::double as a, '-inf'::float as b, null::double as c", "-o", format);
+        var ended = await Of(ExitCode.Ok, "select 'inf'::double as a, '-inf'::float as b, null::double as c", "-o",
+            format);
         Assert.Equal(expected, ended.OutLines[^1]);
     }
 

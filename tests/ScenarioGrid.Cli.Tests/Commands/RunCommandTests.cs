@@ -34,7 +34,8 @@ public class RunCommandTests(SmallRun run)
     {
         using var folder = new TempFolder();
         string[] filters = ["--cells", "twap.window=1m,30m", "--cells", "pool.fee=60 bps"];
-        (await ConsoleRun.Of(["run", SmallRun.File, "--runs", folder.Path, "--id", "few", .. filters])).Expect(ExitCode.Ok);
+        (await ConsoleRun.Of(["run", SmallRun.File, "--runs", folder.Path, "--id", "few", .. filters])).Expect(
+            ExitCode.Ok);
         Assert.Equal(2, RunManifest.Read(Path.Combine(folder["few"], "manifest.json")).Cells);
         Assert.Contains("twap.window: [1m, 30m]",
             await File.ReadAllTextAsync(Path.Combine(folder["few"], "campaign.yaml")), StringComparison.Ordinal);

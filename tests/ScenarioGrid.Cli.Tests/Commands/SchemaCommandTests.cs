@@ -10,7 +10,8 @@ namespace ScenarioGrid.Cli.Tests.Commands;
 
 public class SchemaCommandTests
 {
-    private static readonly JsonObject s_schema = (JsonObject)JsonNode.Parse(XmlDocs.CreateSchema(BuiltInComponents.Catalog))!;
+    private static readonly JsonObject s_schema = (JsonObject)JsonNode.Parse(
+        XmlDocs.CreateSchema(BuiltInComponents.Catalog))!;
 
     public static TheoryData<string> Good => [.. ExampleCampaigns.Names];
 

@@ -23,7 +23,8 @@ public class SearchCommandTests(SmallRun run)
         (await ConsoleRun.Of("verify", "found", "--runs", folder.Path)).Expect(ExitCode.Ok);
 
         // A grid so small is searched whole, and every cell has the bits that it has in a run.
-        var (found, all) = (await Choice(folder.Path, "found"), await Choice(run.Root, "done"));
+        var found = await Choice(folder.Path, "found");
+        var all = await Choice(run.Root, "done");
         Assert.Equal(all, found);
     }
 

@@ -63,7 +63,8 @@ public class SeriesCommandTests
         var unnamed = (await ConsoleRun.Of("series", wide)).Expect(ExitCode.Usage);
         Assert.Contains("(columns: WETH, USDC)", unnamed.Error, StringComparison.Ordinal);
 
-        var both = (await ConsoleRun.Of("series", wide, yahoo, "--close", "WETH", "--close", "auto")).Expect(ExitCode.Ok);
+        var both = (await ConsoleRun.Of("series", wide, yahoo, "--close", "WETH", "--close", "auto")).Expect(
+            ExitCode.Ok);
         Assert.Matches("correlation +1 +1\n", both.Out);
         Assert.Empty(both.Error);
         (await ConsoleRun.Of("series", wide, "--close", "WETH", "--close", "USDC")).Expect(ExitCode.Usage);

@@ -28,7 +28,8 @@ public class ValidateCommandTests
 
         // The command has compiled the code, so this measures only the work on the file.
         var bytes = await File.ReadAllBytesAsync(file);
-        var work = WorkClock.Measure(() => CampaignFile.Read(file, bytes, BuiltInComponents.Catalog, new DiagnosticBag()));
+        var work = WorkClock.Measure(
+            () => CampaignFile.Read(file, bytes, BuiltInComponents.Catalog, new DiagnosticBag()));
 
         Assert.InRange(work, TimeSpan.Zero, s_most);
         Assert.Equal(File.ReadAllLines(Path.Combine(BadFolder, name + ".expected")).Select(l => $"{file}:{l}"),

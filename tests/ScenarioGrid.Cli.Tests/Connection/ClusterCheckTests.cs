@@ -18,7 +18,8 @@ public class ClusterCheckTests
         var question = new CheckRequest(await File.ReadAllTextAsync(Repository.Path("models", "bridge.yaml")), [], 10);
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(
-            () => new ClusterCheck(link, terminal).RunAsync(question.ParseModel(), question, _ => stop.Cancel(), stop.Token));
+            () => new ClusterCheck(link, terminal).RunAsync(
+                question.ParseModel(), question, _ => stop.Cancel(), stop.Token));
 
         Assert.Equal(CheckState.Cancelled, cluster.Front.Check!.State);
     }

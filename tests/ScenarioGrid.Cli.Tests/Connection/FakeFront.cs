@@ -119,7 +119,8 @@ internal sealed class FakeFront : ICampaignService
     {
         await Called(nameof(GetClusterStatusAsync));
         SiloSummary Silo(string name, string state) => new(
-            name, ClusterVersion.Compute(BuiltInComponents.Catalog), 0, 40, state, 17, 2e6, ["idle", "small-01 cell 3"], $"host/{name}");
+            name, ClusterVersion.Compute(
+                BuiltInComponents.Catalog), 0, 40, state, 17, 2e6, ["idle", "small-01 cell 3"], $"host/{name}");
         return new ClusterStatus(
             [.. new[] { Silo("a", "working"), Silo("b", "silent") }.Where(s => !_drained.ContainsKey(s.Silo))],
             1, 42, 90_000);
@@ -135,7 +136,8 @@ internal sealed class FakeFront : ICampaignService
     {
         await Called(nameof(SubmitCheckAsync));
         _question = request;
-        Check = new CheckJob("check:1", caller.Name, CheckState.Running, 1_000, ClusterVersion.Compute(BuiltInComponents.Catalog));
+        Check = new CheckJob(
+            "check:1", caller.Name, CheckState.Running, 1_000, ClusterVersion.Compute(BuiltInComponents.Catalog));
         return Check;
     }
 
@@ -149,7 +151,8 @@ internal sealed class FakeFront : ICampaignService
         }
 
         var outcome = Exploration.Run(_question!.ParseModel(), 1, _question.StatesMost, 1 << 24, _ => { }, default);
-        return Check! with { State = CheckState.Completed, Status = CheckStatus.From(outcome, TimeSpan.FromSeconds(1)) };
+        return Check! with { State = CheckState.Completed,
+            Status = CheckStatus.From(outcome, TimeSpan.FromSeconds(1)) };
     }
 
     public async Task<CheckJob[]> ListChecksAsync(Caller caller)

@@ -26,7 +26,8 @@ public class ReadmeWalkTests
             ClusterState.Read(state)!.Silos[0].Process.Signal(ProcessStamp.Kill);
             (await Run(folder, "wait", "small-01", "--timeout", "80s", "--cluster", address)).Expect(ExitCode.Ok);
             var shown = (await Run(folder, ["show", "small-01", .. there])).Expect(ExitCode.Ok);
-            var here = (await Run(folder, ["run", SmallRun.File, "--runs", folder["here"], .. s_work])).Expect(ExitCode.Ok);
+            var here = (await Run(folder, ["run", SmallRun.File, "--runs", folder["here"], .. s_work])).Expect(
+                ExitCode.Ok);
             Assert.Equal(here.OutLines, shown.OutLines);
 
             // The way inside the trust zone sees the same campaign, and survives on the silo that is left.

@@ -18,7 +18,8 @@ public sealed class ClusterPageTests : IAsyncLifetime
         await _front.SubmitAsync(
             new CampaignSubmission(Encoding.UTF8.GetString(ExampleCampaigns.Read(ExampleCampaigns.First)), 64),
             Caller.Local);
-        _site = await PageSite.Start(new ClusterRuns(_front, BuiltInComponents.Catalog, "http://grid.example", TimeProvider.System));
+        _site = await PageSite.Start(
+            new ClusterRuns(_front, BuiltInComponents.Catalog, "http://grid.example", TimeProvider.System));
     }
 
     public async Task DisposeAsync() => await _site.DisposeAsync();
@@ -48,7 +49,8 @@ public sealed class ClusterPageTests : IAsyncLifetime
     public async Task All_who_look_ask_the_cluster_once()
     {
         var asked = new TaskCompletionSource();
-        _front.Before = name => name == nameof(ICampaignService.GetClusterStatusAsync) ? asked.Task : Task.CompletedTask;
+        _front.Before = name => name == nameof(ICampaignService.GetClusterStatusAsync)
+            ? asked.Task : Task.CompletedTask;
         var client = _site.Client;
         var pages = Enumerable.Range(0, 8).Select(_ => client.GetStringAsync("/cluster")).ToArray();
         asked.SetResult();

@@ -102,5 +102,6 @@ public sealed class ClusterReportTests(SmallRun run) : IAsyncLifetime
     }
 
     private ClusterRuns CreateRuns(long maxResultBytes) =>
-        new(_front, BuiltInComponents.Catalog, "http://grid.example", TimeProvider.System) { MaxResultBytes = maxResultBytes };
+        new(_front, BuiltInComponents.Catalog, "http://grid.example",
+            TimeProvider.System) { MaxResultBytes = maxResultBytes };
 }

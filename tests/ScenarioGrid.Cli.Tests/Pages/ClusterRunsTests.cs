@@ -22,7 +22,8 @@ public sealed class ClusterRunsTests
         using var board = new RunCache(runs, TimeProvider.System);
         foreach (var (owner, when) in new[] { ("ann", 1L), (second, submittedMs) })
         {
-            var (caller, text) = (new Caller(owner, Role.Submitter), $"{Text}# {owner} {when}\n");
+            var caller = new Caller(owner, Role.Submitter);
+            var text = $"{Text}# {owner} {when}\n";
             _front.Campaigns.Clear();
             await runs.StartAsync(text, caller);
             _front["small-01"].Status = _front["small-01"].Status with { SubmittedMs = when };

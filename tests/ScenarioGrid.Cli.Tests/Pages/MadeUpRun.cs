@@ -32,7 +32,8 @@ internal static class MadeUpRun
     private static CellResult ResultOf(Campaign campaign, CellGrid grid, long cell)
     {
         var settings = grid.Settings(cell);
-        var (fee, depth) = (settings[0] * 1e4, settings[1] / 1e6);
+        var fee = settings[0] * 1e4;
+        var depth = settings[1] / 1e6;
         Estimate[] estimates = [.. campaign.Measures.SelectMany(m => campaign.Statistics.Select(
             _ => Near(m.Name == "eth.price" ? 10 + fee : 1e6 * (fee + Math.Sqrt(depth)), 1)))];
         return new CellResult(cell, estimates, null)

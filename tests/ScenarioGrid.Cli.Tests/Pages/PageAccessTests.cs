@@ -12,7 +12,8 @@ public sealed class PageAccessTests : IAsyncLifetime
     private PageSite _site = null!;
 
     public async Task InitializeAsync() =>
-        _site = await PageSite.Start(new ClusterRuns(_front, BuiltInComponents.Catalog, "http://grid.example", TimeProvider.System));
+        _site = await PageSite.Start(
+            new ClusterRuns(_front, BuiltInComponents.Catalog, "http://grid.example", TimeProvider.System));
 
     public async Task DisposeAsync() => await _site.DisposeAsync();
 

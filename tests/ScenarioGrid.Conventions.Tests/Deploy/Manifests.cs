@@ -1,11 +1,13 @@
 namespace ScenarioGrid.Conventions.Tests.Deploy;
 
-/// <summary>The objects of deploy/kubernetes.</summary>
+/// <summary>The Kubernetes objects declared in deploy/kubernetes.</summary>
 internal static class Manifests
 {
-    public const string Folder = "deploy/kubernetes", Template = $"{Folder}/secrets.template.yaml";
+    public const string Folder = "deploy/kubernetes";
+    public const string Template = $"{Folder}/secrets.template.yaml";
 
-    public static readonly IReadOnlyList<YamlValue> All = [.. Repository.Files(Folder, ".yaml").SelectMany(YamlValue.Load)];
+    public static readonly IReadOnlyList<YamlValue> All =
+        [.. Repository.Files(Folder, ".yaml").SelectMany(YamlValue.Load)];
 
     /// <summary>Deployments and StatefulSets.</summary>
     public static IEnumerable<YamlValue> Workloads => All.Where(m => m["kind"].Text is "Deployment" or "StatefulSet");
@@ -22,15 +24,16 @@ internal static class Manifests
     public static IReadOnlyDictionary<string, string> Labels(YamlValue workload) =>
         workload["spec"]["template"]["metadata"]["labels"].Strings;
 
-    /// <summary>Workloads whose pods a selector takes; an empty selector takes all.</summary>
+    /// <summary>Returns the workloads whose pods match a label selector. An empty selector matches all.</summary>
     public static IEnumerable<YamlValue> MatchSelector(IReadOnlyDictionary<string, string> labels) =>
         Workloads.Where(w => labels.All(l => Labels(w).GetValueOrDefault(l.Key) == l.Value));
 
-    /// <summary>Ports of a workload's container by name.</summary>
+    /// <summary>Returns the ports of a workload's container, by name.</summary>
     public static IReadOnlyDictionary<string, string> Ports(YamlValue workload) => Container(workload)["ports"].Items
         .ToDictionary(p => p["name"].Text, p => p["containerPort"].Text, StringComparer.Ordinal);
 
-    /// <summary>Environment of a workload's container by name.</summary>
-    public static IReadOnlyDictionary<string, YamlValue> Environment(YamlValue workload) => Container(workload)["env"].Items
+    /// <summary>Returns the environment variables of a workload's container, by name.</summary>
+    public static IReadOnlyDictionary<string, YamlValue> Environment(YamlValue workload) =>
+        Container(workload)["env"].Items
         .ToDictionary(e => e["name"].Text, e => e, StringComparer.Ordinal);
 }

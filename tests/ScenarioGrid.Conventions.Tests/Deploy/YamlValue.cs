@@ -2,23 +2,26 @@ using YamlDotNet.RepresentationModel;
 
 namespace ScenarioGrid.Conventions.Tests.Deploy;
 
-/// <summary>A value of a YAML file; what is not there is a tree too, without text, items and entries.</summary>
+/// <summary>
+/// A value in a YAML file. A missing value is represented by an instance with no text, items or entries, so lookups can
+/// be chained.
+/// </summary>
 internal sealed class YamlValue
 {
     private readonly YamlNode? _node;
 
-    private YamlValue(YamlNode? node, string where)
+    private YamlValue(YamlNode? node, string location)
     {
         _node = node;
-        Location = where;
+        Location = location;
     }
 
-    /// <summary>File and path of the value, for messages.</summary>
+    /// <summary>The file and key path of the value, for use in messages.</summary>
     public string Location { get; }
 
     public bool Exists => _node is not null;
 
-    /// <summary>A scalar as it is written, or "".</summary>
+    /// <summary>The text of a scalar, or an empty string for any other value.</summary>
     public string Text => (_node as YamlScalarNode)?.Value ?? "";
 
     public IReadOnlyList<YamlValue> Items => _node is YamlSequenceNode sequence
@@ -26,7 +29,7 @@ internal sealed class YamlValue
 
     public IEnumerable<string> Texts => Items.Select(i => i.Text);
 
-    /// <summary>Entries of a mapping, those that it merges from others (<c>&lt;&lt;</c>) among them.</summary>
+    /// <summary>The entries of a mapping, including those merged in with <c>&lt;&lt;</c>.</summary>
     public IReadOnlyDictionary<string, YamlValue> Entries
     {
         get
@@ -42,7 +45,7 @@ internal sealed class YamlValue
 
     public YamlValue this[string key] => Entries.GetValueOrDefault(key) ?? new YamlValue(null, $"{Location}.{key}");
 
-    /// <summary>The documents of a file.</summary>
+    /// <summary>Loads all documents of a YAML file.</summary>
     public static IReadOnlyList<YamlValue> Load(string file)
     {
         var stream = new YamlStream();
@@ -50,8 +53,9 @@ internal sealed class YamlValue
         return [.. stream.Documents.Select(d => new YamlValue(d.RootNode, file))];
     }
 
-    /// <summary>This value and everything in it.</summary>
-    public IEnumerable<YamlValue> DescendantsAndSelf() => Items.Concat(Entries.Values).SelectMany(c => c.DescendantsAndSelf()).Prepend(this);
+    /// <summary>Returns this value and all its descendants.</summary>
+    public IEnumerable<YamlValue> DescendantsAndSelf() =>
+        Items.Concat(Entries.Values).SelectMany(c => c.DescendantsAndSelf()).Prepend(this);
 
     public override string ToString() => Location;
 

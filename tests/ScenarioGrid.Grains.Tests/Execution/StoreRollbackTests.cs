@@ -22,7 +22,8 @@ public sealed class StoreRollbackTests
         var store = DispatchProxy.Create<IJobStore, SpyStore>();
         _store = (SpyStore)(object)store;
         _store.Inner = new MemoryStore(_time);
-        _heartbeat = new HeartbeatService(store, "here", 1, "1", _time, new SiloFence(), NullLogger<HeartbeatService>.Instance);
+        _heartbeat = new HeartbeatService(
+            store, "here", 1, "1", _time, new SiloFence(), NullLogger<HeartbeatService>.Instance);
         _cluster = new ClusterView(_heartbeat, _time);
     }
 
@@ -73,7 +74,8 @@ public sealed class StoreRollbackTests
     {
         _time.Advance(s_second);
         await ((IJobStore)(object)_store).WriteHeartbeatAsync(other, JsonSerializer.SerializeToUtf8Bytes(
-            new HeartbeatService.HeartbeatPayload("1", 0, HeartbeatService.Working, 0, 0, [HeartbeatService.WorkerActivity.Idle], "host")));
+            new HeartbeatService.HeartbeatPayload(
+                "1", 0, HeartbeatService.Working, 0, 0, [HeartbeatService.WorkerActivity.Idle], "host")));
         await _heartbeat.SendAsync();
     }
 }

@@ -10,7 +10,8 @@ public sealed class WarmUpTests
     [InlineData(3)]
     public async Task The_warm_up_ends_when_its_campaign_is_computed_or_real_work_arrives(int untilWork)
     {
-        var (warmUp, slices) = (new WarmUp(BuiltInComponents.Catalog, new ManualTime()), 0);
+        var warmUp = new WarmUp(BuiltInComponents.Catalog, new ManualTime());
+        var slices = 0;
         await warmUp.RunAsync(
             action =>
             {
@@ -27,7 +28,8 @@ public sealed class WarmUpTests
     [Fact]
     public async Task The_warm_up_ends_after_5_seconds_on_a_slow_silo()
     {
-        var (time, slices) = (new ManualTime(), 0);
+        var time = new ManualTime();
+        var slices = 0;
         var warmUp = new WarmUp(BuiltInComponents.Catalog, time);
         await warmUp.RunAsync(
             action =>

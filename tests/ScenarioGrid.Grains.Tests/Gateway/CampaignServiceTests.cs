@@ -172,7 +172,8 @@ public sealed class CampaignServiceTests : IAsyncLifetime
     [Fact]
     public async Task A_campaign_is_hidden_from_other_owners_and_a_viewer_cannot_change_anything()
     {
-        var (ann, bob) = (new Caller("ann", Role.Submitter), new Caller("bob", Role.Submitter));
+        var ann = new Caller("ann", Role.Submitter);
+        var bob = new Caller("bob", Role.Submitter);
         var service = _cluster.Service;
         await service.SubmitAsync(new CampaignSubmission(Text, 64, Id: "anns"), ann);
         Assert.Equal("ann", (await service.GetStatusAsync("anns", ann)).Owner);
@@ -191,7 +192,8 @@ public sealed class CampaignServiceTests : IAsyncLifetime
     [Fact]
     public async Task Responses_do_not_reveal_whether_another_owner_uses_an_id()
     {
-        var (ann, bob) = (new Caller("ann", Role.Submitter), new Caller("bob", Role.Submitter));
+        var ann = new Caller("ann", Role.Submitter);
+        var bob = new Caller("bob", Role.Submitter);
         var service = _cluster.Service;
         var other = Text.Replace("6000s", "12000s", StringComparison.Ordinal);
         await service.SubmitAsync(new CampaignSubmission(Text, 64, Id: "nightly"), ann);
@@ -205,8 +207,10 @@ public sealed class CampaignServiceTests : IAsyncLifetime
         Assert.Equal(Text, (await service.GetSubmissionAsync("nightly", ann)).Text);
         await service.CancelAsync("nightly", "bob's", bob);
         Assert.Null((await service.GetStatusAsync("nightly", ann)).Reason);
-        Assert.Equal(["nightly", "nightly@bob"], (await service.ListAsync(Caller.Local)).Select(c => c.Campaign).Order());
-        await AssertRejected("CONFLICT", () => service.SubmitAsync(new CampaignSubmission(Text, 64, Id: "nightly"), bob));
+        Assert.Equal(
+            ["nightly", "nightly@bob"], (await service.ListAsync(Caller.Local)).Select(c => c.Campaign).Order());
+        await AssertRejected(
+            "CONFLICT", () => service.SubmitAsync(new CampaignSubmission(Text, 64, Id: "nightly"), bob));
     }
 
     [Fact]
@@ -258,7 +262,8 @@ public sealed class CampaignServiceTests : IAsyncLifetime
     {
         var venue = _cluster.Grains.GetGrain<IInstanceGrain>(GrainId.Create("venues", "fence/pool"));
         await _cluster.Service.SubmitAsync(new CampaignSubmission(Text, 64, Id: "fence"), Caller.Local);
-        var content = (await new CampaignRepository(_cluster.Store, new AdmissionLimits()).FindAsync("fence"))!.ContentHash;
+        var content =
+            (await new CampaignRepository(_cluster.Store, new AdmissionLimits()).FindAsync("fence"))!.ContentHash;
         var index = new ScenarioPlan(ReferenceCampaign.Read(Text)).Campaign.Instances.ToList()
             .FindIndex(i => i.Name == "pool");
         var error = await Assert.ThrowsAsync<GridException>(

@@ -26,7 +26,8 @@ public sealed class CampaignRepositoryTests
         {
             try
             {
-                await _grid.Campaigns.AcceptAsync(JobStoreFixture.Submission($"text {n}", "job"), "name", 10, "ann", "1");
+                await _grid.Campaigns.AcceptAsync(
+                    JobStoreFixture.Submission($"text {n}", "job"), "name", 10, "ann", "1");
                 return "";
             }
             catch (GridException e)
@@ -62,7 +63,8 @@ public sealed class CampaignRepositoryTests
     [Fact]
     public async Task Work_above_the_admission_limits_is_rejected()
     {
-        var limited = new CampaignRepository(_grid.Store, new AdmissionLimits(MaxCampaignsPerOwner: 2, MaxQueuedCells: 100));
+        var limited = new CampaignRepository(
+            _grid.Store, new AdmissionLimits(MaxCampaignsPerOwner: 2, MaxQueuedCells: 100));
         await limited.AcceptAsync(JobStoreFixture.Submission("a"), "a", 40, "ann", "1");
         await limited.AcceptAsync(JobStoreFixture.Submission("b"), "b", 40, "ann", "1");
         foreach (var (owner, cells) in new[] { ("ann", 1L), ("bob", 21L) })
@@ -77,7 +79,8 @@ public sealed class CampaignRepositoryTests
     [Fact]
     public async Task Campaigns_of_a_replaced_engine_do_not_count_against_the_limits()
     {
-        var limited = new CampaignRepository(_grid.Store, new AdmissionLimits(MaxCampaignsPerOwner: 1, MaxQueuedCells: 100));
+        var limited = new CampaignRepository(
+            _grid.Store, new AdmissionLimits(MaxCampaignsPerOwner: 1, MaxQueuedCells: 100));
         await limited.AcceptAsync(JobStoreFixture.Submission("a"), "a", 90, "ann", "1");
         Assert.True((await limited.AcceptAsync(JobStoreFixture.Submission("a"), "a", 90, "ann", "2")).IsNew);
     }
@@ -145,14 +148,17 @@ public sealed class CampaignRepositoryTests
     public async Task A_campaign_whose_text_was_damaged_in_the_store_is_not_computed()
     {
         await _grid.Campaigns.AcceptAsync(
-            JobStoreFixture.Submission("seed: 1", "job"), "name", 1, "ann", ClusterVersion.Compute(BuiltInComponents.Catalog));
-        Assert.Equal("seed: 1", (await _grid.Campaigns.FindWithSubmissionAsync("job", ClusterVersion.Compute(BuiltInComponents.Catalog)))!.Value.Submission.Text);
+            JobStoreFixture.Submission("seed: 1", "job"), "name", 1, "ann", ClusterVersion.Compute(
+                BuiltInComponents.Catalog));
+        Assert.Equal("seed: 1", (await _grid.Campaigns.FindWithSubmissionAsync(
+            "job", ClusterVersion.Compute(BuiltInComponents.Catalog)))!.Value.Submission.Text);
         var bytes = (await _grid.Store.ReadAsync(StoreKeys.Submission("job")))[0].Value!;
         bytes = [.. bytes.Select(b => b == (byte)'1' ? (byte)'3' : b)];
         await _grid.Store.ApplyAsync(new StoreChange("other", 0, [],
             new StoreEffect.Put(StoreKeys.Submission("job"), bytes)));
         Assert.Equal("CAMPAIGN_DAMAGED",
-            (await Assert.ThrowsAsync<GridException>(() => _grid.Campaigns.FindWithSubmissionAsync("job", ClusterVersion.Compute(BuiltInComponents.Catalog)))).Code);
+            (await Assert.ThrowsAsync<GridException>(() => _grid.Campaigns.FindWithSubmissionAsync(
+                "job", ClusterVersion.Compute(BuiltInComponents.Catalog)))).Code);
     }
 
     [Fact]

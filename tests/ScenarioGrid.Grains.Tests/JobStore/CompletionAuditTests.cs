@@ -81,7 +81,8 @@ public sealed class CompletionAuditTests
             new StoreEffect.Add(StoreKeys.Counters("job"), CounterNames.Done, 5),
             new StoreEffect.Add(StoreKeys.Counters("job"), CounterNames.Failed, -1)));
         Assert.Equal(CampaignState.Completed, (await _grid.Audit(campaign))!.State);
-        Assert.Equal((10L, 2L), (await _grid.GetCounter(CounterNames.Done), await _grid.GetCounter(CounterNames.Failed)));
+        Assert.Equal(
+            (10L, 2L), (await _grid.GetCounter(CounterNames.Done), await _grid.GetCounter(CounterNames.Failed)));
     }
 
     [Fact]
@@ -129,7 +130,8 @@ public sealed class CompletionAuditTests
         var retried = (await _grid.Campaigns.RetryAsync("job"))!;
         Assert.True(retried is { State: CampaignState.Running, IsRetrying: true });
         Assert.True((await _grid.Audit(retried)) is { State: CampaignState.Running, IsRetrying: false });
-        Assert.Equal((298L, 0L), (await _grid.GetCounter(CounterNames.Done), await _grid.GetCounter(CounterNames.Failed)));
+        Assert.Equal(
+            (298L, 0L), (await _grid.GetCounter(CounterNames.Done), await _grid.GetCounter(CounterNames.Failed)));
         Assert.Equal(["0", "1"], (await _grid.Store.GetMembersAsync(StoreKeys.OpenShards("job"))).Order());
         await _grid.Compute(campaign);
         Assert.Equal(CellResult.Hash(Enumerable.Range(0, 300).Select(c => JobStoreFixture.Result(c))),
@@ -142,7 +144,8 @@ public sealed class CompletionAuditTests
         var campaign = await _grid.Accept(300);
         await _grid.Compute(campaign);
         var hash = (await _grid.Audit(campaign))!.ResultHash;
-        await _grid.Store.ApplyAsync(new StoreChange("other", 0, [], new StoreEffect.Delete(StoreKeys.Results("job", 1)),
+        await _grid.Store.ApplyAsync(
+            new StoreChange("other", 0, [], new StoreEffect.Delete(StoreKeys.Results("job", 1)),
             new StoreEffect.Append(StoreKeys.Results("job", 1), [2, 2, 3])));
         var retried = (await _grid.Campaigns.RetryAsync("job"))!;
         await _grid.Audit(retried);

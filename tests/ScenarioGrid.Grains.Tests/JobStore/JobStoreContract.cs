@@ -90,7 +90,8 @@ public abstract class JobStoreContract
     [Fact]
     public async Task Binary_values_are_returned_unchanged()
     {
-        await Store.ApplyAsync(new("r", 0, Binary, new StoreEffect.Put("p", Binary), new StoreEffect.Append("l", Binary)));
+        await Store.ApplyAsync(
+            new("r", 0, Binary, new StoreEffect.Put("p", Binary), new StoreEffect.Append("l", Binary)));
         await Store.ApplyAsync(new("empty", 0, [], new StoreEffect.Append("l", [])));
         await Store.WriteHeartbeatAsync("silo", Binary);
         var read = await Store.ReadAsync("r", "p", "empty");
@@ -195,7 +196,8 @@ public abstract class JobStoreContract
     public Task A_list_matches_a_naive_implementation() => Gen.Int[0, 6].Array[0, 40].SampleAsync(async limits =>
     {
         var key = $"list {Guid.NewGuid()}";
-        var (all, firstKept) = (new List<byte[]>(), 0);
+        var all = new List<byte[]>();
+        var firstKept = 0;
         foreach (var maxLength in limits)
         {
             var entry = BitConverter.GetBytes(all.Count);
@@ -212,7 +214,8 @@ public abstract class JobStoreContract
     [Fact]
     public async Task Concurrent_writers_lose_no_updates()
     {
-        const int writers = 8, each = 50;
+        const int writers = 8;
+        const int each = 50;
         await Task.WhenAll(Enumerable.Range(0, writers).Select(w => Task.Run(async () =>
         {
             var silo = await ConnectAgain();

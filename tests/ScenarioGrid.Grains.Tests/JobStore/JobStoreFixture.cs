@@ -36,7 +36,8 @@ internal sealed class JobStoreFixture
     {
         for (var number = 0; number < Shard.CountShards(campaign.Cells); number++)
         {
-            await Store.TakeNextAsync(StoreKeys.Cursor(campaign.Id), Shard.CountShards(campaign.Cells), StoreKeys.OpenShards(campaign.Id));
+            await Store.TakeNextAsync(
+                StoreKeys.Cursor(campaign.Id), Shard.CountShards(campaign.Cells), StoreKeys.OpenShards(campaign.Id));
             var shard = new ShardRepository(Store, campaign, number);
             while (await AcquireLease(shard) is { } lease)
             {

@@ -136,9 +136,11 @@ public sealed class ReplicaVerificationTests
                 [.. lease.Cells.Select(c => JobStoreFixture.Result(c).ToBytes())], 1), 5, silo);
         }
 
-        await grid.Store.ApplyAsync(new StoreChange("other", 0, [], new StoreEffect.Include(StoreKeys.FaultySilos, "ann")));
+        await grid.Store.ApplyAsync(
+            new StoreChange("other", 0, [], new StoreEffect.Include(StoreKeys.FaultySilos, "ann")));
         Assert.Equal(CampaignState.Running, (await grid.Audit(campaign))!.State);
-        Assert.Equal((6L, 4L), (await grid.GetCounter(CounterNames.Done), await grid.GetCounter(CounterNames.Reopened)));
+        Assert.Equal(
+            (6L, 4L), (await grid.GetCounter(CounterNames.Done), await grid.GetCounter(CounterNames.Reopened)));
         await grid.Compute(campaign);
         Assert.Equal(CampaignState.Completed, (await grid.Audit(campaign))!.State);
     }
@@ -153,8 +155,10 @@ public sealed class ReplicaVerificationTests
         int[] sample = [.. Enumerable.Range(0, Shard.CountShards(100_000)).SelectMany(
             s => ReplicaVerification.SelectSample(campaign, s).Select(p => (int)Shard.FirstCell(s) + p))];
         Assert.InRange(sample.Length, 1_800, 2_200);
-        Assert.Equal(ReplicaVerification.SelectSample(campaign, 3), ReplicaVerification.SelectSample(campaign with { Id = "b" }, 3));
-        Assert.NotEqual(ReplicaVerification.SelectSample(campaign, 3), ReplicaVerification.SelectSample(campaign with { ContentHash = "c" }, 3));
+        Assert.Equal(ReplicaVerification.SelectSample(campaign, 3),
+            ReplicaVerification.SelectSample(campaign with { Id = "b" }, 3));
+        Assert.NotEqual(ReplicaVerification.SelectSample(campaign, 3),
+            ReplicaVerification.SelectSample(campaign with { ContentHash = "c" }, 3));
         Assert.Empty(ReplicaVerification.SelectSample(campaign with { VerifiedShare = 0 }, 3));
     }
 

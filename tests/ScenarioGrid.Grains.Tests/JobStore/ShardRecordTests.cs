@@ -12,7 +12,9 @@ public sealed class ShardRecordTests
     public void Random_events_preserve_the_invariants_and_the_record_survives_serialisation() =>
         Gen.Select(Gen.Int[1, 20], Gen.Int[0, int.MaxValue].Array[1, 200]).Sample((count, draws) =>
         {
-            var (record, nowMs, last) = (new ShardRecord(count, Enumerable.Range(0, count / 3)), 1_000L, 0L);
+            var record = new ShardRecord(count, Enumerable.Range(0, count / 3));
+            var nowMs = 1_000L;
+            var last = 0L;
             foreach (var draw in draws)
             {
                 nowMs += draw % 3;
@@ -28,7 +30,8 @@ public sealed class ShardRecordTests
 
     private static ShardLease? Step(ShardRecord record, int draw, long nowMs)
     {
-        var (silo, index) = ("silo" + draw % 3, draw / 7 % record.Count);
+        var silo = "silo" + draw % 3;
+        var index = draw / 7 % record.Count;
         var request = new LeaseRequest(silo, draw / 3 % 2, 1 + draw / 11 % 5);
         var token = record.Leases.Count > 0 ? record.Leases[draw / 13 % record.Leases.Count].Token : 1;
         switch (draw / 17 % 8)
@@ -36,7 +39,8 @@ public sealed class ShardRecordTests
             case 0 or 1:
                 return record.AcquireLease(request, nowMs);
             case 2:
-                return record.Leases.Any(l => l.Silo == silo) ? null : record.Hedge(request, nowMs, _ => LeaseHolderState.Suspected);
+                return record.Leases.Any(l => l.Silo == silo)
+                    ? null : record.Hedge(request, nowMs, _ => LeaseHolderState.Suspected);
             case 3 or 4:
                 record.Commit(token, index, (ulong)index + 1, isFailed: false, silo);
                 return null;
@@ -114,7 +118,8 @@ public sealed class ShardRecordTests
         var record = new ShardRecord(4);
         record.AcquireLease(s_ann, 1);
         Assert.Empty(KillHolders(record, currentCell: 2));
-        var leases = Enumerable.Range(0, 4).Select(slot => record.AcquireLease(new LeaseRequest("bob", slot, 4), 2)!).ToList();
+        var leases = Enumerable.Range(0, 4).Select(slot => record.AcquireLease(new LeaseRequest("bob", slot, 4), 2)!)
+            .ToList();
         Assert.All(leases, l => Assert.Equal(1, l.Cells.Count));
         leases.Where(l => !l.Cells.Contains(2)).ToList().ForEach(
             l => record.Commit(l.Token, l.Cells.Indices.Single(), 1, false));
@@ -159,7 +164,8 @@ public sealed class ShardRecordTests
     public void A_cell_that_failed_on_one_silo_is_leased_to_other_silos_first()
     {
         var record = new ShardRecord(1);
-        var (ann, bob) = (s_ann with { OtherSilos = ["bob"] }, new LeaseRequest("bob", 0, 4, ["ann"]));
+        var ann = s_ann with { OtherSilos = ["bob"] };
+        var bob = new LeaseRequest("bob", 0, 4, ["ann"]);
         Assert.False(record.Fail(record.AcquireLease(ann, 1)!.Token, 0));
         record = ShardRecord.Read(record.ToBytes());
         Assert.Null(record.AcquireLease(ann, 2));
@@ -214,7 +220,8 @@ public sealed class ShardRecordTests
         Assert.True(hedge is { IsHedge: true, Attempt: > 0 });
         Assert.Null(record.Hedge(new LeaseRequest("cid", 0, 4), 3, _ => LeaseHolderState.Suspected));
         record.Reclaim(l => l.Silo == "ann" ? LeaseHolderState.Dead : LeaseHolderState.Alive, _ => -1, _ => false);
-        Assert.Equal([2, 3], record.Hedge(new LeaseRequest("cid", 0, 4), 4, _ => LeaseHolderState.Suspected)!.Cells.Indices);
+        Assert.Equal(
+            [2, 3], record.Hedge(new LeaseRequest("cid", 0, 4), 4, _ => LeaseHolderState.Suspected)!.Cells.Indices);
     }
 
     private static IReadOnlyList<int> KillHolders(ShardRecord record, int currentCell) =>

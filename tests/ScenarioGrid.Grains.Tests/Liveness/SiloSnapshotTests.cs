@@ -65,7 +65,8 @@ public sealed class SiloSnapshotTests
     /// out.
     /// </summary>
     private static SiloSnapshot CreateSnapshot(long heartbeatAgeMs, string campaign) => new(heartbeatAgeMs < 0 ? [] :
-        [new HeartbeatRecord("ann", JsonSerializer.SerializeToUtf8Bytes(new HeartbeatService.HeartbeatPayload("1", 0, "working", 0, 0,
+        [new HeartbeatRecord(
+            "ann", JsonSerializer.SerializeToUtf8Bytes(new HeartbeatService.HeartbeatPayload("1", 0, "working", 0, 0,
             [new HeartbeatService.WorkerActivity(campaign, 3, 7, 3 * Shard.Capacity + 1)], "host")), heartbeatAgeMs)],
             RequestedMs);
 }

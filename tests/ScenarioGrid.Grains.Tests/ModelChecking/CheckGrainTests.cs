@@ -171,7 +171,8 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
         await using var cluster = await TestCluster.Start(2);
         CheckMemoryBudget[] budgets = [.. cluster.Cluster.Silos.Select(s =>
             cluster.Cluster.GetSiloServiceProvider(s.SiloAddress).GetRequiredService<CheckMemoryBudget>())];
-        var (request, backoff) = (Request("two-phase", "n=10"), new PollingBackoff());
+        var request = Request("two-phase", "n=10");
+        var backoff = new PollingBackoff();
         using var stop = new CancellationTokenSource(TimeSpan.FromSeconds(120));
         var id = (await cluster.Service.SubmitCheckAsync(request, Caller.Local)).Id;
         while ((await cluster.Service.PollCheckAsync(id, Caller.Local)).Status!.Distinct < 1000)
@@ -219,7 +220,8 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
             () => new CampaignClient(service, owner).FollowCheckAsync(id, _ => { }, stop.Token));
         Assert.Equal("CANCELLED", ended.Code);
         while (cluster.Silos.Any(
-            silo => cluster.GetSiloServiceProvider(silo.SiloAddress).GetRequiredService<CheckMemoryBudget>().UsedBytes > 0))
+            silo => cluster.GetSiloServiceProvider(silo.SiloAddress).GetRequiredService<CheckMemoryBudget>()
+                .UsedBytes > 0))
         {
             await backoff.WaitAsync(true, stop.Token);
         }

@@ -44,7 +44,8 @@ public sealed class CampaignWorkTests
     [InlineData(20, 4)]
     public void Final_verification_is_awaited_as_long_as_it_makes_timely_progress(int secondsEach, int awaited)
     {
-        var (work, time) = (CreateWork(256), new ManualTime());
+        var work = CreateWork(256);
+        var time = new ManualTime();
         work.RecordFinished(1, 1000);
         time.Advance(TimeSpan.FromMinutes(1));
         var second = 0;
@@ -65,7 +66,8 @@ public sealed class CampaignWorkTests
     public void Exhausting_an_old_shard_does_not_clear_the_current_shard()
     {
         var work = CreateWork(1000);
-        var (first, second) = (work.OpenShard(0), work.OpenShard(1));
+        var first = work.OpenShard(0);
+        var second = work.OpenShard(1);
         work.CurrentShard = second;
         work.MarkExhausted(first);
         Assert.Same(second, work.CurrentShard);
@@ -76,7 +78,8 @@ public sealed class CampaignWorkTests
     [Fact]
     public void The_pause_after_store_failures_doubles_up_to_30_seconds()
     {
-        var (work, time) = (CreateWork(256), new ManualTime());
+        var work = CreateWork(256);
+        var time = new ManualTime();
         foreach (var seconds in new[] { 0.1, 0.2, 0.4, 0.8, 1.6, 3.2, 6.4, 12.8, 25.6, 30, 30 })
         {
             Assert.Equal(seconds, MeasurePause(isStoreDown: true), 1e-6);

@@ -40,7 +40,8 @@ public sealed class DispatcherTests
         var hanging = new TaskCompletionSource<string[]>();
         _store.Members = hanging.Task;
         Assert.False(dispatcher.HasEnded(work.Lease.Campaign));
-        var (second, third) = (dispatcher.AcquireWorkAsync(1), dispatcher.AcquireWorkAsync(2));
+        var second = dispatcher.AcquireWorkAsync(1);
+        var third = dispatcher.AcquireWorkAsync(2);
         Assert.False(second.IsCompleted || third.IsCompleted);
         _store.Calls.Clear();
         _time.Advance(TimeSpan.FromSeconds(3.5));
@@ -85,8 +86,10 @@ public sealed class DispatcherTests
         Assert.NotNull(await dispatcher.AcquireWorkAsync(0));
     }
 
-    private Task SendHeartbeat(string silo, long workerBytes) => _inner.WriteHeartbeatAsync(silo, JsonSerializer.SerializeToUtf8Bytes(
-        new HeartbeatService.HeartbeatPayload(ClusterVersion.Compute(BuiltInComponents.Catalog), 0, HeartbeatService.Working, 0, 0,
+    private Task SendHeartbeat(string silo, long workerBytes) =>
+        _inner.WriteHeartbeatAsync(silo, JsonSerializer.SerializeToUtf8Bytes(
+        new HeartbeatService.HeartbeatPayload(
+            ClusterVersion.Compute(BuiltInComponents.Catalog), 0, HeartbeatService.Working, 0, 0,
             [HeartbeatService.WorkerActivity.Idle], "host", workerBytes)));
 
     private async Task<Dispatcher> Start(CellSize size = default)
@@ -96,7 +99,8 @@ public sealed class DispatcherTests
         var plans = new PlanCache(campaigns, TestCluster.Catalog);
         var fence = new SiloFence();
         _heartbeat = new HeartbeatService(
-            store, "here", 3, ClusterVersion.Compute(BuiltInComponents.Catalog), _time, fence, NullLogger<HeartbeatService>.Instance)
+            store, "here", 3, ClusterVersion.Compute(
+                BuiltInComponents.Catalog), _time, fence, NullLogger<HeartbeatService>.Instance)
         {
             WorkerBytes = 1_000,
         };

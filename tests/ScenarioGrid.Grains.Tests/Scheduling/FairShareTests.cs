@@ -10,7 +10,8 @@ public sealed class FairShareTests
     public void Campaigns_share_the_workers_by_priority_regardless_of_cell_size() =>
         Gen.Select(Gen.Double[1, 100], Gen.Double[1, 100], Gen.Double[1, 100]).Sample((low, normal, high) =>
         {
-            var (fair, given) = (new FairShare(), new Dictionary<string, double>());
+            var fair = new FairShare();
+            var given = new Dictionary<string, double>();
             CampaignRecord[] all =
                 [Record("l", Priority.Low), Record("n", Priority.Normal), Record("h", Priority.High)];
             double[] sizes = [low, normal, high];

@@ -22,13 +22,17 @@ public sealed class WorkerSlotTests
         var watched = (SpyStore)(object)store;
         watched.Inner = new MemoryStore(TimeProvider.System);
         var campaigns = new CampaignRepository(store, new AdmissionLimits());
-        var (fence, signal, time) = (new SiloFence(), new WorkSignal(), TimeProvider.System);
+        var fence = new SiloFence();
+        var signal = new WorkSignal();
+        var time = TimeProvider.System;
         var heartbeat = new HeartbeatService(
-            store, "here", 2, ClusterVersion.Compute(BuiltInComponents.Catalog), time, fence, NullLogger<HeartbeatService>.Instance);
+            store, "here", 2, ClusterVersion.Compute(
+                BuiltInComponents.Catalog), time, fence, NullLogger<HeartbeatService>.Instance);
         await heartbeat.StartAsync();
         var dispatcher = new Dispatcher(store, campaigns, new PlanCache(campaigns, TestCluster.Catalog),
             new ClusterView(heartbeat, time), heartbeat, fence, signal, time, NullLogger<Dispatcher>.Instance);
-        await campaigns.AcceptAsync(new CampaignSubmission(ReferenceCampaign.Text(paths: 16, skipIdle: false), 64), "job", 1,
+        await campaigns.AcceptAsync(
+            new CampaignSubmission(ReferenceCampaign.Text(paths: 16, skipIdle: false), 64), "job", 1,
             "ann", ClusterVersion.Compute(BuiltInComponents.Catalog));
 
         using var stop = new CancellationTokenSource();

@@ -91,7 +91,8 @@ public sealed partial class InvariantChecker(EventLoop loop, SimulatedStore stor
         ShardRecord? record = null;
         for (var cell = 0L; cell < cells; cell++)
         {
-            var (shard, index) = ((int)(cell / ScenarioGrid.Client.Contracts.Shard.Capacity), (int)(cell % ScenarioGrid.Client.Contracts.Shard.Capacity));
+            var shard = (int)(cell / Shard.Capacity);
+            var index = (int)(cell % Shard.Capacity);
             record = index == 0 ? ShardRecord.Read(Read(StoreKeys.Shard(campaign, shard))!) : record;
             yield return record!.Failed.Contains(index)
                 ? new CellResult(cell, [], "failed")
@@ -149,11 +150,12 @@ public sealed partial class InvariantChecker(EventLoop loop, SimulatedStore stor
         var seed = ReadSeed(campaign);
         var entries = change.Effects.OfType<StoreEffect.Append>()
             .Where(e => e.Key == StoreKeys.Results(campaign, shard)).SelectMany(e => PackedResults.Read(e.Entry))
-            .ToDictionary(r => (int)(r.Cell - ScenarioGrid.Client.Contracts.Shard.FirstCell(shard)));
+            .ToDictionary(r => (int)(r.Cell - Shard.FirstCell(shard)));
         for (var index = 0; index < after.Count; index++)
         {
             var isNew = after.Done.Contains(index) && !before.Done.Contains(index);
-            var isCorrected = MayBeWrong && before.Done.Contains(index) && before.GetHash(index) != after.GetHash(index);
+            var isCorrected = MayBeWrong && before.Done.Contains(index) && before.GetHash(index) != after.GetHash(
+                index);
             Require((isNew || (isCorrected && after.Done.Contains(index))) == entries.ContainsKey(index),
                 $"{name}: the stored results differ from the counted results at cell {index}");
             if (before.Done.Contains(index) && !after.Done.Contains(index))
@@ -186,7 +188,8 @@ public sealed partial class InvariantChecker(EventLoop loop, SimulatedStore stor
         string name, CellBehaviour behaviour, CellResult result, bool isDeath, int index, CellResult expected)
     {
         var isExpected =
-            PackedResults.ComputeHash(result.ToCanonicalBytes()) == PackedResults.ComputeHash(expected.ToCanonicalBytes());
+            PackedResults.ComputeHash(result.ToCanonicalBytes()) == PackedResults.ComputeHash(
+                expected.ToCanonicalBytes());
         if (isDeath && behaviour != CellBehaviour.Crashes)
         {
             HealthyQuarantined++;
@@ -227,8 +230,8 @@ public sealed partial class InvariantChecker(EventLoop loop, SimulatedStore stor
             var isRight = after.ResultHash == CellResult.Hash(GetExpectedResults(after.Id, after.Cells));
             var isDisputed = counters.GetValueOrDefault(CounterNames.Disputed) > 0;
             Require(isRight || MayBeWrong, $"{after.Id}: hash differs");
-            (UndetectedWrong, Disputed) = (UndetectedWrong + (isRight || isDisputed ? 0 : 1),
-                Disputed + (isDisputed ? 1 : 0));
+            UndetectedWrong = UndetectedWrong + (isRight || isDisputed ? 0 : 1);
+            Disputed = Disputed + (isDisputed ? 1 : 0);
             Require(counters[CounterNames.Done] == after.Cells,
                 $"{after.Id}: completed, counters {string.Join(' ', counters)}");
         }

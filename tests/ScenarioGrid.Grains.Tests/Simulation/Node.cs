@@ -7,7 +7,8 @@ public sealed class Node
 
     public Node(EventLoop loop, string name)
     {
-        (Loop, Name) = (loop, name);
+        Loop = loop;
+        Name = name;
         Context = new NodeContext(this);
         Time = new NodeTime(this);
     }

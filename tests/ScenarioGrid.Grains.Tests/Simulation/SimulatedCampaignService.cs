@@ -19,7 +19,8 @@ public sealed class SimulatedCampaignService(Simulation simulation, Node client)
 
     public Task<CampaignStatus[]> ListAsync(Caller caller) => Call(f => f.ListAsync(caller));
 
-    public Task<CampaignStatus> GetStatusAsync(string campaign, Caller caller) => Call(f => f.GetStatusAsync(campaign, caller));
+    public Task<CampaignStatus> GetStatusAsync(string campaign, Caller caller) =>
+        Call(f => f.GetStatusAsync(campaign, caller));
 
     public Task<CampaignSubmission> GetSubmissionAsync(string campaign, Caller caller) =>
         Call(f => f.GetSubmissionAsync(campaign, caller));
@@ -27,7 +28,8 @@ public sealed class SimulatedCampaignService(Simulation simulation, Node client)
     public Task<ShardPage> GetResultsAsync(string campaign, int shard, long from, Caller caller) =>
         Call(f => f.GetResultsAsync(campaign, shard, from, caller));
 
-    public Task<LogPage> GetLogAsync(string campaign, long from, Caller caller) => Call(f => f.GetLogAsync(campaign, from, caller));
+    public Task<LogPage> GetLogAsync(string campaign, long from, Caller caller) =>
+        Call(f => f.GetLogAsync(campaign, from, caller));
 
     public Task<CampaignStatus> CancelAsync(string campaign, string reason, Caller caller) =>
         Call(f => f.CancelAsync(campaign, reason, caller));

@@ -21,7 +21,9 @@ public sealed class SimulatedClient
 
     public SimulatedClient(Simulation simulation, int number)
     {
-        (_simulation, _loop, _number) = (simulation, simulation.Loop, number);
+        _simulation = simulation;
+        _loop = simulation.Loop;
+        _number = number;
         Node = new Node(_loop, $"client{number}");
         _service = new SimulatedCampaignService(simulation, Node);
         _caller = new Caller($"user{number}", Role.Submitter);
@@ -35,7 +37,8 @@ public sealed class SimulatedClient
     {
         await Wait(0, 15);
         var id = _loop.Chance(0.5) ? $"job{_number}" : null;
-        var status = await RunToEnd(NewSubmission(id), mayCancel: _simulation.Options.ClientsManageCampaigns && _loop.Chance(0.4));
+        var status = await RunToEnd(
+            NewSubmission(id), mayCancel: _simulation.Options.ClientsManageCampaigns && _loop.Chance(0.4));
         if (status is { State: CampaignState.Completed, Failed: > 0 } && _simulation.Options.ClientsManageCampaigns)
         {
             await Tolerate("NOT_ENDED", () => _service.RetryAsync(status.Campaign, _caller));
@@ -128,7 +131,8 @@ public sealed class SimulatedClient
 
         if (before == Losses && CellResult.Hash(results.Values) != status.ResultHash)
         {
-            _loop.ReportViolation($"{status.Campaign}: the {results.Count} results read do not match the campaign's hash");
+            _loop.ReportViolation(
+                $"{status.Campaign}: the {results.Count} results read do not match the campaign's hash");
         }
     }
 

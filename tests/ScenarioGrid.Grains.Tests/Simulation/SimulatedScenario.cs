@@ -43,7 +43,8 @@ public static class SimulatedCells
             if (draw < 0)
             {
                 var drawn = (CellBehaviour)(behaviour + 1);
-                return drawn is CellBehaviour.Crashes or CellBehaviour.Hangs && !mayKill ? CellBehaviour.Succeeds : drawn;
+                return drawn is CellBehaviour.Crashes or CellBehaviour.Hangs && !mayKill
+                    ? CellBehaviour.Succeeds : drawn;
             }
         }
 
@@ -88,7 +89,8 @@ public sealed class SimulatedScenario(
             throw GridExceptionFilter.ToGridException(e, nameof(Begin));
         }
 
-        (_lease, _remaining) = (lease, 0);
+        _lease = lease;
+        _remaining = 0;
         _cells.Clear();
         foreach (var cell in lease.Cells)
         {
@@ -100,7 +102,9 @@ public sealed class SimulatedScenario(
     {
         cancellation.ThrowIfCancellationRequested();
         var loop = silo.Node.Loop;
-        var (results, ended, spent) = (new List<byte[]>(), new List<long>(), 0.0);
+        var results = new List<byte[]>();
+        var ended = new List<long>();
+        var spent = 0.0;
         while (_cells.Count > 0 && spent < options.SliceSeconds)
         {
             var cell = _cells.Peek();

@@ -34,7 +34,8 @@ public sealed class SimulatedSilo
         var plans = new PlanCache(campaigns, TestCluster.Catalog);
         var signal = new WorkSignal();
         var log = new TraceLog(Node);
-        Heartbeat = new HeartbeatService(store, name, simulation.Options.Slots, ClusterVersion.Compute(BuiltInComponents.Catalog),
+        Heartbeat = new HeartbeatService(
+            store, name, simulation.Options.Slots, ClusterVersion.Compute(BuiltInComponents.Catalog),
             time, Fence, log.Create<HeartbeatService>());
         var cluster = new ClusterView(Heartbeat, time);
         var dispatcher = new Dispatcher(

@@ -14,7 +14,8 @@ public sealed class SimulatedStore
 
     public SimulatedStore(EventLoop loop)
     {
-        (_loop, _clock) = (loop, new StoreClock(loop));
+        _loop = loop;
+        _clock = new StoreClock(loop);
         Contents = new MemoryStore(_clock);
         Checker = new InvariantChecker(loop, this);
     }

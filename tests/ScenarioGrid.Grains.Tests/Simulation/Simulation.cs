@@ -18,9 +18,11 @@ public sealed class Simulation
 
     public Simulation(int seed, SimulationOptions options, bool isTraced = false)
     {
-        (Options, Loop) = (options, new EventLoop(seed, isTraced));
+        Options = options;
+        Loop = new EventLoop(seed, isTraced);
         Store = new SimulatedStore(Loop);
-        (Store.Checker.MayKill, Store.Checker.MayBeWrong) = (options.MayKill, options.FaultySilos > 0);
+        Store.Checker.MayKill = options.MayKill;
+        Store.Checker.MayBeWrong = options.FaultySilos > 0;
         _hosts = [.. Enumerable.Range(1, options.Silos).Select(h => new Host(this, h))];
     }
 
@@ -41,7 +43,8 @@ public sealed class Simulation
     public int FaultsInjected { get; private set; }
 
     /// <summary>The silos that are serving clients.</summary>
-    public IReadOnlyList<SimulatedSilo> LiveSilos => [.. _hosts.Select(h => h.Silo).Where(s => s.IsUp && !s.Node.IsDead)];
+    public IReadOnlyList<SimulatedSilo> LiveSilos =>
+        [.. _hosts.Select(h => h.Silo).Where(s => s.IsUp && !s.Node.IsDead)];
 
     public void RecordExecution(string campaign, long cell) =>
         _executed[(campaign, cell)] = _executed.GetValueOrDefault((campaign, cell)) + 1;
@@ -154,7 +157,8 @@ public sealed class Simulation
 
         public Host(Simulation simulation, int number)
         {
-            (_simulation, _number) = (simulation, number);
+            _simulation = simulation;
+            _number = number;
             Silo = Start();
         }
 

@@ -54,7 +54,8 @@ public sealed record SimulationOptions
     public static SimulationOptions FromSeed(int seed)
     {
         var random = new Random(seed);
-        var (silos, slots) = (random.Next(1, 6), random.Next(1, 4));
+        var silos = random.Next(1, 6);
+        var slots = random.Next(1, 4);
         var cellSeconds = new[] { 0.01, 0.05, 0.3, 1.5 }[random.Next(4)];
         var kinds = Enum.GetValues<FaultKind>().Where(k => k != FaultKind.StoreWipe || random.Next(10) == 0)
             .Where(k => k != FaultKind.StoreRollback || random.Next(3) == 0)

@@ -26,7 +26,12 @@ public sealed class SimulationTests(ITestOutputHelper output)
         var seeds = int.TryParse(Environment.GetEnvironmentVariable("SCENARIOGRID_SIM_SEEDS"),
             CultureInfo.InvariantCulture, out var wanted) ? wanted : SeedsByDefault;
         var violations = new List<string>();
-        var (faults, completed, quarantined, repeated, silosLost, cells) = (0, 0, 0, 0, 0, 0L);
+        var faults = 0;
+        var completed = 0;
+        var quarantined = 0;
+        var repeated = 0;
+        var silosLost = 0;
+        var cells = 0L;
         for (var seed = 1; seed <= seeds && violations.Count < 20; seed++)
         {
             var simulation = new Simulation(seed, SimulationOptions.FromSeed(seed));
@@ -64,7 +69,8 @@ public sealed class SimulationTests(ITestOutputHelper output)
     {
         for (var seed = 1; seed <= 5; seed++)
         {
-            var (first, second) = (RunTraced(seed), RunTraced(seed));
+            var first = RunTraced(seed);
+            var second = RunTraced(seed);
             Assert.Equal(first.Loop.Lines, second.Loop.Lines);
             Assert.Equal(first.Loop.TraceHash, second.Loop.TraceHash);
             Assert.NotEqual(first.Loop.TraceHash, RunTraced(seed + 100).Loop.TraceHash);
@@ -85,7 +91,8 @@ public sealed class SimulationTests(ITestOutputHelper output)
         {
             var simulation = new Simulation(seed, new SimulationOptions
             {
-                Silos = 2 + seed % 2, FailingSilos = 1, Faults = [FaultKind.StoreRestart, FaultKind.UnreliableNetwork, FaultKind.Slow],
+                Silos = 2 + seed % 2, FailingSilos = 1, Faults = [FaultKind.StoreRestart, FaultKind.UnreliableNetwork,
+                    FaultKind.Slow],
             });
             Assert.Null(simulation.Run());
             Assert.True(simulation.Store.Checker.Completed > 0);
@@ -119,7 +126,8 @@ public sealed class SimulationTests(ITestOutputHelper output)
     {
         for (var seed = 1; seed <= 10; seed++)
         {
-            var simulation = new Simulation(seed, new SimulationOptions { Silos = 2, FaultySilos = 1, VerifiedShare = 1 });
+            var simulation = new Simulation(
+                seed, new SimulationOptions { Silos = 2, FaultySilos = 1, VerifiedShare = 1 });
             Assert.Null(simulation.Run());
             Assert.True(simulation.Store.Checker is { Disputed: > 0, UndetectedWrong: 0 }, $"seed {seed}");
             Assert.Empty(simulation.Store.FaultySilos);

@@ -11,7 +11,8 @@ namespace ScenarioGrid.Grains.Tests.Simulation;
 /// Probability that a request or response is delayed by up to <paramref name="MaxDelaySeconds"/>.
 /// </param>
 /// <param name="MaxDelaySeconds">Maximum delay, in seconds.</param>
-public sealed record LinkFaults(double RequestLost, double ResponseLost, double Duplicated, double Delayed, double MaxDelaySeconds)
+public sealed record LinkFaults(
+    double RequestLost, double ResponseLost, double Duplicated, double Delayed, double MaxDelaySeconds)
 {
     public static LinkFaults None { get; } = new(0, 0, 0, 0, 0);
 }
@@ -29,7 +30,8 @@ public sealed class StoreLink(EventLoop loop, Node node, SimulatedStore store, F
         Call($"take {counter}", s => s.TakeNextAsync(counter, limit, set, require),
             isWrite: true);
 
-    public Task<Dictionary<string, long>> GetCountersAsync(string key) => Call($"counters {key}", s => s.GetCountersAsync(key));
+    public Task<Dictionary<string, long>> GetCountersAsync(string key) =>
+        Call($"counters {key}", s => s.GetCountersAsync(key));
 
     public Task<string[]> GetMembersAsync(string key) => Call($"members {key}", s => s.GetMembersAsync(key));
 

@@ -76,7 +76,8 @@ public class BridgeKeyCompromiseTests
     public void The_success_rate_equals_the_probability_of_compromising_a_quorum()
     {
         // Each of five keys is compromised with probability 1 - exp(-effort T). Three allow an immediate theft.
-        const int Paths = 8192, Days = 10;
+        const int Paths = 8192;
+        const int Days = 10;
         var bridge = new MultisigBridge(new()
         {
             Keys = new() { Signers = new(5), Threshold = new(3), KeyCompromise = new(0), KeyRotation = new(0),

@@ -6,8 +6,10 @@ namespace ScenarioGrid.Models.Tests.Attacks;
 
 public class ChallengeCensorshipTests
 {
-    private const int Moves = 10, Window = 1000;
-    private const double Slot = 12, DefenderBudget = 10_000;
+    private const int Moves = 10;
+    private const int Window = 1000;
+    private const double Slot = 12;
+    private const double DefenderBudget = 10_000;
 
     [Theory]
     [InlineData(1.05, 1)]

@@ -70,7 +70,9 @@ public class DoubleSpendTests
     [Fact]
     public void The_cost_of_a_rented_majority_matches_the_Ethereum_Classic_attack()
     {
-        const double Proceeds = 5.6e6, Block = 3.2 * 7.14, PerBlock = 12_028 * 13.1 / 3600;
+        const double Proceeds = 5.6e6;
+        const double Block = 3.2 * 7.14;
+        const double PerBlock = 12_028 * 13.1 / 3600;
         var attack = new DoubleSpend(new() { Kept = new(1), Rent = new(PerBlock / Block) });
         var harness = Prepare(attack, 3693, 1, 8).Set(attack.RivalShare, 0.51).Set(attack.BlockReward, Block)
             .Set(attack.Prize, Proceeds).Set(attack.Blocks, 3693).Start().Step(2);

@@ -1,4 +1,5 @@
 using ScenarioGrid.Models.Attacks;
+using ScenarioGrid.Models.Formulas.Routing;
 using ScenarioGrid.Models.Tests.Kernel;
 using LiquidityLadder = ScenarioGrid.Models.Formulas.Routing.LiquidityLadder;
 using Parameters = ScenarioGrid.Models.Attacks.StalePriceBorrow.Parameters;
@@ -8,7 +9,11 @@ namespace ScenarioGrid.Models.Tests.Attacks;
 /// <summary>Tests the attack against a venue that fills every order and a lender that grants every loan.</summary>
 public class StalePriceBorrowTests
 {
-    private const double Market = 0.01, Frozen = 0.107, LoanToValue = 0.55, Quote = 1e6, Fee = 0.003;
+    private const double Market = 0.01;
+    private const double Frozen = 0.107;
+    private const double LoanToValue = 0.55;
+    private const double Quote = 1e6;
+    private const double Fee = 0.003;
 
     private static readonly Parameters Fast = new()
     {
@@ -44,7 +49,8 @@ public class StalePriceBorrowTests
     [Fact]
     public void Loans_granted_to_other_attackers_are_not_counted()
     {
-        Scene alone = new(Fast, Frozen, cash: 1e6), one = new(Fast, Frozen, cash: 1e6) { Attackers = 3 };
+        Scene alone = new(Fast, Frozen, cash: 1e6);
+        Scene one = new(Fast, Frozen, cash: 1e6) { Attackers = 3 };
         alone.Step(50);
         one.Step(50);
         Assert.Equal(Value(alone.Attack.Borrowed), Value(one.Attack.Borrowed), tolerance: 1e-3);
@@ -79,8 +85,8 @@ public class StalePriceBorrowTests
     [Fact]
     public void A_liquidity_ladder_gives_the_same_order_as_the_pool_it_describes()
     {
-        var (pool, ladder) = (new Scene(Fast with { Budget = new(1e9) }, Frozen, 1e8),
-            new Scene(Fast with { Budget = new(1e9) }, Frozen, 1e8, hasLadder: true));
+        var pool = new Scene(Fast with { Budget = new(1e9) }, Frozen, 1e8);
+        var ladder = new Scene(Fast with { Budget = new(1e9) }, Frozen, 1e8, hasLadder: true);
         pool.Step(1);
         ladder.Step(1);
         var expected = Value(pool.Attack.Purchases.Order);
@@ -95,7 +101,8 @@ public class StalePriceBorrowTests
         var attack = scene.Attack;
         for (var tick = 0; tick < 60; tick++)
         {
-            var (usd, coins) = (Value(attack.Cash) + Value(attack.Purchases.Open), Value(attack.Inventory));
+            var usd = Value(attack.Cash) + Value(attack.Purchases.Open);
+            var coins = Value(attack.Inventory);
             scene.Step(1);
             var change = Value(attack.Cash) + Value(attack.Purchases.Open) - usd;
             Assert.Equal(Value(attack.Received) - Value(attack.Paid), change, 1e-9 * 1e6);
@@ -140,14 +147,21 @@ public class StalePriceBorrowTests
     private sealed class Scene
     {
         private readonly Harness _harness;
-        private readonly double _oracle, _supplyCap;
-        private double _asked, _posted, _owed, _ordered;
+        private readonly double _oracle;
+        private readonly double _supplyCap;
+        private double _asked;
+        private double _posted;
+        private double _owed;
+        private double _ordered;
 
         public Scene(
             Parameters parameters, double oracle, double cash, bool hasLadder = false, double onset = 0,
             double supplyCap = 1e15)
         {
-            (Attack, Cash, _oracle, _supplyCap) = (new(parameters) { Onset = onset }, cash, oracle, supplyCap);
+            Attack = new(parameters) { Onset = onset };
+            Cash = cash;
+            _oracle = oracle;
+            _supplyCap = supplyCap;
             _harness = new Harness(Attack);
             foreach (var (lane, value) in new (Lane, double)[]
             {
@@ -199,7 +213,8 @@ public class StalePriceBorrowTests
                     .Set(Attack.UnpaidLoan.Lender.TotalRequested, _asked * Attackers)
                     .Set(Attack.UnpaidLoan.Lender.SupplyRoom, _supplyCap / _oracle - _posted);
                 _posted += Value(Attack.UnpaidLoan.Lender.AttackCollateral);
-                (_asked, _ordered) = (Value(Attack.UnpaidLoan.Lender.AttackDebt), Value(Attack.Purchases.Order));
+                _asked = Value(Attack.UnpaidLoan.Lender.AttackDebt);
+                _ordered = Value(Attack.Purchases.Order);
             }
         }
 

@@ -1,4 +1,5 @@
 using ScenarioGrid.Models.Attacks;
+using ScenarioGrid.Models.Formulas.Routing;
 using ScenarioGrid.Models.Tests.Kernel;
 using LiquidityLadder = ScenarioGrid.Models.Formulas.Routing.LiquidityLadder;
 using Parameters = ScenarioGrid.Models.Attacks.StolenFundsSale.Parameters;
@@ -10,7 +11,10 @@ namespace ScenarioGrid.Models.Tests.Attacks;
 /// </summary>
 public class StolenFundsSaleTests
 {
-    private const double Price = 2000, Base = 10_000, Fee = 0.003, Seconds = 12;
+    private const double Price = 2000;
+    private const double Base = 10_000;
+    private const double Fee = 0.003;
+    private const double Seconds = 12;
 
     private static readonly Parameters Fast = new()
     {
@@ -26,7 +30,8 @@ public class StolenFundsSaleTests
             {
                 var scene = new Scene(
                     Fast with { FreezeTime = new(freeze), SellImpact = new(impact), Pace = new(pace) }, latency);
-                var (taken, sold) = (0.0, 0.0);
+                var taken = 0.0;
+                var sold = 0.0;
                 for (var tick = 0; tick < 60; tick++)
                 {
                     scene.Step(stolen: tick % 7 == 3 ? stolen : 0, isDraining: tick < 30);
@@ -97,7 +102,8 @@ public class StolenFundsSaleTests
         }
 
         // Half is sold at the full price, in five orders of 120,000 USD.
-        var (full, half) = (Profit(1), Profit(0.5));
+        var full = Profit(1);
+        var half = Profit(0.5);
         Assert.InRange(full, 0.98 * 1.2e6, 1.2e6);
         Assert.Equal(0.75 * full, half, 0.01 * full);
     }
@@ -148,7 +154,9 @@ public class StolenFundsSaleTests
         private readonly Harness _harness;
         private readonly Queue<(double Sold, double Paid)> _orders = new();
         private readonly (double Limit, double Room, double Cash) _lender;
-        private double _stolen, _lent, _asked;
+        private double _stolen;
+        private double _lent;
+        private double _asked;
 
         public Scene(Parameters parameters, double latency = 1, bool hasLadder = false, double onset = 0,
             (double Limit, double Room, double Cash) lender = default)

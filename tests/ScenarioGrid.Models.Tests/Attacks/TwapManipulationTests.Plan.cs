@@ -57,9 +57,8 @@ public partial class TwapManipulationTests
     public void A_truncated_mean_is_moved_to_the_target_at_a_higher_cost()
     {
         var attack = Unconditional with { Push = Unconditional.Push with { HoldTime = new(240) } };
-        var (free, bound) = (
-            new Scene(attack, TwapOracle.Average.Geometric),
-            new Scene(attack, TwapOracle.Average.Geometric, truncation: 1000));
+        var free = new Scene(attack, TwapOracle.Average.Geometric);
+        var bound = new Scene(attack, TwapOracle.Average.Geometric, truncation: 1000);
         free.Step(21);
         bound.Step(21);
         Assert.Equal(1.1 * Price, Value(bound.Oracle.OracleAnswer.Price), 1e-6 * Price);
@@ -164,7 +163,8 @@ public partial class TwapManipulationTests
             },
             Patience = new(1e6),
         });
-        var (harness, push) = (new Harness(attack, Paths, seconds), attack.SpotPush);
+        var harness = new Harness(attack, Paths, seconds);
+        var push = attack.SpotPush;
         var trader = push.Trader;
         harness.Set(attack.OracleWindow, 1800).Set(attack.OraclePrice, Price).Set(trader.Sales.Spot, Price);
         harness.Set(trader.Sales.Reserve, 1000).Set(trader.Purchases.Reserve, 1000 * Price);

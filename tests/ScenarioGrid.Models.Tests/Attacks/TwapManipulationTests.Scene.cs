@@ -12,7 +12,9 @@ public partial class TwapManipulationTests
 {
     internal sealed class Scene
     {
-        private readonly Harness _attack, _oracle, _venue;
+        private readonly Harness _attack;
+        private readonly Harness _oracle;
+        private readonly Harness _venue;
 
         public Scene(
             Parameters parameters, TwapOracle.Average mean, double fee = 0, double onset = 0, double window = 1800,
@@ -33,9 +35,11 @@ public partial class TwapManipulationTests
                 Record = new() { Truncation = new(truncation) },
             });
             Attack = new(parameters) { Onset = onset };
-            (_venue, _oracle) = (new(Venue, seconds: seconds), new(Oracle, seconds: seconds));
+            _venue = new(Venue, seconds: seconds);
+            _oracle = new(Oracle, seconds: seconds);
             _attack = new(Attack, seconds: seconds);
-            var (exchange, record) = (Venue.Ports, Oracle.PoolObservations);
+            var exchange = Venue.Ports;
+            var record = Oracle.PoolObservations;
             _venue.Set(exchange.MarketPrice, Price).Set(exchange.MarketVolatility, 0.8).Set(exchange.ChainIsUp, 1);
             _oracle.Set(record.ChainIsUp, 1);
             record.VenueSpot.Attach(exchange.Spot);
@@ -62,7 +66,8 @@ public partial class TwapManipulationTests
             .Set(Attack.Lender.BorrowLimit, limit).Set(Attack.LenderPrice, lenderPrice);
 
         public void Grant(double loan, double askedByOthers = 0) => _attack
-            .Set(Attack.Lender.Granted, loan).Set(Attack.Lender.TotalRequested, Value(Attack.LoanRequested) + askedByOthers);
+            .Set(Attack.Lender.Granted, loan).Set(
+                Attack.Lender.TotalRequested, Value(Attack.LoanRequested) + askedByOthers);
 
         public void SetBudget(double cash) => _attack.Set(Attack.SpotPush.Trader.Cash, cash);
 

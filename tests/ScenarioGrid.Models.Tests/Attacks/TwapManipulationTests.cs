@@ -8,7 +8,8 @@ namespace ScenarioGrid.Models.Tests.Attacks;
 /// <summary>Tests the attack with an oracle and a venue, connected as the engine connects them.</summary>
 public partial class TwapManipulationTests
 {
-    internal const double Price = 2000, Quote = 5e5;
+    internal const double Price = 2000;
+    internal const double Quote = 5e5;
 
     internal static readonly Parameters Unconditional = new()
     {
@@ -46,7 +47,8 @@ public partial class TwapManipulationTests
                     Unconditional with
                     {
                         TargetMultiple = new(target),
-                        Push = Unconditional.Push with { HoldTime = new(12 * blocks), Regime = regime, Financing = new(0.1),
+                        Push = Unconditional.Push with { HoldTime = new(12 * blocks), Regime = regime,
+                            Financing = new(0.1),
                             ProposerShare = new(0.5) },
                         Exposure = new(100),
                     },

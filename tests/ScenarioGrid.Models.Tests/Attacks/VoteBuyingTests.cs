@@ -6,7 +6,9 @@ namespace ScenarioGrid.Models.Tests.Attacks;
 /// <summary>Compound, July 2024: 633,636 votes to beat at 48.1 USD each, for a treasury of 24M USD.</summary>
 public class VoteBuyingTests
 {
-    private const double Price = 48.1, Votes = 633_636, Treasury = 24e6;
+    private const double Price = 48.1;
+    private const double Votes = 633_636;
+    private const double Treasury = 24e6;
 
     private static readonly VoteBuying.Parameters Buyer = new()
     {
@@ -41,7 +43,8 @@ public class VoteBuyingTests
 
     [Fact]
     public void The_attack_does_not_start_if_the_votes_exceed_the_budget() =>
-        Assert.Equal((int)AttackBlocker.InsufficientBudget, Value(Run(Buyer with { Budget = new(30e6) }).Attack.Obstacle));
+        Assert.Equal(
+            (int)AttackBlocker.InsufficientBudget, Value(Run(Buyer with { Budget = new(30e6) }).Attack.Obstacle));
 
     [Theory]
     [InlineData(1, AttackBlocker.None, Votes)]

@@ -130,7 +130,8 @@ public class LiquidityRebalancerTests
     public void The_transfer_cost_is_proportional_to_the_value_moved()
     {
         var fixture = new Fixture(Immediate with { Cost = new(0.01) }, 3e6, 1e6);
-        var (taken, cost) = (0.0, 0.0);
+        var taken = 0.0;
+        var cost = 0.0;
         for (var tick = 0; tick < 300; tick++)
         {
             fixture.Step();

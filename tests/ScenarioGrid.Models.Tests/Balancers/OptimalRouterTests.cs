@@ -109,7 +109,8 @@ public class OptimalRouterTests
         Gen.Select(Gen.Double[0.1, 500], Gen.Double[1, 60], Gen.Double[0, 0.02], Gen.Bool).Sample(
             (order, depth, fee, isSell) =>
             {
-                var (router, harness) = Make(NoSlippageLimit, (1000, 2e6, 0.003), (500, 1.01e6, fee), (100, 1.98e5, 0.0005));
+                var (router, harness) = Make(
+                    NoSlippageLimit, (1000, 2e6, 0.003), (500, 1.01e6, fee), (100, 1.98e5, 0.0005));
                 SetLadder(router, harness, 1, 1000, depth);
                 harness.Set(isSell ? router.RoutedOrders.Sell : router.RoutedOrders.Buy, isSell ? order : order * 2000);
                 harness.Step();
@@ -264,7 +265,8 @@ public class OptimalRouterTests
         harness.Set(router.ChainIsUp, 0).Set(router.User.Sell, 10).Set(router.User.Buy, 2e4)
             .Set(router.RoutedOrders.Sell, 5).Step();
         harness.Set(router.User.Sell, 0).Set(router.User.Buy, 0).Set(router.RoutedOrders.Sell, 0);
-        var (cancelled, ticks) = (0.0, 10);
+        var cancelled = 0.0;
+        var ticks = 10;
         harness.Step(ticks, _ => cancelled += Value(router.UserCancelled));
         cancelled += Value(router.UserCancelled);
         Assert.Equal(10 * Math.Exp(-ticks * 12 / 120.0), Value(router.User.BacklogBase), 1e-9);

@@ -28,7 +28,8 @@ internal static class RouterRig
         Parameters parameters, int paths, params (double Base, double Quote, double Fee)[] pools)
     {
         var router = new OptimalRouter(parameters);
-        var (harness, venues) = (new Harness(router, paths, lists: pools.Length), router.Venues);
+        var harness = new Harness(router, paths, lists: pools.Length);
+        var venues = router.Venues;
         for (var v = 0; v < pools.Length; v++)
         {
             harness.Set(venues.Base[v], pools[v].Base).Set(venues.Quote[v], pools[v].Quote);
@@ -64,7 +65,8 @@ internal static class RouterRig
     /// <summary>Makes a venue fill a share of its legs without changing its reserves.</summary>
     internal static void Fill(OptimalRouter router, Harness harness, int v, double share)
     {
-        double sold = share * Value(router.Sales.Order[v]), spent = share * Value(router.Purchases.Order[v]);
+        var sold = share * Value(router.Sales.Order[v]);
+        var spent = share * Value(router.Purchases.Order[v]);
         var (x, y, gamma) = Pool(router, v);
         var bid = sold > 0 ? ConstantProduct.AmountOut(sold, x, y, gamma)[0] / sold : gamma * y / x;
         var ask = spent > 0 ? spent / ConstantProduct.AmountOut(spent, y, x, gamma)[0] : y / x / gamma;

@@ -7,7 +7,8 @@ namespace ScenarioGrid.Models.Tests.Bonds;
 
 public class PrincipalTokenVenueTests
 {
-    private const double Day = 86_400, InitialYield = 0.1;
+    private const double Day = 86_400;
+    private const double InitialYield = 0.1;
 
     private static readonly Parameters Quiet = WithoutBackgroundActivity(new Parameters());
 

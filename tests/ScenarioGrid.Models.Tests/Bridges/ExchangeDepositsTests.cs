@@ -60,7 +60,8 @@ public class ExchangeDepositsTests
     [Fact]
     public void The_pause_after_a_theft_caps_the_expected_loss()
     {
-        var p = new ExchangeDeposits.Parameters { Confirmations = new(3), DepositLimit = new(1e6), DoubleSpends = new(1e6) };
+        var p = new ExchangeDeposits.Parameters { Confirmations = new(3), DepositLimit = new(1e6),
+            DoubleSpends = new(1e6) };
         var (desk, harness) = Run(p, 0.1);
         harness.Set(desk.BlockReward, 0).Step();
         Assert.InRange(Value(desk.ExpectedLoss), 0.99e6 / 168, 1e6 / 168);
@@ -128,7 +129,8 @@ public class ExchangeDepositsTests
 
     private static double Value(Lane lane) => lane.Span[0];
 
-    private static (ExchangeDeposits Desk, Harness Harness) Run(ExchangeDeposits.Parameters p, double share, int paths = 8)
+    private static (ExchangeDeposits Desk, Harness Harness) Run(
+        ExchangeDeposits.Parameters p, double share, int paths = 8)
     {
         var desk = new ExchangeDeposits(p);
         var harness = new Harness(desk, paths, Hour).Set(desk.BlockInterval, 600).Set(desk.ChainDelay, 500)

@@ -41,7 +41,8 @@ public class LightClientBridgeTests
     {
         var (bridge, harness) = Run(Quiet);
         harness.Set(bridge.CorruptionRate, 0.01).Step();
-        Assert.Equal(-300e6 * double.ExpM1(-0.01 / 8760), bridge.ForgedProofs.RollupTrustAssumptions.ExpectedLoss.Span[0], tolerance: 1e-6);
+        Assert.Equal(-300e6 * double.ExpM1(-0.01 / 8760),
+            bridge.ForgedProofs.RollupTrustAssumptions.ExpectedLoss.Span[0], tolerance: 1e-6);
     }
 
     [Fact]
@@ -50,8 +51,10 @@ public class LightClientBridgeTests
         var (bridge, harness) = Run(Quiet);
         harness.Set(bridge.Gas.GasPrice, 10).Set(bridge.Gas.NativePrice, 2000).Step();
         Assert.Equal(3 * 600_000 * 10e-9 * 2000, bridge.Escrow.RunningCost.Span[0], tolerance: 1e-9);
-        harness.Set(bridge.ForgedProofs.RollupTrustAssumptions.ProvingTime, 600).Set(bridge.ForgedProofs.RollupTrustAssumptions.ForgeryCost, 1e20)
-            .Set(bridge.ForgedProofs.RollupTrustAssumptions.ProvingCost, 14).Set(bridge.ForgedProofs.RollupTrustAssumptions.AllWork, 6 * 600_000).Step();
+        harness.Set(bridge.ForgedProofs.RollupTrustAssumptions.ProvingTime, 600).Set(
+            bridge.ForgedProofs.RollupTrustAssumptions.ForgeryCost, 1e20)
+            .Set(bridge.ForgedProofs.RollupTrustAssumptions.ProvingCost, 14).Set(
+                bridge.ForgedProofs.RollupTrustAssumptions.AllWork, 6 * 600_000).Step();
         Assert.Equal(7, bridge.Escrow.RunningCost.Span[0]);
         Assert.Equal(3 * 600_000, bridge.ForgedProofs.RollupTrustAssumptions.Work.Span[0], tolerance: 1e-6);
     }

@@ -5,7 +5,8 @@ namespace ScenarioGrid.Models.Tests.Bridges;
 
 public class LiquidityNetworkBridgeTests
 {
-    private const double Hour = 3600, Settlement = Hour + 960;
+    private const double Hour = 3600;
+    private const double Settlement = Hour + 960;
 
     private static readonly LiquidityNetworkBridge.Parameters Calm = new()
     {
@@ -19,7 +20,8 @@ public class LiquidityNetworkBridgeTests
         {
             var p = Calm with { Liquidity = new(liquidity), Outflow = new(outflow), FailureRate = new(rate) };
             var bridge = new LiquidityNetworkBridge(p);
-            var (harness, earned) = (Run(bridge).Start(), 0.0);
+            var harness = Run(bridge).Start();
+            var earned = 0.0;
             for (var tick = 0; tick < 100; tick++)
             {
                 harness.Set(bridge.Confirmations.ReorgDepth, tick % 40 == 30 ? 200 : 0).Step();

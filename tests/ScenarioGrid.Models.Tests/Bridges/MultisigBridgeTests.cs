@@ -46,7 +46,8 @@ public class MultisigBridgeTests
         var bridge = new Run(p, 3600, 64).Ticks(1).Bridge;
         double[] online = [.. bridge.SignerAvailability.SignersOnline.Span];
         Assert.Equal(online.Select(n => n < 4 ? 3600.0 : 0), bridge.Escrow.Downtime.Span.ToArray());
-        Assert.Equal(bridge.SignerAvailability.TimeToQuorum.Span.ToArray().Select(t => 960 + t), bridge.Escrow.Delay.Span.ToArray());
+        Assert.Equal(bridge.SignerAvailability.TimeToQuorum.Span.ToArray().Select(t => 960 + t),
+            bridge.Escrow.Delay.Span.ToArray());
         Assert.Contains(3, online);
         Assert.Contains(4, online);
     }
@@ -150,10 +151,12 @@ public class MultisigBridgeTests
     {
         for (var path = 0; path < 8; path++)
         {
-            double minted = bridge.Escrow.Minted.Span[path], locked = bridge.Escrow.Locked.Span[path];
+            var minted = bridge.Escrow.Minted.Span[path];
+            var locked = bridge.Escrow.Locked.Span[path];
             var lost = bridge.Theft.StolenFunds.Stolen.Span[path] + bridge.Escrow.Confirmations.Undone.Span[path];
             Assert.True(locked <= minted * (1 + 1e-12) && (lost > 0 || locked == minted), $"{locked:R} for {minted:R}");
-            Assert.True(bridge.Escrow.AwaitingLimiter.Span[path] >= 0 && bridge.Escrow.OutflowLimit.Tokens.Span[path] >= 0);
+            Assert.True(
+                bridge.Escrow.AwaitingLimiter.Span[path] >= 0 && bridge.Escrow.OutflowLimit.Tokens.Span[path] >= 0);
             Assert.True(bridge.Escrow.OutflowLimit.Counted.Sum.Span[path] >= 0);
         }
     }

@@ -70,7 +70,8 @@ public class OptimisticBridgeTests
                 Limits = new() { Limit = Limiter.TokenBucket, BucketCapacity = new(1e6), BucketRate = new(1e6) },
             },
         };
-        const int Paths = 2048, Ticks = 240;
+        const int Paths = 2048;
+        const int Ticks = 240;
         var (bridge, harness) = Run(p, Paths);
         var expected = 0.0;
         for (var tick = 0; tick < Ticks; tick++)

@@ -66,7 +66,8 @@ public partial class ProofOfStakeChainTests
         Assert.Equal(120 * above, chain.ChainPorts.GasPrice.Span[0], 1e-8);
         var byRule = Cdf(Math.Log(2 * above / 6));
         Assert.Equal(byRule, chain.ChainPorts.StaticInclusion.Span[0], 1e-3);
-        Assert.Equal(0.6 * 0.9 + 0.4 * chain.ChainPorts.StaticInclusion.Span[0], chain.ChainPorts.Inclusion.Span[0], 1e-12);
+        Assert.Equal(0.6 * 0.9 + 0.4 * chain.ChainPorts.StaticInclusion.Span[0], chain.ChainPorts.Inclusion.Span[0],
+            1e-12);
         Assert.Equal(12 / chain.ChainPorts.Inclusion.Span[0], chain.ChainPorts.Delay.Span[0], 1e-9);
 
         static double Cdf(double x) => Gaussian.Cdf(x);
@@ -96,7 +97,8 @@ public partial class ProofOfStakeChainTests
     [Fact]
     public void The_blob_fee_is_one_wei_without_demand_and_otherwise_clears_at_the_target()
     {
-        var (none, some) = (new ProofOfStakeChain(Exact), new ProofOfStakeChain(Exact with { BlobDemand = new(0.8) }));
+        var none = new ProofOfStakeChain(Exact);
+        var some = new ProofOfStakeChain(Exact with { BlobDemand = new(0.8) });
         new Harness(none).Start().Set(none.GasMarket.DemandMultiple, 5).Step(100);
         Assert.Equal(1e-9, none.BlobFee.Span[0]);
 

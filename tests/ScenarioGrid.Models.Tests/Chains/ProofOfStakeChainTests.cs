@@ -52,11 +52,14 @@ public partial class ProofOfStakeChainTests
     [InlineData(10_800)]
     public void Long_and_short_ticks_give_the_same_fees(double seconds)
     {
-        var (slow, fast) = (new ProofOfStakeChain(Exact), new ProofOfStakeChain(Exact));
-        var (slowRun, fastRun) = (new Harness(slow, seconds: 12).Start(), new Harness(fast, seconds: seconds).Start());
+        var slow = new ProofOfStakeChain(Exact);
+        var fast = new ProofOfStakeChain(Exact);
+        var slowRun = new Harness(slow, seconds: 12).Start();
+        var fastRun = new Harness(fast, seconds: seconds).Start();
         foreach (var demand in (double[])[1.02, 0.9, 3, 12, 1, 0.98])
         {
-            double burned = 0, used = 0;
+            double burned = 0;
+            double used = 0;
             slowRun.Set(slow.GasMarket.DemandMultiple, demand);
             for (var slot = 0; slot < seconds / 12; slot++)
             {
@@ -114,10 +117,12 @@ public partial class ProofOfStakeChainTests
     [Fact]
     public void A_tick_shorter_than_a_slot_makes_a_block_when_the_slot_ends()
     {
-        var (fine, whole) = (new ProofOfStakeChain(Exact), new ProofOfStakeChain(Exact));
+        var fine = new ProofOfStakeChain(Exact);
+        var whole = new ProofOfStakeChain(Exact);
         var fineRun = new Harness(fine, seconds: 3).Start().Set(fine.GasMarket.DemandMultiple, 2);
         new Harness(whole, seconds: 12).Start().Set(whole.GasMarket.DemandMultiple, 2).Step(7);
-        var (blocks, burned) = (new List<double>(), 0.0);
+        var blocks = new List<double>();
+        var burned = 0.0;
         for (var tick = 0; tick < 28; tick++)
         {
             fineRun.Step();
@@ -192,7 +197,8 @@ public partial class ProofOfStakeChainTests
     [Fact]
     public void A_market_regime_raises_demand_in_the_same_way_as_a_shock()
     {
-        var (regime, shock) = (new ProofOfStakeChain(Exact), new ProofOfStakeChain(Exact));
+        var regime = new ProofOfStakeChain(Exact);
+        var shock = new ProofOfStakeChain(Exact);
         new Harness(regime).Start().Set(regime.GasMarket.MarketDemand, 1.7).Step(30);
         new Harness(shock).Start().Set(shock.GasMarket.DemandMultiple, 1.7).Step(30);
         Assert.Equal(shock.GasMarket.BaseFee.Span[0], regime.GasMarket.BaseFee.Span[0]);
@@ -243,7 +249,8 @@ public partial class ProofOfStakeChainTests
     public void More_demand_never_lowers_the_base_fee() =>
         Gen.Select(Gen.Double[0.1, 8], Gen.Double[1, 2], Gen.Int[1, 40]).Sample((demand, more, ticks) =>
         {
-            var (low, high) = (Run(demand), Run(demand * more));
+            var low = Run(demand);
+            var high = Run(demand * more);
             Assert.True(high.GasMarket.BaseFee.Span[0] >= low.GasMarket.BaseFee.Span[0] * (1 - 1e-12));
 
             ProofOfStakeChain Run(double multiple)

@@ -50,10 +50,12 @@ public class ProofOfWorkChainTests
     public void A_price_crash_reduces_hash_power_slows_the_chain_and_strengthens_the_attacker()
     {
         var (chain, harness) = Run(Calm with { RentableHash = new(0.2), HashElasticity = new(1) });
-        var (reward, share) = (Value(chain.Reorgs.BlockReward), Value(chain.Reorgs.RivalShare));
+        var reward = Value(chain.Reorgs.BlockReward);
+        var share = Value(chain.Reorgs.RivalShare);
         harness.Set(chain.MarketPrice, 30_000).Step(24 * 10);
         Assert.InRange(Value(chain.HashPower), 0.5, 0.8);
-        Assert.Equal(600 * Value(chain.Difficulty) / Value(chain.HashPower), Value(chain.ChainPorts.BlockInterval), 1e-6);
+        Assert.Equal(600 * Value(chain.Difficulty) / Value(chain.HashPower), Value(chain.ChainPorts.BlockInterval),
+            1e-6);
         Assert.True(Value(chain.ChainPorts.BlockInterval) > 700);
         Assert.True(Value(chain.Reorgs.RivalShare) > 1.2 * share);
         Assert.True(Value(chain.Reorgs.BlockReward) < 0.6 * reward);

@@ -14,7 +14,9 @@ public partial class ShardedChainTests
         {
             Balancer = Exact.Balancer with { Assignment = Assignment.Split, MigrationDelay = new(0) },
         };
-        var (one, some, all) = (Run(0), Run(0.6), Run(1));
+        var one = Run(0);
+        var some = Run(0.6);
+        var all = Run(1);
         var hot = 30 * Share(0, 64);
         var sum = 1 - Share(0, 64) + hot;
         for (var path = 0; path < 8; path++)
@@ -119,7 +121,8 @@ public partial class ShardedChainTests
     [Fact]
     public void A_full_shard_delays_messages_and_makes_some_fail()
     {
-        var (soon, late) = (Run(2), Run(200));
+        var soon = Run(2);
+        var late = Run(200);
         Assert.Equal(soon.CrossShardDelay.Span.ToArray(), late.CrossShardDelay.Span.ToArray());
         Assert.True(soon.CrossShardDelay.Span[0] > 3 * 12);
         Assert.True(soon.BrokenMessages.Span[0] > 10 * late.BrokenMessages.Span[0]);

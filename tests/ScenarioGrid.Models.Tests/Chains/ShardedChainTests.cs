@@ -55,7 +55,8 @@ public partial class ShardedChainTests
             Assert.Equal(whole.GasMarket.Tip.Span[0], sharded.GasMarket.Tip.Span[0], 1e-9
                 * whole.GasMarket.Tip.Span[0]);
             Assert.Equal(whole.ChainPorts.Inclusion.Span[0], sharded.ChainPorts.Inclusion.Span[0], 1e-12);
-            Assert.Equal(whole.ChainPorts.Delay.Span[0], sharded.ChainPorts.Delay.Span[0], 1e-9 * whole.ChainPorts.Delay.Span[0]);
+            Assert.Equal(whole.ChainPorts.Delay.Span[0], sharded.ChainPorts.Delay.Span[0],
+                1e-9 * whole.ChainPorts.Delay.Span[0]);
             Assert.Equal(whole.GasMarket.Utilisation.Span[0], sharded.GasMarket.Utilisation.Span[0], 1e-12);
             Assert.Equal(1, sharded.ShardBalancer.Imbalance.Span[0]);
         }, iter: 50);
@@ -79,7 +80,8 @@ public partial class ShardedChainTests
     [Fact]
     public void A_market_regime_raises_demand_in_the_same_way_as_a_shock()
     {
-        var (regime, shock) = (new ShardedChain(Exact), new ShardedChain(Exact));
+        var regime = new ShardedChain(Exact);
+        var shock = new ShardedChain(Exact);
         new Harness(regime).Start().Set(regime.GasMarket.MarketDemand, 1.7).Step(30);
         new Harness(shock).Start().Set(shock.GasMarket.DemandMultiple, 1.7).Step(30);
         Assert.Equal(shock.GasMarket.BaseFee.Span.ToArray(), regime.GasMarket.BaseFee.Span.ToArray());
@@ -94,7 +96,8 @@ public partial class ShardedChainTests
             Balancer = Exact.Balancer with { Assignment = Assignment.Dynamic },
         });
         var harness = new Harness(chain, paths: 16).Start();
-        double[] fees = [.. chain.ShardFee.AllRows], delays = [.. chain.ChainPorts.Delay.Span];
+        double[] fees = [.. chain.ShardFee.AllRows];
+        double[] delays = [.. chain.ChainPorts.Delay.Span];
         harness.Step(20);
         Assert.All(fees.Zip(chain.ShardFee.AllRows.ToArray()), f => Assert.Equal(f.First, f.Second, 1e-9 * f.First));
         Assert.Equal(delays, chain.ChainPorts.Delay.Span.ToArray());
@@ -131,7 +134,8 @@ public partial class ShardedChainTests
     public void More_demand_for_the_hot_app_never_lowers_its_shards_fee() =>
         Gen.Select(Gen.Double[0.1, 30], Gen.Double[1, 4], Gen.Int[1, 40]).Sample((hot, more, ticks) =>
         {
-            var (low, high) = (Run(hot), Run(hot * more));
+            var low = Run(hot);
+            var high = Run(hot * more);
             for (var path = 0; path < 8; path++)
             {
                 Assert.True(high.GasMarket.BaseFee.Span[path] >= low.GasMarket.BaseFee.Span[path] * (1 - 1e-12));
@@ -149,8 +153,10 @@ public partial class ShardedChainTests
     [Fact]
     public void Long_and_short_ticks_give_the_same_fees()
     {
-        var (slow, fast) = (new ShardedChain(Exact), new ShardedChain(Exact));
-        var (slowRun, fastRun) = (new Harness(slow, seconds: 12).Start(), new Harness(fast, seconds: 1200).Start());
+        var slow = new ShardedChain(Exact);
+        var fast = new ShardedChain(Exact);
+        var slowRun = new Harness(slow, seconds: 12).Start();
+        var fastRun = new Harness(fast, seconds: 1200).Start();
         foreach (var hot in (double[])[1, 3, 20, 4, 1])
         {
             var dropped = 0.0;
@@ -187,7 +193,8 @@ public partial class ShardedChainTests
     [Fact]
     public void A_tick_shorter_than_a_slot_makes_a_block_when_the_slot_ends()
     {
-        var (fine, whole) = (new ShardedChain(Exact), new ShardedChain(Exact));
+        var fine = new ShardedChain(Exact);
+        var whole = new ShardedChain(Exact);
         var fineRun = new Harness(fine, seconds: 3).Start().Set(fine.HotAppMultiple, 9);
         new Harness(whole).Start().Set(whole.HotAppMultiple, 9).Step(7);
         var blocks = new List<double>();
@@ -220,8 +227,9 @@ public partial class ShardedChainTests
     }
 
     private static readonly double[] PinnedFees =
-        [186.74005900427716, 186.74005900427724, 186.74005900427724, 186.74005900427716], PinnedDelays =
-        [900.26187430869436, 911.76599490037677, 910.51797997631752, 891.04989484910902];
+        [186.74005900427716, 186.74005900427724, 186.74005900427724, 186.74005900427716];
+    private static readonly double[] PinnedDelays =
+    [900.26187430869436, 911.76599490037677, 910.51797997631752, 891.04989484910902];
 
     private static double Share(int app, int apps) => 1.0 / (app + 1) / Enumerable.Range(1, apps).Sum(k => 1.0 / k);
 }

@@ -8,7 +8,8 @@ namespace ScenarioGrid.Models.Tests.Cryptography;
 /// <summary>Rows CR-9 and CR-10 (Amdahl's law), and properties of the proving queue.</summary>
 public class ProverFleetTests
 {
-    private const double Minute = 60, Load = 2e6;
+    private const double Minute = 60;
+    private const double Load = 2e6;
 
     /// <summary>
     /// A thousand fully parallel machines of 4,000 gas a second each. The test load is half of their capacity.
@@ -108,7 +109,8 @@ public class ProverFleetTests
     [Fact]
     public void The_cheapest_batch_size_balances_proof_cost_against_waiting_cost()
     {
-        const double Rate = 5, Wait = 1e-5;
+        const double Rate = 5;
+        const double Wait = 1e-5;
         double Cost(double size)
         {
             var p = Ideal with { BatchInterval = new(size / Rate), ProverCost = new(0) };

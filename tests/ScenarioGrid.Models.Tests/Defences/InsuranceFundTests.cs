@@ -104,7 +104,9 @@ public class InsuranceFundTests
     [Fact]
     public void The_simulated_ruin_frequency_matches_the_Cramer_Lundberg_formula()
     {
-        const int Paths = 4096, Claims = 800, Steps = 50;
+        const int Paths = 4096;
+        const int Claims = 800;
+        const int Steps = 50;
         var fund = new InsuranceFund(Calm with { Capital = new(10), Loading = new(0.2), ClaimRate = new(1) });
         var harness = new Harness(fund, Paths, Tick.SecondsPerYear / Steps, lists: 1).Start();
         var random = new Random(1);

@@ -116,13 +116,16 @@ public class ServiceLevelTests
         const double Tick = 0.01;
         var monitor = new ServiceLevel(p);
         var ticks = (int)Math.Round(hours / Tick);
-        var (lowest, lost, low) = (1.0, 0.0, 0.0);
+        var lowest = 1.0;
+        var lost = 0.0;
+        var low = 0.0;
         var harness = Calm(monitor, Tick * Hour, ticks);
         for (var tick = 0; tick < ticks; tick++)
         {
             harness.Set(monitor.Backing[0], curve((tick + 0.5) * Tick)).Step();
             lowest = Math.Min(lowest, monitor.Level.Span[0]);
-            (lost, low) = (lost + monitor.Lost.Span[0] / Hour, low + monitor.LowTime.Span[0] / Hour);
+            lost = lost + monitor.Lost.Span[0] / Hour;
+            low = low + monitor.LowTime.Span[0] / Hour;
         }
 
         var recovery = monitor.RecoveryTime.Span[0] / Hour;

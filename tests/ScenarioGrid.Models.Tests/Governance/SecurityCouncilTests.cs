@@ -21,11 +21,13 @@ public class SecurityCouncilTests
     [InlineData(21)]
     public void Simulated_hostile_upgrades_match_the_capture_rate(double hours)
     {
-        const int Paths = 8192, Ticks = 2920;
+        const int Paths = 8192;
+        const int Ticks = 2920;
         var council = new SecurityCouncil(Weak with { UpgradeDelay = new(hours * Hour) });
         var harness = new Harness(council, Paths, 3 * Hour).Start();
         Assert.Equal(Math.Exp(-hours / 5), council.CaptureRate.Span[0], 1e-12);
-        var (captures, stops) = (0.0, 0.0);
+        var captures = 0.0;
+        var stops = 0.0;
         for (var tick = 0; tick < Ticks; tick++)
         {
             harness.Step();

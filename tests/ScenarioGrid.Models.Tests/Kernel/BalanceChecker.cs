@@ -39,7 +39,9 @@ public sealed class BalanceChecker
     {
         for (var path = 0; path < _before.Length; path++)
         {
-            double now = Total(_balances, path), inflow = Total(_inflows, path), outflow = Total(_outflows, path);
+            var now = Total(_balances, path);
+            var inflow = Total(_inflows, path);
+            var outflow = Total(_outflows, path);
             var residual = Math.Abs(now - _before[path] - (inflow - outflow));
             var allowed = 1e-9 * (Math.Abs(inflow) + Math.Abs(outflow))
                 + 1e-12 * (Math.Abs(now) + Math.Abs(_before[path]));

@@ -25,7 +25,9 @@ public sealed class Harness
         int firstPath = 0)
     {
         _component = component;
-        (_seconds, _count, _firstPath) = (seconds, count, firstPath);
+        _seconds = seconds;
+        _count = count;
+        _firstPath = firstPath;
         Paths = (paths + Vec.MaxWidth - 1) / Vec.MaxWidth * Vec.MaxWidth;
         _key = PhiloxKey.Create(seed, component.GetType().Name);
         _sharedKey = PhiloxKey.Create(seed, "");

@@ -9,7 +9,8 @@ namespace ScenarioGrid.Models.Tests.Lending;
 /// </summary>
 public class CdpLendingCrashTests
 {
-    private const int Paths = 16, Ticks = 588;
+    private const int Paths = 16;
+    private const int Ticks = 588;
     private const double InitialPrice = 200;
 
     private static readonly double[][] Markets = CreatePricePaths();
@@ -98,13 +99,15 @@ public class CdpLendingCrashTests
         for (var path = 0; path < Paths; path++)
         {
             var random = new Random(path);
-            var (noise, log) = (0.0, 0.0);
+            var noise = 0.0;
+            var log = 0.0;
             markets[path] = new double[Ticks];
             for (var tick = 0; tick < Ticks; tick++)
             {
                 var hour = tick / 12;
                 log += hour switch { 24 or 25 => -0.405 / 24, 40 or 41 => -0.288 / 24, _ => -0.151 / 540 };
-                var (u, v) = (1 - random.NextDouble(), random.NextDouble());
+                var u = 1 - random.NextDouble();
+                var v = random.NextDouble();
                 noise += 1.5 * Math.Sqrt(300 / 31_536_000.0) * Math.Sqrt(-2 * Math.Log(u)) * Math.Cos(2 * Math.PI * v);
                 noise *= 0.995;
                 markets[path][tick] = InitialPrice * Math.Exp(log + noise);

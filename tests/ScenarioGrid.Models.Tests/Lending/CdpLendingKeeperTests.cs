@@ -71,8 +71,13 @@ public class CdpLendingKeeperTests
         CdpLending.Parameters p, IEnumerable<(double Collateral, double Debt)> positions, double price, double x,
         double y, double gasCost)
     {
-        double repaid = 0, seized = 0, bad = 0, late = 0, sold = 0;
-        double capital = p.Loans.Liquidators.KeeperCapital, slots = p.Loans.Liquidators.LiquidationsPerBlock;
+        double repaid = 0;
+        double seized = 0;
+        double bad = 0;
+        double late = 0;
+        double sold = 0;
+        double capital = p.Loans.Liquidators.KeeperCapital;
+        double slots = p.Loans.Liquidators.LiquidationsPerBlock;
         double size = p.Loans.Borrowers.PositionSize;
         foreach (var (collateral, debt) in positions.OrderBy(q => q.Collateral / q.Debt))
         {

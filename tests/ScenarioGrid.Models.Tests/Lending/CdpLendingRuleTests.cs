@@ -60,7 +60,8 @@ public class CdpLendingRuleTests
     [Fact]
     public void A_higher_threshold_improves_capital_efficiency()
     {
-        LendingRig low = new(Unconstrained with { LiquidationThreshold = new(0.75) }), high = new(Unconstrained);
+        LendingRig low = new(Unconstrained with { LiquidationThreshold = new(0.75) });
+        LendingRig high = new(Unconstrained);
         low.Step(_ => 200);
         high.Step(_ => 200);
         Assert.Equal(0.725, low.Lending.CapitalEfficiency.Span[0], 1e-12);

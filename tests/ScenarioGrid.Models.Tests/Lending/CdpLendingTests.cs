@@ -15,7 +15,8 @@ public class CdpLendingTests
             var lending = rig.Lending;
             for (var tick = 0; tick < 40; tick++)
             {
-                var (usd, tokens) = (Usd(lending), Tokens(rig));
+                var usd = Usd(lending);
+                var tokens = Tokens(rig);
                 StepWithDisturbances(rig, c, tick);
                 Assert.Equal(Usd(lending) - usd, lending.LoanPool.UsdIn.Span[1] - lending.LoanPool.UsdOut.Span[1], 1e-9
                     * usd);
@@ -32,15 +33,18 @@ public class CdpLendingTests
             for (var tick = 0; tick < 40; tick++)
             {
                 StepWithDisturbances(rig, c, tick);
-                double debt = 0, collateral = 0, last = 0;
+                double debt = 0;
+                double collateral = 0;
+                double last = 0;
                 for (var row = 0; row < lending.Borrowers.CohortDebt.Rows; row++)
                 {
-                    var (tokens, owed) = (lending.Borrowers.CohortCollateral.AllRows[row * lending.Debt.Paths + 1],
-                        lending.Borrowers.CohortDebt.AllRows[row * lending.Debt.Paths + 1]);
+                    var tokens = lending.Borrowers.CohortCollateral.AllRows[row * lending.Debt.Paths + 1];
+                    var owed = lending.Borrowers.CohortDebt.AllRows[row * lending.Debt.Paths + 1];
                     Assert.True(tokens >= 0 && owed >= 0);
                     Assert.True(owed == 0 || tokens / owed >= last * (1 - 1e-12));
-                    (debt, collateral, last) = (debt + owed, collateral + tokens,
-                        owed == 0 ? double.MaxValue : tokens / owed);
+                    debt = debt + owed;
+                    collateral = collateral + tokens;
+                    last = owed == 0 ? double.MaxValue : tokens / owed;
                 }
 
                 Assert.Equal(debt * lending.Borrowers.DebtIndex.Span[1], lending.Borrowers.BorrowersDebt.Span[1],
@@ -92,7 +96,8 @@ public class CdpLendingTests
             var after = 200 * (1 - gap) / 1.001;
             rig.Step(_ => after);
             rig.Step(_ => after);
-            var (bad, late) = (rig.Lending.LoanPool.Waterfall.BadDebt.Span[0], rig.Lending.LateLiquidations.Span[0]);
+            var bad = rig.Lending.LoanPool.Waterfall.BadDebt.Span[0];
+            var late = rig.Lending.LateLiquidations.Span[0];
             Assert.True(gap < buffer ? bad <= 0 : bad > 0, $"bad {bad}, gap {gap}, buffer {buffer}, late {late}");
         }, iter: 200);
 
@@ -100,7 +105,8 @@ public class CdpLendingTests
     public void Skipping_calm_paths_does_not_change_the_results() =>
         Cases.Sample(c =>
         {
-            LendingRig skips = new(c.Parameters, count: 30), visits = new(c.Parameters, count: 30);
+            LendingRig skips = new(c.Parameters, count: 30);
+            LendingRig visits = new(c.Parameters, count: 30);
             for (var tick = 0; tick < 30; tick++)
             {
                 visits.Set(visits.Lending.Borrowers.Trigger, 1e300);
@@ -114,7 +120,8 @@ public class CdpLendingTests
     public void A_path_gives_the_same_result_in_any_block_of_paths()
     {
         var parameters = new CdpLending.Parameters();
-        LendingRig whole = new(parameters, paths: 16), part = new(parameters, firstPath: 8);
+        LendingRig whole = new(parameters, paths: 16);
+        LendingRig part = new(parameters, firstPath: 8);
         for (var tick = 0; tick < 60; tick++)
         {
             var price = 200 - 2.0 * tick;
@@ -137,7 +144,8 @@ public class CdpLendingTests
             KeeperCapital = 2 * one.Loans.Liquidators.KeeperCapital,
             InsuranceStart = 2 * one.Loans.LoanPool.InsuranceStart,
         });
-        LendingRig single = new(one, 200, 20e6, count: 60), twice = new(two, 400, 40e6, count: 60);
+        LendingRig single = new(one, 200, 20e6, count: 60);
+        LendingRig twice = new(two, 400, 40e6, count: 60);
         for (var tick = 0; tick < 60; tick++)
         {
             var price = 200 - 2.0 * tick;
@@ -155,7 +163,8 @@ public class CdpLendingTests
     [Fact]
     public void Start_is_idempotent()
     {
-        LendingRig once = new(new CdpLending.Parameters()), twice = new(new CdpLending.Parameters());
+        LendingRig once = new(new CdpLending.Parameters());
+        LendingRig twice = new(new CdpLending.Parameters());
         twice.Start();
         Assert.Equal(Outputs(once), Outputs(twice));
         Assert.Equal(once.Lending.Borrowers.CohortDebt.AllRows.ToArray(),

@@ -77,7 +77,8 @@ public class CompoundLendingTests
     [Fact]
     public void A_shallow_pool_leaves_seized_collateral_unsold()
     {
-        var (deep, shallow) = (After(1e9), After(1e6));
+        var deep = After(1e9);
+        var shallow = After(1e6);
         Assert.Equal(0, deep.Inventory.Span[0]);
         Assert.True(shallow.Inventory.Span[0] > 0);
         Assert.True(shallow.Loans.LoanPool.Waterfall.BadDebt.Span[0] > deep.Loans.LoanPool.Waterfall.BadDebt.Span[0]);

@@ -30,10 +30,13 @@ internal sealed class LendingRig
         Component lender, double price = 200, double poolQuote = 20e6, int paths = 8, double seconds = 300,
         int count = 1_000_000, int lagTicks = 0, double gasPrice = 20, double latency = 1, int firstPath = 0)
     {
-        (Lender, Lending) = (lender, GetLoans(lender));
+        Lender = lender;
+        Lending = GetLoans(lender);
         _harness = new Harness(lender, paths, seconds, count, firstPath: firstPath);
         _lagTicks = lagTicks;
-        (_oracle, _x, _y) = (new double[paths], new double[paths], new double[paths]);
+        _oracle = new double[paths];
+        _x = new double[paths];
+        _y = new double[paths];
         _backlog = new double[paths];
         Array.Fill(_oracle, price);
         Array.Fill(_x, poolQuote / price);
@@ -124,7 +127,8 @@ internal sealed class LendingRig
         _x[path] += sale;
         _y[path] -= paid;
         var k = _x[path] * _y[path];
-        (_x[path], _y[path]) = (Math.Sqrt(k / market), Math.Sqrt(k * market));
+        _x[path] = Math.Sqrt(k / market);
+        _y[path] = Math.Sqrt(k * market);
     }
 
     private void PublishPool()

@@ -65,7 +65,8 @@ public class MakerLendingTests
     private static ((double Free, double DeficitShare, double BadDebt) Result, MakerLending Lending) BlackThursday(
         MakerLending.Parameters p)
     {
-        const int Paths = 16, Ticks = 576;
+        const int Paths = 16;
+        const int Ticks = 576;
         var lending = new MakerLending(p);
         var path = new PricePath(new() { Shape = CrisisShape.BlackThursday2020 });
         var rig = new LendingRig(lending, poolQuote: 60e6, paths: Paths, count: Ticks, lagTicks: 12, gasPrice: 80);
@@ -76,10 +77,10 @@ public class MakerLendingTests
             rig.Step(_ => price);
         }
 
-        var (sold, free) = (lending.Auctions.LotsSold.Span.ToArray().Sum(),
-            lending.Auctions.ZeroBidLots.Span.ToArray().Sum());
-        var (bad, taken) = (lending.Loans.LoanPool.BadDebtRealised.Span.ToArray().Sum(),
-            lending.Auctions.ZeroBidCollateral.Span.ToArray().Sum());
+        var sold = lending.Auctions.LotsSold.Span.ToArray().Sum();
+        var free = lending.Auctions.ZeroBidLots.Span.ToArray().Sum();
+        var bad = lending.Loans.LoanPool.BadDebtRealised.Span.ToArray().Sum();
+        var taken = lending.Auctions.ZeroBidCollateral.Span.ToArray().Sum();
         return ((free / sold, bad / taken, bad / Paths), lending);
     }
 }

@@ -26,7 +26,8 @@ public class RedemptionFeeTests
     [Fact]
     public void The_decay_does_not_depend_on_the_tick_length() =>
         Gen.Select(Gen.Double[1.0, 1e5], Gen.Double[1.0, 1e5]).Sample((a, b) => Assert.Equal(
-            LiquityLending.ComputeDecayFactor(a + b), LiquityLending.ComputeDecayFactor(a) * LiquityLending.ComputeDecayFactor(b), 1e-13));
+            LiquityLending.ComputeDecayFactor(a + b), LiquityLending.ComputeDecayFactor(
+                a) * LiquityLending.ComputeDecayFactor(b), 1e-13));
 
     // BORROWING_FEE_FLOOR .5 %, MAX_BORROWING_FEE 5 %.
     [Theory]

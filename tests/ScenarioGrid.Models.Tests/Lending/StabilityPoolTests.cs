@@ -20,7 +20,8 @@ public class StabilityPoolTests
             Gen.Select(Gen.Double[0.0, 0.9], Gen.Double[0.0, 100]).Array[1, 20]).Sample((deposits, debts) =>
             {
                 var pool = Pool.Create(0);
-                var (balances, gains) = (new List<double>(), new List<double>());
+                var balances = new List<double>();
+                var gains = new List<double>();
                 var snapshots = new List<Pool>();
                 for (var step = 0; step < debts.Length; step++)
                 {

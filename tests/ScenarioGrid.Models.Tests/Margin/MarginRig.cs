@@ -22,7 +22,8 @@ internal sealed class MarginRig
 
     private readonly Harness _harness;
     private readonly double _slippage;
-    private readonly Queue<double[]> _sales = new(), _purchases = new();
+    private readonly Queue<double[]> _sales = new();
+    private readonly Queue<double[]> _purchases = new();
     private readonly (double Base, double Quote)[] _waiting;
 
     public MarginRig(
@@ -34,8 +35,10 @@ internal sealed class MarginRig
         _harness = new Harness(ClearingHouse, paths, seconds, count);
         _waiting = new (double, double)[_harness.Paths];
         _harness.Set(ClearingHouse.PriceCheck.OracleIsValid, 1);
-        _harness.Set(ClearingHouse.Sales.IsUp, 1).Set(ClearingHouse.Purchases.IsUp, 1).Set(ClearingHouse.Sales.Latency, 1);
-        _harness.Set(ClearingHouse.Keepers.ChainIsUp, 1).Set(ClearingHouse.Keepers.Inclusion, 1).Set(ClearingHouse.Keepers.Blocks, 60);
+        _harness.Set(ClearingHouse.Sales.IsUp, 1).Set(ClearingHouse.Purchases.IsUp, 1).Set(
+            ClearingHouse.Sales.Latency, 1);
+        _harness.Set(ClearingHouse.Keepers.ChainIsUp, 1).Set(ClearingHouse.Keepers.Inclusion, 1).Set(
+            ClearingHouse.Keepers.Blocks, 60);
         _harness.Set(ClearingHouse.Keepers.GasBill.NativePrice, 1);
         Depth = depth;
         SetPrices(_ => price);
@@ -86,7 +89,8 @@ internal sealed class MarginRig
             _sales.Enqueue(ClearingHouse.Sales.Order.Span.ToArray());
             _purchases.Enqueue(ClearingHouse.Purchases.Order.Span.ToArray());
             Books.Check();
-            Lane[] totalled = [ClearingHouse.Liquidated, ClearingHouse.Accounts.AdlNotional, ClearingHouse.MarginCalls.MarginAdded];
+            Lane[] totalled = [ClearingHouse.Liquidated, ClearingHouse.Accounts.AdlNotional,
+                ClearingHouse.MarginCalls.MarginAdded];
             foreach (var lane in totalled)
             {
                 Totals[lane] = Totals.GetValueOrDefault(lane) + lane.Span[0];
@@ -105,7 +109,8 @@ internal sealed class MarginRig
             return;
         }
 
-        var (sales, purchases) = (_sales.Dequeue(), _purchases.Dequeue());
+        var sales = _sales.Dequeue();
+        var purchases = _purchases.Dequeue();
         for (var path = 0; path < _harness.Paths; path++)
         {
             ClearingHouse.Sales.Fill.Span[path] = ClearingHouse.Purchases.Fill.Span[path] = Filled;

@@ -58,7 +58,8 @@ public partial class PerpetualMarginTests
         Assert.Equal(0, rig.ClearingHouse.Keepers.GasUsed.Span[0]);
 
         rig.Step(94);
-        Assert.Equal(rig.ClearingHouse.InFlight.Span[0] * 94 / 20_000 * 500_000, rig.ClearingHouse.Keepers.GasUsed.Span[0],
+        Assert.Equal(
+            rig.ClearingHouse.InFlight.Span[0] * 94 / 20_000 * 500_000, rig.ClearingHouse.Keepers.GasUsed.Span[0],
             tolerance: 1);
     }
 }

@@ -50,8 +50,10 @@ public partial class PerpetualMarginTests
 
         rig.Step(trigger * (1 + side * 1e-3), ticks: 5);
         Assert.Equal(100e6 * trigger / 100, rig.Totals[rig.ClearingHouse.Liquidated], tolerance: 0.06 * 100e6);
-        Assert.True((side < 0 ? rig.ClearingHouse.Accounts.LongsClosed : rig.ClearingHouse.Accounts.ShortsClosed).Span[0] > 0.94);
-        Assert.Equal(0, (side < 0 ? rig.ClearingHouse.Accounts.ShortsClosed : rig.ClearingHouse.Accounts.LongsClosed).Span[0]);
+        Assert.True((side < 0 ? rig.ClearingHouse.Accounts.LongsClosed : rig.ClearingHouse.Accounts.ShortsClosed)
+            .Span[0] > 0.94);
+        Assert.Equal(
+            0, (side < 0 ? rig.ClearingHouse.Accounts.ShortsClosed : rig.ClearingHouse.Accounts.LongsClosed).Span[0]);
     }
 
     [Fact]
@@ -70,8 +72,10 @@ public partial class PerpetualMarginTests
     {
         // At 112 a short has lost 12 on a margin of 10. It can be bought back at up to 1.5 * 5 % above the mark price.
         var rig = new MarginRig(Plain with { InsuranceStart = new(1e9) }, depth: 10e6).Step(112);
-        var (tokens, quote) = (rig.ClearingHouse.InFlight.Span[0], rig.ClearingHouse.Purchases.Order.Span[0]);
-        var (x, y) = (10e6 / 112, 10e6);
+        var tokens = rig.ClearingHouse.InFlight.Span[0];
+        var quote = rig.ClearingHouse.Purchases.Order.Span[0];
+        var x = 10e6 / 112;
+        var y = 10e6;
         Assert.Equal(tokens, ConstantProduct.AmountOut(quote, y, x, 1)[0], tolerance: 1e-6);
         Assert.Equal(112 * 1.075, (y + quote) / (x - tokens), tolerance: 1e-6);
         Assert.Equal(0, rig.ClearingHouse.Sales.Order.Span[0]);
@@ -178,7 +182,10 @@ public partial class PerpetualMarginTests
     [Fact]
     public void The_shortfall_from_latency_equals_a_put_struck_at_the_bankruptcy_price()
     {
-        const double Trigger = 54683.544303797, Bankrupt = 54_000, Volatility = 0.8, Seconds = 3600;
+        const double Trigger = 54683.544303797;
+        const double Bankrupt = 54_000;
+        const double Volatility = 0.8;
+        const double Seconds = 3600;
         var deviation = Volatility * Math.Sqrt(Seconds / Tick.SecondsPerYear);
         var (probability, put) = LatencyShortfall.Compute(Trigger, Bankrupt, deviation);
         ReferenceCases.Check("MA13", probability, put);
@@ -197,7 +204,8 @@ public partial class PerpetualMarginTests
         rig.Step(_ => Trigger * Math.Exp(deviation * Normal(random) - 0.5 * deviation * deviation));
 
         var losses = rig.ClearingHouse.Accounts.Waterfall.InsuranceDraw.Span.ToArray();
-        var (mean, share) = (losses.Average(), losses.Count(l => l > 0) / (double)Paths);
+        var mean = losses.Average();
+        var share = losses.Count(l => l > 0) / (double)Paths;
         var error = Math.Sqrt(losses.Sum(l => (l - mean) * (l - mean))) / Paths;
         Assert.Equal(probability, share, tolerance: 4 * Math.Sqrt(probability * (1 - probability) / Paths));
         Assert.Equal(0.99 * put, mean, tolerance: 4 * error);

@@ -49,7 +49,8 @@ public class BootstrapMarketTests
     {
         var (market, run) = Market(new() { Block = new(5 * 3600) }, 8000);
         run.Step();
-        var (continued, all) = (0, 0);
+        var continued = 0;
+        var all = 0;
         var before = market.RecordedBars.Bar.Span.ToArray();
         for (var tick = 0; tick < 10; tick++)
         {
@@ -99,7 +100,8 @@ public class BootstrapMarketTests
     {
         var (market, run) = Market(new() { Block = new(24 * 3600), Match = new(match) }, 2000, TwoRegimes);
         run.Step(10);
-        var (same, all) = (0, 0);
+        var same = 0;
+        var all = 0;
         for (var tick = 0; tick < 50; tick++)
         {
             var before = market.RecordedBars.Bar.Span.ToArray();
@@ -162,7 +164,8 @@ public class BootstrapMarketTests
         var first = Variances(market);
         run.Step(48);
         var second = Variances(market);
-        double a = first.Average(), b = second.Average();
+        var a = first.Average();
+        var b = second.Average();
         return first.Zip(second, (x, y) => (x - a) * (y - b)).Sum()
             / Math.Sqrt(first.Sum(x => (x - a) * (x - a)) * second.Sum(y => (y - b) * (y - b)));
     }

@@ -60,7 +60,11 @@ internal static class MarketRig
     /// <summary>Returns unbiased estimates of the first four cumulants (Fisher's k-statistics).</summary>
     private static double[] KStatistics(ReadOnlySpan<double> values)
     {
-        double n = values.Length, mean = 0, m2 = 0, m3 = 0, m4 = 0;
+        double n = values.Length;
+        double mean = 0;
+        double m2 = 0;
+        double m3 = 0;
+        double m4 = 0;
         foreach (var v in values)
         {
             mean += v / n;

@@ -42,7 +42,8 @@ public class MarketTests
     [MemberData(nameof(Martingales))]
     public void Scaling_the_spot_price_scales_every_price(string kind)
     {
-        var (one, other) = (Create(kind), Create(kind, ("spot", 2000 * 1024)));
+        var one = Create(kind);
+        var other = Create(kind, ("spot", 2000 * 1024));
         MarketRig.Run(one, 30, 16, 3600);
         MarketRig.Run(other, 30, 16, 3600);
 
@@ -55,7 +56,8 @@ public class MarketTests
     [MemberData(nameof(Martingales))]
     public void A_small_run_reproduces_the_first_paths_of_a_large_run(string kind)
     {
-        var (large, small) = (Create(kind, ("systemicIntensity", 300)), Create(kind, ("systemicIntensity", 300)));
+        var large = Create(kind, ("systemicIntensity", 300));
+        var small = Create(kind, ("systemicIntensity", 300));
         MarketRig.Run(large, 30, 1024, 3600);
         MarketRig.Run(small, 30, 256, 3600);
 
@@ -107,7 +109,8 @@ public class MarketTests
     [Fact]
     public void Market_demand_affects_a_chain_like_the_stress_input()
     {
-        var (byMarket, byStress) = (new ProofOfStakeChain(new()), new ProofOfStakeChain(new()));
+        var byMarket = new ProofOfStakeChain(new());
+        var byStress = new ProofOfStakeChain(new());
         new Harness(byMarket).Set(byMarket.GasMarket.MarketDemand, 3).Start().Step(50);
         new Harness(byStress).Set(byStress.GasMarket.DemandMultiple, 3).Start().Step(50);
 

@@ -38,7 +38,8 @@ public class MertonJumpMarketTests
     [Fact]
     public void Without_jumps_the_price_is_log_normal()
     {
-        var (market, _) = Run(Constant with { Volatility = new(0.9), Market = Constant.Market with { Drift = new(0.4) } }, 4,
+        var (market, _) = Run(
+            Constant with { Volatility = new(0.9), Market = Constant.Market with { Drift = new(0.4) } }, 4,
             60_000, Day / 4);
 
         AssertCumulants(market, [(0.4 - 0.405) / 365, 0.81 / 365, 0, 0]);
@@ -51,7 +52,8 @@ public class MertonJumpMarketTests
     public void The_price_remains_a_martingale_with_systemic_jumps_and_stress(double loading, double multiple)
     {
         var p =
-            WithJumps with { Market = WithJumps.Market with { SystemicIntensity = new(30), SystemicLoading = new(loading) } };
+            WithJumps with { Market = WithJumps.Market with { SystemicIntensity = new(30),
+                SystemicLoading = new(loading) } };
         var market = new MertonJumpMarket(p);
         var harness = new Harness(market, paths: 30_000, seconds: 3 * Day).Start();
         harness.Set(market.MarketPrice.VolatilityMultiple, multiple);
@@ -63,7 +65,8 @@ public class MertonJumpMarketTests
     [Fact]
     public void The_expected_price_grows_at_the_drift()
     {
-        var (market, _) = Run(WithJumps with { Market = WithJumps.Market with { Drift = new(2) } }, 5, 60_000, 10 * Day);
+        var (market, _) = Run(WithJumps with { Market = WithJumps.Market with { Drift = new(2) } }, 5, 60_000,
+            10 * Day);
 
         AssertMean(100 * Math.Exp(2.0 * 50 / 365), Prices(market));
     }
@@ -104,7 +107,8 @@ public class MertonJumpMarketTests
     [Fact]
     public void The_weight_of_a_return_in_realised_variance_halves_in_one_half_life()
     {
-        var market = new MertonJumpMarket(Constant with { Market = Constant.Market with { VolatilityHalfLife = new(600) } });
+        var market = new MertonJumpMarket(
+            Constant with { Market = Constant.Market with { VolatilityHalfLife = new(600) } });
         var harness = new Harness(market, seconds: 60).Start().Set(market.MarketPrice.LogShift, -0.1).Step();
         var first = market.MarketPrice.Volatility.Span[0];
         harness.Step(10);
@@ -116,7 +120,8 @@ public class MertonJumpMarketTests
     [Fact]
     public void Realised_volatility_matches_the_volatility_parameter()
     {
-        var p = Constant with { Volatility = new(0.8), Market = Constant.Market with { VolatilityHalfLife = new(6 * 3600) } };
+        var p = Constant with { Volatility = new(0.8),
+            Market = Constant.Market with { VolatilityHalfLife = new(6 * 3600) } };
         var (market, _) = Run(p, 360, 2_000, 240);
 
         var variance = market.MarketPrice.Variance.Span.ToArray();
@@ -126,7 +131,8 @@ public class MertonJumpMarketTests
     [Fact]
     public void Systemic_jumps_are_simultaneous_and_proportional_to_the_loading()
     {
-        double[] whole = Systemic(1), half = Systemic(0.5);
+        var whole = Systemic(1);
+        var half = Systemic(0.5);
 
         Assert.InRange(whole.Count(x => x != 0), 1, whole.Length - 1);
         for (var path = 0; path < whole.Length; path++)
@@ -180,8 +186,10 @@ public class MertonJumpMarketTests
     [Fact]
     public void A_path_does_not_depend_on_its_block_of_paths()
     {
-        var (whole, _) = Run(WithJumps with { Market = WithJumps.Market with { SystemicIntensity = new(300) } }, 20, 16, 3600);
-        var part = new MertonJumpMarket(WithJumps with { Market = WithJumps.Market with { SystemicIntensity = new(300) } });
+        var (whole, _) = Run(WithJumps with { Market = WithJumps.Market with { SystemicIntensity = new(300) } }, 20, 16,
+            3600);
+        var part = new MertonJumpMarket(
+            WithJumps with { Market = WithJumps.Market with { SystemicIntensity = new(300) } });
         var harness = new Harness(part, paths: 8, seconds: 3600, firstPath: 8).Start();
         harness.Step(20, t => Draw(part.MarketPrice.Normal, harness, t));
 
@@ -191,7 +199,8 @@ public class MertonJumpMarketTests
     [Fact]
     public void A_fixed_seed_gives_the_pinned_prices()
     {
-        var (market, _) = Run(WithJumps with { Market = WithJumps.Market with { SystemicIntensity = new(300) } }, 50, 4, 3600);
+        var (market, _) = Run(WithJumps with { Market = WithJumps.Market with { SystemicIntensity = new(300) } }, 50, 4,
+            3600);
 
         Assert.Equal(PinnedPrices, market.MarketPrice.Price.Span[..4].ToArray());
         Assert.Equal(PinnedVolatility, market.MarketPrice.Volatility.Span[0]);

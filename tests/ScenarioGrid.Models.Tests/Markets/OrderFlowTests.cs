@@ -5,7 +5,9 @@ namespace ScenarioGrid.Models.Tests.Markets;
 
 public class OrderFlowTests
 {
-    private const double Price = 2000, Day = 86_400, Tick = 600;
+    private const double Price = 2000;
+    private const double Day = 86_400;
+    private const double Tick = 600;
     private const int Paths = 512;
 
     private static readonly OrderFlow.Parameters Calm = new() { Volume = new(20e6 / Day), Panic = new(0) };
@@ -63,7 +65,8 @@ public class OrderFlowTests
     {
         var flow = new OrderFlow(parameters);
         var harness = Run(flow, Paths).Set(flow.Drawdown, drawdown);
-        var (buys, sells) = (0.0, 0.0);
+        var buys = 0.0;
+        var sells = 0.0;
         for (var tick = 0; tick < Day / Tick; tick++)
         {
             harness.Step();

@@ -20,7 +20,8 @@ public partial class PegMarketTests
     public void Redemptions_are_paid_in_seigniorage_tokens_at_the_clearing_price()
     {
         var (market, harness) = Run(Terra, 1, 8, Hour, (m, h) => h.Set(m.MarketPrice.LogShift, Math.Log(0.9)));
-        var (price, supply) = (market.SisterPrice.Span[0], market.SisterSupply.Span[0]);
+        var price = market.SisterPrice.Span[0];
+        var supply = market.SisterSupply.Span[0];
         harness.Step();
 
         var paid = market.Redeemed.Span[0];
@@ -35,7 +36,8 @@ public partial class PegMarketTests
     public void A_small_seigniorage_token_collapses_and_a_large_one_does_not()
     {
         // Both get a 5 % shock for half a day. The seigniorage token is worth 1.4 and 100 times the stablecoin.
-        var (small, large) = (ApplyShock(77), ApplyShock(77 * 70));
+        var small = ApplyShock(77);
+        var large = ApplyShock(77 * 70);
 
         Assert.InRange(small.Price / 77, 0, 0.01);
         Assert.InRange(small.Ratio, 0, 0.3);

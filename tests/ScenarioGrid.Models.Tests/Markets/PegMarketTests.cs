@@ -88,7 +88,8 @@ public partial class PegMarketTests
         double[] losses = [0, 0.02, 0.05, 0.1, 0.3];
         var ends = losses
             .Select(loss => Run(new(), 100, 8, 600, (m, h) => h.Set(m.ReserveLoss, loss)).Market).ToArray();
-        double[] ratios = [.. ends.Select(m => m.PegRatio.Span[3])], supplies = [.. ends.Select(m => m.Supply.Span[3])];
+        double[] ratios = [.. ends.Select(m => m.PegRatio.Span[3])];
+        double[] supplies = [.. ends.Select(m => m.Supply.Span[3])];
 
         Assert.Equal(ratios.OrderDescending(), ratios);
         Assert.Equal(supplies.OrderDescending(), supplies);
@@ -168,7 +169,8 @@ public partial class PegMarketTests
     public void Par_follows_the_underlying_and_the_peg_ratio_is_unaffected()
     {
         var p = new PegMarket.Parameters { Market = new() { Spot = new(1960) }, Par = new(2000), Supply = new(1e6) };
-        var (one, other) = (new PegMarket(p), new PegMarket(p));
+        var one = new PegMarket(p);
+        var other = new PegMarket(p);
         var falling = new Harness(one, 16, Hour).Set(one.UnderlyingPrice, 2000).Start();
         var flat = new Harness(other, 16, Hour).Set(other.UnderlyingPrice, 2000).Start();
         for (var tick = 0; tick < 40; tick++)

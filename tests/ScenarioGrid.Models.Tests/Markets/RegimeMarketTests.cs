@@ -53,7 +53,9 @@ public class RegimeMarketTests
         var market = new RegimeMarket(Independent);
         var harness = new Harness(market, 30_000, Hour).Start();
         harness.Step(1, t => MarketRig.Draw(market.MarketPrice.Normal, harness, t));
-        double[] volatility = [0.294, 0.803, 2.242], liquidity = [1, 0.8, 0.4], demand = [1, 1.3, 3];
+        double[] volatility = [0.294, 0.803, 2.242];
+        double[] liquidity = [1, 0.8, 0.4];
+        double[] demand = [1, 1.3, 3];
         for (var state = 0; state < 3; state++)
         {
             int[] paths = [.. Enumerable.Range(0, harness.Paths).Where(i => market.State.Span[i] == state)];
@@ -110,7 +112,8 @@ public class RegimeMarketTests
     {
         // With a weight of 1 in the turbulent regime, two independent markets move identically in that regime only.
         var p = new RegimeMarket.Parameters { WildStress = new(1) };
-        double[] a = Returns(p, 1, out var state), b = Returns(p, 2, out _);
+        var a = Returns(p, 1, out var state);
+        var b = Returns(p, 2, out _);
         for (var i = 0; i < a.Length; i++)
         {
             Assert.Equal(state[i] == 2, a[i] == b[i]);

@@ -30,7 +30,8 @@ public class ReplayMarketTests
     public void Within_a_bar_the_price_touches_the_high_and_the_low_and_stays_between_them()
     {
         var (market, run) = Market(new(), 300);
-        double[] high = new double[run.Paths], low = new double[run.Paths];
+        var high = new double[run.Paths];
+        var low = new double[run.Paths];
         run.Step(12);
         for (var tick = 0; tick < 12; tick++)
         {
@@ -38,7 +39,8 @@ public class ReplayMarketTests
             for (var path = 0; path < run.Paths; path++)
             {
                 var x = Math.Log(market.MarketPrice.Price.Span[path] / 2000) - 0.01;
-                (high[path], low[path]) = (Math.Max(high[path], x), Math.Min(low[path], x));
+                high[path] = Math.Max(high[path], x);
+                low[path] = Math.Min(low[path], x);
             }
         }
 
@@ -91,7 +93,8 @@ public class ReplayMarketTests
         {
             var market = new ReplayMarket(new() { StartAt = ReplayMarket.StartPosition.Random }) { Series = Bars };
             var run = new Harness(market, 64, 300).Start();
-            PhiloxKey own = PhiloxKey.Create(1, name), shared = PhiloxKey.Create(1, "");
+            var own = PhiloxKey.Create(1, name);
+            var shared = PhiloxKey.Create(1, "");
             market.Start(new Tick(0, 24, 300, 0, run.Paths, own, shared));
             for (var tick = 0; tick < 24; tick++)
             {

@@ -20,7 +20,8 @@ public class OptionMarketMakerTests
         var (maker, _) = Run(Flat);
         for (var c = 0; c < 4; c++)
         {
-            var expected = OptionGreeks.Compute(2000, Value(maker.Book.Strike, c), c < 2 ? 1 / 365.0 : 2 / 365.0, 0.8, 0, 0,
+            var expected = OptionGreeks.Compute(
+                2000, Value(maker.Book.Strike, c), c < 2 ? 1 / 365.0 : 2 / 365.0, 0.8, 0, 0,
                 c % 2 == 0 ? -1 : 1);
             Assert.Equal(expected.Value[0], Value(maker.Mark, c), 1e-9);
             Assert.Equal(expected.Delta[0], Value(maker.Delta, c), 1e-12);
@@ -71,7 +72,8 @@ public class OptionMarketMakerTests
         var maker = new OptionMarketMaker(p);
         var smile = maker.Book.Smile;
         var harness = new Harness(maker, 8, 3600).Set(maker.MarketPrice, 2000).Set(maker.MarketStress, 1)
-            .Set(smile.CurrentVariance, 0.64).Set(smile.LongRunVariance, 0.64).Set(smile.ReversionSpeed, 1).Set(smile.Fading, 1)
+            .Set(smile.CurrentVariance, 0.64).Set(smile.LongRunVariance, 0.64).Set(smile.ReversionSpeed, 1).Set(
+                smile.Fading, 1)
             .Set(smile.Decay, 0.1);
         return (maker, harness.Start());
     }

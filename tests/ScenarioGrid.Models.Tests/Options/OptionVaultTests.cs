@@ -110,10 +110,12 @@ public class OptionVaultTests
     /// </summary>
     private static double ImpliedVolatilityAt(OptionVault vault, double share)
     {
-        var (strike, root) = (vault.Book.Strike.Span[0], Math.Sqrt(6.87 / 365));
+        var strike = vault.Book.Strike.Span[0];
+        var root = Math.Sqrt(6.87 / 365);
         double At(double volatility) => Black76.Price(
             2900, strike, Math.Log(2900 / strike), volatility * root, -1, out _)[0];
-        var (low, high) = (0.1, 0.725);
+        var low = 0.1;
+        var high = 0.725;
         while (high - low > 1e-9)
         {
             var middle = (low + high) / 2;
@@ -132,7 +134,8 @@ public class OptionVaultTests
         var smile = vault.Book.Smile;
         var variance = volatility * volatility;
         var harness = new Harness(vault, seconds: seconds).Set(vault.OraclePrice, price)
-            .Set(smile.CurrentVariance, variance).Set(smile.LongRunVariance, variance).Set(smile.ReversionSpeed, 1).Set(smile.Fading, 365)
+            .Set(smile.CurrentVariance, variance).Set(smile.LongRunVariance, variance).Set(smile.ReversionSpeed, 1).Set(
+                smile.Fading, 365)
             .Set(smile.Curvature, 0).Set(smile.Decay, 0.1);
         return (vault, harness.Start());
     }

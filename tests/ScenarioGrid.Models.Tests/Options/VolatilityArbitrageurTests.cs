@@ -7,7 +7,8 @@ namespace ScenarioGrid.Models.Tests.Options;
 
 public class VolatilityArbitrageurTests
 {
-    private const double Week = 7 * 86_400, Years = 7 / 365.0;
+    private const double Week = 7 * 86_400;
+    private const double Years = 7 / 365.0;
 
     /// <summary>A Black-Scholes market with a constant volatility of 80 %.</summary>
     private static readonly VolatilityArbitrageur.Parameters Plain = new()
@@ -63,7 +64,8 @@ public class VolatilityArbitrageurTests
     [Fact]
     public void The_default_parameters_match_those_of_the_Bates_market()
     {
-        var (taker, market) = (new VolatilityArbitrageur.Parameters(), new BatesMarket.Parameters());
+        var taker = new VolatilityArbitrageur.Parameters();
+        var market = new BatesMarket.Parameters();
         Assert.Equal(
             (market.Variance.VarianceMean, market.Variance.MeanReversion, market.Variance.VolatilityOfVariance,
                 market.Variance.Leverage),

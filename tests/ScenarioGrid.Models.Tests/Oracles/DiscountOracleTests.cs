@@ -6,7 +6,8 @@ namespace ScenarioGrid.Models.Tests.Oracles;
 
 public class DiscountOracleTests
 {
-    private const double Hour = 3600, Day = 24 * Hour;
+    private const double Hour = 3600;
+    private const double Day = 24 * Hour;
 
     private static readonly Parameters Compound = new() { Discount = DiscountOracle.Rule.Compound };
 

@@ -50,7 +50,8 @@ public class EmaOracleTests
                 harness.Set(oracle.PoolObservations.VenueSpot, price).Step();
             }
 
-            var (low, high) = (Math.Min(prices.Min(), Price), Math.Max(prices.Max(), Price));
+            var low = Math.Min(prices.Min(), Price);
+            var high = Math.Max(prices.Max(), Price);
             Assert.InRange(oracle.OracleAnswer.Price.Span[0], low - 1e-9, high + 1e-9);
         }, iter: 50);
 
@@ -83,7 +84,8 @@ public class EmaOracleTests
     public void The_average_of_an_untouched_pool_converges_to_the_last_price_and_goes_stale()
     {
         var (oracle, harness) = Make(Geometric with { Record = Geometric.Record with { StaleAge = new(1200) } });
-        harness.Step(5).Set(oracle.PoolObservations.VenueSpot, 1.2 * Price).Step().Set(oracle.PoolObservations.ChainIsUp,
+        harness.Step(5).Set(oracle.PoolObservations.VenueSpot, 1.2 * Price).Step().Set(
+            oracle.PoolObservations.ChainIsUp,
             0).Step(200);
         Assert.Equal(0, oracle.OracleAnswer.IsFresh.Span[0]);
         Assert.Equal(Price * Math.Pow(1.2, 1 - Math.Pow(2, -0.02)), oracle.OracleAnswer.Price.Span[0], 1e-9 * Price);

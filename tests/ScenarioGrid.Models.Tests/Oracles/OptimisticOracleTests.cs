@@ -6,7 +6,8 @@ namespace ScenarioGrid.Models.Tests.Oracles;
 
 public class OptimisticOracleTests
 {
-    private const double Slot = 12, Minute = 60;
+    private const double Slot = 12;
+    private const double Minute = 60;
 
     /// <summary>
     /// Parameters with one perfect watcher, so that a dispute fails only if the chain does not include it.

@@ -24,8 +24,10 @@ public class PushFeedTests
     [InlineData(3600)]
     public void The_mean_time_between_pushes_matches_the_closed_form(double heartbeat)
     {
-        const int Paths = 512, Ticks = 10_000;
-        const double Seconds = 12, Sigma = 0.8;
+        const int Paths = 512;
+        const int Ticks = 10_000;
+        const double Seconds = 12;
+        const double Sigma = 0.8;
         var (feed, harness) = Make(IdealNode with { Heartbeat = new(Math.Min(heartbeat, 604_800)) }, Seconds, Paths);
         var step = Sigma * Math.Sqrt(Seconds / Tick.SecondsPerYear);
         var pushes = 0.0;

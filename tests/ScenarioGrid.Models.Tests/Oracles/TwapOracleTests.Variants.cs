@@ -58,7 +58,8 @@ public partial class TwapOracleTests
             }
 
             var now = 12 * prices.Length;
-            var (last, first) = (pool.Observe(now, 0).Tick, pool.Observe(now, window).Tick);
+            var last = pool.Observe(now, 0).Tick;
+            var first = pool.Observe(now, window).Tick;
             var mean = TickAccumulator.MeanTick(first, last, window);
             Assert.Equal(Math.Pow(1.0001, mean), Value(oracle.LastMean), 1e-9 * Price);
         }, iter: 60);

@@ -70,7 +70,8 @@ public partial class TwapOracleTests
                 foreach (var price in prices)
                 {
                     harness.Set(oracle.PoolObservations.VenueSpot, price).Step();
-                    var (low, high) = (Math.Min(prices.Min(), Price), Math.Max(prices.Max(), Price));
+                    var low = Math.Min(prices.Min(), Price);
+                    var high = Math.Max(prices.Max(), Price);
                     Assert.InRange(Value(oracle.LastMean), low * (1 - 1e-9), high * (1 + 1e-9));
                 }
             }, iter: 100);
@@ -118,7 +119,8 @@ public partial class TwapOracleTests
     public void The_error_after_a_crash_shrinks_as_the_window_moves_on()
     {
         var (oracle, harness) = Make(Geometric);
-        harness.Step(200).Set(oracle.PoolObservations.VenueSpot, Price * 0.6).Set(oracle.PoolObservations.MarketPrice, Price * 0.6);
+        harness.Step(200).Set(oracle.PoolObservations.VenueSpot, Price * 0.6).Set(
+            oracle.PoolObservations.MarketPrice, Price * 0.6);
         for (var block = 1; block < 160; block++)
         {
             harness.Step();
@@ -154,7 +156,8 @@ public partial class TwapOracleTests
     public void A_chain_outage_freezes_the_price_and_the_observations()
     {
         var (oracle, harness) = Make(Geometric);
-        harness.Step(10).Set(oracle.PoolObservations.ChainIsUp, 0).Set(oracle.PoolObservations.VenueSpot, 1000).Step(100);
+        harness.Step(10).Set(oracle.PoolObservations.ChainIsUp, 0).Set(oracle.PoolObservations.VenueSpot, 1000).Step(
+            100);
         Assert.Equal(0, Value(oracle.OracleAnswer.IsFresh));
         Assert.Equal(Price, Value(oracle.OracleAnswer.Price));
         harness.Set(oracle.PoolObservations.ChainIsUp, 1).Step();

@@ -67,7 +67,9 @@ public class VolatilitySurfaceTests
     [InlineData(90)]
     public void The_default_smile_is_close_to_that_of_the_Heston_market(double days)
     {
-        var (market, quoted, years) = (new HestonMarket.Parameters(), new VolatilitySurface.Parameters(), days / 365);
+        var market = new HestonMarket.Parameters();
+        var quoted = new VolatilitySurface.Parameters();
+        var years = days / 365;
         var option = new HestonOption(years, new(market.Variance.MeanReversion, market.Variance.VarianceMean,
             market.Variance.VolatilityOfVariance, market.Variance.Leverage), 0, default, market.Variance.VarianceStart);
         var atTheMoney = Smile.AtTheMoney(
@@ -86,6 +88,7 @@ public class VolatilitySurfaceTests
     }
 
     private static Harness Run(VolatilitySurface surface, double seconds) => new Harness(surface, seconds: seconds)
-        .Set(surface.MarketCurrentVariance, 0.64).Set(surface.MarketLongRunVariance, 0.64).Set(surface.MarketMeanReversion, 3)
+        .Set(surface.MarketCurrentVariance, 0.64).Set(surface.MarketLongRunVariance, 0.64).Set(
+            surface.MarketMeanReversion, 3)
         .Set(surface.MarketStress, 1);
 }

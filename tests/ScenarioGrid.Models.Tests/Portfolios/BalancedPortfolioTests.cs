@@ -6,7 +6,8 @@ namespace ScenarioGrid.Models.Tests.Portfolios;
 
 public class BalancedPortfolioTests
 {
-    private const double Day = 86_400, Hour = 3600;
+    private const double Day = 86_400;
+    private const double Hour = 3600;
 
     private static readonly BalancedPortfolio.Parameters Half = new()
     {
@@ -137,7 +138,8 @@ public class BalancedPortfolioTests
     /// <summary>Configures a venue that fills every order at its price without a fee.</summary>
     private static Harness SetVenue(BalancedPortfolio portfolio, Harness harness, double price)
     {
-        var (sales, purchases) = (portfolio.Rebalancer.Sales, portfolio.Rebalancer.Purchases);
+        var sales = portfolio.Rebalancer.Sales;
+        var purchases = portfolio.Rebalancer.Purchases;
         foreach (var lane in new Lane[]
             { portfolio.OraclePrice, sales.Spot, sales.AveragePrice, purchases.Spot, purchases.AveragePrice })
         {
@@ -152,7 +154,8 @@ public class BalancedPortfolioTests
     private static BalancedPortfolio RunYear(
         BalancedPortfolio.Parameters p, double volatility, Action<BalancedPortfolio> afterTick)
     {
-        const int Paths = 1024, Ticks = 8760;
+        const int Paths = 1024;
+        const int Ticks = 8760;
         var portfolio = new BalancedPortfolio(p);
         var harness = SetVenue(portfolio, new(portfolio, Paths, Hour), 100).Start();
         var random = new Random(5);

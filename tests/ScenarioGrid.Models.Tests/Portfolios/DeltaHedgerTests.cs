@@ -134,8 +134,8 @@ public class DeltaHedgerTests
         Assert.Equal(0.226952097993174, Leland(0.01, 0.2, 1 / 52.0), 1e-14);
 
         const double Years = 30 / 365.0;
-        var (call, adjusted) = (OptionGreeks.Compute(100, 100, Years, 0.8, 0, 0, 1),
-            OptionGreeks.Compute(100, 100, Years, Leland(0.002, 0.8, Years / times), 0, 0, 1));
+        var call = OptionGreeks.Compute(100, 100, Years, 0.8, 0, 0, 1);
+        var adjusted = OptionGreeks.Compute(100, 100, Years, Leland(0.002, 0.8, Years / times), 0, 0, 1);
         var firstAndLastCost = 0.1 * (call.Delta[0] + 0.5);
         var expected = call.Value[0] - adjusted.Value[0] - firstAndLastCost;
         Assert.Equal(expected, Hedge(IntervalRule, times, 0.001, new()).Mean, 0.03);
@@ -184,7 +184,8 @@ public class DeltaHedgerTests
         var harness = Venue(hedger, Paths, seconds, 100, cost).Set(hedger.BookSize, 1).Start();
         var root = (call.Realised ?? call.Volatility) * Math.Sqrt(call.Years / times);
         var drift = (call.Growth - call.Rate) * call.Years / times - 0.5 * root * root;
-        var (random, trades) = (new Random(5), 0.0);
+        var random = new Random(5);
+        var trades = 0.0;
         for (var k = 0; k <= times + 1; k++)
         {
             for (var path = 0; path < Paths; path++)
@@ -199,7 +200,8 @@ public class DeltaHedgerTests
 
             for (var i = 0; i < Paths / Vec.Width; i++)
             {
-                var (price, years) = (rebalancer.Sales.Spot[i], Math.Max(times - k, 1e-9) * call.Years / times);
+                var price = rebalancer.Sales.Spot[i];
+                var years = Math.Max(times - k, 1e-9) * call.Years / times;
                 var greeks = OptionGreeks.Compute(price, call.PresentStrike, years, call.Volatility, 0, 0, 1);
                 hedger.BookDelta[i] = k < times ? greeks.Delta : 0;
                 hedger.BookRelativeGamma[i] = k < times ? greeks.Gamma * price : 0;
@@ -229,7 +231,8 @@ public class DeltaHedgerTests
     /// <summary>Configures a venue that fills every order at its price.</summary>
     private static Harness Venue(DeltaHedger hedger, int paths, double seconds, double price, double fee)
     {
-        var (sales, purchases) = (hedger.Rebalancer.Sales, hedger.Rebalancer.Purchases);
+        var sales = hedger.Rebalancer.Sales;
+        var purchases = hedger.Rebalancer.Purchases;
         var harness = new Harness(hedger, paths, seconds);
         foreach (var lane in new Lane[] { sales.Spot, sales.AveragePrice, purchases.Spot, purchases.AveragePrice })
         {

@@ -83,7 +83,8 @@ public class RiskParityPortfolioTests
         var (portfolio, harness) = Run(p, 0.04, 0.04);
         harness.Set(portfolio.Prices[0], 0.9).Set(portfolio.Prices[1], 0.9).Step();
         var added = 0.06 * 365 * Math.Log(0.9) * Math.Log(0.9);
-        var (variance, covariance) = (portfolio.Covariances[0, 0][0], portfolio.Covariances[1, 0][0]);
+        var variance = portfolio.Covariances[0, 0][0];
+        var covariance = portfolio.Covariances[1, 0][0];
         Assert.Equal((0.94 * 0.04 + added, added), (variance, covariance), Near);
     }
 

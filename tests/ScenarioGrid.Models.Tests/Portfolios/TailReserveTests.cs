@@ -7,7 +7,8 @@ namespace ScenarioGrid.Models.Tests.Portfolios;
 
 public class TailReserveTests
 {
-    private const double Day = 86_400, Variance = 0.5628;
+    private const double Day = 86_400;
+    private const double Variance = 0.5628;
 
     private static readonly TailReserve.Parameters Jumpy = new()
     {

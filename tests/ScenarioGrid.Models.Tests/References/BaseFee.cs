@@ -75,7 +75,8 @@ public static class BaseFee
     public static UInt128 FakeExponential(UInt128 factor, UInt128 numerator, UInt128 denominator)
     {
         ArgumentOutOfRangeException.ThrowIfZero(denominator);
-        var (sum, term) = (UInt128.Zero, checked(factor * denominator));
+        var sum = UInt128.Zero;
+        var term = checked(factor * denominator);
         for (var i = UInt128.One; term > 0; i++)
         {
             sum = checked(sum + term);

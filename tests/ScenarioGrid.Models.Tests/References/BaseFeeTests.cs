@@ -7,7 +7,8 @@ public class BaseFeeTests
     [Fact]
     public void The_next_base_fee_matches_the_protocol()
     {
-        const long Gwei = 1_000_000_000, Limit = 20_000_000;
+        const long Gwei = 1_000_000_000;
+        const long Limit = 20_000_000;
         ReferenceCases.Check("E14", (double)BaseFee.Next(Gwei, Limit, 10_000_000),
             (double)BaseFee.Next(Gwei, Limit, 9_000_000), (double)BaseFee.Next(Gwei, Limit, 11_000_000));
         ReferenceCases.Check("E15", (double)BaseFee.Next(Gwei, 30_000_000, 30_000_000),
@@ -48,7 +49,8 @@ public class BaseFeeTests
     [Fact]
     public void A_tenfold_fee_takes_twenty_full_blocks()
     {
-        UInt128 fee = 1_000_000_000_000, start = fee;
+        UInt128 fee = 1_000_000_000_000;
+        var start = fee;
         var blocks = 0;
         for (; fee < 10 * start; blocks++)
         {

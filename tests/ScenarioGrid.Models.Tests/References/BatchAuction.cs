@@ -29,18 +29,23 @@ public static class BatchAuction
     /// <param name="asks">Sell orders in any order.</param>
     public static BatchResult Clear(ReadOnlySpan<BookLevel> bids, ReadOnlySpan<BookLevel> asks)
     {
-        double volume = 0, low = 0, high = 0;
+        double volume = 0;
+        double low = 0;
+        double high = 0;
         for (var n = 0; n < bids.Length + asks.Length; n++)
         {
             var price = n < bids.Length ? bids[n].Price : asks[n - bids.Length].Price;
             var traded = Math.Min(Demand(bids, price), Supply(asks, price));
             if (traded > volume)
             {
-                (volume, low, high) = (traded, price, price);
+                volume = traded;
+                low = price;
+                high = price;
             }
             else if (traded == volume && volume > 0)
             {
-                (low, high) = (Math.Min(low, price), Math.Max(high, price));
+                low = Math.Min(low, price);
+                high = Math.Max(high, price);
             }
         }
 
@@ -50,7 +55,8 @@ public static class BatchAuction
     /// <summary>Returns the filled amount of the asks at a limit price. Cheaper asks are filled first.</summary>
     public static double AskFill(ReadOnlySpan<BookLevel> asks, double limit, double volume)
     {
-        double better = 0, same = 0;
+        double better = 0;
+        double same = 0;
         foreach (var ask in asks)
         {
             better += ask.Price < limit ? ask.Size : 0;

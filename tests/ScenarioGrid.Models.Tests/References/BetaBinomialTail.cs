@@ -37,7 +37,8 @@ public static class BetaBinomialTail
         }
 
         var shape = (1 - correlation) / correlation;
-        var (a, b) = (mean * shape, (1 - mean) * shape);
+        var a = mean * shape;
+        var b = (1 - mean) * shape;
         var term = Term(n, k, a, b);
         var sum = term;
         for (var i = k; i < n; i++)
@@ -56,7 +57,8 @@ public static class BetaBinomialTail
     {
         var product = 1.0;
         var binomialFactors = Math.Min(k, n - k);
-        var (grown, shrunk) = (0, 0);
+        var grown = 0;
+        var shrunk = 0;
         while (grown < binomialFactors || shrunk < n)
         {
             if (grown < binomialFactors && (product <= 1 || shrunk == n))

@@ -43,7 +43,8 @@ public class ChallengeWindowFormulasTests
     [InlineData(false, 10, 0.00136226339458)]
     public void The_miss_probability_under_censorship_matches_the_Markov_chain(
         bool startsCensored, int blocks, double expected) =>
-        AssertNear(expected, ChallengeWindowFormulas.Miss(new CensorshipRegimes(0.9, 0.01, 0.02, 0.05), blocks, startsCensored));
+        AssertNear(expected,
+            ChallengeWindowFormulas.Miss(new CensorshipRegimes(0.9, 0.01, 0.02, 0.05), blocks, startsCensored));
 
     [Theory]
     [InlineData(10, 5.39357046112)]

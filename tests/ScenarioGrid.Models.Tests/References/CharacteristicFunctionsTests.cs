@@ -29,7 +29,8 @@ public class CharacteristicFunctionsTests
     [InlineData(2)]
     public void The_function_is_bounded_by_1_and_conjugate_symmetric(int model) => Gen.Double[0, 200].Sample(u =>
     {
-        var (right, left) = (Models[model](u), Models[model](-u));
+        var right = Models[model](u);
+        var left = Models[model](-u);
         Assert.True(right.ModulusSquared <= 1 + 1e-13);
         Assert.Equal(right.Real, left.Real, 1e-13);
         Assert.Equal(right.Imaginary, -left.Imaginary, 1e-13);

@@ -33,7 +33,8 @@ public static class DoubleSpendProbability
         var mean = z * ratio;
 
         // Sum from k = z downwards, because (q/p)^(z-k) shrinks as k falls.
-        var (sum, power) = (IncompleteGamma.Lower(z + 1, mean), 1.0);
+        var sum = IncompleteGamma.Lower(z + 1, mean);
+        var power = 1.0;
         for (var k = z; k >= 0; k--)
         {
             sum += LaneMath.Exp(Stirling.LogPoissonTerm(k, mean)) * power;
@@ -86,7 +87,8 @@ public static class DoubleSpendProbability
             return null;
         }
 
-        var (low, high) = (-1, max);
+        var low = -1;
+        var high = max;
         while (high - low > 1)
         {
             var middle = low + (high - low) / 2;

@@ -33,8 +33,10 @@ public class DoubleSpendProbabilityTests
     public void The_confirmations_for_a_risk_of_one_in_a_thousand_match_the_table()
     {
         double[] shares = [.10, .15, .20, .25, .30, .35, .40, .45];
-        Assert.Equal([5, 8, 11, 15, 24, 41, 89, 340], shares.Select(q => Needed(DoubleSpendProbability.Nakamoto, q, 1e-3)));
-        Assert.Equal([6, 9, 13, 20, 32, 58, 133, 539], shares.Select(q => Needed(DoubleSpendProbability.Exact, q, 1e-3)));
+        Assert.Equal(
+            [5, 8, 11, 15, 24, 41, 89, 340], shares.Select(q => Needed(DoubleSpendProbability.Nakamoto, q, 1e-3)));
+        Assert.Equal(
+            [6, 9, 13, 20, 32, 58, 133, 539], shares.Select(q => Needed(DoubleSpendProbability.Exact, q, 1e-3)));
     }
 
     /// <summary>
@@ -68,7 +70,8 @@ public class DoubleSpendProbabilityTests
     [Fact]
     public void The_mean_pace_gives_Nakamotos_formula() =>
         Gen.Select(Gen.Double[0.01, 0.49], Gen.Int[1, 60]).Sample((q, z) =>
-            Reference.AssertClose(DoubleSpendProbability.Nakamoto(q, z), DoubleSpendProbability.GivenPace(q, z, 1), 1e-11));
+            Reference.AssertClose(DoubleSpendProbability.Nakamoto(q, z), DoubleSpendProbability.GivenPace(q, z, 1),
+                1e-11));
 
     [Fact]
     public void A_very_slow_pace_makes_success_certain() =>
@@ -79,7 +82,9 @@ public class DoubleSpendProbabilityTests
     public void The_exact_probability_is_Rosenfelds_sum() =>
         Gen.Select(Gen.Double[0.05, 0.49], Gen.Int[1, 25]).Sample((q, z) =>
         {
-            var (p, sum, choose) = (1 - q, 1.0, 1.0);
+            var p = 1 - q;
+            var sum = 1.0;
+            var choose = 1.0;
             for (var k = 0; k < z; k++)
             {
                 sum -= choose * (Math.Pow(p, z) * Math.Pow(q, k) - Math.Pow(q, z) * Math.Pow(p, k));
@@ -97,7 +102,8 @@ public class DoubleSpendProbabilityTests
     public void The_probability_falls_with_confirmations_and_rises_with_the_attackers_share() =>
         Gen.Select(Gen.Double[0, 0.5], Gen.Double[0, 0.01], Gen.Int[0, 100]).Sample((q, more, z) =>
         {
-            foreach (var f in new Func<double, int, double>[] { DoubleSpendProbability.Nakamoto, DoubleSpendProbability.Exact })
+            foreach (var f in new Func<double, int, double>[] { DoubleSpendProbability.Nakamoto,
+                DoubleSpendProbability.Exact })
             {
                 Assert.True(f(q, z + 1) <= f(q, z) * (1 + 1e-12), $"q = {q:R}, z = {z}");
                 Assert.True(f(q + more, z) >= f(q, z) * (1 - 1e-12), $"q = {q:R} + {more:R}, z = {z}");

@@ -31,7 +31,8 @@ internal static class FixedSpreadFormulas
         double collateral, double price, double debt, double closeFactor, double bonus, double protocolFee)
     {
         var (repay, seize, exhausts) = FixedSpread.ComputeMaxLiquidation(collateral, price, debt, closeFactor, bonus);
-        var (repaid, seized) = (repay[0], seize[0]);
+        var repaid = repay[0];
+        var seized = seize[0];
         return new Seizure(
             repaid, seized, protocolFee * (seized - seized / bonus), exhausts.All ? Math.Max(debt - repaid, 0) : 0);
     }

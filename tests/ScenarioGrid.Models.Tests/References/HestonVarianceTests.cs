@@ -9,7 +9,8 @@ public class HestonVarianceTests
     [Fact]
     public void The_variance_starts_at_its_initial_value_and_converges_to_its_stationary_moments()
     {
-        Assert.Equal((0.64, 0.0), (HestonVariance.Mean(0, 0.64, 3, 0.7), HestonVariance.Variance(0, 0.64, 3, 0.7, 1.5)));
+        Assert.Equal(
+            (0.64, 0.0), (HestonVariance.Mean(0, 0.64, 3, 0.7), HestonVariance.Variance(0, 0.64, 3, 0.7, 1.5)));
         Assert.Equal(0.7, HestonVariance.Mean(100, 0.64, 3, 0.7), 1e-12);
         Assert.Equal(0.7 * 1.5 * 1.5 / 6, HestonVariance.Variance(100, 0.64, 3, 0.7, 1.5), 1e-12);
     }

@@ -36,8 +36,8 @@ public readonly record struct HybridArbitrage(double Base, double Profit);
 /// price (the Karush-Kuhn-Tucker conditions). At equal prices, the book level is filled first.
 /// </para>
 /// <para>
-/// Source: derived for this library from convexity, and tested against a brute-force search. <see cref="HybridExecution"/>
-/// is the vectorised implementation that venues use.
+/// Source: derived for this library from convexity, and tested against a brute-force search.
+/// <see cref="HybridExecution"/> is the vectorised implementation that venues use.
 /// </para>
 /// </remarks>
 public static class HybridMatch
@@ -67,7 +67,11 @@ public static class HybridMatch
     private static HybridFill Walk(bool isBuy, double amount, LiquidityCurve curve, ReadOnlySpan<BookLevel> levels)
     {
         ArgumentNullException.ThrowIfNull(curve);
-        double remaining = amount, byCurve = 0, byBook = 0, value = 0, marginal = 0;
+        var remaining = amount;
+        double byCurve = 0;
+        double byBook = 0;
+        double value = 0;
+        double marginal = 0;
         var unlimited = new BookLevel(isBuy ? double.PositiveInfinity : 0, 0);
         for (var j = 0; j <= levels.Length && remaining > 0; j++)
         {
@@ -94,7 +98,8 @@ public static class HybridMatch
     private static HybridArbitrage Uncross(bool isBuy, LiquidityCurve curve, ReadOnlySpan<BookLevel> levels)
     {
         ArgumentNullException.ThrowIfNull(curve);
-        double total = 0, profit = 0;
+        double total = 0;
+        double profit = 0;
         foreach (var level in levels)
         {
             var (moved, quote) = curve.Trade(isBuy, level.Price, level.Size);
@@ -138,7 +143,10 @@ public sealed class LiquidityCurve
                 + $"{edges.Length}", nameof(edges));
         }
 
-        (SqrtPrice, _gamma, _edges, _liquidity) = (root, gamma, edges, liquidity);
+        SqrtPrice = root;
+        _gamma = gamma;
+        _edges = edges;
+        _liquidity = liquidity;
     }
 
     /// <summary>Square root of the price.</summary>
@@ -163,10 +171,13 @@ public sealed class LiquidityCurve
     /// <returns>Base received, and quote paid including the fee.</returns>
     public (double Base, double Quote) BuyUpTo(double price, double max)
     {
-        double taken = 0, paid = 0, target = Math.Sqrt(_gamma * price);
+        double taken = 0;
+        double paid = 0;
+        var target = Math.Sqrt(_gamma * price);
         for (var i = 0; i < _liquidity.Length && taken < max; i++)
         {
-            var (low, high) = (Math.Max(SqrtPrice, _edges[i]), Math.Min(target, _edges[i + 1]));
+            var low = Math.Max(SqrtPrice, _edges[i]);
+            var high = Math.Min(target, _edges[i + 1]);
             if (low >= high)
             {
                 continue;
@@ -189,10 +200,13 @@ public sealed class LiquidityCurve
     /// <returns>Base sold including the fee, and quote received.</returns>
     public (double Base, double Quote) SellDownTo(double price, double max)
     {
-        double given = 0, taken = 0, target = Math.Sqrt(price / _gamma);
+        double given = 0;
+        double taken = 0;
+        var target = Math.Sqrt(price / _gamma);
         for (var i = _liquidity.Length - 1; i >= 0 && given < max; i--)
         {
-            var (low, high) = (Math.Max(target, _edges[i]), Math.Min(SqrtPrice, _edges[i + 1]));
+            var low = Math.Max(target, _edges[i]);
+            var high = Math.Min(SqrtPrice, _edges[i + 1]);
             if (low >= high)
             {
                 continue;

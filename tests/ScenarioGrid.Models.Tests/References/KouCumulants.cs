@@ -26,7 +26,10 @@ public static class KouCumulants
     public static Cumulants Compute(
         double years, double drift, double volatility, double intensity, double upShare, double upRate, double downRate)
     {
-        double p = upShare, q = 1 - upShare, up = 1 / upRate, down = 1 / downRate;
+        var p = upShare;
+        var q = 1 - upShare;
+        var up = 1 / upRate;
+        var down = 1 / downRate;
         var diffusion = volatility * volatility;
         var growth = Growth(upShare, upRate, downRate);
         var first = (drift - diffusion / 2 - intensity * growth + intensity * (p * up - q * down)) * years;

@@ -18,7 +18,8 @@ public static class LewisOption
     private const double Step = 1.0 / 16;
 
     /// <summary>Number of consecutive negligible terms that ends the sum, and the maximum number of terms.</summary>
-    private const int NegligibleTerms = 64, MaxTerms = 400_000;
+    private const int NegligibleTerms = 64;
+    private const int MaxTerms = 400_000;
 
     /// <summary>Returns the price of a call.</summary>
     /// <param name="spot">Current price, above 0.</param>

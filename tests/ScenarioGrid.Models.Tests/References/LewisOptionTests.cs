@@ -13,7 +13,8 @@ public class LewisOptionTests
 
     [Fact]
     public void A_Heston_call_with_ether_parameters_matches_the_closed_form() => ReferenceCases.Check("E8",
-        LewisOption.Call(2000, 1900, 0.25, 0, 0, z => CharacteristicFunctions.Heston(z, 0.25, 0.64, 3, 0.7, 1.5, -0.3)));
+        LewisOption.Call(
+            2000, 1900, 0.25, 0, 0, z => CharacteristicFunctions.Heston(z, 0.25, 0.64, 3, 0.7, 1.5, -0.3)));
 
     [Fact]
     public void The_integral_matches_Mertons_series()

@@ -15,7 +15,8 @@ namespace ScenarioGrid.Models.Tests.References;
 public static class LiquidityPosition
 {
     /// <summary>Lowest and highest tick of Uniswap v3.</summary>
-    public const int MinTick = -887_272, MaxTick = 887_272;
+    public const int MinTick = -887_272;
+    public const int MaxTick = 887_272;
 
     /// <summary>ln 1.0001.</summary>
     private const double LogBase = 9.9995000333308353e-05;

@@ -70,7 +70,8 @@ public static class ManipulationCost
     public static double SingleBlockCrossover(int blocks)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(blocks, 2);
-        double low = 1e-3, high = 1e3;
+        var low = 1e-3;
+        var high = 1e3;
         for (var i = 0; i < 100; i++)
         {
             var shift = Math.Sqrt(low * high);

@@ -24,7 +24,8 @@ public class MerkleSumTreeTests
         Assert.Equal(balances.Sum(), tree.Root.Sum);
         for (var account = 0; account < balances.Length; account++)
         {
-            var (owner, proof) = ((ulong)account + 1, tree.Proof(account));
+            var owner = (ulong)account + 1;
+            var proof = tree.Proof(account);
             Assert.True(MerkleSumTree.Verify(tree.Root, owner, balances[account], proof));
             Assert.False(MerkleSumTree.Verify(tree.Root, owner, balances[account] + 1, proof));
             Assert.False(MerkleSumTree.Verify(tree.Root, owner + 1, balances[account], proof));
@@ -53,7 +54,9 @@ public class MerkleSumTreeTests
     public void Omitted_accounts_are_detected_as_often_as_the_custodian_model_predicts()
     {
         // There are 64 accounts of a million each, and 8 are omitted. Each owner verifies with a probability of 10 %.
-        const int Accounts = 64, Omitted = 8, Proofs = 4000;
+        const int Accounts = 64;
+        const int Omitted = 8;
+        const int Proofs = 4000;
         var tree = new MerkleSumTree(
             [.. Enumerable.Range(Omitted, Accounts - Omitted).Select(o => ((ulong)o, 1_000_000L))]);
         bool[] misses = [.. Enumerable.Range(0, Accounts).Select(owner => !Enumerable.Range(0, Accounts - Omitted)

@@ -26,7 +26,8 @@ public static class MertonCumulants
     public static Cumulants Compute(
         double years, double drift, double volatility, double intensity, double mean, double deviation)
     {
-        double m = mean, d2 = deviation * deviation;
+        var m = mean;
+        var d2 = deviation * deviation;
         var diffusion = volatility * volatility;
         var first = (drift - diffusion / 2 - intensity * Growth(mean, deviation) + intensity * m) * years;
         var second = (diffusion + intensity * (m * m + d2)) * years;

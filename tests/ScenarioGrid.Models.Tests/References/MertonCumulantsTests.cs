@@ -5,7 +5,8 @@ public class MertonCumulantsTests
     [Fact]
     public void One_day_has_the_cumulants_of_the_closed_form()
     {
-        var day = MertonCumulants.Compute(1.0 / 365, drift: 0, volatility: 0.7, intensity: 12, mean: -0.03, deviation: 0.07);
+        var day = MertonCumulants.Compute(
+            1.0 / 365, drift: 0, volatility: 0.7, intensity: 12, mean: -0.03, deviation: 0.07);
 
         ReferenceCases.Check("E10", day.First, day.Second, day.Skewness, day.ExcessKurtosis);
     }
@@ -23,7 +24,9 @@ public class MertonCumulantsTests
     [Fact]
     public void Cumulants_of_consecutive_periods_add_up()
     {
-        var (a, b, both) = (At(0.2), At(0.7), At(0.9));
+        var a = At(0.2);
+        var b = At(0.7);
+        var both = At(0.9);
 
         Assert.Equal(a.First + b.First, both.First, 1e-14);
         Assert.Equal(a.Second + b.Second, both.Second, 1e-14);

@@ -50,7 +50,8 @@ public static class MertonOption
         var logForward = LaneMath.Log(spot / strike) + growth * years;
         var diffusion = volatility * volatility * years;
         var weight = LaneMath.Exp(-jumps);
-        var (sum, missing) = (0.0, 1.0);
+        var sum = 0.0;
+        var missing = 1.0;
         for (var n = 0; weight > 0 && (n <= jumps || missing > 1e-17 || weight > 1e-18); n++)
         {
             sum += weight * Black(logForward + n * logMean, Math.Sqrt(diffusion + n * deviation * deviation));

@@ -19,7 +19,8 @@ public class MiningIncentivesTests
     [Fact]
     public void Majority_attacks_match_the_closed_form() => Reference.AssertAllClose(
         [13.2406784963, 7.8392589271, 0.5, 3_177_762.83911],
-        [BlockRace.MajorityAttackDuration(1.2, 6), BlockRace.MajorityAttackDuration(1.5, 6), BlockRace.MajorityAttackDuration(3, 0),
+        [BlockRace.MajorityAttackDuration(1.2, 6), BlockRace.MajorityAttackDuration(1.5, 6),
+            BlockRace.MajorityAttackDuration(3, 0),
             MiningIncentives.ValueDeterred(1.2, 6, 200_000)],
         1e-11);
 
@@ -48,7 +49,9 @@ public class MiningIncentivesTests
             var expected = 0.0;
             for (var sequence = 0; sequence < 1 << slots; sequence++)
             {
-                var (longest, current, probability) = (0, 0, 1.0);
+                var longest = 0;
+                var current = 0;
+                var probability = 1.0;
                 for (var i = 0; i < slots; i++)
                 {
                     var proposes = (sequence >> i & 1) == 1;

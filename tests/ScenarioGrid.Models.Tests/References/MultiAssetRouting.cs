@@ -141,7 +141,8 @@ public static class MultiAssetRouting
             if (isActive)
             {
                 // The amounts received are homogeneous of degree 0 in the prices.
-                double na = prices[pool.A], nb = prices[pool.B];
+                var na = prices[pool.A];
+                var nb = prices[pool.B];
                 curvature[pool.A, pool.A] += slope * nb / na;
                 curvature[pool.B, pool.B] += slope * na / nb;
                 curvature[pool.A, pool.B] -= slope;
@@ -160,7 +161,8 @@ public static class MultiAssetRouting
         var stiffness = new double[prices.Length];
         foreach (var pool in pools)
         {
-            double na = prices[pool.A], nb = prices[pool.B];
+            var na = prices[pool.A];
+            var nb = prices[pool.B];
             var root = 0.5 * damping * Math.Sqrt(pool.ReserveA * pool.ReserveB / pool.Gamma);
             stiffness[pool.A] += root * Math.Sqrt(nb / na) / na;
             stiffness[pool.B] += root * Math.Sqrt(na / nb) / nb;
@@ -232,7 +234,9 @@ public static class MultiAssetRouting
         /// </summary>
         internal (double OfA, double OfB, double Slope, bool IsActive) Trade(double[] prices)
         {
-            double na = prices[A], nb = prices[B], ratio = na / nb;
+            var na = prices[A];
+            var nb = prices[B];
+            var ratio = na / nb;
             var root = Math.Sqrt(ReserveA * ReserveB / Gamma);
             if (ratio * ReserveA < Gamma * ReserveB)
             {

@@ -49,7 +49,8 @@ public class MultiAssetRoutingTests
         Gen.Select(Gen.Double[1, 1e4].Array[4], Gen.Double[0.9, 1].Array[2], Gen.Double[0.01, 1e5]).Sample(
             (r, gamma, order) =>
             {
-                MultiAssetRouting.Leg first = new(r[0], r[1], gamma[0]), second = new(r[2], r[3], gamma[1]);
+                MultiAssetRouting.Leg first = new(r[0], r[1], gamma[0]);
+                MultiAssetRouting.Leg second = new(r[2], r[3], gamma[1]);
                 var path = MultiAssetRouting.Compose(first, second);
                 var between = ConstantProduct.AmountOut(order, r[0], r[1], gamma[0])[0];
                 var expected = ConstantProduct.AmountOut(between, r[2], r[3], gamma[1])[0];

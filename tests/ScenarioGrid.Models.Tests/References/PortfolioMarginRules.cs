@@ -12,8 +12,10 @@ public readonly record struct HeldOption(double Amount, double Strike, double Si
 /// <param name="Up">Relative upward volatility shock at 30 days to expiry.</param>
 /// <param name="Down">Relative downward volatility shock at 30 days to expiry.</param>
 /// <param name="MinUpVolatility">Minimum volatility after the upward shock.</param>
-/// <param name="TailScenarios">Tail scenarios, each with a multiple of the current price and the weight of its loss.</param>
-public sealed record PortfolioMarginRules(double Up, double Down, double MinUpVolatility, (double Multiple, double Weight)[] TailScenarios)
+/// <param name="TailScenarios">Tail scenarios, each with a multiple of the current price and the weight of its
+/// loss.</param>
+public sealed record PortfolioMarginRules(
+    double Up, double Down, double MinUpVolatility, (double Multiple, double Weight)[] TailScenarios)
 {
     /// <summary>The parameters of Derive's tests.</summary>
     public static PortfolioMarginRules Tested { get; } = new(0.5, 0.275, 0.45,
@@ -40,15 +42,16 @@ public sealed record PortfolioMarginRules(double Up, double Down, double MinUpVo
         var now = Value(1, o => o.Volatility);
         var scenarios = Scenarios().Select(s => s.Weight * (perpetuals * perpetualPrice * (s.Multiple - 1)
             + Counted(Value(s.Multiple, o => Shocked(o.Volatility, seconds, s.Volatility))) - now));
-        var (cap, reach) = (0.15 - 0.05 * Math.Sqrt(years),
-            Math.Max(0.01, Math.Sqrt(years) * 4 * (0.6 - 0.1 * Math.Sqrt(years))));
+        var cap = 0.15 - 0.05 * Math.Sqrt(years);
+        var reach = Math.Max(0.01, Math.Sqrt(years) * 4 * (0.6 - 0.1 * Math.Sqrt(years)));
         double Skewed(double k) => 1 + Math.Clamp(k * cap / reach, -cap, cap);
         var skews = new Func<double, double>[] { k => k, Math.Abs }.Select(side =>
             -Math.Abs(Counted(Value(1, o => o.Volatility * Skewed(side(Math.Log(o.Strike / forward))))) - now));
         var basis = new[] { 1.045, 0.955 }.Min(x => Math.Min(Value(x, o => o.Volatility) - now, 0)) * (0.5 + 2 * years);
 
         var worst = scenarios.Concat(skews).Append(basis).Min();
-        var (sold, stake) = (price * held.Sum(o => Math.Max(-o.Amount, 0)), price * Math.Abs(perpetuals));
+        var sold = price * held.Sum(o => Math.Max(-o.Amount, 0));
+        var stake = price * Math.Abs(perpetuals);
         var maintenance = 0.003 * sold + 0.015 * stake;
         return (now + cash + 0.8 * worst - maintenance,
             now + cash + worst - maintenance - 0.002 * sold - 0.005 * stake, worst);

@@ -34,7 +34,8 @@ public readonly record struct RetryLoad(double Service, double Timeout, int Retr
     {
         get
         {
-            var (low, high) = (0.0, Service);
+            var low = 0.0;
+            var high = Service;
             for (var i = 0; i < Bisections; i++)
             {
                 var middle = (low + high) / 2;
@@ -84,7 +85,10 @@ public readonly record struct RetryLoad(double Service, double Timeout, int Retr
 
     private (double Sum, double Slope) Sums(double load)
     {
-        var (sum, slope, power, p) = (1.0, 0.0, 1.0, TimeoutShare(load));
+        var sum = 1.0;
+        var slope = 0.0;
+        var power = 1.0;
+        var p = TimeoutShare(load);
         for (var k = 1; k <= Retries; k++)
         {
             power *= p;

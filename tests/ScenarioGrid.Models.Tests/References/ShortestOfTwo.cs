@@ -18,7 +18,8 @@ namespace ScenarioGrid.Models.Tests.References;
 /// </remarks>
 public static class ShortestOfTwo
 {
-    private const int Levels = 480, Phases = 41;
+    private const int Levels = 480;
+    private const int Phases = 41;
 
     /// <summary>Returns the mean sojourn time, in mean service times.</summary>
     /// <param name="load">Arrival rate divided by capacity, in (0, 0.95].</param>
@@ -50,7 +51,8 @@ public static class ShortestOfTwo
     {
         var weights = new double[Phases];
         weights[0] = 1;
-        var (total, mean) = (1.0, 0.0);
+        var total = 1.0;
+        var mean = 0.0;
         for (var n = 1; n <= Levels; n++)
         {
             var next = new double[Phases];
@@ -65,7 +67,9 @@ public static class ShortestOfTwo
                 level += next[d];
             }
 
-            (weights, total, mean) = (next, total + level, mean + n * level);
+            weights = next;
+            total = total + level;
+            mean = mean + n * level;
         }
 
         return mean / total;

@@ -25,7 +25,8 @@ public static class SingleServer
     public static double BlockingProbability(double load, int capacity)
     {
         // Unlike the quotient, the sum of powers has no singularity at a load of 1.
-        var (sum, power) = (1.0, 1.0);
+        var sum = 1.0;
+        var power = 1.0;
         for (var i = 0; i < capacity; i++)
         {
             power *= load;

@@ -23,7 +23,8 @@ public static class SoleBidder
     /// <param name="share">Share of sold lots, above 0 and below 1.</param>
     public static double Bidders(double share)
     {
-        var (low, high) = (0.0, 64.0);
+        var low = 0.0;
+        var high = 64.0;
         for (var step = 0; step < 60; step++)
         {
             var middle = (low + high) / 2;

@@ -48,7 +48,8 @@ public static class StableBalances
     public static double Balance(ReadOnlySpan<double> others, double d, double ann)
     {
         var n = others.Length + 1;
-        double sum = 0, c = d;
+        double sum = 0;
+        var c = d;
         foreach (var x in others)
         {
             sum += x;

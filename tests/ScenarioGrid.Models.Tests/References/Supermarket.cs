@@ -39,7 +39,8 @@ public static class Supermarket
             return double.PositiveInfinity;
         }
 
-        var (sum, exponent) = (0.0, 0.0);
+        var sum = 0.0;
+        var exponent = 0.0;
         for (var k = 0; k < MaxLevels; k++)
         {
             var term = LaneMath.Pow(load, exponent);

@@ -25,8 +25,8 @@ public class SupermarketTests
     [Fact]
     public void A_hundred_servers_are_slightly_slower_than_the_mean_field_limit()
     {
-        var (half, full) = (
-            ChoiceSimulation.MeanTime(100, 2, 0.5, 40_000_000), ChoiceSimulation.MeanTime(100, 2, 0.9, 80_000_000));
+        var half = ChoiceSimulation.MeanTime(100, 2, 0.5, 40_000_000);
+        var full = ChoiceSimulation.MeanTime(100, 2, 0.9, 80_000_000);
         ReferenceCases.Check("Q11", half);
         ReferenceCases.Check("Q11b", full);
         Assert.True(full > Supermarket.MeanTime(0.9, 2));

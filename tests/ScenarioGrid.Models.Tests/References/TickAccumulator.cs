@@ -21,7 +21,8 @@ public sealed class TickAccumulator
     /// <param name="liquidity">Liquidity in range.</param>
     public TickAccumulator(long time, int tick, UInt128 liquidity)
     {
-        (Tick, Liquidity) = (tick, liquidity);
+        Tick = tick;
+        Liquidity = liquidity;
         _observations.Add(new Observation(time, 0, 0));
     }
 
@@ -60,7 +61,8 @@ public sealed class TickAccumulator
             }
         }
 
-        (Tick, Liquidity) = (tick, liquidity);
+        Tick = tick;
+        Liquidity = liquidity;
     }
 
     /// <summary>

@@ -8,7 +8,8 @@ public class TickAccumulatorTests
     public void Current_and_past_observations_match_the_published_vector()
     {
         var oracle = new TickAccumulator(5, 2, 4);
-        var ((now, nowPerLiquidity), (before, beforePerLiquidity)) = (oracle.Observe(8, 0), oracle.Observe(8, 1));
+        var (now, nowPerLiquidity) = oracle.Observe(8, 0);
+        var (before, beforePerLiquidity) = oracle.Observe(8, 1);
         ReferenceCases.Check("T5", now, before, (double)nowPerLiquidity, (double)beforePerLiquidity);
         Assert.Equal(BigInteger.Parse("255211775190703847597530955573826158592", null), nowPerLiquidity);
         Assert.Equal(BigInteger.Parse("170141183460469231731687303715884105728", null), beforePerLiquidity);

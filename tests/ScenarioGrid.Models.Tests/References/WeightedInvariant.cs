@@ -14,7 +14,8 @@ public static class WeightedInvariant
             throw new ArgumentException($"{balances.Length} balances have {weights.Length} weights");
         }
 
-        double sum = 0, exponent = 0;
+        double sum = 0;
+        double exponent = 0;
         for (var i = 0; i < balances.Length; i++)
         {
             if (!(balances[i] > 0))

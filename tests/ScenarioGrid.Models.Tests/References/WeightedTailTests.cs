@@ -13,7 +13,8 @@ public class WeightedTailTests
             var expected = 0.0;
             for (var outcome = 0; outcome < 1 << events.Length; outcome++)
             {
-                var (weight, probability) = (0, 1.0);
+                var weight = 0;
+                var probability = 1.0;
                 for (var i = 0; i < events.Length; i++)
                 {
                     var happens = (outcome >> i & 1) == 1;

@@ -102,7 +102,8 @@ public class OptimisticRollupTests
         Assert.Equal((300, 700, 0), Outcome(unwatched));
         var oversized = new Run(p with { Disputes = p.Disputes with { Watchers = new(0) } }, 60, 1,
             8).Attack(5000).Ticks(660);
-        Assert.Equal((1000, 0), (oversized.Rollup.Withdrawals.Stolen.Span[0], oversized.Rollup.Withdrawals.Tvl.Span[0]));
+        Assert.Equal(
+            (1000, 0), (oversized.Rollup.Withdrawals.Stolen.Span[0], oversized.Rollup.Withdrawals.Tvl.Span[0]));
         var watched = new Run(p, 60, 1, 8).Attack(300).Ticks(660);
         Assert.Equal((0, 1000, 7), Outcome(watched));
         Assert.Equal(0, watched.Rollup.Disputes.BondsLocked.Span[0]);
@@ -180,7 +181,8 @@ public class OptimisticRollupTests
     [Fact]
     public void Longer_windows_never_help_fraud_and_never_lower_the_cost_of_delay()
     {
-        var (lastFraud, lastCost) = (1.0, 0.0);
+        var lastFraud = 1.0;
+        var lastCost = 0.0;
         foreach (var hours in new[] { 0.1, 1, 6, 24, 72 })
         {
             var p = Bare with
@@ -191,7 +193,8 @@ public class OptimisticRollupTests
             Assert.True(run.Fraud <= lastFraud, $"{hours} h: {run.Fraud} above {lastFraud}");
             var cost = run.Rollup.Withdrawals.LockedCost.Mean();
             Assert.True(cost >= lastCost, $"{hours} h: {cost} below {lastCost}");
-            (lastFraud, lastCost) = (run.Fraud, cost);
+            lastFraud = run.Fraud;
+            lastCost = cost;
         }
 
         Assert.True(lastFraud < 0.2);
@@ -201,7 +204,10 @@ public class OptimisticRollupTests
     public void A_sweep_over_windows_finds_the_cheapest_one()
     {
         // Systems row 1 (f): W* = ln(pVNl/c) / (Nl), here 18 h with Nl = 1 / 6 h; the grid steps by 6 h.
-        const double Hazard = 1 / 21_600.0, Loss = 1e9, Cost = 2304.97, Hours = 3600;
+        const double Hazard = 1 / 21_600.0;
+        const double Loss = 1e9;
+        const double Cost = 2304.97;
+        const double Hours = 3600;
         var best = ChallengeWindowFormulas.Cheapest(Loss, Hazard, Cost);
         Assert.Equal(18 * Hours, best, 60.0);
         double Expected(double hours)
@@ -232,7 +238,8 @@ public class OptimisticRollupTests
         const int Paths = 8192;
         var p = Bare with { Disputes = Bare.Disputes with { Window = new(3600), Watchers = new(0) } };
         var run = new Run(p, 600, 1, Paths);
-        run.Harness.Set(run.Rollup.RollupTrustAssumptions.Reaction, 3600).Set(run.Rollup.RollupTrustAssumptions.Overlooked, 0);
+        run.Harness.Set(run.Rollup.RollupTrustAssumptions.Reaction, 3600).Set(
+            run.Rollup.RollupTrustAssumptions.Overlooked, 0);
         AssertShare(Math.Exp(-1), run.Attack(1e6).Resolve().Fraud, Paths);
     }
 
@@ -262,7 +269,8 @@ public class OptimisticRollupTests
     }
 
     private static (double Stolen, double Tvl, double Slashed) Outcome(Run run) =>
-        (run.Rollup.Withdrawals.Stolen.Span[0], run.Rollup.Withdrawals.Tvl.Span[0], run.Rollup.Disputes.Slashed.Span[0]);
+        (run.Rollup.Withdrawals.Stolen.Span[0], run.Rollup.Withdrawals.Tvl.Span[0],
+            run.Rollup.Disputes.Slashed.Span[0]);
 
     private sealed class Run
     {

@@ -7,7 +7,8 @@ namespace ScenarioGrid.Models.Tests.Rollups;
 
 public class ValidityRollupTests
 {
-    private const double Hour = 3600, Tvl = 1.9e9;
+    private const double Hour = 3600;
+    private const double Tvl = 1.9e9;
 
     /// <summary>A rollup with no deposits or withdrawals.</summary>
     private static readonly ValidityRollup.Parameters NoFlows = new()
@@ -57,7 +58,8 @@ public class ValidityRollupTests
         {
             Forgeries = NoFlows.Forgeries with { FalseBlocks = new(100_000), Rationality = new(32) },
         }, 64);
-        harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.ForgeryCost, 1e9).Set(rollup.ForgedProofs.RollupTrustAssumptions.Reaction, Hour).Step(100);
+        harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.ForgeryCost, 1e9).Set(
+            rollup.ForgedProofs.RollupTrustAssumptions.Reaction, Hour).Step(100);
         Assert.Equal((0, 0), (rollup.Withdrawals.Stolen.Mean(), rollup.ForgedProofs.IsFrozen.Mean()));
     }
 
@@ -68,7 +70,8 @@ public class ValidityRollupTests
         {
             Forgeries = new() { FalseBlocks = new(100_000), ExecutionDelay = new(10 * Hour) },
         });
-        harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.Reaction, 1).Set(rollup.ForgedProofs.RollupTrustAssumptions.UpgradeWait, 48 * Hour);
+        harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.Reaction, 1).Set(
+            rollup.ForgedProofs.RollupTrustAssumptions.UpgradeWait, 48 * Hour);
         harness.Step(20).Set(rollup.ForgedProofs.RollupTrustAssumptions.ForgeryCost, 0).Step(4);
         var left = rollup.Withdrawals.Tvl.Span[0];
         Assert.Equal(1, rollup.ForgedProofs.IsFrozen.Mean());
@@ -93,7 +96,8 @@ public class ValidityRollupTests
     public void Blocks_settle_once_they_are_proven_and_final_on_the_parent_chain()
     {
         var (rollup, harness) = Run(NoFlows);
-        harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.ProvingTime, 1200).Set(rollup.Sequencer.ChainFinality, 960).Step(5);
+        harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.ProvingTime, 1200).Set(
+            rollup.Sequencer.ChainFinality, 960).Step(5);
         Assert.Equal(2160, rollup.Sequencer.ChainPorts.FinalityDelay.Span[0]);
         Assert.Equal(2160 + 21 * Hour, rollup.Withdrawals.WithdrawalDelay.Span[0]);
     }
@@ -104,14 +108,17 @@ public class ValidityRollupTests
     [Fact]
     public void Cheap_forgeries_occur_at_the_configured_rate_and_size()
     {
-        const int Paths = 4096, Ticks = 400;
+        const int Paths = 4096;
+        const int Ticks = 400;
         var (rollup, harness) = Run(NoFlows with 
         {
             Forgeries = NoFlows.Forgeries with { FalseBlocks = new(40), ClaimShare = new(0.01) },
         }, Paths);
-        harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.ForgeryCost, 1e-9).Set(rollup.ForgedProofs.RollupTrustAssumptions.Reaction,
+        harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.ForgeryCost, 1e-9).Set(
+            rollup.ForgedProofs.RollupTrustAssumptions.Reaction,
             InterventionWindow.Never).Step();
-        Assert.Equal(-Tvl * double.ExpM1(-40 / 8760.0 * 0.01), rollup.ForgedProofs.RollupTrustAssumptions.ExpectedLoss.Span[0], 1.0);
+        Assert.Equal(-Tvl * double.ExpM1(-40 / 8760.0 * 0.01),
+            rollup.ForgedProofs.RollupTrustAssumptions.ExpectedLoss.Span[0], 1.0);
         harness.Step(Ticks - 1);
         AssertShare(1 - Math.Exp(-40 * (Ticks - 21) / 8760.0), rollup.Withdrawals.FraudAccepted.Mean(), Paths);
     }

@@ -10,7 +10,8 @@ namespace ScenarioGrid.Models.Tests.Routes;
 /// </summary>
 public class VenueRouteTests
 {
-    private const double Middle = 30_000, Gamma = 0.997;
+    private const double Middle = 30_000;
+    private const double Gamma = 0.997;
 
     [Fact]
     public void A_sale_receives_the_output_of_the_composed_pool() =>
@@ -79,7 +80,8 @@ public class VenueRouteTests
     {
         var (route, harness) = Make();
         harness.Set(route.Sell, 10).Step();
-        double promised = Value(route.Proceeds), intermediate = Value(route.SecondSales.Order);
+        var promised = Value(route.Proceeds);
+        var intermediate = Value(route.SecondSales.Order);
         harness.Set(route.Sell, 0).Set(route.FirstSales.Fill, 0.6).Set(route.FirstSales.AveragePrice, intermediate
             * Middle / 10);
         harness.Set(route.SecondSales.Fill, 1);

@@ -40,7 +40,9 @@ public class ServicePoolTests
             Fleet = Steady.Fleet with { Servers = new(1) },
             Traffic = Steady.Traffic with { BaseLoad = new(0.5) },
         });
-        double mean = 0, p99 = 0, p50 = 0;
+        double mean = 0;
+        double p99 = 0;
+        double p50 = 0;
         Run(pool, 32, 500).Step(2).Step(40, _ =>
         {
             mean += pool.Delay.Span.ToArray().Average() / 40;
@@ -124,7 +126,8 @@ public class ServicePoolTests
                 Resolution = exact ? ServicePool.QueueModel.Exact : ServicePool.QueueModel.MeanField,
             });
             var harness = Run(pool, 8);
-            double arrived = 0, departed = 0;
+            double arrived = 0;
+            double departed = 0;
             for (var tick = 0; tick < 60; tick++)
             {
                 harness.Set(pool.ServerFleet.ServersDown, tick is > 20 and < 40 ? down : 0).Step();
@@ -189,7 +192,8 @@ public class ServicePoolTests
             Traffic = Steady.Traffic with { BaseLoad = new(load) },
             Dispatch = Steady.Dispatch with { Policy = LoadBalancingPolicy.CentralQueue },
         });
-        var (sum, ticks) = (0.0, (int)(2000 / tick));
+        var sum = 0.0;
+        var ticks = (int)(2000 / tick);
         var harness = Run(pool, 64, tick).Step(ticks / 10);
         for (var i = 0; i < ticks; i++)
         {

@@ -20,7 +20,8 @@ public class SharedHostTests
         const int Paths = 512;
         var ticks = (int)(4 * Tick.SecondsPerYear / seconds / 8);
         var harness = new Harness(host, Paths, seconds).Start();
-        double down = 0, compromised = 0;
+        double down = 0;
+        double compromised = 0;
         for (var tick = 0; tick < ticks; tick++)
         {
             harness.Step();

@@ -71,7 +71,8 @@ public class PricePathTests
     public void A_crisis_without_data_for_the_asset_is_rejected()
     {
         var kind = BuiltInComponents.Catalog.Shocks["price-path"];
-        var (shape, asset) = (kind.IndexOf("shape"), kind.IndexOf("asset"));
+        var shape = kind.IndexOf("shape");
+        var asset = kind.IndexOf("asset");
         double[] values = [.. kind.Parameters.Select(p => p.Default)];
         Assert.Equal("black-thursday-2020", kind.Parameters[shape].Choices![0]);
         Assert.Empty(kind.Check(values));

@@ -20,7 +20,8 @@ public class RestakingNetworkTests
     public void A_falling_token_price_reduces_the_buffer()
     {
         var (network, harness) = Run(new());
-        var (buffer, loss) = (Value(network.Buffer), Value(network.ExpectedTheft.ExpectedLoss));
+        var buffer = Value(network.Buffer);
+        var loss = Value(network.ExpectedTheft.ExpectedLoss);
         harness.Set(network.Price, 400).Step();
         Assert.Equal(0.4 * (1 + buffer) - 1, Value(network.Buffer), 1e-12);
         Assert.True(Value(network.ExpectedTheft.ExpectedLoss) > 10 * loss);

@@ -5,7 +5,8 @@ namespace ScenarioGrid.Models.Tests.Staking;
 
 public class ValidatorStakeTests
 {
-    private const double Day = 86_400, Price = 2500;
+    private const double Day = 86_400;
+    private const double Price = 2500;
 
     /// <summary>Holders require a yield of 3 % with no risk premium, which gives 30.7M staked tokens.</summary>
     private static readonly ValidatorStake.Parameters Calm = new()
@@ -110,7 +111,8 @@ public class ValidatorStakeTests
             return 1 - Value(stake.Staked) / 30_737_102.4;
         }
 
-        var (soon, late) = (Left(1), Left(28));
+        var soon = Left(1);
+        var late = Left(28);
         Assert.InRange(soon, 0.04, 0.12);
         Assert.True(late < 0.4 * soon, $"{soon} of the stake left with 1 day of unbonding, {late} with 28 days");
     }

@@ -79,7 +79,9 @@ public class ConcentratedLiquidityVenueTests
     {
         var (venue, harness) = Make(Narrow with { Fee = new(0) });
         harness.Set(venue.Ports.MarketPrice, Price * 0.95).Step();
-        double root = Math.Sqrt(0.95), low = Math.Exp(-0.05), high = Math.Exp(0.05);
+        var root = Math.Sqrt(0.95);
+        var low = Math.Exp(-0.05);
+        var high = Math.Exp(0.05);
         var baseAmount = LiquidityGrid.BaseBetween(1, high, 1)[0];
         var held = baseAmount * 0.95 + LiquidityGrid.QuoteBetween(low, 1, 1)[0];
         Assert.Equal(LiquidityPosition.Value(root, low, high, 1) / held - 1,
@@ -98,7 +100,8 @@ public class ConcentratedLiquidityVenueTests
         // Arbitrageurs act one tick before the providers do.
         harness.Set(venue.Ports.MarketPrice, Price * 0.8).Step();
         Assert.Equal(0, Value(venue.Recentred));
-        var (baseAmount, quote) = (Value(venue.Ports.ReserveBase), Value(venue.Ports.ReserveQuote));
+        var baseAmount = Value(venue.Ports.ReserveBase);
+        var quote = Value(venue.Ports.ReserveQuote);
         harness.Step();
         Assert.Equal(1, Value(venue.Recentred));
         var value = baseAmount * Price * 0.8 + quote;
@@ -115,7 +118,8 @@ public class ConcentratedLiquidityVenueTests
     [Fact]
     public void A_bell_shaped_distribution_is_deepest_at_the_anchor()
     {
-        var parameters = Quiet with { Shape = ConcentratedLiquidityVenue.LiquidityShape.Bell, Range = new(0.05), Bins = new(64) };
+        var parameters = Quiet with { Shape = ConcentratedLiquidityVenue.LiquidityShape.Bell, Range = new(0.05),
+            Bins = new(64) };
         var (venue, harness) = Make(parameters);
         var depths = new List<double> { Value(venue.PoolReport.Depth100) };
         for (var step = 1; step <= 3; step++)
@@ -140,7 +144,8 @@ public class ConcentratedLiquidityVenueTests
                 Value(venue.Ports.Fees) });
     }
 
-    private const double PinnedBase = 2760.3304724241762, PinnedQuote = 123531094.52140617;
+    private const double PinnedBase = 2760.3304724241762;
+    private const double PinnedQuote = 123531094.52140617;
 
     private const double PinnedFees = 3115.2696237938553;
 

@@ -41,7 +41,8 @@ public class ConstantProductVenueTests
     public void Loss_versus_rebalancing_matches_the_closed_form()
     {
         const int Paths = 20_000;
-        const double Sigma = 0.8, Seconds = 86_400;
+        const double Sigma = 0.8;
+        const double Seconds = 86_400;
         var (venue, harness) = Make(Quiet with { Fee = new(0) }, Paths, Seconds);
         var expected = 1e8 * ArbitrageLoss.ExpectedLoss(Sigma, Seconds / Tick.SecondsPerYear);
         harness.ApplyRandomMove(venue.Ports, Sigma, Seconds);
@@ -61,7 +62,8 @@ public class ConstantProductVenueTests
                 Value(venue.Ports.Fees) });
     }
 
-    private const double PinnedBase = 24605.939401949901, PinnedQuote = 51510133.793676078;
+    private const double PinnedBase = 24605.939401949901;
+    private const double PinnedQuote = 51510133.793676078;
 
     private const double PinnedFees = 211.69346031871746;
 }

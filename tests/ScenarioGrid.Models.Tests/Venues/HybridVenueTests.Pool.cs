@@ -30,7 +30,8 @@ public partial class HybridVenueTests
     public void Loss_versus_rebalancing_matches_the_closed_form()
     {
         const int Paths = 20_000;
-        const double Sigma = 0.8, Seconds = 86_400;
+        const double Sigma = 0.8;
+        const double Seconds = 86_400;
         var p = Quiet with { AmmCapital = new(1), AmmFee = new(0) };
         var (venue, harness) = Make(p, Paths, Seconds);
         harness.ApplyRandomMove(venue.Ports, Sigma, Seconds);

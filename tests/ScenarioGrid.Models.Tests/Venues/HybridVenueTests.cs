@@ -51,7 +51,8 @@ public partial class HybridVenueTests
         {
             // Compare with the same book alone and with the same pool alone.
             var both = Proceeds(share, 50e6);
-            double book = Proceeds(0, (1 - share) * 50e6), pool = Proceeds(1, share * 50e6);
+            var book = Proceeds(0, (1 - share) * 50e6);
+            var pool = Proceeds(1, share * 50e6);
             Assert.True(both >= book * (1 - 1e-12) && both >= pool * (1 - 1e-12), $"{both} {book} {pool}");
 
             double Proceeds(double capital, double liquidity)
@@ -84,7 +85,8 @@ public partial class HybridVenueTests
     {
         var (venue, harness) = Make(Quiet with { MakerLatency = new(0) });
         harness.Set(venue.ArbitrageOff(), 1e9).Set(venue.Ports.MarketPrice, move * Price).Step();
-        double bid = 0.9995 * Spot(venue), ask = Spot(venue) / 0.9995;
+        var bid = 0.9995 * Spot(venue);
+        var ask = Spot(venue) / 0.9995;
 
         // The book is quoted at the market price. The pool has traded until no remaining level crosses its price.
         var asks = Levels(Quiet, venue, isAsk: true).FirstOrDefault(l => l.Size > 1e-9, new BookLevel(1e9, 1));
@@ -220,7 +222,8 @@ public partial class HybridVenueTests
     internal static void RunWithOscillatingMarket(Parameters p, double swing, Action<HybridVenue, int> check)
     {
         var (venue, harness) = Make(p);
-        BalanceChecker coins = new(venue, "base", 8), money = new(venue, "usd", 8);
+        BalanceChecker coins = new(venue, "base", 8);
+        BalanceChecker money = new(venue, "usd", 8);
         for (var tick = 0; tick < 150; tick++)
         {
             harness.Set(venue.Ports.MarketPrice, Price * (1 + swing * Math.Sin(tick / 9.0)));

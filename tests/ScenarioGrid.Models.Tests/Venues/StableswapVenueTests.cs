@@ -75,7 +75,8 @@ public class StableswapVenueTests
             return (Value(venue.Imbalance), Value(venue.PoolReport.LpReturn), Value(venue.Ports.Slippage));
         }
 
-        var (flat, steep) = (Run(2000), Run(10));
+        var flat = Run(2000);
+        var steep = Run(10);
         Assert.True(flat.Imbalance > 0.99 && steep.Imbalance is > 0.6 and < 0.98, $"{flat} {steep}");
         Assert.True(flat.Slippage > steep.Slippage);
     }
@@ -148,7 +149,8 @@ public class StableswapVenueTests
             new[] { Value(venue.Ports.ReserveBase), Value(venue.Ports.ReserveQuote), Value(venue.Ema) });
     }
 
-    private const double PinnedBase = 85472587.112315074, PinnedQuote = 15101936.731952006;
+    private const double PinnedBase = 85472587.112315074;
+    private const double PinnedQuote = 15101936.731952006;
 
     private const double PinnedEma = 0.97771468568697317;
 

@@ -30,7 +30,8 @@ public class VenueTests
     [MemberData(nameof(Kinds))]
     public void A_venue_opens_at_the_market_price_with_its_configured_liquidity(string kind)
     {
-        var (one, two) = (Start(kind, 2000), Start(kind, 4000));
+        var one = Start(kind, 2000);
+        var two = Start(kind, 4000);
         Assert.Equal(2000, one.Ports.Spot.Span[0], 1e-6);
         Assert.Equal(one.Ports.ReserveQuote.Span[0], two.Ports.ReserveQuote.Span[0], 1e-9
             * one.Ports.ReserveQuote.Span[0]);
@@ -43,7 +44,8 @@ public class VenueTests
     public void The_fill_ratios_match_the_filled_amounts(string kind)
     {
         var (venue, harness) = Open(kind, 2000);
-        double sell = 50 * venue.Ports.ReserveBase.Span[0], buy = 0.001 * venue.Ports.ReserveQuote.Span[0];
+        var sell = 50 * venue.Ports.ReserveBase.Span[0];
+        var buy = 0.001 * venue.Ports.ReserveQuote.Span[0];
         harness.Set(venue.Ports.ChainIsUp, 1).Set(venue.Ports.Sell, sell).Set(venue.Ports.Buy, buy).Step();
         Assert.InRange(venue.Ports.SellFill.Span[0], 0.001, 1);
         Assert.Equal(venue.Ports.SoldBase.Span[0], sell * venue.Ports.SellFill.Span[0], 1e-9 * sell);

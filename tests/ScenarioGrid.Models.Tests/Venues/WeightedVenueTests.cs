@@ -16,7 +16,8 @@ public class WeightedVenueTests
         Gen.Select(Gen.Double[1e-3, 1e5], Gen.Double[0.05, 0.95]).Sample((sell, weight) =>
         {
             var (venue, harness) = Make(Quiet with { Arbitrage = false, WeightBase = new(weight) });
-            double x = 1e8 * weight / Price, y = 1e8 * (1 - weight);
+            var x = 1e8 * weight / Price;
+            var y = 1e8 * (1 - weight);
             harness.Set(venue.Ports.Sell, sell).Step();
             var paid = WeightedPool.AmountOut(sell, x, y, weight / (1 - weight), 0.997)[0];
             Assert.Equal(paid, Value(venue.Ports.Proceeds), 1e-9 * paid);
@@ -63,7 +64,8 @@ public class WeightedVenueTests
             return (Value(venue.LiquidityPool.LossVersusRebalancing), depth);
         }
 
-        var (even, heavy) = (Run(0.5), Run(0.9));
+        var even = Run(0.5);
+        var heavy = Run(0.9);
         Assert.True(heavy.Loss < 0.5 * even.Loss && heavy.Depth < 0.5 * even.Depth, $"{heavy} {even}");
     }
 
@@ -77,7 +79,8 @@ public class WeightedVenueTests
             new[] { Value(venue.Ports.ReserveBase), Value(venue.Ports.ReserveQuote) });
     }
 
-    private const double PinnedBase = 42663.275623883732, PinnedQuote = 22320392.948623266;
+    private const double PinnedBase = 42663.275623883732;
+    private const double PinnedQuote = 22320392.948623266;
 
     private static (WeightedVenue Venue, Harness Harness) Make(Parameters parameters, int paths = 8) =>
         Open(new WeightedVenue(parameters), paths, 600);

@@ -13,7 +13,8 @@ public sealed class DrainMonitorTests
     [Fact]
     public async Task A_silo_that_is_asked_to_end_does_so_once_and_no_other()
     {
-        var (own, other) = (Watch("s1"), Watch("s2"));
+        var own = Watch("s1");
+        var other = Watch("s2");
         await own.LookAsync();
         Assert.False(_lifetime.IsStopping);
         Assert.True(await _store.ApplyAsync(new StoreChange(StoreKeys.Drain("s1"), 0, [1])));
@@ -25,6 +26,7 @@ public sealed class DrainMonitorTests
     }
 
     private DrainMonitor Watch(string silo) => new(_store,
-        new HeartbeatService(_store, silo, 1, "1", TimeProvider.System, new SiloFence(), NullLogger<HeartbeatService>.Instance),
+        new HeartbeatService(
+            _store, silo, 1, "1", TimeProvider.System, new SiloFence(), NullLogger<HeartbeatService>.Instance),
         _lifetime, TimeProvider.System, NullLogger<DrainMonitor>.Instance);
 }

@@ -34,7 +34,8 @@ public class HealthRoutesTests
         fence.Release("x");
         front.Health.IsWarm = false;
         Assert.Equal(503, await Ask(front, "ready"));
-        (front.Health.IsWarm, front.Health.IsDraining) = (true, true);
+        front.Health.IsWarm = true;
+        front.Health.IsDraining = true;
         Assert.Equal(503, await Ask(front, "ready"));
     }
 

@@ -43,7 +43,9 @@ public sealed class PeerMonitorTests
     {
         var log = new Lines<PeerMonitor>();
         using var watch = new PeerMonitor(Silos(), TimeProvider.System, log);
-        SiloAddress killed = Peer(1), left = Peer(2), old = Peer(3);
+        var killed = Peer(1);
+        var left = Peer(2);
+        var old = Peer(3);
         SiloStatus[] leaves = [SiloStatus.Joining, SiloStatus.Active, SiloStatus.ShuttingDown, SiloStatus.Dead];
         foreach (var status in leaves)
         {
@@ -68,7 +70,8 @@ public sealed class PeerMonitorTests
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
-        var (log, time) = (new Lines<PeerMonitor>(), new LateTime());
+        var log = new Lines<PeerMonitor>();
+        var time = new LateTime();
         using var watch = new PeerMonitor(Silos(SiloAddress.New((IPEndPoint)listener.LocalEndpoint, 8)), time, log);
         await Look(watch, 3);
         time.Late.ForEach(tick => tick());

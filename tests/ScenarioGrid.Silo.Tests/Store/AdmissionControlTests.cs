@@ -12,7 +12,8 @@ public sealed class AdmissionControlTests(RedisServer server) : IClassFixture<Re
     public async Task Submissions_at_the_same_time_do_not_exceed_the_limits_together()
     {
         await using var store = await RedisStore.OpenAsync(RedisOptions.Parse(server.Address), "sg:test:");
-        var campaigns = new CampaignRepository(store, new AdmissionLimits(MaxCampaignsPerOwner: 3, MaxQueuedCells: 100));
+        var campaigns = new CampaignRepository(
+            store, new AdmissionLimits(MaxCampaignsPerOwner: 3, MaxQueuedCells: 100));
         var answers = await Task.WhenAll(Enumerable.Range(0, 20).Select(async n =>
         {
             try

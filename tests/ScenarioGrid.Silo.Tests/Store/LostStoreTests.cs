@@ -17,7 +17,8 @@ public sealed class LostStoreTests(RedisServer server) : IClassFixture<RedisServ
     {
         await using var store = await RedisStore.OpenAsync(RedisOptions.Parse(server.Address), "sg:test:");
         var (old, oldPulse) = await PlainSilo.Start(store, "old");
-        await new CampaignRepository(store, new AdmissionLimits()).AcceptAsync(new("text", 8, Id: "mine"), "n", 1, "ann", "1");
+        await new CampaignRepository(store, new AdmissionLimits()).AcceptAsync(
+            new("text", 8, Id: "mine"), "n", 1, "ann", "1");
         Assert.Equal("mine", (await old.GetStatusAsync("mine", s_ann)).Campaign);
         await Refused("UNKNOWN_CAMPAIGN", old, "never");
 
@@ -28,11 +29,13 @@ public sealed class LostStoreTests(RedisServer server) : IClassFixture<RedisServ
 
         var (next, _) = await PlainSilo.Start(store, "next");
         Assert.Contains("submit it again", await Refused("STORE_LOST", next, "mine"), StringComparison.Ordinal);
-        await new CampaignRepository(store, new AdmissionLimits()).AcceptAsync(new("text", 8, Id: "mine"), "n", 1, "ann", "1");
+        await new CampaignRepository(store, new AdmissionLimits()).AcceptAsync(
+            new("text", 8, Id: "mine"), "n", 1, "ann", "1");
         Assert.Equal("mine", (await next.GetStatusAsync("mine", s_ann)).Campaign);
 
         // Another's campaign and none at all have the same answer, so that nobody learns of either.
-        await new CampaignRepository(store, new AdmissionLimits()).AcceptAsync(new("text", 8, Id: "bobs"), "n", 1, "bob", "1");
+        await new CampaignRepository(store, new AdmissionLimits()).AcceptAsync(
+            new("text", 8, Id: "bobs"), "n", 1, "bob", "1");
         Assert.Equal((await Refused("STORE_LOST", next, "none")).Replace("none", "bobs", StringComparison.Ordinal),
             await Refused("STORE_LOST", next, "bobs"));
     }

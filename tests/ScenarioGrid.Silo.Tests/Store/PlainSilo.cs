@@ -13,7 +13,8 @@ internal static class PlainSilo
 {
     public static async Task<(CampaignService Front, HeartbeatService Pulse)> Start(IJobStore store, string name)
     {
-        var (fence, time) = (new SiloFence(), TimeProvider.System);
+        var fence = new SiloFence();
+        var time = TimeProvider.System;
         var limits = new AdmissionLimits();
         var campaigns = new CampaignRepository(store, limits);
         var plans = new PlanCache(campaigns, BuiltInComponents.Catalog);

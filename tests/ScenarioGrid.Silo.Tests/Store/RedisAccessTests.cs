@@ -45,7 +45,8 @@ public sealed class RedisAccessTests : IAsyncLifetime
     public async Task The_ledger_does_all_it_does_without_one_denial()
     {
         await using var store = await Open(Password);
-        Assert.True(await store.ApplyAsync(new("r", 0, [1], new StoreEffect.Put("p", [1]), new StoreEffect.Add("c", "x", 1),
+        Assert.True(
+            await store.ApplyAsync(new("r", 0, [1], new StoreEffect.Put("p", [1]), new StoreEffect.Add("c", "x", 1),
             new StoreEffect.Include("s", "m"), new StoreEffect.Exclude("s", "m"), new StoreEffect.Append("l", [1], 1),
             new StoreEffect.Append("l", [2], 1), new StoreEffect.Delete("p"))));
         Assert.True(await store.ApplyAsync(new("r", 1, null)));
@@ -126,7 +127,8 @@ public sealed class RedisAccessTests : IAsyncLifetime
 
     private static async Task Keep(IGrainStorage storage)
     {
-        var (grain, state) = (GrainId.Create("campaign", "c"), new GrainState<List<string>>(["first"]));
+        var grain = GrainId.Create("campaign", "c");
+        var state = new GrainState<List<string>>(["first"]);
         await storage.WriteStateAsync("state", grain, state);
         state.State!.Add("second");
         await storage.WriteStateAsync("state", grain, state);

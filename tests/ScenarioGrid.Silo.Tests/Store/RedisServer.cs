@@ -27,7 +27,11 @@ public sealed class RedisServer : IAsyncLifetime
     /// <summary>A server of one kind.</summary>
     /// <param name="redis">Whether it is redis-server.</param>
     /// <param name="options">Further options of redis-server, such as <c>--aclfile path</c>.</param>
-    internal RedisServer(bool redis, params string[] options) => (this.redis, this.options) = (redis, options);
+    internal RedisServer(bool redis, params string[] options)
+    {
+        this.redis = redis;
+        this.options = options;
+    }
 
     /// <summary>Whether redis-server is there and wanted.</summary>
     public static bool IsRedis { get; } = Environment.GetEnvironmentVariable("SCENARIOGRID_TEST_STORE") != "garnet"

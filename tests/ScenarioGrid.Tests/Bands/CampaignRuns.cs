@@ -20,7 +20,8 @@ internal static class CampaignRuns
     {
         var localFile = Path.Combine(Corpus.Root, "tests", "ScenarioGrid.Tests", "Bands", name + ".yaml");
         var file = File.Exists(localFile) ? localFile : Path.Combine(Corpus.Root, "examples", name + ".yaml");
-        var (bytes, problems) = (File.ReadAllBytes(file), new DiagnosticBag());
+        var bytes = File.ReadAllBytes(file);
+        var problems = new DiagnosticBag();
         var root = (SpecMap)SpecReader.Read(name, bytes, problems)!;
         var campaign = overrides.Length == 0
             ? CampaignFile.Bind(root, Encoding.UTF8.GetString(bytes), BuiltInComponents.Catalog, problems)
@@ -50,7 +51,8 @@ internal static class CampaignRuns
     {
         var plan = new ScenarioPlan(campaign);
         var runner = new CellRunner(
-            plan, ScenarioFactory.CreateInstances(plan), Enumerable.Range(0, (int)plan.Cells.Count).Select(c => (long)c));
+            plan, ScenarioFactory.CreateInstances(plan), Enumerable.Range(0, (int)plan.Cells.Count).Select(
+                c => (long)c));
         while (!runner.IsDone)
         {
             runner.Advance(long.MaxValue / 2);

@@ -18,11 +18,13 @@ public class ConsistencyTests
     [InlineData(0.4, 12)]
     public void A_simulated_double_spend_race_matches_the_closed_form(double share, int confirmations)
     {
-        var (random, won) = (new Random(1), 0);
+        var random = new Random(1);
+        var won = 0;
         for (var trial = 0; trial < Trials; trial++)
         {
             // The attacker starts with one pre-mined block. Recovery from 60 blocks behind is negligible here.
-            var (honest, lead) = (0, 1);
+            var honest = 0;
+            var lead = 1;
             while (honest < confirmations)
             {
                 var isAttackerBlock = random.NextDouble() < share;
@@ -50,10 +52,12 @@ public class ConsistencyTests
         double TheftProbability(string tick)
         {
             var campaign = CampaignRuns.Read("bridge-threshold", "scenario.tick=" + tick) with { Paths = Paths };
-            return CampaignRuns.RunMeans(campaign, ("bridge.threshold", 7), ("bridge.dailyLimit", 30e6))("bridge.isDrained");
+            return CampaignRuns.RunMeans(campaign, ("bridge.threshold", 7), ("bridge.dailyLimit", 30e6))(
+                "bridge.isDrained");
         }
 
-        var (coarse, fine) = (TheftProbability("2h"), TheftProbability("1h"));
+        var coarse = TheftProbability("2h");
+        var fine = TheftProbability("1h");
         Assert.InRange(coarse, 0.02, 0.98);
         Assert.Equal(coarse, fine, 4 * Math.Sqrt(2 * coarse * (1 - coarse) / Paths));
     }

@@ -28,14 +28,20 @@ public class PublishedBandsTests
     [Fact]
     public void A_78_minute_outage_takes_52_minutes_to_clear_with_a_mean_delay_of_39_minutes()
     {
-        const double Tick = 12, Onset = 30 * 60, End = Onset + 78 * 60;
+        const double Tick = 12;
+        const double Onset = 30 * 60;
+        const double End = Onset + 78 * 60;
         var campaign = CampaignRuns.Read("arbitrum-2023");
         var series = CampaignRuns.RecordSeries(campaign, ["sequencer.waiting", "sequencer.arrivals"]);
-        var (waiting, arrivals) = (series[0], series[1]);
-        var (drain, delay) = (0.0, 0.0);
+        var waiting = series[0];
+        var arrivals = series[1];
+        var drain = 0.0;
+        var delay = 0.0;
         for (var path = 0; path < campaign.Paths; path++)
         {
-            var (empty, waited, arrived) = ((int)(End / Tick), 0.0, 0.0);
+            var empty = (int)(End / Tick);
+            var waited = 0.0;
+            var arrived = 0.0;
             while (waiting[empty][path] > 1)
             {
                 empty++;
@@ -86,8 +92,8 @@ public class PublishedBandsTests
     {
         var campaign = CampaignRuns.Read("october-2025");
         string[] ports = ["book.slippage", "book.soldBase", "book.depth"];
-        var (calm, empty) = (CampaignRuns.RecordSeries(campaign, ports, ("flight.severity", 0)),
-            CampaignRuns.RecordSeries(campaign, ports, ("flight.severity", 1)));
+        var calm = CampaignRuns.RecordSeries(campaign, ports, ("flight.severity", 0));
+        var empty = CampaignRuns.RecordSeries(campaign, ports, ("flight.severity", 1));
         for (var path = 0; path < campaign.Paths; path++)
         {
             var worst = Enumerable.Range(0, campaign.Ticks).Where(t => calm[1][t][path] > 0)
@@ -116,7 +122,8 @@ public class PublishedBandsTests
         for (var path = 0; path < campaign.Paths; path++)
         {
             // The highest leverage is the inverse of the initial margin, capped at the 11.6 that traders choose.
-            var (margin, maintenance) = (Math.Max(initial, 1 / 11.6), 0.6 * initial);
+            var margin = Math.Max(initial, 1 / 11.6);
+            var maintenance = 0.6 * initial;
             var trigger = series[0][0][path] * (1 - margin) / (1 - maintenance);
             var gap = 1 - series[0].Min(prices => prices[path]) / trigger;
             Assert.Equal(isExpected, gap > maintenance);

@@ -14,7 +14,8 @@ public class StalePriceBandsTests
     public void The_lender_loses_its_cash_only_if_the_feed_has_a_floor()
     {
         var campaign = CampaignRuns.Read("luna-2022");
-        var cash = CampaignRuns.RecordSeries(campaign with { Paths = 8 }, ["venus.cash"], ("feed.minAnswer", 0.107))[0][0][0];
+        var cash = CampaignRuns.RecordSeries(
+            campaign with { Paths = 8 }, ["venus.cash"], ("feed.minAnswer", 0.107))[0][0][0];
         var clamped = CampaignRuns.RunMeans(campaign, ("feed.minAnswer", 0.107));
         Assert.InRange(clamped("venus.badDebt") / (LoanToValue * cash), 0.9, 1.1);
         Assert.True(clamped("thieves.profit") > 0);
@@ -27,7 +28,8 @@ public class StalePriceBandsTests
     public void Without_a_supply_cap_all_of_the_cash_is_lost()
     {
         var campaign = CampaignRuns.Read("luna-2022", "venus.supplyCap=none");
-        var cash = CampaignRuns.RecordSeries(campaign with { Paths = 8 }, ["venus.cash"], ("feed.minAnswer", 0.107))[0][0][0];
+        var cash = CampaignRuns.RecordSeries(
+            campaign with { Paths = 8 }, ["venus.cash"], ("feed.minAnswer", 0.107))[0][0][0];
         Assert.InRange(CampaignRuns.RunMeans(campaign, ("feed.minAnswer", 0.107))("venus.badDebt") / cash, 0.9, 1.1);
     }
 }

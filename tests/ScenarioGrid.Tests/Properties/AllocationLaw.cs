@@ -21,7 +21,8 @@ internal sealed class StepAllocatesNothing : ComponentProperty
 
     private static (long Bytes, int First) Measure(PropertyCase testCase)
     {
-        var (bytes, first) = (0L, -1);
+        var bytes = 0L;
+        var first = -1;
         new PropertyRun(testCase, testCase.Paths)
         {
             Stepping = (component, tick) =>

@@ -94,8 +94,11 @@ internal sealed class PathsAreIndependent : ComponentProperty
 
         // Shifting the vector boundaries gives each path different neighbours but the same random numbers.
         var shift = 1 + testCase.Random(3).Next(Vec.MaxWidth - 1);
-        var later = new PropertyRun(testCase, testCase.Paths, testCase.Inputs.Rotate(shift)) { FirstPath = shift }.Record();
-        return DescribeDivergence(testCase, "even paths, with only the odd paths' inputs changed", plain.FindDifference(mixed, 2))
-            ?? DescribeDivergence(testCase, $"vectors from path 0 and from path {shift}", plain.FindDifference(later, shift: shift));
+        var later = new PropertyRun(
+            testCase, testCase.Paths, testCase.Inputs.Rotate(shift)) { FirstPath = shift }.Record();
+        return DescribeDivergence(
+            testCase, "even paths, with only the odd paths' inputs changed", plain.FindDifference(mixed, 2))
+            ?? DescribeDivergence(
+                testCase, $"vectors from path 0 and from path {shift}", plain.FindDifference(later, shift: shift));
     }
 }

@@ -8,7 +8,8 @@ internal abstract class ComponentProperty
     /// <summary>All component properties.</summary>
     public static IReadOnlyList<ComponentProperty> All { get; } =
     [
-        new RunsAreReproducible(), new BlockSizeDoesNotMatter(), new CheckpointsRestoreExactly(), new StartIsIdempotent(),
+        new RunsAreReproducible(), new BlockSizeDoesNotMatter(), new CheckpointsRestoreExactly(),
+        new StartIsIdempotent(),
         new PathsAreIndependent(), new ValuesAreFinite(), new OutputsWithinBounds(), new ValueIsConserved(),
         new StepAllocatesNothing(), new EveryParameterMatters(),
     ];
@@ -55,6 +56,7 @@ internal abstract class ComponentProperty
     }
 
     /// <summary>Describes where two runs diverge, or returns null if they do not.</summary>
-    protected static string? DescribeDivergence(PropertyCase testCase, string what, Difference? difference) => difference is null ? null
+    protected static string? DescribeDivergence(PropertyCase testCase, string what, Difference? difference) =>
+        difference is null ? null
         : $"  {what}: {difference}\n{testCase.Describe(Math.Max(difference.Tick, 0), difference.Path)}";
 }

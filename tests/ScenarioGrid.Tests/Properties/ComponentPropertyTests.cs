@@ -15,7 +15,8 @@ public class ComponentPropertyTests
     public static TheoryData<string, string> ComponentsAndProperties() =>
         Pairs(Catalog.Components.Keys, ComponentProperty.All.Select(l => l.Name));
 
-    public static TheoryData<string, string> ShocksAndProperties() => Pairs(Catalog.Shocks.Keys, ShockProperties.All.Keys);
+    public static TheoryData<string, string> ShocksAndProperties() =>
+        Pairs(Catalog.Shocks.Keys, ShockProperties.All.Keys);
 
     [Theory]
     [MemberData(nameof(ComponentsAndProperties))]

@@ -16,8 +16,13 @@ internal sealed class InputSignals
     private readonly int _paths;
     private readonly double[][][] _values;
 
-    private InputSignals(ComponentKind kind, bool[] present, int paths, double[][][] values) =>
-        (_kind, _present, _paths, _values) = (kind, present, paths, values);
+    private InputSignals(ComponentKind kind, bool[] present, int paths, double[][][] values)
+    {
+        _kind = kind;
+        _present = present;
+        _paths = paths;
+        _values = values;
+    }
 
     /// <summary>Generates signals for the given numbers of paths and ticks.</summary>
     /// <param name="kind">The kind whose ports are fed.</param>

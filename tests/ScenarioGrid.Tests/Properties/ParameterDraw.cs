@@ -113,7 +113,8 @@ internal static class ParameterDraw
     private static double[] StructuralCaps(ComponentKind kind)
     {
         double[] defaults = [.. kind.Parameters.Select(p => p.Default)];
-        return [.. kind.Parameters.Select((p, i) => IsStructural(p, i) ? Math.Min(p.High, p.Low + MaxExtraRows) : p.High)];
+        return [.. kind.Parameters.Select(
+            (p, i) => IsStructural(p, i) ? Math.Min(p.High, p.Low + MaxExtraRows) : p.High)];
 
         bool IsStructural(ParameterInfo p, int i) =>
             p.IsInteger && p.Unit is not null && kind.Shock is null && Rows(i, p.Low) != Rows(i, p.High);

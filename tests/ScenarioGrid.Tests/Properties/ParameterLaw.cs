@@ -5,7 +5,10 @@ namespace ScenarioGrid.Tests.Properties;
 /// <summary>The property that every parameter affects the outputs in at least one scenario.</summary>
 internal sealed class EveryParameterMatters : ComponentProperty
 {
-    private const int Attempts = 320, Ticks = 60, Paths = 16, LongestTick = 21_600;
+    private const int Attempts = 320;
+    private const int Ticks = 60;
+    private const int Paths = 16;
+    private const int LongestTick = 21_600;
 
     public override string Name => "every parameter matters";
 
@@ -14,9 +17,11 @@ internal sealed class EveryParameterMatters : ComponentProperty
     public override string? Check(ComponentKind kind, int seed)
     {
         // One scenario with a difference is enough, so the slow scenarios are tried last.
-        var attempts = Enumerable.Range(seed * 1000, Attempts).OrderBy(n => PropertyCase.UsesExtraTickLength(kind, n)).Select(n =>
+        var attempts = Enumerable.Range(seed * 1000, Attempts).OrderBy(n => PropertyCase.UsesExtraTickLength(kind, n))
+            .Select(n =>
             new Trial(() => PropertyCase.Draw(kind, n, Ticks, Paths, LongestTick))).ToArray();
-        var unused = Enumerable.Range(0, kind.Parameters.Count).SelectMany(p => DescribeIfUnused(kind, p, attempts)).ToArray();
+        var unused = Enumerable.Range(0, kind.Parameters.Count).SelectMany(p => DescribeIfUnused(kind, p, attempts))
+            .ToArray();
         return unused.Length == 0 ? null
             : $"  {string.Join("\n  ", unused)}\n  tried in {Attempts} random scenarios";
     }

@@ -12,12 +12,14 @@ internal static class PortRanges
     /// <summary>Returns the lowest and highest valid value of a port that is fed externally.</summary>
     public static (double Low, double High) Get(string name, PortInfo port)
     {
-        var (low, high) = (port.Low, port.High);
+        var low = port.Low;
+        var high = port.High;
         if (port.Kind == LaneKind.Input)
         {
             foreach (var output in Outputs[name].Where(o => o.Unit.IsCompatibleWith(port.Unit)))
             {
-                (low, high) = (Math.Max(low, output.Low), Math.Min(high, output.High));
+                low = Math.Max(low, output.Low);
+                high = Math.Min(high, output.High);
             }
         }
 

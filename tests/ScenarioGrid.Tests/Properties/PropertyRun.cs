@@ -20,7 +20,9 @@ internal sealed class PropertyRun
     /// <param name="inputs">Signals that replace those of the scenario, or null.</param>
     public PropertyRun(PropertyCase testCase, int blockPaths, InputSignals? inputs = null)
     {
-        (_case, _blockPaths, _inputs) = (testCase, blockPaths, inputs ?? testCase.Inputs);
+        _case = testCase;
+        _blockPaths = blockPaths;
+        _inputs = inputs ?? testCase.Inputs;
         Instance = Bind();
     }
 

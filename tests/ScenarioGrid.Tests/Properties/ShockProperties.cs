@@ -61,7 +61,8 @@ internal static class ShockProperties
             var random = new Random(seed);
             var values = ParameterDraw.Values(kind, random);
             return ParameterDraw.Redraw(kind, values, p, random) is { } other
-                && Times(random).Any(t => kind.CreateShock(values).ValueAt(t, 1) != kind.CreateShock(other).ValueAt(t, 1));
+                && Times(random).Any(
+                    t => kind.CreateShock(values).ValueAt(t, 1) != kind.CreateShock(other).ValueAt(t, 1));
         })).Select(p => kind.Parameters[p].Name).ToArray();
         return unused.Length == 0 ? null
             : $"{kind.Name}: nothing changes with {string.Join(", ", unused)} in {Scenarios} scenarios";

@@ -31,13 +31,15 @@ internal sealed class SignalGenerator
     /// <param name="calm">From 0 for a busy scenario to 1 for one with few flows and failures.</param>
     /// <param name="latency">Ticks until the result of an order can be read.</param>
     /// <param name="common">The initial price and base reserve of all paths, or null to draw them.</param>
-    public SignalGenerator(Random random, double seconds, double calm, int latency, (double Price, double Reserve)? common)
+    public SignalGenerator(
+        Random random, double seconds, double calm, int latency, (double Price, double Reserve)? common)
     {
         _random = random;
         _deviation = Math.Min((0.2 + 1.5 * random.NextDouble()) * Math.Sqrt(seconds / Tick.SecondsPerYear), 0.2);
         _idle = calm;
         _latency = latency;
-        var (price, reserve) = (LogUniform(1, 1e5), LogUniform(1e2, 1e7));
+        var price = LogUniform(1, 1e5);
+        var reserve = LogUniform(1e2, 1e7);
         (_price, _reserve) = common ?? (price, reserve);
         Array.Fill(_share, 1);
         Array.Fill(_premium, 1);

@@ -24,7 +24,8 @@ internal sealed class OutputsWithinBounds : ComponentProperty
     public override int Scenarios => 24;
 
     public override string? Check(ComponentKind kind, int seed) => ValueScan.First(
-        TrialCache.Get(kind, seed), (port, value) => !(value >= port.Low && value <= port.High), DescribeBounds, IsBounded);
+        TrialCache.Get(kind, seed), (port, value) =>
+            !(value >= port.Low && value <= port.High), DescribeBounds, IsBounded);
 
     private static string DescribeBounds(PortInfo port) =>
         FormattableString.Invariant($"is outside [{port.Low:R}, {port.High:R}]");
@@ -83,7 +84,8 @@ internal static class ValueScan
         Trial trial, Func<PortInfo, double, bool> isWrong, Func<PortInfo, string> describe,
         Func<PortInfo, bool>? filter = null)
     {
-        var (testCase, recording) = (trial.Case, trial.Recording);
+        var testCase = trial.Case;
+        var recording = trial.Recording;
         for (var record = 0; record < recording.Length; record++)
         {
             for (var row = 0; row < recording.Rows.Length; row++)

@@ -40,7 +40,8 @@ public class AdjacentFailureTests
             };
         }
 
-        var (choice, near) = (Judged(0, passes ? Verdict.Pass : Verdict.Fail), Judged(1, verdict));
+        var choice = Judged(0, passes ? Verdict.Pass : Verdict.Fail);
+        var near = Judged(1, verdict);
         return new ReportData(outcome with
         {
             Frontier = outcome.Frontier with

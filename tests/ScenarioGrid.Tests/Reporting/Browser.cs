@@ -28,7 +28,11 @@ internal sealed class Browser : IAsyncDisposable
     private Task _reading = Task.CompletedTask;
     private int _lastCall;
 
-    private Browser(Process process, string folder) => (_process, _folder) = (process, folder);
+    private Browser(Process process, string folder)
+    {
+        _process = process;
+        _folder = folder;
+    }
 
     /// <summary>The program, or null when none is installed.</summary>
     public static string? Program { get; } = Places.FirstOrDefault(File.Exists);

@@ -11,13 +11,18 @@ internal sealed class BrowserPage : IAsyncDisposable
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(4);
 
     private readonly Browser _browser;
-    private readonly string _context, _session;
+    private readonly string _context;
+    private readonly string _session;
     private readonly ConcurrentQueue<string> _complaints = new();
     private readonly ConcurrentQueue<string> _requests = new();
     private readonly TaskCompletionSource _loaded = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    private BrowserPage(Browser browser, string context, string session) =>
-        (_browser, _context, _session) = (browser, context, session);
+    private BrowserPage(Browser browser, string context, string session)
+    {
+        _browser = browser;
+        _context = context;
+        _session = session;
+    }
 
     /// <summary>Console errors and warnings, exceptions, and violations of the content policy.</summary>
     public IReadOnlyCollection<string> Complaints => _complaints;

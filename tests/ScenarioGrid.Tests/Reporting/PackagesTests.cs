@@ -14,7 +14,8 @@ public class PackagesTests
     [Fact]
     public void Sensitivities_and_maps_are_those_of_the_sweep_alone()
     {
-        var (alone, beside) = (new ReportData(SampleOutcome.TwoAxes()), new ReportData(Outcome));
+        var alone = new ReportData(SampleOutcome.TwoAxes());
+        var beside = new ReportData(Outcome);
         Assert.All(beside.Frontier.Effects, e => Assert.True(e!.IsExact));
         Assert.Equal(ChartJson.Of(alone.Frontier.Effects), ChartJson.Of(beside.Frontier.Effects));
         static string Squares(ReportData data) =>

@@ -56,7 +56,8 @@ internal static class SampleOutcome
             },
             Campaign = outcome.Campaign with
             {
-                StressCases = new StressCaseSet([], [], [.. worlds.Select(w => new StressCase(w.Name, []))], IsUserDefined: false),
+                StressCases = new StressCaseSet(
+                    [], [], [.. worlds.Select(w => new StressCase(w.Name, []))], IsUserDefined: false),
             },
         };
     }
@@ -102,7 +103,8 @@ internal static class SampleOutcome
             Current = 55,
             Sweep = campaign.Sweep with
             {
-                ExtraCells = [[1200, 0.78], [1800, 0.95]], Presets = [new Preset("known", 9), new Preset("between", 54)],
+                ExtraCells = [[1200, 0.78], [1800, 0.95]], Presets = [new Preset("known", 9),
+                    new Preset("between", 54)],
             },
         };
         var grid = new CellGrid(campaign.Sweep, campaign.Seed);
@@ -214,7 +216,8 @@ internal static class SampleOutcome
     private static Axis Sale() =>
         Swept("sale", null, 2) with { ListedLevels = [0, 1], LevelLabels = ["english", "dutch-linear"] };
 
-    private static Axis Breaker() => Swept("breaker", null, 2) with { ListedLevels = [0, 1], LevelLabels = ["off", "on"] };
+    private static Axis Breaker() =>
+        Swept("breaker", null, 2) with { ListedLevels = [0, 1], LevelLabels = ["off", "on"] };
 
     private static Axis Swept(string parameter, UnitInfo? unit, int levels) => new()
     {
@@ -233,7 +236,8 @@ internal static class SampleOutcome
         double Of(string parameter, double otherwise) =>
             grid.Axes.Select((a, i) => (a, i)).Where(x => x.a.Name.EndsWith("." + parameter, StringComparison.Ordinal))
                 .Select(x => settings[x.i]).DefaultIfEmpty(otherwise).First();
-        var (window, threshold) = (Of("window", 1800), Of("liquidationThreshold", 0.83));
+        var window = Of("window", 1800);
+        var threshold = Of("liquidationThreshold", 0.83);
         var capital = Of("keeperCapital", 25e6);
         var relief = (1 + 0.3 * Of("sale", 1)) * (1 + 0.15 * Of("breaker", 1)) * Math.Sqrt(Math.Sqrt(capital / 25e6));
         var wobble = 1 + 0.04 * ((cell * 7919 % 97) / 97.0 - 0.5);

@@ -36,7 +36,8 @@ public sealed class RunFolderTests : IDisposable
     [Fact]
     public void What_a_link_leads_to_is_never_written()
     {
-        var (outside, file) = (Path.Combine(_root, "outside"), Path.Combine(_root, "report.html"));
+        var outside = Path.Combine(_root, "outside");
+        var file = Path.Combine(_root, "report.html");
         File.WriteAllText(outside, "mine");
         File.CreateSymbolicLink(file + ".partial", outside);
         AtomicFile.Write(file, stream => stream.WriteByte(65));

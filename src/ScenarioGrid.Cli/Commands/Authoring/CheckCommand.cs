@@ -54,7 +54,8 @@ public static class CheckCommand
             var path = parsed.GetValue(file)!;
             var bytes = CampaignInput.ReadBounded(path);
             var terminal = new Terminal(parsed.GetValue(noColor));
-            var (constants, problems) = (Constants(parsed.GetValue(set) ?? []), new DiagnosticBag());
+            var constants = Constants(parsed.GetValue(set) ?? []);
+            var problems = new DiagnosticBag();
             var printer = new CheckPrinter(terminal, parsed.GetValue(output) == "json");
             await using var link = parsed.GetValue(cluster) is { } address
                 ? await ClusterLink.OpenAsync(ClusterOption.Need(address), terminal, stop) : null;

@@ -59,7 +59,8 @@ public static class InitCommand
         }
 
         Directory.CreateDirectory(folder);
-        AtomicFile.Write(schema, s => s.Write(System.Text.Encoding.UTF8.GetBytes(XmlDocs.CreateSchema(BuiltInComponents.Catalog) + "\n")));
+        AtomicFile.Write(schema,
+            s => s.Write(System.Text.Encoding.UTF8.GetBytes(XmlDocs.CreateSchema(BuiltInComponents.Catalog) + "\n")));
         AtomicFile.Write(campaign, s => s.Write(ExampleCampaigns.Read(template)));
         Terminal.Line(campaign);
         Terminal.Line(schema);

@@ -106,7 +106,8 @@ public static class SeriesCommand
         yield return ("missing bars", b => Number(b.MissingBarCount));
         yield return ("returns", b => Number(returns[b].Paths));
         yield return ("mean", b => Number(returns[b].Mean));
-        yield return ("volatility a year", b => Number(Math.Sqrt(returns[b].Variance * (Tick.SecondsPerYear / b.Step))));
+        yield return ("volatility a year",
+            b => Number(Math.Sqrt(returns[b].Variance * (Tick.SecondsPerYear / b.Step))));
         yield return ("lowest", b => Number(returns[b].Min));
         yield return ("highest", b => Number(returns[b].Max));
         yield return ("excess kurtosis", b => Number(returns[b].ExcessKurtosis));
@@ -126,7 +127,8 @@ public static class SeriesCommand
         yield return ("correlation over gaps", b => With(b, overGaps: true));
     }
 
-    private static FormattedValue Number(double value) => new(value, value.ToString("G12", CultureInfo.InvariantCulture));
+    private static FormattedValue Number(double value) =>
+        new(value, value.ToString("G12", CultureInfo.InvariantCulture));
 
     private static FormattedValue Time(PriceBar bar)
     {

@@ -47,7 +47,8 @@ public static class ValidateCommand
         return command;
     }
 
-    private static void PrintJson(IReadOnlyList<Diagnostic> problems, IReadOnlyList<Diagnostic> warnings, long? cells) =>
+    private static void PrintJson(
+        IReadOnlyList<Diagnostic> problems, IReadOnlyList<Diagnostic> warnings, long? cells) =>
         JsonOut.Print(json =>
         {
             json.WriteBoolean("valid", problems.Count == 0);

@@ -48,7 +48,8 @@ public static class ClusterCommand
         };
         command.SetAction(async (parsed, stop) =>
         {
-            var (count, first) = (parsed.GetValue(silos), parsed.GetValue(port));
+            var count = parsed.GetValue(silos);
+            var first = parsed.GetValue(port);
             CommonOptions.Check(count is >= 1 and <= SilosMost, $"--silos must be between 1 and {SilosMost}");
             CommonOptions.Check(first is null or (>= 1024 and <= 65_000), "--port must be between 1024 and 65000");
             var path = parsed.GetValue(folder)!;

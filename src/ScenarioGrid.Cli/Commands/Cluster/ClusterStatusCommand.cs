@@ -39,7 +39,8 @@ public static class ClusterStatusCommand
             {
                 NoteProcesses(state, terminal);
                 address = ClusterOption.Local(state)
-                    ?? throw new CommandException(ExitCode.Unreachable, "no silo lives; start: scenariogrid cluster up");
+                    ?? throw new CommandException(
+                        ExitCode.Unreachable, "no silo lives; start: scenariogrid cluster up");
             }
 
             await using var link = await ClusterLink.OpenAsync(
@@ -94,7 +95,8 @@ public static class ClusterStatusCommand
         return
         [
             silo.Silo, silo.Host, silo.State, silo.Slots.Count(s => s != "idle"), silo.Slots.Length, silo.Cells,
-            new FormattedValue(silo.PathTicksPerSecond, Terminal.Short(silo.PathTicksPerSecond)), silo.SilentMs, silo.Engine,
+            new FormattedValue(silo.PathTicksPerSecond, Terminal.Short(silo.PathTicksPerSecond)), silo.SilentMs,
+            silo.Engine,
             new FormattedValue(started.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture),
                 Terminal.Duration(Math.Max(0, (nowMs - silo.StartedMs) / 1000.0)) + " ago"),
         ];

@@ -35,12 +35,14 @@ public static class RemoveCommand
         };
         command.SetAction(async (parsed, stop) =>
         {
-            var (named, isSure) = (parsed.GetValue(names)!, parsed.GetValue(yes));
+            var named = parsed.GetValue(names)!;
+            var isSure = parsed.GetValue(yes);
             if (parsed.GetValue(cluster) is null or ClusterAddress.None)
             {
                 // A wrong name is told before anything is removed.
                 var paths = named.Select(name => CommonOptions.Need(parsed.GetValue(runs)!, name)).Distinct().ToList();
-                return paths.Select(path => Here(path, isSure)).FirstOrDefault(exit => exit != ExitCode.Ok, ExitCode.Ok);
+                return paths.Select(path => Here(path, isSure)).FirstOrDefault(
+                    exit => exit != ExitCode.Ok, ExitCode.Ok);
             }
 
             var ended = ExitCode.Ok;

@@ -103,7 +103,8 @@ public static class SubmitCommand
         {
             using var folder = await RemoteRun.OpenAsync(link.Cluster, id, runs);
             folder.Go(DateTime.UtcNow);
-            var (line, silos) = (new ClusterProgress(terminal), new SiloCount(link));
+            var line = new ClusterProgress(terminal);
+            var silos = new SiloCount(link);
             var run = new RemoteRun(link.Cluster.Client, folder);
             var status = await run.FollowAsync(Pipeline.Finish, async s => line.Show(s, await silos.NowAsync()), stop);
             terminal.ClearLive();

@@ -38,7 +38,8 @@ public static class WatchCommand
     private static async Task<CampaignStatus> UntilAsync(
         ClusterLink link, string id, Terminal terminal, CancellationToken stop)
     {
-        var (line, silos) = (new ClusterProgress(terminal), new SiloCount(link));
+        var line = new ClusterProgress(terminal);
+        var silos = new SiloCount(link);
         while (true)
         {
             var status = await link.Front.GetStatusAsync(id, ClusterLink.Caller);

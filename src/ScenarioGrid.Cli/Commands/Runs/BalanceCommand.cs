@@ -20,7 +20,8 @@ public static class BalanceCommand
 
     public static Command Create()
     {
-        var (input, search) = (new CampaignInput(), new SearchOptions());
+        var input = new CampaignInput();
+        var search = new SearchOptions();
         var id = new Option<string?>("--id")
         {
             Description = "name of the run folder (default: campaign name and a number)", HelpName = "name",
@@ -41,7 +42,8 @@ public static class BalanceCommand
             return await search.RunAsync(parsed, campaign, async (rounds, terminal) =>
             {
                 var clock = Stopwatch.StartNew();
-                var (asked, found, breaking) = await rounds.SearchAsync(() => SearchAsync(rounds, campaign, stop), stop);
+                var (asked, found, breaking) = await rounds.SearchAsync(
+                    () => SearchAsync(rounds, campaign, stop), stop);
                 using var folder = RunFolder.Create(
                     parsed.GetValue(search.Runs)!, parsed.GetValue(id),
                     SearchRounds.Only(asked, found.Select(r => r.Cell)), parsed.GetValue(search.Block),
@@ -69,7 +71,8 @@ public static class BalanceCommand
         var mixed = new List<string>();
         while (true)
         {
-            var (asked, grid) = (campaign, new CellGrid(campaign.Sweep, campaign.Seed));
+            var asked = campaign;
+            var grid = new CellGrid(campaign.Sweep, campaign.Seed);
             var rough = SearchRounds.With(
                 asked, FormattableString.Invariant($"paths={AdaptiveSearch.GetScreeningPaths(asked)}"));
             var found = await new AdaptiveSearch(asked, (cells, isRough, why) =>
@@ -86,7 +89,8 @@ public static class BalanceCommand
                 return (asked, found, breaking.Describe("These settings"));
             }
 
-            mixed.Add($"{{{string.Join(", ", ReverseStressResult.WorldOf(asked, breaking.Hardships, nearest.Evaluation.Severities))}}}");
+            mixed.Add(
+                $"{{{string.Join(", ", ReverseStressResult.WorldOf(asked, breaking.Hardships, nearest.Evaluation.Severities))}}}");
             campaign = SearchRounds.With(asked, $"across.worlds=[{string.Join(", ", mixed)}]");
         }
     }

@@ -14,7 +14,8 @@ public static class BreakCommand
 {
     public static Command Create()
     {
-        var (input, search) = (new CampaignInput(), new SearchOptions());
+        var input = new CampaignInput();
+        var search = new SearchOptions();
         var cell = new Option<long?>("--cell")
         {
             Description = "number of the cell to break (default: the settings of today, else the scenario as written)",
@@ -40,7 +41,8 @@ public static class BreakCommand
                 CommonOptions.Check(found is not null,
                     "there is nothing to break: set thresholds, and name under 'across' what may get worse");
                 rounds.MarkSucceeded();
-                if (campaign.StressCases.Axes.Where((_, a) => found!.Hardships.All(h => h.Steps[a] == 0)).Select(a => a.Name)
+                if (campaign.StressCases.Axes.Where((_, a) => found!.Hardships.All(h => h.Steps[a] == 0)).Select(
+                    a => a.Name)
                     .ToList() is [_, ..] left)
                 {
                     terminal.Note($"not varied by the search, because it cannot be scaled: {string.Join(", ", left)}");
@@ -65,7 +67,9 @@ public static class BreakCommand
 
     private static void Print(ReverseStressResult found, string who, string engine, bool isJson, Terminal terminal)
     {
-        var (words, hardships, alone) = (found.Words, found.Hardships, found.Alone);
+        var words = found.Words;
+        var hardships = found.Hardships;
+        var alone = found.Alone;
         var sentences = found.Describe(who);
         if (isJson)
         {
@@ -79,7 +83,8 @@ public static class BreakCommand
                 foreach (var point in alone.Append(found.Together).OfType<BreakingPoint>())
                 {
                     json.WriteStartObject();
-                    foreach (var (h, hardship) in hardships.Index().Where(h => point.Evaluation.Severities[h.Index] > 0))
+                    foreach (var (h, hardship) in hardships.Index().Where(
+                        h => point.Evaluation.Severities[h.Index] > 0))
                     {
                         json.NumberOrNull(hardship.Name, point.Evaluation.Severities[h]);
                     }
@@ -109,9 +114,11 @@ public static class BreakCommand
                 [.. hardships.Select((h, i) => (IReadOnlyList<string>)
                 [
                     h.Name, words.Value(i, 0), words.Value(i, 1),
-                    words.Value(i, alone[i]?.LastPassDistance ?? Math.Min(h.MaxSeverity, ReverseStressSearch.MaxDistance)),
+                    words.Value(
+                        i, alone[i]?.LastPassDistance ?? Math.Min(h.MaxSeverity, ReverseStressSearch.MaxDistance)),
                     alone[i] is { } point ? words.Value(i, point.Evaluation.Distance) : "never",
-                    alone[i] is { FirstFailureDistance: < double.PositiveInfinity } broken ? words.Value(i, broken.FirstFailureDistance) : "",
+                    alone[i] is { FirstFailureDistance: < double.PositiveInfinity } broken
+                        ? words.Value(i, broken.FirstFailureDistance) : "",
                     alone[i] is { } why ? words.Missed(why.Evaluation) : "",
                 ])]);
         }

@@ -40,10 +40,12 @@ public static class CompareCommand
         command.SetAction(async (parsed, stop) =>
         {
             var terminal = new Terminal(parsed.GetValue(noColor));
-            var (known, other) = (Split(parsed.GetValue(from.Run)!), Split(parsed.GetValue(to)!));
+            var known = Split(parsed.GetValue(from.Run)!);
+            var other = Split(parsed.GetValue(to)!);
             using var first = await from.OpenAsync(parsed, known.Run, terminal, stop);
             using var second = known.Run == other.Run ? null : await from.OpenAsync(parsed, other.Run, terminal, stop);
-            var (a, b) = (Read(first, known.Cell), Read(second ?? first, other.Cell));
+            var a = Read(first, known.Cell);
+            var b = Read(second ?? first, other.Cell);
             var problems = new DiagnosticBag();
             var wanted = (parsed.GetValue(limits) ?? [])
                 .Select(l => ChangeLimit.Read(l, b.Campaign, problems)).ToList();

@@ -58,7 +58,8 @@ public static class ListCommand
             {
                 foreach (var id in ids)
                 {
-                    var run = await RunListItem.ReadAsync(Path.Combine(root, id), BuiltInComponents.Catalog, DateTime.UtcNow);
+                    var run = await RunListItem.ReadAsync(
+                        Path.Combine(root, id), BuiltInComponents.Catalog, DateTime.UtcNow);
                     rows.Add(Row(run, DateTime.UtcNow));
                 }
             }

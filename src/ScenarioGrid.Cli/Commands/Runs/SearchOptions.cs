@@ -33,8 +33,8 @@ public sealed class SearchOptions
     public async Task<int> RunAsync(
         ParseResult parsed, Campaign campaign, Func<SearchRounds, Terminal, Task<int>> search, CancellationToken stop)
     {
-        var (block, workers) = (CommonOptions.CheckBlock(parsed.GetValue(Block)),
-            CommonOptions.CheckWorkers(parsed.GetValue(_workers)));
+        var block = CommonOptions.CheckBlock(parsed.GetValue(Block));
+        var workers = CommonOptions.CheckWorkers(parsed.GetValue(_workers));
         var terminal = new Terminal(parsed.GetValue(_noColor));
         async Task<int> RunOnAsync(SearchGrid grid)
         {

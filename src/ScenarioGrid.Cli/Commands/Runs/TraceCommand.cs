@@ -157,7 +157,8 @@ public static class TraceCommand
         var width = campaign.Measures.Max(m => m.Name.Length);
         for (var m = 0; m < measures.Length; m++)
         {
-            var (name, unit) = (campaign.Measures[m].Name.PadRight(width), campaign.Measures[m].Port.Unit.Symbol);
+            var name = campaign.Measures[m].Name.PadRight(width);
+            var unit = campaign.Measures[m].Port.Unit.Symbol;
             terminal.Note(string.Create(CultureInfo.InvariantCulture, $"  {name}  {measures[m]:R} {unit}").TrimEnd());
         }
     }
@@ -175,7 +176,8 @@ public static class TraceCommand
         }
 
         var parts = text.Split("..");
-        var (first, last) = (0, 0);
+        var first = 0;
+        var last = 0;
         var isRange = parts.Length is 1 or 2
             && int.TryParse(parts[0], NumberStyles.None, CultureInfo.InvariantCulture, out first)
             && int.TryParse(parts[^1], NumberStyles.None, CultureInfo.InvariantCulture, out last)
@@ -209,7 +211,8 @@ public static class TraceCommand
         var columns = new List<Column>();
         for (var i = 0; i < campaign.Instances.Count; i++)
         {
-            var (spec, ports) = (campaign.Instances[i], campaign.Instances[i].Kind.Ports);
+            var spec = campaign.Instances[i];
+            var ports = campaign.Instances[i].Kind.Ports;
             for (var port = 0; port < ports.Count; port++)
             {
                 if ((instance is null || spec.Name == instance)

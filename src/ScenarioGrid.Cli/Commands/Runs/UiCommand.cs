@@ -39,7 +39,8 @@ public static class UiCommand
             {
                 await using var link = await ClusterLink.OpenAsync(
                     ClusterOption.Need(address), new Terminal(noColor: true), stop);
-                var campaigns = new ClusterRuns(link.Front, BuiltInComponents.Catalog, link.Address, TimeProvider.System);
+                var campaigns = new ClusterRuns(
+                    link.Front, BuiltInComponents.Catalog, link.Address, TimeProvider.System);
                 return await ServeAsync(campaigns, wanted, stop);
             }
 

@@ -47,7 +47,8 @@ public static class VerifyCommand
                     : FormattableString.Invariant($"{folder.Id} has no result of cell {only}"));
             }
 
-            var plan = new ScenarioPlan(folder.Campaign, ReproducibilityCheck.GetAlternativeBlockSize(folder.Manifest.BlockPaths));
+            var plan = new ScenarioPlan(
+                folder.Campaign, ReproducibilityCheck.GetAlternativeBlockSize(folder.Manifest.BlockPaths));
             var done = 0;
             var different = ReproducibilityCheck.FindMismatches(plan, sample, () =>
                 ShowProgress(terminal, Interlocked.Increment(ref done), sample.Count), stop);
@@ -61,7 +62,8 @@ public static class VerifyCommand
     /// <summary>Another build of the same version is worth comparing: the result tells whether bits differ.</summary>
     private static void CheckEngine(RunFolder folder, Terminal terminal)
     {
-        var (then, now) = (folder.Manifest.Engine, EngineVersion.Compute(BuiltInComponents.Catalog));
+        var then = folder.Manifest.Engine;
+        var now = EngineVersion.Compute(BuiltInComponents.Catalog);
         var text = $"{folder.Id} was computed by version {then}, this is {now}: bits may differ";
         CommonOptions.Check(then.Split('+')[0] == now.Split('+')[0], text);
         if (!EngineVersion.Matches(then, folder.Campaign.Catalog))

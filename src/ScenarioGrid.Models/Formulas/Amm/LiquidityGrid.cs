@@ -31,8 +31,11 @@ public sealed class LiquidityGrid
     /// </summary>
     private const double TinyAmount = 1e-290;
 
-    private readonly double[] _edges, _inverses, _depths;
-    private readonly CumulativeBins _base, _quote;
+    private readonly double[] _edges;
+    private readonly double[] _inverses;
+    private readonly double[] _depths;
+    private readonly CumulativeBins _base;
+    private readonly CumulativeBins _quote;
 
     /// <param name="edges">Square-root prices, positive and ascending.</param>
     /// <param name="depths">
@@ -51,7 +54,8 @@ public sealed class LiquidityGrid
         _quote = new CumulativeBins(_edges[0], rises, _depths, inverseDepths);
         _base = new CumulativeBins(_inverses[^1], falls.Reverse(), _depths.Reverse(), inverseDepths.Reverse());
         var first = Array.FindIndex(_depths, d => d > 0);
-        (Low, High) = (_edges[first], _edges[Array.FindLastIndex(_depths, d => d > 0) + 1]);
+        Low = _edges[first];
+        High = _edges[Array.FindLastIndex(_depths, d => d > 0) + 1];
     }
 
     /// <summary>Lowest edge with liquidity. No more base can be sold at this square-root price.</summary>
@@ -85,7 +89,8 @@ public sealed class LiquidityGrid
     /// <summary>Returns the base held at a square-root price.</summary>
     public Vec BaseAt(Vec root)
     {
-        Vec inverse = 1 / root, held = 0;
+        var inverse = 1 / root;
+        Vec held = 0;
         for (var j = 0; j < _depths.Length; j++)
         {
             var part = Vec.Min(inverse, _inverses[j]) - _inverses[j + 1];
@@ -135,7 +140,8 @@ public sealed class LiquidityGrid
     /// <summary>Swaps for an exact output of one token, or for all of it if the pool holds less.</summary>
     public GridSwap SwapExactOutput(bool isBase, Vec root, Vec amount)
     {
-        Vec held = HeldAt(isBase, root), target = Vec.Max(held - amount, 0);
+        var held = HeldAt(isBase, root);
+        var target = Vec.Max(held - amount, 0);
         var reached = RootOf(isBase, target, isOut: true);
         var far = Vec.Select(target < held, isBase ? Vec.Max(reached, root) : Vec.Min(reached, root), root);
         var paid = HeldAt(!isBase, far) - HeldAt(!isBase, root);
@@ -148,9 +154,11 @@ public sealed class LiquidityGrid
     {
         var end = Vec.Clamp(target, Low, High);
         var bin = BinAt(root);
-        Vec low = Vec.Min(root, end), high = Vec.Max(root, end);
+        var low = Vec.Min(root, end);
+        var high = Vec.Max(root, end);
         var staysInBin = (low >= bin.Low) & (high <= bin.High);
-        Vec baseAmount = BaseBetween(low, high, bin.Depth), quote = QuoteBetween(low, high, bin.Depth);
+        var baseAmount = BaseBetween(low, high, bin.Depth);
+        var quote = QuoteBetween(low, high, bin.Depth);
         if (!staysInBin.All)
         {
             baseAmount = Vec.Select(staysInBin, baseAmount, BaseAt(low) - BaseAt(high));
@@ -167,7 +175,8 @@ public sealed class LiquidityGrid
     private static (double[] Edges, double[] Depths) MergeEqualBins(
         ReadOnlySpan<double> edges, ReadOnlySpan<double> depths)
     {
-        List<double> starts = [edges[0]], kept = [depths[0]];
+        List<double> starts = [edges[0]];
+        List<double> kept = [depths[0]];
         for (var j = 1; j < depths.Length; j++)
         {
             if (depths[j] != kept[^1])
@@ -208,7 +217,9 @@ public sealed class LiquidityGrid
     /// <summary>Returns the bin that contains a square-root price. An edge belongs to the bin above it.</summary>
     private Bin BinAt(Vec root)
     {
-        Vec low = _edges[0], high = _edges[1], depth = _depths[0];
+        Vec low = _edges[0];
+        Vec high = _edges[1];
+        Vec depth = _depths[0];
         for (var j = 1; j < _depths.Length; j++)
         {
             var reached = root >= _edges[j];
@@ -223,7 +234,8 @@ public sealed class LiquidityGrid
     /// <summary>Computes a swap on the paths where it leaves its starting bin.</summary>
     private GridSwap SwapAcrossBins(bool isSell, Vec root, Vec input, Mask staysInBin, in GridSwap inBin)
     {
-        Vec held = HeldAt(isSell, root), target = Vec.Min(held + input, isSell ? MaxBase : MaxQuote);
+        var held = HeldAt(isSell, root);
+        Vec target = Vec.Min(held + input, isSell ? MaxBase : MaxQuote);
         var reached = RootOf(isSell, target, isOut: false);
         var far = isSell ? Vec.Min(reached, root) : Vec.Max(reached, root);
         var given = HeldAt(!isSell, root) - HeldAt(!isSell, far);
@@ -259,7 +271,9 @@ public sealed class LiquidityGrid
     private sealed class CumulativeBins
     {
         private readonly double _start;
-        private readonly double[] _widths, _before, _inverseDepths;
+        private readonly double[] _widths;
+        private readonly double[] _before;
+        private readonly double[] _inverseDepths;
 
         /// <summary>
         /// Creates the list from the position at which nothing is held, and the width, depth and inverse depth of each
@@ -268,7 +282,9 @@ public sealed class LiquidityGrid
         public CumulativeBins(
             double start, IEnumerable<double> widths, IEnumerable<double> depths, IEnumerable<double> inverseDepths)
         {
-            (_start, _widths, _inverseDepths) = (start, [.. widths], [.. inverseDepths]);
+            _start = start;
+            _widths = [.. widths];
+            _inverseDepths = [.. inverseDepths];
             _before = new double[_widths.Length];
             foreach (var (bin, depth) in depths.Index())
             {

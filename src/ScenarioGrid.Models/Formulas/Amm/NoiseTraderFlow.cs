@@ -17,7 +17,8 @@ namespace ScenarioGrid.Models.Formulas.Amm;
 /// </remarks>
 public readonly record struct NoiseTraderFlow
 {
-    private const double Deviation = 1.5, ShareOfDepth = 0.05;
+    private const double Deviation = 1.5;
+    private const double ShareOfDepth = 0.05;
 
     private readonly double _mean;
     private readonly double _spread;

@@ -114,13 +114,18 @@ public struct NotionalCurve(Vec tokens, Vec asset, Vec rate, Vec years, Vec scal
         }
 
         var anchor = Anchor;
-        (Tokens, Asset) = (Tokens + sold, Asset - paid);
+        Tokens = Tokens + sold;
+        Asset = Asset - paid;
         var exchange = Vec.Max(LaneMath.Log(Tokens / Asset) / _scalar + anchor, 1);
         Rate = Vec.Select(trades, LaneMath.Log(exchange) / years, Rate);
     }
 
     /// <summary>Adds liquidity, or removes it if the amounts are negative, without changing the rate.</summary>
-    public void Add(Vec tokens, Vec asset) => (Tokens, Asset) = (Tokens + tokens, Asset + asset);
+    public void Add(Vec tokens, Vec asset)
+    {
+        Tokens = Tokens + tokens;
+        Asset = Asset + asset;
+    }
 
     private readonly Vec Exponent(Vec exchange) =>
         Vec.Clamp((exchange - Anchor) * _scalar, -MaxExponent, MaxExponent);

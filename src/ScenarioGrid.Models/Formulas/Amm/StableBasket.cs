@@ -28,7 +28,8 @@ public readonly struct StableBasket(double ann, int coins) : IStableCurve<Stable
 
     public Vec Invariant(Vec x, Vec y, Vec guess)
     {
-        Vec sum = ann * (x + y), d = guess;
+        var sum = ann * (x + y);
+        var d = guess;
         var isActive = x > 0;
         for (var step = 0; step < StableSwap.MaxIterations && isActive.Any; step++)
         {
@@ -54,7 +55,9 @@ public readonly struct StableBasket(double ann, int coins) : IStableCurve<Stable
     {
         // With y the balance of one other coin in units of D, solve rise y + shift - c / y^m = 0, which is concave.
         var share = x / d;
-        Vec rise = ann * _others, shift = ann * (share - 1) + 1, c = 1 / (share * Power(coins, coins));
+        Vec rise = ann * _others;
+        var shift = ann * (share - 1) + 1;
+        var c = 1 / (share * Power(coins, coins));
         var y = LowerBound(rise, shift, c);
         var isActive = x > 0;
         for (var step = 0; step < StableSwap.MaxIterations && isActive.Any; step++)
@@ -75,7 +78,9 @@ public readonly struct StableBasket(double ann, int coins) : IStableCurve<Stable
         // recovers the digits lost in the subtraction.
         var after = x + input;
         var left = OtherBalances(after, d);
-        Vec share = 1 - left / y, kept = 1 - share, dp = d * Product(x, y, d);
+        var share = 1 - left / y;
+        var kept = 1 - share;
+        var dp = d * Product(x, y, d);
         var weight = ann * y + dp * x * Series(kept) / (after * Power(kept, _others));
         var smallOutput = input * (ann + dp / after) / weight * y;
         var isSmall = share < SmallShare;
@@ -87,7 +92,8 @@ public readonly struct StableBasket(double ann, int coins) : IStableCurve<Stable
         var after = y + input;
         var paid = StableSwap.SmallRoot(
             2 * x + after + d * (1 / ann) - d, input * (x + Constant(y, d) * Series(y / after) / after));
-        var (isSmall, left) = (paid < 0.5 * x, FirstBalance(after, d));
+        var isSmall = paid < 0.5 * x;
+        var left = FirstBalance(after, d);
         return (Vec.Select(isSmall, paid, x - left), Vec.Select(isSmall, x - paid, left));
     }
 
@@ -113,8 +119,11 @@ public readonly struct StableBasket(double ann, int coins) : IStableCurve<Stable
 
     public Vec Elasticity(Vec x, Vec y)
     {
-        Vec g = Product(x, y, 1), one = y / _others;
-        Vec fx = ann + g / x, fy = ann + g / one, price = fx / fy;
+        var g = Product(x, y, 1);
+        var one = y / _others;
+        var fx = ann + g / x;
+        var fy = ann + g / one;
+        var price = fx / fy;
         var dfx = g / x * (price / one - 2 / x);
         var dfy = g / one * (_even * price / one - 1 / x);
         return -fx / (dfx - price * dfy);
@@ -144,9 +153,13 @@ public readonly struct StableBasket(double ann, int coins) : IStableCurve<Stable
     {
         // Solve for the more abundant coin to avoid cancellation. If the price is below 1, that is the first coin.
         var isCheap = price < 1;
-        Vec k = Vec.Select(isCheap, price, 1 / price), gap = 1 - k;
-        Vec many = Vec.Select(isCheap, 1, _others), few = Vec.Select(isCheap, _others, 1);
-        Vec excess = (ann - 1) / g, sum = 1 + excess, b = many + few * k - sum * gap;
+        var k = Vec.Select(isCheap, price, 1 / price);
+        var gap = 1 - k;
+        var many = Vec.Select(isCheap, 1, _others);
+        var few = Vec.Select(isCheap, _others, 1);
+        var excess = (ann - 1) / g;
+        var sum = 1 + excess;
+        var b = many + few * k - sum * gap;
         var root = Vec.Sqrt(b * b + 4 * many * gap * sum);
         var more = Vec.Select(b > 0, 2 * sum / (root + b), 0.5 * (root - b) / (many * gap));
         var inverse = 1 / (1 + gap * more);

@@ -31,7 +31,8 @@ public static class StableSwap
     internal const double Tolerance = 1e-8;
 
     /// <summary>Range to which prices are clamped. Outside it, there is effectively nothing left to trade.</summary>
-    internal const double MinPrice = 1e-12, MaxPrice = 1e12;
+    internal const double MinPrice = 1e-12;
+    internal const double MaxPrice = 1e12;
 
     /// <summary>Returns the positive root of y^2 + b y = c.</summary>
     public static Vec PositiveRoot(Vec b, Vec c)
@@ -126,7 +127,9 @@ public readonly struct StablePair(double ann) : IStableCurve<StablePair>
 
     public Vec Invariant(Vec x, Vec y, Vec guess)
     {
-        Vec sum = ann * (x + y), quarter = 0.25 / (x * y), d = guess;
+        var sum = ann * (x + y);
+        var quarter = 0.25 / (x * y);
+        var d = guess;
         var isActive = x > 0;
         for (var step = 0; step < StableSwap.MaxIterations && isActive.Any; step++)
         {
@@ -143,7 +146,8 @@ public readonly struct StablePair(double ann) : IStableCurve<StablePair>
     public Vec Price(Vec x, Vec y, Vec d)
     {
         var cube = 0.25 * d * d * d;
-        Vec first = ann * x * x * y + cube, second = ann * x * y * y + cube;
+        var first = ann * x * x * y + cube;
+        var second = ann * x * y * y + cube;
         return first / second * (y / x);
     }
 
@@ -158,7 +162,8 @@ public readonly struct StablePair(double ann) : IStableCurve<StablePair>
         var after = x + input;
         var paid = StableSwap.SmallRoot(
             2 * y + after + d * (1 / ann) - d, input * (y + d * d * d / (4 * ann * x * after)));
-        var (isSmall, left) = (paid < 0.5 * y, OtherBalances(after, d));
+        var isSmall = paid < 0.5 * y;
+        var left = OtherBalances(after, d);
         return (Vec.Select(isSmall, paid, y - left), Vec.Select(isSmall, y - paid, left));
     }
 
@@ -178,9 +183,11 @@ public readonly struct StablePair(double ann) : IStableCurve<StablePair>
         var slope = (1 - price) / (1 + price);
         var v = Solve(Vec.Abs(slope), ref ratio);
         var e = v * v;
-        Vec inverse = 1 / (1 + e), s = 1 + e * (1 / ann);
+        var inverse = 1 / (1 + e);
+        var s = 1 + e * (1 / ann);
         var d = v * Vec.Sqrt(2 / ann + e * (1 / (ann * ann)) + inverse);
-        Vec more = 0.5 * (s + d), less = 0.5 * inverse / (s + d);
+        var more = 0.5 * (s + d);
+        var less = 0.5 * inverse / (s + d);
         var isCheap = slope > 0;
         return (Vec.Select(isCheap, more, less), Vec.Select(isCheap, less, more));
     }
@@ -188,7 +195,9 @@ public readonly struct StablePair(double ann) : IStableCurve<StablePair>
     public Vec Elasticity(Vec x, Vec y)
     {
         var dp = 0.25 / (x * y);
-        Vec fx = ann + dp / x, fy = ann + dp / y, price = fx / fy;
+        var fx = ann + dp / x;
+        var fy = ann + dp / y;
+        var price = fx / fy;
         var dfx = dp / x * (price / y - 2 / x);
         var dfy = dp / y * (2 * price / y - 1 / x);
         return -fx / (dfx - price * dfy);
@@ -197,18 +206,24 @@ public readonly struct StablePair(double ann) : IStableCurve<StablePair>
     private Vec Solve(Vec k, ref Vec ratio)
     {
         // For large Ann g^4 - g^3 = c^2, whose root is near 1 + c^2 for small c and near sqrt(c) for large c.
-        double share = 1 / ann, twice = 2 * share, square = share * share, half = 0.5 * ann;
+        var share = 1 / ann;
+        var twice = 2 * share;
+        var square = share * share;
+        var half = 0.5 * ann;
         var c = k * (half + 1);
         var root = Vec.Sqrt(1 + c * c);
         var fourth = Vec.Sqrt(root);
         var guess = c / (fourth * Vec.Sqrt(fourth));
         var v = guess * ratio;
-        Vec low = 0, high = double.PositiveInfinity;
+        Vec low = 0;
+        Vec high = double.PositiveInfinity;
         var isActive = k > 0;
         for (var step = 0; step < StableSwap.MaxIterations && isActive.Any; step++)
         {
             var e = v * v;
-            Vec inverse = 1 / (1 + e), squared = inverse * inverse, s = 1 + e * share;
+            var inverse = 1 / (1 + e);
+            var squared = inverse * inverse;
+            var s = 1 + e * share;
             var w = Vec.Sqrt(twice + e * square + inverse);
             var gap = v * w - k * (s + half * squared);
             var rise = twice * s + squared - 2 * w * v * k * (share - ann * squared * inverse);

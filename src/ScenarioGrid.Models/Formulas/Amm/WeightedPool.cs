@@ -51,8 +51,10 @@ public static class WeightedPool
         var log = LaneMath.Log(target);
         var quoteChange = reserveQuote * LaneMath.Expm1(weightBase * log);
         var baseChange = reserveBase * LaneMath.Expm1((weightBase - 1) * log);
-        Vec quoteIn = Vec.Where(isUp, quoteChange / gamma), baseOut = Vec.Where(isUp, -baseChange);
-        Vec baseIn = Vec.Where(!isUp, baseChange / gamma), quoteOut = Vec.Where(!isUp, -quoteChange);
+        var quoteIn = Vec.Where(isUp, quoteChange / gamma);
+        var baseOut = Vec.Where(isUp, -baseChange);
+        var baseIn = Vec.Where(!isUp, baseChange / gamma);
+        var quoteOut = Vec.Where(!isUp, -quoteChange);
         return Arbitrage.Create(fair, quoteIn, baseOut, baseIn, quoteOut);
     }
 

@@ -18,7 +18,8 @@ public static class Bids
     /// </summary>
     /// <param name="logOverPrice">ln(bid / price).</param>
     /// <param name="spread">Standard deviation across blocks of the log of the lowest included bid; above 0.</param>
-    public static Vec InclusionProbability(Vec logOverPrice, double spread) => Gaussian.Cdf(logOverPrice * (1 / spread));
+    public static Vec InclusionProbability(Vec logOverPrice, double spread) =>
+        Gaussian.Cdf(logOverPrice * (1 / spread));
 
     /// <summary>
     /// Returns the percentage fall in the share of included bids when the price rises by one percent.

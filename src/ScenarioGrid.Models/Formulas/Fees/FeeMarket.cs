@@ -42,7 +42,8 @@ public sealed class FeeMarket(
     /// </summary>
     public const double ProtocolMinFee = 7e-9;
 
-    private const double EquilibriumTolerance = 0.005, MinDemand = 1e-12;
+    private const double EquilibriumTolerance = 0.005;
+    private const double MinDemand = 1e-12;
 
     private readonly double[] _series = PowerSeries.ComputeCoefficients(-demandElasticity);
     private readonly double _maxWilling = LaneMath.Pow(feeMin / reference, -demandElasticity);
@@ -101,8 +102,12 @@ public sealed class FeeMarket(
             return;
         }
 
-        Vec fee = state.Fee, willing = state.DemandFactor, waiting = state.Waiting;
-        Vec used = 0, want = 0, paid = 0;
+        var fee = state.Fee;
+        var willing = state.DemandFactor;
+        var waiting = state.Waiting;
+        Vec used = 0;
+        Vec want = 0;
+        Vec paid = 0;
         for (var slot = 0; slot < slots; slot++)
         {
             var before = fee;
@@ -112,18 +117,26 @@ public sealed class FeeMarket(
             paid += before * filled;
         }
 
-        (state.Fee, state.DemandFactor, state.Waiting) = (fee, willing, waiting);
-        (state.Used, state.Demanded, state.Paid) = (used, want, paid);
+        state.Fee = fee;
+        state.DemandFactor = willing;
+        state.Waiting = waiting;
+        state.Used = used;
+        state.Demanded = want;
+        state.Paid = paid;
     }
 
     /// <summary>Clears the slots of a tick. A path near equilibrium covers its remaining slots in one step.</summary>
     /// <inheritdoc cref="Clear"/>
     public void ClearWithFastForward(ref State state, int slots, Vec demand, Vec proposing)
     {
-        var (running, slotsLeft, hasBlocks) = (proposing >= 0, Vec.Zero, proposing > 0);
+        var running = proposing >= 0;
+        var slotsLeft = Vec.Zero;
+        var hasBlocks = proposing > 0;
         for (var slot = 1; slot <= slots && running.Any; slot++)
         {
-            Vec fee = state.Fee, willing = state.DemandFactor, waiting = state.Waiting;
+            var fee = state.Fee;
+            var willing = state.DemandFactor;
+            var waiting = state.Waiting;
             ClearSlot(ref fee, ref willing, ref waiting, demand, proposing, out var filled, out var demanded);
 
             // Usage that is near the target only because a backlog was cleared does not indicate equilibrium.

@@ -23,7 +23,8 @@ public sealed class FirstPriceMarket(double demandElasticity, double reference, 
     private readonly double _logKeep = LaneMath.Log(keep);
 
     /// <summary>
-    /// Clears the slots of a tick and sets the totals of the state. <see cref="FeeMarket.State.DemandFactor"/> is not used.
+    /// Clears the slots of a tick and sets the totals of the state. <see cref="FeeMarket.State.DemandFactor"/> is not
+    /// used.
     /// </summary>
     /// <param name="state">State to update. Its fee is the lowest price that is included.</param>
     /// <param name="slots">Number of slots, at least 1.</param>
@@ -40,7 +41,8 @@ public sealed class FirstPriceMarket(double demandElasticity, double reference, 
         var steady = ClearingPrice(reference, demand / blocks);
         var firstDemand = (willing + state.Waiting) * LaneMath.Pow(first / state.Fee, -demandElasticity);
         var steadyDemand = demand * LaneMath.Pow(steady / reference, -demandElasticity);
-        Vec firstUsed = Vec.Min(firstDemand, proposing), steadyUsed = Vec.Min(steadyDemand, proposing);
+        var firstUsed = Vec.Min(firstDemand, proposing);
+        var steadyUsed = Vec.Min(steadyDemand, proposing);
         state.Used = Vec.Where(hasBlocks, firstUsed + (slots - 1) * steadyUsed);
         state.Paid = Vec.Where(hasBlocks, first * firstUsed + (slots - 1) * (steady * steadyUsed));
         state.Demanded = Vec.Select(hasBlocks, state.Used, state.Waiting + slots * willing);

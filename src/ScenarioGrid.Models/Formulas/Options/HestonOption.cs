@@ -45,12 +45,14 @@ public sealed class HestonOption
     /// <param name="minVariance">
     /// Smallest variance per year at which options will be priced. A smaller value needs more integration nodes.
     /// </param>
-    public HestonOption(double years, HestonParameters variance, double intensity, NormalJumps jumps, double minVariance)
+    public HestonOption(
+        double years, HestonParameters variance, double intensity, NormalJumps jumps, double minVariance)
     {
         for (var n = 0; n < MaxNodes; n++)
         {
             var expY = LaneMath.Exp(n * Step);
-            var (u, coshY) = (0.25 * (expY - 1 / expY), 0.5 * (expY + 1 / expY));
+            var u = 0.25 * (expY - 1 / expY);
+            var coshY = 0.5 * (expY + 1 / expY);
 
             // z = i (u - i/2). The jump term is compensated by the mean relative jump size.
             var z = new ComplexNumber(0.5, u);
@@ -71,7 +73,8 @@ public sealed class HestonOption
     /// </summary>
     public Vec Price(Vec forward, Vec strike, Vec variance, Vec sign)
     {
-        Vec log = LaneMath.Log(forward / strike), sum = 0;
+        var log = LaneMath.Log(forward / strike);
+        Vec sum = 0;
         foreach (var node in _nodes)
         {
             var size = LaneMath.Exp(node.Constant.Real + node.Slope.Real * variance);
@@ -84,12 +87,16 @@ public sealed class HestonOption
     }
 
     /// <summary>Returns the log of the characteristic function in the form constant + slope v.</summary>
-    private static (ComplexNumber Constant, ComplexNumber Slope) Exponent(double years, ComplexNumber z, HestonParameters p)
+    private static (ComplexNumber Constant, ComplexNumber Slope) Exponent(
+        double years, ComplexNumber z, HestonParameters p)
     {
         var square = p.Volatility * p.Volatility;
-        ComplexNumber n = z - z * z, b = p.Speed - p.Correlation * p.Volatility * z;
-        ComplexNumber d = ComplexNumber.Sqrt(b * b + square * n), sum = b + d;
-        ComplexNumber g = -square * n / (sum * sum), decay = ComplexNumber.Exp(-d * years);
+        var n = z - z * z;
+        var b = p.Speed - p.Correlation * p.Volatility * z;
+        var d = ComplexNumber.Sqrt(b * b + square * n);
+        var sum = b + d;
+        var g = -square * n / (sum * sum);
+        var decay = ComplexNumber.Exp(-d * years);
 
         // ln(1 + x^2 y) / x^2, which tends to y as the volatility of the variance tends to 0.
         var y = -n / (sum * sum) * (1 - decay) / (1 - g);

@@ -25,7 +25,8 @@ namespace ScenarioGrid.Models.Formulas.Options;
 public static class ImpliedVolatility
 {
     private const int Steps = 3;
-    private const double Tiny = 1e-100, MaxGap = 1e13;
+    private const double Tiny = 1e-100;
+    private const double MaxGap = 1e13;
 
     private static ReadOnlySpan<double> NormalFit =>
     [
@@ -44,7 +45,8 @@ public static class ImpliedVolatility
     {
         var low = Vec.Min(forward, strike);
         var timeValue = price - Vec.Max(sign * (forward - strike), 0);
-        Vec value = timeValue / low, rest = (low - timeValue) / low;
+        var value = timeValue / low;
+        var rest = (low - timeValue) / low;
 
         // Taking the logarithm of the ratio directly would lose precision near the money.
         var gap = Vec.Abs(forward - strike) / low;
@@ -81,11 +83,14 @@ public static class ImpliedVolatility
 
     private static Vec Refine(Vec s, Vec log, Vec value, Vec rest)
     {
-        Vec h = log / s, t = 0.5 * s, d = t - h;
+        var h = log / s;
+        var t = 0.5 * s;
+        var d = t - h;
         var density = Gaussian.Density(d);
 
         // Both terms share one density, so its rounding error only shifts s, and by at most one ulp.
-        Vec tail = density * Gaussian.Mills(Vec.Abs(d)), far = density * Gaussian.Mills(t + h);
+        var tail = density * Gaussian.Mills(Vec.Abs(d));
+        var far = density * Gaussian.Mills(t + h);
         var current = Vec.Select(d > 0, 1 - (tail + far), tail - far);
         var complement = Vec.Select(d > 0, tail + far, 1 - current);
         var isNear = (t < 0.5) & (log < 1);
@@ -98,8 +103,11 @@ public static class ImpliedVolatility
         // Derivatives with respect to ln s: first those of b divided by its first derivative, then those of ln b - ln(1
         // - b).
         var error = Vec.Select(value < 0.5, current - value, rest - complement);
-        Vec ratio2 = h * h - t * t, ratio3 = ratio2 * ratio2 - 3 * h * h - t * t;
-        Vec p = density * s / current, q = density * s / complement, first = p + q;
+        var ratio2 = h * h - t * t;
+        var ratio3 = ratio2 * ratio2 - 3 * h * h - t * t;
+        var p = density * s / current;
+        var q = density * s / complement;
+        var first = p + q;
         var second = (p * (ratio2 - p) + q * (ratio2 + q)) / first;
         var third = (p * (ratio3 - 3 * p * ratio2 + 2 * p * p) + q * (ratio3 + 3 * q * ratio2 + 2 * q * q)) / first;
         var newton = -LaneMath.Log1p(error / (value * complement)) / first;
@@ -112,7 +120,11 @@ public static class ImpliedVolatility
     /// </summary>
     private static Vec Difference(Vec h, Vec t, Vec log)
     {
-        Vec even = Gaussian.Mills(h), odd = t * (1 - h * even), sum = odd, half = 0.5 * log, square = t * t;
+        var even = Gaussian.Mills(h);
+        var odd = t * (1 - h * even);
+        var sum = odd;
+        var half = 0.5 * log;
+        var square = t * t;
         for (var n = 1; n < 21; n += 2)
         {
             even = (square * even - half * odd) * (1.0 / (n + 1));

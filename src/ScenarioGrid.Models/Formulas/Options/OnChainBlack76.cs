@@ -75,8 +75,10 @@ public static class OnChainBlack76
         var deviation = volatility * OnChainMath.Sqrt(seconds * Unit / YearSeconds) / Unit;
         deviation = BigInteger.Max(deviation, 1);
         var ratio = BigInteger.Max(strike * Unit / forward, 1);
-        var (maxCall, maxPut) = (forward * discount / Unit, strike * discount / Unit);
-        var (call, delta) = (Unit, Unit);
+        var maxCall = forward * discount / Unit;
+        var maxPut = strike * discount / Unit;
+        var call = Unit;
+        var delta = Unit;
         if (deviation < 24 * Unit)
         {
             var d = ((((deviation >> 1) * deviation / Unit) - OnChainMath.Log(ratio)) * Unit) / deviation;

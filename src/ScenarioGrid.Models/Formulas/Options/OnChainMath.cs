@@ -23,7 +23,8 @@ public static class OnChainMath
     /// <summary>
     /// Number of fractional bits used inside exp and ln (Bits) and inside the normal distribution (NormalBits).
     /// </summary>
-    private const int Bits = 96, NormalBits = 64;
+    private const int Bits = 96;
+    private const int NormalBits = 64;
 
     private static readonly BigInteger FiveTo18 = BigInteger.Pow(5, 18);
     private static readonly BigInteger Log2 = Parse("54916777467707473351141471128");

@@ -59,8 +59,10 @@ public sealed class DepthShape(double reach, double power, bool isAsk)
     /// </remarks>
     internal Vec MeanDistance(Vec from, Vec to)
     {
-        Vec middle = 0.5 * (from + to), width = to - from;
-        Vec first = ShareOf(from), last = ShareOf(to);
+        var middle = 0.5 * (from + to);
+        var width = to - from;
+        var first = ShareOf(from);
+        var last = ShareOf(to);
         var exact = Power / (Power + 1) * (to * last - from * first) / (last - first);
         var series = middle + (Power - 1) / 12 * width * width / middle;
         var mean = Vec.Select(width > NarrowInterval * middle, exact, series);
@@ -88,7 +90,10 @@ public readonly struct ShapedSide
     /// <summary>Creates a side with a full size N of at least 0 and a remaining base amount in [0, N].</summary>
     public ShapedSide(DepthShape shape, Vec top, Vec size, Vec remaining)
     {
-        (_shape, Top, Size, Base) = (shape, top, size, remaining);
+        _shape = shape;
+        Top = top;
+        Size = size;
+        Base = remaining;
         From = Vec.Select(size > 0, shape.DistanceOf(Vec.Max(1 - remaining / size, 0)), 1);
         _fromShare = shape.ShareOf(From);
     }

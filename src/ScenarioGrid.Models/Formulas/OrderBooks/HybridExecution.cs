@@ -26,7 +26,8 @@ namespace ScenarioGrid.Models.Formulas.OrderBooks;
 /// </remarks>
 public struct HybridExecution
 {
-    private const double RateTolerance = 1e-9, DrainedShare = 1e-6;
+    private const double RateTolerance = 1e-9;
+    private const double DrainedShare = 1e-6;
 
     private readonly Vec _gamma;
     private readonly Vec _inverseGamma;
@@ -43,7 +44,11 @@ public struct HybridExecution
     /// <param name="maxReserveIn">Input reserve at which the curve has no output left.</param>
     public HybridExecution(Vec amount, Vec reserveIn, Vec reserveOut, Vec gamma, Vec maxReserveIn)
     {
-        (Remaining, ReserveIn, ReserveOut, _gamma, _maxReserveIn) = (amount, reserveIn, reserveOut, gamma, maxReserveIn);
+        Remaining = amount;
+        ReserveIn = reserveIn;
+        ReserveOut = reserveOut;
+        _gamma = gamma;
+        _maxReserveIn = maxReserveIn;
         _inverseGamma = 1 / gamma;
     }
 
@@ -52,7 +57,11 @@ public struct HybridExecution
     /// that earlier fills have reached.
     /// </summary>
     public HybridExecution(Vec amount, in PostedOrders orders, Vec reserveIn, Vec gamma)
-        : this(amount, reserveIn, Vec.Zero, gamma, orders.MaxReserveIn) => (_orders, _isPosted) = (orders, true);
+        : this(amount, reserveIn, Vec.Zero, gamma, orders.MaxReserveIn)
+    {
+        _orders = orders;
+        _isPosted = true;
+    }
 
     /// <summary>Input that is not filled yet.</summary>
     public Vec Remaining { get; private set; }
@@ -170,7 +179,8 @@ public struct HybridExecution
         var u = FindClearingDistance(side, out var isCurveAlone);
         var price = side.PriceAt(u);
         var target = TargetAt(side, price);
-        Vec inputToU = InputTo(side, u), all = InputTo(side, 1);
+        var inputToU = InputTo(side, u);
+        var all = InputTo(side, 1);
         var perUnit = side.IsAsk ? price : new Vec(1.0);
         var isBookSteep = (side.Slope(u) * perUnit > 0.5 * side.Reach * u * target * _inverseGamma)
             | (target >= _maxReserveIn);
@@ -193,7 +203,8 @@ public struct HybridExecution
     /// </summary>
     private readonly Vec FindClearingDistance(in ShapedSide side, out Mask isCurveAlone)
     {
-        Vec low = side.From, high = 1;
+        var low = side.From;
+        Vec high = 1;
         isCurveAlone = CurveTo(side, low) >= Remaining;
         for (var n = 0; n < 60; n++)
         {

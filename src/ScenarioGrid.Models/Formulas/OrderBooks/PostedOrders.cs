@@ -37,7 +37,10 @@ public readonly struct PostedOrders
     /// <param name="count">Number of orders, K.</param>
     public PostedOrders(Vec origin, Vec product, Vec gamma, Vec maxReserveIn, double spacing, double count)
     {
-        (_origin, _product, _gamma, _count) = (origin, product, gamma, count);
+        _origin = origin;
+        _product = product;
+        _gamma = gamma;
+        _count = count;
         _step = 0.5 * LaneMath.Log1p(spacing);
         MaxReserveIn = Vec.Min(origin * LaneMath.Exp(_step * count), maxReserveIn);
     }
@@ -66,7 +69,8 @@ public readonly struct PostedOrders
     public Vec Output(Vec reserve, Vec net)
     {
         var after = reserve + net;
-        Vec first = Vec.Floor(IndexOf(reserve) + IndexTolerance), last = Vec.Floor(IndexOf(after) - IndexTolerance);
+        var first = Vec.Floor(IndexOf(reserve) + IndexTolerance);
+        var last = Vec.Floor(IndexOf(after) - IndexTolerance);
         var across = OutputAt(reserve, first) - OutputAt(after, last);
         return Vec.Select(last <= first, net * (RateOf(first) / _gamma), across);
     }

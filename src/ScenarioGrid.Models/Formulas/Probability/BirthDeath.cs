@@ -22,7 +22,8 @@ public static class BirthDeath
         ArgumentOutOfRangeException.ThrowIfGreaterThan(k, n);
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(failureRate);
         ArgumentOutOfRangeException.ThrowIfNegative(repairRate);
-        var (total, step) = (0.0, 0.0);
+        var total = 0.0;
+        var step = 0.0;
         for (var i = 0; i < k; i++)
         {
             step = (1 + i * repairRate * step) / ((n - i) * failureRate);

@@ -27,7 +27,8 @@ public static class BlockRace
     /// <param name="confirmations">Number of confirmations, at least 0.</param>
     public static Vec SuccessProbability(Vec share, int confirmations)
     {
-        Vec q = Vec.Min(share, 0.5), p = 1 - q;
+        var q = Vec.Min(share, 0.5);
+        var p = 1 - q;
         var term = 2 * q * LastTerm(p * q, confirmations);
         var sum = term;
         for (var k = confirmations - 1; k > 0 && (term > 1e-17 * sum).Any; k--)
@@ -53,7 +54,9 @@ public static class BlockRace
     {
         ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(ratio, 1);
         ArgumentOutOfRangeException.ThrowIfNegative(confirmations);
-        double p = 1 / (1 + ratio), q = 1 - p, deficit = 1;
+        var p = 1 / (1 + ratio);
+        var q = 1 - p;
+        double deficit = 1;
         if (confirmations > 0)
         {
             // C(2z - 1, z) is half of C(2z, z). Sum from that term down to the case of no attacker blocks.

@@ -27,7 +27,8 @@ public sealed class CompoundPoisson(double count, double claim)
     /// <summary>Returns the quantile of the sum for a probability below 1.</summary>
     public double Quantile(double probability)
     {
-        var (low, high) = (0.0, claim);
+        var low = 0.0;
+        var high = claim;
         for (; Cdf(high) < probability; high *= 2)
         {
             low = high;

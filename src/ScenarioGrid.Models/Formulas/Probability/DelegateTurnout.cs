@@ -22,7 +22,8 @@ public sealed class DelegateTurnout
     public DelegateTurnout(ReadOnlySpan<double> shares, double voteProbability)
     {
         Weights = new int[shares.Length];
-        var (sum, before) = (0.0, 0);
+        var sum = 0.0;
+        var before = 0;
         _probabilities[0] = 1;
         for (var j = 0; j < shares.Length; j++)
         {
@@ -55,7 +56,8 @@ public sealed class DelegateTurnout
     /// <summary>Returns a quantile of the turnout, as a share of all votes.</summary>
     public double Quantile(double probability)
     {
-        var (votes, sum) = (0, _probabilities[0]);
+        var votes = 0;
+        var sum = _probabilities[0];
         while (votes < TotalWeight && sum < probability)
         {
             sum += _probabilities[++votes];

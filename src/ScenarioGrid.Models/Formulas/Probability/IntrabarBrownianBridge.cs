@@ -47,12 +47,16 @@ public readonly struct IntrabarBrownianBridge(PriceSeries series, int ticks)
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Vec Next(Vec x, int elapsed, in BarVec bar, (Vec First, Vec Second) nodes, Vec normal)
     {
-        Vec target = bar.Return, ticksLeft = _ticks - elapsed, deviation = _deviation;
+        var target = bar.Return;
+        Vec ticksLeft = _ticks - elapsed;
+        var deviation = _deviation;
         if (_hasNodes)
         {
             var isLowFirst = -bar.Low < bar.High;
-            Vec first = Vec.Select(isLowFirst, bar.Low, bar.High), second = Vec.Select(isLowFirst, bar.High, bar.Low);
-            Mask before = (double)elapsed < nodes.First, between = (double)elapsed < nodes.Second;
+            var first = Vec.Select(isLowFirst, bar.Low, bar.High);
+            var second = Vec.Select(isLowFirst, bar.High, bar.Low);
+            var before = (double)elapsed < nodes.First;
+            var between = (double)elapsed < nodes.Second;
             target = Vec.Select(before, first, Vec.Select(between, second, bar.Return));
             ticksLeft = Vec.Select(before, nodes.First, Vec.Select(between, nodes.Second, _ticks)) - (double)elapsed;
             deviation = (bar.High - bar.Low) * Math.Sqrt(1 / (FourLogTwo * _ticks));
@@ -73,7 +77,8 @@ public readonly record struct BarVec(Vec Return, Vec High, Vec Low)
     /// <summary>Reads the bar at each path's index in the series.</summary>
     public static BarVec Read(PriceSeries series, Vec bars)
     {
-        Span<double> r = stackalloc double[Vec.Width], high = stackalloc double[Vec.Width];
+        Span<double> r = stackalloc double[Vec.Width];
+        Span<double> high = stackalloc double[Vec.Width];
         Span<double> low = stackalloc double[Vec.Width];
         for (var path = 0; path < Vec.Width; path++)
         {

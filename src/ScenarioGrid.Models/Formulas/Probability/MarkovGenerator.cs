@@ -35,9 +35,11 @@ public static class MarkovGenerator
     {
         Validate(rates, n);
         ArgumentOutOfRangeException.ThrowIfNegative(years);
-        Span<double> step = stackalloc double[n * n], power = stackalloc double[n * n];
+        Span<double> step = stackalloc double[n * n];
+        Span<double> power = stackalloc double[n * n];
         Span<double> next = stackalloc double[n * n];
-        var (maxRate, halvings) = (MaxExitRate(rates, n) * years, 0);
+        var maxRate = MaxExitRate(rates, n) * years;
+        var halvings = 0;
         for (; maxRate > 0.5; maxRate /= 2)
         {
             halvings++;

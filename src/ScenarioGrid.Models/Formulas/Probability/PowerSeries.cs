@@ -31,14 +31,16 @@ public static class PowerSeries
     }
 
     /// <summary>
-    /// Evaluates (1 + z)^a for |z| at most 1/8, using the coefficients from <see cref="ComputeCoefficients"/>. Estrin's scheme shortens
-    /// the chain of dependent operations.
+    /// Evaluates (1 + z)^a for |z| at most 1/8, using the coefficients from <see cref="ComputeCoefficients"/>. Estrin's
+    /// scheme shortens the chain of dependent operations.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Vec Evaluate(double[] coefficients, Vec z)
     {
         var c = coefficients.AsSpan(0, Terms);
-        Vec z2 = z * z, z4 = z2 * z2, z8 = z4 * z4;
+        var z2 = z * z;
+        var z4 = z2 * z2;
+        var z8 = z4 * z4;
         var terms0To3 = Vec.Fma(Vec.Fma(c[3], z, c[2]), z2, Vec.Fma(c[1], z, c[0]));
         var terms4To7 = Vec.Fma(Vec.Fma(c[7], z, c[6]), z2, Vec.Fma(c[5], z, c[4]));
         var terms8To11 = Vec.Fma(Vec.Fma(c[11], z, c[10]), z2, Vec.Fma(c[9], z, c[8]));

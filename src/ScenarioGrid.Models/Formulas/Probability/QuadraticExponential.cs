@@ -33,7 +33,14 @@ public readonly struct QuadraticExponential
     /// <summary>Value of psi at which the scheme switches from the quadratic to the exponential branch.</summary>
     private const double CriticalPsi = 1.5;
 
-    private readonly double _decay, _mean, _spread, _floor, _slope, _drift, _pull, _noise;
+    private readonly double _decay;
+    private readonly double _mean;
+    private readonly double _spread;
+    private readonly double _floor;
+    private readonly double _slope;
+    private readonly double _drift;
+    private readonly double _pull;
+    private readonly double _noise;
 
     /// <summary>Precomputes the coefficients for a step of the given length.</summary>
     /// <param name="years">Length of the step, above 0.</param>
@@ -44,8 +51,10 @@ public readonly struct QuadraticExponential
     public QuadraticExponential(double years, double reversion, double mean, double volatility, double correlation)
     {
         var reverted = -LaneMath.Expm1(-reversion * years);
-        var (decay, variance) = (1 - reverted, volatility * volatility);
-        (_decay, _mean) = (decay, mean * reverted);
+        var decay = 1 - reverted;
+        var variance = volatility * volatility;
+        _decay = decay;
+        _mean = mean * reverted;
         _spread = variance * decay * reverted / reversion;
         _floor = mean * variance * reverted * reverted / (2 * reversion);
         _slope = correlation / volatility;

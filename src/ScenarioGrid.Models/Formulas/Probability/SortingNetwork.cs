@@ -23,7 +23,9 @@ public static class SortingNetwork
 
         for (var step = top; step > 0 && rows > 1; step /= 2)
         {
-            var (q, r, distance) = (top, 0, step);
+            var q = top;
+            var r = 0;
+            var distance = step;
             while (true)
             {
                 for (var row = 0; row < rows - distance; row++)
@@ -39,7 +41,9 @@ public static class SortingNetwork
                     break;
                 }
 
-                (distance, q, r) = (q - step, q / 2, step);
+                distance = q - step;
+                q = q / 2;
+                r = step;
             }
         }
 
@@ -53,7 +57,8 @@ public static class SortingNetwork
     {
         for (var k = 0; k + 1 < comparisons.Length; k += 2)
         {
-            Vec low = rows[comparisons[k]], high = rows[comparisons[k + 1]];
+            var low = rows[comparisons[k]];
+            var high = rows[comparisons[k + 1]];
             rows[comparisons[k]] = Vec.Min(low, high);
             rows[comparisons[k + 1]] = Vec.Max(low, high);
         }

@@ -36,7 +36,8 @@ public readonly struct PhaseService
         {
             var c = variability + 1;
             var extra = Math.Ceiling(4 * c);
-            (MinPhases, MaxPhases) = (1, 1 + extra);
+            MinPhases = 1;
+            MaxPhases = 1 + extra;
             var b = extra + 3 - 2 * c;
             MaxPhasesProbability = (b - Math.Sqrt(b * b - 4 * c * (c - 2))) / (2 * c * extra);
         }

@@ -22,7 +22,8 @@ public sealed class JumpTail
     private const int BisectionSteps = 60;
 
     private readonly List<MixtureComponent> _parts = [];
-    private readonly double _mean, _deviation;
+    private readonly double _mean;
+    private readonly double _deviation;
 
     /// <param name="years">Horizon h of the return, positive.</param>
     /// <param name="volatility">Volatility sigma of the diffusion alone.</param>
@@ -30,7 +31,8 @@ public sealed class JumpTail
     /// <param name="jumps">Distribution of the jump sizes.</param>
     public JumpTail(double years, double volatility, double intensity, NormalJumps jumps)
     {
-        var (variance, count) = (volatility * volatility * years, intensity * years);
+        var variance = volatility * volatility * years;
+        var count = intensity * years;
         var drift = -variance / 2 - count * jumps.Growth;
 
         // The Poisson weights start at zero jumps. If that weight would underflow, they start 10 deviations below the

@@ -89,7 +89,8 @@ public static class PerpetualLiquidation
 
         for (var round = 0; round < opposite.Length && (amount > 0).Any; round++)
         {
-            Vec best = ranks[0], next = 0;
+            var best = ranks[0];
+            Vec next = 0;
             for (var k = 1; k < ranks.Length; k++)
             {
                 var isHigher = ranks[k] > best;

@@ -23,7 +23,8 @@ public static class RiskBudget
     public const int MaxTokens = 6;
 
     private const int MaxSteps = 60;
-    private const double DampingThreshold = 0.25, Tolerance = 1e-8;
+    private const double DampingThreshold = 0.25;
+    private const double Tolerance = 1e-8;
 
     /// <summary>
     /// Solves for x in place by Newton's method. Returns the number of steps that the slowest path needed.
@@ -36,7 +37,9 @@ public static class RiskBudget
     public static int Solve(ReadOnlySpan<Vec> covariance, ReadOnlySpan<double> budgets, Span<Vec> x)
     {
         var n = x.Length;
-        Span<Vec> hessian = stackalloc Vec[n * n], gradient = stackalloc Vec[n], step = stackalloc Vec[n];
+        Span<Vec> hessian = stackalloc Vec[n * n];
+        Span<Vec> gradient = stackalloc Vec[n];
+        Span<Vec> step = stackalloc Vec[n];
         var minBudget = 1.0;
         foreach (var budget in budgets)
         {
@@ -49,7 +52,8 @@ public static class RiskBudget
             x[a] /= size;
         }
 
-        var (steps, isDone) = (0, Vec.Zero > 0);
+        var steps = 0;
+        var isDone = Vec.Zero > 0;
         for (; steps < MaxSteps && !isDone.All; steps++)
         {
             covariance.CopyTo(hessian);
@@ -121,7 +125,8 @@ public static class RiskBudget
     /// </summary>
     public static Vec MaxRiskContribution(ReadOnlySpan<Vec> covariance, ReadOnlySpan<Vec> weights)
     {
-        Vec variance = 0, largest = 0;
+        Vec variance = 0;
+        Vec largest = 0;
         for (var a = 0; a < weights.Length; a++)
         {
             var contribution = weights[a] * MultiplyRow(covariance, weights, a);

@@ -70,7 +70,8 @@ public readonly ref struct InputCurves
         var scale = 1 / Vec.Sqrt(gamma);
         for (var bin = 0; bin < Bins; bin++)
         {
-            ref Vec from = ref _from[venue * Bins + bin], slope = ref _slope[venue * Bins + bin];
+            var from = ref _from[venue * Bins + bin];
+            var slope = ref _slope[venue * Bins + bin];
             var start = Vec.Select(isUsable, ladder.Knots[bin] * scale, double.PositiveInfinity);
             from = Vec.Select(isLadder, start, from);
             slope = Vec.Select(isLadder, Vec.Where(isUsable, ladder.Liquidity[bin] * scale), slope);
@@ -106,10 +107,12 @@ public readonly ref struct InputCurves
     /// <summary>Returns the output of one venue for an input of at least 0, ignoring its input limit.</summary>
     public Vec AmountOut(int venue, Vec amount)
     {
-        Vec total = 0, remaining = amount;
+        Vec total = 0;
+        var remaining = amount;
         for (var bin = 0; bin < Bins && (remaining > 0).Any; bin++)
         {
-            Vec from = BinStart(venue, bin), slope = _slope[venue * Bins + bin];
+            var from = BinStart(venue, bin);
+            var slope = _slope[venue * Bins + bin];
             var into = Vec.Min(remaining, BinCapacity(venue, bin));
             remaining -= into;
             var pays = (into > 0) & (slope > 0);
@@ -137,11 +140,14 @@ public readonly ref struct InputCurves
     /// </summary>
     public (Vec Last, Vec Next) MarginalRoots(int venue, Vec amount)
     {
-        Vec remaining = amount, last = 0, next = double.PositiveInfinity;
+        var remaining = amount;
+        Vec last = 0;
+        Vec next = double.PositiveInfinity;
         var slack = 1e-12 * amount;
         for (var bin = 0; bin < Bins; bin++)
         {
-            Vec from = BinStart(venue, bin), slope = _slope[venue * Bins + bin];
+            var from = BinStart(venue, bin);
+            var slope = _slope[venue * Bins + bin];
             var capacity = BinCapacity(venue, bin);
             var into = Vec.Min(remaining, capacity);
             remaining -= into;
@@ -180,7 +186,8 @@ public readonly ref struct InputCurves
     /// </summary>
     public (Vec Low, Vec High) BreakpointRange()
     {
-        Vec low = double.PositiveInfinity, high = 0;
+        Vec low = double.PositiveInfinity;
+        Vec high = 0;
         for (var v = 0; v < Venues; v++)
         {
             var usable = Usable[v] > 0;
@@ -203,7 +210,8 @@ public readonly ref struct InputCurves
     /// <summary>Returns the w at which a venue reaches its input limit.</summary>
     private Vec LimitRoot(int venue)
     {
-        Vec remaining = _limit[venue], root = double.PositiveInfinity;
+        var remaining = _limit[venue];
+        Vec root = double.PositiveInfinity;
         if ((remaining < double.PositiveInfinity).None)
         {
             return root;
@@ -226,7 +234,9 @@ public readonly ref struct InputCurves
     /// <summary>Evaluates the combined input curve of all usable venues at w.</summary>
     public InputCurvePoint At(Vec w)
     {
-        Vec total = 0, intercept = 0, slope = 0;
+        Vec total = 0;
+        Vec intercept = 0;
+        Vec slope = 0;
         for (var v = 0; v < Venues; v++)
         {
             var one = At(v, w);
@@ -241,10 +251,13 @@ public readonly ref struct InputCurves
     /// <summary>Evaluates the input curve of one venue at w.</summary>
     public InputCurvePoint At(int venue, Vec w)
     {
-        Vec total = 0, intercept = 0, slope = 0;
+        Vec total = 0;
+        Vec intercept = 0;
+        Vec slope = 0;
         for (var bin = 0; bin < Bins; bin++)
         {
-            Vec from = BinStart(venue, bin), binSlope = _slope[venue * Bins + bin];
+            var from = BinStart(venue, bin);
+            var binSlope = _slope[venue * Bins + bin];
             if ((from > w).All)
             {
                 // The later bins start even higher.

@@ -20,7 +20,8 @@ namespace ScenarioGrid.Models.Formulas.Routing;
 /// </remarks>
 public static class LadderRoute
 {
-    private const int Bins = LiquidityLadder.ExtendedBins, Ends = 2 * Bins + 1;
+    private const int Bins = LiquidityLadder.ExtendedBins;
+    private const int Ends = 2 * Bins + 1;
 
     /// <summary>Computes the net input to the first ladder that moves the price of the route to each point.</summary>
     /// <param name="first">Extended ladder that receives the input.</param>
@@ -33,14 +34,18 @@ public static class LadderRoute
     public static void InputsUntil(
         in LiquidityLadder first, in LiquidityLadder second, Vec exchange, ReadOnlySpan<double> roots, Span<Vec> inputs)
     {
-        Span<Vec> filled = stackalloc Vec[Ends], moved = stackalloc Vec[Ends];
+        Span<Vec> filled = stackalloc Vec[Ends];
+        Span<Vec> moved = stackalloc Vec[Ends];
         ComputeBreakpoints(first, second, exchange, filled, moved);
         for (var point = 0; point < roots.Length; point++)
         {
             // Both lists increase with the input, so the bracket is the largest end below the root and the smallest
             // above.
-            Vec root = roots[point], low = 1, from = 0;
-            Vec high = double.PositiveInfinity, to = double.PositiveInfinity;
+            Vec root = roots[point];
+            Vec low = 1;
+            Vec from = 0;
+            Vec high = double.PositiveInfinity;
+            Vec to = double.PositiveInfinity;
             for (var end = 0; end < Ends; end++)
             {
                 var isBelow = moved[end] < root;
@@ -59,7 +64,8 @@ public static class LadderRoute
     /// <summary>Returns the net input that an extended ladder needs for a given output.</summary>
     public static Vec InputFor(in LiquidityLadder ladder, Vec output)
     {
-        Span<Vec> inverse = stackalloc Vec[Bins + 1], paid = stackalloc Vec[Bins + 1];
+        Span<Vec> inverse = stackalloc Vec[Bins + 1];
+        Span<Vec> paid = stackalloc Vec[Bins + 1];
         ComputeOutputs(ladder, inverse, paid);
         return InvertOutput(output, ladder, inverse, paid).Input;
     }
@@ -68,8 +74,10 @@ public static class LadderRoute
     private static void ComputeBreakpoints(
         in LiquidityLadder first, in LiquidityLadder second, Vec exchange, Span<Vec> filled, Span<Vec> moved)
     {
-        Span<Vec> inverse = stackalloc Vec[Bins + 1], paid = stackalloc Vec[Bins + 1];
-        Vec start = 1 / (first.Knots[0] * second.Knots[0]), back = 1 / exchange;
+        Span<Vec> inverse = stackalloc Vec[Bins + 1];
+        Span<Vec> paid = stackalloc Vec[Bins + 1];
+        var start = 1 / (first.Knots[0] * second.Knots[0]);
+        var back = 1 / exchange;
         ComputeOutputs(first, inverse, paid);
         for (var end = 0; end <= Bins; end++)
         {
@@ -89,7 +97,8 @@ public static class LadderRoute
     /// <summary>Computes 1/u and the cumulative output at every point.</summary>
     private static void ComputeOutputs(in LiquidityLadder ladder, Span<Vec> inverse, Span<Vec> paid)
     {
-        (inverse[0], paid[0]) = (1 / ladder.Knots[0], Vec.Zero);
+        inverse[0] = 1 / ladder.Knots[0];
+        paid[0] = Vec.Zero;
         for (var bin = 0; bin < Bins; bin++)
         {
             inverse[bin + 1] = 1 / ladder.Knots[bin + 1];
@@ -104,7 +113,8 @@ public static class LadderRoute
     private static (Vec Input, Vec Root) InvertOutput(
         Vec output, in LiquidityLadder ladder, ReadOnlySpan<Vec> inverse, ReadOnlySpan<Vec> paid)
     {
-        Vec input = 0, root = ladder.Knots[0];
+        Vec input = 0;
+        var root = ladder.Knots[0];
         for (var bin = 0; bin < Bins; bin++)
         {
             var isIn = (output >= paid[bin]) & (paid[bin + 1] > paid[bin]);

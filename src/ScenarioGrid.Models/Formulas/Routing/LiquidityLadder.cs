@@ -49,7 +49,9 @@ public readonly ref struct LiquidityLadder
     private static readonly double[] SellRootTable = [.. SellPriceTable.Select(m => 1 / Math.Sqrt(m))];
     private static readonly double[] BuyRootTable = [.. BuyPriceTable.Select(Math.Sqrt)];
 
-    private readonly Span<Vec> _knots, _filled, _liquidity;
+    private readonly Span<Vec> _knots;
+    private readonly Span<Vec> _filled;
+    private readonly Span<Vec> _liquidity;
     private readonly bool _isSell;
 
     /// <param name="memory">
@@ -90,7 +92,8 @@ public readonly ref struct LiquidityLadder
         _knots = memory[..(bins + 1)];
         _filled = memory.Slice(bins + 1, bins + 1);
         _liquidity = memory.Slice(2 * bins + 2, bins);
-        (_knots[0], _filled[0]) = (RootOf(spot), 0);
+        _knots[0] = RootOf(spot);
+        _filled[0] = 0;
     }
 
     /// <summary>Ratio of price to spot price at each point, for sellers: 0.999 to 0.1.</summary>
@@ -125,7 +128,9 @@ public readonly ref struct LiquidityLadder
         var total = Vec.Zero;
         for (var bin = 0; bin < _liquidity.Length; bin++)
         {
-            Vec u = _knots[bin], into = InputInBin(bin, input), liquidity = _liquidity[bin];
+            var u = _knots[bin];
+            var into = InputInBin(bin, input);
+            var liquidity = _liquidity[bin];
             total += Vec.Where((into > 0) & (liquidity > 0), into / (u * (u + into / liquidity)));
         }
 
@@ -185,7 +190,8 @@ public readonly ref struct LiquidityLadder
     private void SetBin(int bin, Vec depth)
     {
         var roots = _isSell ? SellRootTable : BuyRootTable;
-        double from = bin == 0 ? 1 : roots[bin - 1], to = roots[bin];
+        double from = bin == 0 ? 1 : roots[bin - 1];
+        var to = roots[bin];
         _knots[bin + 1] = _knots[0] * to;
         _filled[bin + 1] = Vec.Max(depth, _filled[bin]);
         _liquidity[bin] = (_filled[bin + 1] - _filled[bin]) / (_knots[0] * (to - from));

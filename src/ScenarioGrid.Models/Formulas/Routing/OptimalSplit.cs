@@ -196,7 +196,8 @@ public readonly ref struct OptimalSplit
         for (var pass = 1; pass < Venues; pass++)
         {
             var (sumRoot, sumWeight) = SumActiveVenues();
-            Vec depth = order + sumWeight, legs = 0;
+            var depth = order + sumWeight;
+            Vec legs = 0;
             var worst = new VecReduce.ArgMax();
             for (var v = 0; v < Venues; v++)
             {
@@ -354,7 +355,8 @@ public readonly ref struct OptimalSplit
 
     private (Vec Root, Vec Weight) SumActiveVenues()
     {
-        Vec root = 0, weight = 0;
+        Vec root = 0;
+        Vec weight = 0;
         for (var v = 0; v < Venues; v++)
         {
             var active = Amounts[v] > 0;

@@ -61,7 +61,8 @@ public readonly ref struct WaterFilling
         for (var v = 0; v < Venues; v++)
         {
             var (last, next) = Curves.MarginalRoots(v, Amounts[v]);
-            Vec above = w / next, below = w / last;
+            var above = w / next;
+            var below = w / last;
             above = Vec.Where((Curves.Usable[v] > 0) & (next < w), above * above - 1);
             below = Vec.Where(last > w, 1 - below * below);
             worst = Vec.Max(worst, Vec.Max(above, below));
@@ -79,7 +80,8 @@ public readonly ref struct WaterFilling
     {
         var w = FindWaterLevel(order);
         Span<Vec> open = stackalloc Vec[Venues];
-        Vec total = 0, slopes = 0;
+        Vec total = 0;
+        Vec slopes = 0;
         for (var v = 0; v < Venues; v++)
         {
             var amount = Vec.Where((Curves.Usable[v] > 0) & (order > 0), Curves.InputUntil(v, w));
@@ -92,7 +94,8 @@ public readonly ref struct WaterFilling
         // Small legs are differences of large numbers. Give the rounding remainder to the venues that would take the
         // next unit, and then rescale those legs so that all legs add up to the order.
         var remainder = Vec.Where((slopes > 0) & (order > 0), (order - total) / slopes);
-        Vec inOpen = 0, inClosed = 0;
+        Vec inOpen = 0;
+        Vec inClosed = 0;
         for (var v = 0; v < Venues; v++)
         {
             Amounts[v] = Vec.Clamp(Amounts[v] + remainder * open[v], 0, Curves.Limit(v));
@@ -134,7 +137,8 @@ public readonly ref struct WaterFilling
             }
 
             // WorstLeg only estimates the gain from the current bins, so solve again to check that dropping it helps.
-            var (wWithout, netWithout) = (Solve(order), NetOutput(gas));
+            var wWithout = Solve(order);
+            var netWithout = NetOutput(gas);
             var isWorse = netWithout < netOutput;
             done |= isWorse;
             for (var v = 0; v < Venues; v++)
@@ -174,7 +178,8 @@ public readonly ref struct WaterFilling
     private Vec WorstLeg(Vec w, ReadOnlySpan<Vec> gas)
     {
         var worst = new VecReduce.ArgMax();
-        Vec all = Curves.At(w).Slope, legs = 0;
+        var all = Curves.At(w).Slope;
+        Vec legs = 0;
         for (var v = 0; v < Venues; v++)
         {
             var amount = Amounts[v];
@@ -202,7 +207,8 @@ public readonly ref struct WaterFilling
         var line = Vec.Select(slopeBeyond > 0, high + (order - filled) / slopeBeyond, high);
         var w = Vec.Select(beyond, line, low);
         var done = beyond | (order <= 0);
-        Vec below = low, above = high;
+        var below = low;
+        var above = high;
         for (var step = 0; step < MaxSteps && !done.All; step++)
         {
             var (total, intercept, slope) = Curves.At(w);

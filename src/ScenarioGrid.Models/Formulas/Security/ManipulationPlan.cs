@@ -45,7 +45,8 @@ public static class ManipulationPlan
     /// <param name="held">Blocks held, at least 1.</param>
     /// <param name="moveLimit">Maximum change of the recorded log price per block, or 0 for no limit.</param>
     /// <param name="reachable">Receives the paths on which the target can be reached.</param>
-    public static Vec RequiredSpotMultiple(Vec averaging, double target, Vec window, double held, Vec moveLimit, out Mask reachable)
+    public static Vec RequiredSpotMultiple(
+        Vec averaging, double target, Vec window, double held, Vec moveLimit, out Mask reachable)
     {
         var blocks = Vec.Min(held, window);
         var logTarget = LaneMath.Log(new Vec(target));
@@ -96,11 +97,13 @@ public static class ManipulationPlan
         var mean = (climbed + rest * top) / window;
         var keep = LaneMath.Exp(-1.0 / window);
         var weight = -LaneMath.Expm1(-1.0 / window);
-        var (keptJ, keptRest) = (LaneMath.Exp(-j / window), LaneMath.Exp(-rest / window));
+        var keptJ = LaneMath.Exp(-j / window);
+        var keptRest = LaneMath.Exp(-rest / window);
         var ofLogs = moveLimit * (j - keep * (1 - keptJ) / weight);
 
         // In a downward push the two ratios of the series can be almost equal, so their difference loses precision.
-        Vec ratio = growth, powers = grown + 1;
+        var ratio = growth;
+        var powers = grown + 1;
         var nearlyEqual = Vec.Abs(growth - keep) < 1e-7;
         if (nearlyEqual.Any)
         {
@@ -124,7 +127,8 @@ public static class ManipulationPlan
         var sign = target < 1 ? -1.0 : 1.0;
         var wanted = Vec.Select(ofPrice, sign * (target - 1), sign * logTarget);
         var limit = Vec.Max(moveLimit, 1e-12);
-        Vec low = 0, high = MaxLog;
+        Vec low = 0;
+        Vec high = MaxLog;
         var maxLogMove = Vec.Min(MaxLog, Vec.Max(limit * held, limit));
         var enough = sign * OracleMove(averaging, sign * maxLogMove, window, held, sign * limit) >= wanted;
 

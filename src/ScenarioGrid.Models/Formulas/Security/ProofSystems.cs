@@ -41,7 +41,9 @@ public enum HardnessAssumption
 public sealed record ProofScheme(
     HardnessAssumption Assumption, double Bits, double VerifyGas, double Bytes, double WrapSeconds)
 {
-    private const double TransactionGas = 21_000, Selector = 4, InputBytes = 32;
+    private const double TransactionGas = 21_000;
+    private const double Selector = 4;
+    private const double InputBytes = 32;
 
     /// <summary>
     /// Cost in USD of one brute-force operation: 17 J per 10^12 operations at 0.05 USD/kWh (unverified).

@@ -45,7 +45,8 @@ public sealed class RestakingGraph(double[] stakes, RestakedService[] services)
         var compromised = 0;
         while (FindBestAttack(lost, compromised, value) is var (group, attacked) && group != 0)
         {
-            (lost, compromised) = (lost | group, compromised | attacked);
+            lost = lost | group;
+            compromised = compromised | attacked;
         }
 
         var taken = 0.0;
@@ -63,7 +64,8 @@ public sealed class RestakingGraph(double[] stakes, RestakedService[] services)
     /// </summary>
     private (int Group, int Attacked) FindBestAttack(int lost, int compromised, double value)
     {
-        var (best, maxGain) = ((0, 0), 1e-12);
+        var best = (0, 0);
+        var maxGain = 1e-12;
         for (var group = 1; group < 1 << stakes.Length; group++)
         {
             if ((group & lost) == 0)
@@ -96,7 +98,8 @@ public sealed class RestakingGraph(double[] stakes, RestakedService[] services)
     private static (int Attacked, double Taken) FindAttackable(
         double[] stakes, RestakedService[] services, int group, int lost, int compromised)
     {
-        var (attacked, taken) = (0, 0.0);
+        var attacked = 0;
+        var taken = 0.0;
         for (var service = 0; service < services.Length; service++)
         {
             var (serviceValue, threshold, operators) = services[service];
@@ -104,7 +107,8 @@ public sealed class RestakingGraph(double[] stakes, RestakedService[] services)
             var isOpen = (compromised >> service & 1) == 0 && (group & remaining) != 0;
             if (isOpen && StakeOf(stakes, group & remaining) >= threshold * StakeOf(stakes, remaining) * (1 - 1e-12))
             {
-                (attacked, taken) = (attacked | 1 << service, taken + serviceValue);
+                attacked = attacked | 1 << service;
+                taken = taken + serviceValue;
             }
         }
 

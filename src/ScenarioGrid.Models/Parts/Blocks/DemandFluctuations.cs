@@ -11,7 +11,8 @@ namespace ScenarioGrid.Models.Parts.Blocks;
 /// <param name="draw">Index of the random draw that this part uses.</param>
 public sealed class DemandFluctuations(double halfLife, double deviation, int draw) : Part
 {
-    private double _decay, _noise;
+    private double _decay;
+    private double _noise;
 
     /// <summary>Log of demand relative to its normal level, excluding the effects of volatility and shocks.</summary>
     public Lane<Number> LogDemand { get; } = Lane.State<Number>();

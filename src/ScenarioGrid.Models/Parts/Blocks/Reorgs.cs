@@ -52,7 +52,8 @@ public sealed class Reorgs(ReorgParameters p) : Part
     /// <summary>1 in a tick in which a reorg is caused by an accident rather than by a shock or an attack.</summary>
     [Bounds(0, 1)] public Lane<Fraction> IsAccident { get; } = Lane.Output<Fraction>();
 
-    /// <summary>Draws accidental reorgs. Call it after <see cref="ChainPorts.UpdateStatus"/> for the same tick.</summary>
+    /// <summary>Draws accidental reorgs. Call it after <see cref="ChainPorts.UpdateStatus"/> for the same
+    /// tick.</summary>
     public void Step(in Tick tick, int i, ChainPorts host)
     {
         if (p.AccidentRate > 0)

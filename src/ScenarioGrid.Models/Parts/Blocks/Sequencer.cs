@@ -107,9 +107,12 @@ public sealed record SequencerParameters : PartParameters, IConstrainedParameter
 /// </remarks>
 public sealed class Sequencer(SequencerParameters p) : Part
 {
-    private const double GasPerByte = 16, BlobBytes = 131_072;
+    private const double GasPerByte = 16;
+    private const double BlobBytes = 131_072;
 
-    private double _staysUp, _recovers, _queueRetention;
+    private double _staysUp;
+    private double _recovers;
+    private double _queueRetention;
 
     /// <summary>Infrastructure on which the sequencer runs.</summary>
     public Hosting Hosting { get; } = new();
@@ -168,14 +171,16 @@ public sealed class Sequencer(SequencerParameters p) : Part
     [Bounds(0)] public Lane<Usd> BatchCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Cost per transaction of the last batch.</summary>
-    [Bounds(0)] [MeanOver(nameof(Posted))] public Lane<Usd> TransactionCost { get; } = Lane.Output<Usd>(0, Aggregation.Mean);
+    [Bounds(0)] [MeanOver(nameof(Posted))]
+    public Lane<Usd> TransactionCost { get; } = Lane.Output<Usd>(0, Aggregation.Mean);
 
     /// <summary>Computes the per-tick values that all paths share.</summary>
     public void Begin(in Tick tick)
     {
         var up = p.SequencerUptime / (p.SequencerUptime + p.SequencerRepair);
         var mixing = -LaneMath.Expm1(-tick.Seconds * (1 / p.SequencerUptime + 1 / p.SequencerRepair));
-        (_staysUp, _recovers) = (1 - (1 - up) * mixing, up * mixing);
+        _staysUp = 1 - (1 - up) * mixing;
+        _recovers = up * mixing;
         _queueRetention = LaneMath.Exp(-tick.Seconds / p.Patience);
     }
 
@@ -253,7 +258,8 @@ public sealed class Sequencer(SequencerParameters p) : Part
 
     private void Post(int i, Mask isPosting, double seconds)
     {
-        Vec waiting = Bytes[i], price = Parent.GasPrice[i];
+        var waiting = Bytes[i];
+        var price = Parent.GasPrice[i];
         UnpostedAge[i] = Vec.Where(waiting > 0, UnpostedAge[i] + seconds);
         var posts = (UnpostedAge[i] >= p.BatchInterval * (1 - 1e-12)) & isPosting & (waiting > 0);
         var calldata = GasPerByte * waiting * price;

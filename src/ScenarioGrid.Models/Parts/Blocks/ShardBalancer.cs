@@ -128,16 +128,22 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
         /// <summary>
         /// The hot app's total traffic, the part that stays with its account, and the shard of that account.
         /// </summary>
-        public Vec Hot, HotAccount, HotShard;
+        public Vec Hot;
+        public Vec HotAccount;
+        public Vec HotShard;
 
         /// <summary>The split traffic on each shard, and the total traffic.</summary>
-        public Vec Even, Sum;
+        public Vec Even;
+        public Vec Sum;
     }
 
     /// <summary>The most and least loaded shards and their traffic. Ties go to the first shard.</summary>
     public struct Extremes
     {
-        public Vec MaxLoad, MaxShard, MinLoad, MinShard;
+        public Vec MaxLoad;
+        public Vec MaxShard;
+        public Vec MinLoad;
+        public Vec MinShard;
     }
 
     /// <summary>Share of normal traffic assigned to each shard, excluding the hot app and split traffic.</summary>
@@ -237,10 +243,12 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
         for (var shard = 1; shard < _shards; shard++)
         {
             var share = ShareOf(traffic, shard, i);
-            Mask above = share > found.MaxLoad, below = share < found.MinLoad;
-            (found.MaxLoad, found.MaxShard) = (Vec.Select(above, share, found.MaxLoad), Vec.Select(above, shard, found.MaxShard));
-            (found.MinLoad, found.MinShard) =
-                (Vec.Select(below, share, found.MinLoad), Vec.Select(below, shard, found.MinShard));
+            var above = share > found.MaxLoad;
+            var below = share < found.MinLoad;
+            found.MaxLoad = Vec.Select(above, share, found.MaxLoad);
+            found.MaxShard = Vec.Select(above, shard, found.MaxShard);
+            found.MinLoad = Vec.Select(below, share, found.MinLoad);
+            found.MinShard = Vec.Select(below, shard, found.MinShard);
         }
 
         return found;
@@ -343,7 +351,9 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
     private void CompleteMigration(int i, Mask arrives)
     {
         var isSplitting = p.Assignment == Assignment.Split;
-        Vec share = 0, from = 0, to = MovingTo[i];
+        Vec share = 0;
+        Vec from = 0;
+        var to = MovingTo[i];
         for (var app = 0; app < _shares.Length; app++)
         {
             var isSelected = arrives & Vec.Equal(MovingApp[i], app);

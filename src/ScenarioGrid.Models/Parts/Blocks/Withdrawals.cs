@@ -54,7 +54,10 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
     private const int Cohorts = 32;
 
     private int _oldest;
-    private double _cohortWidth, _exitExponent, _exitShare, _feePerSecond;
+    private double _cohortWidth;
+    private double _exitExponent;
+    private double _exitShare;
+    private double _feePerSecond;
 
     /// <summary>Multiplier on the withdrawal rate, used to model a run on the rollup.</summary>
     public Lane<Number> ExitMultiple { get; } = Lane.StressInput<Number>(1);

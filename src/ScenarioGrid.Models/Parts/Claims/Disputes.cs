@@ -154,7 +154,8 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
 
     private readonly double _censoredShare = InitialCensorshipProbability(p);
 
-    private double _fraudProbability, _griefProbability;
+    private double _fraudProbability;
+    private double _griefProbability;
 
     /// <summary>Probability per block that a challenge bidding the standard tip is included.</summary>
     public Lane<Fraction> ParentInclusion { get; } = Lane.Input<Fraction>("chain.inclusion");
@@ -252,7 +253,8 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
 
     /// <summary>Returns the share of potential attackers who would make a fraudulent claim.</summary>
     public Vec AttackerShare(Vec total, Vec forgeryCost) =>
-        LogitAttackChoice.Share(_fraudCost + forgeryCost, EstimatedFraudProbability * p.ClaimShare * total, p.Rationality);
+        LogitAttackChoice.Share(
+            _fraudCost + forgeryCost, EstimatedFraudProbability * p.ClaimShare * total, p.Rationality);
 
     /// <summary>Opens a fraudulent claim, either at random or because an attacker has submitted one.</summary>
     /// <param name="tick">The current tick.</param>
@@ -270,7 +272,8 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
         if (spontaneous.Any)
         {
             spontaneous &= LogitAttackChoice.Attacks(
-                tick.Uniform(2, i), _fraudCost + forgeryCost, EstimatedFraudProbability * p.ClaimShare * total, p.Rationality);
+                tick.Uniform(2, i), _fraudCost
+                    + forgeryCost, EstimatedFraudProbability * p.ClaimShare * total, p.Rationality);
         }
 
         var starts = attacked | spontaneous;
@@ -279,13 +282,16 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
         {
             StartClaim(tick, i, starts, Vec.Min(total, Vec.Select(attacked, FraudClaim[i], p.ClaimShare * total)));
             var isCoveredByProbability = spontaneous & ((HasDisputeError[i] > 0) | (TimeToDetection[i] >= p.Window));
-            IsOutsideFraudProbability[i] = Vec.Select(starts, (!isCoveredByProbability).ToIndicator(), IsOutsideFraudProbability[i]);
+            IsOutsideFraudProbability[i] = Vec.Select(
+                starts, (!isCoveredByProbability).ToIndicator(), IsOutsideFraudProbability[i]);
         }
     }
 
     private void StartClaim(in Tick tick, int i, Mask starts, Vec value)
     {
-        RandomWords first = tick.Words(3, i), second = tick.Words(4, i), third = tick.Words(5, i);
+        var first = tick.Words(3, i);
+        var second = tick.Words(4, i);
+        var third = tick.Words(5, i);
         var online = Counts.Binomial(p.Watchers, p.Availability, first.Uniform0);
         online = Vec.Where(!(first.Uniform1 < p.CommonCause), online);
         var seen = -LaneMath.Log(second.Uniform0) * p.DetectionTime / Vec.Max(online, 1);
@@ -327,7 +333,8 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
         openInclusion = Vec.Where(blocks > 0, openInclusion);
         var censoredInclusion = openInclusion * p.CensoredInclusion;
         var live = ClaimIsLive[i] > 0;
-        Mask refuted = live & !live, expired = refuted;
+        var refuted = live & !live;
+        var expired = refuted;
         for (var block = 0; ; block++)
         {
             var active = live & (rounds > block);

@@ -80,8 +80,10 @@ public sealed class ForgedProofs(ForgeryParameters p) : Part
 
         // Without a prover there is nothing to forge.
         var hasProver = RollupTrustAssumptions.ProvingTime[i] > 0;
-        var attackerShare = Vec.Where(hasProver, LogitAttackChoice.Share(RollupTrustAssumptions.DeployedForgeryCost[i], expectedGain, p.Rationality));
-        RollupTrustAssumptions.Publish(tick, i, value, p.FalseBlocks, attackerShare, FraudOdds[i] * p.ClaimShare, others);
+        var attackerShare = Vec.Where(hasProver,
+            LogitAttackChoice.Share(RollupTrustAssumptions.DeployedForgeryCost[i], expectedGain, p.Rationality));
+        RollupTrustAssumptions.Publish(
+            tick, i, value, p.FalseBlocks, attackerShare, FraudOdds[i] * p.ClaimShare, others);
 
         var succeeds = FraudulentBlock.Step(i, running, tick.Seconds, out var stopped);
         var frozen = stopped | succeeds | ((IsFrozen[i] > 0) & (attackerShare >= 0.5));
@@ -89,7 +91,8 @@ public sealed class ForgedProofs(ForgeryParameters p) : Part
         var starts = !frozen & (FraudulentBlock.IsPending[i] <= 0) & (uniform < _attemptProbability * attackerShare);
         if (starts.Any)
         {
-            FraudulentBlock.Begin(i, starts, p.ExecutionDelay, RollupTrustAssumptions.Reaction[i], RollupTrustAssumptions.Overlooked[i],
+            FraudulentBlock.Begin(
+                i, starts, p.ExecutionDelay, RollupTrustAssumptions.Reaction[i], RollupTrustAssumptions.Overlooked[i],
                 tick.Uniform(DelayDraw, i));
         }
 

@@ -36,7 +36,8 @@ public sealed class InterventionWindow : Part
         TimeRemaining[i] = Vec.Select(starts, delay, TimeRemaining[i]);
         var tail = Vec.Max(uniform - missProbability, 1e-300) / Vec.Max(1 - missProbability, 1e-300);
         var time = -meanReactionTime * LaneMath.Log(tail);
-        TimeToIntervention[i] = Vec.Select(starts, Vec.Select(uniform > missProbability, time, Never), TimeToIntervention[i]);
+        TimeToIntervention[i] = Vec.Select(
+            starts, Vec.Select(uniform > missProbability, time, Never), TimeToIntervention[i]);
     }
 
     /// <summary>

@@ -100,7 +100,8 @@ public sealed class RollupTrustAssumptions : Part
     public Mask IsCapturedByAttack(int i) => IsAttackCapture[i] > 0;
 
     /// <summary>Returns the probability that the council does not freeze a fraudulent claim within the delay.</summary>
-    public Vec ProbabilityNotFrozen(int i, double delay) => InterventionWindow.SuccessProbability(delay, Reaction[i], Overlooked[i]);
+    public Vec ProbabilityNotFrozen(int i, double delay) =>
+        InterventionWindow.SuccessProbability(delay, Reaction[i], Overlooked[i]);
 
     /// <summary>Publishes the expected loss and the proof cost, and reports the secured value to the council.</summary>
     /// <param name="tick">The current tick.</param>

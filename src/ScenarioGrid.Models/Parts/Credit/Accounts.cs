@@ -76,7 +76,8 @@ public sealed class Accounts(int cohorts) : Part
     [Bounds(0)] public Lane<Usd> AdlLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Bad debt deducted pro rata from the profits of all profitable traders.</summary>
-    [Loss(CountsAsLoss = false)] [Bounds(0)] public Lane<Usd> SocialisedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    [Loss(CountsAsLoss = false)] [Bounds(0)]
+    public Lane<Usd> SocialisedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
     /// Bad debt that remains after all other loss absorbers. It is borne by the counterparties that took over
@@ -116,14 +117,19 @@ public sealed class Accounts(int cohorts) : Part
     /// </summary>
     public void PublishMeasures(double maintenance, double value, int i)
     {
-        Vec price = OraclePrice[i], perPrice = 1 / price, closest = 1, totalEquity = 0;
+        var price = OraclePrice[i];
+        var perPrice = 1 / price;
+        Vec closest = 1;
+        Vec totalEquity = 0;
         var marketPrice = MarketPrice(i);
         for (var side = 0; side < 2; side++)
         {
             var open = Vec.Zero;
             for (var row = side * cohorts; row < (side + 1) * cohorts; row++)
             {
-                Vec size = CohortSize[row, i], held = Vec.Abs(size), quote = CohortBalance[row, i] - size * Funding[i];
+                var size = CohortSize[row, i];
+                var held = Vec.Abs(size);
+                var quote = CohortBalance[row, i] - size * Funding[i];
                 var trigger = PerpetualLiquidation.LiquidationPrice(size, quote, maintenance, 0);
                 var isSafe = quote + size * price >= held * price * maintenance;
                 var distance = Vec.Where(isSafe, Vec.Abs(trigger * perPrice - 1));
@@ -175,7 +181,8 @@ public sealed class Accounts(int cohorts) : Part
         var marketPrice = MarketPrice(i);
         var isHealthy = MarketEquity(row, i) >= Vec.Abs(CohortSize[row, i]) * marketPrice * maintenance;
         OrderMarketPrice[row, i] = Vec.Select(isOrdered, marketPrice, OrderMarketPrice[row, i]);
-        OrderIsFalseLiquidation[row, i] = Vec.Select(isOrdered, isHealthy.ToIndicator(), OrderIsFalseLiquidation[row, i]);
+        OrderIsFalseLiquidation[row, i] = Vec.Select(
+            isOrdered, isHealthy.ToIndicator(), OrderIsFalseLiquidation[row, i]);
     }
 
     /// <summary>Returns the price per token that a forced seller can expect on a venue.</summary>
@@ -257,7 +264,9 @@ public sealed class Accounts(int cohorts) : Part
     /// </summary>
     public void Deleverage(int first, ReadOnlySpan<Vec> bankruptSizes, int i)
     {
-        Vec amount = 0, quote = 0, loss = 0;
+        Vec amount = 0;
+        Vec quote = 0;
+        Vec loss = 0;
         foreach (var tokens in bankruptSizes)
         {
             amount += tokens;
@@ -300,12 +309,17 @@ public sealed class Accounts(int cohorts) : Part
     /// <returns>The share of the amount that was matched.</returns>
     private Vec CloseProfitablePositions(int first, Vec amount, Vec price, int i)
     {
-        Span<Vec> open = stackalloc Vec[cohorts], remaining = stackalloc Vec[cohorts], ranks = stackalloc Vec[cohorts];
-        Vec entry = InitialPrice[i], mark = OraclePrice[i], net = NetPrice(i);
+        Span<Vec> open = stackalloc Vec[cohorts];
+        Span<Vec> remaining = stackalloc Vec[cohorts];
+        Span<Vec> ranks = stackalloc Vec[cohorts];
+        var entry = InitialPrice[i];
+        var mark = OraclePrice[i];
+        var net = NetPrice(i);
         var gain = first == 0 ? mark / entry : entry / mark;
         for (var k = 0; k < cohorts; k++)
         {
-            Vec held = Vec.Abs(CohortSize[first + k, i]), equityAfter = Equity(first + k, price, i);
+            var held = Vec.Abs(CohortSize[first + k, i]);
+            var equityAfter = Equity(first + k, price, i);
             open[k] = Vec.Where((amount > 0) & (equityAfter > 0),
                 Vec.Max(held - Ordered[first + k, i] - OrderedEarlier[first + k, i], 0));
             var leverage = held * mark / Vec.Max(Equity(first + k, net, i), equityAfter);

@@ -125,8 +125,17 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
     /// </summary>
     public struct Sale
     {
-        public Vec X, Y, Gamma, Capital, Sold;
-        public Vec Taken, Paid, Gas, Returned, Lost, Surplus;
+        public Vec X;
+        public Vec Y;
+        public Vec Gamma;
+        public Vec Capital;
+        public Vec Sold;
+        public Vec Taken;
+        public Vec Paid;
+        public Vec Gas;
+        public Vec Returned;
+        public Vec Lost;
+        public Vec Surplus;
         public Mask CanAct;
 
         public void Add(Vec taken, Vec paid, Vec returned, Vec gas)
@@ -232,8 +241,10 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
         for (var slot = 0; slot < 2 * Slots && pending.Any; slot++)
         {
             var at = slot % Slots;
-            ref Vec lot = ref AuctionLot[at, i], top = ref AuctionTop[at, i];
-            ref Vec age = ref AuctionAge[at, i], run = ref AuctionDuration[at, i];
+            var lot = ref AuctionLot[at, i];
+            var top = ref AuctionTop[at, i];
+            var age = ref AuctionAge[at, i];
+            var run = ref AuctionDuration[at, i];
             var joins = pending & (slot < Slots ? !(lot > 0) : age <= youngest);
             youngest = Vec.Min(youngest, age);
             pending &= !joins;
@@ -277,7 +288,9 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
             AdvanceDutchAuctions(tick, loans, ref sale, i);
         }
 
-        Vec tabs = 0, lots = 0, counts = 0;
+        Vec tabs = 0;
+        Vec lots = 0;
+        Vec counts = 0;
         for (var slot = 0; slot < Slots; slot++)
         {
             tabs += AuctionTab[slot, i];
@@ -285,7 +298,9 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
             counts += AuctionCount[slot, i];
         }
 
-        (InAuction[i], AuctionCollateral[i], AuctionsOpen[i]) = (tabs, lots, counts);
+        InAuction[i] = tabs;
+        AuctionCollateral[i] = lots;
+        AuctionsOpen[i] = counts;
         ZeroBidShare[i] = Vec.Where(LotsSold[i] > 0, ZeroBidLots[i] / LotsSold[i]);
     }
 
@@ -296,8 +311,12 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
         var gas = loans.Liquidators.GasCost(i);
         for (var slot = 0; slot < Slots; slot++)
         {
-            ref Vec lot = ref AuctionLot[slot, i], tab = ref AuctionTab[slot, i], owed = ref AuctionOwed[slot, i];
-            ref Vec count = ref AuctionCount[slot, i], age = ref AuctionAge[slot, i], top = ref AuctionTop[slot, i];
+            var lot = ref AuctionLot[slot, i];
+            var tab = ref AuctionTab[slot, i];
+            var owed = ref AuctionOwed[slot, i];
+            var count = ref AuctionCount[slot, i];
+            var age = ref AuctionAge[slot, i];
+            var top = ref AuctionTop[slot, i];
             var open = lot > 0;
             if (open.None)
             {
@@ -324,9 +343,11 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
                 continue;
             }
 
-            Vec tabLeft = tab, lotLeft = lot;
+            var tabLeft = tab;
+            var lotLeft = lot;
             var (taken, paid) = AuctionRules.Take(ref tabLeft, ref lotLeft, Vec.Max(wanted, 0), price, p.Dust * count);
-            (taken, paid) = (Vec.Where(takes, taken), Vec.Where(takes, paid));
+            taken = Vec.Where(takes, taken);
+            paid = Vec.Where(takes, paid);
             var isRaised = takes & !(tabLeft > 0);
             var ends = takes & (isRaised | !(lotLeft > 0));
             sale.Add(taken, paid, Vec.Where(isRaised, lotLeft), gas * count * Vec.Where(takes, taken / lot));
@@ -345,10 +366,13 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
     private void AdvanceEnglishAuctions(in Tick tick, Loans loans, ref Sale sale, int i)
     {
         // The auction may expire before the bidding time does.
-        var (ableBidders, isKnown, window) = (Vec.Zero, false, Math.Min(p.BidTime, p.AuctionTime));
+        var ableBidders = Vec.Zero;
+        var isKnown = false;
+        var window = Math.Min(p.BidTime, p.AuctionTime);
         for (var slot = 0; slot < Slots; slot++)
         {
-            ref Vec age = ref AuctionAge[slot, i], run = ref AuctionDuration[slot, i];
+            var age = ref AuctionAge[slot, i];
+            var run = ref AuctionDuration[slot, i];
             var open = AuctionLot[slot, i] > 0;
             age = Vec.Where(open, age + Vec.Where(sale.CanAct, tick.Seconds));
             run += Vec.Where(open, tick.Seconds);
@@ -356,7 +380,8 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
             if (isOver.Any)
             {
                 // Keepers restart auctions that expired without a bid.
-                var starts = isOver & sale.CanAct & (tick.Uniform(SaleDraw, i) < loans.Liquidators.ActionProbability(tick, i));
+                var starts = isOver & sale.CanAct
+                    & (tick.Uniform(SaleDraw, i) < loans.Liquidators.ActionProbability(tick, i));
                 sale.Gas += Vec.Where(starts, AuctionCount[slot, i] * loans.Liquidators.GasCost(i));
                 age = Vec.Where(!starts, age);
                 run = Vec.Where(!starts, run);
@@ -382,9 +407,12 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
 
     private void Award(in Tick tick, Loans loans, ref Sale sale, Mask due, Vec ableBidders, int slot, int i)
     {
-        ref Vec lot = ref AuctionLot[slot, i], tab = ref AuctionTab[slot, i], owed = ref AuctionOwed[slot, i];
+        var lot = ref AuctionLot[slot, i];
+        var tab = ref AuctionTab[slot, i];
+        var owed = ref AuctionOwed[slot, i];
         ref Vec count = ref AuctionCount[slot, i];
-        Vec n = Vec.Where(due, count), bidders = ableBidders * Vec.Where(due, Vec.Min(sale.Capital / tab, 1));
+        var n = Vec.Where(due, count);
+        var bidders = ableBidders * Vec.Where(due, Vec.Min(sale.Capital / tab, 1));
         var pNoBid = LaneMath.Exp(-bidders);
         var unsold = Counts.Binomial(n, pNoBid, tick.Uniform(NoBidDraw + slot, i));
         var pSingleBid = Vec.Clamp(bidders * pNoBid / Vec.Max(1 - pNoBid, 1e-300), 0, 1);
@@ -395,8 +423,10 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
 
         // Bidders value the lot at the venue's average price for everything sold in this tick.
         var depth = sale.X + sale.Gamma * (sale.Sold + (freeShare + wonShare) * lot);
-        var value = Vec.Where(depth > 0, sale.Gamma * sale.Y / depth) * (1 - p.BidMargin * Bids.ExpectedSecondLowestMargin(bidders));
-        Vec wonLot = wonShare * lot, freeLot = freeShare * lot;
+        var value = Vec.Where(
+            depth > 0, sale.Gamma * sale.Y / depth) * (1 - p.BidMargin * Bids.ExpectedSecondLowestMargin(bidders));
+        var wonLot = wonShare * lot;
+        var freeLot = freeShare * lot;
         var (taken, paid) = AuctionRules.Settle(wonShare * tab, wonLot, value, 1 + p.BidStep);
         sale.Add(taken + freeLot, paid, wonLot - taken, (n - unsold) * loans.Liquidators.GasCost(i));
         sale.Lost += freeShare * owed + Vec.Max(wonShare * owed - paid, 0);

@@ -33,10 +33,18 @@ public struct BorrowerActions
     /// Dollar price of a unit of debt, origination fee rate, cash available to borrow, and remaining capacity under the
     /// supply cap valued at the oracle price.
     /// </summary>
-    public Vec DebtUnitPrice, LoanFee, Cash, SupplyCapacity;
+    public Vec DebtUnitPrice;
+    public Vec LoanFee;
+    public Vec Cash;
+    public Vec SupplyCapacity;
 
     /// <summary>Tokens pledged and withdrawn, debt repaid and borrowed, loan fees, and the cost of swaps.</summary>
-    public Vec Pledged, Withdrawn, Repaid, Borrowed, Fees, SwapCost;
+    public Vec Pledged;
+    public Vec Withdrawn;
+    public Vec Repaid;
+    public Vec Borrowed;
+    public Vec Fees;
+    public Vec SwapCost;
 
     /// <summary>Oracle price divided by market price.</summary>
     public readonly Vec OraclePremium => Price / MarketPrice;

@@ -172,7 +172,8 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
 
     public void Start(in Tick tick, Vec price, int i)
     {
-        (BorrowersDebt[i], Collateral[i]) = (p.Debt, 0);
+        BorrowersDebt[i] = p.Debt;
+        Collateral[i] = 0;
         for (var row = 0; row < Rows; row++)
         {
             var (ratio, debt) = _initialCohorts[row];
@@ -259,8 +260,11 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
 
     private void RestoreHealth(ref BorrowerActions moves, Mask acts, int row, int i)
     {
-        ref Vec collateral = ref CohortCollateral[row, i], scaledDebt = ref CohortDebt[row, i];
-        Vec debt = scaledDebt * DebtIndex[i], value = collateral * moves.Price, cash = CohortCash[row, i];
+        var collateral = ref CohortCollateral[row, i];
+        var scaledDebt = ref CohortDebt[row, i];
+        var debt = scaledDebt * DebtIndex[i];
+        var value = collateral * moves.Price;
+        var cash = CohortCash[row, i];
         acts &= p.Policy == BorrowerPolicy.TopUp ? moves.SupplyCapacity > 0 : acts;
         RecordAvoidedPenalty(acts, collateral, scaledDebt, debt, i);
         var target = p.TargetHealth / rules.Threshold;
@@ -268,7 +272,8 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         {
             case BorrowerPolicy.TopUp:
                 var premium = moves.OraclePremium;
-                var added = Vec.Where(acts, Vec.Min(target * debt - value, Vec.Min(cash * premium, moves.SupplyCapacity)));
+                var added = Vec.Where(
+                    acts, Vec.Min(target * debt - value, Vec.Min(cash * premium, moves.SupplyCapacity)));
                 collateral += added / moves.Price;
                 CohortCash[row, i] = Vec.Select(added < cash * premium, cash - added / premium, 0);
                 moves.Pledged += added / moves.Price;
@@ -295,7 +300,9 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
 
     private void Releverage(ref BorrowerActions moves, Mask acts, int row, int i)
     {
-        Vec debt = CohortDebt[row, i] * DebtIndex[i], value = CohortCollateral[row, i] * moves.Price, fee = moves.LoanFee;
+        var debt = CohortDebt[row, i] * DebtIndex[i];
+        var value = CohortCollateral[row, i] * moves.Price;
+        var fee = moves.LoanFee;
         var wanted = moves.LoanToReach(p.TargetHealth / rules.Threshold, value, debt, p.BotCost);
         var available = Vec.Min(moves.Cash, moves.SupplyCapacity / moves.OraclePremium);
         var room = Vec.Min((value * rules.LoanToValue - debt) / (1 + fee), available);
@@ -355,7 +362,8 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
             isSorted = true;
             for (var row = 0; row < last; row++)
             {
-                Vec debt = CohortDebt[row, i], nextDebt = CohortDebt[row + 1, i];
+                var debt = CohortDebt[row, i];
+                var nextDebt = CohortDebt[row + 1, i];
                 var isStronger = CohortCollateral[row, i] * nextDebt > CohortCollateral[row + 1, i] * debt;
                 var swaps = (nextDebt > 0) & (isStronger | !(debt > 0));
                 if (swaps.None)
@@ -377,7 +385,8 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
 
     private static void Swap(Lane lane, int row, Mask swaps, int i)
     {
-        Vec current = lane[row, i], next = lane[row + 1, i];
+        var current = lane[row, i];
+        var next = lane[row + 1, i];
         lane[row, i] = Vec.Select(swaps, next, current);
         lane[row + 1, i] = Vec.Select(swaps, current, next);
     }

@@ -82,7 +82,9 @@ public sealed class Depositors(Depositors.Parameters p) : Part
         }
 
         var pool = loans.LoanPool;
-        Vec deposits = pool.Deposits[i], lockInStart = p.LockInUtilisation, rateStart = pool.InitialSupplyRate;
+        var deposits = pool.Deposits[i];
+        Vec lockInStart = p.LockInUtilisation;
+        var rateStart = pool.InitialSupplyRate;
         var unrealisedLoss = loans.Shortfall(loans.MarketPrice(i) / loans.DebtUnitPrice(i), i) + inventoryLoss;
         var insured = (pool.Insurance[i] + pool.Backstop[i] + pool.Cover.CoverLeft[i]) / loans.DebtUnitPrice(i);
         var lost = Vec.Max(pool.Uncovered[i] - pool.Cover.CoverPaid[i] / loans.DebtUnitPrice(i), 0)

@@ -17,9 +17,11 @@ public static class FixedSpread
     /// <summary>
     /// Computes the largest allowed liquidation: closeFactor times the debt, limited by the collateral.
     /// </summary>
-    public static LiquidationAmounts ComputeMaxLiquidation(Vec collateral, Vec price, Vec debt, Vec closeFactor, Vec bonus)
+    public static LiquidationAmounts ComputeMaxLiquidation(
+        Vec collateral, Vec price, Vec debt, Vec closeFactor, Vec bonus)
     {
-        Vec value = collateral * price, maxRepayment = closeFactor * debt;
+        var value = collateral * price;
+        var maxRepayment = closeFactor * debt;
         var exhausts = maxRepayment * bonus >= value;
         var repaid = Vec.Select(exhausts, value / bonus, maxRepayment);
         return new LiquidationAmounts(repaid, Vec.Select(exhausts, collateral, repaid * bonus / price), exhausts);

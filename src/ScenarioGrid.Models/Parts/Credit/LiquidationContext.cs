@@ -9,7 +9,9 @@ public struct Position
     public int Number;
 
     /// <summary>Total collateral in tokens, total debt, and the debt of a single position.</summary>
-    public Vec Collateral, Debt, Size;
+    public Vec Collateral;
+    public Vec Debt;
+    public Vec Size;
 
     /// <summary>
     /// Paths on which the positions are liquidatable. If there are none, healthier cohorts are skipped.
@@ -37,27 +39,38 @@ public struct LiquidationContext
     /// Oracle price, market price, gas cost per liquidation, and the number of liquidations that still fit into this
     /// tick's blocks.
     /// </summary>
-    public Vec Price, MarketPrice, GasCost, RemainingBlockCapacity;
+    public Vec Price;
+    public Vec MarketPrice;
+    public Vec GasCost;
+    public Vec RemainingBlockCapacity;
 
     /// <summary>Tokens paid to keepers, tokens seized, number of positions liquidated, and total gas cost.</summary>
-    public Vec Sold, Seized, Positions, Gas;
+    public Vec Sold;
+    public Vec Seized;
+    public Vec Positions;
+    public Vec Gas;
 
     /// <summary>
     /// Debt repaid by keepers, debt taken over by other parties, debt written off, and liquidatable debt left open.
     /// </summary>
-    public Vec Repaid, Absorbed, BadDebt, Late;
+    public Vec Repaid;
+    public Vec Absorbed;
+    public Vec BadDebt;
+    public Vec Late;
 
     /// <summary>Debt of seized positions in excess of the market value of their collateral.</summary>
     public Vec Uncovered;
 
     /// <summary>Seized collateral and closed debt that belong to attackers' loans.</summary>
-    public Vec SeizedFromAttackers, ClosedAttackerDebt;
+    public Vec SeizedFromAttackers;
+    public Vec ClosedAttackerDebt;
 
     /// <summary>Total debt closed.</summary>
     public readonly Vec ClosedDebt => Repaid + Absorbed + BadDebt;
 
     /// <summary>Returns the share of a cohort whose liquidations still fit into this tick's blocks.</summary>
-    public readonly Vec ShareWithinBlockCapacity(in Position position) => Vec.Min(RemainingBlockCapacity * position.Size / position.Debt, 1);
+    public readonly Vec ShareWithinBlockCapacity(in Position position) =>
+        Vec.Min(RemainingBlockCapacity * position.Size / position.Debt, 1);
 
     /// <summary>Returns the paths on which a position would be liquidatable if the oracle showed the market
     /// price.</summary>
@@ -79,7 +92,8 @@ public struct LiquidationContext
     /// <returns>The debt closed and the tokens seized.</returns>
     public (Vec Debt, Vec Tokens) Seize(ref Position position, Vec share)
     {
-        Vec closedDebt = share * position.Debt, seized = share * position.Collateral;
+        var closedDebt = share * position.Debt;
+        var seized = share * position.Collateral;
         RecordLiquidations(closedDebt / position.Size);
         Seized += seized;
         Uncovered += Vec.Max(closedDebt - seized * MarketPrice, 0);

@@ -144,8 +144,10 @@ public sealed class Liquidators(Liquidators.Parameters p) : Part
     public void Settle(int i)
     {
         var fillsNextTick = Sales.Latency[i] < 1.5;
-        Vec newer = Vec.Where(!fillsNextTick, Sold[i]), newerCost = Vec.Where(!fillsNextTick, Spent[i]);
-        Vec due = Sales.Open[i] + (Sold[i] - newer), dueCost = InFlight[i] + (Spent[i] - newerCost);
+        var newer = Vec.Where(!fillsNextTick, Sold[i]);
+        var newerCost = Vec.Where(!fillsNextTick, Spent[i]);
+        var due = Sales.Open[i] + (Sold[i] - newer);
+        var dueCost = InFlight[i] + (Spent[i] - newerCost);
         var share = Sales.Fill[i];
         KeeperProfit[i] = share * due * Sales.AveragePrice[i] - share * dueCost * DebtCost(i);
         Unsold[i] = due * (1 - share);
@@ -183,7 +185,10 @@ public sealed class Liquidators(Liquidators.Parameters p) : Part
     /// </summary>
     public (Vec Base, Vec Quote) GetExpectedReserves(int i)
     {
-        Vec cost = DebtCost(i), x = Sales.Reserve[i], y = ReserveQuote[i] / cost, waiting = Unsold[i];
+        var cost = DebtCost(i);
+        var x = Sales.Reserve[i];
+        var y = ReserveQuote[i] / cost;
+        var waiting = Unsold[i];
         var hasLadder = Sales.Curve[i] >= 0.5;
         var pool = Vec.Max(Sales.EquivalentReserve(i, LiquidityLadder.Bins - 1), 1e-9);
         x = Vec.Select(hasLadder, pool, x);
@@ -194,7 +199,8 @@ public sealed class Liquidators(Liquidators.Parameters p) : Part
 
     /// <summary>Returns the probability that keepers react and are included in a block in this tick.</summary>
     public Vec ActionProbability(in Tick tick, int i) =>
-        Keepers.ReactionProbability(tick.Seconds, i) * InclusionProbability(Keepers.Blocks[i], i) * GatewayPassShare(i) * SufficientBidShare(i);
+        Keepers.ReactionProbability(tick.Seconds, i) * InclusionProbability(Keepers.Blocks[i], i) * GatewayPassShare(
+            i) * SufficientBidShare(i);
 
     /// <summary>Returns the share of keepers' requests that reach the chain.</summary>
     public Vec GatewayPassShare(int i) => 1 - Vec.Clamp(GatewayRejects[i], 0, 1);
@@ -216,6 +222,7 @@ public sealed class Liquidators(Liquidators.Parameters p) : Part
         var gas = Keepers.GasBill.GasPrice[i];
         return p.GasPolicy != KeeperGasPolicy.Static || (gas > 0).None
             ? 1
-            : Vec.Select(gas > 0, Bids.InclusionProbability(LaneMath.Log(p.StaticBid * GasMean[i] / gas), p.BidSpread), 1);
+            : Vec.Select(gas > 0, Bids.InclusionProbability(LaneMath.Log(p.StaticBid * GasMean[i] / gas), p.BidSpread),
+                1);
     }
 }

@@ -141,7 +141,8 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
         Cash[i] += covered - lent;
         Reserve[i] += Vec.Max(covered - Uncovered[i], 0);
         Uncovered[i] = Vec.Max(Uncovered[i] - covered, 0);
-        (UsdIn[i], UsdOut[i]) = (covered + Vec.Max(-lent, 0), Vec.Max(lent, 0));
+        UsdIn[i] = covered + Vec.Max(-lent, 0);
+        UsdOut[i] = Vec.Max(lent, 0);
     }
 
     /// <summary>Accrues interest on all debt.</summary>

@@ -48,7 +48,8 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         /// <summary>Returns the errors in these parameters for a given liquidation threshold.</summary>
         internal IEnumerable<(string Parameter, string Message)> Check(double threshold)
         {
-            var (borrowers, lowest) = (Borrowers, Borrowers.RatioHeadroom / threshold);
+            var borrowers = Borrowers;
+            var lowest = Borrowers.RatioHeadroom / threshold;
             (string Name, double Value, double Bound, string BoundName)[] rules =
             [
                 ("ratioHigh", borrowers.RatioHigh, lowest, "the ratio of the weakest cohort"),
@@ -122,7 +123,8 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     [Bounds(0)] public Lane<Fraction> ShortfallShare { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Debt that liquidations closed: repaid, absorbed, redistributed or written off.</summary>
-    [Loss(CountsAsLoss = false)] [Bounds(0)] public Lane<Usd> Liquidated { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+    [Loss(CountsAsLoss = false)] [Bounds(0)]
+    public Lane<Usd> Liquidated { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Cumulative liquidated debt as a share of the initial debt.</summary>
     [Bounds(0)] public Lane<Fraction> LiquidatedShare { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
@@ -130,7 +132,8 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     /// <summary>
     /// Debt liquidated only because of an oracle error. The positions were healthy at the market price.
     /// </summary>
-    [Loss(CountsAsLoss = false)] [Bounds(0)] public Lane<Usd> FalseLiquidations { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+    [Loss(CountsAsLoss = false)] [Bounds(0)]
+    public Lane<Usd> FalseLiquidations { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Liquidatable debt that was not liquidated in the tick.</summary>
     [Bounds(0)] public Lane<Usd> LateLiquidations { get; } = Lane.Output<Usd>(0, Aggregation.Max);
@@ -317,7 +320,8 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     {
         if (position.Number == 1)
         {
-            (AttackerCollateral[i], AttackerDebt[i]) = (position.Collateral, position.Debt);
+            AttackerCollateral[i] = position.Collateral;
+            AttackerDebt[i] = position.Debt;
             BadDebtOfAttacks[i] += Vec.Max(context.BadDebt, context.Uncovered) * DebtUnitPrice(i);
             (context.SeizedFromAttackers, context.ClosedAttackerDebt) = (context.Seized, context.ClosedDebt);
         }
@@ -343,7 +347,8 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
             position.Debt = balances.Debt;
             position.Size = balances.Size;
             var value = position.Collateral * context.Price;
-            var isUnhealthy = (value * rules.Threshold < position.Debt) | (value < position.Debt * context.RecoveryRatio);
+            var isUnhealthy = (value * rules.Threshold < position.Debt)
+                | (value < position.Debt * context.RecoveryRatio);
             position.IsLiquidatable = isUnhealthy & (position.Collateral > 0);
         }
         while (position.IsLiquidatable.None && position.Number == 1);
@@ -410,7 +415,8 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     {
         Liquidators.EndTick(tick, i);
         CascadeDepth[i] = Vec.Where(Liquidated[i] > 0, CascadeDepth[i] + 1);
-        Vec debt = TotalDebt(i), debtUnitPrice = DebtUnitPrice(i);
+        var debt = TotalDebt(i);
+        var debtUnitPrice = DebtUnitPrice(i);
         Debt[i] = debt * debtUnitPrice;
         BorrowLimit[i] = CapitalEfficiency[i] = Vec.Where(IsOpen(i), rules.LoanToValue / (1 + LoanFee[i]));
         var marketPrice = MarketPrice(i);
@@ -435,7 +441,9 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     /// <summary>Values open positions and keepers' unsettled sales at the sale price at the end of the run.</summary>
     private void MarkToMarket(Vec inventoryLoss, int i)
     {
-        Vec debtUnitPrice = DebtUnitPrice(i), value = SaleValue(i), salePrice = value / debtUnitPrice;
+        var debtUnitPrice = DebtUnitPrice(i);
+        var value = SaleValue(i);
+        var salePrice = value / debtUnitPrice;
         BadDebtOfAttacks[i] += Vec.Max(AttackerDebt[i] - AttackerCollateral[i] * salePrice, 0) * debtUnitPrice;
         var marked = Shortfall(salePrice, i) + inventoryLoss;
         BadDebtMarked[i] = marked * debtUnitPrice;

@@ -13,7 +13,8 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// <param name="SlopeHigh">Rise from the kink to 1.</param>
 public readonly record struct RateCurve(double Base, double Kink, double Slope, double SlopeHigh)
 {
-    private readonly double _low = Slope / Kink, _high = SlopeHigh / (1 - Kink);
+    private readonly double _low = Slope / Kink;
+    private readonly double _high = SlopeHigh / (1 - Kink);
 
     /// <summary>Creates a rate that does not depend on utilisation, such as a stability fee.</summary>
     public static RateCurve Flat(double rate) => new(rate, 0.5, 0, 0);

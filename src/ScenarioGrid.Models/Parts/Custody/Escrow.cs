@@ -212,7 +212,8 @@ public sealed class Escrow(EscrowParameters p) : Part
     /// <summary>Starts the accounting of a tick. Returns the paths on which the bridge is not paused.</summary>
     public Mask Open(in Tick tick, int i)
     {
-        (Entered[i], Outgoing[i]) = (Cover.CoverPaid[i], 0);
+        Entered[i] = Cover.CoverPaid[i];
+        Outgoing[i] = 0;
         ScenarioLoss[i] = 0;
         Locked[i] += Cover.CoverPaid[i];
         RecentRequests.RemoveExpired(i);

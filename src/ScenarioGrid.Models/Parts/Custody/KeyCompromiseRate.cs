@@ -32,7 +32,8 @@ public static class KeyCompromiseRate
         var renewal = Math.Max(p.KeyRotation, MinRotation);
         var held = Enumerable.Range(0, p.Organisations).Select(o => (int)p.HeldBy(o)).Where(h => h > 0).ToArray();
         var lost = held.Distinct().ToDictionary(h => h, h => CompromisedKeyDistribution(h, renewal, p));
-        var (rate, all) = (0.0, held.Aggregate(new[] { 1.0 }, (sum, h) => Convolve(sum, lost[h])));
+        var rate = 0.0;
+        var all = held.Aggregate(new[] { 1.0 }, (sum, h) => Convolve(sum, lost[h]));
         foreach (var (keys, count) in held.CountBy(h => h))
         {
             var others = held.ToList();
@@ -61,14 +62,16 @@ public static class KeyCompromiseRate
     /// <summary>Returns the probability that a breach raises an organisation's compromised keys from i to j.</summary>
     private static double TransitionProbability(int held, int i, int j, double correlation)
     {
-        var (others, more) = (held - i - 1, j - i - 1);
+        var others = held - i - 1;
+        var more = j - i - 1;
         return BinomialTail.AtLeast(others, more, correlation)
             - (more < others ? BinomialTail.AtLeast(others, more + 1, correlation) : 0);
     }
 
     private static double Crossings(double[] elsewhere, double[] own, KeyParameters p)
     {
-        var (held, crossings) = (own.Length - 1, 0.0);
+        var held = own.Length - 1;
+        var crossings = 0.0;
         for (var s = 0; s < Math.Min(elsewhere.Length, p.Threshold); s++)
         {
             for (var i = 0; i < held && s + i < p.Threshold; i++)

@@ -137,7 +137,8 @@ public sealed class KeyHolders(KeyParameters p) : Part
 
     /// <summary>Long-run annual rate at which a signing quorum is compromised without a targeted attack.</summary>
     [DisplayName("annual rate of quorum compromise")] [Bounds(0)]
-    public Lane<PerYear> KeyTheftRate { get; } = Lane.Output<PerYear>(KeyCompromiseRate.TheftsPerYear(p), Aggregation.Final);
+    public Lane<PerYear> KeyTheftRate { get; } = Lane.Output<PerYear>(
+        KeyCompromiseRate.TheftsPerYear(p), Aggregation.Final);
 
     /// <summary>Cost of scheduled key rotation for all organisations, whether breached or not.</summary>
     [DisplayName("cost of renewing keys")] [Bounds(0)]
@@ -161,7 +162,8 @@ public sealed class KeyHolders(KeyParameters p) : Part
         Vec left = tick.Years;
         for (var draw = FirstDraw; draw < FirstDraw + 2 * HazardClock.MaxEvents; draw += 2)
         {
-            Vec attacks = Sound[i] * breach, renewals = Breached[i] * p.KeyRotation;
+            var attacks = Sound[i] * breach;
+            var renewals = Breached[i] * p.KeyRotation;
             var hazard = attacks + renewals + p.CommonCause;
             var fires = KeyClock.NextEvent(tick, i, draw, hazard, ref left, out var eventDraw);
             if (fires.None)
@@ -206,12 +208,14 @@ public sealed class KeyHolders(KeyParameters p) : Part
         IsAttacked[i] = Vec.Select(breach & isBelowThreshold & (CompromiseRate[i] > 0), 1, IsAttacked[i]);
         IsAttacked[i] = Vec.Where(!(common & isBelowThreshold), IsAttacked[i]);
 
-        Vec intact = 0, breached = 0;
+        Vec intact = 0;
+        Vec breached = 0;
         for (var organisation = 0; organisation < Keys.Rows; organisation++)
         {
             ref var lost = ref Keys[organisation, i];
             var held = p.HeldBy(organisation);
-            Mask hasIntactKey = lost < held, isBreached = lost > 0;
+            var hasIntactKey = lost < held;
+            var isBreached = lost > 0;
             var hit = breach & hasIntactKey & (intactIndex >= intact) & (intactIndex < intact + 1);
             var renewed = renewal & isBreached & (breachedIndex >= breached) & (breachedIndex < breached + 1);
             intact += hasIntactKey.ToIndicator();

@@ -29,8 +29,8 @@ public sealed class SignerAvailability(double signers, double threshold, SignerA
 {
     private const int FirstDraw = 2000;
 
-    private readonly double _recoveryRate = 1 / p.OutageTime,
-        _failureRate = 1 / p.OutageTime * (1 - p.Availability) / p.Availability;
+    private readonly double _recoveryRate = 1 / p.OutageTime;
+    private readonly double _failureRate = 1 / p.OutageTime * (1 - p.Availability) / p.Availability;
 
     /// <summary>Clock of signer failures and recoveries.</summary>
     public HazardClock SignerClock { get; } = new();
@@ -55,7 +55,8 @@ public sealed class SignerAvailability(double signers, double threshold, SignerA
     /// <summary>Simulates the failures and recoveries of one tick.</summary>
     public void Step(in Tick tick, int i)
     {
-        Vec remaining = tick.Seconds, before = SignersOnline[i];
+        Vec remaining = tick.Seconds;
+        var before = SignersOnline[i];
         for (var draw = FirstDraw; draw < FirstDraw + HazardClock.MaxEvents; draw++)
         {
             var failures = SignersOnline[i] * _failureRate;

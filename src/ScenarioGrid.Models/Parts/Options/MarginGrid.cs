@@ -62,8 +62,10 @@ public sealed class MarginGrid(StressPoint[] points, VolatilityMove move)
     {
         for (var e = 0; e < book.Expiries; e++)
         {
-            var (years, days) = (book.YearsToExpiry(e), Math.Max(book.YearsToExpiry(e) * 365, 1));
-            var (root, scale) = (Math.Sqrt(years), LaneMath.Pow(30 / days, days < 30 ? 0.3 : 0.13));
+            var years = book.YearsToExpiry(e);
+            var days = Math.Max(book.YearsToExpiry(e) * 365, 1);
+            var root = Math.Sqrt(years);
+            var scale = LaneMath.Pow(30 / days, days < 30 ? 0.3 : 0.13);
             for (var s = 0; s < points.Length; s++)
             {
                 _shifts[s * MaxExpiries + e] = points[s].Volatility switch
@@ -80,9 +82,11 @@ public sealed class MarginGrid(StressPoint[] points, VolatilityMove move)
     /// Computes the largest weighted loss, floored at 0, of each portfolio of options and tokens or perpetuals. Each
     /// contract is priced once per scenario for all portfolios.
     /// </summary>
-    public void ComputeWorstLosses(OptionBook book, int i, Vec price, double[][] options, ReadOnlySpan<Vec> tokens, Span<Vec> worst)
+    public void ComputeWorstLosses(
+        OptionBook book, int i, Vec price, double[][] options, ReadOnlySpan<Vec> tokens, Span<Vec> worst)
     {
-        Span<Vec> profit = stackalloc Vec[worst.Length], value = stackalloc Vec[worst.Length];
+        Span<Vec> profit = stackalloc Vec[worst.Length];
+        Span<Vec> value = stackalloc Vec[worst.Length];
         worst.Clear();
         for (var s = 0; s < points.Length; s++)
         {

@@ -100,7 +100,8 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
     [Reserve] [Bounds(0)] public Lane<Usd> InsuranceFund { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
     /// <summary>Bad debt deducted pro rata from all accounts with positive equity.</summary>
-    [Loss(CountsAsLoss = false)] [Bounds(0)] public Lane<Usd> SocialisedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    [Loss(CountsAsLoss = false)] [Bounds(0)]
+    public Lane<Usd> SocialisedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Bad debt deducted from the gains of profitable perpetual positions.</summary>
     [Loss(CountsAsLoss = false)] [DisplayName("loss by deleveraging")]
@@ -175,7 +176,8 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
 
     /// <summary>Returns the delta of an account in tokens.</summary>
     public Vec Delta(int i, int account) => Share[account, i]
-        * (TokensPerInitialDollar[i] * (OptionDelta[account / levels, i] + Perpetuals[account / levels, i]) + Tokens[account, i]);
+        * (TokensPerInitialDollar[i] * (OptionDelta[account / levels, i] + Perpetuals[account / levels, i])
+            + Tokens[account, i]);
 
     /// <summary>
     /// Allocates the loss from liquidating positions of a given notional value. The fund's tokens and cash pay first,
@@ -185,7 +187,10 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
     public Vec AllocateLoss(int i, Vec loss, Vec liquidatedValue)
     {
         Waterfall.BadDebt[i] += loss;
-        Vec tokens = FundTokens[i] * MarketPrice(i), remaining = tokens, initialLoss = loss, matched = 0;
+        var tokens = FundTokens[i] * MarketPrice(i);
+        var remaining = tokens;
+        var initialLoss = loss;
+        Vec matched = 0;
         Waterfall.AllocateLoss(ref loss, ref remaining, 1, i);
         CounterpartyBalance[i] -= tokens - remaining;
         FundTokens[i] = Vec.Max(FundTokens[i] - (tokens - remaining) / MarketPrice(i), 0);
@@ -212,7 +217,8 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
     private Vec Deleverage(int i, Vec value, ref Vec loss)
     {
         Span<Vec> gains = stackalloc Vec[Balance.Rows];
-        var (move, open) = (OraclePrice[i] * TokensPerInitialDollar[i] - 1, Vec.Zero);
+        var move = OraclePrice[i] * TokensPerInitialDollar[i] - 1;
+        var open = Vec.Zero;
         for (var a = 0; a < gains.Length; a++)
         {
             var held = Share[a, i] * Perpetuals[a / levels, i];
@@ -257,13 +263,15 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
     }
 
     /// <summary>Returns the value of the positions of a full-size account.</summary>
-    private Vec PositionValue(int i, int kind) => TokensPerInitialDollar[i] * (OptionValue[kind, i] + Perpetuals[kind, i] * OraclePrice[i]);
+    private Vec PositionValue(int i, int kind) =>
+        TokensPerInitialDollar[i] * (OptionValue[kind, i] + Perpetuals[kind, i] * OraclePrice[i]);
 
     private void Pay(int i, OptionBook book, int expiry, double sign)
     {
         for (var a = 0; a < traders.Options.Length * levels; a++)
         {
-            var paid = sign * Share[a, i] * TokensPerInitialDollar[i] * traders.Sum(a / levels, book, book.Mark, i, expiry, expiry + 1);
+            var paid = sign * Share[a, i] * TokensPerInitialDollar[i] * traders.Sum(
+                a / levels, book, book.Mark, i, expiry, expiry + 1);
             Balance[a, i] += paid;
             CounterpartyBalance[i] -= paid;
         }

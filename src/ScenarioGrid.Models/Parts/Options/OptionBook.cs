@@ -102,7 +102,8 @@ public sealed class OptionBook(OptionBookParameters p) : Part
             var holdingPeriod = TenorSeconds(e) - p.RollTime;
             var end = (tick.Index + 1) * tick.Seconds;
             _ends[e] = tick.CompletesInterval(holdingPeriod);
-            _years[e] = Math.Max(Math.Floor(end / holdingPeriod) * holdingPeriod + TenorSeconds(e) - end, 1) / Tick.SecondsPerYear;
+            _years[e] = Math.Max(
+                Math.Floor(end / holdingPeriod) * holdingPeriod + TenorSeconds(e) - end, 1) / Tick.SecondsPerYear;
         }
     }
 
@@ -123,7 +124,8 @@ public sealed class OptionBook(OptionBookParameters p) : Part
     {
         for (var c = expiry * Strikes; c < (expiry + 1) * Strikes; c++)
         {
-            Strike[c, i] = price * LaneMath.Exp(StrikeOffset(c) * p.StrikeSpacing * Math.Sqrt(TenorSeconds(expiry) / Month));
+            Strike[c, i] = price * LaneMath.Exp(
+                StrikeOffset(c) * p.StrikeSpacing * Math.Sqrt(TenorSeconds(expiry) / Month));
         }
     }
 

@@ -201,7 +201,8 @@ public sealed class OptionMargin(OptionMarginParameters p) : Part
         Span<DeriveOption> options = stackalloc DeriveOption[book.Contracts];
         for (var c = 0; c < options.Length; c++)
         {
-            options[c] = new DeriveOption(book.Strike[c, i], book.LogMoneyness[c, i], book.StdDev[c, i], book.CallPutSign(c));
+            options[c] = new DeriveOption(
+                book.Strike[c, i], book.LogMoneyness[c, i], book.StdDev[c, i], book.CallPutSign(c));
         }
 
         Span<DeriveAccount> accounts = stackalloc DeriveAccount[positions.Options.Length * positions.Levels];
@@ -216,7 +217,8 @@ public sealed class OptionMargin(OptionMarginParameters p) : Part
         derive.Compute(new DeriveMarket(price, expiries, options), positions.Options, accounts, initial, maintenance);
     }
 
-    private static (Vec Initial, Vec Maintenance) ComputeGridMargins(Vec worstLoss, Vec perpetuals, Vec shortOptions) => (
+    private static (Vec Initial, Vec Maintenance) ComputeGridMargins(Vec worstLoss, Vec perpetuals, Vec shortOptions) =>
+        (
         worstLoss + (0.02 * perpetuals + 0.005 * shortOptions),
         0.8 * worstLoss + (0.015 * perpetuals + 0.003 * shortOptions));
 

@@ -103,7 +103,8 @@ public sealed class OptionTraders
     /// </summary>
     public Vec Sum(int kind, OptionBook book, Lane perContract, int i, int firstExpiry, int endExpiry)
     {
-        var (sum, held) = (Vec.Zero, Options[kind]);
+        var sum = Vec.Zero;
+        var held = Options[kind];
         for (var c = firstExpiry * book.Strikes; c < endExpiry * book.Strikes; c++)
         {
             sum += held[c] * perContract[c, i];

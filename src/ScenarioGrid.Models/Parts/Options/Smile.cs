@@ -43,7 +43,8 @@ public sealed class Smile(string slot = "surface") : Part
     /// <summary>Returns the smile for a positive time to expiry in years.</summary>
     public SmileSlice At(int i, double years)
     {
-        var variance = AtTheMoney(CurrentVariance[i], LongRunVariance[i], ReversionSpeed[i], ShockVariance[i], Fading[i], years);
+        var variance = AtTheMoney(
+            CurrentVariance[i], LongRunVariance[i], ReversionSpeed[i], ShockVariance[i], Fading[i], years);
         var phi = Curvature[i] * LaneMath.Exp(
             -Decay[i] * LaneMath.Log(variance) - (1 - Decay[i]) * LaneMath.Log1p(variance));
         return new SmileSlice(variance, phi, Skew[i]);

@@ -37,12 +37,16 @@ public sealed record StandardMargin(
     public (Vec Initial, Vec Maintenance) Compute(
         OptionBook book, int i, Vec price, double[] held, int expiry, bool offsetsSpreads)
     {
-        Vec initial = 0, maintenance = 0, value = 0;
+        Vec initial = 0;
+        Vec maintenance = 0;
+        Vec value = 0;
         var netCalls = 0.0;
         for (var c = expiry * book.Strikes; c < (expiry + 1) * book.Strikes; c++)
         {
-            var (shortInitial, shortMaintenance) = ComputeShortMargin(book.Mark[c, i], book.Strike[c, i], price, book.CallPutSign(c));
-            var (size, sold) = (Math.Max(held[c], 0) * book.Mark[c, i], Math.Max(-held[c], 0));
+            var (shortInitial, shortMaintenance) = ComputeShortMargin(
+                book.Mark[c, i], book.Strike[c, i], price, book.CallPutSign(c));
+            var size = Math.Max(held[c], 0) * book.Mark[c, i];
+            var sold = Math.Max(-held[c], 0);
             initial += size + sold * shortInitial;
             maintenance += size + sold * shortMaintenance;
             value += held[c] * book.Mark[c, i];
@@ -73,11 +77,13 @@ public sealed record StandardMargin(
     /// </summary>
     private static Vec MaxPayoutOwed(OptionBook book, int i, double[] held, int expiry)
     {
-        var (start, end) = (expiry * book.Strikes, (expiry + 1) * book.Strikes);
+        var start = expiry * book.Strikes;
+        var end = (expiry + 1) * book.Strikes;
         Vec maxOwed = double.NegativeInfinity;
         for (var at = start - 1; at < end; at++)
         {
-            var (x, owed) = (at < start ? Vec.Zero : book.Strike[at, i], Vec.Zero);
+            var x = at < start ? Vec.Zero : book.Strike[at, i];
+            var owed = Vec.Zero;
             for (var c = start; c < end; c++)
             {
                 owed -= held[c] * Vec.Max(book.CallPutSign(c) * (x - book.Strike[c, i]), 0);

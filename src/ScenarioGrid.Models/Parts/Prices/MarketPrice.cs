@@ -11,7 +11,8 @@ namespace ScenarioGrid.Models.Parts.Prices;
 /// </param>
 /// <param name="InitialVariance">Initial variance, if it differs from <paramref name="Variance"/>.</param>
 /// <param name="MeanReversion">Mean-reversion speed of the variance, if the process has one.</param>
-public readonly record struct ProcessRisk(double Variance, double Growth = 0, double? InitialVariance = null, double? MeanReversion = null);
+public readonly record struct ProcessRisk(
+    double Variance, double Growth = 0, double? InitialVariance = null, double? MeanReversion = null);
 
 /// <summary>The inputs from which a price process starts a tick.</summary>
 /// <param name="X">Log price, with the drift and the compensation added.</param>
@@ -121,7 +122,9 @@ public sealed record MarketParameters : PartParameters, IConstrainedParameters
 public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
 {
     // Shared draws are common to all components of a scenario. These identifiers are reserved for the markets.
-    private const int SharedFactor = 8001, SystemicCount = 8002, SystemicSize = 8003;
+    private const int SharedFactor = 8001;
+    private const int SystemicCount = 8002;
+    private const int SystemicSize = 8003;
     private const double SwingHalfLife = 3600;
 
     // The price stays between e^-100 and e^100 times its initial value, so that no parameter can make it 0 or infinite.
@@ -130,8 +133,15 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
     private readonly double _systemicGrowth = p.SystemicIntensity
         * new NormalJumps(p.SystemicLoading * p.SystemicMean, p.SystemicLoading * p.SystemicVolatility).Growth;
 
-    private double _seconds, _systemic, _drift, _compensation, _impact;
-    private double _varianceDecay, _returnWeight, _swingDecay, _swingScale;
+    private double _seconds;
+    private double _systemic;
+    private double _drift;
+    private double _compensation;
+    private double _impact;
+    private double _varianceDecay;
+    private double _returnWeight;
+    private double _swingDecay;
+    private double _swingScale;
 
     /// <summary>This tick's normal draws, with the correlation to other markets that the campaign specifies.</summary>
     public Lane<Number> Normal { get; } = Lane.Factor(factors);
@@ -235,7 +245,9 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
             return;
         }
 
-        (_seconds, _systemic, _drift) = (tick.Seconds, p.SystemicIntensity * tick.Years, p.Drift * tick.Years);
+        _seconds = tick.Seconds;
+        _systemic = p.SystemicIntensity * tick.Years;
+        _drift = p.Drift * tick.Years;
         _varianceDecay = LaneMath.Exp(-LaneMath.Log(2) * tick.Seconds / p.VolatilityHalfLife);
         _returnWeight = (1 - _varianceDecay) / tick.Years;
         var rate = LaneMath.Log(2) / SwingHalfLife;
@@ -253,7 +265,8 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public PriceStepInputs BeginStep(in Tick tick, int i, Vec stress)
     {
-        Vec v = VolatilityMultiple[i], w = Vec.Clamp(stress, 0, 1);
+        var v = VolatilityMultiple[i];
+        var w = Vec.Clamp(stress, 0, 1);
         var z = (w > 0).Any
             ? Vec.Sqrt(1 - w) * Normal[i] + Vec.Sqrt(w) * tick.SharedNormal(SharedFactor, i)
             : Normal[i];
@@ -279,8 +292,13 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
         var variance = _varianceDecay * Variance[i] + _returnWeight * r * r;
         var price = p.Spot * LaneMath.Exp(y);
         var peak = Vec.Max(Peak[i], price);
-        (LogPrice[i], LogShifted[i], Variance[i], Peak[i]) = (x, y, variance, peak);
-        (Price[i], Volatility[i], Drawdown[i]) = (price, Vec.Sqrt(variance), 1 - price / peak);
+        LogPrice[i] = x;
+        LogShifted[i] = y;
+        Variance[i] = variance;
+        Peak[i] = peak;
+        Price[i] = price;
+        Volatility[i] = Vec.Sqrt(variance);
+        Drawdown[i] = 1 - price / peak;
     }
 
     /// <summary>Returns the sum of this tick's systemic log jumps, before the loading is applied.</summary>

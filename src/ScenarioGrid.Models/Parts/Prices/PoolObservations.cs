@@ -70,7 +70,8 @@ public sealed class PoolObservations(PoolObservationParameters p) : Part
 
     private const double BlockSeconds = 12;
 
-    private double _touchProbability, _maxPriceRatio;
+    private double _touchProbability;
+    private double _maxPriceRatio;
 
     /// <summary>Spot price of the venue at the end of the previous tick.</summary>
     public Lane<UsdPerToken> VenueSpot { get; } = Lane.Input<UsdPerToken>("venue.spot");

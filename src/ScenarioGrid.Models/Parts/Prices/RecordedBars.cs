@@ -8,11 +8,14 @@ namespace ScenarioGrid.Models.Parts.Prices;
 public sealed class RecordedBars(double scale) : Part
 {
     // All markets share these draws, so that simultaneous bars reach their highs and lows at the same times.
-    private const int FirstNodeDraw = 8007, SecondNodeDraw = 8008;
+    private const int FirstNodeDraw = 8007;
+    private const int SecondNodeDraw = 8008;
 
     private PriceSeries? _series;
     private IntrabarBrownianBridge _bridge;
-    private int _ticksPerBar, _barsPerTick, _tickInBar;
+    private int _ticksPerBar;
+    private int _barsPerTick;
+    private int _tickInBar;
     private bool _barSpansTicks;
 
     /// <summary>Historical prices. The default is the series of 12 March 2020.</summary>
@@ -84,11 +87,14 @@ public sealed class RecordedBars(double scale) : Part
     public void StartBar(in Tick tick, int i, int number, Vec bar)
     {
         Bar[i] = bar;
-        var (read, moves) = (BarVec.Read(Series, Vec.Max(bar, 0)), bar >= 0);
+        var read = BarVec.Read(Series, Vec.Max(bar, 0));
+        var moves = bar >= 0;
         BarReturn[i] = (number > 0 ? BarReturn[i] : 0) + Vec.Where(moves, read.Return);
         if (_barSpansTicks)
         {
-            (BarHigh[i], BarLow[i], IntrabarReturn[i]) = (Vec.Where(moves, read.High), Vec.Where(moves, read.Low), Vec.Zero);
+            BarHigh[i] = Vec.Where(moves, read.High);
+            BarLow[i] = Vec.Where(moves, read.Low);
+            IntrabarReturn[i] = Vec.Zero;
             (FirstNode[i], SecondNode[i]) = _bridge.DrawNodes(
                 tick.SharedUniform(FirstNodeDraw, i), tick.SharedUniform(SecondNodeDraw, i));
         }

@@ -35,7 +35,9 @@ public sealed record ResponderParameters : PartParameters
 /// </remarks>
 public sealed class Responders(ResponderParameters p) : Part
 {
-    private const double Day = 86_400, WorkdayStart = 28_800, Shift = 28_800;
+    private const double Day = 86_400;
+    private const double WorkdayStart = 28_800;
+    private const double Shift = 28_800;
 
     private double _workingSeconds;
 

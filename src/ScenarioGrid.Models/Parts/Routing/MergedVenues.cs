@@ -10,7 +10,8 @@ namespace ScenarioGrid.Models.Parts.Routing;
 /// </remarks>
 public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Part
 {
-    private const int Bins = LiquidityLadder.Bins, Points = LiquidityLadder.ExtendedBins;
+    private const int Bins = LiquidityLadder.Bins;
+    private const int Points = LiquidityLadder.ExtendedBins;
 
     /// <summary>
     /// Market price against which dispersion is measured. If it is absent, each venue's own market price is used.
@@ -73,7 +74,9 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
         }
 
         var allDown = anyUp < 0.5;
-        Vec x = 0, y = 0, fees = 0;
+        Vec x = 0;
+        Vec y = 0;
+        Vec fees = 0;
         for (var v = 0; v < venues.Count; v++)
         {
             var isEligible = IsEligible(v, i, allDown);
@@ -105,7 +108,8 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
         for (var v = 0; v < venues.Count; v++)
         {
             var reference = Vec.Select(market > 0, market, venues.Market[v][i]);
-            Vec referenceValue = venues.Base[v][i] * reference, spotValue = venues.Quote[v][i];
+            var referenceValue = venues.Base[v][i] * reference;
+            var spotValue = venues.Quote[v][i];
             if (hasLadders)
             {
                 var isLadder = venues.Curve[v][i] >= 0.5;
@@ -132,7 +136,8 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
             return allDown | up;
         }
 
-        Vec before = 0, all = 0;
+        Vec before = 0;
+        Vec all = 0;
         for (var v = 0; v < venues.Count; v++)
         {
             var one = (venues.IsUp[v][i] >= 0.5).ToIndicator();
@@ -148,7 +153,9 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
     /// <summary>Merges the ladders and constant-product pools around their mean spot price.</summary>
     private void PublishLadder(int i, Mask allDown)
     {
-        Vec any = 0, weights = 0, sum = 0;
+        Vec any = 0;
+        Vec weights = 0;
+        Vec sum = 0;
         for (var v = 0; v < venues.Count; v++)
         {
             var isEligible = IsEligible(v, i, allDown);
@@ -175,7 +182,8 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
             AddDepths(depths[Points..], v, i, isEligible, price, isSell: false);
         }
 
-        Vec maxSellDepth = 0, maxBuyDepth = 0;
+        Vec maxSellDepth = 0;
+        Vec maxBuyDepth = 0;
         for (var point = 0; point < Points; point++)
         {
             SellDepths[point, i] = maxSellDepth = Vec.Max(depths[point], maxSellDepth);
@@ -189,8 +197,10 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
         var isLadder = venues.Curve[v][i] >= 0.5;
         var ladder = venues.Ladder(memory, v, i, isSell);
         var start = isSell ? 1 / Vec.Sqrt(price) : Vec.Sqrt(price);
-        Vec x = venues.Base[v][i], y = venues.Quote[v][i];
-        Vec input = isSell ? x : y, output = isSell ? y : x;
+        var x = venues.Base[v][i];
+        var y = venues.Quote[v][i];
+        Vec input = isSell ? x : y;
+        Vec output = isSell ? y : x;
         var roots = isSell ? LiquidityLadder.SellRoots : LiquidityLadder.BuyRoots;
         Lane venueDepths = isSell ? venues.SellDepths[v] : venues.BuyDepths[v];
         for (var point = 0; point < Points; point++)

@@ -47,7 +47,8 @@ public sealed class RoutedOrders : Part
     /// <summary>Adds the new orders to the backlog and removes the amounts that were sent.</summary>
     public void Send(int i, Vec sold, Vec spent)
     {
-        (InFlightBase[i], InFlightQuote[i]) = (sold, spent);
+        InFlightBase[i] = sold;
+        InFlightQuote[i] = spent;
         BacklogBase[i] = Vec.Max(BacklogBase[i] + Sell[i] - sold, 0);
         BacklogQuote[i] = Vec.Max(BacklogQuote[i] + Buy[i] - spent, 0);
     }
@@ -57,8 +58,10 @@ public sealed class RoutedOrders : Part
     {
         BacklogBase[i] += Vec.Max(InFlightBase[i] - sold.In, 0);
         BacklogQuote[i] += Vec.Max(InFlightQuote[i] - bought.In, 0);
-        (SoldBase[i], Proceeds[i]) = (sold.In, sold.Out);
-        (SpentQuote[i], BoughtBase[i]) = (bought.In, bought.Out);
+        SoldBase[i] = sold.In;
+        Proceeds[i] = sold.Out;
+        SpentQuote[i] = bought.In;
+        BoughtBase[i] = bought.Out;
     }
 
     /// <summary>Publishes the value of the backlog at the given price.</summary>

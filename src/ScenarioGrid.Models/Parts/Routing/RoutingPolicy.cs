@@ -133,7 +133,8 @@ public sealed class RoutingPolicy(RoutingParameters p) : Part
     /// </summary>
     private void AvoidCongestion(in OptimalSplit split, int i, bool isSell, Vec spot, Vec order)
     {
-        Span<Vec> gas = stackalloc Vec[split.Venues], priceFactors = stackalloc Vec[split.Venues];
+        Span<Vec> gas = stackalloc Vec[split.Venues];
+        Span<Vec> priceFactors = stackalloc Vec[split.Venues];
         var defaultGasCost = GasCost.Compute(i, p.LegGas);
         for (var v = 0; v < split.Venues; v++)
         {

@@ -8,7 +8,8 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
     /// <summary>Maximum number of venues.</summary>
     public const int MaxVenues = 16;
 
-    private const int Bins = LiquidityLadder.Bins, QuotesPerVenue = 1 + 2 * Bins;
+    private const int Bins = LiquidityLadder.Bins;
+    private const int QuotesPerVenue = 1 + 2 * Bins;
 
     private bool _refreshes;
 
@@ -31,7 +32,8 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
     public LaneList<Number> Curve { get; } = Lane.Inputs<Number>("venues.curve");
 
     /// <summary>Base, net of the fee, that lowers each venue's price to each point of its depth ladder.</summary>
-    public LaneList<Token> SellDepths { get; } = Lane.Inputs<Token>("venues.sellDepths", rows: LiquidityLadder.ExtendedBins);
+    public LaneList<Token> SellDepths { get; } = Lane.Inputs<Token>(
+        "venues.sellDepths", rows: LiquidityLadder.ExtendedBins);
 
     /// <summary>Quote, net of the fee, that raises each venue's price to each point of its depth ladder.</summary>
     public LaneList<Usd> BuyDepths { get; } = Lane.Inputs<Usd>("venues.buyDepths", rows: LiquidityLadder.ExtendedBins);

@@ -59,7 +59,8 @@ public sealed class AdmissionGate(AdmissionParameters p, double exempt) : Part
     /// <summary>Maximum number of times that the pause of the breaker doubles.</summary>
     private const double MaxTrips = 6;
 
-    private double _seconds, _decay;
+    private double _seconds;
+    private double _decay;
 
     /// <summary>
     /// Tokens left in the bucket. The value is negative if more requests were admitted than there were tokens.
@@ -120,7 +121,8 @@ public sealed class AdmissionGate(AdmissionParameters p, double exempt) : Part
 
         // The probing phase lasts until at least one request has been admitted. Until the breaker closes, the throttle
         // counts only admitted requests, because it would otherwise reject the probes.
-        ref Vec pause = ref BreakerState[0, i], trips = ref BreakerState[1, i];
+        var pause = ref BreakerState[0, i];
+        var trips = ref BreakerState[1, i];
         var isOpen = pause > 0;
         var isProbing = !isOpen & (trips > 0);
         var decay = Vec.Select(isProbing, 1, _decay);

@@ -28,7 +28,8 @@ public sealed class Hosting : Part
 
     /// <summary>Returns the paths on which at least one host is up and the hosts do not disagree.</summary>
     public Mask Agrees(int i) =>
-        IsUp(i) & !(Vec.Equal(First.IsUp[i], Second.IsUp[i]) & (Vec.Abs(First.IsReportingFalseData[i] - Second.IsReportingFalseData[i]) > 0.5));
+        IsUp(i) & !(Vec.Equal(First.IsUp[i], Second.IsUp[i])
+            & (Vec.Abs(First.IsReportingFalseData[i] - Second.IsReportingFalseData[i]) > 0.5));
 
     /// <summary>Returns the paths on which all hosts that are up report false data.</summary>
     public Mask IsDeceived(int i) => Agrees(i) & (First.IsReportingFalseData[i] + Second.IsReportingFalseData[i] > 0);
@@ -38,7 +39,8 @@ public sealed class Hosting : Part
     {
         var isDeceived = IsDeceived(i);
         return isDeceived.None ? price : price * LaneMath.Exp(
-            Vec.Where(isDeceived, Vec.Select(First.IsReportingFalseData[i] > 0, First.PriceError[i], Second.PriceError[i])));
+            Vec.Where(
+                isDeceived, Vec.Select(First.IsReportingFalseData[i] > 0, First.PriceError[i], Second.PriceError[i])));
     }
 
     /// <summary>Returns the expected number of times per year that all hosts are compromised at once.</summary>
@@ -49,8 +51,8 @@ public sealed class Hosting : Part
     }
 
     /// <summary>
-    /// Returns the paths on which a deception is not covered by the rate of <see cref="DeceptionRate"/>. This is the case
-    /// if a shock has compromised a host, or if one of two hosts is down.
+    /// Returns the paths on which a deception is not covered by the rate of <see cref="DeceptionRate"/>. This is the
+    /// case if a shock has compromised a host, or if one of two hosts is down.
     /// </summary>
     public Mask IsOutsideRate(int i)
     {

@@ -7,7 +7,9 @@ namespace ScenarioGrid.Models.Parts.Services;
 /// </summary>
 public struct LatencyMoments
 {
-    public Vec Count, Sum, SumOfSquares;
+    public Vec Count;
+    public Vec Sum;
+    public Vec SumOfSquares;
 
     public readonly Vec Mean => Sum / Vec.Max(Count, 1);
 

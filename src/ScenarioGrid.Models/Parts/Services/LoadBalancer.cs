@@ -95,7 +95,8 @@ public sealed class LoadBalancer(LoadBalancerParameters p, ServerFleet fleet) : 
 
     private readonly double[] _slowness = [.. fleet.Speeds.Select(speed => 1 / speed)];
 
-    private readonly double[] _weights = [.. fleet.Speeds.Select(speed => p.Policy == LoadBalancingPolicy.Weighted ? speed : 1)];
+    private readonly double[] _weights =
+        [.. fleet.Speeds.Select(speed => p.Policy == LoadBalancingPolicy.Weighted ? speed : 1)];
 
     private double _seconds;
     private bool _usesCurrentLoad;
@@ -116,7 +117,11 @@ public sealed class LoadBalancer(LoadBalancerParameters p, ServerFleet fleet) : 
     public Lane<Number> Credit { get; } = Lane.State<Number>(0, fleet.Speeds.Length);
 
     /// <summary>Sets the length of a step.</summary>
-    public void Begin(double seconds) => (_seconds, _usesCurrentLoad) = (seconds, p.ReportDelay < 0.5 * seconds);
+    public void Begin(double seconds)
+    {
+        _seconds = seconds;
+        _usesCurrentLoad = p.ReportDelay < 0.5 * seconds;
+    }
 
     /// <summary>Refreshes the load report if the reporting interval has passed.</summary>
     public void RefreshLoadReport(int i)
@@ -133,7 +138,8 @@ public sealed class LoadBalancer(LoadBalancerParameters p, ServerFleet fleet) : 
     /// <summary>Samples the region in which a request originates, from a uniform variate.</summary>
     public Vec SampleOrigin(Vec u)
     {
-        double regions = p.Regions, first = p.RegionSkew;
+        double regions = p.Regions;
+        double first = p.RegionSkew;
         var rest = (u - first) * ((regions - 1) / Math.Max(1 - first, 1e-9));
         return Vec.Select(u < first, 0, Vec.Min(1 + Vec.Floor(Vec.Max(rest, 0)), regions - 1));
     }
@@ -153,7 +159,8 @@ public sealed class LoadBalancer(LoadBalancerParameters p, ServerFleet fleet) : 
         {
             LoadBalancingPolicy.RoundRobin or LoadBalancingPolicy.Weighted => SelectRoundRobin(i, ranks, hasRequest),
             LoadBalancingPolicy.Random => RowWithRank(ranks, Vec.Floor(u * count)),
-            LoadBalancingPolicy.PowerOfD => SelectPowerOfD(tick, i, draw, ranks, count, u, _usesCurrentLoad ? Jobs : Reported),
+            LoadBalancingPolicy.PowerOfD => SelectPowerOfD(
+                tick, i, draw, ranks, count, u, _usesCurrentLoad ? Jobs : Reported),
             LoadBalancingPolicy.JoinIdleQueue or LoadBalancingPolicy.CentralQueue => SelectIdle(i, ranks, count, u),
             LoadBalancingPolicy.ConsistentHash => SelectOnHashRing(i, ranks, u),
             _ => SelectMinimum(i, ranks, u, origin, _usesCurrentLoad ? Jobs : Reported),
@@ -177,7 +184,8 @@ public sealed class LoadBalancer(LoadBalancerParameters p, ServerFleet fleet) : 
     /// </summary>
     private Vec SelectMinimum(int i, ReadOnlySpan<Vec> ranks, Vec u, Vec origin, Lane<Count> load)
     {
-        Vec chosen = -1.0, minKey = 1e300;
+        Vec chosen = -1.0;
+        Vec minKey = 1e300;
         for (var row = 0; row < ranks.Length; row++)
         {
             var shifted = u + row * 0.6180339887498949;
@@ -189,7 +197,8 @@ public sealed class LoadBalancer(LoadBalancerParameters p, ServerFleet fleet) : 
                 _ => load[row, i] + 1e-3 * tie,
             };
             var better = (ranks[row] >= 0) & (key < minKey);
-            (chosen, minKey) = (Vec.Select(better, row, chosen), Vec.Select(better, key, minKey));
+            chosen = Vec.Select(better, row, chosen);
+            minKey = Vec.Select(better, key, minKey);
         }
 
         return chosen;
@@ -203,7 +212,8 @@ public sealed class LoadBalancer(LoadBalancerParameters p, ServerFleet fleet) : 
         in Tick tick, int i, int draw, ReadOnlySpan<Vec> ranks, Vec count, Vec u, Lane<Count> load)
     {
         var first = Vec.Floor(u * count);
-        Vec chosen = -1.0, minKey = 1e300;
+        Vec chosen = -1.0;
+        Vec minKey = 1e300;
         for (var choice = 0; choice < p.Choices; choice++)
         {
             var n = first;
@@ -213,14 +223,17 @@ public sealed class LoadBalancer(LoadBalancerParameters p, ServerFleet fleet) : 
                 n -= Vec.Where(n >= count, count);
             }
 
-            Vec row = -1.0, key = 1e299;
+            Vec row = -1.0;
+            Vec key = 1e299;
             for (int r = 0, at = i; r < ranks.Length; r++, at += load.Vectors)
             {
                 var hit = Vec.Equal(ranks[r], n);
-                (row, key) = (Vec.Select(hit, r, row), Vec.Select(hit, load[at], key));
+                row = Vec.Select(hit, r, row);
+                key = Vec.Select(hit, load[at], key);
             }
 
-            (chosen, minKey) = (Vec.Select(key < minKey, row, chosen), Vec.Min(key, minKey));
+            chosen = Vec.Select(key < minKey, row, chosen);
+            minKey = Vec.Min(key, minKey);
         }
 
         return chosen;
@@ -232,13 +245,16 @@ public sealed class LoadBalancer(LoadBalancerParameters p, ServerFleet fleet) : 
     /// </summary>
     private Vec SelectRoundRobin(int i, ReadOnlySpan<Vec> ranks, Mask hasRequest)
     {
-        Vec chosen = -1.0, maxCredit = -1e300, sum = 0;
+        Vec chosen = -1.0;
+        Vec maxCredit = -1e300;
+        Vec sum = 0;
         for (var row = 0; row < ranks.Length; row++)
         {
             var weight = Vec.Where(ranks[row] >= 0, _weights[row]);
             var credit = Credit[row, i] + weight;
             var better = (ranks[row] >= 0) & (credit > maxCredit);
-            (chosen, maxCredit) = (Vec.Select(better, row, chosen), Vec.Select(better, credit, maxCredit));
+            chosen = Vec.Select(better, row, chosen);
+            maxCredit = Vec.Select(better, credit, maxCredit);
             sum += weight;
         }
 
@@ -277,7 +293,8 @@ public sealed class LoadBalancer(LoadBalancerParameters p, ServerFleet fleet) : 
     /// </summary>
     private Vec SelectOnHashRing(int i, ReadOnlySpan<Vec> ranks, Vec u)
     {
-        Vec inFlight = 1, weights = 0;
+        Vec inFlight = 1;
+        Vec weights = 0;
         for (var row = 0; row < ranks.Length; row++)
         {
             var isUsable = ranks[row] >= 0;
@@ -290,14 +307,16 @@ public sealed class LoadBalancer(LoadBalancerParameters p, ServerFleet fleet) : 
         var owner = Vec.Floor(2 * u / (1 + skew + Vec.Sqrt((1 + skew) * (1 + skew) - 4 * skew * u))
             * fleet.Speeds.Length);
         weights = Vec.Max(weights, 0.1);
-        Vec chosen = -1.0, minKey = 1e300;
+        Vec chosen = -1.0;
+        Vec minKey = 1e300;
         for (var row = 0; row < ranks.Length; row++)
         {
             var steps = row - owner;
             var isFull = Jobs[row, i] >= BoundedLoad.Capacity(inFlight, fleet.Speeds[row], weights, p.BoundFactor);
             steps += Vec.Where(steps < 0, fleet.Speeds.Length) + Vec.Where(isFull, 2.0 * ranks.Length);
             var better = (ranks[row] >= 0) & (steps < minKey);
-            (chosen, minKey) = (Vec.Select(better, row, chosen), Vec.Select(better, steps, minKey));
+            chosen = Vec.Select(better, row, chosen);
+            minKey = Vec.Select(better, steps, minKey);
         }
 
         return chosen;

@@ -32,7 +32,9 @@ public sealed class MeanFieldQueues(
     ServingParameters p, RetryParameters r, LoadBalancerParameters d, ServerFleet fleet, AdmissionGate gate,
     RetryQueue retries) : Part
 {
-    private const int Levels = 64, MaxSteps = 64, MaxChoices = 8;
+    private const int Levels = 64;
+    private const int MaxSteps = 64;
+    private const int MaxChoices = 8;
 
     /// <summary>Threshold below which a share is rounded to zero.</summary>
     private const double MinShare = 1e-12;
@@ -53,7 +55,9 @@ public sealed class MeanFieldQueues(
     private struct MeanFieldPolicy
     {
         public int Power;
-        public Vec RandomShare, Scale, Bound;
+        public Vec RandomShare;
+        public Vec Scale;
+        public Vec Bound;
     }
 
     /// <summary>
@@ -80,7 +84,8 @@ public sealed class MeanFieldQueues(
         var admitted = Vec.Where(servers > 0, flow.Admitted);
 
         // Policies that use queue lengths avoid failed servers, because hanging requests look like a queue.
-        var usesQueueLengths = d.Policy is LoadBalancingPolicy.PowerOfD or LoadBalancingPolicy.LeastOutstanding or LoadBalancingPolicy.JoinShortestQueue
+        var usesQueueLengths =
+            d.Policy is LoadBalancingPolicy.PowerOfD or LoadBalancingPolicy.LeastOutstanding or LoadBalancingPolicy.JoinShortestQueue
             or LoadBalancingPolicy.JoinIdleQueue or LoadBalancingPolicy.CentralQueue;
         var lost = usesQueueLengths ? 0 : admitted * (undetected / Vec.Max(undetected + working, 1));
         var enters = admitted - lost;
@@ -169,7 +174,8 @@ public sealed class MeanFieldQueues(
         };
 
         // If the policy ignores differences in speed, requests wait longer at the slow servers.
-        var spread = d.Policy is LoadBalancingPolicy.Weighted or LoadBalancingPolicy.JoinShortestQueue ? 0 : fleet.Spread;
+        var spread = d.Policy is LoadBalancingPolicy.Weighted or LoadBalancingPolicy.JoinShortestQueue
+            ? 0 : fleet.Spread;
         return new MeanFieldPolicy
         {
             Power = (int)Math.Min(choices, servers),
@@ -183,7 +189,8 @@ public sealed class MeanFieldQueues(
         Vec ComputeScale(Vec busy, Vec stable) => d.Policy switch
         {
             LoadBalancingPolicy.JoinIdleQueue => busy * busy * (busy * busy) * (busy * busy) * busy,
-            LoadBalancingPolicy.RoundRobin or LoadBalancingPolicy.Weighted => RoundRobin.BusyProbability(stable, servers) / stable,
+            LoadBalancingPolicy.RoundRobin or LoadBalancingPolicy.Weighted => RoundRobin.BusyProbability(
+                stable, servers) / stable,
             LoadBalancingPolicy.ConsistentHash => 1 + d.KeySkew * d.KeySkew / 3,
             LoadBalancingPolicy.GeoNearest => 1 + Math.Abs(d.RegionSkew - 1 / d.Regions) * (1 - 1 / d.Regions),
             _ => 1,
@@ -208,7 +215,8 @@ public sealed class MeanFieldQueues(
             power *= share;
         }
 
-        return Vec.Where(policy.Bound > level, Vec.Min((power + policy.RandomShare * (share - power)) * policy.Scale, 1));
+        return Vec.Where(
+            policy.Bound > level, Vec.Min((power + policy.RandomShare * (share - power)) * policy.Scale, 1));
     }
 
     /// <summary>Integrates the shares over a tick with the midpoint method (second-order Runge-Kutta).</summary>
@@ -221,14 +229,17 @@ public sealed class MeanFieldQueues(
         var step = Math.Min(services / steps, longest);
         var limited = Vec.Min(load, MaxLoad);
         var isShort = p.QueueLimit <= Levels;
-        Span<Vec> now = stackalloc Vec[Levels + 1], middle = stackalloc Vec[Levels + 1];
+        Span<Vec> now = stackalloc Vec[Levels + 1];
+        Span<Vec> middle = stackalloc Vec[Levels + 1];
         for (var k = 0; k < Levels; k++)
         {
             now[k + 1] = k < _last ? Shares[k, i] : 0;
         }
 
-        (now[0], middle[0]) = (1.0, 1.0);
-        Vec busy = 0, beyond = Shares[Levels, i];
+        now[0] = 1.0;
+        middle[0] = 1.0;
+        Vec busy = 0;
+        var beyond = Shares[Levels, i];
         rejected = 0;
         for (var n = 0; n < steps; n++)
         {
@@ -271,7 +282,9 @@ public sealed class MeanFieldQueues(
         in MeanFieldPolicy policy, Vec stays)
     {
         var last = _last;
-        Vec above = 1, here = at[1], joinsAbove = 1;
+        Vec above = 1;
+        var here = at[1];
+        Vec joinsAbove = 1;
         for (var k = 1; k <= last; k++)
         {
             var next = k < last ? at[k + 1] : here * stays;
@@ -285,7 +298,9 @@ public sealed class MeanFieldQueues(
             }
 
             to[k] = moved;
-            (above, here, joinsAbove) = (moved, next, joins);
+            above = moved;
+            here = next;
+            joinsAbove = joins;
         }
     }
 
@@ -295,7 +310,11 @@ public sealed class MeanFieldQueues(
     /// </summary>
     private void RecordLatencies(int i, Vec load, in MeanFieldPolicy policy, ref ServiceFlow flow)
     {
-        Vec ahead = 0, pairs = 0, last = 0, mean = 0, squares = 0;
+        Vec ahead = 0;
+        Vec pairs = 0;
+        Vec last = 0;
+        Vec mean = 0;
+        Vec squares = 0;
         for (var k = 1; k <= Levels; k++)
         {
             var share = Shares[k - 1, i];
@@ -310,7 +329,8 @@ public sealed class MeanFieldQueues(
         ahead += more;
         pairs += more * (2.0 * Levels + more);
         double variability = p.ServiceVariability;
-        var (service, stretch) = (1 / _rate, (1 + variability) / 2);
+        var service = 1 / _rate;
+        var stretch = (1 + variability) / 2;
         var wait = ahead * service * stretch;
         flow.Latency = flow.CriticalLatency = CreateMoments(wait, pairs * (service * service * stretch * stretch));
         if (p.PriorityShare > 0)
@@ -345,7 +365,10 @@ public sealed class MeanFieldQueues(
     /// </summary>
     private static (double Mean, double Square) ComputeRoundTrip(LoadBalancerParameters d)
     {
-        double regions = d.Regions, firstRegionShare = d.RegionSkew, mean = 0, square = 0;
+        double regions = d.Regions;
+        double firstRegionShare = d.RegionSkew;
+        double mean = 0;
+        double square = 0;
         for (var from = 0; from < regions; from++)
         {
             var share = from switch

@@ -20,8 +20,13 @@ public sealed class RequestQueues(
     ServingParameters p, RetryParameters r, ServerFleet fleet, LoadBalancer dispatcher, AdmissionGate gate,
     RetryQueue retries) : Part
 {
-    private const int StepDraw = 1000, StepDraws = 16, SplitDraw = 12, FirstSlotDraw = 3000;
-    private const int EventDraw = 10_000, EventDraws = 12, MaxEvents = 32_768;
+    private const int StepDraw = 1000;
+    private const int StepDraws = 16;
+    private const int SplitDraw = 12;
+    private const int FirstSlotDraw = 3000;
+    private const int EventDraw = 10_000;
+    private const int EventDraws = 12;
+    private const int MaxEvents = 32_768;
 
     /// <summary>
     /// Cap on the attempts simulated in a step, as a multiple of its service phases. Further attempts would find every
@@ -34,13 +39,20 @@ public sealed class RequestQueues(
 
     private readonly PhaseService _service = new(p.ServiceVariability);
     private readonly double[] _paces = [.. fleet.Speeds.Select(speed => speed / (1 + fleet.Spread))];
-    private readonly double _rate = p.EffectiveRate, _urgent = p.PriorityShare, _exempt = p.ExemptShare;
+    private readonly double _rate = p.EffectiveRate;
+    private readonly double _urgent = p.PriorityShare;
+    private readonly double _exempt = p.ExemptShare;
     private readonly double _speedStep = 2 * fleet.Spread / Math.Max(fleet.Speeds.Length - 1, 1);
     private readonly int _rows = fleet.Speeds.Length;
     private readonly Lane<Count> _jobs = dispatcher.Jobs;
     private readonly Lane<Number> _down = fleet.Status;
-    private int _steps, _slots;
-    private double _seconds, _slotSteps, _predrawnShare, _phases, _windowDecay;
+    private int _steps;
+    private int _slots;
+    private double _seconds;
+    private double _slotSteps;
+    private double _predrawnShare;
+    private double _phases;
+    private double _windowDecay;
 
     /// <summary>Number of priority requests at each server.</summary>
     public Lane<Count> Urgent { get; } = Lane.State<Count>(0, fleet.Speeds.Length);
@@ -65,7 +77,8 @@ public sealed class RequestQueues(
     /// <summary>Divides the tick into steps, and the client timeout into time slots of whole steps.</summary>
     public void Begin(in Tick tick, int steps)
     {
-        (_steps, _seconds) = (steps, tick.Seconds / steps);
+        _steps = steps;
+        _seconds = tick.Seconds / steps;
         _slotSteps = Math.Max(Math.Ceiling(r.Timeout / _seconds / RetryQueue.MaxSlots - 1e-9), 1);
         _slots = (int)Math.Clamp(Math.Round(r.Timeout / _seconds / _slotSteps), 1, RetryQueue.MaxSlots);
         _predrawnShare = Math.Min(r.Timeout / (_slots * _slotSteps * _seconds), 1);
@@ -99,8 +112,10 @@ public sealed class RequestQueues(
     /// <returns>Number of requests that are queued or in service at the end of the tick.</returns>
     public Vec Simulate(in Tick tick, int i, Mask isUp, ref ServiceFlow flow)
     {
-        Span<Vec> ranks = stackalloc Vec[_rows], remaining = stackalloc Vec[2 + (int)r.Retries];
-        Vec count = RankServers(i, ranks, ref flow), waiting = 0;
+        Span<Vec> ranks = stackalloc Vec[_rows];
+        Span<Vec> remaining = stackalloc Vec[2 + (int)r.Retries];
+        var count = RankServers(i, ranks, ref flow);
+        Vec waiting = 0;
         for (var step = 0; step < _steps; step++)
         {
             var state = new StepState { Now = (double)tick.Index * _steps + step, Count = count };
@@ -108,7 +123,9 @@ public sealed class RequestQueues(
             var attempts = DrawEvents(tick, i, step, isUp, remaining, ref state, ref flow);
             dispatcher.RefreshLoadReport(i);
             state.Admit = gate.Admit(i, attempts, out state.AdmitCritical);
-            var (passed, tokens, failed) = (flow.Admitted, flow.Tokens, flow.Failed);
+            var passed = flow.Admitted;
+            var tokens = flow.Tokens;
+            var failed = flow.Failed;
             var total = attempts + remaining[0];
             for (var number = 0; number < MaxEvents && (total > 0.5).Any; number++)
             {
@@ -128,7 +145,10 @@ public sealed class RequestQueues(
     {
         public double Now;
         public int Slot;
-        public Vec Count, Admit, AdmitCritical, Pace;
+        public Vec Count;
+        public Vec Admit;
+        public Vec AdmitCritical;
+        public Vec Pace;
     }
 
     /// <summary>
@@ -221,7 +241,8 @@ public sealed class RequestQueues(
         var at = words.Coarse0 * total;
         var serves = active & (at < pending[0]);
         var position = at / Vec.Max(pending[0], 1) * _rows;
-        Vec stream = -1.0, below = pending[0];
+        Vec stream = -1.0;
+        var below = pending[0];
         pending[0] -= serves.ToIndicator();
         total -= active.ToIndicator();
         for (var k = 1; k < pending.Length; k++)
@@ -254,10 +275,13 @@ public sealed class RequestQueues(
         var target = Vec.Floor(position);
         var part = position - target;
         var waits = CentralQueue[i] > 0;
-        Vec served = 0, refilled = 0, compromised = 0;
+        Vec served = 0;
+        Vec refilled = 0;
+        Vec compromised = 0;
         for (int row = 0, at = i; row < _rows; row++, at += _jobs.Vectors)
         {
-            Vec jobs = _jobs[at], urgent = Urgent[at];
+            var jobs = _jobs[at];
+            var urgent = Urgent[at];
             var hit = serves & Vec.Equal(target, row) & (part < _paces[row]) & (jobs > 0) & (_down[at] <= 0);
             var rest = Phases[at] - hit.ToIndicator();
             var done = hit & (rest < 0.5);
@@ -285,13 +309,15 @@ public sealed class RequestQueues(
         in RandomWords words, in StepState state, ref ServiceFlow flow)
     {
         var more = tick.Words(draw + 1, i);
-        Mask isCritical = words.Coarse2 < p.CriticalShare, isUrgent = words.Coarse2 < _urgent;
+        var isCritical = words.Coarse2 < p.CriticalShare;
+        var isUrgent = words.Coarse2 < _urgent;
         var admitted = arrives & (words.Coarse1 < Vec.Select(isCritical, state.AdmitCritical, state.Admit));
         var origin = dispatcher.SampleOrigin(more.Coarse2);
         var target = dispatcher.SelectServer(tick, i, draw + 2, ranks, state.Count, admitted, more.Coarse0, origin);
 
         // Under the central-queue policy, an attempt that finds no idle server joins that queue unless it is full.
-        var inQueue = admitted & (target < 0) & (state.Count > 0) & (CentralQueue[0, i] < state.Count * (p.QueueLimit - 1));
+        var inQueue = admitted & (target < 0) & (state.Count > 0)
+            & (CentralQueue[0, i] < state.Count * (p.QueueLimit - 1));
         var joined = Enqueue(i, admitted, target, isUrgent, phases, out var dead, out var ahead);
         var latency = ComputeLatency(
             i, target, ahead, isUrgent, inQueue, state.Count, flow.Utilisation, out var variance);
@@ -329,7 +355,8 @@ public sealed class RequestQueues(
         Vec limit = p.QueueLimit;
         for (int row = 0, at = i; row < _rows; row++, at += _jobs.Vectors)
         {
-            Vec jobs = _jobs[at], urgent = Urgent[at];
+            var jobs = _jobs[at];
+            var urgent = Urgent[at];
             var hit = admitted & Vec.Equal(target, row);
             var isDead = hit & (_down[at] > 0);
             var joins = hit & !isDead & (jobs < limit);
@@ -338,7 +365,8 @@ public sealed class RequestQueues(
             _jobs[at] = jobs + (joins | isDead).ToIndicator();
             Urgent[at] = urgent + (joins & isUrgent).ToIndicator();
             Sent[at] += hit.ToIndicator();
-            (joined, dead) = (joined | joins, dead | isDead);
+            joined = joined | joins;
+            dead = dead | isDead;
         }
 
         return joined;
@@ -382,7 +410,8 @@ public sealed class RequestQueues(
     {
         // The services drawn in advance cover all servers, so they explain only a share of one server's variance.
         var explainedShare = _predrawnShare / (_service.MeanPhases * p.ServiceVariability);
-        var (mean, rest) = (latency / pace, variance * (1 - explainedShare * Vec.Select(inQueue, 1, 1.0 / _rows)));
+        var mean = latency / pace;
+        var rest = variance * (1 - explainedShare * Vec.Select(inQueue, 1, 1.0 / _rows));
         var mayBeLate = accepted & (GammaTime.Quantile(mean, rest, MaxNormalQuantile) + trip > r.Timeout);
         return mayBeLate.None ? mayBeLate
             : accepted & (GammaTime.Quantile(mean, rest, Gaussian.Inverse(u)) + trip > r.Timeout);
@@ -394,7 +423,12 @@ public sealed class RequestQueues(
     /// <returns>Number of requests that are queued or in service.</returns>
     private Vec RecordStatistics(int i, ReadOnlySpan<Vec> ranks, Vec count, Mask isUp, ref ServiceFlow flow)
     {
-        Vec sum = 0, squares = 0, busy = 0, totalSent = 0, maxSent = 0, waiting = CentralQueue[0, i];
+        Vec sum = 0;
+        Vec squares = 0;
+        Vec busy = 0;
+        Vec totalSent = 0;
+        Vec maxSent = 0;
+        var waiting = CentralQueue[0, i];
         for (var row = 0; row < ranks.Length; row++)
         {
             var jobs = Vec.Where(ranks[row] >= 0, _jobs[row, i]);
@@ -404,7 +438,8 @@ public sealed class RequestQueues(
             busy += Vec.Where((jobs > 0) & works, fleet.Speeds[row]);
             waiting += Vec.Where(works, _jobs[row, i]);
             var sent = Vec.Where(ranks[row] >= 0, Sent[row, i]);
-            (totalSent, maxSent) = (totalSent + sent, Vec.Max(maxSent, sent));
+            totalSent = totalSent + sent;
+            maxSent = Vec.Max(maxSent, sent);
         }
 
         var servers = Vec.Max(count, 1);

@@ -43,7 +43,8 @@ public sealed class RetryQueue(RetryParameters p) : Part
     /// <summary>Maximum number of time slots into which the timeout is divided.</summary>
     public const int MaxSlots = 15;
 
-    private const int BackoffRow = MaxSlots + 1, RowsPerRetry = BackoffRow + 1;
+    private const int BackoffRow = MaxSlots + 1;
+    private const int RowsPerRetry = BackoffRow + 1;
 
     /// <summary>
     /// Pending retries, grouped by retry number. Each group has one row per time slot for clients that are waiting for
@@ -141,7 +142,8 @@ public sealed class RetryQueue(RetryParameters p) : Part
     /// <param name="timeoutShare">Share of attempts that time out.</param>
     public Vec LoopGain(Vec requestRate, Vec timeoutShare)
     {
-        Vec slope = 0, power = 1;
+        Vec slope = 0;
+        Vec power = 1;
         for (var k = 1; k <= p.Retries; k++)
         {
             power *= timeoutShare;

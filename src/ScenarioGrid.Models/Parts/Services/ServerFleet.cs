@@ -101,11 +101,21 @@ public sealed record ServerFleetParameters : PartParameters, IConstrainedParamet
 /// </remarks>
 public sealed class ServerFleet(ServerFleetParameters p) : Part
 {
-    private const int MaxRows = 64, FirstServerDraw = 100, FirstFailoverDraw = 300;
-    private const double Failed = 1, Cleaning = 2, Shocked = 3, FailingOver = 4;
+    private const int MaxRows = 64;
+    private const int FirstServerDraw = 100;
+    private const int FirstFailoverDraw = 300;
+    private const double Failed = 1;
+    private const double Cleaning = 2;
+    private const double Shocked = 3;
+    private const double FailingOver = 4;
 
     /// <summary>Probabilities of each event for one server in one tick.</summary>
-    private double _fail, _repair, _clean, _failover, _compromise, _detect;
+    private double _fail;
+    private double _repair;
+    private double _clean;
+    private double _failover;
+    private double _compromise;
+    private double _detect;
 
     /// <summary>Weight of the current tick in the moving average of utilisation that drives autoscaling.</summary>
     private double _averageWeight;
@@ -180,8 +190,11 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
     public Mask UpdateStatus(in Tick tick, int i, int row, out Mask repaired)
     {
         var words = tick.Words(FirstServerDraw + row, i);
-        Vec state = Status[row, i], compromised = IsCompromised[row, i];
-        Mask isUp = Vec.Equal(state, 0), isFailingOver = Vec.Equal(state, FailingOver), isClean = compromised < 0.5;
+        var state = Status[row, i];
+        var compromised = IsCompromised[row, i];
+        var isUp = Vec.Equal(state, 0);
+        var isFailingOver = Vec.Equal(state, FailingOver);
+        var isClean = compromised < 0.5;
         var isShocked = ServersDown[i] * Scaling[0, i] >= row + 0.5;
         var repair = Vec.Select(Vec.Equal(state, Cleaning), _clean, Vec.Select(isFailingOver, _failover, _repair));
         repaired = !isUp & !isShocked & (Vec.Equal(state, Shocked) | (words.Uniform0 < repair));
@@ -209,7 +222,8 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
         // Health checks are staggered across servers. The count starts with the first check after the change.
         var phase = (tick.Start / p.HealthInterval + (double)row / Speeds.Length) % 1;
         var needed = p.HealthInterval * (1 - phase) + (p.HealthInterval * (p.HealthThreshold - 1) + p.HealthTimeout);
-        var rest = Vec.Where(differs, Vec.Select(TimeToDetection[row, i] > 0, TimeToDetection[row, i], needed) - tick.Seconds);
+        var rest = Vec.Where(
+            differs, Vec.Select(TimeToDetection[row, i] > 0, TimeToDetection[row, i], needed) - tick.Seconds);
         var flips = differs & (rest <= 0);
         TimeToDetection[row, i] = Vec.Max(rest, 0);
         InRotation[row, i] = Vec.Select(flips, 1 - InRotation[row, i], InRotation[row, i]);
@@ -236,11 +250,14 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
     /// <param name="badShare">Share of the running racks that are compromised.</param>
     public Vec CountWorkingRacks(int i, double seconds, out Vec undetected, out Vec badShare)
     {
-        Vec up = 0, compromised = 0, all = 0;
+        Vec up = 0;
+        Vec compromised = 0;
+        Vec all = 0;
         undetected = 0;
         for (var row = 0; row < Speeds.Length; row++)
         {
-            Mask isListed = IsInRotation(i, row), isUp = Status[row, i] <= 0;
+            var isListed = IsInRotation(i, row);
+            var isUp = Status[row, i] <= 0;
             up += (isListed & isUp).ToIndicator();
             undetected += Vec.Where(isListed & !isUp, Vec.Min(TimeToDetection[row, i] * (1 / seconds) + 1e-3, 1));
             compromised += Vec.Where(isUp, IsCompromised[row, i]);
@@ -265,11 +282,14 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
 
     private void Autoscale(in Tick tick, int i, Vec utilisation)
     {
-        ref Vec racks = ref Scaling[0, i], ordered = ref Scaling[1, i];
-        ref Vec arrival = ref Scaling[2, i], cooldown = ref Scaling[3, i];
+        var racks = ref Scaling[0, i];
+        var ordered = ref Scaling[1, i];
+        var arrival = ref Scaling[2, i];
+        var cooldown = ref Scaling[3, i];
         AverageUtilisation[i] += (utilisation - AverageUtilisation[i]) * _averageWeight;
         var target = -Vec.Floor(-(racks * AverageUtilisation[i] / p.TargetUtilisation) + 1e-9);
-        target = Vec.Clamp(target, Math.Ceiling(p.ServersLeast / RackSize), Math.Max(Math.Floor(p.ServersMost / RackSize), 1));
+        target = Vec.Clamp(
+            target, Math.Ceiling(p.ServersLeast / RackSize), Math.Max(Math.Floor(p.ServersMost / RackSize), 1));
         var arrives = (ordered > 0) & (arrival <= tick.Seconds);
         racks += Vec.Where(arrives, ordered);
         ordered = Vec.Where(!arrives, ordered);

@@ -4,26 +4,42 @@ namespace ScenarioGrid.Models.Parts.Services;
 public struct ServiceFlow
 {
     /// <summary>Rate of new requests per second, and the utilisation in the previous tick.</summary>
-    public Vec Rate, Utilisation;
+    public Vec Rate;
+    public Vec Utilisation;
 
     /// <summary>Numbers of attempts by origin and by outcome. An attempt can count as both late and served.</summary>
-    public Vec NewRequests, Retries, Attempts, Served, Compromised, Rejected, Lost, Late, Failed;
+    public Vec NewRequests;
+    public Vec Retries;
+    public Vec Attempts;
+    public Vec Served;
+    public Vec Compromised;
+    public Vec Rejected;
+    public Vec Lost;
+    public Vec Late;
+    public Vec Failed;
 
     /// <summary>
     /// Numbers of all critical attempts, of those that were rejected or lost, and of those that failed for any reason.
     /// </summary>
-    public Vec CriticalAttempts, CriticalUnanswered, CriticalFailed;
+    public Vec CriticalAttempts;
+    public Vec CriticalUnanswered;
+    public Vec CriticalFailed;
 
     /// <summary>Numbers of attempts that were admitted, and of those that used a rate-limit token.</summary>
-    public Vec Admitted, Tokens;
+    public Vec Admitted;
+    public Vec Tokens;
 
     /// <summary>
     /// Number of working servers, their busy share, and the imbalance of their queue lengths and loads.
     /// </summary>
-    public Vec Capacity, Busy, HerdIndex, LoadImbalance;
+    public Vec Capacity;
+    public Vec Busy;
+    public Vec HerdIndex;
+    public Vec LoadImbalance;
 
     /// <summary>Latency moments of all answered attempts, and of the critical ones.</summary>
-    public LatencyMoments Latency, CriticalLatency;
+    public LatencyMoments Latency;
+    public LatencyMoments CriticalLatency;
 
     /// <summary>
     /// Returns the standard deviation of queue lengths relative to that of independent queues, given their mean and

@@ -37,7 +37,8 @@ public sealed class Traffic(TrafficParameters p) : Part
 {
     private const double MaxVolatilityMultiple = 50;
 
-    private double _startProbability, _endProbability;
+    private double _startProbability;
+    private double _endProbability;
 
     /// <summary>
     /// Realised volatility of the market that drives the traffic. A value of 0 is treated as a calm market.
@@ -56,9 +57,11 @@ public sealed class Traffic(TrafficParameters p) : Part
     /// </summary>
     public void Begin(in Tick tick)
     {
-        double start = 1 / p.BurstGap, end = 1 / p.BurstLength;
+        var start = 1 / p.BurstGap;
+        var end = 1 / p.BurstLength;
         var mixed = -LaneMath.Expm1(-(start + end) * tick.Seconds) / (start + end);
-        (_startProbability, _endProbability) = (start * mixed, end * mixed);
+        _startProbability = start * mixed;
+        _endProbability = end * mixed;
     }
 
     /// <summary>Advances the burst state and returns the rate of new requests per second.</summary>

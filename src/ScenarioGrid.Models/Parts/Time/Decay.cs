@@ -17,8 +17,10 @@ public static class Decay
         return halfLife > 0 ? LaneMath.Exp(-LaneMath.Log(2) * seconds / halfLife) : 0;
     }
 
-    /// <summary>Returns the same factor as <see cref="Remaining"/>, except that a half-life of 0 means no decay.</summary>
-    public static double RemainingOrPermanent(double seconds, double halfLife) => halfLife > 0 ? Remaining(seconds, halfLife) : 1;
+    /// <summary>Returns the same factor as <see cref="Remaining"/>, except that a half-life of 0 means no
+    /// decay.</summary>
+    public static double RemainingOrPermanent(double seconds, double halfLife) =>
+        halfLife > 0 ? Remaining(seconds, halfLife) : 1;
 
     /// <summary>Returns a linear ramp from 0 to 1 over the given length. A length of 0 gives a step.</summary>
     public static double Ramp(double seconds, double length) => seconds >= length ? 1 : seconds / length;

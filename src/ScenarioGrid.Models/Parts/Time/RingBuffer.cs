@@ -33,8 +33,11 @@ public sealed class RingBuffer<TUnit>(int slots, double initial = 0) : Part
         Begin(Math.Floor(Math.Max(tick.PreviousStart, 0) / seconds), Math.Floor(tick.Start / seconds));
 
     /// <summary>Advances from one slot to another. Both are numbered from the start of the scenario.</summary>
-    public void Begin(double before, double now) =>
-        (_newest, OpenedCount) = ((int)((long)now % slots), (int)Math.Min(now - before, slots));
+    public void Begin(double before, double now)
+    {
+        _newest = (int)((long)now % slots);
+        OpenedCount = (int)Math.Min(now - before, slots);
+    }
 
     /// <summary>
     /// Writes a value to the slots that this tick opens, and returns the sum of the values that they held.

@@ -9,7 +9,8 @@ namespace ScenarioGrid.Models.Parts.Trading;
 /// </summary>
 public struct BookPool
 {
-    private const double CancellationTolerance = 1e-6, EmptyTolerance = 1e-12;
+    private const double CancellationTolerance = 1e-6;
+    private const double EmptyTolerance = 1e-12;
 
     public Vec Base;
     public Vec Quote;
@@ -82,7 +83,8 @@ public struct BookPool
             return Orders(isBaseIn).ReserveAtRate(isBaseIn ? price : 1 / price);
         }
 
-        return Vec.Min(Vec.Sqrt(isBaseIn ? Gamma * Product / price : Gamma * Product * price), MaxInputReserve(isBaseIn));
+        return Vec.Min(
+            Vec.Sqrt(isBaseIn ? Gamma * Product / price : Gamma * Product * price), MaxInputReserve(isBaseIn));
     }
 
     /// <summary>Returns the input reserve after the trades so far.</summary>
@@ -101,7 +103,8 @@ public struct BookPool
     {
         var product = PlacedBase * PlacedQuote;
         var maxReserve = product / (isBaseIn ? VirtualQuote : VirtualBase);
-        return new PostedOrders(isBaseIn ? PlacedBase : PlacedQuote, product, Gamma, maxReserve, Spacing, OrdersPerSide);
+        return new PostedOrders(
+            isBaseIn ? PlacedBase : PlacedQuote, product, Gamma, maxReserve, Spacing, OrdersPerSide);
     }
 
     /// <summary>Returns the best bid and ask including the fee, even if a side has no liquidity left.</summary>
@@ -127,7 +130,8 @@ public struct BookPool
             return new HybridExecution(amount, Orders(isBaseIn), InputReserve(isBaseIn), Gamma);
         }
 
-        return new HybridExecution(amount, isBaseIn ? X : Y, isBaseIn ? Y : X, Gamma, Exists ? MaxInputReserve(isBaseIn) : 0);
+        return new HybridExecution(
+            amount, isBaseIn ? X : Y, isBaseIn ? Y : X, Gamma, Exists ? MaxInputReserve(isBaseIn) : 0);
     }
 
     /// <summary>Returns the points of the curve that <see cref="DepthTo"/> needs.</summary>
@@ -139,7 +143,8 @@ public struct BookPool
         }
 
         var net = Gamma * Product;
-        return new CurvePoints(isBaseIn ? X : Y, Vec.Sqrt(isBaseIn ? net / spot : net * spot), MaxInputReserve(isBaseIn));
+        return new CurvePoints(
+            isBaseIn ? X : Y, Vec.Sqrt(isBaseIn ? net / spot : net * spot), MaxInputReserve(isBaseIn));
     }
 
     /// <summary>
@@ -240,7 +245,8 @@ public struct BookPool
     /// </summary>
     public readonly Vec ReserveAfterPayout(bool isBase, ref Vec amountOut, Vec other)
     {
-        Vec held = isBase ? Base : Quote, remainder = held - amountOut;
+        Vec held = isBase ? Base : Quote;
+        var remainder = held - amountOut;
         var isFullRange = Vec.Equal(isBase ? VirtualBase : VirtualQuote, 0);
         var losesPrecision = (remainder <= CancellationTolerance * held) & (amountOut > 0) & isFullRange;
         if (losesPrecision.Any)

@@ -66,7 +66,8 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
     /// <summary>Fills the side with base worth the given value at the given price.</summary>
     public void Start(int i, double value, Vec price)
     {
-        (TargetSize, ConsumedDepth[i]) = (value / price, 0);
+        TargetSize = value / price;
+        ConsumedDepth[i] = 0;
         for (var j = 0; j < Sizes.Rows; j++)
         {
             Sizes[j, i] = (_shape is null ? _grid.Weight[j] : 1) * value / price;
@@ -94,7 +95,9 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
         }
 
         // All quotes are removed while the sequencer is down.
-        Vec weight = Vec.Select(sequencer, replenishment, 1), target = Vec.Where(sequencer, TargetSize), sum = 0;
+        var weight = Vec.Select(sequencer, replenishment, 1);
+        var target = Vec.Where(sequencer, TargetSize);
+        Vec sum = 0;
         for (var j = 0; j < _grid.Levels; j++)
         {
             ref var size = ref Sizes[j, i];
@@ -120,7 +123,8 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
             return SnipeShape(i, up, new ShapedSide(_shape, top, TargetSize, Sizes[i]), fair, shareAfterFee);
         }
 
-        Vec taken = 0, loss = 0;
+        Vec taken = 0;
+        Vec loss = 0;
         for (var j = 0; j < _grid.Levels; j++)
         {
             var price = top * _grid.Factor[j];
@@ -154,7 +158,8 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
         for (var j = 0; j < _grid.Levels && (walk.Remaining > 0).Any; j++)
         {
             ref var size = ref Sizes[j, i];
-            Vec price = TopPrice * _grid.Factor[j], capacity = IsAsk ? size * price : size;
+            var price = TopPrice * _grid.Factor[j];
+            Vec capacity = IsAsk ? size * price : size;
             var rate = OutputPerInput(j, price, inverseTop, pool.PostsOrders);
             var levelRoot = IsAsk ? _grid.Root[j] : _grid.InverseRoot[j];
             var target = pool.PostsOrders ? orders.ReserveAtRate(rate) : root * levelRoot;
@@ -178,11 +183,13 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
         }
 
         var orders = pool.PostsOrders ? pool.Orders(IsAsk) : default;
-        Vec maxReserve = pool.MaxInputReserve(IsAsk), root = Vec.Sqrt(pool.Gamma * pool.Product * (IsAsk ? 1 / TopPrice : TopPrice));
+        var maxReserve = pool.MaxInputReserve(IsAsk);
+        Vec root = Vec.Sqrt(pool.Gamma * pool.Product * (IsAsk ? 1 / TopPrice : TopPrice));
         for (var j = 0; j < _grid.Levels; j++)
         {
             // The level supplies the pool's input and receives the pool's output at the level's price.
-            Vec price = TopPrice * _grid.Factor[j], at = pool.InputReserve(IsAsk);
+            var price = TopPrice * _grid.Factor[j];
+            var at = pool.InputReserve(IsAsk);
             var rate = IsAsk ? price : 1 / price;
             var levelRoot = IsAsk ? _grid.InverseRoot[j] : _grid.Root[j];
             var target = pool.PostsOrders ? orders.ReserveAtRate(rate) : Vec.Min(root * levelRoot, maxReserve);
@@ -237,7 +244,9 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
         var roots = IsAsk ? LiquidityLadder.BuyRoots : LiquidityLadder.SellRoots;
         var side = _shape is null ? default : GetShape(i);
         var curve = pool.GetCurvePoints(spot, !IsAsk);
-        Vec within = 0, sum = 0, end = spot / TopPrice;
+        Vec within = 0;
+        Vec sum = 0;
+        var end = spot / TopPrice;
         var level = 0;
         for (var point = 0; point < LiquidityLadder.ExtendedBins; point++)
         {
@@ -257,7 +266,8 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
                 Add(level, i, 1, ref within, ref sum);
             }
 
-            Vec depthAtPoint = within, unused = 0;
+            var depthAtPoint = within;
+            Vec unused = 0;
             for (var j = level; j < _grid.Levels && IsWithinLimit(j, limit) is { Any: true } inRange; j++)
             {
                 Add(j, i, inRange.ToIndicator(), ref depthAtPoint, ref unused);
@@ -320,13 +330,17 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
     private void UncrossShape(ref BookPool pool, int i, Mask crossed, Vec fair, ref Flows flows)
     {
         var side = GetShape(i);
-        Vec low = side.From, high = 1, maxReserve = pool.MaxInputReserve(IsAsk), net = pool.Gamma * pool.Product;
+        var low = side.From;
+        Vec high = 1;
+        var maxReserve = pool.MaxInputReserve(IsAsk);
+        var net = pool.Gamma * pool.Product;
         for (var n = 0; n < 60; n++)
         {
             // Asks sell to the pool until its bid falls to their price. Bids buy from the pool until its ask rises to
             // their price.
             var middle = 0.5 * (low + high);
-            Vec price = side.PriceAt(middle), size = side.BaseTo(middle);
+            var price = side.PriceAt(middle);
+            var size = side.BaseTo(middle);
             var meets = IsAsk
                 ? Vec.Fma(pool.Gamma, size, pool.X) >= Vec.Min(Vec.Sqrt(net / price), maxReserve)
                 : (pool.X - size) * Vec.Min(Vec.Sqrt(net * price), maxReserve) <= pool.Product;
@@ -334,7 +348,8 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
             low = Vec.Select(meets, low, middle);
         }
 
-        Vec end = side.PriceAt(high), moved = side.BaseTo(high);
+        var end = side.PriceAt(high);
+        var moved = side.BaseTo(high);
         var target = Vec.Min(Vec.Sqrt(IsAsk ? net / end : net * end), maxReserve);
         var room = Vec.Where(crossed, Vec.Max(target - pool.InputReserve(IsAsk), 0));
         var taken = Vec.Min(room, IsAsk ? pool.Gamma * moved : pool.Input(moved));

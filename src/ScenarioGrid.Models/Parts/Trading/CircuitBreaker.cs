@@ -56,7 +56,8 @@ public sealed class CircuitBreaker(CircuitBreakerParameters p) : Part
         // Count in whole ticks, because rounding errors in seconds would occasionally skip a sampling time.
         const double Intervals = SampleCount - 1;
         var ticks = Math.Ceiling(p.BreakerWindow / tick.Seconds - 1e-9);
-        ReferencePrices.Begin(Math.Floor(tick.Index * Intervals / ticks), Math.Floor((tick.Index + 1) * Intervals / ticks));
+        ReferencePrices.Begin(
+            Math.Floor(tick.Index * Intervals / ticks), Math.Floor((tick.Index + 1) * Intervals / ticks));
         _maxPriceRatio = LaneMath.Exp(p.BreakerThreshold);
     }
 

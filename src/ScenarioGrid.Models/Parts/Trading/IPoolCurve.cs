@@ -87,7 +87,11 @@ public struct Reserves(Vec baseAmount, Vec quote)
     public Vec Base = baseAmount;
     public Vec Quote = quote;
 
-    public void Scale(Vec factor) => (Base, Quote) = (Base * factor, Quote * factor);
+    public void Scale(Vec factor)
+    {
+        Base = Base * factor;
+        Quote = Quote * factor;
+    }
 
     public void Add(Vec baseAmount, Vec quote)
     {

@@ -183,7 +183,8 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts exchange, PoolRep
         _flows = default;
         _loss = 0;
         MoveLiquidity(tick, i, ref curve, up);
-        Vec baseAmount = curve.Base, quote = curve.Quote;
+        var baseAmount = curve.Base;
+        var quote = curve.Quote;
         var isServed = TimeInQueue[i] + tick.Seconds >= QueueTime[i];
         TimeInQueue[i] = Vec.Where(!isServed, TimeInQueue[i] + tick.Seconds);
         if (p.ArbitrageLag == 1)
@@ -222,7 +223,8 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts exchange, PoolRep
     private void Scale<TCurve>(ref TCurve curve, Vec factor)
         where TCurve : struct, IPoolCurve
     {
-        Vec baseAmount = curve.Base, quote = curve.Quote;
+        var baseAmount = curve.Base;
+        var quote = curve.Quote;
         curve.Scale(factor);
         _flows.AddBase(curve.Base - baseAmount);
         _flows.AddQuote(curve.Quote - quote);
@@ -234,8 +236,12 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts exchange, PoolRep
     private Vec ExecuteOrders<TCurve>(int i, ref TCurve curve, Mask up)
         where TCurve : struct, IPoolCurve
     {
-        Vec sell = exchange.Sell[i], buy = exchange.Buy[i], before = curve.Spot, between = before;
-        Fill sold = default, bought = default;
+        var sell = exchange.Sell[i];
+        var buy = exchange.Buy[i];
+        var before = curve.Spot;
+        var between = before;
+        Fill sold = default;
+        Fill bought = default;
         if ((sell + buy > 0).Any)
         {
             var amountIn = Vec.Where(up, Vec.Min(curve.SellLimit(p.OutflowLimit), sell));
@@ -303,7 +309,9 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts exchange, PoolRep
     private void Cross<TCurve>(ref TCurve curve, Vec value)
         where TCurve : struct, IPoolCurve
     {
-        Vec fee = (1 - curve.Gamma) * value, baseAmount = curve.ToBase(value), baseFee = (1 - curve.Gamma) * baseAmount;
+        var fee = (1 - curve.Gamma) * value;
+        var baseAmount = curve.ToBase(value);
+        var baseFee = (1 - curve.Gamma) * baseAmount;
         _flows.BaseIn += baseAmount;
         _flows.QuoteIn += value;
         _flows.BaseOut += TCurve.KeepsFees ? baseAmount - baseFee : baseAmount;

@@ -40,9 +40,11 @@ public sealed class LiquidityProviders(ProviderParameters p) : Part
     /// Largest share of the pool that can be withdrawn in one tick, and the share of its initial value that always
     /// remains.
     /// </summary>
-    private const double MaxWithdrawalShare = 0.95, MinRemainingShare = 1e-6;
+    private const double MaxWithdrawalShare = 0.95;
+    private const double MinRemainingShare = 1e-6;
 
-    private double _weight, _perYear;
+    private double _weight;
+    private double _perYear;
 
     /// <summary>Value of both reserves to add in this tick. A negative value is a withdrawal.</summary>
     public Lane<Usd> LiquidityFlow { get; } = Lane.Inbox<Usd>();

@@ -32,11 +32,16 @@ namespace ScenarioGrid.Models.Parts.Trading;
 /// </remarks>
 public sealed class MarketMakers(BookParameters p) : Part
 {
-    private const double HighPeriodSeconds = 10_800, MaxHalfSpread = 0.25;
+    private const double HighPeriodSeconds = 10_800;
+    private const double MaxHalfSpread = 0.25;
 
-    private double _seconds, _fallingDecay, _risingDecay;
-    private QuoteLag _baseLag, _lag;
-    private Vec _gap, _excessVolatility;
+    private double _seconds;
+    private double _fallingDecay;
+    private double _risingDecay;
+    private QuoteLag _baseLag;
+    private QuoteLag _lag;
+    private Vec _gap;
+    private Vec _excessVolatility;
 
     /// <summary>Time that quote updates take to pass through the gateway.</summary>
     public Lane<Second> GatewayDelay { get; } = Lane.Input<Second>("gateway.delay", fallback: 0);
@@ -138,7 +143,8 @@ public sealed class MarketMakers(BookParameters p) : Part
     }
 
     /// <summary>Publishes the loop gain of liquidity withdrawal, given the sellers' slippage.</summary>
-    public void PublishLoopGain(int i, Vec slippage) => FlightGain[i] = p.WithdrawalByDrawdown * OnChainShare[i] * slippage;
+    public void PublishLoopGain(int i, Vec slippage) =>
+        FlightGain[i] = p.WithdrawalByDrawdown * OnChainShare[i] * slippage;
 
     /// <summary>Records the price and returns the 24-hour high.</summary>
     private Vec UpdateHigh(int i, Vec price)

@@ -40,8 +40,8 @@ public sealed record NoiseTraderParameters : PartParameters
 }
 
 /// <summary>
-/// Noise traders, who place a Poisson number of log-normal buys and sells (see <see cref="NoiseTraderFlow"/>). Their activity
-/// rises with volatility, at busy times of day and after other trades.
+/// Noise traders, who place a Poisson number of log-normal buys and sells (see <see cref="NoiseTraderFlow"/>). Their
+/// activity rises with volatility, at busy times of day and after other trades.
 /// </summary>
 /// <remarks>
 /// <para>
@@ -65,9 +65,14 @@ public sealed record NoiseTraderParameters : PartParameters
 public sealed class NoiseTraders(NoiseTraderParameters p) : Part
 {
     private const int Draw = 0;
-    private const double TwoPi = 6.283185307179586, DaySeconds = 86_400;
+    private const double TwoPi = 6.283185307179586;
+    private const double DaySeconds = 86_400;
 
-    private double _value = -1, _baseActivity, _triggeredPerExcess, _decay, _excessPerTrade;
+    private double _value = -1;
+    private double _baseActivity;
+    private double _triggeredPerExcess;
+    private double _decay;
+    private double _excessPerTrade;
     private NoiseTraderFlow _flow;
 
     /// <summary>Trades per second in excess of the base rate.</summary>
@@ -82,7 +87,8 @@ public sealed class NoiseTraders(NoiseTraderParameters p) : Part
         if (value != _value)
         {
             // Cache the size distribution. It is expensive to compute, and all ticks have the same length.
-            (_value, _flow) = (value, new NoiseTraderFlow(quote, p.TradeSize, value));
+            _value = value;
+            _flow = new NoiseTraderFlow(quote, p.TradeSize, value);
         }
 
         _decay = LaneMath.Exp(-tick.Seconds / p.ExcitationTime);
@@ -128,7 +134,8 @@ public sealed class NoiseTraders(NoiseTraderParameters p) : Part
         }
 
         const double PerSecond = TwoPi / DaySeconds;
-        double begin = PerSecond * (tick.Start - p.BusiestTime), length = PerSecond * tick.Seconds;
+        var begin = PerSecond * (tick.Start - p.BusiestTime);
+        var length = PerSecond * tick.Seconds;
         return 1 + p.DaySwing * (Trigonometry.Sin(begin + length) - Trigonometry.Sin(begin)) / length;
     }
 }

@@ -30,17 +30,26 @@ namespace ScenarioGrid.Models.Parts.Trading;
 public sealed class OrderBook : Part
 {
     private const int SettlementDraw = 1;
-    private const double MaxCapitalPerDepth = 1e6, Rounding = 1e-13;
+    private const double MaxCapitalPerDepth = 1e6;
+    private const double Rounding = 1e-13;
 
     /// <summary>Depth at 100 bps of a constant-product pool, divided by its quote reserve: sqrt(1.01) - 1.</summary>
     private const double CalmDepthPerReserve = 0.0049875621120890;
 
     private readonly BookParameters _p;
     private readonly VenuePorts _exchange;
-    private readonly double _perSide, _bookDepth, _poolDepth, _calmDepth, _shareAfterFee;
+    private readonly double _perSide;
+    private readonly double _bookDepth;
+    private readonly double _poolDepth;
+    private readonly double _calmDepth;
+    private readonly double _shareAfterFee;
     private double _refillLogDecay;
-    private Vec _fair, _askTouch, _bidTouch;
-    private Mask _chainUp, _bookUp, _pricesUnchanged;
+    private Vec _fair;
+    private Vec _askTouch;
+    private Vec _bidTouch;
+    private Mask _chainUp;
+    private Mask _bookUp;
+    private Mask _pricesUnchanged;
 
     /// <summary>
     /// Creates a book whose market makers hold the share <paramref name="capital"/> of the liquidity.
@@ -48,8 +57,12 @@ public sealed class OrderBook : Part
     /// </summary>
     public OrderBook(BookParameters p, VenuePorts exchange, double capital, double poolDepth = 0)
     {
-        (_p, _exchange, _poolDepth, _shareAfterFee) = (p, exchange, poolDepth, 1 - p.TakerFee);
-        (Asks, Bids) = (new BookSide<Ask>(p), new BookSide<Bid>(p));
+        _p = p;
+        _exchange = exchange;
+        _poolDepth = poolDepth;
+        _shareAfterFee = 1 - p.TakerFee;
+        Asks = new BookSide<Ask>(p);
+        Bids = new BookSide<Bid>(p);
         NoiseTraders = new NoiseTraders(p.Users);
         MarketMakers = new MarketMakers(p);
         TrackedOrders = new TrackedOrders(p);
@@ -176,8 +189,10 @@ public sealed class OrderBook : Part
 
         // When market makers withdraw, they both show less depth and replenish it more slowly.
         var replenishment = Asks.ReplenishmentFactor(_refillLogDecay * Vec.Min(multiple, 1));
-        Vec askBaseChange = Asks.Refill(i, sequencer, replenishment), bids = Bids.Refill(i, sequencer, replenishment);
-        Vec halfSpread = MarketMakers.QuotedHalfSpread[i], sniped = 0;
+        var askBaseChange = Asks.Refill(i, sequencer, replenishment);
+        var bids = Bids.Refill(i, sequencer, replenishment);
+        var halfSpread = MarketMakers.QuotedHalfSpread[i];
+        Vec sniped = 0;
         if (_p.Matching != Matching.Batch)
         {
             var asks = Asks.Snipe(i, _bookUp, stalePrice * (1 + halfSpread), _fair, _shareAfterFee);
@@ -210,7 +225,8 @@ public sealed class OrderBook : Part
     /// </summary>
     public void Trade(in Tick tick, int i)
     {
-        (_askTouch, _bidTouch) = (Asks.SizeAtTouch(i), Bids.SizeAtTouch(i));
+        _askTouch = Asks.SizeAtTouch(i);
+        _bidTouch = Bids.SizeAtTouch(i);
         var words = tick.Words(SettlementDraw, i);
         var failure = BookSettlement.FailureProbability(_exchange.MarketVolatility[i]);
         var isBatch = _p.Matching == Matching.Batch;
@@ -257,7 +273,8 @@ public sealed class OrderBook : Part
 
     private void Clear(int i)
     {
-        (Flows, Matched) = (default, 0);
+        Flows = default;
+        Matched = 0;
         _exchange.NetFlow[i] = TradeThroughs[i] = MakerLoss[i] = MakerRevenue[i] = 0;
         BookSettlement.FailedSettlements[i] = 0;
     }
@@ -273,7 +290,8 @@ public sealed class OrderBook : Part
     /// </summary>
     private (Vec Bid, Vec Ask) BestPrices(int i)
     {
-        Vec bid = Bids.BestAvailablePrice(i, _bookUp), ask = Asks.BestAvailablePrice(i, _bookUp);
+        var bid = Bids.BestAvailablePrice(i, _bookUp);
+        var ask = Asks.BestAvailablePrice(i, _bookUp);
         if (!Pool.Exists)
         {
             return (bid, ask);
@@ -305,14 +323,17 @@ public sealed class OrderBook : Part
     /// <summary>Executes the orders of other components, together with any noise orders in the same batch.</summary>
     private void Execute(int i, NoiseOrders users, Mask fails)
     {
-        Vec sell = Vec.Where(IsUp, _exchange.Sell[i]), buy = Vec.Where(IsUp, _exchange.Buy[i]);
+        var sell = Vec.Where(IsUp, _exchange.Sell[i]);
+        var buy = Vec.Where(IsUp, _exchange.Buy[i]);
         var (bid, ask) = BestPrices(i);
         var mid = MidPrice(bid, ask);
-        Fill sold = default, bought = default;
+        Fill sold = default;
+        Fill bought = default;
         if ((sell + buy + users.Sell + users.Buy > 0).Any)
         {
             (sold, bought) = NetAndMatch(i, sell + users.Sell, buy + users.Buy, mid, fails);
-            (sold, bought) = (sold.ProRataShare(sell, users.Sell), bought.ProRataShare(buy, users.Buy));
+            sold = sold.ProRataShare(sell, users.Sell);
+            bought = bought.ProRataShare(buy, users.Buy);
         }
 
         bid = Vec.Select(bid > 0, bid, mid) * _shareAfterFee;
@@ -327,14 +348,16 @@ public sealed class OrderBook : Part
     /// </summary>
     private (Fill Sold, Fill Bought) NetAndMatch(int i, Vec sell, Vec buy, Vec mid, Mask fails)
     {
-        Vec sellNet = sell * _shareAfterFee, buyNet = buy * _shareAfterFee;
+        var sellNet = sell * _shareAfterFee;
+        var buyNet = buy * _shareAfterFee;
         var crossed = Vec.Min(sellNet * mid, buyNet);
         var restSell = Vec.Where(sellNet * mid > crossed, sellNet - crossed / mid);
         var restBuy = Vec.Where(buyNet > crossed, buyNet - crossed);
         var (sellLeft, quoteOut) = Match(i, restSell, true, fails, out var lastBid);
         var (buyLeft, baseOut) = Match(i, restBuy, false, fails, out var lastAsk);
 
-        Vec crossedBase = crossed / mid, crossedQuote = crossed;
+        var crossedBase = crossed / mid;
+        var crossedQuote = crossed;
         if (_p.Matching == Matching.Batch)
         {
             var price = Vec.Select(quoteOut > 0, lastBid, Vec.Select(baseOut > 0, 1 / lastAsk, mid));
@@ -344,7 +367,8 @@ public sealed class OrderBook : Part
             buyLeft += crossed - crossedQuote;
         }
 
-        Vec sold = FilledAmount(sell, sellNet, sellLeft), spent = FilledAmount(buy, buyNet, buyLeft);
+        var sold = FilledAmount(sell, sellNet, sellLeft);
+        var spent = FilledAmount(buy, buyNet, buyLeft);
         Vec walkedSell = Vec.Where(quoteOut > 0, sold * mid - crossed / _shareAfterFee);
         Vec walkedBuy = Vec.Where(baseOut > 0, spent - crossed / _shareAfterFee);
         EffectiveSpreads.Add(i, walkedSell, walkedSell - quoteOut);
@@ -399,7 +423,8 @@ public sealed class OrderBook : Part
     /// <summary>Records the flows of an executed order. Returns the unfilled input and the taker's output.</summary>
     private Fill RecordWalk(int i, in HybridExecution walk, bool isSell, Mask fails)
     {
-        Vec curvePaid = walk.CurveOut, bookPaid = walk.BookOut;
+        var curvePaid = walk.CurveOut;
+        var bookPaid = walk.BookOut;
         if (_p.Matching == Matching.Batch)
         {
             // The pool keeps the difference between its curve's output and the output at the clearing price.
@@ -409,7 +434,8 @@ public sealed class OrderBook : Part
 
         curvePaid = Pool.Swap(isSell, walk.CurveNet, curvePaid);
         TradeThroughs[i] += walk.TradedThrough.ToIndicator();
-        Vec fee = walk.CurveIn - walk.CurveNet, settled = Vec.Select(fails, 0, walk.BookIn);
+        var fee = walk.CurveIn - walk.CurveNet;
+        var settled = Vec.Select(fails, 0, walk.BookIn);
         bookPaid = Vec.Select(fails, 0, bookPaid);
         if (isSell)
         {

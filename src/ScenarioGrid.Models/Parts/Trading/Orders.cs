@@ -56,7 +56,8 @@ public sealed class Orders<TInput>(string slot) : Part
     /// <summary>
     /// Returns the paths on which the spot price is stale, because the venue is down or has no liquidity at any price.
     /// </summary>
-    public Mask IsSpotStale(int i) => (IsUp[i] < 0.5) | ((Curve[i] >= 0.5) & (Depths[LiquidityLadder.ExtendedBins - 1, i] <= 0));
+    public Mask IsSpotStale(int i) =>
+        (IsUp[i] < 0.5) | ((Curve[i] >= 0.5) & (Depths[LiquidityLadder.ExtendedBins - 1, i] <= 0));
 
     /// <summary>
     /// Returns the price at which to value a token. This is the spot price or, while that is stale, the market price if
@@ -93,7 +94,8 @@ public sealed class Orders<TInput>(string slot) : Part
     /// </summary>
     public Vec InputToReach(int i, Vec price, Vec root)
     {
-        var (pool, isLadder) = (Reserve[i] * (root - 1), Curve[i] >= 0.5);
+        var pool = Reserve[i] * (root - 1);
+        var isLadder = Curve[i] >= 0.5;
         return (isLadder.None ? pool : Vec.Select(isLadder, InputToReachOnLadder(i, price), pool)) / (1 - Fee[i]);
     }
 
@@ -144,7 +146,8 @@ public sealed class Orders<TInput>(string slot) : Part
     }
 
     private Vec InputToReachOnLadder(int i, Vec price) =>
-        new LiquidityLadder(stackalloc Vec[LiquidityLadder.ExtendedMemorySize], IsSale, Spot[i], Depths, i).InputUntilPrice(price);
+        new LiquidityLadder(stackalloc Vec[LiquidityLadder.ExtendedMemorySize], IsSale, Spot[i], Depths, i)
+            .InputUntilPrice(price);
 
     private Vec PriceOnLadder(int i, Vec amountIn) =>
         new LiquidityLadder(stackalloc Vec[LiquidityLadder.ExtendedMemorySize], IsSale, Spot[i], Depths, i)

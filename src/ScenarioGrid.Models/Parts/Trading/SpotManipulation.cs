@@ -132,7 +132,8 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUp, st
     }
 
     /// <summary>Returns the venue's current depth.</summary>
-    public VenueDepth GetVenueDepth(int i, Span<Vec> memory) => new(Trader.Sales, Trader.Purchases, HasNoArbitrage(i), i, memory);
+    public VenueDepth GetVenueDepth(int i, Span<Vec> memory) =>
+        new(Trader.Sales, Trader.Purchases, HasNoArbitrage(i), i, memory);
 
     /// <summary>
     /// Settles earlier orders. If the arbitrage regime allows it, the attacker then reverses the last block's push
@@ -173,7 +174,8 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUp, st
     /// <summary>Returns the expected cost of the whole attack and the capital that it ties up.</summary>
     public (Vec Cost, Vec Capital) EstimateCost(int i, Vec price, Vec q, Vec blocks, in VenueDepth venue, double years)
     {
-        var (phi, hasNoArbitrage) = (Trader.Sales.Fee[i], HasNoArbitrage(i));
+        var phi = Trader.Sales.Fee[i];
+        var hasNoArbitrage = HasNoArbitrage(i);
         var lost = Vec.Where(!hasNoArbitrage, ArbitragedShare);
         blocks = Vec.Select(hasNoArbitrage, 1, blocks);
         var block = venue.ComputePush(price, q);
@@ -242,7 +244,8 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUp, st
     public void Trade(int i, Vec price, Mask begun, Mask holds, in VenueDepth venue, in Tick tick)
     {
         var acts = begun & (Trader.Sales.IsUp[i] >= 0.5);
-        Vec spent = 0, sold = 0;
+        Vec spent = 0;
+        Vec sold = 0;
         if ((acts & holds).Any)
         {
             var earlierBlocks = Vec.Where(!HasNoArbitrage(i), BlocksPerTick(i, tick) - 1);
@@ -274,7 +277,9 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUp, st
 
         var block = venue.ComputePush(price, SpotMultiple[i]);
         var amountIn = block.In / (1 - Trader.Sales.Fee[i]);
-        Vec paid = GasCost.Compute(i, p.TradeGas), amountOut = 0, tokens = 0;
+        var paid = GasCost.Compute(i, p.TradeGas);
+        Vec amountOut = 0;
+        Vec tokens = 0;
         if (p.Regime != ArbitrageRegime.OpenMarket)
         {
             paid += ArbitragedShare * block.Loss + 2 * Trader.Sales.Fee[i] * amountIn;
@@ -295,7 +300,9 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUp, st
         var byCash = Vec.Select(paid > amountOut, Trader.Cash[i] * part / (paid - amountOut), earlierBlocks);
         var byTokens = Vec.Select(tokens < 0, Trader.Inventory[i] * part / -tokens, earlierBlocks);
         var times = Vec.Where(acts, Vec.Min(earlierBlocks, Vec.Min(byCash, byTokens)));
-        (paid, amountOut, tokens) = (times * paid, times * amountOut, times * tokens);
+        paid = times * paid;
+        amountOut = times * amountOut;
+        tokens = times * tokens;
         Trader.Cash[i] = Vec.Max(Trader.Cash[i] + amountOut - paid, 0);
         Trader.Inventory[i] = Vec.Max(Trader.Inventory[i] + tokens, 0);
         Trader.Paid[i] += paid;
@@ -314,7 +321,8 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUp, st
         if (isUp)
         {
             var requiredQuote = venue.QuoteToRaise(price, SpotMultiple[i]);
-            spent = Vec.Where(acts, Vec.Min(requiredQuote, Vec.Max(Trader.Cash[i] - GasCost.Compute(i, p.TradeGas), 0)));
+            spent = Vec.Where(
+                acts, Vec.Min(requiredQuote, Vec.Max(Trader.Cash[i] - GasCost.Compute(i, p.TradeGas), 0)));
             return;
         }
 
@@ -328,10 +336,12 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUp, st
     /// </summary>
     private void Unwind(int i, Vec price, Mask acts, in VenueDepth venue, ref Vec spent, ref Vec sold)
     {
-        Vec spot = venue.AfterArbitrage(price), impact = p.UnwindImpact;
+        var spot = venue.AfterArbitrage(price);
+        Vec impact = p.UnwindImpact;
         if (isUp)
         {
-            var maxSale = venue.BaseToLower(price, Vec.Select(HasNoArbitrage(i), Vec.Max(impact, 1 - price / spot), impact));
+            var maxSale = venue.BaseToLower(
+                price, Vec.Select(HasNoArbitrage(i), Vec.Max(impact, 1 - price / spot), impact));
             sold += Vec.Where(acts, Vec.Min(Trader.Inventory[i], maxSale));
             return;
         }

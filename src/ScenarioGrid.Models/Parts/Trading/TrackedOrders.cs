@@ -35,7 +35,8 @@ public sealed class TrackedOrders(BookParameters p) : Part
 
     private (Vec Ahead, Vec Fill) Update(int i, Lane<Token> tracked, Vec price, Mask unchanged, Vec before, Vec after)
     {
-        Vec size = tracked[0, i], queue = tracked[1, i];
+        var size = tracked[0, i];
+        var queue = tracked[1, i];
 
         // A new or repriced order joins the back of the queue.
         var joins = (size <= 0) | !unchanged;

@@ -13,9 +13,14 @@ public readonly ref struct VenueDepth
     /// <summary>Number of vectors of scratch memory needed for a venue with ladders.</summary>
     public const int MemorySize = 2 * LiquidityLadder.ExtendedMemorySize;
 
-    private readonly Vec _x, _y, _gamma, _spot;
-    private readonly Mask _isLadder, _hasNoArbitrage;
-    private readonly LiquidityLadder _sell, _buy;
+    private readonly Vec _x;
+    private readonly Vec _y;
+    private readonly Vec _gamma;
+    private readonly Vec _spot;
+    private readonly Mask _isLadder;
+    private readonly Mask _hasNoArbitrage;
+    private readonly LiquidityLadder _sell;
+    private readonly LiquidityLadder _buy;
 
     /// <summary>
     /// Reads the venue that the orders are sent to. <paramref name="hasNoArbitrage"/> marks the paths without
@@ -23,8 +28,12 @@ public readonly ref struct VenueDepth
     /// </summary>
     public VenueDepth(Orders<Token> sales, Orders<Usd> purchases, Mask hasNoArbitrage, int i, Span<Vec> memory)
     {
-        (_x, _y, _gamma, _spot) = (sales.Reserve[i], purchases.Reserve[i], 1 - sales.Fee[i], sales.Spot[i]);
-        (_isLadder, _hasNoArbitrage) = (sales.Curve[i] >= 0.5, hasNoArbitrage);
+        _x = sales.Reserve[i];
+        _y = purchases.Reserve[i];
+        _gamma = 1 - sales.Fee[i];
+        _spot = sales.Spot[i];
+        _isLadder = sales.Curve[i] >= 0.5;
+        _hasNoArbitrage = hasNoArbitrage;
         if (_isLadder.Any)
         {
             _sell = new(memory[..LiquidityLadder.ExtendedMemorySize], isSell: true, _spot, sales.Depths, i);
@@ -42,7 +51,8 @@ public readonly ref struct VenueDepth
 
         // Use the quote reserve at the fair price, which differs from the actual reserve during an attack.
         var y = Vec.Sqrt(_x * _y * price);
-        Vec quote = y * Vec.Abs(root - 1), tokenValue = y * Vec.Abs(1 - 1 / root);
+        var quote = y * Vec.Abs(root - 1);
+        var tokenValue = y * Vec.Abs(1 - 1 / root);
         var loss = TwapManipulation.Loss(y, multiple);
         if (_isLadder.Any)
         {
@@ -146,7 +156,8 @@ public readonly ref struct VenueDepth
     {
         var above = Vec.Max(price, _spot);
         var below = Vec.Min(price, _spot);
-        Vec quoteIn = _buy.InputUntilPrice(above), baseIn = _sell.InputUntilPrice(below);
+        var quoteIn = _buy.InputUntilPrice(above);
+        var baseIn = _sell.InputUntilPrice(below);
         return (quoteIn - _sell.AmountOut(baseIn), _buy.AmountOut(quoteIn) - baseIn);
     }
 }

@@ -21,7 +21,8 @@ namespace ScenarioGrid.Models.Parts.Trading;
 /// <param name="arbitrageLag">Ticks until arbitrageurs respond to an order, or -1 if there is no arbitrage.</param>
 public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
 {
-    private const double MinMultiple = 1e-6, MaxMultiple = 1e6;
+    private const double MinMultiple = 1e-6;
+    private const double MaxMultiple = 1e6;
 
     /// <summary>Market price.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price");
@@ -159,9 +160,12 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
     /// <summary>Publishes the tick's inflows, outflows, volume and fees.</summary>
     public void Publish(int i, in Flows flows)
     {
-        (BaseIn[i], BaseOut[i]) = (flows.BaseIn, flows.BaseOut);
-        (QuoteIn[i], QuoteOut[i]) = (flows.QuoteIn, flows.QuoteOut);
-        (Volume[i], Fees[i]) = (flows.Volume, flows.Fees);
+        BaseIn[i] = flows.BaseIn;
+        BaseOut[i] = flows.BaseOut;
+        QuoteIn[i] = flows.QuoteIn;
+        QuoteOut[i] = flows.QuoteOut;
+        Volume[i] = flows.Volume;
+        Fees[i] = flows.Fees;
     }
 
     /// <summary>Returns the combined liquidity multiplier of shocks and the market regime.</summary>
@@ -182,8 +186,10 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
             return 0;
         }
 
-        (SoldBase[i], Proceeds[i]) = (sold.In, sold.Out);
-        (SpentQuote[i], BoughtBase[i]) = (bought.In, bought.Out);
+        SoldBase[i] = sold.In;
+        Proceeds[i] = sold.Out;
+        SpentQuote[i] = bought.In;
+        BoughtBase[i] = bought.Out;
         SellFill[i] = OrderFill.Share(sold.In, Sell[i]);
         BuyFill[i] = OrderFill.Share(bought.In, Buy[i]);
         AverageSellPrice[i] = Vec.Select(sold.In > 0, sold.Out / sold.In, best.Bid);

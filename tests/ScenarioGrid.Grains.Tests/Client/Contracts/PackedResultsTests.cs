@@ -26,7 +26,8 @@ public sealed class PackedResultsTests
     public void A_damaged_entry_is_either_read_or_rejected_as_invalid_data() =>
         Gen.Select(Gen.Int[0, 400], Gen.Byte, Gen.Int[0, 400]).Sample((offset, value, cut) =>
         {
-            var entry = PackedResults.Pack([.. Enumerable.Range(0, 9).Select(c => JobStoreFixture.Result(c).ToBytes())]);
+            var entry = PackedResults.Pack(
+                [.. Enumerable.Range(0, 9).Select(c => JobStoreFixture.Result(c).ToBytes())]);
             entry[offset % entry.Length] = value;
             var damaged = entry[..Math.Min(entry.Length, cut)];
             var results = PackedResults.ReadOrEmpty(damaged);

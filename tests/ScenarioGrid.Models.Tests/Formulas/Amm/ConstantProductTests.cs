@@ -105,7 +105,8 @@ public class ConstantProductTests
                 var y = x * spot;
                 var fair = spot * move;
                 var trade = ConstantProduct.ArbitrageTo(x, y, gamma, fair);
-                double quoteIn = trade.QuoteIn[0], baseIn = trade.BaseIn[0];
+                var quoteIn = trade.QuoteIn[0];
+                var baseIn = trade.BaseIn[0];
                 if (quoteIn > 0)
                 {
                     var marginal = (y + gamma * quoteIn) * (y + gamma * quoteIn) / (x * y) / gamma;
@@ -127,7 +128,8 @@ public class ConstantProductTests
         Gen.Select(Gen.Double[0.3, 3], Gen.Double[0.5, 1.5], Gen.Double[0.95, 0.9999]).Sample((move, size, gamma) =>
         {
             var trade = ConstantProduct.ArbitrageTo(1000.0, 1000.0, gamma, move);
-            double quote = trade.QuoteIn[0] * size, coin = trade.BaseIn[0] * size;
+            var quote = trade.QuoteIn[0] * size;
+            var coin = trade.BaseIn[0] * size;
             var profit = ConstantProduct.AmountOut(quote, 1000, 1000, gamma)[0] * move - quote
                 + ConstantProduct.AmountOut(coin, 1000, 1000, gamma)[0] - coin * move;
             Assert.True(profit <= trade.Profit[0] + 1e-9, $"{profit:R} > {trade.Profit[0]:R}");

@@ -43,7 +43,9 @@ public partial class LiquidityGridTests
     [Fact]
     public void Loss_and_efficiency_of_a_range_equal_the_closed_form()
     {
-        double root = Math.Sqrt(2000), low = Math.Sqrt(1800), high = Math.Sqrt(2200);
+        var root = Math.Sqrt(2000);
+        var low = Math.Sqrt(1800);
+        var high = Math.Sqrt(2200);
         ReferenceCases.Check("A36", LiquidityPosition.LossRate(0.8, root, low, high),
             LiquidityPosition.Efficiency(root, low, high));
         Assert.Equal(0, LiquidityPosition.LossRate(0.8, 2 * high, low, high));

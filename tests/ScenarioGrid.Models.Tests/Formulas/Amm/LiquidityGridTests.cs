@@ -34,7 +34,8 @@ public partial class LiquidityGridTests
     [Fact]
     public void Swaps_at_other_fees_and_prices_equal_the_published_ones()
     {
-        var (sale, purchase) = (Full.SellBase(1, 0.9995), Full.BuyBase(1, 0.9995));
+        var sale = Full.SellBase(1, 0.9995);
+        var purchase = Full.BuyBase(1, 0.9995);
         ReferenceCases.Check("A15", sale.Out[0], Tick(sale), purchase.Out[0], Tick(purchase));
         ReferenceCases.Check("A16", Full.SellBase(1, 0.99).Out[0]);
         var highPriceSale = Full.SellBase(Math.Sqrt(10), 0.997);
@@ -44,7 +45,8 @@ public partial class LiquidityGridTests
     [Fact]
     public void Swaps_over_several_positions_equal_the_published_ones()
     {
-        var (sale, purchase) = (Three.SellBase(1, 0.997), Three.BuyBase(1, 0.997));
+        var sale = Three.SellBase(1, 0.997);
+        var purchase = Three.BuyBase(1, 0.997);
         ReferenceCases.Check("A18", sale.Out[0], Tick(sale), purchase.Out[0], Tick(purchase));
         var down = Three.SwapToPrice(1, Math.Sqrt(0.4));
         ReferenceCases.Check("A19", down.Taken[0] / 0.997, down.Out[0]);
@@ -64,11 +66,13 @@ public partial class LiquidityGridTests
         {
             var grid = new LiquidityGrid(bins.Edges, bins.Depths);
             var root = Math.Min(grid.Low + part * (grid.High - grid.Low), grid.High);
-            var (one, both) = (grid.SellBase(root, first), grid.SellBase(root, first + second));
+            var one = grid.SellBase(root, first);
+            var both = grid.SellBase(root, first + second);
             var two = grid.SellBase(one.Root, second);
             Assert.Equal(both.Out[0], one.Out[0] + two.Out[0], 1e-9);
             Assert.Equal(both.Taken[0], one.Taken[0] + two.Taken[0], 1e-9);
-            var (firstBuy, combinedBuy) = (grid.BuyBase(root, first), grid.BuyBase(root, first + second));
+            var firstBuy = grid.BuyBase(root, first);
+            var combinedBuy = grid.BuyBase(root, first + second);
             var secondBuy = grid.BuyBase(firstBuy.Root, second);
             Assert.Equal(combinedBuy.Out[0], firstBuy.Out[0] + secondBuy.Out[0], 1e-9);
             Assert.Equal(combinedBuy.Taken[0], firstBuy.Taken[0] + secondBuy.Taken[0], 1e-9);
@@ -80,7 +84,8 @@ public partial class LiquidityGridTests
         {
             var grid = new LiquidityGrid(bins.Edges, bins.Depths);
             var root = Math.Min(grid.Low + part * (grid.High - grid.Low), grid.High);
-            var (sale, purchase) = (grid.SellBase(root, amount), grid.BuyBase(root, amount));
+            var sale = grid.SellBase(root, amount);
+            var purchase = grid.BuyBase(root, amount);
             Assert.Equal(grid.BaseAt(sale.Root)[0] - grid.BaseAt(root)[0], sale.Taken[0], 1e-9);
             Assert.Equal(grid.QuoteAt(root)[0] - grid.QuoteAt(sale.Root)[0], sale.Out[0], 1e-9);
             Assert.Equal(grid.QuoteAt(purchase.Root)[0] - grid.QuoteAt(root)[0], purchase.Taken[0], 1e-9);
@@ -88,7 +93,8 @@ public partial class LiquidityGridTests
             Assert.InRange(sale.Taken[0], 0, amount);
             Assert.InRange(sale.Root[0], grid.Low, root);
             Assert.InRange(purchase.Root[0], root, grid.High);
-            var (isSold, isSpent) = (sale.Taken[0] > amount - 1e-9, purchase.Taken[0] > amount - 1e-9);
+            var isSold = sale.Taken[0] > amount - 1e-9;
+            var isSpent = purchase.Taken[0] > amount - 1e-9;
             Assert.True(isSold || sale.Root[0] <= grid.Low * (1 + 1e-9), $"{sale} of {amount:R}");
             Assert.True(isSpent || purchase.Root[0] >= grid.High * (1 - 1e-9), $"{purchase} of {amount:R}");
         });

@@ -9,7 +9,9 @@ public class NoiseTraderFlowTests
     {
         var flow = new NoiseTraderFlow(5e7, 1000, 1e6);
         var mean = 1e6 / flow.Trades;
-        var (sum, square, n) = (0.0, 0.0, 200_000);
+        var sum = 0.0;
+        var square = 0.0;
+        var n = 200_000;
         var cap = 0.05 * ConstantProduct.BuyDepth(5e7, 0.01);
         for (var i = 0; i < n; i++)
         {
@@ -21,7 +23,8 @@ public class NoiseTraderFlowTests
 
         Assert.Equal(sum / n, mean, 1e-4 * mean);
         var trades = 7.0;
-        var (first, second) = (0.0, 0.0);
+        var first = 0.0;
+        var second = 0.0;
         for (var i = 0; i < n; i++)
         {
             var value = flow.Sum(trades, (i + 0.5) / n)[0];

@@ -10,9 +10,12 @@ public class StableBasketTests
     public void The_vectorised_curve_matches_the_general_n_coin_formulas() =>
         Gen.Select(Gen.Int[2, 8], Gen.Double[-6, 6], Amplification).Sample((n, tilt, a) =>
         {
-            double x = 1000 * Math.Exp(tilt), y = 1000 * (n - 1), ann = a * n;
+            var x = 1000 * Math.Exp(tilt);
+            double y = 1000 * (n - 1);
+            var ann = a * n;
             double[] all = [x, .. Enumerable.Repeat(1000.0, n - 1)];
-            var (basket, d) = (new StableBasket(ann, n), StableBalances.Invariant(all, ann));
+            var basket = new StableBasket(ann, n);
+            var d = StableBalances.Invariant(all, ann);
             Assert.Equal(d, basket.Invariant(x, y, x + y)[0], 1e-13 * d);
             Assert.Equal(d, basket.Invariant(x, y, 0.7 * d)[0], 1e-13 * d);
             var price = StableBalances.Price(all, 0, 1, ann);
@@ -25,13 +28,20 @@ public class StableBasketTests
     public void A_basket_of_two_coins_matches_the_two_coin_curve() =>
         Gen.Select(Gen.Double[-4, 4], Amplification, Gen.Double[1e-9, 5]).Sample((tilt, a, share) =>
         {
-            double x = 1000 * Math.Exp(tilt), y = 1000;
-            Vec ratio = 1, other = 1, d = StableBalances.Invariant([x, y], 2 * a);
-            var (pair, basket) = (new StablePair(2 * a), new StableBasket(2 * a, 2));
+            var x = 1000 * Math.Exp(tilt);
+            double y = 1000;
+            Vec ratio = 1;
+            Vec other = 1;
+            Vec d = StableBalances.Invariant([x, y], 2 * a);
+            var pair = new StablePair(2 * a);
+            var basket = new StableBasket(2 * a, 2);
             AssertClose(pair.Sell(share * x, x, y, d), basket.Sell(share * x, x, y, d));
             AssertClose(pair.Buy(share * y, x, y, d), basket.Buy(share * y, x, y, d));
-            AssertClose(pair.BalancesAtPrice(Math.Exp(tilt), ref ratio), basket.BalancesAtPrice(Math.Exp(tilt), ref other));
-            Vec u = x / d[0], v = y / d[0], price = pair.Price(x, y, d);
+            AssertClose(
+                pair.BalancesAtPrice(Math.Exp(tilt), ref ratio), basket.BalancesAtPrice(Math.Exp(tilt), ref other));
+            Vec u = x / d[0];
+            Vec v = y / d[0];
+            var price = pair.Price(x, y, d);
             AssertClose((pair.Elasticity(u, v), pair.PricePerShare(u, v, price)),
                 (basket.Elasticity(u, v), basket.PricePerShare(u, v, price)));
 
@@ -69,10 +79,12 @@ public class StableBasketTests
     public void A_swap_preserves_the_invariant_and_a_small_swap_executes_at_the_spot_price() =>
         Gen.Select(Gen.Int[3, 8], Gen.Double[-3, 3], Amplification, Gen.Double[1e-6, 5]).Sample((n, tilt, a, share) =>
         {
-            double x = 1000 * Math.Exp(tilt), y = 1000 * (n - 1);
+            var x = 1000 * Math.Exp(tilt);
+            double y = 1000 * (n - 1);
             var basket = new StableBasket(a * n, n);
             var d = basket.Invariant(x, y, x + y);
-            var (sold, bought) = (basket.Sell(share * x, x, y, d), basket.Buy(share * y, x, y, d));
+            var sold = basket.Sell(share * x, x, y, d);
+            var bought = basket.Buy(share * y, x, y, d);
             Assert.Equal(d[0], basket.Invariant(x * (1 + share), sold.Left, d)[0], 1e-9 * d[0]);
             Assert.Equal(d[0], basket.Invariant(bought.Left, y * (1 + share), d)[0], 1e-9 * d[0]);
             Assert.Equal(y, (sold.Out + sold.Left)[0], 1e-12 * y);
@@ -110,7 +122,9 @@ public class StableBasketTests
             }
 
             Vec start = 1;
-            var (low, high, (x, y)) = (At(-Step), At(Step), basket.BalancesAtPrice(Math.Exp(log), ref start));
+            var low = At(-Step);
+            var high = At(Step);
+            var (x, y) = basket.BalancesAtPrice(Math.Exp(log), ref start);
             var slope = (low.X - high.X) / (2 * Step);
             Assert.Equal(slope, basket.Elasticity(x, y)[0], 1e-3 * slope + 1e-6);
             var perShare = (high.Price - low.Price) / (low.Share - high.Share);

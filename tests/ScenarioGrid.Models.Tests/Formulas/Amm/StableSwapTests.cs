@@ -71,7 +71,8 @@ public class StableSwapTests
     public void The_vectorised_two_coin_curve_matches_the_general_formulas() =>
         Gen.Select(Gen.Double[-6, 6], Amplification, Gen.Double[1e-9, 10]).Sample((tilt, ann, share) =>
         {
-            double x = 1000 * Math.Exp(tilt), y = 1000;
+            var x = 1000 * Math.Exp(tilt);
+            double y = 1000;
             var d = StableBalances.Invariant([x, y], ann);
             Assert.Equal(d, Pair(ann).Invariant(x, y, x + y)[0], 1e-13 * d);
             Assert.Equal(d, Pair(ann).Invariant(x, y, 0.3 * d)[0], 1e-13 * d);
@@ -85,7 +86,8 @@ public class StableSwapTests
     public void A_swap_preserves_the_invariant_and_a_small_swap_executes_at_the_spot_price() =>
         Gen.Select(Gen.Double[-4, 4], Amplification, Gen.Double[1e-6, 5]).Sample((tilt, ann, share) =>
         {
-            double x = 1000 * Math.Exp(tilt), y = 1000;
+            var x = 1000 * Math.Exp(tilt);
+            double y = 1000;
             Vec d = StableBalances.Invariant([x, y], ann);
             var paid = Pair(ann).Sell(share * x, x, y, d).Out[0];
             Assert.Equal(d[0], StableBalances.Invariant([x * (1 + share), y - paid], ann), 1e-9 * d[0]);
@@ -109,7 +111,9 @@ public class StableSwapTests
     public void The_balances_for_a_price_match_a_bisection_search() =>
         Gen.Select(Gen.Double[-3, 0], Amplification).Sample((log, ann) =>
         {
-            double low = 0, high = 100, price = Math.Exp(log);
+            double low = 0;
+            double high = 100;
+            var price = Math.Exp(log);
             for (var step = 0; step < 60; step++)
             {
                 var half = 0.5 * (low + high);
@@ -133,9 +137,11 @@ public class StableSwapTests
             }
 
             const double Step = 1e-5;
-            var (low, high) = (At(share * (1 - Step)), At(share * (1 + Step)));
+            var low = At(share * (1 - Step));
+            var high = At(share * (1 + Step));
             var slope = (low.Price - high.Price) / (high.Share - low.Share);
-            Vec x = share, y = Pair(ann).OtherBalances(share, 1.0);
+            Vec x = share;
+            var y = Pair(ann).OtherBalances(share, 1.0);
             Assert.Equal(slope, Pair(ann).PricePerShare(x, y, At(share).Price)[0], 1e-3 * slope + 1e-6);
         });
 
@@ -187,7 +193,9 @@ public class StableSwapTests
     private static BigInteger ContractInvariant(BigInteger[] x, int ann)
     {
         var n = x.Length;
-        BigInteger sum = x.Aggregate(BigInteger.Add), d = sum, last = 0;
+        var sum = x.Aggregate(BigInteger.Add);
+        var d = sum;
+        BigInteger last = 0;
         while (BigInteger.Abs(d - last) > 1)
         {
             var p = x.Aggregate(d, (p, b) => p * d / (n * b));
@@ -202,7 +210,8 @@ public class StableSwapTests
     {
         var n = x.Length;
         var d = ContractInvariant(x, ann);
-        BigInteger c = d, sum = 0;
+        var c = d;
+        BigInteger sum = 0;
         for (var k = 0; k < n; k++)
         {
             if (k != j)
@@ -214,7 +223,9 @@ public class StableSwapTests
         }
 
         c = c * d / (n * ann);
-        BigInteger shift = sum + d / ann - d, y = d, last = 0;
+        var shift = sum + d / ann - d;
+        var y = d;
+        BigInteger last = 0;
         while (BigInteger.Abs(y - last) > 1)
         {
             last = y;

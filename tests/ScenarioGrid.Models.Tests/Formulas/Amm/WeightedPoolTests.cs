@@ -29,7 +29,8 @@ public class WeightedPoolTests
         Gen.Select(Gen.Double[1e-6, 2], Reserve, Reserve, Weight).Sample((share, x, y, w) =>
         {
             var power = w / (1 - w);
-            var back = WeightedPool.AmountIn(WeightedPool.AmountOut(share * x, x, y, power, 0.997)[0], x, y, power, 0.997)[0];
+            var back = WeightedPool.AmountIn(
+                WeightedPool.AmountOut(share * x, x, y, power, 0.997)[0], x, y, power, 0.997)[0];
             Assert.Equal(share * x, back, 1e-7 * share * x);
         });
 
@@ -42,7 +43,8 @@ public class WeightedPoolTests
 
             // The smaller the remaining reserve, the larger its relative rounding error.
             var rounding = 1e-13 + 1e-15 * y / (y - outgoing);
-            Assert.True(WeightedInvariant.Compute([x * (1 + share), y - outgoing], [w, 1 - w]) >= before * (1 - rounding));
+            Assert.True(
+                WeightedInvariant.Compute([x * (1 + share), y - outgoing], [w, 1 - w]) >= before * (1 - rounding));
         });
 
     [Fact]
@@ -70,7 +72,8 @@ public class WeightedPoolTests
     public void Arbitrage_matches_the_formula_of_CFMMRouter() =>
         Gen.Select(Gen.Double[0.1, 10], Weight, Gen.Double[0.9, 1]).Sample((fair, w, gamma) =>
         {
-            const double Coins = 100, Quote = 300;
+            const double Coins = 100;
+            const double Quote = 300;
             var eta = (1 - w) / w;
             var pays = Math.Max((Math.Pow(gamma * fair * eta * Coins * Math.Pow(Quote, eta), 1 / (eta + 1)) - Quote)
                 / gamma, 0);
@@ -86,7 +89,8 @@ public class WeightedPoolTests
         Gen.Select(Gen.Double[0.3, 3], Gen.Double[0.5, 1.5], Weight).Sample((fair, size, w) =>
         {
             var trade = WeightedPool.ArbitrageTo(1000.0, 1000.0, w, 0.997, fair);
-            double quote = trade.QuoteIn[0] * size, coin = trade.BaseIn[0] * size;
+            var quote = trade.QuoteIn[0] * size;
+            var coin = trade.BaseIn[0] * size;
             var profit = WeightedPool.AmountOut(quote, 1000, 1000, (1 - w) / w, 0.997)[0] * fair - quote
                 + WeightedPool.AmountOut(coin, 1000, 1000, w / (1 - w), 0.997)[0] - coin * fair;
             Assert.True(profit <= trade.Profit[0] + 1e-9, $"{profit:R} > {trade.Profit[0]:R}");

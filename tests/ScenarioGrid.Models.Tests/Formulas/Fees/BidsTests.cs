@@ -13,7 +13,9 @@ public class BidsTests
     public void The_second_lowest_margin_matches_a_direct_sum_over_bidder_counts() =>
         Gen.Double[0.02, 30].Sample(bidders =>
         {
-            var (term, sum, all) = (Math.Exp(-bidders), 0.0, 0.0);
+            var term = Math.Exp(-bidders);
+            var sum = 0.0;
+            var all = 0.0;
             for (var n = 1; n < 200; n++)
             {
                 term *= bidders / n;
@@ -46,7 +48,8 @@ public class BidsTests
         Gen.Select(Gen.Double[0.2, 5], Gen.Double[0.3, 2]).Sample((bid, spread) =>
         {
             const double Step = 1e-5;
-            var (low, high) = (Included(bid, 1 - Step, spread), Included(bid, 1 + Step, spread));
+            var low = Included(bid, 1 - Step, spread);
+            var high = Included(bid, 1 + Step, spread);
             var share = Included(bid, 1, spread);
             Assert.Equal((low - high) / (2 * Step * share), Bids.Elasticity(share, spread)[0], 1e-5);
         });

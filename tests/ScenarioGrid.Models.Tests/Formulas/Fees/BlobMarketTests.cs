@@ -4,7 +4,8 @@ namespace ScenarioGrid.Models.Tests.Formulas.Fees;
 
 public class BlobMarketTests
 {
-    private const long Target = 6 * BlobMarket.BlobGas, Max = 9 * BlobMarket.BlobGas;
+    private const long Target = 6 * BlobMarket.BlobGas;
+    private const long Max = 9 * BlobMarket.BlobGas;
 
     private static readonly BlobMarket Prague = new(6, 9, BaseFee.PragueUpdateFraction, 0.5, 1);
 
@@ -15,7 +16,8 @@ public class BlobMarketTests
     public void The_fee_converges_to_the_level_at_which_demand_equals_the_target(double demand)
     {
         var level = Math.Log(1e9 * demand * demand);
-        Vec shortTicks = Math.Log(1e9), longTick = shortTicks;
+        Vec shortTicks = Math.Log(1e9);
+        var longTick = shortTicks;
         for (var tick = 0; tick < 1000; tick++)
         {
             shortTicks = Prague.Next(shortTicks, 1, demand, 1);

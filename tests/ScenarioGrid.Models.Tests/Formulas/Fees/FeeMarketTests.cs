@@ -41,7 +41,8 @@ public class FeeMarketTests
     public void Fast_forwarding_matches_clearing_every_slot() =>
         Gen.Select(Gen.Double[0.05, 10], Gen.Double[0.5, 1], Gen.Int[26, 900]).Sample((demand, proposing, slots) =>
         {
-            FeeMarket.State slot = Calm(), level = Calm();
+            var slot = Calm();
+            var level = Calm();
             for (var i = 0; i < slots; i++)
             {
                 Market.Clear(ref slot, 1, demand, proposing);
@@ -55,7 +56,8 @@ public class FeeMarketTests
     [Fact]
     public void A_slot_that_clears_the_backlog_is_not_treated_as_equilibrium()
     {
-        FeeMarket.State slot = Calm(), level = Calm();
+        var slot = Calm();
+        var level = Calm();
         for (var i = 0; i < 32; i++)
         {
             Market.Clear(ref slot, 1, 460.0 / 87, 1);
@@ -70,13 +72,17 @@ public class FeeMarketTests
         Gen.Select(Gen.Double[0.001, 0.4], Gen.Int[1, 400]).Sample((demand, slots) =>
         {
             var market = new FeeMarket(2, 8, 0.5, 20, Keep, feeMin: 5);
-            FeeMarket.State slot = Calm(), level = Calm();
-            var (used, paid) = (0.0, 0.0);
+            var slot = Calm();
+            var level = Calm();
+            var used = 0.0;
+            var paid = 0.0;
             for (var i = 0; i < slots; i++)
             {
-                (slot.Used, slot.Paid) = (0, 0);
+                slot.Used = 0;
+                slot.Paid = 0;
                 market.Clear(ref slot, 1, demand, 1);
-                (used, paid) = (used + slot.Used[0], paid + slot.Paid[0]);
+                used = used + slot.Used[0];
+                paid = paid + slot.Paid[0];
             }
 
             market.ClearWithFastForward(ref level, slots, demand, 1);
@@ -94,7 +100,8 @@ public class FeeMarketTests
             Market.ClearWithFastForward(ref state, 1, demand, proposing);
 
             Assert.Equal(waiting + demand, state.Demanded[0], 1e-12 * state.Demanded[0]);
-            Assert.Equal(state.Demanded[0], state.Used[0] + state.Waiting[0] + state.Dropped[0], 1e-12 * state.Demanded[0]);
+            Assert.Equal(
+                state.Demanded[0], state.Used[0] + state.Waiting[0] + state.Dropped[0], 1e-12 * state.Demanded[0]);
             Assert.True(state.Used[0] <= 2 * proposing && state.Dropped[0] >= 0);
         });
 
@@ -117,7 +124,8 @@ public class FeeMarketTests
             var fee = Math.Pow(10, exponent);
             var state = Calm() with { Fee = fee };
             Market.Clear(ref state, 1, demand, 1);
-            Assert.InRange(state.Fee[0], Math.Max(fee * 0.875, FeeMarket.ProtocolMinFee) * (1 - 1e-15), fee * (1.125 + 1e-15));
+            Assert.InRange(
+                state.Fee[0], Math.Max(fee * 0.875, FeeMarket.ProtocolMinFee) * (1 - 1e-15), fee * (1.125 + 1e-15));
         });
 
     [Fact]
@@ -135,14 +143,17 @@ private static FeeMarket.State Calm() => new() { Fee = 20, DemandFactor = 1 };
 
 private static (double Fee, double Waiting, double Used) Simulate(double demand, double proposing, int slots)
     {
-        var (fee, waiting, used) = (20.0, 0.0, 0.0);
+        var fee = 20.0;
+        var waiting = 0.0;
+        var used = 0.0;
         for (var slot = 0; slot < slots; slot++)
         {
             var want = demand * Math.Pow(fee / 20, -0.5) + waiting;
             var filled = Math.Min(2 * proposing, want);
             var next = fee * (1 + (filled - proposing) / 8);
             waiting = (want - filled) * Math.Min(Math.Pow(next / fee, -0.5), 1) * Keep;
-            (fee, used) = (next, used + filled);
+            fee = next;
+            used = used + filled;
         }
 
         return (fee, waiting, used);

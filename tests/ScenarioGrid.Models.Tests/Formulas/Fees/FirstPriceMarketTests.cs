@@ -61,7 +61,8 @@ public class FirstPriceMarketTests
         Gen.Select(Gen.Double[0.01, 20], Gen.Double[1, 3], Gen.Double[0, 40], Gen.Int[1, 20])
             .Sample((demand, more, waiting, slots) =>
             {
-                FeeMarket.State low = Calm() with { Waiting = waiting }, high = low;
+                var low = Calm() with { Waiting = waiting };
+                var high = low;
                 Market.Clear(ref low, slots, demand, 1);
                 Market.Clear(ref high, slots, demand * more, 1);
                 Assert.True(high.Fee[0] >= low.Fee[0] * (1 - 1e-12));

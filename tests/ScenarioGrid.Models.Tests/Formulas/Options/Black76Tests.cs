@@ -39,7 +39,8 @@ public class Black76Tests
     public void Prices_satisfy_put_call_parity() =>
         Gen.Select(Gen.Double[-2, 2], Gen.Double[0.001, 4]).Sample((log, deviation) =>
         {
-            double forward = 100, strike = forward * Math.Exp(-log);
+            double forward = 100;
+            var strike = forward * Math.Exp(-log);
             var call = Black76.Price(forward, strike, log, deviation, 1, out var callDelta)[0];
             var put = Black76.Price(forward, strike, log, deviation, -1, out var putDelta)[0];
             Assert.Equal(forward - strike, call - put, 1e-12 * (forward + strike));
@@ -55,7 +56,8 @@ public class Black76Tests
     public void Delta_is_the_slope_of_the_price(double sign, double strike)
     {
         const double Step = 1e-3;
-        double up = Price(sign, 100 + Step, strike, 0.6, 0.1), down = Price(sign, 100 - Step, strike, 0.6, 0.1);
+        var up = Price(sign, 100 + Step, strike, 0.6, 0.1);
+        var down = Price(sign, 100 - Step, strike, 0.6, 0.1);
         var slope = (up - down) / (2 * Step);
         Black76.Price(100, strike, Math.Log(100 / strike), 0.6 * Math.Sqrt(0.1), sign, out var delta);
         Assert.Equal(slope, delta[0], 1e-7);

@@ -36,7 +36,8 @@ public class DeriveMarginTests
     {
         var reference = PortfolioMarginRules.Tested;
         var regular = DeriveMarginRules.CreateScenarios(0.18).Where(scenario => scenario.Weight == 1);
-        var tails = reference.TailScenarios.Select(f => new DeriveScenario(f.Multiple - 1, DeriveVolatilityShock.Up, f.Weight));
+        var tails = reference.TailScenarios.Select(
+            f => new DeriveScenario(f.Multiple - 1, DeriveVolatilityShock.Up, f.Weight));
         var margin = new DeriveMargin(
             new() { Scenarios = [.. regular, .. tails], VolatilityDown = 0.275, MinVolatilityUp = 0.45 });
         var anyOption = Gen.Select(Gen.Double[-5, 5], Gen.Double[0, 200], Gen.Bool, Gen.Double[0.2, 1.5]);

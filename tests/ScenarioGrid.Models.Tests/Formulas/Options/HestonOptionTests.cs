@@ -65,7 +65,8 @@ public class HestonOptionTests
         var option = new HestonOption(Month, Constant(0.6), 12, new NormalJumps(-0.05, 0.12), 0.36);
         var price = option.Price(100, strike, 0.36, sign)[0];
         Assert.Equal(expected, price, 1e-12);
-        Assert.Equal(volatility, ImpliedVolatility.ComputeStdDev(price, 100, strike, sign)[0] / Math.Sqrt(Month), 1e-11);
+        Assert.Equal(volatility, ImpliedVolatility.ComputeStdDev(price, 100, strike, sign)[0] / Math.Sqrt(Month),
+            1e-11);
     }
 
     [Fact]

@@ -52,7 +52,8 @@ public class ImpliedVolatilityTests
     public void The_solver_inverts_the_Black_76_formula() =>
         Gen.Select(Gen.Double[-3, 3], Gen.Double[0.01, 5], Gen.Bool).Sample((log, deviation, isCall) =>
         {
-            var (strike, sign) = (100 * Math.Exp(-log), isCall ? 1 : -1);
+            var strike = 100 * Math.Exp(-log);
+            var sign = isCall ? 1 : -1;
             var price = Black76.Price(100, strike, Math.Log(100 / strike), deviation, sign, out _)[0];
             var found = ImpliedVolatility.ComputeStdDev(price, 100, strike, sign)[0];
             var vega = 100 * Math.Exp(-0.5 * Math.Pow(log / deviation + 0.5 * deviation, 2)) * 0.3989422804014327;

@@ -113,16 +113,19 @@ public class OptionGreeksTests
     public void Value_and_delta_match_a_binomial_tree(double sign, double strike, double years, double volatility)
     {
         const int steps = 801;
-        var (rate, yield) = (0.05, 0.02);
+        var rate = 0.05;
+        var yield = 0.02;
         double Lattice(double price)
         {
             var deviation = volatility * Math.Sqrt(years);
             var d1 = (Math.Log(price / strike) + (rate - yield) * years) / deviation + deviation / 2;
             double Invert(double z) => 0.5 + Math.Sign(z) * Math.Sqrt(
                 0.25 - 0.25 * Math.Exp(-Math.Pow(z / (steps + 1 / 3.0 + 0.1 / (steps + 1)), 2) * (steps + 1 / 6.0)));
-            var (p, q) = (Invert(d1 - deviation), Invert(d1));
+            var p = Invert(d1 - deviation);
+            var q = Invert(d1);
             var growth = Math.Exp((rate - yield) * years / steps);
-            var (up, down) = (growth * q / p, growth * (1 - q) / (1 - p));
+            var up = growth * q / p;
+            var down = growth * (1 - q) / (1 - p);
             double[] values = [.. Enumerable.Range(0, steps + 1).Select(k =>
                 Math.Max(sign * (price * Math.Pow(up, k) * Math.Pow(down, steps - k) - strike), 0))];
             for (var n = steps; n > 0; n--)

@@ -35,7 +35,8 @@ public class DepthShapeTests
             (power, used, end, isAsk) =>
             {
                 var shape = new DepthShape(0.02, power, isAsk);
-                ShapedSide whole = new(shape, 2000, 100, 100), rest = new(shape, 2000, 100, 100 * (1 - used));
+                ShapedSide whole = new(shape, 2000, 100, 100);
+                ShapedSide rest = new(shape, 2000, 100, 100 * (1 - used));
                 Assert.Equal(100 * used, whole.BaseTo(rest.From)[0], 1e-10);
                 var u = new Vec(Math.Max(end, rest.From[0]));
                 var baseAmount = whole.BaseTo(u) - whole.BaseTo(rest.From);

@@ -25,7 +25,8 @@ public class PostedOrdersTests
         var first = Gamma * 2000 / Math.Sqrt(1.01);
         for (var k = 0; k < 4; k++)
         {
-            var (start, end) = (1000 * Math.Pow(1.01, 0.5 * k), 1000 * Math.Pow(1.01, 0.5 * (k + 1)));
+            var start = 1000 * Math.Pow(1.01, 0.5 * k);
+            var end = 1000 * Math.Pow(1.01, 0.5 * (k + 1));
             var rate = first / Math.Pow(1.01, k);
             Assert.Equal(rate, orders.NextRate(start)[0], 1e-9);
             Assert.Equal(rate, orders.LastRate(end)[0], 1e-9);

@@ -19,7 +19,8 @@ public class BirthDeathTests
             {
                 // The mean time h(i) from i to k satisfies (n-i) up (h(i+1) - h(i)) + i down (h(i-1) - h(i)) = -1.
                 var first = BirthDeath.MeanFirstPassageTime(n, k, up, down);
-                var h = Enumerable.Range(0, k + 1).Select(i => first - BirthDeath.MeanFirstPassageTime(n, i, up, down)).ToArray();
+                var h = Enumerable.Range(0, k + 1).Select(i => first - BirthDeath.MeanFirstPassageTime(n, i, up, down))
+                    .ToArray();
                 for (var i = 0; i < k; i++)
                 {
                     var flow = (n - i) * up * (h[i + 1] - h[i]) + (i > 0 ? i * down * (h[i - 1] - h[i]) : 0);

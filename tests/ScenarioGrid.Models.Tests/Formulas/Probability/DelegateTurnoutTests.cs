@@ -23,7 +23,8 @@ public class DelegateTurnoutTests
             var expected = 0.0;
             for (var voters = 0; voters < 256; voters++)
             {
-                var (votes, weight) = (0.0, 1.0);
+                var votes = 0.0;
+                var weight = 1.0;
                 for (var j = 0; j < 8; j++)
                 {
                     var isVoting = (voters >> j & 1) == 1;

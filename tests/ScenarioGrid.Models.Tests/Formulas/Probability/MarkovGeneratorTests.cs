@@ -9,7 +9,9 @@ public class MarkovGeneratorTests
     [Fact]
     public void A_two_state_chain_matches_the_closed_form()
     {
-        double[] rates = [0, 2, 30, 0], transition = new double[4], share = new double[2];
+        double[] rates = [0, 2, 30, 0];
+        var transition = new double[4];
+        var share = new double[2];
         MarkovGenerator.Transition(rates, 2, 1.0 / 365, transition);
         MarkovGenerator.Stationary(rates, 2, share);
 
@@ -47,7 +49,8 @@ public class MarkovGeneratorTests
     {
         var share = new double[3];
         MarkovGenerator.Stationary(rates, 3, share);
-        var (p, day) = (Transition(rates, 1000), Transition(rates, 1.0 / 365));
+        var p = Transition(rates, 1000);
+        var day = Transition(rates, 1.0 / 365);
         for (var state = 0; state < 3; state++)
         {
             Assert.Equal(share[state], p[state], 1e-7);
@@ -63,7 +66,8 @@ public class MarkovGeneratorTests
     public void Invalid_rates_are_rejected()
     {
         Assert.Throws<ArgumentOutOfRangeException>(() => Transition([0, -1, 0, 0, 0, 0, 0, 0, 0], 1));
-        Assert.Throws<ArgumentOutOfRangeException>(() => MarkovGenerator.Stationary(new double[400], 20, new double[20]));
+        Assert.Throws<ArgumentOutOfRangeException>(
+            () => MarkovGenerator.Stationary(new double[400], 20, new double[20]));
         Assert.Throws<ArgumentException>(() => MarkovGenerator.Stationary([0, 1, 0, 0], 2, new double[2]));
     }
 

@@ -69,7 +69,8 @@ public class QuadraticExponentialTests
     private static (double[] Variances, double[] Growths) Sample(
         QuadraticExponential scheme, double start, double multiple)
     {
-        var (variances, growths) = (new double[Count * Vec.MaxWidth], new double[Count * Vec.MaxWidth]);
+        var variances = new double[Count * Vec.MaxWidth];
+        var growths = new double[Count * Vec.MaxWidth];
         for (var n = 0; n < variances.Length / Vec.Width; n++)
         {
             var (index, path) = Math.DivRem(n * Vec.Width, Vec.MaxWidth);

@@ -34,5 +34,6 @@ public class SortingNetworkTests
         }, iter: 20);
 
     [Fact]
-    public void Thirty_two_rows_take_191_comparisons() => Assert.Equal(2 * 191, SortingNetwork.CreateComparisons(32).Length);
+    public void Thirty_two_rows_take_191_comparisons() =>
+        Assert.Equal(2 * 191, SortingNetwork.CreateComparisons(32).Length);
 }

@@ -10,7 +10,9 @@ internal static class ChoiceSimulation
     public static double MeanTime(int servers, int choices, double load, int events, ulong seed = 1)
     {
         var queues = new int[servers];
-        var (inSystem, sum, counted) = (0, 0.0, 0);
+        var inSystem = 0;
+        var sum = 0.0;
+        var counted = 0;
         var state = seed * 0x9E3779B97F4A7C15;
         var picked = new int[choices];
         for (var e = 0; e < events; e++)

@@ -8,7 +8,9 @@ public class PhaseServiceTests
     public void The_mixture_has_the_requested_mean_and_variability() => Gen.Double[0.05, 25].Sample(variability =>
     {
         var service = new PhaseService(variability);
-        var (p, less, more) = (service.MaxPhasesProbability, service.MinPhases, service.MaxPhases);
+        var p = service.MaxPhasesProbability;
+        var less = service.MinPhases;
+        var more = service.MaxPhases;
         Assert.InRange(p, 0, 1);
         var mean = (1 - p) * less + p * more;
         var variance = p * (1 - p) * (more - less) * (more - less);

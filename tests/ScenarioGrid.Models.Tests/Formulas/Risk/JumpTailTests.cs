@@ -26,7 +26,8 @@ public class JumpTailTests
     [InlineData(0.9, 0, 1)]
     [InlineData(0, 0, 1)]
     public void Without_jumps_the_shortfall_ratio_is_1(double volatility, double intensity, double expected) =>
-        Assert.Equal(expected, new JumpTail(Day, volatility, intensity, new NormalJumps(0, 0.1)).ShortfallRatio(0.01), 1e-12);
+        Assert.Equal(expected, new JumpTail(Day, volatility, intensity, new NormalJumps(0, 0.1)).ShortfallRatio(0.01),
+            1e-12);
 
     /// <summary>With more than 745 expected jumps, the probability of no jump underflows a double.</summary>
     [Theory]

@@ -54,7 +54,10 @@ public class PerpetualLiquidationTests
     [Fact]
     public void A_loss_passes_down_the_waterfall_until_it_is_covered()
     {
-        Vec loss = 1.6e6, fund = 1e6, vault = 0.25e6, profits = 5e6;
+        Vec loss = 1.6e6;
+        Vec fund = 1e6;
+        Vec vault = 0.25e6;
+        Vec profits = 5e6;
         fund -= Waterfall.Pay(ref loss, fund);
         vault -= Waterfall.Pay(ref loss, vault);
         var deleveraged = Waterfall.Pay(ref loss, 0.2e6);

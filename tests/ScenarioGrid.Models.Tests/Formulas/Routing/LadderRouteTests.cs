@@ -26,7 +26,8 @@ public class LadderRouteTests
             (one, two, exchange) =>
             {
                 // A tenth of the bins are gaps.
-                double[] first = CumulativeDepths(one), second = CumulativeDepths(two);
+                var first = CumulativeDepths(one);
+                var second = CumulativeDepths(two);
                 var depths = Depths(first, second, exchange);
                 for (var point = 0; point < Points; point++)
                 {
@@ -71,14 +72,16 @@ public class LadderRouteTests
         double[] first, double[] second, double exchange, double price = 1, double otherPrice = 1)
     {
         Span<Vec> inputs = stackalloc Vec[Points];
-        LiquidityLadder one = Ladder(first, price), two = Ladder(second, otherPrice);
+        var one = Ladder(first, price);
+        var two = Ladder(second, otherPrice);
         LadderRoute.InputsUntil(one, two, exchange, LiquidityLadder.SellRoots, inputs);
         return [.. inputs.ToArray().Select(d => d[0])];
     }
 
     private static double RouteRootAfter(double[] first, double[] second, double exchange, double input)
     {
-        LiquidityLadder one = Ladder(first), two = Ladder(second);
+        var one = Ladder(first);
+        var two = Ladder(second);
         Vec net = Math.Max(input, 0);
         return (one.RootAfter(net) * two.RootAfter(one.AmountOut(net) * exchange))[0];
     }

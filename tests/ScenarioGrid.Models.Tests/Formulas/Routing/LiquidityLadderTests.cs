@@ -62,7 +62,8 @@ public class LiquidityLadderTests
                 var paid = amounts.Select(a => Read(isSell, price, depths, l => l.AmountOut(a)[0])).ToArray();
                 var roots = amounts.Select(a => Read(isSell, price, depths, l => l.RootAfter(a)[0])).ToArray();
                 Assert.True(paid[0] <= paid[1] && paid[1] <= paid[2] && roots[0] <= roots[1] && roots[1] <= roots[2]);
-                var (first, second) = (amounts[1] - amounts[0], amounts[2] - amounts[1]);
+                var first = amounts[1] - amounts[0];
+                var second = amounts[2] - amounts[1];
                 var slack = 1e-9 * (1 + paid[2]) * (first + second);
                 Assert.True((paid[2] - paid[1]) * first <= (paid[1] - paid[0]) * second + slack);
             });

@@ -54,7 +54,8 @@ public class WaterFillingTests
     public void Moving_input_between_two_venues_never_increases_the_output() =>
         Gen.Select(Cases, Gen.Int[0, 6], Gen.Int[0, 6], Gen.Double[0, 1]).Sample((c, from, to, share) =>
         {
-            (from, to) = (from % c.Venues.Length, to % c.Venues.Length);
+            from = from % c.Venues.Length;
+            to = to % c.Venues.Length;
             var (amounts, best) = Solve(c.Venues, s => s.Solve(c.Order));
             var moved = Math.Min(share * amounts[from], (c.Venues[to].Cap ?? double.MaxValue) - amounts[to]);
             var other = Read(c.Venues, s =>
@@ -72,7 +73,8 @@ public class WaterFillingTests
         Cases.Sample(c =>
         {
             // Bisect on the common marginal price of all venues.
-            double low = 0, high = 1e9;
+            double low = 0;
+            var high = 1e9;
             double Taken(double w) => c.Venues.Sum(v => Math.Min(v.Cap ?? double.PositiveInfinity, v.Until(w)));
             for (var step = 0; step < 200; step++)
             {
@@ -158,7 +160,8 @@ public class WaterFillingTests
     public void The_cost_of_a_delay_shifts_input_to_the_other_venue()
     {
         Venue[] venues = [new(1000, 1, 0.997, null, null), new(1000, 1, 0.997, null, null)];
-        Vec[] gas = [0.0, 0.0], keep = [0.99, 1.0];
+        Vec[] gas = [0.0, 0.0];
+        Vec[] keep = [0.99, 1.0];
         var (amounts, _) = Solve(venues, s => s.SolveNetOfCosts(20.0, gas, keep));
         Assert.Equal(20, amounts.Sum(), 1e-9);
         Assert.InRange(amounts[1] - amounts[0], 4.5, 5.5);

@@ -32,7 +32,8 @@ public class ManipulationPlanTests
             (averaging, log, window, held, limit) =>
             {
                 held = averaging < Averaging.ExponentialGeometric ? Math.Min(held, window) : held;
-                var (mean, weight) = (0.0, 1 - Math.Exp(-1.0 / window));
+                var mean = 0.0;
+                var weight = 1 - Math.Exp(-1.0 / window);
                 for (var block = 1; block <= held; block++)
                 {
                     var recorded = Math.Min(block * limit, log);
@@ -52,7 +53,8 @@ public class ManipulationPlanTests
         Gen.Select(Means, Gen.Double[1.01, 1.6], Gen.Int[2, 200], Gen.Int[1, 80], Gen.Double[0.01, 1]).Sample(
             (averaging, target, window, held, limit) =>
             {
-                var q = ManipulationPlan.RequiredSpotMultiple((double)averaging, target, window, held, limit, out var reachable)[0];
+                var q = ManipulationPlan.RequiredSpotMultiple(
+                    (double)averaging, target, window, held, limit, out var reachable)[0];
                 var wanted = averaging is Averaging.Arithmetic or Averaging.ExponentialArithmetic
                     ? target - 1
                     : Math.Log(target);
@@ -60,7 +62,8 @@ public class ManipulationPlanTests
                 Assert.Equal(maxMove >= wanted, reachable.All);
                 if (reachable.All)
                 {
-                    Equal(wanted, ManipulationPlan.OracleMove((double)averaging, Math.Log(q), window, held, limit)[0], 1e-7);
+                    Equal(wanted, ManipulationPlan.OracleMove((double)averaging, Math.Log(q), window, held, limit)[0],
+                        1e-7);
                     Assert.True(q >= Spot(averaging, target, window, held) * (1 - 1e-9));
                 }
             });
@@ -71,8 +74,10 @@ public class ManipulationPlanTests
             (target, window, held, limit) => Assert.All(
                 new[] { Averaging.Geometric, Averaging.ExponentialGeometric }, averaging =>
                 {
-                    var up = ManipulationPlan.RequiredSpotMultiple((double)averaging, target, window, held, limit, out var rises)[0];
-                    var down = ManipulationPlan.RequiredSpotMultiple((double)averaging, 1 / target, window, held, limit, out var falls)[0];
+                    var up = ManipulationPlan.RequiredSpotMultiple(
+                        (double)averaging, target, window, held, limit, out var rises)[0];
+                    var down = ManipulationPlan.RequiredSpotMultiple(
+                        (double)averaging, 1 / target, window, held, limit, out var falls)[0];
                     Assert.Equal(rises.All, falls.All);
                     Equal(1, up * down, 1e-9);
                 }));
@@ -93,13 +98,16 @@ public class ManipulationPlanTests
             (averaging, target, window, held, limit) =>
             {
                 held = averaging < Averaging.ExponentialGeometric ? Math.Min(held, window) : held;
-                var q = ManipulationPlan.RequiredSpotMultiple((double)averaging, target, window, held, limit, out var reachable)[0];
+                var q = ManipulationPlan.RequiredSpotMultiple(
+                    (double)averaging, target, window, held, limit, out var reachable)[0];
                 if (!reachable.All)
                 {
                     return;
                 }
 
-                var (mean, weight, log) = (0.0, 1 - Math.Exp(-1.0 / window), Math.Log(q));
+                var mean = 0.0;
+                var weight = 1 - Math.Exp(-1.0 / window);
+                var log = Math.Log(q);
                 var isOfPrice = averaging is Averaging.Arithmetic or Averaging.ExponentialArithmetic;
                 for (var block = 1; block <= held; block++)
                 {
@@ -118,13 +126,16 @@ public class ManipulationPlanTests
     {
         foreach (var off in new[] { 0, 1e-9, 1e-7, 1e-5 })
         {
-            var (mean, weight, limit) = (0.0, 1 - Math.Exp(-1 / 100.0), 0.01 + off);
+            var mean = 0.0;
+            var weight = 1 - Math.Exp(-1 / 100.0);
+            var limit = 0.01 + off;
             for (var block = 1; block <= 50; block++)
             {
                 mean += weight * (Math.Exp(-block * limit) - 1 - mean);
             }
 
-            Equal(mean, ManipulationPlan.OracleMove((double)Averaging.ExponentialArithmetic, -5.0, 100, 50, -limit)[0], 1e-5);
+            Equal(mean, ManipulationPlan.OracleMove((double)Averaging.ExponentialArithmetic, -5.0, 100, 50, -limit)[0],
+                1e-5);
         }
     }
 
@@ -136,7 +147,8 @@ public class ManipulationPlanTests
         var limit = 9116 * Math.Log(1.0001);
         bool Reaches(int held)
         {
-            ManipulationPlan.RequiredSpotMultiple((double)Averaging.Geometric, 1.35, 150, held, limit, out var reachable);
+            ManipulationPlan.RequiredSpotMultiple(
+                (double)Averaging.Geometric, 1.35, 150, held, limit, out var reachable);
             return reachable.All;
         }
 

@@ -4,7 +4,8 @@ namespace ScenarioGrid.Models.Tests.Formulas.Security;
 
 public class RestakingGraphTests
 {
-    private const double Value = 18, Stake = 60;
+    private const double Value = 18;
+    private const double Stake = 60;
 
     /// <summary>Six operators with a stake of 10 each, and three services worth 8, 7 and 3.</summary>
     private static readonly RestakingGraph Graph = new([.. Enumerable.Repeat(1 / 6.0, 6)],

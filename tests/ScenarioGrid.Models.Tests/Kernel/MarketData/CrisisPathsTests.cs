@@ -53,7 +53,8 @@ public class CrisisPathsTests
     {
         var points = CrisisPaths.Points(r.Shape, r.Asset);
         var bars = CrisisPaths.Bars(r.Shape, r.Asset);
-        var (open, low) = (0.0, 0.0);
+        var open = 0.0;
+        var low = 0.0;
         for (var bar = 0; bar < bars.Count; bar++)
         {
             var (change, _, lowest) = bars[bar];

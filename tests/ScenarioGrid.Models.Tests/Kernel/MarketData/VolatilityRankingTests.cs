@@ -22,7 +22,8 @@ public class VolatilityRankingTests
         // The normalised squares are 0.5, 2, 0.5 and (9, 1, 2.25) / 4.083. Their sums are 2.70, 2.24 and 1.05.
         Assert.Equal([0, 2, 1], Ranked(Calm.VolatilityRanking, 3));
         Assert.Equal([1, 2, 0], Ranked(Turbulent.VolatilityRanking, 3));
-        Assert.All(PriceSeries.WithSharedRanking([Calm, Turbulent]), s => Assert.Equal([2, 1, 0], Ranked(s.VolatilityRanking, 3)));
+        Assert.All(PriceSeries.WithSharedRanking([Calm, Turbulent]),
+            s => Assert.Equal([2, 1, 0], Ranked(s.VolatilityRanking, 3)));
     }
 
     [Fact]

@@ -67,7 +67,9 @@ public class CountsTests
             }
         }
 
-        var (probability, rest, chiSquare) = (Math.Exp(-3.5), 1.0, 0.0);
+        var probability = Math.Exp(-3.5);
+        var rest = 1.0;
+        var chiSquare = 0.0;
         for (var k = 0; k <= 10; k++)
         {
             var expected = Draws * (k < 10 ? probability : rest);
@@ -106,7 +108,8 @@ public class CountsTests
         const int Points = 20_000;
         var off = 0;
         var total = weights.Aggregate(BigInteger.Add);
-        var (k, sum) = (0, weights[0]);
+        var k = 0;
+        var sum = weights[0];
         for (var i = 0; i < Points; i++)
         {
             var u = (i + 0.5) / Points;
@@ -133,7 +136,8 @@ public class CountsTests
     private static double Quantile(List<BigInteger> weights, double u)
     {
         var target = Scaled(u) * weights.Aggregate(BigInteger.Add) >> Bits;
-        var (k, sum) = (0, weights[0]);
+        var k = 0;
+        var sum = weights[0];
         while (sum < target)
         {
             sum += weights[++k];

@@ -25,7 +25,8 @@ public class GaussianTests
     public void Cdf_is_non_decreasing() =>
         Gen.Select(Gen.Double[-39, 9], Gen.Double[0, 1e-3]).Sample((x, step) =>
     {
-        var (low, high) = (Gaussian.Cdf(x), Gaussian.Cdf(x + step));
+        var low = Gaussian.Cdf(x);
+        var high = Gaussian.Cdf(x + step);
         Assert.True(high >= low * (1 - 5e-16), $"x = {x:R}, step {step:R}: {low:R} then {high:R}");
     }, iter: 10_000);
 }

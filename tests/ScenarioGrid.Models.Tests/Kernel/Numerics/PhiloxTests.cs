@@ -49,11 +49,15 @@ public class PhiloxTests
     {
         const int Paths = 100_000;
         var tick = new Tick(3, 8, 1, 0, Paths, PhiloxKey.Create(42, "market"), default);
-        double sum = 0, squares = 0, neighbours = 0, pairs = 0;
+        double sum = 0;
+        double squares = 0;
+        double neighbours = 0;
+        double pairs = 0;
         for (var i = 0; i < tick.Vectors; i++)
         {
             var words = tick.Words(0, i);
-            var (first, second) = (words.Uniform0, words.Uniform1);
+            var first = words.Uniform0;
+            var second = words.Uniform1;
             for (var path = 0; path < Vec.Width; path++)
             {
                 var u = first[path];

@@ -24,7 +24,8 @@ public class ProportionTests
     public void Bounds_enclose_the_share_and_mirror_each_other() =>
         Gen.Select(Gen.Int[1, 2_000], Gen.Int[0, 2_000]).Where((n, x) => x <= n).Sample((n, x) =>
         {
-            var (low, high) = (Proportion.LowerBound(x, n, 0.975), Proportion.UpperBound(x, n, 0.975));
+            var low = Proportion.LowerBound(x, n, 0.975);
+            var high = Proportion.UpperBound(x, n, 0.975);
             Assert.True(low <= (double)x / n && (double)x / n <= high);
             Assert.Equal(1 - low, Proportion.UpperBound(n - x, n, 0.975), 1e-15);
         });

@@ -19,7 +19,8 @@ public class StirlingTests
                 exact = exact * (n - i) / (i + 1);
             }
 
-            var (x, y) = ((k + 1.0) / (n + 2), (n - k + 1.0) / (n + 2));
+            var x = (k + 1.0) / (n + 2);
+            var y = (n - k + 1.0) / (n + 2);
             Reference.AssertClose(BigInteger.Log(exact) + k * Math.Log(x) + (n - k) * Math.Log(y),
                 Stirling.LogBinomialTerm(k, n - k, x, y), 1e-12, $"ln C({n}, {k})");
         });

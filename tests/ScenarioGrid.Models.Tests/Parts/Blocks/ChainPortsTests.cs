@@ -8,7 +8,8 @@ public class ChainPortsTests
     public void During_a_halt_nothing_is_included_and_the_delay_grows(string name, GasMarketTests.Chain chain)
     {
         var harness = GasMarketTests.Run(chain, 60).Step(10);
-        var (delay, price) = (chain.Host.Delay.Span[0], chain.Host.GasPrice.Span[0]);
+        var delay = chain.Host.Delay.Span[0];
+        var price = chain.Host.GasPrice.Span[0];
         harness.Set(chain.Host.Halted, 1).Step(30);
 
         Assert.True(chain.Host.IsUp.Span[0] == 0, name);

@@ -13,7 +13,8 @@ public class DemandFluctuationsTests
     public void A_deviation_halves_after_the_half_life_for_any_tick_length(double seconds)
     {
         var component = new DemandComponent();
-        new Harness(component, Paths, seconds).Set(component.DemandFluctuations.LogDemand, 2).Step((int)(3600 / seconds));
+        new Harness(component, Paths, seconds).Set(component.DemandFluctuations.LogDemand, 2).Step(
+            (int)(3600 / seconds));
         double[] logs = [.. component.DemandFluctuations.LogDemand.Span];
         var deviation = 0.4 * Math.Sqrt(1 - 0.25);
         StandardErrors.AssertMean(1, logs.Average(), deviation, Paths);

@@ -32,7 +32,9 @@ public class GasMarketTests
             return chain.Host.GasPrice.Span[0];
         }
 
-        var (calm, elevated, turbulent) = (Price(0.93), Price(3), Price(50));
+        var calm = Price(0.93);
+        var elevated = Price(3);
+        var turbulent = Price(50);
         Assert.True(calm < elevated && elevated < turbulent, name);
         Assert.Equal(turbulent, Price(100));
     }
@@ -63,7 +65,8 @@ public class GasMarketTests
     public void Protocol_gas_raises_the_base_fee_temporarily(string name, Chain chain)
     {
         var harness = Run(chain, 60).Step(100);
-        var (fee, used) = (chain.Market.BaseFee.Span[0], chain.Market.Utilisation.Span[0]);
+        var fee = chain.Market.BaseFee.Span[0];
+        var used = chain.Market.Utilisation.Span[0];
         harness.Set(chain.Host.ProtocolGas, 10 * 15e6 * (chain.Component is ProofOfStakeChain ? 2 : 1)).Step();
         Assert.True(chain.Market.BaseFee.Span[0] > 1.2 * fee,
             $"{name}: from {fee} to {chain.Market.BaseFee.Span[0]} gwei");

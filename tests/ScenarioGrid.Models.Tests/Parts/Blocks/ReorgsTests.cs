@@ -8,7 +8,8 @@ public class ReorgsTests
     [Fact]
     public void Accidental_reorgs_have_the_configured_rate_and_mean_depth()
     {
-        const int Paths = 4096, Ticks = 100;
+        const int Paths = 4096;
+        const int Ticks = 100;
         var chain = new ProofOfWorkChain(new()
         {
             Reorgs = new() { AccidentRate = new(100), AccidentDepth = new(24) },

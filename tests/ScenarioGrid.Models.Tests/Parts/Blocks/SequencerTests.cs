@@ -7,7 +7,8 @@ namespace ScenarioGrid.Models.Tests.Parts.Blocks;
 
 public class SequencerTests
 {
-    private const double Gwei = 1e-9, Price = 2500;
+    private const double Gwei = 1e-9;
+    private const double Price = 2500;
 
     /// <summary>A sequencer that never fails.</summary>
     private static readonly SequencerParameters Reliable =
@@ -32,7 +33,8 @@ public class SequencerTests
     {
         foreach (var blobFee in (double[])[1e-9, 3, 400])
         {
-            var (calldata, blobs) = (Cost(DataLocation.Calldata), Cost(DataLocation.Blobs));
+            var calldata = Cost(DataLocation.Calldata);
+            var blobs = Cost(DataLocation.Blobs);
             Assert.Equal((4 * (double)BlobMarket.BlobGas * blobFee + 200_000 * 20) * Gwei * Price, blobs, 1e-6);
             Assert.Equal(Math.Min(calldata, blobs), Cost(DataLocation.Cheapest), 1e-12);
 
@@ -81,7 +83,8 @@ public class SequencerTests
         Assert.Equal(180e6 * stays / (1 - stays), rollup.Sequencer.Queue.Span[0], 1);
         Assert.Equal(180e6 / 150_000, rollup.Sequencer.DroppedTransactions.Span[0], 1e-6);
         Assert.Equal(0.25 + rollup.Sequencer.Queue.Span[0] / 7e6, rollup.Sequencer.ChainPorts.Delay.Span[0], 1e-9);
-        Assert.Equal(0.25 / rollup.Sequencer.ChainPorts.Delay.Span[0], rollup.Sequencer.ChainPorts.Inclusion.Span[0], 1e-12);
+        Assert.Equal(0.25 / rollup.Sequencer.ChainPorts.Delay.Span[0], rollup.Sequencer.ChainPorts.Inclusion.Span[0],
+            1e-12);
     }
 
     [Fact]
@@ -91,7 +94,8 @@ public class SequencerTests
             var rollup = new OptimisticRollup(new() { Sequencer = Reliable });
             var harness = Run(rollup, seconds).Set(rollup.Sequencer.DemandMultiple, multiple)
                 .Set(rollup.Sequencer.ChainIsUp, up);
-            var (asked, gone) = (0.0, 0.0);
+            var asked = 0.0;
+            var gone = 0.0;
             for (var tick = 0; tick < 20; tick++)
             {
                 harness.Step();

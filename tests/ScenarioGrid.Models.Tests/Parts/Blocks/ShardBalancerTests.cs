@@ -92,7 +92,8 @@ public class ShardBalancerTests
         {
             var chain = new Chain(Eager with { Shards = new(shards), ZipfExponent = new(exponent) });
             var harness = new Harness(chain, paths: 16).Start().Set(chain.HotAppMultiple, hot);
-            double[] last = [.. Enumerable.Repeat(double.MaxValue, 16)], moves = [.. last];
+            double[] last = [.. Enumerable.Repeat(double.MaxValue, 16)];
+            double[] moves = [.. last];
             for (var tick = 0; tick < 80; tick++)
             {
                 harness.Step();
@@ -136,14 +137,15 @@ public class ShardBalancerTests
             Threshold = new(1.6), Release = new(1.1), Apps = new(256), ZipfExponent = new(0.5),
         });
         var harness = new Harness(chain, paths: 64).Start();
-        var (begun, left) = (0, 0);
+        var begun = 0;
+        var left = 0;
         for (var tick = 0; tick < 120; tick++)
         {
             harness.Set(chain.HotAppMultiple, tick < 40 ? 1 : 7).Step();
             for (var path = 0; path < 64; path++)
             {
-                var (imbalance, isMoved) = (chain.Balancer.Imbalance.Span[path],
-                    chain.Balancer.Migrations.Span[path] > 0);
+                var imbalance = chain.Balancer.Imbalance.Span[path];
+                var isMoved = chain.Balancer.Migrations.Span[path] > 0;
                 begun += isMoved && imbalance > 1.6 ? 1 : 0;
                 left += isMoved && imbalance < 1.6 ? 1 : 0;
                 Assert.False(isMoved && imbalance <= 1.1);

@@ -15,7 +15,8 @@ public class WithdrawalsTests
             var p = new WithdrawalParameters { Tvl = new(1e9), ExitRate = new(exits), ExitCapacity = new(500) };
             var rollup = new Rollup(p, hold * Hour, loss);
             var harness = new Harness(rollup, 8, Hour).Set(rollup.Withdrawals.ExitMultiple, 1).Start();
-            var (entered, left) = (0.0, 0.0);
+            var entered = 0.0;
+            var left = 0.0;
             for (var tick = 0; tick < 200; tick++)
             {
                 harness.Step();
@@ -23,7 +24,8 @@ public class WithdrawalsTests
                 left += rollup.Withdrawals.Exited.Span[0];
             }
 
-            Assert.Equal(1e9 + entered - left, rollup.Withdrawals.Tvl.Span[0] + rollup.Withdrawals.ExitQueue.Span[0], 10.0);
+            Assert.Equal(1e9 + entered - left, rollup.Withdrawals.Tvl.Span[0] + rollup.Withdrawals.ExitQueue.Span[0],
+                10.0);
             Assert.True(rollup.Withdrawals.Stolen.Span[0] <= left + 1e-3);
         }, iter: 50);
 

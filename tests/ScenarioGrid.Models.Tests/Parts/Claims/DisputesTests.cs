@@ -82,7 +82,8 @@ public class DisputesTests
     [InlineData(5)]
     public void The_miss_probability_falls_exponentially_with_the_number_of_watchers(int watchers)
     {
-        const double Window = 72 * 600, Hazard = 0.7 / Window;
+        const double Window = 72 * 600;
+        const double Hazard = 0.7 / Window;
         var p = Bare with { Window = new(Window), Watchers = new(watchers), DetectionTime = new(1 / Hazard) };
         var run = new Run(p, 1200, 1, 4096, blocks: 2).Attack(1e6).Resolve();
         run.AssertFraud(Math.Exp(-watchers * Hazard * Window));
@@ -112,7 +113,8 @@ public class DisputesTests
     public void Fraudulent_claims_occur_at_the_rate_of_the_decision_rule()
     {
         // h = rate / (1 + (c / pV)^4): p = .01 (one watcher, c = .01), V = 1e9, c = .99 bond + r bond W.
-        const double Bond = 8e6, Window = 600;
+        const double Bond = 8e6;
+        const double Window = 600;
         var p = Bare with
         {
             Window = new(Window), FraudRate = new(2000), CommonCause = new(0.01), Bond = new(Bond),
@@ -155,7 +157,8 @@ public class DisputesTests
     {
         var run = new Run(Bare with { GriefRate = new(100_000), GriefBudget = new(5.5e6), ChallengeBond = new(1e6),
             Moves = new(10), StallTime = new(360) }, 600, 1, 64);
-        double entered = 0, left = 0;
+        double entered = 0;
+        double left = 0;
         for (var tick = 0; tick < 200; tick++)
         {
             run.Harness.Step();

@@ -24,7 +24,8 @@ public class ForgedProofsTests
     {
         const int Paths = 4096;
         var (rollup, harness) = Run(Eager with { ExecutionDelay = new(5 * Hour) }, Paths);
-        harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.Reaction, 5 * Hour).Set(rollup.ForgedProofs.RollupTrustAssumptions.Overlooked, 0).Step(12);
+        harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.Reaction, 5 * Hour).Set(
+            rollup.ForgedProofs.RollupTrustAssumptions.Overlooked, 0).Step(12);
         AssertShare(Math.Exp(-1), rollup.Successes.Mean(), Paths);
         Assert.Equal(1, rollup.ForgedProofs.IsFrozen.Mean());
     }
@@ -42,7 +43,8 @@ public class ForgedProofsTests
     private static (Rollup Rollup, Harness Harness) Run(ForgeryParameters p, int paths = 8)
     {
         var rollup = new Rollup(p);
-        var harness = new Harness(rollup, paths, Hour).Set(rollup.ForgedProofs.RollupTrustAssumptions.ProvingTime, Hour).Start();
+        var harness = new Harness(rollup, paths, Hour).Set(rollup.ForgedProofs.RollupTrustAssumptions.ProvingTime, Hour)
+            .Start();
         return (rollup, harness);
     }
 

@@ -44,7 +44,8 @@ public class RollupTrustAssumptionsTests
     public void The_expected_loss_is_capped_by_the_forgery_rate()
     {
         var (rollup, harness) = Run(48 * Hour);
-        harness.Set(rollup.RollupTrustAssumptions.Breaks, 1e6).Set(rollup.RollupTrustAssumptions.RepairTime, 24 * Hour).Step();
+        harness.Set(rollup.RollupTrustAssumptions.Breaks, 1e6).Set(rollup.RollupTrustAssumptions.RepairTime, 24 * Hour)
+            .Step();
         Assert.InRange(rollup.RollupTrustAssumptions.ExpectedLoss.Span[0], 5.9e9 / 8760, 6e9 / 8760);
     }
 
@@ -52,7 +53,8 @@ public class RollupTrustAssumptionsTests
     {
         var rollup = new Rollup();
         return (rollup, new Harness(rollup, 8, Hour).Set(rollup.RollupTrustAssumptions.ForgeryCost, 1e20)
-            .Set(rollup.RollupTrustAssumptions.ProvingTime, 600).Set(rollup.RollupTrustAssumptions.UpgradeWait, upgradeWait).Start());
+            .Set(rollup.RollupTrustAssumptions.ProvingTime, 600).Set(
+                rollup.RollupTrustAssumptions.UpgradeWait, upgradeWait).Start());
     }
 
     /// <summary>A rollup of 1bn USD, of which a fraudulent claim steals half on average.</summary>
@@ -65,7 +67,8 @@ public class RollupTrustAssumptionsTests
         protected override void Step(in Tick tick, int i)
         {
             RollupTrustAssumptions.Step(tick, i, 0);
-            RollupTrustAssumptions.Publish(tick, i, 1e9, 12, LogitAttackChoice.Share(RollupTrustAssumptions.DeployedForgeryCost[i], 1e9, 4), 0.5);
+            RollupTrustAssumptions.Publish(
+                tick, i, 1e9, 12, LogitAttackChoice.Share(RollupTrustAssumptions.DeployedForgeryCost[i], 1e9, 4), 0.5);
         }
     }
 }

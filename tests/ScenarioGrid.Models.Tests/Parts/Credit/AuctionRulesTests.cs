@@ -37,7 +37,8 @@ public class AuctionRulesTests
         Gen.Select(Gen.Double[1.0, 1e6], Gen.Double[1.0, 1e4], Gen.Double[0.0, 2e4], Gen.Double[0.1, 1e3],
             Gen.Double[0.0, 1e5]).Sample((tab, lot, amount, price, dust) =>
         {
-            Vec tabs = tab, lots = lot;
+            Vec tabs = tab;
+            Vec lots = lot;
             var (taken, paid) = AuctionRules.Take(ref tabs, ref lots, amount, price, dust);
             Assert.Equal(lot, taken[0] + lots[0], 1e-9 * lot);
             Assert.Equal(tab, paid[0] + tabs[0], 1e-9 * tab);
@@ -68,7 +69,8 @@ public class AuctionRulesTests
             .Sample((tab, lot, value, step) =>
             {
                 var end = AuctionRules.Settle(tab, lot, value, step);
-                var (taken, paid) = (end.Taken[0], end.Paid[0]);
+                var taken = end.Taken[0];
+                var paid = end.Paid[0];
                 Assert.True(paid <= tab && taken <= lot);
                 var (offer, answer) = paid == tab
                     ? (value * taken / step, tab)
@@ -86,7 +88,8 @@ public class AuctionRulesTests
 
     private static (double Taken, double Paid, double Tab, double Lot) Take(double amount, double price)
     {
-        Vec tab = 110, lot = 40;
+        Vec tab = 110;
+        Vec lot = 40;
         var (taken, paid) = AuctionRules.Take(ref tab, ref lot, amount, price, 0);
         return (taken[0], paid[0], tab[0], lot[0]);
     }

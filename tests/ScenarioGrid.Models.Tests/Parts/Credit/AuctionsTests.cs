@@ -23,7 +23,8 @@ public class AuctionsTests
                     var owed = Enumerable.Range(0, 16).Sum(a => lending.Auctions.AuctionOwed.AllRows[a * 8 + 1]);
                     var raised = lending.Recovered.Span[1] - lending.Surplus.Span[1];
                     var total = raised + lending.Loans.LoanPool.BadDebtRealised.Span[1] + owed;
-                    Assert.Equal(rig.TotalLiquidated[1], total, 1e-9 * (1 + rig.TotalLiquidated[1] + lending.Surplus.Span[1]));
+                    Assert.Equal(
+                        rig.TotalLiquidated[1], total, 1e-9 * (1 + rig.TotalLiquidated[1] + lending.Surplus.Span[1]));
                 }
             }, iter: 40);
 
@@ -149,8 +150,8 @@ public class AuctionsTests
             rig.Step(_ => 150);
         }
 
-        var (sold, free) = (lending.Auctions.LotsSold.Span.ToArray().Sum(),
-            lending.Auctions.ZeroBidLots.Span.ToArray().Sum());
+        var sold = lending.Auctions.LotsSold.Span.ToArray().Sum();
+        var free = lending.Auctions.ZeroBidLots.Span.ToArray().Sum();
         var expected = SoleBidder.Share(2.5);
         Assert.Equal(expected, free / sold, 4 * Math.Sqrt(expected * (1 - expected) / sold));
     }
@@ -196,7 +197,8 @@ public class AuctionsTests
         var (auctions, loans) = Start(AuctionKind.Flip);
         for (var slot = 0; slot < 16; slot++)
         {
-            auctions.StartAuctions(loans, new LiquidationContext { Seized = 100, Absorbed = 15e3, Price = 200 }, 0.13, 0);
+            auctions.StartAuctions(loans, new LiquidationContext { Seized = 100, Absorbed = 15e3, Price = 200 }, 0.13,
+                0);
             auctions.AuctionAge.Row(slot).Fill(slot == 9 ? 30 : 60);
         }
 
@@ -220,7 +222,8 @@ public class AuctionsTests
     public void The_keeper_that_starts_a_dutch_auction_is_paid_from_the_reserve()
     {
         var (auctions, loans) = Start(AuctionKind.Clip);
-        auctions.StartAuctions(loans, new LiquidationContext { Seized = 700, Absorbed = 100e3, Positions = 3, Price = 200 }, 0.13, 0);
+        auctions.StartAuctions(
+            loans, new LiquidationContext { Seized = 700, Absorbed = 100e3, Positions = 3, Price = 200 }, 0.13, 0);
         Assert.Equal(1013, loans.Liquidators.KeeperProfit.Span[0], 1e-9);
         Assert.Equal(-1013, loans.LoanPool.Reserve.Span[0], 1e-9);
     }

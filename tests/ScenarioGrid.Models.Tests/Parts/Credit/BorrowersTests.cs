@@ -90,7 +90,8 @@ public class BorrowersTests
     public void Whales_are_single_positions_that_pay_gas_once()
     {
         var p = Unconstrained.With(new { Whales = 2, WhaleShare = 0.4, WhaleHealth = 1.01, CloseFactor = 1 });
-        LendingRig whales = new(p, poolQuote: 1e12), many = new(p.With(new { Whales = 0 }), poolQuote: 1e12);
+        LendingRig whales = new(p, poolQuote: 1e12);
+        LendingRig many = new(p.With(new { Whales = 0 }), poolQuote: 1e12);
         var rows = Positions(whales.Lending);
         Assert.Equal(66, rows.Length);
         Assert.Equal(100e6, rows.Sum(q => q.Debt), 1e-3);
@@ -103,7 +104,8 @@ public class BorrowersTests
         Assert.Equal(0, many.TotalLiquidated[0]);
 
         // Keepers pay the flash-loan fee and two transactions of 350k gas at 20 gwei and 200 dollars.
-        Assert.Equal(whales.TotalLiquidated[0] * 1.0005 + 2 * 350_000 * 20e-9 * 200, whales.Lending.Liquidators.Spent.Span[0],
+        Assert.Equal(
+            whales.TotalLiquidated[0] * 1.0005 + 2 * 350_000 * 20e-9 * 200, whales.Lending.Liquidators.Spent.Span[0],
             50.0);
     }
 

@@ -44,7 +44,8 @@ public class DepositorsTests
                         + lending.Loans.LoanPool.Uncovered.Span[1];
                     Assert.Equal(assets, lending.Loans.LoanPool.Deposits.Span[1]
                         + lending.Loans.LoanPool.Reserve.Span[1], 1e-9 * assets);
-                    Assert.InRange(lending.Loans.LoanPool.QueuedWithdrawals.Span[1], 0, lending.Loans.LoanPool.Deposits.Span[1]
+                    Assert.InRange(
+                        lending.Loans.LoanPool.QueuedWithdrawals.Span[1], 0, lending.Loans.LoanPool.Deposits.Span[1]
                         * (1 + 1e-12));
                     Assert.True(lending.Loans.LoanPool.Cash.Span[1] >= 0 && lending.Loans.LoanPool.Haircut.Span[1] <= 1
                         + 1e-9);
@@ -89,13 +90,15 @@ public class DepositorsTests
     public void Withdrawals_are_queued_until_borrowers_repay()
     {
         var tight = FixedDebt.With(new { UtilisationStart = 0.95, RateElasticity = 100, RateElsewhere = 0.04 });
-        double queue = 0, rate = 0;
+        double queue = 0;
+        double rate = 0;
         var lending = Run(tight, 72, (lending, tick) =>
         {
             SetLoss(lending, tick < 24 ? 0.02 : 0);
             if (tick == 25)
             {
-                (queue, rate) = (Value(lending.Depositors.WithdrawalQueue), Value(lending.Loans.LoanPool.BorrowRate));
+                queue = Value(lending.Depositors.WithdrawalQueue);
+                rate = Value(lending.Loans.LoanPool.BorrowRate);
                 Assert.Equal(1, Value(lending.Loans.LoanPool.WithdrawalsBlocked));
             }
         });

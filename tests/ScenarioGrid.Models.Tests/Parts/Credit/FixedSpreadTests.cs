@@ -22,7 +22,8 @@ public class FixedSpreadTests
     public void A_solvent_position_below_the_bonus_leaves_bad_debt()
     {
         var health = FixedSpreadFormulas.Health(10, 1450, 0.825, 14_300);
-        var seizure = FixedSpreadFormulas.Largest(10, 1450, 14_300, FixedSpreadFormulas.CloseFactor(health, 0.5, 1, 0.95),
+        var seizure = FixedSpreadFormulas.Largest(
+            10, 1450, 14_300, FixedSpreadFormulas.CloseFactor(health, 0.5, 1, 0.95),
             1.05, 0.1);
         ReferenceCases.Check("C8", health, seizure.Seized, seizure.Repaid, seizure.BadDebt);
         Assert.Equal(seizure.BadDebt, FixedSpreadFormulas.ToxicLoss(14_500, 14_300, 1.05), 1e-9);
@@ -32,12 +33,16 @@ public class FixedSpreadTests
     [Fact]
     public void Below_the_bonus_every_liquidation_lowers_the_ratio_and_the_loss_is_fixed()
     {
-        double collateral = 1.04, debt = 1, bad = 0;
+        var collateral = 1.04;
+        double debt = 1;
+        double bad = 0;
         var ratios = new List<double>();
         for (var step = 0; step < 6; step++)
         {
             var seizure = FixedSpreadFormulas.Largest(collateral, 1, debt, 0.5, 1.05, 0);
-            (collateral, debt, bad) = (collateral - seizure.Seized, debt - seizure.Repaid, bad + seizure.BadDebt);
+            collateral = collateral - seizure.Seized;
+            debt = debt - seizure.Repaid;
+            bad = bad + seizure.BadDebt;
             ratios.Add(collateral / debt);
         }
 

@@ -20,7 +20,8 @@ public class InsuranceCoverTests
                 Confirmations = new() { SpentTwice = new(Loss) },
             },
         });
-        var (escrow, harness) = (bridge.Escrow, new Harness(bridge, seconds: 600));
+        var escrow = bridge.Escrow;
+        var harness = new Harness(bridge, seconds: 600);
         harness.Set(escrow.ChainIsUp, 1).Set(escrow.Price, 1).Start();
         harness.Set(escrow.Confirmations.ReorgDepth, 200).Set(escrow.Confirmations.BlockInterval, 12).Step();
         Assert.Equal(Loss, escrow.Cover.Shortfall.Span[0], 1e-3);
@@ -48,7 +49,8 @@ public class InsuranceCoverTests
                 LargeShare = new(0),
             },
         });
-        var (escrow, harness) = (bridge.Escrow, new Harness(bridge, seconds: 3600));
+        var escrow = bridge.Escrow;
+        var harness = new Harness(bridge, seconds: 3600);
         harness.Set(escrow.ChainIsUp, 1).Set(escrow.Price, 1).Start();
         escrow.KnownBacking.Span.Fill(2.0 / 3);
         harness.Set(escrow.Cover.CoverLeft, cover).Step();

@@ -22,6 +22,7 @@ public class LenderPortsTests
     {
         var lender = new LenderPorts();
         lender.CreateHarness().Set(lender.Granted, 400).Set(lender.TotalRequested, 800);
-        Assert.Equal((0, 100, 300), (lender.GetGrantedAmount(0, 0)[0], lender.GetGrantedAmount(0, 200)[0], lender.GetGrantedAmount(0, 600)[0]));
+        Assert.Equal((0, 100, 300),
+            (lender.GetGrantedAmount(0, 0)[0], lender.GetGrantedAmount(0, 200)[0], lender.GetGrantedAmount(0, 600)[0]));
     }
 }

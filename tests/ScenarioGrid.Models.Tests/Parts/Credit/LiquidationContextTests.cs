@@ -14,12 +14,14 @@ public class LiquidationContextTests
     [InlineData(85, 1)]
     [InlineData(0, 0)]
     public void Liquidations_are_limited_by_block_capacity(double slots, double share) =>
-        Assert.Equal(share, new LiquidationContext { RemainingBlockCapacity = slots }.ShareWithinBlockCapacity(SixPositions)[0]);
+        Assert.Equal(
+            share, new LiquidationContext { RemainingBlockCapacity = slots }.ShareWithinBlockCapacity(SixPositions)[0]);
 
     [Fact]
     public void Seized_positions_use_gas_and_block_space_and_the_rest_count_as_late()
     {
-        var (context, position) = (new LiquidationContext { RemainingBlockCapacity = 10, GasCost = 7 }, SixPositions);
+        var context = new LiquidationContext { RemainingBlockCapacity = 10, GasCost = 7 };
+        var position = SixPositions;
         var (debt, tokens) = context.Seize(ref position, 0.5);
         Assert.Equal((150, 6), (debt[0], tokens[0]));
         Assert.Equal((150, 6), (position.Debt[0], position.Collateral[0]));

@@ -75,7 +75,8 @@ public class LiquidatorsTests
     public void A_slow_or_failing_gateway_makes_keepers_late()
     {
         const int Paths = 4096;
-        var rig = new LendingRig(Unconstrained.With(new { Cohorts = 2, RatioHeadroom = 1.001 }), paths: Paths, seconds: 12);
+        var rig = new LendingRig(
+            Unconstrained.With(new { Cohorts = 2, RatioHeadroom = 1.001 }), paths: Paths, seconds: 12);
         rig.Set(rig.Lending.Liquidators.Keepers.Inclusion, 1);
         rig.Set(rig.Lending.Liquidators.Keepers.GatewayDelay, 30);
         rig.Set(rig.Lending.Liquidators.GatewayRejects, 0.4);
@@ -119,7 +120,8 @@ public class LiquidatorsTests
         rig.Step(_ => 194);
         rig.Step(_ => 194);
         Assert.True(rig.TotalLiquidated[0] > 1e6);
-        Assert.Equal(share * rig.TotalLiquidated[0], rig.Lending.FalseLiquidations.Span[0], 1e-6 * rig.TotalLiquidated[0]);
+        Assert.Equal(
+            share * rig.TotalLiquidated[0], rig.Lending.FalseLiquidations.Span[0], 1e-6 * rig.TotalLiquidated[0]);
     }
 
     [Fact]

@@ -16,7 +16,8 @@ public class LoanPoolTests
     [Fact]
     public void Losses_fall_on_reserve_and_fund_before_depositors()
     {
-        LendingRig bare = new(Unconstrained, count: 3), insured = new(Unconstrained.With(new { InsuranceStart = 1e6 }), count: 3);
+        LendingRig bare = new(Unconstrained, count: 3);
+        LendingRig insured = new(Unconstrained.With(new { InsuranceStart = 1e6 }), count: 3);
         for (var tick = 0; tick < 3; tick++)
         {
             bare.Step(_ => 100);
@@ -61,7 +62,8 @@ public class LoanPoolTests
     [Fact]
     public void Withdrawals_are_blocked_when_everything_is_lent()
     {
-        LendingRig full = new(Unconstrained.With(new { UtilisationStart = 1 })), half = new(Unconstrained);
+        LendingRig full = new(Unconstrained.With(new { UtilisationStart = 1 }));
+        LendingRig half = new(Unconstrained);
         full.Step(_ => 200);
         half.Step(_ => 200);
         Assert.Equal((1.0, 0.0), (full.Lending.LoanPool.WithdrawalsBlocked.Span[0],
@@ -81,7 +83,8 @@ public class LoanPoolTests
         // Over a day, the cubic binomial approximation differs from the exponential by less than 1e-9.
         Assert.Equal(Math.Exp(0.05) * Unconstrained.Loans.Borrowers.Debt, rig.Lending.Debt.Span[0], 1e-8
             * Unconstrained.Loans.Borrowers.Debt);
-        Assert.Equal(0.1 * (Math.Exp(0.05) - 1) * Unconstrained.Loans.Borrowers.Debt, rig.Lending.LoanPool.Reserve.Span[0], 1e-8
+        Assert.Equal(
+            0.1 * (Math.Exp(0.05) - 1) * Unconstrained.Loans.Borrowers.Debt, rig.Lending.LoanPool.Reserve.Span[0], 1e-8
             * Unconstrained.Loans.Borrowers.Debt);
     }
 

@@ -13,7 +13,8 @@ public class LoansDebtTests
     [InlineData("compound-lending")]
     public void A_rise_in_the_borrowed_token_has_the_same_effect_as_a_fall_in_the_collateral(string kind)
     {
-        Loans squeezed = Run(kind, 1.7, 200), fallen = Run(kind, 1, 200 / 1.7);
+        var squeezed = Run(kind, 1.7, 200);
+        var fallen = Run(kind, 1, 200 / 1.7);
         Assert.True(fallen.LiquidatedShare.Span[0] > 0.2);
         Assert.Equal(fallen.LiquidatedShare.Span[0], squeezed.LiquidatedShare.Span[0], 1e-6);
         Assert.True(fallen.LoanPool.Waterfall.BadDebt.Span[0] > 1e6);
@@ -29,7 +30,8 @@ public class LoansDebtTests
     [InlineData("compound-lending")]
     public void Dollar_amounts_do_not_depend_on_the_initial_price_of_the_borrowed_token(string kind)
     {
-        Loans dollars = Run(Backed(kind), 1, 110, 1), ether = Run(Backed(kind), 2000, 110, 2000);
+        var dollars = Run(Backed(kind), 1, 110, 1);
+        var ether = Run(Backed(kind), 2000, 110, 2000);
         foreach (var measure in new Func<Loans, Lane>[]
         {
             l => l.Debt,

@@ -17,7 +17,8 @@ public class LoansTests
     public void Dollars_and_collateral_are_conserved(string kind)
     {
         var rig = new LendingRig(Create(kind), count: 90);
-        BalanceChecker usd = new(rig.Lender, "usd", 8), tokens = new(rig.Lender, "base", 8);
+        BalanceChecker usd = new(rig.Lender, "usd", 8);
+        BalanceChecker tokens = new(rig.Lender, "base", 8);
         for (var tick = 0; tick < 90; tick++)
         {
             StepWithDisturbances(rig, Wave(0.9), tick);
@@ -114,8 +115,8 @@ public class LoansTests
     [MemberData(nameof(Kinds))]
     public void Doubling_the_unit_of_money_doubles_every_amount_exactly(string kind)
     {
-        LendingRig single = new(Create(kind, debt: 100e6), 200, 20e6, count: 60),
-            twice = new(Create(kind, debt: 200e6, scale: 2), 400, 40e6, count: 60);
+        LendingRig single = new(Create(kind, debt: 100e6), 200, 20e6, count: 60);
+        LendingRig twice = new(Create(kind, debt: 200e6, scale: 2), 400, 40e6, count: 60);
         for (var tick = 0; tick < 60; tick++)
         {
             var price = 200 - 2.0 * tick;

@@ -5,8 +5,9 @@ namespace ScenarioGrid.Models.Tests.Parts.Credit;
 public class RateCurveTests
 {
     /// <summary>Aave v3 rateStrategyStableOne, rateStrategyStableTwo and rateStrategyVolatileOne.</summary>
-    private static readonly RateCurve StableOne = new(0, 0.9, 0.04, 0.6), StableTwo = new(0, 0.8, 0.04, 0.75),
-        VolatileOne = new(0, 0.45, 0.07, 3);
+    private static readonly RateCurve StableOne = new(0, 0.9, 0.04, 0.6);
+    private static readonly RateCurve StableTwo = new(0, 0.8, 0.04, 0.75);
+    private static readonly RateCurve VolatileOne = new(0, 0.45, 0.07, 3);
 
     // C1: reserve factor 10 %.
     [Fact]
@@ -16,7 +17,8 @@ public class RateCurveTests
         double[] rates = [.. utilisations.Select(u => StableTwo.At(u)[0])];
         ReferenceCases.Check("C1",
             [.. rates, .. utilisations.Select(u
-                => new LoanRules(0.8, 0.75, 0, StableTwo) { ReserveFactor = 0.1 }.SupplyRateAt(u, StableTwo.At(u))[0])]);
+                => new LoanRules(0.8, 0.75, 0, StableTwo) { ReserveFactor = 0.1 }.SupplyRateAt(
+                    u, StableTwo.At(u))[0])]);
     }
 
     // C2.
@@ -33,7 +35,8 @@ public class RateCurveTests
     [Fact]
     public void Comet_test_rates_are_as_published()
     {
-        var (supply, borrow) = (RateCurve.Comet(0, 0.8, 0.04, 0.4), RateCurve.Comet(0.01, 0.8, 0.05, 0.3));
+        var supply = RateCurve.Comet(0, 0.8, 0.04, 0.4);
+        var borrow = RateCurve.Comet(0.01, 0.8, 0.05, 0.3);
         ReferenceCases.Check("C4", supply.At(0.1)[0], supply.At(0.9)[0], borrow.At(0.1)[0], borrow.At(0.9)[0]);
     }
 
@@ -41,7 +44,8 @@ public class RateCurveTests
     [Fact]
     public void Comet_dollar_rates_are_as_configured()
     {
-        var (borrow, supply) = (RateCurve.Comet(0.015, 0.8, 0.035, 0.25), RateCurve.Comet(0, 0.8, 0.0325, 0.4));
+        var borrow = RateCurve.Comet(0.015, 0.8, 0.035, 0.25);
+        var supply = RateCurve.Comet(0, 0.8, 0.0325, 0.4);
         ReferenceCases.Check("C5", borrow.At(0.85)[0], borrow.At(0.95)[0], supply.At(0.85)[0], supply.At(0.95)[0]);
     }
 
@@ -66,7 +70,8 @@ public class RateCurveTests
     public void Rates_never_fall_as_utilisation_rises() =>
         Gen.Select(Gen.Double[0.0, 1], Gen.Double[0.0, 1], Gen.Double[0.05, 0.99]).Sample((a, b, kink) =>
         {
-            var (low, high) = (Math.Min(a, b), Math.Max(a, b));
+            var low = Math.Min(a, b);
+            var high = Math.Max(a, b);
             Assert.True(new RateCurve(0.01, kink, 0.04, 0.75).At(low)[0]
                 <= new RateCurve(0.01, kink, 0.04, 0.75).At(high)[0] + 1e-15);
         });

@@ -30,7 +30,8 @@ public class StrategicDefaultTests
     public void Nothing_is_posted_after_the_attack_ends()
     {
         var loan = new StrategicDefault();
-        loan.CreateHarness().Set(loan.OraclePrice, 10).Set(loan.Lender.BorrowLimit, 0.8).Set(loan.Lender.Lendable, 1000);
+        loan.CreateHarness().Set(loan.OraclePrice, 10).Set(loan.Lender.BorrowLimit, 0.8).Set(
+            loan.Lender.Lendable, 1000);
         loan.Post(0, 50, isActive: false);
         Assert.Equal((0, 0), (loan.Lender.AttackCollateral.Span[0], loan.Lender.AttackDebt.Span[0]));
     }

@@ -23,7 +23,8 @@ public class ValuationTests
     {
         // The venue and the oracle are frozen at 200 while the market is at 60. The market price comes from the venue's
         // market in one rig and from the oracle's error in the other.
-        LendingRig byVenue = new(LoansTests.Create(kind), count: 3), byOracle = new(LoansTests.Create(kind), count: 3);
+        LendingRig byVenue = new(LoansTests.Create(kind), count: 3);
+        LendingRig byOracle = new(LoansTests.Create(kind), count: 3);
         byVenue.Set(byVenue.Lending.Valuation.NamedMarketPrice, 60);
         byOracle.Set(byOracle.Lending.Valuation.OracleError, Math.Log(200 / 60.0));
         foreach (var rig in new[] { byVenue, byOracle })

@@ -11,7 +11,8 @@ public class WaterfallTests
     {
         var waterfall = new Waterfall();
         waterfall.CreateHarness().Set(waterfall.Fund, 50);
-        Vec loss = 180, reserve = 100;
+        Vec loss = 180;
+        Vec reserve = 100;
         Assert.Equal(50, waterfall.AllocateLoss(ref loss, ref reserve, 2, 0)[0]);
         Assert.Equal((30, 0, 0, 300),
             (loss[0], reserve[0], waterfall.Fund.Span[0], waterfall.InsuranceDraw.Span[0]));
@@ -23,9 +24,11 @@ public class WaterfallTests
         {
             var waterfall = new Waterfall();
             waterfall.CreateHarness().Set(waterfall.Fund, money);
-            Vec loss = lost, reserve = earned;
+            Vec loss = lost;
+            Vec reserve = earned;
             waterfall.AllocateLoss(ref loss, ref reserve, 1, 0);
-            double byReserve = earned - reserve[0], byFund = money - waterfall.Fund.Span[0];
+            var byReserve = earned - reserve[0];
+            var byFund = money - waterfall.Fund.Span[0];
             Assert.Equal(lost, byReserve + byFund + loss[0], 1e-6);
             Assert.Equal(byReserve + byFund, waterfall.InsuranceDraw.Span[0], 1e-6);
             Assert.InRange(byReserve, 0, Math.Max(earned, 0));

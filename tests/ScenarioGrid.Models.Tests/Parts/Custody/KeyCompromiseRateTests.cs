@@ -29,7 +29,8 @@ public class KeyCompromiseRateTests
         // C(n, k-1) p^(k-1) (1-p)^(n-k+1) (n-k+1) breach, p = breach / (breach + renewal).
         var lost = 0.1 / 4.1;
         var four = BinomialTail.AtLeast(9, 4, lost) - BinomialTail.AtLeast(9, 5, lost);
-        Reference.AssertClose(four * 5 * 0.1 / BinomialTail.AtMost(9, 4, lost), KeyCompromiseRate.TheftsPerYear(Single), 1e-10);
+        Reference.AssertClose(four * 5 * 0.1 / BinomialTail.AtMost(9, 4, lost), KeyCompromiseRate.TheftsPerYear(Single),
+            1e-10);
     }
 
     [Fact]
@@ -49,10 +50,14 @@ public class KeyCompromiseRateTests
             Signers = new(7), Threshold = new(4), LargestOrganisation = new(3), KeysPerOrganisation = new(2),
             Correlation = new(0.5), KeyCompromise = new(1), KeyRotation = new(4), CommonCause = new(0.02),
         };
-        const int Paths = 512, Years = 20, Steps = 2000;
+        const int Paths = 512;
+        const int Years = 20;
+        const int Steps = 2000;
         var vault = new Vault(p);
         var harness = new Harness(vault, Paths, Years * Tick.SecondsPerYear / Steps).Start();
-        var (last, thefts, safeSteps) = (new double[Paths], 0, 0.0);
+        var last = new double[Paths];
+        var thefts = 0;
+        var safeSteps = 0.0;
         for (var step = 0; step < Steps; step++)
         {
             harness.Step();

@@ -25,7 +25,8 @@ public class KeyHoldersTests
             Signers = new(n), Threshold = new(k), KeyCompromise = new(lost * faster),
             KeyRotation = new(renewed * faster),
         }, step * Tick.SecondsPerYear, Paths);
-        double sum = 0, squares = 0;
+        double sum = 0;
+        double squares = 0;
         for (var tick = 0; tick < 100; tick++)
         {
             var before = keys.IsCompromised.Span.ToArray();

@@ -35,7 +35,8 @@ public class SignerAvailabilityTests
         var harness = new Harness(committee, 16_384, 1800).Start();
         var before = committee.SignerAvailability.SignersOnline.Span.ToArray();
         harness.Step();
-        var changed = before.Zip(committee.SignerAvailability.SignersOnline.Span.ToArray()).Count(x => x.First != x.Second);
+        var changed = before.Zip(committee.SignerAvailability.SignersOnline.Span.ToArray()).Count(
+            x => x.First != x.Second);
         AssertShare(0.5 * (1 - Math.Exp(-2 * 1800 / 3600.0)), changed / 16_384.0, 16_384);
     }
 

@@ -8,7 +8,9 @@ namespace ScenarioGrid.Models.Tests.Parts.Options;
 /// </summary>
 public class OptionAccountsTests
 {
-    private const double Start = 2000, Now = 1500, Collateral = 50e6;
+    private const double Start = 2000;
+    private const double Now = 1500;
+    private const double Collateral = 50e6;
 
     [Fact]
     public void The_initial_equity_of_each_account_equals_its_collateral()
@@ -25,7 +27,8 @@ public class OptionAccountsTests
     public void A_socialised_loss_is_shared_in_proportion_to_equity()
     {
         var accounts = Open(new()).Accounts;
-        var (before, total) = (Equity(accounts), TotalEquity(accounts));
+        var before = Equity(accounts);
+        var total = TotalEquity(accounts);
         Assert.Equal(0, accounts.AllocateLoss(0, 25e6, 100e6)[0]);
         Assert.Equal((20e6, 0), (accounts.SocialisedLoss[0][0], accounts.AdlLoss[0][0]));
         var haircuts = Equity(accounts).Zip(before, (now, then) => 1 - now / then).ToArray();
@@ -41,8 +44,10 @@ public class OptionAccountsTests
     public void Deleveraging_takes_the_gains_of_profitable_perpetuals_and_closes_them()
     {
         var exchange = Open(new() { Shortfall = ShortfallRule.Deleveraged });
-        var (accounts, traders) = (exchange.Accounts, exchange.Traders);
-        var (total, hedge) = (TotalEquity(accounts), accounts.Perpetuals[0, 0][0]);
+        var accounts = exchange.Accounts;
+        var traders = exchange.Traders;
+        var total = TotalEquity(accounts);
+        var hedge = accounts.Perpetuals[0, 0][0];
         var shorts = 2 * (hedge + traders.Perpetuals[6]) * accounts.TokensPerInitialDollar[0][0];
         var tokens = accounts.AllocateLoss(0, 25e6, 100e6)[0];
         Assert.Equal((20e6, 0), (accounts.AdlLoss[0][0], accounts.SocialisedLoss[0][0]));
@@ -72,9 +77,11 @@ public class OptionAccountsTests
     private static Exchange Open(OptionAccountParameters p)
     {
         var exchange = new Exchange(p);
-        var (accounts, smile) = (exchange.Accounts, exchange.Book.Smile);
+        var accounts = exchange.Accounts;
+        var smile = exchange.Book.Smile;
         var harness = new Harness(exchange, seconds: 60, count: 1000).Set(accounts.OraclePrice, Start);
-        harness.Set(smile.CurrentVariance, 0.64).Set(smile.LongRunVariance, 0.64).Set(smile.ReversionSpeed, 1).Set(smile.Fading, 365);
+        harness.Set(smile.CurrentVariance, 0.64).Set(smile.LongRunVariance, 0.64).Set(smile.ReversionSpeed, 1).Set(
+            smile.Fading, 365);
         harness.Set(smile.Curvature, 0.65).Set(smile.Skew, -0.37).Set(smile.Decay, 0.09);
         exchange.Book.Open(harness.Tick, 0, Start);
         accounts.Start(0, exchange.Book);

@@ -68,7 +68,8 @@ public class OptionBookTests
     {
         var book = new OptionBook(p);
         var smile = book.Smile;
-        var harness = book.CreateHarness().Set(smile.CurrentVariance, 0.64).Set(smile.LongRunVariance, 0.64).Set(smile.ReversionSpeed, 1)
+        var harness = book.CreateHarness().Set(smile.CurrentVariance, 0.64).Set(smile.LongRunVariance, 0.64).Set(
+            smile.ReversionSpeed, 1)
             .Set(smile.Fading, 365).Set(smile.Curvature, 0.65).Set(smile.Skew, -0.37).Set(smile.Decay, 0.09);
         return (book, harness);
     }

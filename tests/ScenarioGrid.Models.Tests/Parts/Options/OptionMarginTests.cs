@@ -43,7 +43,8 @@ public class OptionMarginTests
         var tails = new[] { 0.34, 0.67, 1.5, 2, 3, 4, 5, 6 }.Select(x => (x, 0.1386 / Math.Abs(x - 1))).ToArray();
         var spacing = Math.Exp(0.04 * Math.Sqrt(7 / 30.0));
         HeldOption[] held = [new(puts, 1000 / spacing, -1, 0.8), new(calls, 1000 * spacing, 1, 0.8)];
-        var expected = new PortfolioMarginRules(0.5, 0.3, 0.4, tails).Compute(1000, 1000, Week, 0, held, perpetuals, 1000);
+        var expected = new PortfolioMarginRules(0.5, 0.3, 0.4, tails).Compute(
+            1000, 1000, Week, 0, held, perpetuals, 1000);
 
         var (initial, maintenance) = ComputeMargins(MarginModel.Derive, [[puts, calls]], [perpetuals], out _);
 
@@ -101,7 +102,8 @@ public class OptionMarginTests
     {
         var book = new OptionBook(new() { Expiries = new(1), Strikes = new(2) });
         var smile = book.Smile;
-        var harness = book.CreateHarness().Set(smile.CurrentVariance, 0.64).Set(smile.LongRunVariance, 0.64).Set(smile.ReversionSpeed, 1).Set(smile.Fading, 1);
+        var harness = book.CreateHarness().Set(smile.CurrentVariance, 0.64).Set(smile.LongRunVariance, 0.64).Set(
+            smile.ReversionSpeed, 1).Set(smile.Fading, 1);
         book.Open(harness.Tick, 0, 1000);
         callMark = book.Mark[1, 0][0];
         var margin = new OptionMargin(new() { MarginModel = model });
@@ -110,7 +112,8 @@ public class OptionMarginTests
         Vec[] held = [.. tokens.Select(t => (Vec)t)];
         var initial = new Vec[held.Length];
         var maintenance = new Vec[held.Length];
-        margin.ComputeMargins(book, 0, 1000, new MarginPositions(options, held, new Vec[held.Length]), initial, maintenance);
+        margin.ComputeMargins(book, 0, 1000, new MarginPositions(options, held, new Vec[held.Length]), initial,
+            maintenance);
         return ([.. initial.Select(v => v[0])], [.. maintenance.Select(v => v[0])]);
     }
 }

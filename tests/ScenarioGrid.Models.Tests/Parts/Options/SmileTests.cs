@@ -65,8 +65,11 @@ public class SmileTests
     private static double Density(Func<double, double> variance, double x)
     {
         const double Step = 1e-4;
-        double w = variance(x), up = variance(x + Step), down = variance(x - Step);
-        double slope = (up - down) / (2 * Step), convexity = (up - 2 * w + down) / (Step * Step);
+        var w = variance(x);
+        var up = variance(x + Step);
+        var down = variance(x - Step);
+        var slope = (up - down) / (2 * Step);
+        var convexity = (up - 2 * w + down) / (Step * Step);
         return Squared(1 - x * slope / (2 * w)) - slope * slope / 4 * (1 / w + 0.25) + convexity / 2;
     }
 
@@ -76,8 +79,10 @@ public class SmileTests
         double? later = null, double speed = 1, double added = 0)
     {
         var smile = new Smile();
-        smile.CreateHarness().Set(smile.CurrentVariance, variance).Set(smile.LongRunVariance, later ?? variance).Set(smile.ReversionSpeed, speed)
-            .Set(smile.ShockVariance, added).Set(smile.Fading, 365).Set(smile.Skew, skew).Set(smile.Curvature, curvature)
+        smile.CreateHarness().Set(smile.CurrentVariance, variance).Set(smile.LongRunVariance, later ?? variance).Set(
+            smile.ReversionSpeed, speed)
+            .Set(smile.ShockVariance, added).Set(smile.Fading, 365).Set(smile.Skew, skew).Set(
+                smile.Curvature, curvature)
             .Set(smile.Decay, decay);
         return smile;
     }

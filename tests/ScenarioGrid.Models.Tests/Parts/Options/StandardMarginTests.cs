@@ -10,7 +10,9 @@ namespace ScenarioGrid.Models.Tests.Parts.Options;
 /// </summary>
 public class StandardMarginTests
 {
-    private const double Price = 1500, Forward = 1500.8332793109938, Seconds = 500_400;
+    private const double Price = 1500;
+    private const double Forward = 1500.8332793109938;
+    private const double Seconds = 500_400;
 
     private static readonly StandardMargin Rules = new(0.15, 0.1, 0.075);
 
@@ -53,7 +55,9 @@ public class StandardMarginTests
     {
         var book = new OptionBook(new() { Expiries = new(1), Strikes = new(4) });
         book.CreateHarness();
-        var (amounts, value, root) = (new double[4], 0.0, Math.Sqrt(Seconds / Tick.SecondsPerYear));
+        var amounts = new double[4];
+        var value = 0.0;
+        var root = Math.Sqrt(Seconds / Tick.SecondsPerYear);
         for (var c = 0; c < 4; c++)
         {
             book.Strike[c, 0] = Price;

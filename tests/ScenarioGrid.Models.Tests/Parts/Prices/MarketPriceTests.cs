@@ -50,7 +50,8 @@ public class MarketPriceTests
     [InlineData(1.4, 1)]
     public void The_correlation_stress_sets_the_correlation_of_independent_markets(double stress, double expected)
     {
-        var (a, b) = (Pair(1), Pair(2));
+        var a = Pair(1);
+        var b = Pair(2);
 
         double[] products = [.. a.Zip(b, (x, y) => x * y / (0.36 / 365))];
         if (stress >= 1)

@@ -38,7 +38,8 @@ public class StochasticVarianceTests
 
     private static (Market Market, StochasticVariance Variance) Make(string kind)
     {
-        var (heston, bates) = (new HestonMarket(new()), new BatesMarket(new()));
+        var heston = new HestonMarket(new());
+        var bates = new BatesMarket(new());
         return kind == "heston-market" ? (heston, heston.RandomVariance) : (bates, bates.RandomVariance);
     }
 }

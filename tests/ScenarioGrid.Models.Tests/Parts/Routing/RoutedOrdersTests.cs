@@ -11,7 +11,11 @@ public class RoutedOrdersTests
             Gen.Enum<SplitRule>()).Sample((sells, buys, fills, policy) =>
         {
             var (router, harness) = Make(new() { Policy = policy, Retry = new(0.7) });
-            double enteredBase = 0, soldBase = 0, enteredQuote = 0, spentQuote = 0, senders = 0;
+            double enteredBase = 0;
+            double soldBase = 0;
+            double enteredQuote = 0;
+            double spentQuote = 0;
+            double senders = 0;
             for (var tick = 0; tick < 20; tick++)
             {
                 harness.Set(router.RoutedOrders.Sell, sells[tick]).Set(router.RoutedOrders.Buy, buys[tick]).Step();

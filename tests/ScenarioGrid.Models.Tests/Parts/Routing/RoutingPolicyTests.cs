@@ -54,7 +54,8 @@ public class RoutingPolicyTests
 
         // At 100 % volatility, the mean absolute move in one hour is sqrt(1/8760) sqrt(2/pi) = 0.85 %.
         harness.Set(router.RoutingPolicy.Volatility[0], 1).Set(router.RoutingPolicy.Delay[0], 3600).Step();
-        var (late, prompt) = (Value(router.Sales.Order[0]), Value(router.Sales.Order[1]));
+        var late = Value(router.Sales.Order[0]);
+        var prompt = Value(router.Sales.Order[1]);
         var keep = 1 - Math.Sqrt(2 / Math.PI / 8760);
         Assert.Equal(keep / Math.Pow(1000 + late, 2), 1 / Math.Pow(1000 + prompt, 2), 1e-12);
         harness.Set(router.RoutingPolicy.GasPrice[0], 1e5).Set(router.RoutingPolicy.NativePrice[0], 2000).Step();
@@ -64,7 +65,8 @@ public class RoutingPolicyTests
     [Fact]
     public void Sticky_clients_keep_their_venue_up_to_its_load_bound()
     {
-        const int Paths = 4096, Clients = 10;
+        const int Paths = 4096;
+        const int Clients = 10;
         var (router, harness) = Make(
             NoSlippageLimit with { Policy = SplitRule.Sticky, Slices = new(Clients), Retry = new(0) }, Paths,
             (1000, 2e6, 0), (1000, 2e6, 0));
@@ -103,7 +105,8 @@ public class RoutingPolicyTests
         }
 
         var benefit = Paid(0, 1, 2) - Paid(0, 1);
-        var (gasCost, breakEven) = (router.RoutingPolicy.GasCost, benefit / 2000 / 120_000 * 1e9);
+        var gasCost = router.RoutingPolicy.GasCost;
+        var breakEven = benefit / 2000 / 120_000 * 1e9;
         harness.Set(gasCost.NativePrice, 2000).Set(gasCost.GasPrice, 0.99 * breakEven);
         harness.Set(router.RoutedOrders.Sell, 50).Step();
         Assert.Equal(2.59325110387179, Value(router.Sales.Order[2]), 1e-11);

@@ -47,7 +47,8 @@ public class VenueQuotesTests
         var (router, harness) = Make(NoSlippageLimit with { Capacity = new(40_000) });
         for (var v = 0; v < 3; v++)
         {
-            harness.Set(router.Venues.Spot[v], ThreePools[v].Quote / ThreePools[v].Base).Set(router.Venues.Inclusion[v], 1);
+            harness.Set(router.Venues.Spot[v], ThreePools[v].Quote / ThreePools[v].Base).Set(
+                router.Venues.Inclusion[v], 1);
         }
 
         harness.Set(router.RoutedOrders.Sell, 50).Step();

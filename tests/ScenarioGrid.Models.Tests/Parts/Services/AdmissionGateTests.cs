@@ -35,7 +35,8 @@ public class AdmissionGateTests
         }
 
         double Mean(Lane lane) => lane.Span.ToArray().Average();
-        ServicePool priority = Limited(QueueDiscipline.CriticalFirst), fifo = Limited(QueueDiscipline.Fifo);
+        var priority = Limited(QueueDiscipline.CriticalFirst);
+        var fifo = Limited(QueueDiscipline.Fifo);
         Assert.Equal(2.0 / 3, Mean(fifo.RejectShare), 0.02);
 
         // The limit applies to the 80 % that are not critical. It admits a third of the total load on top of the
@@ -52,7 +53,8 @@ public class AdmissionGateTests
     [InlineData(ServicePool.QueueModel.Exact, 1)]
     [InlineData(ServicePool.QueueModel.MeanField, 1)]
     [InlineData(ServicePool.QueueModel.MeanField, 20)]
-    public void The_token_bucket_admits_its_refill_rate_plus_its_capacity(ServicePool.QueueModel resolution, double seconds)
+    public void The_token_bucket_admits_its_refill_rate_plus_its_capacity(
+        ServicePool.QueueModel resolution, double seconds)
     {
         var pool = new ServicePool(Gateway with
         {

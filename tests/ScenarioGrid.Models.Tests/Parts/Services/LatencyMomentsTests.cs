@@ -12,8 +12,11 @@ public class LatencyMomentsTests
         Gen.Select(Gen.Double[0.001, 0.04], Gen.Double[0.05, 0.5]).Sample((q, x) =>
         {
             var times = new LatencyMoments { Count = 1, Sum = 1, SumOfSquares = 2 };
-            double z = Gaussian.Inverse(1 - q), late = Gaussian.Inverse(1 - x);
-            double unhedged = times.Quantile(z)[0], hedge = times.Quantile(late)[0], t = times.HedgedQuantile(z, late)[0];
+            var z = Gaussian.Inverse(1 - q);
+            var late = Gaussian.Inverse(1 - x);
+            var unhedged = times.Quantile(z)[0];
+            var hedge = times.Quantile(late)[0];
+            var t = times.HedgedQuantile(z, late)[0];
             Assert.Equal(Math.Exp(-unhedged), Math.Exp(-t) * Math.Exp(-(t - hedge)), 1e-12);
             Assert.InRange(t, hedge, unhedged);
         });

@@ -17,7 +17,8 @@ public class LoadBalancerTests
     {
         var balancer = new TestBalancer(
             new() { Policy = policy }, new(new() { Servers = new(8), SpeedSpread = new(0.5) }));
-        new Harness(balancer).Start().Set(balancer.Fleet.InRotation, 0, 0).Set(balancer.Fleet.InRotation, 5, 0).Step(200);
+        new Harness(balancer).Start().Set(balancer.Fleet.InRotation, 0, 0).Set(balancer.Fleet.InRotation, 5, 0).Step(
+            200);
         for (var path = 0; path < 8; path++)
         {
             double[] jobs = [.. Enumerable.Range(0, 8).Select(row => balancer.Dispatcher.Jobs.Row(row)[path])];
@@ -84,7 +85,8 @@ public class LoadBalancerTests
             harness.Step();
             for (var path = 0; path < 8; path++)
             {
-                var jobs = Enumerable.Range(0, 8).Select(row => pool.LoadBalancer.Jobs.AllRows[row * 8 + path]).ToArray();
+                var jobs = Enumerable.Range(0, 8).Select(row => pool.LoadBalancer.Jobs.AllRows[row * 8 + path])
+                    .ToArray();
                 Assert.True(jobs.Max() <= BoundedLoad.Capacity(jobs.Sum(), 1, 8, 1.25)[0]);
                 Assert.True(jobs[0] > jobs[7]);
             }

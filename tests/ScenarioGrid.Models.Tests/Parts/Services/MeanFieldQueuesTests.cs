@@ -27,7 +27,8 @@ public class MeanFieldQueuesTests
     [InlineData(60)]
     public void Two_choices_converge_to_the_supermarket_model_for_any_tick_length(double seconds)
     {
-        var pool = Settle(Many with { Dispatch = Many.Dispatch with { Policy = LoadBalancingPolicy.PowerOfD } }, seconds);
+        var pool = Settle(Many with { Dispatch = Many.Dispatch with { Policy = LoadBalancingPolicy.PowerOfD } },
+            seconds);
         for (var k = 1; k <= 6; k++)
         {
             Assert.Equal(Supermarket.Tail(0.9, 2, k), pool.MeanFieldQueues.Shares.AllRows[(k - 1) * 8], 1e-6);

@@ -76,7 +76,8 @@ public class RequestQueuesTests
             Serving = Steady.Serving with { QueueLimit = new(10) },
         });
         var harness = Run(pool, 64, 20).Step(20);
-        double attempts = 0, rejected = 0;
+        double attempts = 0;
+        double rejected = 0;
         for (var tick = 0; tick < 1000; tick++)
         {
             harness.Step();

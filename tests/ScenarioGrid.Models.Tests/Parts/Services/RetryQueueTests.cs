@@ -53,7 +53,8 @@ public class RetryQueueTests
     [Fact]
     public void The_time_to_a_retry_storm_matches_a_discrete_event_simulation()
     {
-        const double End = 2000, Longest = 2;
+        const double End = 2000;
+        const double Longest = 2;
         var random = new Random(1);
         var expected = Enumerable.Range(0, 400).Average(_ => RetrySimulation.TimeToCollapse(
             1, isOneLine: true, 100, 50, timeout: 0.1, backoff: 0.1, retries: 3, Longest, End, random));

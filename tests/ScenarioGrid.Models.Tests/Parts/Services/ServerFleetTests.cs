@@ -76,7 +76,10 @@ public class ServerFleetTests
             },
         });
         var harness = Run(pool, 64).Step(500);
-        double bad = 0, cleaning = 0, tainted = 0, served = 0;
+        double bad = 0;
+        double cleaning = 0;
+        double tainted = 0;
+        double served = 0;
         harness.Step(500, _ =>
         {
             bad += pool.ServerFleet.IsCompromised.AllRows.ToArray().Sum() / (500.0 * 512);

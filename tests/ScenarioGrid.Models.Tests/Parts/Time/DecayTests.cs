@@ -24,7 +24,8 @@ public class DecayTests
     [Fact]
     public void Decay_factors_of_consecutive_periods_multiply() =>
         Gen.Select(Gen.Double[0, 1e5], Gen.Double[0, 1e5], Gen.Double[1e4, 1e6]).Sample((first, then, halfLife) =>
-            Assert.Equal(Decay.Remaining(first + then, halfLife), Decay.Remaining(first, halfLife) * Decay.Remaining(then, halfLife),
+            Assert.Equal(Decay.Remaining(first + then, halfLife),
+                Decay.Remaining(first, halfLife) * Decay.Remaining(then, halfLife),
                 1e-14));
 
     [Fact]

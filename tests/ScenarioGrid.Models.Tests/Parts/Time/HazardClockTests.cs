@@ -34,7 +34,8 @@ public class HazardClockTests
     {
         var run = new EventCounter { Hazard = 1 };
         new Harness(run, Paths, 4).Start().Step();
-        double events = run.Events.Span.ToArray().Sum(), low = run.Low.Span.ToArray().Sum();
+        var events = run.Events.Span.ToArray().Sum();
+        var low = run.Low.Span.ToArray().Sum();
         Assert.Equal(0.25, low / events, 4 * Math.Sqrt(0.25 * 0.75 / events));
     }
 

@@ -5,7 +5,8 @@ namespace ScenarioGrid.Models.Tests.Parts.Time;
 
 public class RingBufferTests
 {
-    private const int Slots = 5, SlotSeconds = 60;
+    private const int Slots = 5;
+    private const int SlotSeconds = 60;
 
     [Fact]
     public void Each_slot_holds_the_amounts_of_its_period_and_expired_amounts_are_returned() =>

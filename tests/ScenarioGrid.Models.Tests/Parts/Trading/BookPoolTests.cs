@@ -73,7 +73,8 @@ public class BookPoolTests
     {
         var (slow, first) = Make(Slow(3600));
         var (fast, second) = Make(Slow(12));
-        double slowFees = 0, fastFees = 0;
+        double slowFees = 0;
+        double fastFees = 0;
         for (var tick = 0; tick < 200; tick++)
         {
             var market = Price * (1 + 0.03 * Math.Sin(tick / 9.0));

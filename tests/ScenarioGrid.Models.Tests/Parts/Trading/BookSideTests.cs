@@ -115,12 +115,15 @@ public class BookSideTests
         var (venue, harness) = Make(Shaped with { RefillHalfLife = new(86_400) });
         harness.Set(venue.Ports.Sell, 500).Step().Set(venue.Ports.Sell, 0).Step();
         var spot = Value(venue.Ports.Spot);
-        var (sell, buy) = (venue.Ports.SellDepths.Row(2)[0], venue.Ports.BuyDepths.Row(2)[0]);
+        var sell = venue.Ports.SellDepths.Row(2)[0];
+        var buy = venue.Ports.BuyDepths.Row(2)[0];
         harness.Set(venue.Ports.Sell, sell).Set(venue.Ports.Buy, 0).Step();
-        var bid = Price * (1 - 0.0001) * (1 - PriceRange * Math.Sqrt(Value(venue.OrderBook.Bids.ConsumedDepth) / SideDepth));
+        var bid =
+            Price * (1 - 0.0001) * (1 - PriceRange * Math.Sqrt(Value(venue.OrderBook.Bids.ConsumedDepth) / SideDepth));
         Assert.Equal(0.99 * spot, bid, 1e-5 * Price);
         harness.Set(venue.Ports.Sell, 0).Set(venue.Ports.Buy, buy).Step();
-        var ask = Price * (1 + 0.0001) * (1 + PriceRange * Math.Sqrt(Value(venue.OrderBook.Asks.ConsumedDepth) / SideDepth));
+        var ask =
+            Price * (1 + 0.0001) * (1 + PriceRange * Math.Sqrt(Value(venue.OrderBook.Asks.ConsumedDepth) / SideDepth));
         Assert.Equal(1.01 * spot, ask, 1e-5 * Price);
     }
 

@@ -16,7 +16,8 @@ public class EffectiveSpreadsTests
         var harness = new Harness(host).Start();
         foreach (var (value, cost) in new[] { (10_000.0, 3.0), (10_001, 20), (2000, 1), (250_000, 1000), (0, 0) })
         {
-            (host.Value, host.Cost) = (value, cost);
+            host.Value = value;
+            host.Cost = cost;
             harness.Step();
         }
 
@@ -31,7 +32,8 @@ public class EffectiveSpreadsTests
         var (venue, harness) = Make(Quiet);
         double[] orderSizes = [2, 50, 2000];
         harness.Step(30, tick => harness.Set(venue.Ports.Sell, orderSizes[tick % 3]));
-        double small = Value(venue.OrderBook.EffectiveSpreads.EffectiveHalfSpreadSmall), medium =
+        var small = Value(venue.OrderBook.EffectiveSpreads.EffectiveHalfSpreadSmall);
+        var medium =
             Value(venue.OrderBook.EffectiveSpreads.EffectiveHalfSpreadMedium);
         var large = Value(venue.OrderBook.EffectiveSpreads.EffectiveHalfSpreadLarge);
         Assert.True(0.0001 <= small && small < medium && medium < large);

@@ -29,7 +29,8 @@ public class IPoolCurveTests
                 return (Value(venue.Ports.Proceeds) / amount, Value(venue.Ports.Spot));
             }
 
-            var (small, large) = (Sold(sell), Sold(sell * factor));
+            var small = Sold(sell);
+            var large = Sold(sell * factor);
             Assert.True(large.Average <= small.Average * (1 + 1e-12) && large.Spot <= small.Spot);
         }, iter: 50);
 
@@ -46,7 +47,8 @@ public class IPoolCurveTests
                     Value(venue.Ports.Fees) / scale);
             }
 
-            var (one, many) = (Run(1), Run(factor));
+            var one = Run(1);
+            var many = Run(factor);
             Assert.Equal(one.Average, many.Average, 1e-9 * one.Average);
             Assert.Equal(one.Spot, many.Spot, 1e-9 * one.Spot);
             Assert.Equal(one.Fees, many.Fees, 1e-7 * one.Fees + 1e-9);

@@ -18,19 +18,22 @@ public class LiquidityPoolTests
                 {
                     Turnover = new(50), FeeVolatilityGain = new(2), Breaker = new() { BreakerThreshold = new(0.3) },
                 });
-                double x = Value(venue.Ports.ReserveBase), y = Value(venue.Ports.ReserveQuote);
+                var x = Value(venue.Ports.ReserveBase);
+                var y = Value(venue.Ports.ReserveQuote);
                 for (var tick = 0; tick < 10; tick++)
                 {
                     harness.Set(venue.Ports.Sell, tick == 3 ? sell : 0);
                     harness.Set(venue.Ports.Buy, tick is 3 or 5 ? buy : 0);
                     harness.Set(venue.Ports.LiquidityMultiple, tick > 4 ? multiple : 1);
                     harness.Set(venue.Ports.MarketPrice, tick > 6 ? Price * move : Price).Step();
-                    double x2 = Value(venue.Ports.ReserveBase), y2 = Value(venue.Ports.ReserveQuote);
+                    var x2 = Value(venue.Ports.ReserveBase);
+                    var y2 = Value(venue.Ports.ReserveQuote);
                     var (moreBase, moreQuote) = venue is ConcentratedLiquidityVenue c
                         ? (Value(c.RecentredBase), Value(c.RecentredQuote)) : (0, 0);
                     AssertFlowsBalance(x, x2, Value(venue.Ports.BaseIn) + moreBase, Value(venue.Ports.BaseOut));
                     AssertFlowsBalance(y, y2, Value(venue.Ports.QuoteIn) + moreQuote, Value(venue.Ports.QuoteOut));
-                    (x, y) = (x2, y2);
+                    x = x2;
+                    y = y2;
 
                     // Only a concentrated-liquidity pool can run out of one of its coins.
                     Assert.True(x >= 0 && y >= 0 && x + y > 0 && double.IsFinite(x + y));

@@ -21,7 +21,9 @@ public class MarketMakersTests
     [Fact]
     public void Depth_falls_fast_and_returns_slowly()
     {
-        const double Hour = 1, Fall = 6, Return = 0.5;
+        const double Hour = 1;
+        const double Fall = 6;
+        const double Return = 0.5;
         var falling = MarketMakers.LogDepthAfter(0, -2, Math.Exp(-Fall * Hour), Math.Exp(-Return * Hour))[0];
         var rising = MarketMakers.LogDepthAfter(-2, 0, Math.Exp(-Fall * Hour), Math.Exp(-Return * Hour))[0];
         Assert.Equal(-2 * (1 - Math.Exp(-6)), falling, 1e-12);
@@ -69,7 +71,9 @@ public class MarketMakersTests
     public void The_loss_on_stale_quotes_matches_the_closed_form()
     {
         const int Paths = 40_000;
-        const double Sigma = 0.8, Tick = 12, Latency = 0.2;
+        const double Sigma = 0.8;
+        const double Tick = 12;
+        const double Latency = 0.2;
         var p = Quiet with
         {
             HalfSpread = new(0), SpreadGain = new(0), MakerLatency = new(Latency), Levels = new(4),
@@ -120,7 +124,8 @@ public class MarketMakersTests
             return (Value(venue.OrderBook.MakerLoss), Value(venue.Ports.Slippage));
         }
 
-        var (fast, slow) = (Run(0), Run(60));
+        var fast = Run(0);
+        var slow = Run(60);
         Assert.True(slow.Loss > 2 * fast.Loss, $"{slow.Loss} after {fast.Loss}");
         Assert.True(slow.Slippage > 1.2 * fast.Slippage, $"{slow.Slippage} after {fast.Slippage}");
     }

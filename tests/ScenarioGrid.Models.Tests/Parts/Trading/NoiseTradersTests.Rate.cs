@@ -5,7 +5,8 @@ namespace ScenarioGrid.Models.Tests.Parts.Trading;
 /// <summary>Tests of the arrival rate of noise trades.</summary>
 public partial class NoiseTradersTests
 {
-    private const double Hour = 3600, Day = 86_400;
+    private const double Hour = 3600;
+    private const double Day = 86_400;
 
     [Fact]
     public void The_trade_count_is_a_power_of_volatility() =>
@@ -26,7 +27,8 @@ public partial class NoiseTradersTests
     public void Each_trade_triggers_as_many_trades_as_the_branching_ratio()
     {
         var rate = Rate(0, 60, excitation: 0.6, excitationTime: 1800);
-        var (excess, triggered) = (rate.NextExcessRate(0.0, 1.0), 0.0);
+        var excess = rate.NextExcessRate(0.0, 1.0);
+        var triggered = 0.0;
         for (var tick = 0; tick < 1000; tick++)
         {
             triggered += 2 * rate.MeanTradeCount(0, 0.8, excess)[0];
@@ -43,9 +45,11 @@ public partial class NoiseTradersTests
         Assert.Equal(60, Rate(14_400 / 12 - 0.5, 12, amplitude: 0.4).MeanTradeCount(100, 0.8, 0.0)[0], 1e-4);
         Assert.Equal(100, Rate(3, Day, amplitude: 0.4).MeanTradeCount(100, 0.8, 0.0)[0], 1e-10);
 
-        var hours = Enumerable.Range(0, 24).Average(hour => Rate(hour, Hour, amplitude: 1).MeanTradeCount(100, 0.8, 0.0)[0]);
+        var hours = Enumerable.Range(0, 24).Average(
+            hour => Rate(hour, Hour, amplitude: 1).MeanTradeCount(100, 0.8, 0.0)[0]);
         Assert.Equal(100, hours, 1e-9);
-        var minutes = Enumerable.Range(0, 60).Average(m => Rate(600 + m, 60, amplitude: 1).MeanTradeCount(100, 0.8, 0.0)[0]);
+        var minutes = Enumerable.Range(0, 60).Average(
+            m => Rate(600 + m, 60, amplitude: 1).MeanTradeCount(100, 0.8, 0.0)[0]);
         Assert.Equal(Rate(10, Hour, amplitude: 1).MeanTradeCount(100, 0.8, 0.0)[0], minutes, 1e-9);
     }
 

@@ -9,7 +9,8 @@ namespace ScenarioGrid.Models.Tests.Parts.Trading;
 /// <summary>Tests of noise traders at pools and order books.</summary>
 public partial class NoiseTradersTests
 {
-    private const int Paths = 4000, Ticks = 20;
+    private const int Paths = 4000;
+    private const int Ticks = 20;
 
     [Fact]
     public void Noise_volume_is_proportional_to_volatility()
@@ -62,7 +63,8 @@ public partial class NoiseTradersTests
     {
         // Over periods much longer than the excitation time, the variance of the count is 1/(1 - 0.6)^2 = 6.25 times
         // that of a Poisson count. The large median caps all trades at the same size, so volume tracks the count.
-        var (calm, burst) = (VolumeMoments(0), VolumeMoments(0.6));
+        var calm = VolumeMoments(0);
+        var burst = VolumeMoments(0.6);
         Assert.Equal(calm.Mean, burst.Mean, 4 * Math.Sqrt((calm.Variance + burst.Variance) / 2000));
         Assert.InRange(burst.Variance / calm.Variance, 3, 7);
 

@@ -40,7 +40,8 @@ public class OrderBookTests
     public void A_batch_clears_at_the_price_of_the_reference_auction(double sell, double buy)
     {
         var (venue, harness) = Make(Batched);
-        BookLevel[] bids = Levels(venue.OrderBook.Bids.Sizes, venue, isAsk: false), asks =
+        var bids = Levels(venue.OrderBook.Bids.Sizes, venue, isAsk: false);
+        var asks =
             Levels(venue.OrderBook.Asks.Sizes, venue, isAsk: true);
         harness.Set(venue.Ports.Sell, sell).Set(venue.Ports.Buy, buy).Step();
         var price = Value(venue.Ports.AverageSellPrice);

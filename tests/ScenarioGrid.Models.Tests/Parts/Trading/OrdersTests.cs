@@ -7,13 +7,15 @@ namespace ScenarioGrid.Models.Tests.Parts.Trading;
 
 public class OrdersTests
 {
-    private const double Price = 2000, Fee = 0.003;
+    private const double Price = 2000;
+    private const double Fee = 0.003;
 
     [Fact]
     public void A_venue_returns_the_unfilled_part_of_an_order()
     {
         var (sender, harness) = Open(1000);
-        var (sales, purchases) = (sender.Sales, sender.Purchases);
+        var sales = sender.Sales;
+        var purchases = sender.Purchases;
         sales.Send(0, 10);
         purchases.Send(0, 3000);
         harness.Set(sales.Fill, 0.4).Set(sales.AveragePrice, 1990).Set(purchases.Fill, 1);
@@ -97,7 +99,8 @@ public class OrdersTests
     internal static (Sender Sender, Harness Harness) Open(double baseReserve, bool isLadder = false)
     {
         var sender = new Sender();
-        var (sales, purchases) = (sender.Sales, sender.Purchases);
+        var sales = sender.Sales;
+        var purchases = sender.Purchases;
         var harness = new Harness(sender).Set(sales.Spot, Price).Set(sales.Fee, Fee).Set(sales.IsUp, 1)
             .Set(sales.Latency, 1).Set(sales.Curve, isLadder ? 1 : 0)
             .Set(sales.Reserve, baseReserve).Set(purchases.Reserve, baseReserve * Price);

@@ -23,7 +23,9 @@ public class PoolReportTests
                 var (venue, harness) = Make(curve, noFee);
                 harness.Set(venue.Ports.MarketPrice, Price * move).Step();
                 var before = Value(venue.Ports.Spot);
-                var (sell, buy, depth) = (Sell(venue, k), Buy(venue, k), Value(venue.Report().Depth100));
+                var sell = Sell(venue, k);
+                var buy = Buy(venue, k);
+                var depth = Value(venue.Report().Depth100);
                 var (down, first) = Make(curve, noFee);
                 first.Set(down.Ports.MarketPrice, Price * move).Set(down.Ports.Sell, sell).Step();
                 var (up, second) = Make(curve, noFee);
@@ -31,7 +33,8 @@ public class PoolReportTests
 
                 // The range is finite, so the liquidity may run out before the price reaches the ladder point.
                 var mayEnd = venue is ConcentratedLiquidityVenue && steps[k] > 0.01;
-                var (low, high) = (before * (1 - steps[k]), before * (1 + steps[k]));
+                var low = before * (1 - steps[k]);
+                var high = before * (1 + steps[k]);
                 Assert.InRange(Value(down.Ports.Spot), low * (1 - 1e-9), mayEnd ? before : low * (1 + 1e-9));
                 Assert.InRange(Value(up.Ports.Spot), mayEnd ? before : high * (1 - 1e-9), high * (1 + 1e-9));
                 Assert.True(k != 2 || Math.Abs(Value(down.Ports.Proceeds) - depth) < 1e-7 * depth);

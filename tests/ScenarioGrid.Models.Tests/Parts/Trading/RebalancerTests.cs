@@ -49,7 +49,8 @@ public partial class RebalancerTests
         harness.Set(rebalancer.GasCost.GasPrice, 10).Set(rebalancer.GasCost.NativePrice, 2000);
         harness.Set(rebalancer.Purchases.Fee, Fee);
         rebalancer.Trade(0, 10, 100);
-        Assert.Equal((10, 0, 1), (rebalancer.TokensAfterOpenOrders(0, 100)[0], rebalancer.Sold[0][0], rebalancer.Trades[0][0]));
+        Assert.Equal(
+            (10, 0, 1), (rebalancer.TokensAfterOpenOrders(0, 100)[0], rebalancer.Sold[0][0], rebalancer.Trades[0][0]));
         Assert.Equal((3 + 4, -4), (rebalancer.TradingCost[0][0], rebalancer.Cash[0][0]), Near);
         harness.Set(rebalancer.Purchases.Fill, 1).Set(rebalancer.Purchases.AveragePrice, 100 / (1 - Fee));
         rebalancer.Settle(0);

@@ -44,7 +44,8 @@ public class SpotManipulationTests
     public void A_bribe_costs_as_much_as_the_arbitrage_it_replaces()
     {
         var bribed = new Scene(
-            Unconditional with { Push = Unconditional.Push with { Regime = ArbitrageRegime.Bribe } }, TwapOracle.Average.Geometric);
+            Unconditional with { Push = Unconditional.Push with { Regime = ArbitrageRegime.Bribe } },
+            TwapOracle.Average.Geometric);
         bribed.Step(12);
         var loss = 10 * Formula.Loss(Quote, Formula.GeometricSpot(1.1, 150, 10));
         Assert.Equal(loss, Value(bribed.Attack.Cost), 1e-6 * loss);
@@ -104,7 +105,8 @@ public class SpotManipulationTests
     [Fact]
     public void Sold_tokens_are_bought_back_after_the_holding_period_until_the_cash_runs_out()
     {
-        var (rich, poor) = (After(exposure: 1e5), After(exposure: 0));
+        var rich = After(exposure: 1e5);
+        var poor = After(exposure: 0);
         Assert.InRange(Value(rich.SpotPush.Trader.Inventory), 5e5, 5e5 + 0.2 * Quote / Price);
         Assert.True(Value(rich.SpotPush.Trader.Cash) > 1e6);
         Assert.Equal(0, Value(poor.SpotPush.Trader.Cash), 1e-6);

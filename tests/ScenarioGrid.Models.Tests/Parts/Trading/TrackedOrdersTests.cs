@@ -41,7 +41,8 @@ public class TrackedOrdersTests
         var book = new TestBook(matching) { Before = 60, After = 60 };
         var harness = new Harness(book).Step();
         Assert.Equal(50 / 60.0, Value(book.TrackedOrders.QueueAhead), 1e-15);
-        (book.Before, book.After) = (100, 50);
+        book.Before = 100;
+        book.After = 50;
         harness.Step();
         Assert.Equal(0.5, Value(book.TrackedOrders.QueueAhead));
         Assert.Equal(2 * filled * Price, Value(book.TrackedOrders.TrackedFills), 1e-9);

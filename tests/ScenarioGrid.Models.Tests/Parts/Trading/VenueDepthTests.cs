@@ -20,7 +20,8 @@ public class VenueDepthTests
         var (sender, _) = OrdersTests.Open(1000, isLadder);
         var venue = new VenueDepth(
             sender.Sales, sender.Purchases, Vec.Zero > 0, 0, new Vec[VenueDepth.MemorySize]);
-        var (up, down) = (venue.ComputePush(Price, 4), venue.ComputePush(Price, 0.25));
+        var up = venue.ComputePush(Price, 4);
+        var down = venue.ComputePush(Price, 0.25);
         Assert.Equal([2e6, 1e6, 1e6], new[] { up.In, up.Out, up.Loss }.Select(v => Math.Round(v[0], 3)));
         Assert.Equal([2e6, 1e6, 1e6], new[] { down.In, down.Out, down.Loss }.Select(v => Math.Round(v[0], 3)));
     }
@@ -52,7 +53,8 @@ public class VenueDepthTests
                 return [Value(attack.SpotPush.Trader.Purchases.Order), Value(attack.Winnable)];
             }
 
-            var (plain, laddered) = (Costs(false), Costs(true));
+            var plain = Costs(false);
+            var laddered = Costs(true);
             Assert.Equal(plain[1], laddered[1], 1e-9 * plain[1]);
 
             // The pool adds the fees on the way from the spot price to the target to its reserves. The ladder ignores
@@ -90,7 +92,8 @@ public class VenueDepthTests
                 return [Value(attack.SpotPush.Trader.Sales.Order), Value(attack.ExpectedCost)];
             }
 
-            var (plain, laddered) = (Costs(false), Costs(true));
+            var plain = Costs(false);
+            var laddered = Costs(true);
             Assert.Equal(plain[0], laddered[0], 1e-6 + (fee + 1e-9) * 1000 * (1 - multiple));
             Assert.Equal(plain[1], laddered[1], 1e-6 * plain[1] + 1e-6);
         }, iter: 100);
@@ -128,7 +131,8 @@ public class VenueDepthTests
             Push = Unconditional.Push with { HoldTime = new(12), UnwindImpact = new(unwindImpact) },
             TargetMultiple = new(multiple), Exposure = new(1000),
         });
-        var (harness, push) = (new Harness(attack), attack.SpotPush);
+        var harness = new Harness(attack);
+        var push = attack.SpotPush;
         harness.Set(attack.OracleWindow, 12).Set(attack.OracleAveraging, 1).Set(attack.OraclePrice, Price);
         harness.Set(attack.MarketPrice, Price).Set(push.ArbitrageLag, 1);
         harness.Set(push.Trader.Sales.Latency, 1).Set(push.Trader.Sales.IsUp, 1).Set(push.Trader.Sales.Fee, fee);

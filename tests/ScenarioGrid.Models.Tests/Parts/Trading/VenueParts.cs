@@ -9,7 +9,8 @@ internal static class VenueParts
 {
     internal const double Price = 2000;
 
-    internal static readonly ConstantProductVenue.Parameters Quiet = WithoutBackgroundActivity(new ConstantProductVenue.Parameters());
+    internal static readonly ConstantProductVenue.Parameters Quiet = WithoutBackgroundActivity(
+        new ConstantProductVenue.Parameters());
 
     public static TheoryData<string> Curves { get; } =
         ["constant-product", "weighted", "stableswap", "basket", "concentrated", "bell", "moving"];

@@ -8,7 +8,10 @@ namespace ScenarioGrid.Silo.Tests.Web.Api;
 /// <summary>A grid of two campaigns: <c>mine</c> of alice, as whom the tests ask, and <c>hers</c> of carol.</summary>
 public sealed class FakeFront : ICampaignService
 {
-    public const string Mine = "mine", Hers = "hers", Owner = "alice", Text = "campaign: x\nname: \"<b>\"\n";
+    public const string Mine = "mine";
+    public const string Hers = "hers";
+    public const string Owner = "alice";
+    public const string Text = "campaign: x\nname: \"<b>\"\n";
 
     private long _done;
 

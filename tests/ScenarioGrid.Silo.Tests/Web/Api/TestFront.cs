@@ -24,7 +24,9 @@ public sealed class TestFront : IAsyncDisposable
 
     private TestFront(WebApplication app, string tokens, StringWriter log)
     {
-        (_app, _tokens, _log) = (app, tokens, log);
+        _app = app;
+        _tokens = tokens;
+        _log = log;
         Address = new(HttpApi.Address(app)!);
     }
 

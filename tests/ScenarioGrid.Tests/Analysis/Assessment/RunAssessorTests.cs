@@ -45,7 +45,8 @@ public class RunAssessorTests
     [Fact]
     public void A_configuration_that_withstood_the_attack_is_recommended_over_a_better_one_that_was_not_tested()
     {
-        var campaign = TestCampaigns.Parse(TestCampaigns.ReadCase("attack-too-late") + "sweep: {twap.window: [5m, 30m]}\n");
+        var campaign = TestCampaigns.Parse(
+            TestCampaigns.ReadCase("attack-too-late") + "sweep: {twap.window: [5m, 30m]}\n");
 
         var data = new ReportData(CampaignRuns.RunAllCells(campaign));
 

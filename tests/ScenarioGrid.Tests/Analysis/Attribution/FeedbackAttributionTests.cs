@@ -38,7 +38,8 @@ public class FeedbackAttributionTests
         Assert.Equal([0], series.Select(s => s.Cell).Distinct());
         Assert.Equal([(0, false), (Indebted, true)], loops.Select(l => (l.Cell, l.Adds)));
         Assert.StartsWith("With the debt at 30M USD, forced sales of vaults feed on themselves: ",
-            Assert.Single(FeedbackText.Sentences(new ReportData(outcome with { Loops = loops }))), StringComparison.Ordinal);
+            Assert.Single(
+                FeedbackText.Sentences(new ReportData(outcome with { Loops = loops }))), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -59,13 +60,15 @@ public class FeedbackAttributionTests
             .SelectMany(k => k.Ports.Where(p => p.FeedbackLoop is not null).Select(p => (Kind: k, Port: p))).ToList();
         Assert.NotEmpty(loops);
         Assert.All(loops, l => Assert.Equal((LaneKind.Push, Aggregation.Total, Aggregation.Final), (
-            l.Port.Kind, l.Kind.FindPort(l.Port.FeedbackLoop!.Value.Forced)!.Aggregation, l.Kind.FindPort(l.Port.FeedbackLoop.Value.Loss)!.Aggregation)));
+            l.Port.Kind, l.Kind.FindPort(l.Port.FeedbackLoop!.Value.Forced)!.Aggregation, l.Kind.FindPort(
+                l.Port.FeedbackLoop.Value.Loss)!.Aggregation)));
     }
 
     private static FeedbackAttribution Loop(string name)
     {
         var campaign = TestCampaigns.Parse(TestCampaigns.ReadCase(name));
-        return Assert.Single(FeedbackAttribution.Of(campaign, Indebted, PathTrace.ComputeValues(new ScenarioPlan(campaign), Indebted),
+        return Assert.Single(
+            FeedbackAttribution.Of(campaign, Indebted, PathTrace.ComputeValues(new ScenarioPlan(campaign), Indebted),
             PathTrace.ComputeValues(new ScenarioPlan(campaign, withoutFeedback: true), Indebted)));
     }
 }

@@ -53,7 +53,8 @@ public class EvaluatedCellTests
             new(0, [], [], []) { StressCases = [Case("keys", 7), Case("pools", 7), Case("traffic", 9)] },
             new(1, [], [], []) { StressCases = [Case("keys", 8), Case("pools", 8), Case("traffic", 8)] },
         ];
-        Assert.All(EvaluatedCell.RemoveIneffectiveCases(cells), c => Assert.Equal(["traffic"], c.StressCases.Select(w => w.Name)));
+        Assert.All(EvaluatedCell.RemoveIneffectiveCases(cells),
+            c => Assert.Equal(["traffic"], c.StressCases.Select(w => w.Name)));
 
         // A case that a cell fails has had an effect, so it is kept.
         EvaluatedCell[] failing = [.. cells.Select(

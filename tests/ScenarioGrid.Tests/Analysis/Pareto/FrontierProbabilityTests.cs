@@ -33,7 +33,8 @@ public class FrontierProbabilityTests
     [Fact]
     public void A_cell_best_at_everything_is_first_under_all_weights()
     {
-        var (tau, first) = FrontierProbability.RankStability([[0, 0], [1, 1], [2, 2]], [Minimise, Minimise], 100, seed: 1);
+        var (tau, first) = FrontierProbability.RankStability(
+            [[0, 0], [1, 1], [2, 2]], [Minimise, Minimise], 100, seed: 1);
         Assert.Equal(1, tau, 1e-12);
         Assert.Equal([1, 0, 0], first);
     }

@@ -26,7 +26,8 @@ public class HypervolumeTests
     [Fact]
     public void Contributions_match_moocore_with_and_without_dominated_points()
     {
-        double[][] four = [[5, 5], [4, 6], [2, 7], [7, 4]], five = [[5, 1], [1, 5], [4, 2], [4, 4], [5, 1]];
+        double[][] four = [[5, 5], [4, 6], [2, 7], [7, 4]];
+        double[][] five = [[5, 1], [1, 5], [4, 2], [4, 4], [5, 1]];
         Assert.Equal(38, Hypervolume.Compute(four, [10, 10], Two), 1e-12);
         AssertClose([2, 1, 6, 3], Hypervolume.ComputeContributions(four, [10, 10], Two));
         AssertClose([0, 3, 3, 0, 0], Hypervolume.ComputeContributions(five, [6, 6], Two, ignoreDominated: true));
@@ -54,7 +55,8 @@ public class HypervolumeTests
         {
             var width = ints.Length == 0 ? 2 : ints[0].Length;
             double[][] points = [.. ints.Select(p => p.Select(v => (double)v).ToArray())];
-            var (count, cells) = (0, (int)Math.Pow(4, width));
+            var count = 0;
+            var cells = (int)Math.Pow(4, width);
             for (var cell = 0; cell < cells; cell++)
             {
                 var corner = Enumerable.Range(0, width).Select(j => cell >> (2 * j) & 3).ToArray();

@@ -67,7 +67,8 @@ public class UncertainDominanceTests
     [Fact]
     public void A_paired_error_detects_dominance_that_independent_errors_would_miss()
     {
-        double[][] values = [[10, 10], [11, 11]], errors = [[1, 1], [1, 1]];
+        double[][] values = [[10, 10], [11, 11]];
+        double[][] errors = [[1, 1], [1, 1]];
         Assert.Equal([true, false],
             UncertainDominance.FindNonDominated(values, errors, [Minimise, Minimise], (_, _, _) => 0.1));
     }
@@ -90,7 +91,8 @@ public class UncertainDominanceTests
         [
             .. Enumerable.Range(0, 100_000).Select(i =>
             {
-                var (angle, radius) = (i % 1000 / 999.0 * Math.PI / 2, 1 - i / 1000 / 200.0);
+                var angle = i % 1000 / 999.0 * Math.PI / 2;
+                var radius = 1 - i / 1000 / 200.0;
                 return new[] { 1 - radius * Math.Cos(angle), 1 - radius * Math.Sin(angle) };
             }),
         ];

@@ -195,7 +195,8 @@ public class AdaptiveSearchTests
             sweep:
 
             """ + sweep);
-        var (grid, cellsRun) = (new CellGrid(campaign.Sweep, campaign.Seed), 0);
+        var grid = new CellGrid(campaign.Sweep, campaign.Seed);
+        var cellsRun = 0;
         var found = await new AdaptiveSearch(campaign, (cells, _, _) =>
         {
             cellsRun += cells.Count;

@@ -56,7 +56,8 @@ public class ReverseStressSearchTests
         Assert.Null(await search.SearchCombinedAsync([null, null]));
     }
 
-    private static ReverseStressSearch Search(double[] maxima, Func<double[], double> equity) => new(maxima, (cases, _) =>
+    private static ReverseStressSearch Search(double[] maxima, Func<double[], double> equity) =>
+        new(maxima, (cases, _) =>
     {
         Assert.All(cases, w => Assert.All(w.Zip(maxima), s => Assert.InRange(s.First, 0, s.Second + 1e-9)));
         return Task.FromResult<IReadOnlyList<StressEvaluation>>([.. cases.Select(w => new StressEvaluation(w,

@@ -133,7 +133,8 @@ public class RecommendationTests
         double[] sampled = [1.0, 1.1, 1.4, 0.9, 1.0];
         var cells = Windows(limit: 120)
             .Select((c, i) => c with { Objectives = [.. c.Objectives, Normal(sampled[i], 0.3)] }).ToArray();
-        var result = Recommendation.Create(cells, Parameters, [.. Objectives, new("efficiency", "cost.mean", Minimise)]);
+        var result = Recommendation.Create(
+            cells, Parameters, [.. Objectives, new("efficiency", "cost.mean", Minimise)]);
         Assert.Equal((2, ChoiceRule.Knee), (result.Cell.Index, result.Rule));
     }
 
@@ -207,7 +208,8 @@ public class RecommendationTests
         long index, double window, (double Value, double Error) debt, (double Value, double Error) lag,
         double? limit = null)
     {
-        var (a, b) = (Normal(debt.Value, debt.Error), Normal(lag.Value, lag.Error));
+        var a = Normal(debt.Value, debt.Error);
+        var b = Normal(lag.Value, lag.Error);
         return new EvaluatedCell(index, [window], [a, b],
             limit is { } l ? [LimitVerdict.Evaluate($"badDebt.es99 < {l}", a, Comparison.Less, l)] : []);
     }

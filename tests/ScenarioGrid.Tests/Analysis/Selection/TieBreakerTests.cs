@@ -46,11 +46,13 @@ public class TieBreakerTests
     {
         EvaluatedCell Without(EvaluatedCell cell) =>
             cell with { Objectives = [cell.Objectives[0], Estimate.Unbounded(double.NaN, 1)] };
-        var (best, other) = (Without(Best), Without(Cell(2, 50, 0)));
+        var best = Without(Best);
+        var other = Without(Cell(2, 50, 0));
         Assert.Equal(other, TieBreaker.Choose(best, [best, other], Objectives, null, _ => 0).Cell);
     }
 
-    private static void Check(EvaluatedCell other, EvaluatedCell? current, string? expectedReason, int passingAround = 0)
+    private static void Check(
+        EvaluatedCell other, EvaluatedCell? current, string? expectedReason, int passingAround = 0)
     {
         var (cell, reason) = TieBreaker.Choose(Best, [Best, other], Objectives, current?.Settings,
             c => c == other ? passingAround : 0);

@@ -57,6 +57,7 @@ public class TradeOffsTests
 
             return new CellResult(i, estimates, null);
         });
-        return TradeOffs.Compute(Campaign, Frontier.Compute(Campaign, new CellGrid(Campaign.Sweep, Campaign.Seed), results));
+        return TradeOffs.Compute(
+            Campaign, Frontier.Compute(Campaign, new CellGrid(Campaign.Sweep, Campaign.Seed), results));
     }
 }

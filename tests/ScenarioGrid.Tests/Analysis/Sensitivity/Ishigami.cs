@@ -6,7 +6,8 @@ namespace ScenarioGrid.Tests.Analysis.Sensitivity;
 /// </summary>
 internal static class Ishigami
 {
-    private const double A = 7, B = 0.1;
+    private const double A = 7;
+    private const double B = 0.1;
     private static readonly double Pi4 = Math.Pow(Math.PI, 4);
     private static readonly double VarianceX = 0.5 * (1 + B * Pi4 / 5) * (1 + B * Pi4 / 5);
     private static readonly double VarianceXz = B * B * Pi4 * Pi4 * (1.0 / 18 - 1.0 / 50);
@@ -25,7 +26,9 @@ internal static class Ishigami
 
     public static double Value(double[] p)
     {
-        var (sinX, sinY, z2) = (Math.Sin(p[0]), Math.Sin(p[1]), p[2] * p[2]);
+        var sinX = Math.Sin(p[0]);
+        var sinY = Math.Sin(p[1]);
+        var z2 = p[2] * p[2];
         return sinX + A * sinY * sinY + B * z2 * z2 * sinX;
     }
 }

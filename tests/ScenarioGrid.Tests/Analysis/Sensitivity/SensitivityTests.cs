@@ -63,8 +63,8 @@ public class SensitivityTests
     {
         double[][] settings = [.. Enumerable.Range(0, 12).Select(i => new double[] { i % 3, i / 3 })];
         double[] values = [.. settings.Select(s => s[0] * s[0] + s[1])];
-        var (a, b) = (SensitivityAnalysis.Compute(settings, values, ["x", "y"]),
-            SensitivityAnalysis.Compute([.. settings.Reverse()], [.. values.Reverse()], ["x", "y"]));
+        var a = SensitivityAnalysis.Compute(settings, values, ["x", "y"]);
+        var b = SensitivityAnalysis.Compute([.. settings.Reverse()], [.. values.Reverse()], ["x", "y"]);
         Assert.Equal(a.Axes[0].Share, b.Axes[0].Share, 1e-14);
         Assert.Equal(a.Axes[0].Levels.Select(l => l.Setting), b.Axes[0].Levels.Select(l => l.Setting));
     }
@@ -74,12 +74,13 @@ public class SensitivityTests
     {
         double[][] settings = [.. Enumerable.Range(0, 20).Select(i => new double[] { i % 5, i / 5 })];
         double[] values = [.. settings.Select(s => 3 * s[0] + s[1])];
-        var (whole, incomplete) = (SensitivityAnalysis.Compute(settings, values, ["x", "y"]),
-            SensitivityAnalysis.Compute(settings[..^1], values[..^1], ["x", "y"]));
+        var whole = SensitivityAnalysis.Compute(settings, values, ["x", "y"]);
+        var incomplete = SensitivityAnalysis.Compute(settings[..^1], values[..^1], ["x", "y"]);
         Assert.False(incomplete.IsExact);
         for (var axis = 0; axis < 2; axis++)
         {
-            var (all, left) = (whole.Axes[axis], incomplete.Axes[axis]);
+            var all = whole.Axes[axis];
+            var left = incomplete.Axes[axis];
             Assert.Equal(all.Levels.Select(l => l.Setting), left.Levels.Select(l => l.Setting));
             Assert.Equal(all.Share, left.Share, 0.1);
         }
@@ -130,10 +131,12 @@ public class SensitivityTests
         double[][] settings = [.. Enumerable.Range(0, 2000)
             .Select(i => new[] { design.Coordinate(i, 0), design.Coordinate(i, 1) })];
         double[] noise = [.. Enumerable.Range(0, 2000).Select(i => design.Coordinate(i, 2))];
-        Assert.All(SensitivityAnalysis.Compute(settings, noise, ["x", "y"]).Axes, a => Assert.InRange(a.Share, 0, 0.02));
+        Assert.All(
+            SensitivityAnalysis.Compute(settings, noise, ["x", "y"]).Axes, a => Assert.InRange(a.Share, 0, 0.02));
     }
 
     [Fact]
     public void Cells_without_a_finite_value_are_rejected() =>
-        Assert.Throws<ArgumentException>(() => SensitivityAnalysis.Compute([[1], [2]], [1, double.PositiveInfinity], ["x"]));
+        Assert.Throws<ArgumentException>(
+            () => SensitivityAnalysis.Compute([[1], [2]], [1, double.PositiveInfinity], ["x"]));
 }

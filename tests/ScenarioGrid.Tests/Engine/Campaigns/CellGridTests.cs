@@ -23,9 +23,10 @@ public class CellGridTests
     [Fact]
     public void Only_the_listed_cells_are_run_and_they_keep_their_settings()
     {
-        var (whole, few) = (TestCampaigns.Parse(Text.Replace(", ONLY", "", StringComparison.Ordinal)),
-            TestCampaigns.Parse(Text.Replace("ONLY", "only: [0, 7, 11, 12]", StringComparison.Ordinal)));
-        var (all, some) = (new CellGrid(whole.Sweep, whole.Seed), new CellGrid(few.Sweep, few.Seed));
+        var whole = TestCampaigns.Parse(Text.Replace(", ONLY", "", StringComparison.Ordinal));
+        var few = TestCampaigns.Parse(Text.Replace("ONLY", "only: [0, 7, 11, 12]", StringComparison.Ordinal));
+        var all = new CellGrid(whole.Sweep, whole.Seed);
+        var some = new CellGrid(few.Sweep, few.Seed);
 
         Assert.Equal((13, 12, 4, 3), (all.Count, all.SweptCount, some.Count, some.SweptCount));
         Assert.Equal(

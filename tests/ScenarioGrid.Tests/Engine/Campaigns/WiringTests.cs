@@ -52,7 +52,8 @@ public class WiringTests
             objectives: {loss: minimise far.badDebt.mean}
             """);
         Assert.Equal(5, new Wiring(campaign.Instances).InitialisationPasses);
-        double far = 0, near = 0;
+        double far = 0;
+        double near = 0;
         PathTrace.Replay(new ScenarioPlan(campaign), 0, 0, (instances, lane, tick) =>
         {
             double Value(string name) => instances.Single(i => i.Name == name).Port("collateralValue")[0].Span[lane];

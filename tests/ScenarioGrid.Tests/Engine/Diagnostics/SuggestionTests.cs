@@ -21,14 +21,16 @@ public class SuggestionTests
     [InlineData("x")]
     [InlineData("liquidity")]
     [InlineData("s")]
-    public void A_dissimilar_name_gets_no_suggestion(string typed) => Assert.Null(Suggestion.FindNearest(typed, s_known));
+    public void A_dissimilar_name_gets_no_suggestion(string typed) =>
+        Assert.Null(Suggestion.FindNearest(typed, s_known));
 
     [Fact]
     public void A_name_that_is_a_suffix_is_preferred_to_one_with_several_edits() =>
         Assert.Equal("window", Suggestion.FindNearest("challengeWindow", ["challengeBond", "window", "fee"]));
 
     [Fact]
-    public void The_first_of_equally_near_names_wins() => Assert.Equal("abd", Suggestion.FindNearest("abc", ["abd", "abe"]));
+    public void The_first_of_equally_near_names_wins() =>
+        Assert.Equal("abd", Suggestion.FindNearest("abc", ["abd", "abe"]));
 
     [Fact]
     public void A_very_long_name_is_not_compared() =>

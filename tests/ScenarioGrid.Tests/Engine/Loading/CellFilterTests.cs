@@ -30,7 +30,8 @@ public class CellFilterTests
 
         // Workers read the campaign from its text, so the filter must survive a round trip.
         var reparsed = CampaignFile.Read(filtered!.Text, BuiltInComponents.Catalog, problems)!;
-        var (from, to) = (new CellGrid(whole.Sweep, whole.Seed), new CellGrid(reparsed.Sweep, reparsed.Seed));
+        var from = new CellGrid(whole.Sweep, whole.Seed);
+        var to = new CellGrid(reparsed.Sweep, reparsed.Seed);
         Assert.Equal(cells, to.Count);
         Assert.Equal(from.Settings(whole.Current!.Value)[..2], to.Settings(reparsed.Current!.Value)[..2]);
         Assert.Equal(name, reparsed.GetCellName(to.SweptCount));

@@ -35,7 +35,8 @@ public partial class CrisisLibraryTests
         var calm = CampaignRuns.RunMeans(CreateFullScenario(crisis, hours, 0));
         var stressed = CampaignRuns.RunMeans(CreateFullScenario(crisis, hours, 1));
         var gasMultiple = stressed("ethereum.gasPrice") / calm("ethereum.gasPrice");
-        var (fall, depthLeft) = (stressed("eth.drawdown"), stressed("book.depthMultiple"));
+        var fall = stressed("eth.drawdown");
+        var depthLeft = stressed("book.depthMultiple");
         var message = $"gas {gasMultiple:0.##}, drawdown {fall:0.###}, depth {depthLeft:0.###}";
         Assert.True(gas == 0 || Math.Abs(Math.Log(gasMultiple / gas)) < 0.2, message);
         Assert.True(drawdown == 0 || Math.Abs(fall - drawdown) < 0.08, message);

@@ -35,7 +35,8 @@ public class PresetBinderTests
     [Fact]
     public void Presets_do_not_change_the_numbers_or_settings_of_grid_cells()
     {
-        var (alone, extended) = (Read(Sweep).Grid, Read(Sweep + "packages: {a: {vaults.closeFactor: 40 %}}").Grid);
+        var alone = Read(Sweep).Grid;
+        var extended = Read(Sweep + "packages: {a: {vaults.closeFactor: 40 %}}").Grid;
         for (var cell = 0; cell < alone.Count; cell++)
         {
             Assert.Equal(alone.Settings(cell), extended.Settings(cell)[..2]);

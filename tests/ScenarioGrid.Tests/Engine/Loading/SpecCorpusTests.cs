@@ -66,5 +66,6 @@ public class SpecCorpusTests
 
     [Fact]
     public void A_file_of_300_KiB_is_rejected_as_too_large() => Assert.Equal(
-        "f:1:1: SPEC_SIZE: the file has 307200 bytes; the maximum is 262144", TestYaml.Read(new byte[300 * 1024]).Problems);
+        "f:1:1: SPEC_SIZE: the file has 307200 bytes; the maximum is 262144", TestYaml.Read(new byte[300 * 1024])
+            .Problems);
 }

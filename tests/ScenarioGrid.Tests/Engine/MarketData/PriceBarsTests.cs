@@ -45,7 +45,8 @@ public class PriceBarsTests
     public void Correlation_uses_only_the_times_common_to_both_series()
     {
         // Computed with mpmath from the log-returns at common times, using the definition of numpy's corrcoef.
-        var (first, second) = (Bars("a.csv", 3600, Wave(0)), Bars("b.csv", 3600, Wave(0.7), skip: 20));
+        var first = Bars("a.csv", 3600, Wave(0));
+        var second = Bars("b.csv", 3600, Wave(0.7), skip: 20);
         var (own, others) = first.CommonReturns(second, overGaps: false);
         Assert.Equal(37, own.Length);
         Assert.Equal(0.869764028842600058, Moments.Correlation(own, others), 1e-14);

@@ -35,7 +35,8 @@ public class PublishedRecordsTests
         var bars = new PriceBars("eth.csv", "line",
             [.. closes.Select((c, i) => new PriceBar(i, 3600.0 * c.Hour, c.Close, c.Close, c.Close, c.Close))], false);
         var returns = new Sample(bars.Returns());
-        var (row, published) = (Rows["E20"], Rows["E20"].Expected);
+        var row = Rows["E20"];
+        var published = Rows["E20"].Expected;
         Assert.Equal(2, returns.Paths);
         Assert.Equal(published[2], returns.Min, row.Tolerance);
         Assert.Equal(published[3], returns.Max, row.Tolerance);
@@ -45,7 +46,8 @@ public class PublishedRecordsTests
     [SkippableFact]
     public void Returns_of_bitcoin_and_ether_have_the_published_correlation()
     {
-        var (ether, bitcoin) = (ReadHistory("eth"), ReadHistory("btc"));
+        var ether = ReadHistory("eth");
+        var bitcoin = ReadHistory("btc");
         double Correlation(bool overGaps)
         {
             var (own, others) = ether.CommonReturns(bitcoin, overGaps);
@@ -53,7 +55,8 @@ public class PublishedRecordsTests
         }
 
         var expected = Rows["E21"].Expected[0];
-        AssertMatchesReference("E21", new[] { Correlation(false), Correlation(true) }.MinBy(c => Math.Abs(c - expected)));
+        AssertMatchesReference(
+            "E21", new[] { Correlation(false), Correlation(true) }.MinBy(c => Math.Abs(c - expected)));
     }
 
     private static void AssertMatchesReference(string row, params double[] actual) =>

@@ -13,7 +13,8 @@ public class BridgeScenarioTests
     [Fact]
     public void Selling_stolen_tokens_moves_the_pool_price()
     {
-        var (with, without) = (Run(Sale.Replace("SEVERITY", "1", StringComparison.Ordinal), Never), Run("", Never));
+        var with = Run(Sale.Replace("SEVERITY", "1", StringComparison.Ordinal), Never);
+        var without = Run("", Never);
         Assert.True(with("thief.proceeds") > 1e5, $"proceeds {with("thief.proceeds")}");
         Assert.True(with("thief.impact") > 0.001, $"impact {with("thief.impact")}");
         Assert.True(with("pool.mispricingMax") > 2 * without("pool.mispricingMax"),
@@ -25,7 +26,8 @@ public class BridgeScenarioTests
     [Fact]
     public void A_sale_with_severity_0_has_no_effect()
     {
-        var (with, without) = (Run(Sale.Replace("SEVERITY", "0", StringComparison.Ordinal)), Run(""));
+        var with = Run(Sale.Replace("SEVERITY", "0", StringComparison.Ordinal));
+        var without = Run("");
         Assert.Equal(0, with("thief.proceeds"));
         foreach (var measure in new[] { "pool.mispricingMax", "pool.volume", "pool.tvl", "wrapped.pegRatio" })
         {
@@ -42,7 +44,8 @@ public class BridgeScenarioTests
             return run("thief.proceeds") / run("thief.sold");
         }
 
-        var (soon, late) = (PricePerToken("10m"), PricePerToken("1d"));
+        var soon = PricePerToken("10m");
+        var late = PricePerToken("1d");
         Assert.True(soon < 0.99 * late, $"{soon} USD per token with early detection, {late} with late detection");
     }
 

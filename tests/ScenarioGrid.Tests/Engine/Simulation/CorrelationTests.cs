@@ -84,7 +84,8 @@ public class CorrelationTests
         double[] weight = [0, 0.3, 0.8];
         foreach (var group in groups)
         {
-            var (w, u) = (weight[(int)group.Key.First], weight[(int)group.Key.Second]);
+            var w = weight[(int)group.Key.First];
+            var u = weight[(int)group.Key.Second];
             var expected = Math.Sqrt((1 - w) * (1 - u)) * 0.5 + Math.Sqrt(w * u);
             var measured = Pearson([.. group.Select(x => x.Move.First)], [.. group.Select(x => x.Move.Second)]);
             var error = (1 - expected * expected) / Math.Sqrt(group.Count());
@@ -98,7 +99,8 @@ public class CorrelationTests
 
     private static double Pearson(double[] a, double[] b)
     {
-        double x = a.Average(), y = b.Average();
+        var x = a.Average();
+        var y = b.Average();
         return a.Zip(b, (u, v) => (u - x) * (v - y)).Sum()
             / Math.Sqrt(a.Sum(u => (u - x) * (u - x)) * b.Sum(v => (v - y) * (v - y)));
     }

@@ -6,7 +6,8 @@ public class DepositScenarioTests
     [Fact]
     public void Bad_debt_starts_a_bank_run_that_blocks_withdrawals_and_raises_rates()
     {
-        var (run, stay) = (Run("4380 /yr", "-50 %"), Run("0 /yr", "-50 %"));
+        var run = Run("4380 /yr", "-50 %");
+        var stay = Run("0 /yr", "-50 %");
         Assert.True(stay("vaults.haircut") > 0.005, $"haircut {stay("vaults.haircut")}");
         Assert.True(run("vaults.depositFlight") > 0.1, $"flight {run("vaults.depositFlight")}");
         Assert.True(run("vaults.withdrawalQueue") > 1e6, $"queue {run("vaults.withdrawalQueue")}");

@@ -7,11 +7,13 @@ public class DisputeScenarioTests
     [Fact]
     public void Censorship_is_deterred_once_the_window_has_more_blocks_than_the_prize_can_pay_for()
     {
-        const double Defender = 100_000, Slot = 12;
+        const double Defender = 100_000;
+        const double Slot = 12;
         var prize = Run(7200)("oracle.tvl");
         var longest = prize / Defender * Slot;
         Assert.InRange(longest, 1200, 7200);
-        Func<string, double> shorter = Run(0.9 * longest), longer = Run(1.15 * longest);
+        var shorter = Run(0.9 * longest);
+        var longer = Run(1.15 * longest);
         Assert.Equal((1, 1), (shorter("bribes.engaged"), shorter("oracle.falseAccepted")));
         Assert.Equal((0, 0), (longer("bribes.engaged"), longer("oracle.falseAccepted")));
 

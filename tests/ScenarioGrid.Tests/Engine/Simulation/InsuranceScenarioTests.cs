@@ -6,7 +6,8 @@ public class InsuranceScenarioTests
     [Fact]
     public void Depositors_do_not_run_if_the_fund_covers_their_losses()
     {
-        var (uninsured, covered) = (Run("0 USD"), Run("100M USD"));
+        var uninsured = Run("0 USD");
+        var covered = Run("100M USD");
         Assert.True(uninsured("fund.unpaid") > 1e6 && uninsured("vaults.haircut") > 0.01);
         Assert.Equal((0, 0), (uninsured("fund.paid"), uninsured("fund.coverCost")));
         Assert.Equal(0, covered("fund.unpaid"), 1.0);
@@ -19,7 +20,8 @@ public class InsuranceScenarioTests
     [Fact]
     public void A_fund_held_in_a_token_that_halves_pays_half_as_much()
     {
-        var (dollars, tokens) = (Run("2M USD"), Run("2M USD", "100 %"));
+        var dollars = Run("2M USD");
+        var tokens = Run("2M USD", "100 %");
         Assert.Equal(0.5, tokens("fund.paid") / dollars("fund.paid"), 0.05);
         Assert.True(tokens("fund.unpaid") > dollars("fund.unpaid"));
     }

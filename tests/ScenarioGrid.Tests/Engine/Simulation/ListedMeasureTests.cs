@@ -17,7 +17,8 @@ public class ListedMeasureTests
         var campaign = TestCampaigns.Parse(Text("router.cost.deep.mean"));
         var values = PathTrace.ComputeValues(new ScenarioPlan(campaign), 0);
         double[] Values(string name) => values[campaign.Measures.ToList().FindIndex(m => m.Name == name)];
-        var (deep, thin) = (Values("router.cost.deep"), Values("router.cost.thin"));
+        var deep = Values("router.cost.deep");
+        var thin = Values("router.cost.thin");
         Assert.All(deep.Zip(thin), c => Assert.True(c.First > c.Second && c.Second > 0));
         Assert.Equal(deep.Zip(thin, (a, b) => a + b), Values("all"));
         Assert.Equal("cost of execution of deep on average",

@@ -11,7 +11,8 @@ public class MeasureAccumulatorTests
     [Fact]
     public void A_mean_over_requests_counts_each_request_once()
     {
-        var (share, requests) = (Attach(Lane.State<Fraction>()), Attach(Lane.State<Count>()));
+        var share = Attach(Lane.State<Fraction>());
+        var requests = Attach(Lane.State<Count>());
         var overRequests = Measure("rejectShare", share, requests);
         var overTime = Measure("isUp", share, requests);
         foreach (var (failed, all) in new[] { (0.0, 10.0), (45, 90), (0, 0) })
@@ -29,7 +30,8 @@ public class MeasureAccumulatorTests
     [Fact]
     public void A_mean_over_requests_has_no_value_without_requests()
     {
-        var (share, requests) = (Attach(Lane.State<Fraction>()), Attach(Lane.State<Count>()));
+        var share = Attach(Lane.State<Fraction>());
+        var requests = Attach(Lane.State<Count>());
         var measure = Measure("rejectShare", share, requests);
         share.Span.Fill(0.7);
         measure.Add();
@@ -40,7 +42,8 @@ public class MeasureAccumulatorTests
     [Fact]
     public void A_NaN_count_is_not_treated_as_missing_data()
     {
-        var (share, requests) = (Attach(Lane.State<Fraction>()), Attach(Lane.State<Count>()));
+        var share = Attach(Lane.State<Fraction>());
+        var requests = Attach(Lane.State<Count>());
         var measure = Measure("rejectShare", share, requests);
         requests.Span.Fill(double.NaN);
         measure.Add();

@@ -30,7 +30,8 @@ public class OracleChoiceScenarioTests
             objectives: {safety: minimise vaults.badDebt.mean}
             """)("vaults.badDebtOfAttacks");
 
-        var (enough, more) = (BadDebt("30M USD"), BadDebt("300M USD"));
+        var enough = BadDebt("30M USD");
+        var more = BadDebt("300M USD");
         Assert.InRange(BadDebt("12M USD"), 5e6, enough);
         Assert.Equal(enough, more, 1.0);
     }
@@ -57,7 +58,8 @@ public class OracleChoiceScenarioTests
             objectives: {speed: minimise twap.lag.mean}
             """)("twap.lag");
 
-        var (calm, full) = (Lag(1), Lag(20));
+        var calm = Lag(1);
+        var full = Lag(20);
         Assert.True(full > 2 * calm, $"{calm} and {full}");
     }
 }

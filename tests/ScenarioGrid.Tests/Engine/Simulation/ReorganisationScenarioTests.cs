@@ -6,7 +6,8 @@ public class ReorganisationScenarioTests
     [Fact]
     public void A_crash_makes_a_double_spend_profitable()
     {
-        var (calm, crash) = (Run("bitcoin", "0 %"), Run("bitcoin", "-60 %"));
+        var calm = Run("bitcoin", "0 %");
+        var crash = Run("bitcoin", "-60 %");
         Assert.Equal(0, calm("thief.engaged"));
         Assert.True(crash("thief.engaged") > 0.9, $"engaged {crash("thief.engaged")}");
         Assert.True(crash("bitcoin.hashPower") < 0.8 * calm("bitcoin.hashPower"));
@@ -16,7 +17,8 @@ public class ReorganisationScenarioTests
     [Fact]
     public void A_double_spend_reverts_deposits_that_a_bridge_has_paid_out()
     {
-        var (quiet, attacked) = (Run("bitcoin", "0 %", "1 block"), Run("bitcoin", "0 %", "3 blocks", "3"));
+        var quiet = Run("bitcoin", "0 %", "1 block");
+        var attacked = Run("bitcoin", "0 %", "3 blocks", "3");
         Assert.Equal(1, attacked("desk.isRobbed"));
         Assert.True(attacked("bridge.undone") > 0);
         Assert.True(attacked("bridge.backing") < 1);

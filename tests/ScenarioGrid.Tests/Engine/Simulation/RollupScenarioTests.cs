@@ -23,7 +23,8 @@ public class RollupScenarioTests
     {
         var run = Run("3h", "1d", "provers: 1500, breakRate: 10 /yr, repairTime: 1h",
             "claimShare: 5 %, falseBlocks: 400 /yr", 2048);
-        var (expected, simulated) = (run("rollup.expectedLoss"), run("rollup.stolen"));
+        var expected = run("rollup.expectedLoss");
+        var simulated = run("rollup.stolen");
         Assert.True(Math.Abs(simulated / expected - 1) < 0.1, $"{simulated} stolen, {expected} expected");
     }
 
@@ -43,7 +44,8 @@ public class RollupScenarioTests
     [Fact]
     public void Blocks_settle_as_fast_as_the_fleet_proves_them()
     {
-        var (many, few) = (Run("3h", "1d"), Run("3h", "1d", "provers: 150"));
+        var many = Run("3h", "1d");
+        var few = Run("3h", "1d", "provers: 150");
         Assert.InRange(many("rollup.settlementMax"), 960 + 600, 960 + 1260);
         Assert.True(few("rollup.settlementMax") > 20 * 86_400, $"{few("rollup.settlementMax")} s");
         Assert.True(few("rollup.finalityDelay") > 10 * many("rollup.finalityDelay"));

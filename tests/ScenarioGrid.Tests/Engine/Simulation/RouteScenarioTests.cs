@@ -91,7 +91,8 @@ public class RouteScenarioTests
                 - {at: 12h, shock: price-jump, market: eth, size: -40 %, fall: 2h, recovery: 5d}
             """))("vaults.badDebt");
 
-        var (with, without) = (BadDebt("ether, way"), BadDebt("ether"));
+        var with = BadDebt("ether, way");
+        var without = BadDebt("ether");
         Assert.True(with < 0.5 * without, $"{with} with the route, {without} without");
     }
 

@@ -48,7 +48,8 @@ public class SlotTests
         var campaign = TestCampaigns.Parse(Text());
         var values = PathTrace.ComputeValues(new ScenarioPlan(campaign), 0);
         double[] Values(string name) => values[campaign.Measures.ToList().FindIndex(m => m.Name == name)];
-        var (debt, lost) = (Values("vaults.badDebt"), Values("pool.lossVersusRebalancing"));
+        var debt = Values("vaults.badDebt");
+        var lost = Values("pool.lossVersusRebalancing");
         Assert.Contains(debt, d => d > 0);
         Assert.Equal(debt.Zip(lost, (a, b) => a + b), Values("loss"));
     }

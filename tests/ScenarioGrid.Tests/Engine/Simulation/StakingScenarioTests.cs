@@ -6,7 +6,8 @@ public class StakingScenarioTests
     [Fact]
     public void A_price_crash_reduces_the_stake_that_secures_the_chain()
     {
-        var (calm, crash) = (Run("0 %"), Run("-60 %"));
+        var calm = Run("0 %");
+        var crash = Run("-60 %");
         Assert.True(crash("validators.cost") < 0.4 * calm("validators.cost"));
         Assert.True(crash("validators.staked") < 0.9 * calm("validators.staked"));
         Assert.True(crash("validators.expectedLoss") > 10 * calm("validators.expectedLoss"));
@@ -18,7 +19,8 @@ public class StakingScenarioTests
     [Fact]
     public void Offline_validators_delay_everything_that_waits_for_finality()
     {
-        var (calm, stalled) = (Run("0 %"), Run("0 %", "60 %"));
+        var calm = Run("0 %");
+        var stalled = Run("0 %", "60 %");
         Assert.Equal(960, calm("chain.finalityDelay"), 1);
         Assert.True(stalled("chain.finalityDelay") > 960 + 10 * 3600);
         Assert.True(stalled("bridge.delayMax") > calm("bridge.delayMax") + 10 * 3600);

@@ -81,7 +81,8 @@ public class StressCaseSequenceTests
         Assert.NotEqual(fresh, Run("20M USD", "1", "", paths: more, cache: paths).Cell.ToBytes());
     }
 
-    private static Estimate[] GetCriteria((Campaign Campaign, CellResult Cell) run) => [.. run.Campaign.CriterionStatistics()
+    private static Estimate[] GetCriteria((Campaign Campaign, CellResult Cell) run) =>
+        [.. run.Campaign.CriterionStatistics()
         .Select(j => run.Cell.At(j.Measure, j.Statistic, run.Campaign.Statistics.Count))];
 
     private static (Campaign Campaign, CellResult Cell) Run(

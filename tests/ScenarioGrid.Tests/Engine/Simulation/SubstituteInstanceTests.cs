@@ -9,14 +9,16 @@ namespace ScenarioGrid.Tests.Engine.Simulation;
 
 public class SubstituteInstanceTests
 {
-    private const string Calm = "volatility: 40 %/yr", Turbulent = "volatility: 300 %/yr";
+    private const string Calm = "volatility: 40 %/yr";
+    private const string Turbulent = "volatility: 300 %/yr";
 
     [Fact]
     public void A_substitute_instance_inherits_the_wiring_shocks_and_correlations_of_the_original()
     {
         var (_, substituted) = Run(Calm, Turbulent, "across: {eth: [other]}");
         var (campaign, written) = Run(Turbulent, Calm, "across: {}");
-        Assert.Equal(campaign.CriterionStatistics().Select(j => written.At(j.Measure, j.Statistic, campaign.Statistics.Count)),
+        Assert.Equal(
+            campaign.CriterionStatistics().Select(j => written.At(j.Measure, j.Statistic, campaign.Statistics.Count)),
             Assert.Single(substituted.StressCases));
         Assert.NotEqual(written.Estimates, substituted.Estimates);
     }

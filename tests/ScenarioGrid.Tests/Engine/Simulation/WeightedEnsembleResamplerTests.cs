@@ -30,8 +30,11 @@ public class WeightedEnsembleResamplerTests
         // With at most one exponential claim per tick: exp(-R u) (1 - R), with u the capital in mean claims and R the
         // root of
         // exp(-R c) (1 - p + p / (1 - R)) = 1 (Asmussen and Albrecher, "Ruin Probabilities", 2010, chapter IV).
-        var (p, capital) = (-LaneMath.Expm1(-100 / 8760.0), 22.0);
-        var (premium, low, high) = (2 * (1 - Math.Exp(-capital)) * 100 / 8760, 0.1, 0.9);
+        var p = -LaneMath.Expm1(-100 / 8760.0);
+        var capital = 22.0;
+        var premium = 2 * (1 - Math.Exp(-capital)) * 100 / 8760;
+        var low = 0.1;
+        var high = 0.9;
         for (var halving = 0; halving < 60; halving++)
         {
             var middle = (low + high) / 2;
@@ -96,10 +99,12 @@ public class WeightedEnsembleResamplerTests
     public void Ordinary_measures_agree_with_crude_Monte_Carlo()
     {
         var text = Barrier(1);
-        var (weighted, crude) = (Run(text), Run(text.Replace("rare: eth.price falls", "", StringComparison.Ordinal)));
+        var weighted = Run(text);
+        var crude = Run(text.Replace("rare: eth.price falls", "", StringComparison.Ordinal));
         Assert.All(["mean", "p50", "p95", "p99", "es99"], statistic =>
         {
-            var (one, other) = (weighted.GetEstimate("eth.price", statistic), crude.GetEstimate("eth.price", statistic));
+            var one = weighted.GetEstimate("eth.price", statistic);
+            var other = crude.GetEstimate("eth.price", statistic);
             var error = Math.Sqrt(one.StandardError * one.StandardError + other.StandardError * other.StandardError);
             Assert.InRange(one.Value - other.Value, -3 * error, 3 * error);
             Assert.InRange(one.StandardError, 0.8 * other.StandardError, 4 * other.StandardError);
@@ -143,7 +148,8 @@ public class WeightedEnsembleResamplerTests
     {
         get
         {
-            var (volatility, drift) = (0.6, -0.18);
+            var volatility = 0.6;
+            var drift = -0.18;
             var barrier = Math.Log(120.0 / 2000) - 0.5826 * volatility * Math.Sqrt(1 / 73.0);
             return Gaussian.Cdf((barrier - drift) / volatility) + Math.Exp(2 * drift * barrier
                 / (volatility * volatility)) * Gaussian.Cdf((barrier + drift) / volatility);
@@ -197,7 +203,8 @@ public class WeightedEnsembleResamplerTests
 
     private sealed record Outcome(ScenarioPlan Plan, CellResult Result)
     {
-        public Estimate GetEstimate(string measure, string statistic) => Result.At(Plan.Campaign.IndexOfMeasure(measure),
+        public Estimate GetEstimate(string measure, string statistic) =>
+            Result.At(Plan.Campaign.IndexOfMeasure(measure),
             Plan.Campaign.Statistics.ToList().IndexOf(statistic), Plan.Campaign.Statistics.Count);
     }
 }

@@ -5,7 +5,8 @@ namespace ScenarioGrid.Tests.Engine.Statistics;
 
 public class BatchResidualsTests
 {
-    private const int Paths = 512, Repeats = 200;
+    private const int Paths = 512;
+    private const int Repeats = 200;
 
     /// <summary>Compares the estimated standard error with the standard deviation over repeated samples.</summary>
     [Theory]
@@ -16,7 +17,9 @@ public class BatchResidualsTests
     public void The_standard_error_of_a_difference_matches_its_empirical_spread(string name, double correlation)
     {
         var statistic = StatisticCatalog.Find(name)!;
-        var (sum, squares, estimatedError) = (0.0, 0.0, 0.0);
+        var sum = 0.0;
+        var squares = 0.0;
+        var estimatedError = 0.0;
         for (var repeat = 0; repeat < Repeats; repeat++)
         {
             var (a, b) = Pair(repeat, correlation);
@@ -64,8 +67,10 @@ public class BatchResidualsTests
 
     private static Estimate Difference(Statistic statistic, double[] a, double[] b)
     {
-        var (first, second) = (new Sample(a), new Sample(b));
-        var (estimateA, estimateB) = (statistic.Evaluate(first), statistic.Evaluate(second));
+        var first = new Sample(a);
+        var second = new Sample(b);
+        var estimateA = statistic.Evaluate(first);
+        var estimateB = statistic.Evaluate(second);
         return BatchResiduals.Difference(
             estimateA, BatchResiduals.Compute(statistic, first, a, estimateA.StandardError),
             estimateB, BatchResiduals.Compute(statistic, second, b, estimateB.StandardError));
@@ -75,7 +80,8 @@ public class BatchResidualsTests
     private static (double[] A, double[] B) Pair(int repeat, double correlation)
     {
         var key = PhiloxKey.Create((ulong)repeat, "pairs");
-        var (a, b) = (new double[Paths], new double[Paths]);
+        var a = new double[Paths];
+        var b = new double[Paths];
         for (var path = 0; path < Paths; path++)
         {
             var words = Philox.Generate(((uint)path, 0, 0, 0), (key.K0, key.K1));

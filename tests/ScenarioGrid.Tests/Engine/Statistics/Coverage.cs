@@ -6,7 +6,8 @@ namespace ScenarioGrid.Tests.Engine.Statistics;
 /// <summary>The empirical coverage of a statistic's confidence interval over repeated samples.</summary>
 internal static class Coverage
 {
-    public static double Measure(string statistic, int paths, int repetitions, Func<double, double> inverse, double truth)
+    public static double Measure(
+        string statistic, int paths, int repetitions, Func<double, double> inverse, double truth)
     {
         var covered = 0;
         for (var repetition = 0u; repetition < repetitions; repetition++)

@@ -37,7 +37,8 @@ public class SampleTests
     [Fact]
     public void The_sign_of_zero_does_not_depend_on_the_order_of_the_paths()
     {
-        var (a, b) = (new Sample([0.0, -0.0]), new Sample([-0.0, 0.0]));
+        var a = new Sample([0.0, -0.0]);
+        var b = new Sample([-0.0, 0.0]);
         Assert.Equal(BitConverter.DoubleToInt64Bits(a.Min), BitConverter.DoubleToInt64Bits(b.Min));
         Assert.Equal(BitConverter.DoubleToInt64Bits(a.Mean), BitConverter.DoubleToInt64Bits(b.Mean));
     }

@@ -44,10 +44,12 @@ public class StatisticsTests
     public void Every_statistic_lies_in_its_interval_and_does_not_depend_on_the_order_of_the_paths() =>
         Gen.Double[-1e6, 1e6].Array[1, 200].Sample(values =>
         {
-            var (sample, reversed) = (new Sample(values), new Sample(values.Reverse().ToArray()));
+            var sample = new Sample(values);
+            var reversed = new Sample(values.Reverse().ToArray());
             foreach (var name in StatisticCatalog.Names)
             {
-                var (a, b) = (StatisticCatalog.Find(name)!.Evaluate(sample), StatisticCatalog.Find(name)!.Evaluate(reversed));
+                var a = StatisticCatalog.Find(name)!.Evaluate(sample);
+                var b = StatisticCatalog.Find(name)!.Evaluate(reversed);
                 Assert.True(a.Low <= a.Value && a.Value <= a.High, $"{name}: {a}");
                 Assert.True(a.StandardError >= 0, $"{name}: {a}");
                 Assert.Equal(values.Length, a.Paths);
@@ -63,7 +65,8 @@ public class StatisticsTests
             var moved = new Sample([.. values.Select(v => 4.0 * v + 16)]);
             foreach (var name in new[] { "mean", "min", "max", "p5", "p50", "p95", "es90" })
             {
-                var (a, b) = (StatisticCatalog.Find(name)!.Evaluate(sample), StatisticCatalog.Find(name)!.Evaluate(moved));
+                var a = StatisticCatalog.Find(name)!.Evaluate(sample);
+                var b = StatisticCatalog.Find(name)!.Evaluate(moved);
                 Assert.Equal(4 * a.Value + 16, b.Value, 1e-9);
                 Assert.Equal(4 * a.High + 16, b.High, 1e-7);
             }
@@ -103,8 +106,10 @@ public class StatisticsTests
         var sample = new Sample(values);
         Assert.Equal(499, StatisticCatalog.Find("p50")!.Evaluate(sample).Value);
         Assert.Equal(double.PositiveInfinity, StatisticCatalog.Find("p99.5")!.Evaluate(sample).Value);
-        Assert.Equal(Estimate.Unbounded(double.PositiveInfinity, 1000), StatisticCatalog.Find("mean")!.Evaluate(sample));
-        Assert.Equal(Estimate.Unbounded(double.PositiveInfinity, 1000), StatisticCatalog.Find("es95")!.Evaluate(sample));
+        Assert.Equal(
+            Estimate.Unbounded(double.PositiveInfinity, 1000), StatisticCatalog.Find("mean")!.Evaluate(sample));
+        Assert.Equal(
+            Estimate.Unbounded(double.PositiveInfinity, 1000), StatisticCatalog.Find("es95")!.Evaluate(sample));
         Assert.Equal(double.PositiveInfinity, StatisticCatalog.Find("sd")!.Evaluate(sample).Value);
         Assert.Equal(0.999, StatisticCatalog.Find("prob")!.Evaluate(sample).Value);
     }

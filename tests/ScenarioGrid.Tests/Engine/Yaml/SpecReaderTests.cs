@@ -134,7 +134,8 @@ public class SpecReaderTests
     [Fact]
     public void All_line_endings_and_a_byte_order_mark_are_accepted()
     {
-        Assert.Equal("{a: '1', b: '2'}", TestYaml.Show(TestYaml.Read([0xef, 0xbb, 0xbf, .. "a: 1\r\nb: 2\r\n"u8]).Root));
+        Assert.Equal(
+            "{a: '1', b: '2'}", TestYaml.Show(TestYaml.Read([0xef, 0xbb, 0xbf, .. "a: 1\r\nb: 2\r\n"u8]).Root));
         Assert.Equal(2, ((SpecMap)TestYaml.Read("a: 1\rb: 2\r").Root!).Entries[1].Line);
     }
 

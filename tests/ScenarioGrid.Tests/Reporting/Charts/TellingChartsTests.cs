@@ -17,7 +17,8 @@ public class TellingChartsTests
     [Fact]
     public void One_extreme_cell_does_not_eat_the_colours()
     {
-        var (usual, extreme) = (Text(With(e => e)), Text(With(e => e with { Value = e.Value * 1e4 }, only: 7)));
+        var usual = Text(With(e => e));
+        var extreme = Text(With(e => e with { Value = e.Value * 1e4 }, only: 7));
         Assert.DoesNotContain("log colours", usual, StringComparison.Ordinal);
         Assert.Contains("log colours", extreme, StringComparison.Ordinal);
 

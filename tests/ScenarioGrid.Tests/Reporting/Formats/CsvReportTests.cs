@@ -52,7 +52,10 @@ public class CsvReportTests
     private static List<string[]> Rows(RunOutcome outcome)
     {
         var text = Encoding.UTF8.GetString(Samples.Bytes(ReportFormats.Find("csv"), outcome));
-        var (rows, fields, field, isQuoted) = (new List<string[]>(), new List<string>(), new StringBuilder(), false);
+        var rows = new List<string[]>();
+        var fields = new List<string>();
+        var field = new StringBuilder();
+        var isQuoted = false;
         for (var i = 0; i < text.Length; i++)
         {
             var c = text[i];

@@ -44,7 +44,8 @@ public class XmlDocsTests
     [Fact]
     public void Every_component_and_parameter_of_the_models_has_a_summary()
     {
-        var kinds = BuiltInComponents.Catalog.Components.Values.Concat(BuiltInComponents.Catalog.Shocks.Values).ToList();
+        var kinds = BuiltInComponents.Catalog.Components.Values.Concat(BuiltInComponents.Catalog.Shocks.Values)
+            .ToList();
         var silent = kinds.Where(k => XmlDocs.Summary(k.Type).Length == 0).Select(k => k.Name)
             .Concat(kinds.SelectMany(k => k.Parameters.Where(p => XmlDocs.Summary(p.Property).Length == 0)
                 .Select(p => $"{k.Name}.{p.Name}")));

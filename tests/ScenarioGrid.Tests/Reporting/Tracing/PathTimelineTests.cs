@@ -125,7 +125,8 @@ public sealed class TestLender(TestLender.Parameters p) : Component
         [Bounds(0, 1000)] public Quantity<Count> BreaksAt { get; init; } = new(1000);
     }
 
-    [Loss] [Bounds(0, double.PositiveInfinity)] public Lane<Usd> BadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    [Loss] [Bounds(0, double.PositiveInfinity)]
+    public Lane<Usd> BadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     [Bounds(0, 1)] public Lane<Fraction> IsPaused { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
