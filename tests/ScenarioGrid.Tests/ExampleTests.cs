@@ -94,10 +94,10 @@ public class ExampleTests
         Assert.Equal(Pinned.Keys.Order(StringComparer.Ordinal), Names);
 
     [Fact]
-    public void Dearer_gas_makes_liquidations_later_at_the_same_settings()
+    public void Higher_gas_prices_delay_liquidations_in_the_same_configuration()
     {
         var campaign = Read("coupled-crisis") with { Paths = Paths, StressCases = StressCaseSet.None };
-        double Late(double severity)
+        double LateLiquidations(double severity)
         {
             var shocks = campaign.Shocks.Select(s => s.Name != "rush" ? s
                 : s with { Time = s.Time with { Severity = severity } }).ToList();
@@ -107,9 +107,9 @@ public class ExampleTests
             return result.At(measure, mean, campaign.Statistics.Count).Value;
         }
 
-        var calm = Late(0);
-        var dear = Late(2);
-        Assert.True(dear > 1.01 * calm, $"late liquidations {calm} with calm gas, {dear} with dear gas");
+        var calm = LateLiquidations(0);
+        var expensive = LateLiquidations(2);
+        Assert.True(expensive > 1.01 * calm, $"late liquidations {calm} with calm gas, {expensive} with expensive gas");
     }
 
     private static IReadOnlyList<CellResult> Run(Campaign campaign, long[] cells)

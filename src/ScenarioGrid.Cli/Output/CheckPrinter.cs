@@ -11,7 +11,7 @@ public sealed class CheckPrinter(Terminal terminal, bool isJson)
     private readonly List<Entry> _all = [];
 
     /// <summary>The exit code for the verdict over all models.</summary>
-    public int ExitCode => ExitCode.FromStatus(Verdict);
+    public int ExitCode => Output.ExitCode.FromStatus(Verdict);
 
     private RunStatus Verdict => CheckOutcome.VerdictOf([.. _all.SelectMany(entry => entry.Outcome.Rules)]);
 

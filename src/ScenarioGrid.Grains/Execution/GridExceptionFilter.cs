@@ -1,6 +1,5 @@
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Grains.JobStore;
 
 namespace ScenarioGrid.Grains.Execution;
 

@@ -199,7 +199,7 @@ public sealed class OptimalRouter : Component
     [Bounds(0)] public Lane<Second> WaitingTime { get; } = Lane.Output<Second>(0, Aggregation.Total);
 
     /// <summary>Mean waiting time of the base in the liquidation backlog, maximum over time.</summary>
-    [Bounds(0)] [DefinedWhen("RoutedOrders.FlyingBase")] [DefinedWhen("RoutedOrders.BacklogBase")]
+    [Bounds(0)] [DefinedWhen("RoutedOrders.InFlightBase")] [DefinedWhen("RoutedOrders.BacklogBase")]
     public Lane<Second> Lateness { get; } = Lane.Output<Second>(0, Aggregation.Max);
 
     protected override void Start(in Tick tick, int i)

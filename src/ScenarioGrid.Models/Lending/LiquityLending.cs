@@ -411,8 +411,8 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         Vec tokens = 0;
         for (var row = 0; row < owners.Rows && (left > 0).Any; row++)
         {
-            var collateral = ref owners.CohortCollateral[row, i];
-            var scaled = ref owners.CohortDebt[row, i];
+            ref var collateral = ref owners.CohortCollateral[row, i];
+            ref var scaled = ref owners.CohortDebt[row, i];
             var isEligible = (left > 0) & (collateral * price >= scaled * index * p.MinimumRatio);
             var taken = Vec.Where(isEligible, Vec.Min(left, scaled * index));
             var paid = Vec.Min(taken / price, collateral);

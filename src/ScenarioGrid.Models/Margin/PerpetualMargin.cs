@@ -303,8 +303,8 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
         Vec pending = 0;
         for (var row = 0; row < 2 * _cohorts; row++)
         {
-            var ordered = ref Accounts.Ordered[row, i];
-            var earlier = ref Accounts.OrderedEarlier[row, i];
+            ref var ordered = ref Accounts.Ordered[row, i];
+            ref var earlier = ref Accounts.OrderedEarlier[row, i];
             var newer = Vec.Where(!fillsNextTick, ordered);
             var due = earlier + (ordered - newer);
             var tokens = due * (row < _cohorts ? Sales.Fill[i] : Purchases.Fill[i]);

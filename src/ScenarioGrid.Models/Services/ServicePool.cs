@@ -416,8 +416,8 @@ public sealed class ServicePool : Component
     /// <summary>Updates the measures of recovery from the last shock and of self-sustaining retries.</summary>
     private void TrackRecovery(in Tick tick, int i, Mask isUp, in ServiceFlow flow)
     {
-        var since = ref RecoveryState[0, i];
-        var isRecovered = ref RecoveryState[1, i];
+        ref var since = ref RecoveryState[0, i];
+        ref var isRecovered = ref RecoveryState[1, i];
         var isShocked = (Traffic.LoadMultiple[i] > 1.0 + 1e-9) | (ServerFleet.ServersDown[i] > 0)
             | (ChainIsUp[i] < 0.5);
         var wasShocked = isShocked | (since >= 0);

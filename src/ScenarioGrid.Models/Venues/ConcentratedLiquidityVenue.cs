@@ -184,8 +184,8 @@ public sealed class ConcentratedLiquidityVenue : Venue
     /// </summary>
     private void Recentre(int i)
     {
-        var baseAmount = ref Ports.ReserveBase[i];
-        var quote = ref Ports.ReserveQuote[i];
+        ref var baseAmount = ref Ports.ReserveBase[i];
+        ref var quote = ref Ports.ReserveQuote[i];
         var price = PreviousMarketPrice[i];
         var value = baseAmount * price + quote;
         var exchanged = Vec.Abs(_baseAtAnchor * value - baseAmount * price);

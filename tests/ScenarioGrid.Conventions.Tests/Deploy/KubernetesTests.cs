@@ -65,29 +65,7 @@ public partial class KubernetesTests
     }
 
     [Fact]
-<<<<<<< ours
-    public void A_silo_is_alive_when_it_makes_progress_and_ready_when_it_may_work()
-    {
-        var silo = Manifests.Container(Manifests.Get("Deployment", "silo"));
-        Assert.Equal("/health/live", silo["livenessProbe"]["httpGet"]["path"].Text);
-        Assert.Equal("/health/ready", silo["readinessProbe"]["httpGet"]["path"].Text);
-    }
-
-    [Fact]
-    public void Settings_are_those_that_the_silo_knows_and_their_ports_are_open()
-||||||| base
-    public void A_silo_is_alive_when_it_makes_progress_and_ready_when_it_may_work()
-    {
-        var silo = Manifests.Container(Manifests.One("Deployment", "silo"));
-        Assert.Equal("/health/live", silo["livenessProbe"]["httpGet"]["path"].Text);
-        Assert.Equal("/health/ready", silo["readinessProbe"]["httpGet"]["path"].Text);
-    }
-
-    [Fact]
-    public void Settings_are_those_that_the_silo_knows_and_their_ports_are_open()
-=======
     public void Environment_variables_are_silo_settings_and_match_the_container_ports()
->>>>>>> theirs
     {
         Faults.None(Manifests.Workloads.SelectMany(w => Manifests.Environment(w).Keys)
             .Except(SiloContract.Settings).Except(SiloContract.HostingSettings));

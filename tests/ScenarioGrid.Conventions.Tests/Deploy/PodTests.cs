@@ -56,23 +56,7 @@ public class PodTests
         Manifests.OfKind("Secret").SelectMany(s => s["stringData"].Entries.Values.Append(s["data"])),
         v => Assert.Equal("", v.Text));
 
-<<<<<<< ours
-    [Fact]
-    public void Redis_keeps_its_data() =>
-        Assert.True(Manifests.Get("StatefulSet", "redis")["spec"]["volumeClaimTemplates"].Items.Single()
-            ["spec"]["resources"]["requests"]["storage"].Exists);
-
-    private static IEnumerable<string> Unconfined(YamlValue workload)
-||||||| base
-    [Fact]
-    public void Redis_keeps_its_data() =>
-        Assert.True(Manifests.One("StatefulSet", "redis")["spec"]["volumeClaimTemplates"].Items.Single()
-            ["spec"]["resources"]["requests"]["storage"].IsThere);
-
-    private static IEnumerable<string> Unconfined(Tree workload)
-=======
     private static IEnumerable<string> FindHardeningGaps(Tree workload)
->>>>>>> theirs
     {
         var pod = Manifests.Pod(workload);
         var container = Manifests.Container(workload);

@@ -32,38 +32,8 @@ public class ScalingTests
     public void The_minimum_replica_count_exceeds_the_disruption_budget()
     {
         var budget = Manifests.OfKind("PodDisruptionBudget").Single()["spec"];
-<<<<<<< ours
-        var kept = int.Parse(budget["minAvailable"].Text);
-        Assert.Equal(3, kept);
-        Assert.True(int.Parse(Scaler["minReplicas"].Text) > kept);
-        Assert.True(int.Parse(Scaler["maxReplicas"].Text) > int.Parse(Scaler["minReplicas"].Text));
-    }
-
-    [Fact]
-    public void An_upgrade_starts_a_silo_before_it_stops_one()
-    {
-        var strategy = Manifests.Get("Deployment", "silo")["spec"]["strategy"];
-        Assert.Equal("RollingUpdate", strategy["type"].Text);
-        Assert.Equal("0", strategy["rollingUpdate"]["maxUnavailable"].Text);
-        Assert.Equal("1", strategy["rollingUpdate"]["maxSurge"].Text);
-||||||| base
-        var kept = int.Parse(budget["minAvailable"].Text);
-        Assert.Equal(3, kept);
-        Assert.True(int.Parse(Scaler["minReplicas"].Text) > kept);
-        Assert.True(int.Parse(Scaler["maxReplicas"].Text) > int.Parse(Scaler["minReplicas"].Text));
-    }
-
-    [Fact]
-    public void An_upgrade_starts_a_silo_before_it_stops_one()
-    {
-        var strategy = Manifests.One("Deployment", "silo")["spec"]["strategy"];
-        Assert.Equal("RollingUpdate", strategy["type"].Text);
-        Assert.Equal("0", strategy["rollingUpdate"]["maxUnavailable"].Text);
-        Assert.Equal("1", strategy["rollingUpdate"]["maxSurge"].Text);
-=======
         var minAvailable = int.Parse(budget["minAvailable"].Text);
         Assert.True(int.Parse(Autoscaler["minReplicas"].Text) > minAvailable);
         Assert.True(int.Parse(Autoscaler["maxReplicas"].Text) > int.Parse(Autoscaler["minReplicas"].Text));
->>>>>>> theirs
     }
 }

@@ -3,7 +3,6 @@ using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.Contracts;
 using ScenarioGrid.Grains.Execution;
-using ScenarioGrid.Grains.JobStore;
 
 namespace ScenarioGrid.Grains.Tests.Simulation;
 

@@ -1,6 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
 using ScenarioGrid.Grains.Liveness;
-using ScenarioGrid.Grains.Tests;
 using ScenarioGrid.Silo.Hosting;
 using ScenarioGrid.Silo.Tests.Web.Api;
 

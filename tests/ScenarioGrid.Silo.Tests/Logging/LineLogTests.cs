@@ -1,6 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
-using ScenarioGrid.Grains.Tests;
 using ScenarioGrid.Silo.Logging;
 
 namespace ScenarioGrid.Silo.Tests.Logging;

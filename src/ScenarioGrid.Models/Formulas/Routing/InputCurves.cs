@@ -70,8 +70,8 @@ public readonly ref struct InputCurves
         var scale = 1 / Vec.Sqrt(gamma);
         for (var bin = 0; bin < Bins; bin++)
         {
-            var from = ref _from[venue * Bins + bin];
-            var slope = ref _slope[venue * Bins + bin];
+            ref var from = ref _from[venue * Bins + bin];
+            ref var slope = ref _slope[venue * Bins + bin];
             var start = Vec.Select(isUsable, ladder.Knots[bin] * scale, double.PositiveInfinity);
             from = Vec.Select(isLadder, start, from);
             slope = Vec.Select(isLadder, Vec.Where(isUsable, ladder.Liquidity[bin] * scale), slope);

@@ -241,10 +241,10 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
         for (var slot = 0; slot < 2 * Slots && pending.Any; slot++)
         {
             var at = slot % Slots;
-            var lot = ref AuctionLot[at, i];
-            var top = ref AuctionTop[at, i];
-            var age = ref AuctionAge[at, i];
-            var run = ref AuctionDuration[at, i];
+            ref var lot = ref AuctionLot[at, i];
+            ref var top = ref AuctionTop[at, i];
+            ref var age = ref AuctionAge[at, i];
+            ref var run = ref AuctionDuration[at, i];
             var joins = pending & (slot < Slots ? !(lot > 0) : age <= youngest);
             youngest = Vec.Min(youngest, age);
             pending &= !joins;
@@ -311,12 +311,12 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
         var gas = loans.Liquidators.GasCost(i);
         for (var slot = 0; slot < Slots; slot++)
         {
-            var lot = ref AuctionLot[slot, i];
-            var tab = ref AuctionTab[slot, i];
-            var owed = ref AuctionOwed[slot, i];
-            var count = ref AuctionCount[slot, i];
-            var age = ref AuctionAge[slot, i];
-            var top = ref AuctionTop[slot, i];
+            ref var lot = ref AuctionLot[slot, i];
+            ref var tab = ref AuctionTab[slot, i];
+            ref var owed = ref AuctionOwed[slot, i];
+            ref var count = ref AuctionCount[slot, i];
+            ref var age = ref AuctionAge[slot, i];
+            ref var top = ref AuctionTop[slot, i];
             var open = lot > 0;
             if (open.None)
             {
@@ -371,8 +371,8 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
         var window = Math.Min(p.BidTime, p.AuctionTime);
         for (var slot = 0; slot < Slots; slot++)
         {
-            var age = ref AuctionAge[slot, i];
-            var run = ref AuctionDuration[slot, i];
+            ref var age = ref AuctionAge[slot, i];
+            ref var run = ref AuctionDuration[slot, i];
             var open = AuctionLot[slot, i] > 0;
             age = Vec.Where(open, age + Vec.Where(sale.CanAct, tick.Seconds));
             run += Vec.Where(open, tick.Seconds);
@@ -407,9 +407,9 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
 
     private void Award(in Tick tick, Loans loans, ref Sale sale, Mask due, Vec ableBidders, int slot, int i)
     {
-        var lot = ref AuctionLot[slot, i];
-        var tab = ref AuctionTab[slot, i];
-        var owed = ref AuctionOwed[slot, i];
+        ref var lot = ref AuctionLot[slot, i];
+        ref var tab = ref AuctionTab[slot, i];
+        ref var owed = ref AuctionOwed[slot, i];
         ref Vec count = ref AuctionCount[slot, i];
         var n = Vec.Where(due, count);
         var bidders = ableBidders * Vec.Where(due, Vec.Min(sale.Capital / tab, 1));

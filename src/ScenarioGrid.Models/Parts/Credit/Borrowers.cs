@@ -260,8 +260,8 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
 
     private void RestoreHealth(ref BorrowerActions moves, Mask acts, int row, int i)
     {
-        var collateral = ref CohortCollateral[row, i];
-        var scaledDebt = ref CohortDebt[row, i];
+        ref var collateral = ref CohortCollateral[row, i];
+        ref var scaledDebt = ref CohortDebt[row, i];
         var debt = scaledDebt * DebtIndex[i];
         var value = collateral * moves.Price;
         var cash = CohortCash[row, i];

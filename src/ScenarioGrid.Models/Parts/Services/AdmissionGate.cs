@@ -121,8 +121,8 @@ public sealed class AdmissionGate(AdmissionParameters p, double exempt) : Part
 
         // The probing phase lasts until at least one request has been admitted. Until the breaker closes, the throttle
         // counts only admitted requests, because it would otherwise reject the probes.
-        var pause = ref BreakerState[0, i];
-        var trips = ref BreakerState[1, i];
+        ref var pause = ref BreakerState[0, i];
+        ref var trips = ref BreakerState[1, i];
         var isOpen = pause > 0;
         var isProbing = !isOpen & (trips > 0);
         var decay = Vec.Select(isProbing, 1, _decay);

@@ -282,10 +282,10 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
 
     private void Autoscale(in Tick tick, int i, Vec utilisation)
     {
-        var racks = ref Scaling[0, i];
-        var ordered = ref Scaling[1, i];
-        var arrival = ref Scaling[2, i];
-        var cooldown = ref Scaling[3, i];
+        ref var racks = ref Scaling[0, i];
+        ref var ordered = ref Scaling[1, i];
+        ref var arrival = ref Scaling[2, i];
+        ref var cooldown = ref Scaling[3, i];
         AverageUtilisation[i] += (utilisation - AverageUtilisation[i]) * _averageWeight;
         var target = -Vec.Floor(-(racks * AverageUtilisation[i] / p.TargetUtilisation) + 1e-9);
         target = Vec.Clamp(

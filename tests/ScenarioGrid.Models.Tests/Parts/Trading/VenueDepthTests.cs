@@ -1,4 +1,5 @@
 using ScenarioGrid.Models.Attacks;
+using ScenarioGrid.Models.Formulas.Routing;
 using ScenarioGrid.Models.Parts.Trading;
 using ScenarioGrid.Models.Tests.Kernel;
 using static ScenarioGrid.Models.Tests.Attacks.TwapManipulationTests;

@@ -2,7 +2,6 @@ using System.Net.ServerSentEvents;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Grains.JobStore;
 
 namespace ScenarioGrid.Silo.Tests.Web.Api;
 

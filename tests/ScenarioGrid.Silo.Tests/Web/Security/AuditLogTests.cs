@@ -5,7 +5,6 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Grains.Tests;
 using ScenarioGrid.Silo.Tests.Web.Api;
 using ScenarioGrid.Web.Security;
 

@@ -3,7 +3,6 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Grains.Tests;
 using ScenarioGrid.Silo.Tests.Web.Api;
 using ScenarioGrid.Web.Security;
 

@@ -1,5 +1,4 @@
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Grains.Tests;
 using ScenarioGrid.Web.Security;
 
 namespace ScenarioGrid.Silo.Tests.Web.Security;
