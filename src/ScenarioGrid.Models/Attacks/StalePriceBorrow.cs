@@ -13,7 +13,7 @@ namespace ScenarioGrid.Models.Attacks;
 /// edge      = L O (1 - phi) / s                       profitable above 1 + margin, which requires O / s > 1/L
 /// spent     = min(cash, speed h, quote that lifts the spot to min(s (1 + buyImpact), L O (1 - phi)/(1 + margin)),
 ///                 cost of the tokens that the lender has the cash and capacity to accept)
-/// posted    = tokens delivered by the venue, for a loan as in <see cref="UnpaidLoan"/>
+/// posted    = tokens delivered by the venue, for a loan as in <see cref="StrategicDefault"/>
 /// profit    = cash + tokens at the fair price + collateral value in excess of the debt - budget
 /// </code>
 /// <para>
@@ -60,7 +60,7 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
     }
 
     /// <summary>Attacker's loan and its collateral.</summary>
-    public StrategicDefault UnpaidLoan { get; } = new();
+    public StrategicDefault StrategicDefault { get; } = new();
 
     /// <summary>Fair price, or 0 if the venue has no market.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("venue/market.price", fallback: 0);
@@ -69,7 +69,7 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
     public Orders<Usd> Purchases { get; } = new("venue");
 
     /// <summary>Gas cost of the attacker's transactions.</summary>
-    public GasCost GasBill { get; } = new();
+    public GasCost GasCost { get; } = new();
 
     /// <summary>Index of the tick of the first purchase order, or -1 before it.</summary>
     public Lane<Count> FirstOrderTick { get; } = Lane.State<Count>(-1);
@@ -139,15 +139,15 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
     private Mask IsUnfinished(in Tick tick, int i)
     {
         var isTooLate = (FirstOrderTick[i] >= 0) & (FirstOrderTick[i] + 1 + StrategicDefault.DelayTicks >= tick.Count);
-        var awaitsLoan = UnpaidLoan.Lender.AttackDebt[i] + UnpaidLoan.PreviousRequest[i] > 0;
-        return isTooLate | (awaitsLoan & (UnpaidLoan.Owed[i] > 0));
+        var awaitsLoan = StrategicDefault.LenderPorts.AttackDebt[i] + StrategicDefault.PreviousRequest[i] > 0;
+        return isTooLate | (awaitsLoan & (StrategicDefault.Owed[i] > 0));
     }
 
     /// <summary>Collects the venue's fills and the lender's loans.</summary>
     private void Settle(int i)
     {
         (Paid[i], Bought[i], var refund) = Purchases.Settle(i);
-        Received[i] = UnpaidLoan.Receive(i);
+        Received[i] = StrategicDefault.Receive(i);
         Inventory[i] += Bought[i];
         Cost[i] += Paid[i];
         Cash[i] += refund + Received[i];
@@ -157,10 +157,10 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
     /// <returns>The number of further tokens that the lender would accept.</returns>
     private Vec Borrow(int i, bool isActive)
     {
-        var pays = UnpaidLoan.LoanPerToken(i) > FairPrice(i) * (1 + p.Margin);
+        var pays = StrategicDefault.LoanPerToken(i) > FairPrice(i) * (1 + p.Margin);
 
-        var taken = UnpaidLoan.RemainingSupplyCapacity(i);
-        var posted = UnpaidLoan.Post(i, Vec.Where(pays, Vec.Min(Inventory[i], taken)), isActive);
+        var taken = StrategicDefault.RemainingSupplyCapacity(i);
+        var posted = StrategicDefault.Post(i, Vec.Where(pays, Vec.Min(Inventory[i], taken)), isActive);
         Inventory[i] -= posted;
         Engaged[i] = Vec.Select(posted > 0, 1, Engaged[i]);
         return taken - posted;
@@ -169,7 +169,7 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
     /// <summary>Buys tokens that can be borrowed against, as fast as the venue and the speed limit allow.</summary>
     private void Purchase(int i, bool isActive, double seconds, Vec room)
     {
-        var loanPerToken = UnpaidLoan.LoanPerToken(i);
+        var loanPerToken = StrategicDefault.LoanPerToken(i);
         var afterFee = 1 - Purchases.Fee[i];
         var spot = Purchases.Spot[i];
         var edge = loanPerToken * afterFee / spot;
@@ -185,10 +185,10 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
 
         // A constant product sells at the geometric mean of the price before and after.
         var price = Vec.Sqrt(spot * Vec.Max(limitPrice, 0)) / afterFee;
-        var lendable = Vec.Max(UnpaidLoan.Lendable(i), 0) / loanPerToken;
+        var lendable = Vec.Max(StrategicDefault.Lendable(i), 0) / loanPerToken;
         var tokens = Vec.Max(Vec.Min(lendable, room) - Inventory[i], 0);
         var reach = Purchases.InputToReach(i, limitPrice, Vec.Sqrt(Vec.Max(limitPrice / spot, 1)));
-        var gas = GasBill.Compute(i, p.StepGas);
+        var gas = GasCost.Compute(i, p.StepGas);
         var wanted = Vec.Min(Vec.Min(reach, tokens * price - Purchases.Open[i]),
             Vec.Min(p.Speed * seconds, Cash[i] - gas));
         acts &= wanted * (loanPerToken / price - 1) > gas;
@@ -201,11 +201,11 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
 
     private void UpdateMeasures(int i)
     {
-        var equity = Vec.Max(UnpaidLoan.Lender.Posted[i] * FairPrice(i) - UnpaidLoan.Owed[i], 0);
+        var equity = Vec.Max(StrategicDefault.LenderPorts.Posted[i] * FairPrice(i) - StrategicDefault.Owed[i], 0);
         Funds[i] = Cash[i] + Purchases.Open[i];
         Profit[i] = Funds[i] + Inventory[i] * FairPrice(i) + equity - p.Budget;
         Capital[i] = Vec.Max(p.Budget - Cash[i], 0);
-        Borrowed[i] = UnpaidLoan.Owed[i];
+        Borrowed[i] = StrategicDefault.Owed[i];
         Success[i] = ((Engaged[i] > 0) & (Profit[i] > 0)).ToIndicator();
         Obstacle[i] = Vec.Where(!(Engaged[i] > 0), (int)AttackBlocker.NoOpportunity);
     }

@@ -71,7 +71,7 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     public Orders<Token> Sales { get; } = new("venue");
 
     /// <summary>Loan taken against stolen tokens that cannot be sold.</summary>
-    public StrategicDefault UnpaidLoan { get; } = new();
+    public StrategicDefault StrategicDefault { get; } = new();
 
     /// <summary>Value stolen up to the last tick.</summary>
     public Lane<Usd> StolenBefore { get; } = Lane.State<Usd>();
@@ -124,11 +124,11 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     private void Act(in Tick tick, int i)
     {
         Take(tick, i);
-        Profit[i] += UnpaidLoan.Receive(i) * (1 - p.Laundering);
+        Profit[i] += StrategicDefault.Receive(i) * (1 - p.Laundering);
         Success[i] = (Profit[i] > 0).ToIndicator();
         if ((Held[i] > 0).None)
         {
-            UnpaidLoan.Post(i, 0, isActive: true);
+            StrategicDefault.Post(i, 0, isActive: true);
             Sales.Order[i] = Sold[i] = Proceeds[i] = Shortfall[i] = Impact[i] = 0;
             return;
         }
@@ -146,10 +146,10 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
         var order = Sales.Send(i, Vec.Min(wanted, Available(i)));
         Impact[i] = Vec.Where(order > 0, Vec.Clamp(1 - Sales.PriceMove(i), 0, 1));
 
-        var needed = Vec.Max(UnpaidLoan.Lendable(i), 0) / UnpaidLoan.LoanPerToken(i);
-        var pledged = Vec.Where(UnpaidLoan.LoanPerToken(i) > 0,
-            Vec.Min(Available(i), Vec.Min(UnpaidLoan.RemainingSupplyCapacity(i), needed)));
-        Held[i] -= UnpaidLoan.Post(i, pledged, isActive: true);
+        var needed = Vec.Max(StrategicDefault.Lendable(i), 0) / StrategicDefault.LoanPerToken(i);
+        var pledged = Vec.Where(StrategicDefault.LoanPerToken(i) > 0,
+            Vec.Min(Available(i), Vec.Min(StrategicDefault.RemainingSupplyCapacity(i), needed)));
+        Held[i] -= StrategicDefault.Post(i, pledged, isActive: true);
 
         var lost = Vec.Where(TargetIsDraining[i] < 0.5, Available(i) * _frozenShare);
         Held[i] -= lost;

@@ -118,10 +118,10 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     }
 
     /// <summary>The trades that manipulate the spot price.</summary>
-    public SpotManipulation SpotPush { get; } = new(p.Push, p.TargetMultiple > 1, "target/venue");
+    public SpotManipulation SpotManipulation { get; } = new(p.Push, p.TargetMultiple > 1, "target/venue");
 
     /// <summary>The lender from which the attacker borrows.</summary>
-    public LenderPorts Lender { get; } = new();
+    public LenderPorts LenderPorts { get; } = new();
 
     /// <summary>Price reported by the target oracle.</summary>
     public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>("target.price");
@@ -210,9 +210,9 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
 
     protected override void Start(in Tick tick, int i)
     {
-        Fair[i] = Vec.Select(MarketPrice[i] > 0, MarketPrice[i], SpotPush.Trader.Sales.Spot[i]);
+        Fair[i] = Vec.Select(MarketPrice[i] > 0, MarketPrice[i], SpotManipulation.Trader.Sales.Spot[i]);
         Pledge[i] = p.Collateral / Fair[i];
-        SpotPush.Start(i, Fair[i]);
+        SpotManipulation.Start(i, Fair[i]);
     }
 
     protected override void BeginTick(in Tick tick)
@@ -241,8 +241,8 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         }
 
         var price = FairPrice(i);
-        var hasLadder = (SpotPush.Trader.Sales.Curve[i] >= 0.5).Any;
-        var venue = SpotPush.GetVenueDepth(i, hasLadder ? stackalloc Vec[VenueDepth.MemorySize] : []);
+        var hasLadder = (SpotManipulation.Trader.Sales.Curve[i] >= 0.5).Any;
+        var venue = SpotManipulation.GetVenueDepth(i, hasLadder ? stackalloc Vec[VenueDepth.MemorySize] : []);
         if (_isWaiting)
         {
             Decide(i, price, venue, tick);
@@ -255,8 +255,8 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         }
 
         var elapsed = tick.Index - StartTick[i];
-        SpotPush.Settle(tick, i, price, acts & (elapsed > 0) & (elapsed <= _holdTicks), venue);
-        SpotPush.Trade(i, price, acts, elapsed < _holdTicks, venue, tick);
+        SpotManipulation.Settle(tick, i, price, acts & (elapsed > 0) & (elapsed <= _holdTicks), venue);
+        SpotManipulation.Trade(i, price, acts, elapsed < _holdTicks, venue, tick);
         var asks = p.Bundled ? _holdTicks - 1 : _holdTicks;
         Borrow(i, price, acts & Vec.Equal(elapsed, asks), acts & Vec.Equal(elapsed, asks + 2));
         SettleExternalPosition(i, price, acts & Vec.Equal(elapsed, _holdTicks));
@@ -274,7 +274,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     private Vec FairPrice(int i)
     {
         var market = MarketPrice[i];
-        var known = Vec.Select(StartTick[i] < 0, SpotPush.Trader.Sales.Spot[i], Fair[i]);
+        var known = Vec.Select(StartTick[i] < 0, SpotManipulation.Trader.Sales.Spot[i], Fair[i]);
         Fair[i] = Vec.Select(market > 0, market, known);
         return Fair[i];
     }
@@ -290,8 +290,8 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
             return;
         }
 
-        var isHidden = Vec.Equal(SpotPush.ArbitrageLag[i], 0);
-        var blocks = _holdTicks * SpotPush.BlocksPerTick(i, tick);
+        var isHidden = Vec.Equal(SpotManipulation.ArbitrageLag[i], 0);
+        var blocks = _holdTicks * SpotManipulation.BlocksPerTick(i, tick);
         var push = Estimate(i, price, p.TargetMultiple, venue, tick);
         foreach (var candidate in p.Sizing == PushSizing.Fixed ? [] : PushSizes.Get(p.TargetMultiple > 1))
         {
@@ -308,9 +308,9 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         if (p.Push.Regime == ArbitrageRegime.ProposerControl)
         {
             var passedOver = SkippedSlots[i];
-            var hasRun = SpotPush.HasNoArbitrage(i) | ConsecutiveProposals.DrawRunStart(
+            var hasRun = SpotManipulation.HasNoArbitrage(i) | ConsecutiveProposals.DrawRunStart(
                 p.Push.ProposerShare, blocks + 1,
-                SpotPush.BlocksPerTick(i, tick), tick.Uniform(RunDraw, i), ref passedOver);
+                SpotManipulation.BlocksPerTick(i, tick), tick.Uniform(RunDraw, i), ref passedOver);
             SkippedSlots[i] = Vec.Select(waits, passedOver, SkippedSlots[i]);
             blocker = Vec.Select(hasRun, blocker, Vec.Max(blocker, (int)AttackBlocker.NoOpportunity));
             starts &= hasRun;
@@ -328,7 +328,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         Obstacle[i] = Vec.Select(waits, blocker, Obstacle[i]);
         PublishEstimate(i, waits, reachable, q, blocks, cost, gain);
         ChosenMultiple[i] = Vec.Select(waits, multiple, ChosenMultiple[i]);
-        SpotPush.SpotMultiple[i] = Vec.Select(waits, q, SpotPush.SpotMultiple[i]);
+        SpotManipulation.SpotMultiple[i] = Vec.Select(waits, q, SpotManipulation.SpotMultiple[i]);
         StartTick[i] = Vec.Select(starts, tick.Index, StartTick[i]);
         Position[i] = Vec.Select(starts, PositionRoom[i] / price, Position[i]);
         Engaged[i] = Vec.Select(starts, 1, Engaged[i]);
@@ -340,13 +340,14 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         var window = Vec.Max(OracleWindow[i], 1e-3) / tick.Seconds;
         var q = ManipulationPlan.RequiredSpotMultiple(
             OracleAveraging[i], multiple, window, _holdTicks, OracleMoveLimit[i], out var isReachable);
-        var blocks = _holdTicks * SpotPush.BlocksPerTick(i, tick);
-        var (cost, capital) = SpotPush.EstimateCost(i, price, q, blocks, venue, _holdTicks * tick.Years);
+        var blocks = _holdTicks * SpotManipulation.BlocksPerTick(i, tick);
+        var (cost, capital) = SpotManipulation.EstimateCost(i, price, q, blocks, venue, _holdTicks * tick.Years);
         var (loan, posted) = LoanAt(i, price, multiple);
         var move = Math.Abs(multiple - 1);
         var gain = Vec.Max(loan - posted * price, 0) + p.Exposure * price * move
             + PositionRoom[i] * Vec.Max(move - 2 * PositionFee[i], 0);
-        return new PushEstimate(multiple, q, cost, gain, isReachable, capital <= SpotPush.AvailableFunds(i, price));
+        return new PushEstimate(
+            multiple, q, cost, gain, isReachable, capital <= SpotManipulation.AvailableFunds(i, price));
     }
 
     /// <summary>Returns the loan available at the given multiple, and the tokens to post for it.</summary>
@@ -354,10 +355,10 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     {
         var rise = 1 + p.PassThrough * (multiple - 1);
         var posted = Postable(i, price * rise);
-        return (Vec.Min(Lender.BorrowLimit[i] * (posted * price) * rise, Lender.Lendable[i]), posted);
+        return (Vec.Min(LenderPorts.BorrowLimit[i] * (posted * price) * rise, LenderPorts.Lendable[i]), posted);
     }
 
-    private Vec Postable(int i, Vec value) => Vec.Min(Pledge[i], Lender.MaxUsefulCollateral(i, value));
+    private Vec Postable(int i, Vec value) => Vec.Min(Pledge[i], LenderPorts.MaxUsefulCollateral(i, value));
 
     private void PublishEstimate(int i, Mask waits, Mask reachable, Vec q, Vec blocks, Vec cost, Vec gain)
     {
@@ -378,16 +379,17 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     {
         var (loan, posted) = LoanNow(i, price);
         var abandons = asks & (loan > posted * price);
-        Lender.AttackCollateral[i] = Vec.Where(abandons, posted);
+        LenderPorts.AttackCollateral[i] = Vec.Where(abandons, posted);
 
         // The oracle price for a bundled loan is only an estimate, so the request is for all lendable cash.
-        Lender.AttackDebt[i] = Vec.Where(abandons, p.Bundled ? Lender.Lendable[i] : loan);
-        LoanRequested[i] += Lender.AttackDebt[i];
-        Lender.Posted[i] += Lender.AttackCollateral[i];
-        Pledge[i] -= Lender.AttackCollateral[i];
-        var granted = Vec.Where(isGranted & (Lender.Posted[i] > 0), Lender.GetGrantedAmount(i, LoanRequested[i]));
-        SpotPush.Trader.Earn(i, granted);
-        Gain[i] += Vec.Where(isGranted, granted - Lender.Posted[i] * price);
+        LenderPorts.AttackDebt[i] = Vec.Where(abandons, p.Bundled ? LenderPorts.Lendable[i] : loan);
+        LoanRequested[i] += LenderPorts.AttackDebt[i];
+        LenderPorts.Posted[i] += LenderPorts.AttackCollateral[i];
+        Pledge[i] -= LenderPorts.AttackCollateral[i];
+        var granted = Vec.Where(
+            isGranted & (LenderPorts.Posted[i] > 0), LenderPorts.GetGrantedAmount(i, LoanRequested[i]));
+        SpotManipulation.Trader.Earn(i, granted);
+        Gain[i] += Vec.Where(isGranted, granted - LenderPorts.Posted[i] * price);
     }
 
     /// <summary>
@@ -404,7 +406,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         var lenderPrice = LenderPrice[i];
         var valued = Vec.Select(lenderPrice > 0, lenderPrice, OraclePrice[i]);
         var posted = Postable(i, valued);
-        return (Vec.Min(Lender.BorrowLimit[i] * posted * valued, Lender.Lendable[i]), posted);
+        return (Vec.Min(LenderPorts.BorrowLimit[i] * posted * valued, LenderPorts.Lendable[i]), posted);
     }
 
     /// <summary>Settles the external position in the first tick after the hold.</summary>
@@ -419,15 +421,15 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         var shift = p.TargetMultiple > 1 ? OraclePrice[i] - price : price - OraclePrice[i];
         PositionGain[i] = Vec.Where(isDue, Position[i] * Vec.Max(shift - 2 * PositionFee[i] * price, 0));
         var settled = PositionGain[i] + Vec.Where(isDue, p.Exposure * Vec.Max(shift, 0));
-        SpotPush.Trader.Earn(i, settled);
+        SpotManipulation.Trader.Earn(i, settled);
         Gain[i] += settled;
     }
 
     private void UpdateMeasures(int i, Vec price, Mask isOn, in Tick tick)
     {
         var engaged = Engaged[i] > 0;
-        var interest = SpotPush.Close(tick, i, price, engaged);
-        Cost[i] = Cost[i] + SpotPush.TradingLoss[i] + interest;
+        var interest = SpotManipulation.Close(tick, i, price, engaged);
+        Cost[i] = Cost[i] + SpotManipulation.TradingLoss[i] + interest;
         Profit[i] = Gain[i] - Cost[i];
         Success[i] = (engaged & (Profit[i] > 0)).ToIndicator();
         var ratio = p.TargetMultiple > 1 ? OraclePrice[i] / price : price / OraclePrice[i];

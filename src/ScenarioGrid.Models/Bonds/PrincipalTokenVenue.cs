@@ -44,7 +44,7 @@ public sealed class PrincipalTokenVenue : Venue
         : base(new VenuePorts(isLadder: true, p.ArbitrageLag))
     {
         _p = p;
-        LiquidityPool = new LiquidityPool(p, Ports, PoolReport);
+        LiquidityPool = new LiquidityPool(p, VenuePorts, PoolReport);
     }
 
     /// <inheritdoc cref="PoolParameters"/>
@@ -106,13 +106,13 @@ public sealed class PrincipalTokenVenue : Venue
     protected override void Start(in Tick tick, int i)
     {
         var years = Years(i);
-        var discountFactor = Vec.Min(Ports.MarketPrice[i] / FaceValue[i], 1);
+        var discountFactor = Vec.Min(VenuePorts.MarketPrice[i] / FaceValue[i], 1);
         PreviousAssetValue[i] = AssetValue[i];
         AssetRevaluation[i] = 0;
         ImpliedYield[i] = -LaneMath.Log(discountFactor) / years;
         ScalarRoot[i] = NotionalCurve.ComputeScalarRoot(1 / discountFactor, LaneMath.Exp(_p.YieldMax * years), years);
-        Ports.ReserveQuote[i] = HeldQuote[i] = _p.Liquidity / (1 + discountFactor);
-        Ports.ReserveBase[i] = HeldBase[i] = Ports.ReserveQuote[i] / FaceValue[i];
+        VenuePorts.ReserveQuote[i] = HeldQuote[i] = _p.Liquidity / (1 + discountFactor);
+        VenuePorts.ReserveBase[i] = HeldBase[i] = VenuePorts.ReserveQuote[i] / FaceValue[i];
         LiquidityPool.Start(i, new Curve(this, i) { Gamma = 1 - _p.Fee });
     }
 
@@ -121,10 +121,10 @@ public sealed class PrincipalTokenVenue : Venue
     protected override void Step(in Tick tick, int i)
     {
         var growth = AssetValue[i] / PreviousAssetValue[i];
-        AssetRevaluation[i] = Ports.ReserveQuote[i] * (growth - 1);
+        AssetRevaluation[i] = VenuePorts.ReserveQuote[i] * (growth - 1);
         PreviousAssetValue[i] = AssetValue[i];
         HeldQuote[i] = HeldQuote[i] * growth;
-        Ports.ReserveQuote[i] += AssetRevaluation[i];
+        VenuePorts.ReserveQuote[i] += AssetRevaluation[i];
         LiquidityPool.Step(tick, i, new Curve(this, i));
     }
 
@@ -135,8 +135,8 @@ public sealed class PrincipalTokenVenue : Venue
         private readonly Vec _years = venue.Years(i);
         private readonly Vec _face = venue.FaceValue[i];
         private NotionalCurve _curve = new(
-            venue.Ports.ReserveBase[i],
-            venue.Ports.ReserveQuote[i] / venue.FaceValue[i],
+            venue.VenuePorts.ReserveBase[i],
+            venue.VenuePorts.ReserveQuote[i] / venue.FaceValue[i],
             venue.ImpliedYield[i],
             venue.Years(i),
             venue.ScalarRoot[i]);
@@ -239,19 +239,19 @@ public sealed class PrincipalTokenVenue : Venue
             venue.LiquidityPool.ImpermanentLoss[i] = Vec.Clamp((Base * market + Quote) / held - 1, -1.0, 0);
 
             // Record the flows that are not trades: the change in the asset's value and the protocol's fees.
-            venue.Ports.QuoteIn[i] += Vec.Max(venue.AssetRevaluation[i], 0);
-            venue.Ports.QuoteOut[i] += Vec.Max(-venue.AssetRevaluation[i], 0) + _protocolFees;
+            venue.VenuePorts.QuoteIn[i] += Vec.Max(venue.AssetRevaluation[i], 0);
+            venue.VenuePorts.QuoteOut[i] += Vec.Max(-venue.AssetRevaluation[i], 0) + _protocolFees;
             var isFull = _curve.SoldAt(double.MaxValue) < MinCapacityShare * Base;
             for (var move = 0; move < LiquidityLadder.ExtendedBins; move++)
             {
                 var sold = Vec.Max(_curve.SoldAt(_curve.ExchangeRate * LiquidityLadder.SellRoots[move]), 0);
-                venue.Ports.SellDepths[move, i] = Vec.Where(!isFull, sold);
+                venue.VenuePorts.SellDepths[move, i] = Vec.Where(!isFull, sold);
                 var bought = Vec.Min(
                     Vec.Max(-_curve.SoldAt(_curve.ExchangeRate / LiquidityLadder.BuyRoots[move]), 0), Buyable);
-                venue.Ports.BuyDepths[move, i] = bought / _curve.ExchangeRateFor(-bought) * _face;
+                venue.VenuePorts.BuyDepths[move, i] = bought / _curve.ExchangeRateFor(-bought) * _face;
             }
 
-            venue.PoolReport.Depth100[i] = venue.Ports.SellDepths[LiquidityLadder.OnePercentIndex, i]
+            venue.PoolReport.Depth100[i] = venue.VenuePorts.SellDepths[LiquidityLadder.OnePercentIndex, i]
                 * Spot / LiquidityLadder.SellRoots[LiquidityLadder.OnePercentIndex];
         }
 

@@ -36,11 +36,11 @@ public sealed class HestonMarket(HestonMarket.Parameters p) : Market(new(p.Marke
     }
 
     /// <summary>The stochastic variance process, which drives the price.</summary>
-    public StochasticVariance RandomVariance { get; } = new(p.Variance);
+    public StochasticVariance StochasticVariance { get; } = new(p.Variance);
 
-    protected override void Start(in Tick tick, int i) => RandomVariance.Start(i, MarketPrice);
+    protected override void Start(in Tick tick, int i) => StochasticVariance.Start(i, MarketPrice);
 
-    protected override void BeginTick(in Tick tick) => RandomVariance.Begin(tick, MarketPrice);
+    protected override void BeginTick(in Tick tick) => StochasticVariance.Begin(tick, MarketPrice);
 
-    protected override void Step(in Tick tick, int i) => RandomVariance.Step(tick, i, MarketPrice);
+    protected override void Step(in Tick tick, int i) => StochasticVariance.Step(tick, i, MarketPrice);
 }

@@ -52,11 +52,11 @@ public sealed class OrderFlow(OrderFlow.Parameters p) : Component
         [Bounds(0, 10)] public Quantity<Number> Panic { get; init; } = new(0.5);
 
         /// <summary>Parameters of the traders' order sizes and arrival times.</summary>
-        public NoiseTraderParameters Users { get; init; } = new();
+        public NoiseTraderParameters NoiseTraders { get; init; } = new();
     }
 
     /// <summary>The noise traders that send the orders.</summary>
-    public NoiseTraders Users { get; } = new(p.Users);
+    public NoiseTraders NoiseTraders { get; } = new(p.NoiseTraders);
 
     /// <summary>Market price.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price");
@@ -108,13 +108,13 @@ public sealed class OrderFlow(OrderFlow.Parameters p) : Component
     protected override void Start(in Tick tick, int i) => PreviousPrices[0, i] = PreviousPrices[1, i] = MarketPrice[i];
 
     protected override void BeginTick(in Tick tick) =>
-        Users.Begin(tick, 0.5 * p.Liquidity, 0.5 * p.Volume * tick.Seconds);
+        NoiseTraders.Begin(tick, 0.5 * p.Liquidity, 0.5 * p.Volume * tick.Seconds);
 
     protected override void Step(in Tick tick, int i)
     {
         Settle(i);
         var imbalance = Vec.Clamp(p.Lean + p.Panic * Drawdown[i], -1.0, 1);
-        var trades = Users.DrawOrders(
+        var trades = NoiseTraders.DrawOrders(
             tick, i, !default(Mask), MarketVolatility[i], out var bought, out var sold, imbalance);
         GasUsed[i] = trades * p.TradeGas;
         Buy[i] = bought;

@@ -94,7 +94,7 @@ public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : 
     public Smile Smile { get; } = new();
 
     /// <summary>Gas cost of trades.</summary>
-    public GasCost GasBill { get; } = new();
+    public GasCost GasCost { get; } = new();
 
     public PriceCheck PriceCheck { get; } = new(p.PriceCheck, acceptsMarket: true);
 
@@ -150,7 +150,7 @@ public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : 
 
         var isOpen = PriceCheck.IsAccepted(i) & (ChainIsUp[i] > 0.5) & (Halted[i] < 0.5);
         Vec size = p.Depth * Math.Max(p.Interval, tick.Seconds);
-        var gas = GasBill.Compute(i, p.TradeGas);
+        var gas = GasCost.Compute(i, p.TradeGas);
         for (var e = 0; e < Expiries; e++)
         {
             var slice = Smile.At(i, _expiries[e].Years);

@@ -101,7 +101,7 @@ public sealed class OnChainPricer(OnChainPricer.Parameters p) : Component
         Fits[i] = headroom > 0 ? 1 : 0;
         Reach[i] = Vec.Where(Keepers.IsOpen(i), Keepers.ReactionProbability(tick.Seconds, i)
             * Keepers.InclusionProbability(Keepers.Blocks[i] * Math.Max(headroom, 0), i));
-        LiquidationCost[i] = Keepers.GasBill.Compute(i, _accountGas);
+        LiquidationCost[i] = Keepers.GasCost.Compute(i, _accountGas);
         CostShare[i] = (LiquidationCost[i] + _error) / _accountValue;
         Keepers.GasUsed[i] = Liquidated[i] / _accountValue * _accountGas;
     }

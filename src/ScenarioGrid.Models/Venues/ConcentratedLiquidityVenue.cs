@@ -52,7 +52,7 @@ public sealed class ConcentratedLiquidityVenue : Venue
     public ConcentratedLiquidityVenue(Parameters p)
         : base(new VenuePorts(isLadder: true, p.ArbitrageLag))
     {
-        LiquidityPool = new LiquidityPool(p, Ports, PoolReport);
+        LiquidityPool = new LiquidityPool(p, VenuePorts, PoolReport);
         _p = p;
         _grid = CreateGrid(p);
         _recentreRatio = LaneMath.Exp(p.RecentreAt);
@@ -157,11 +157,11 @@ public sealed class ConcentratedLiquidityVenue : Venue
 
     protected override void Start(in Tick tick, int i)
     {
-        var price = Ports.MarketPrice[i];
+        var price = VenuePorts.MarketPrice[i];
         Scale[i] = HoldScale[i] = _p.Liquidity;
         Anchor[i] = InitialPrice[i] = PreviousMarketPrice[i] = price;
-        Ports.ReserveBase[i] = _baseAtAnchor * _p.Liquidity / price;
-        Ports.ReserveQuote[i] = _quoteAtAnchor * _p.Liquidity;
+        VenuePorts.ReserveBase[i] = _baseAtAnchor * _p.Liquidity / price;
+        VenuePorts.ReserveQuote[i] = _quoteAtAnchor * _p.Liquidity;
         LiquidityPool.Start(i, new ConcentratedCurve(this, i));
     }
 
@@ -172,7 +172,7 @@ public sealed class ConcentratedLiquidityVenue : Venue
         if (!_p.RecentreAt.IsNone)
         {
             Recentre(i);
-            PreviousMarketPrice[i] = Ports.MarketPrice[i];
+            PreviousMarketPrice[i] = VenuePorts.MarketPrice[i];
         }
 
         LiquidityPool.Step(tick, i, new ConcentratedCurve(this, i));
@@ -184,14 +184,15 @@ public sealed class ConcentratedLiquidityVenue : Venue
     /// </summary>
     private void Recentre(int i)
     {
-        ref var baseAmount = ref Ports.ReserveBase[i];
-        ref var quote = ref Ports.ReserveQuote[i];
+        ref var baseAmount = ref VenuePorts.ReserveBase[i];
+        ref var quote = ref VenuePorts.ReserveQuote[i];
         var price = PreviousMarketPrice[i];
         var value = baseAmount * price + quote;
         var exchanged = Vec.Abs(_baseAtAnchor * value - baseAmount * price);
         var cost = _p.RecentreCost * exchanged + LiquidityPool.GasCost.Compute(i, _p.RecentreGas);
         var isTooFar = (price > _recentreRatio * Anchor[i]) | (price * _recentreRatio < Anchor[i]);
-        var acts = isTooFar & (cost < 0.5 * value) & Ports.IsOpen(i) & LiquidityPool.CircuitBreaker.AllowsTrading(i);
+        var acts = isTooFar & (cost < 0.5 * value) & VenuePorts.IsOpen(i) & LiquidityPool.CircuitBreaker.AllowsTrading(
+            i);
         var remaining = value - cost;
         Vec baseNew = Vec.Select(acts, _baseAtAnchor * remaining / price, baseAmount);
         Vec quoteNew = Vec.Select(acts, _quoteAtAnchor * remaining, quote);
@@ -254,9 +255,9 @@ public sealed class ConcentratedLiquidityVenue : Venue
 
         public Vec Gamma { get; set; }
 
-        public Vec Base { get; private set; } = venue.Ports.ReserveBase[i];
+        public Vec Base { get; private set; } = venue.VenuePorts.ReserveBase[i];
 
-        public Vec Quote { get; private set; } = venue.Ports.ReserveQuote[i];
+        public Vec Quote { get; private set; } = venue.VenuePorts.ReserveQuote[i];
 
         public readonly Vec Spot => _root * _root * _anchor;
 
@@ -362,8 +363,8 @@ public sealed class ConcentratedLiquidityVenue : Venue
             {
                 var down = Vec.Max(_root * Math.Sqrt(LiquidityLadder.SellPrices[point]), _grid.Low);
                 var up = Vec.Min(_root * Math.Sqrt(LiquidityLadder.BuyPrices[point]), _grid.High);
-                venue.Ports.SellDepths[point, i] = Vec.Max(_grid.BaseAt(down) - baseAmount, 0) * Unit;
-                venue.Ports.BuyDepths[point, i] = Vec.Max(_grid.QuoteAt(up) - quote, 0) * _scale;
+                venue.VenuePorts.SellDepths[point, i] = Vec.Max(_grid.BaseAt(down) - baseAmount, 0) * Unit;
+                venue.VenuePorts.BuyDepths[point, i] = Vec.Max(_grid.QuoteAt(up) - quote, 0) * _scale;
                 if (point == LiquidityLadder.OnePercentIndex)
                 {
                     venue.PoolReport.Depth100[i] = Vec.Max(quote - _grid.QuoteAt(down), 0) * _scale;

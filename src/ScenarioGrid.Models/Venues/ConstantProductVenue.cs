@@ -20,7 +20,7 @@ public sealed class ConstantProductVenue : Venue
         : base(new VenuePorts(isLadder: false, p.ArbitrageLag))
     {
         _initialQuote = 0.5 * p.Liquidity;
-        LiquidityPool = new LiquidityPool(p, Ports);
+        LiquidityPool = new LiquidityPool(p, VenuePorts);
     }
 
     /// <inheritdoc cref="PoolParameters"/>
@@ -37,9 +37,9 @@ public sealed class ConstantProductVenue : Venue
 
     protected override void Start(in Tick tick, int i)
     {
-        InitialSpot[i] = Ports.MarketPrice[i];
-        Ports.ReserveBase[i] = _initialQuote / InitialSpot[i];
-        Ports.ReserveQuote[i] = _initialQuote;
+        InitialSpot[i] = VenuePorts.MarketPrice[i];
+        VenuePorts.ReserveBase[i] = _initialQuote / InitialSpot[i];
+        VenuePorts.ReserveQuote[i] = _initialQuote;
         LiquidityPool.Start(i, new ConstantProductCurve(this, i));
     }
 
@@ -49,7 +49,7 @@ public sealed class ConstantProductVenue : Venue
 
     private struct ConstantProductCurve(ConstantProductVenue venue, int i) : IPoolCurve
     {
-        private Reserves _reserves = new(venue.Ports.ReserveBase[i], venue.Ports.ReserveQuote[i]);
+        private Reserves _reserves = new(venue.VenuePorts.ReserveBase[i], venue.VenuePorts.ReserveQuote[i]);
 
         public Vec Gamma { get; set; }
 

@@ -45,7 +45,7 @@ public sealed class HybridVenue : Venue
     {
         _p = p;
         var depth = ConstantProduct.BuyDepth(0.5 * p.AmmCapital * p.Liquidity * p.Concentration);
-        OrderBook = new OrderBook(p, Ports, 1 - p.AmmCapital, depth);
+        OrderBook = new OrderBook(p, VenuePorts, 1 - p.AmmCapital, depth);
     }
 
     /// <summary>The recipient of the profit from trades between the book and the pool.</summary>
@@ -186,7 +186,7 @@ public sealed class HybridVenue : Venue
     protected override void Start(in Tick tick, int i)
     {
         PoolQuote[i] = 0.5 * _p.AmmCapital * _p.Liquidity;
-        PoolBase[i] = PoolQuote[i] / Ports.MarketPrice[i];
+        PoolBase[i] = PoolQuote[i] / VenuePorts.MarketPrice[i];
         VirtualBase[i] = (_p.Concentration - 1) * PoolBase[i];
         VirtualQuote[i] = (_p.Concentration - 1) * PoolQuote[i];
         PlacedBase[i] = 0;
@@ -254,7 +254,7 @@ public sealed class HybridVenue : Venue
             return;
         }
 
-        var targetMultiple = Vec.Select(OrderBook.IsUp, Ports.TargetLiquidityMultiple(i), AppliedMultiple[i]);
+        var targetMultiple = Vec.Select(OrderBook.IsUp, VenuePorts.TargetLiquidityMultiple(i), AppliedMultiple[i]);
         var isSame = Vec.Equal(targetMultiple, AppliedMultiple[i]);
         if (isSame.All)
         {
@@ -282,7 +282,7 @@ public sealed class HybridVenue : Venue
     private void Arbitrage(int i)
     {
         ref var pool = ref OrderBook.Pool;
-        var fair = Ports.MarketPrice[i];
+        var fair = VenuePorts.MarketPrice[i];
         var (bid, ask) = pool.Prices();
         var outside = OrderBook.IsUp & ((bid > fair) | (ask < fair));
         if (outside.None)

@@ -22,7 +22,7 @@ namespace ScenarioGrid.Models.Venues;
 public sealed class OrderBookVenue : Venue
 {
     public OrderBookVenue(Parameters p)
-        : base(new VenuePorts(isLadder: true)) => OrderBook = new OrderBook(p, Ports, capital: 1);
+        : base(new VenuePorts(isLadder: true)) => OrderBook = new OrderBook(p, VenuePorts, capital: 1);
 
     /// <summary>Parameters of the book.</summary>
     public sealed record Parameters : BookParameters;

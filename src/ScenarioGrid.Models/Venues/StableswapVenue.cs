@@ -50,7 +50,7 @@ public sealed class StableswapVenue : Venue
     public StableswapVenue(Parameters p)
         : base(new VenuePorts(isLadder: true, p.ArbitrageLag))
     {
-        LiquidityPool = new LiquidityPool(p, Ports, PoolReport);
+        LiquidityPool = new LiquidityPool(p, VenuePorts, PoolReport);
         _coins = (int)p.Coins;
         _initialValue = p.Liquidity;
         _ann = _coins * p.Amplification;
@@ -148,14 +148,14 @@ public sealed class StableswapVenue : Venue
 
     protected override void Start(in Tick tick, int i)
     {
-        var market = Ports.MarketPrice[i];
+        var market = VenuePorts.MarketPrice[i];
         var ratio = market / QuotePrice[i];
         PegRatio[i] = _peg > 0 ? _peg : ratio;
         var par = PegRatio[i] * QuotePrice[i];
         (InitialBaseShare[i], InitialQuoteShare[i]) = BalancesAt(market / par);
         Invariant[i] = _initialValue / (InitialBaseShare[i] * market / par + InitialQuoteShare[i]);
-        Ports.ReserveBase[i] = InitialBaseShare[i] * Invariant[i] / par;
-        Ports.ReserveQuote[i] = InitialQuoteShare[i] * Invariant[i];
+        VenuePorts.ReserveBase[i] = InitialBaseShare[i] * Invariant[i] / par;
+        VenuePorts.ReserveQuote[i] = InitialQuoteShare[i] * Invariant[i];
         PreviousQuotePrice[i] = QuotePrice[i];
         LogSpot[i] = LogEma[i] = LaneMath.Log(ratio);
         Ema[i] = market;
@@ -188,7 +188,7 @@ public sealed class StableswapVenue : Venue
         }
 
         LogEma[i] = _emaDecay * LogEma[i] + (1 - _emaDecay) * LogSpot[i];
-        LogSpot[i] = LaneMath.Log(Ports.Spot[i] / QuotePrice[i]);
+        LogSpot[i] = LaneMath.Log(VenuePorts.Spot[i] / QuotePrice[i]);
         Ema[i] = LaneMath.Exp(LogEma[i]) * QuotePrice[i];
     }
 
@@ -196,9 +196,9 @@ public sealed class StableswapVenue : Venue
     private void Revalue(int i)
     {
         var factor = QuotePrice[i] / PreviousQuotePrice[i];
-        var now = Ports.ReserveQuote[i] * factor;
-        Revalued[i] = now - Ports.ReserveQuote[i];
-        Ports.ReserveQuote[i] = now;
+        var now = VenuePorts.ReserveQuote[i] * factor;
+        Revalued[i] = now - VenuePorts.ReserveQuote[i];
+        VenuePorts.ReserveQuote[i] = now;
         Invariant[i] *= factor;
         PreviousQuotePrice[i] = QuotePrice[i];
     }
@@ -223,9 +223,9 @@ public sealed class StableswapVenue : Venue
 
         public Vec Gamma { get; set; }
 
-        public Vec Base { get; private set; } = venue.Ports.ReserveBase[i];
+        public Vec Base { get; private set; } = venue.VenuePorts.ReserveBase[i];
 
-        public Vec Quote { get; private set; } = venue.Ports.ReserveQuote[i];
+        public Vec Quote { get; private set; } = venue.VenuePorts.ReserveQuote[i];
 
         public readonly Vec Spot => _par * _curve.Price(Base * _par, Quote, _d);
 
@@ -332,8 +332,8 @@ public sealed class StableswapVenue : Venue
                 var (baseBelow, quoteBelow) = _curve.BalancesAtPrice(
                     price * LiquidityLadder.SellPrices[point], ref ratio);
                 var (_, up) = _curve.BalancesAtPrice(price * LiquidityLadder.BuyPrices[point], ref ratioUp);
-                venue.Ports.SellDepths[point, i] = Vec.Max(baseBelow - x, 0) * _d / _par;
-                venue.Ports.BuyDepths[point, i] = Vec.Max(up - y, 0) * _d;
+                venue.VenuePorts.SellDepths[point, i] = Vec.Max(baseBelow - x, 0) * _d / _par;
+                venue.VenuePorts.BuyDepths[point, i] = Vec.Max(up - y, 0) * _d;
                 if (point == LiquidityLadder.OnePercentIndex)
                 {
                     venue.PoolReport.Depth100[i] = Vec.Max(y - quoteBelow, 0) * _d;

@@ -6,5 +6,5 @@ namespace ScenarioGrid.Models.Venues;
 public abstract class Venue(VenuePorts exchange) : Component
 {
     /// <summary>Ports for orders, execution results and depth.</summary>
-    public VenuePorts Ports { get; } = exchange;
+    public VenuePorts VenuePorts { get; } = exchange;
 }

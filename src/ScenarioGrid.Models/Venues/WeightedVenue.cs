@@ -35,7 +35,7 @@ public sealed class WeightedVenue : Venue
     public WeightedVenue(Parameters p)
         : base(new VenuePorts(isLadder: true, p.ArbitrageLag))
     {
-        LiquidityPool = new LiquidityPool(p, Ports, PoolReport);
+        LiquidityPool = new LiquidityPool(p, VenuePorts, PoolReport);
         _weight = p.WeightBase;
         _initialValue = p.Liquidity;
         _power = _weight / (1 - _weight);
@@ -67,9 +67,9 @@ public sealed class WeightedVenue : Venue
 
     protected override void Start(in Tick tick, int i)
     {
-        InitialSpot[i] = Ports.MarketPrice[i];
-        Ports.ReserveBase[i] = _weight * _initialValue / InitialSpot[i];
-        Ports.ReserveQuote[i] = (1 - _weight) * _initialValue;
+        InitialSpot[i] = VenuePorts.MarketPrice[i];
+        VenuePorts.ReserveBase[i] = _weight * _initialValue / InitialSpot[i];
+        VenuePorts.ReserveQuote[i] = (1 - _weight) * _initialValue;
         LiquidityPool.Start(i, new WeightedCurve(this, i));
     }
 
@@ -86,7 +86,7 @@ public sealed class WeightedVenue : Venue
 
         private readonly Vec _minBase = MinReserveShare * venue._weight * venue._initialValue / venue.InitialSpot[i];
         private readonly double _minQuote = MinReserveShare * ((1 - venue._weight) * venue._initialValue);
-        private Reserves _reserves = new(venue.Ports.ReserveBase[i], venue.Ports.ReserveQuote[i]);
+        private Reserves _reserves = new(venue.VenuePorts.ReserveBase[i], venue.VenuePorts.ReserveQuote[i]);
 
         public Vec Gamma { get; set; }
 
@@ -148,8 +148,8 @@ public sealed class WeightedVenue : Venue
             venue.LiquidityPool.ImpermanentLoss[i] = Vec.Min(loss, 0);
             for (var point = 0; point < LiquidityLadder.ExtendedBins; point++)
             {
-                venue.Ports.SellDepths[point, i] = Base * venue._sellDepths[point];
-                venue.Ports.BuyDepths[point, i] = Quote * venue._buyDepths[point];
+                venue.VenuePorts.SellDepths[point, i] = Base * venue._sellDepths[point];
+                venue.VenuePorts.BuyDepths[point, i] = Quote * venue._buyDepths[point];
             }
         }
     }

@@ -29,8 +29,8 @@ public class NetworkPolicyTests
     [Fact]
     public void Silos_can_reach_other_silos_Redis_and_DNS()
     {
-        var egress = Manifests.One("NetworkPolicy", "silo")["spec"]["egress"].Items;
-        int[] needed = [Contract.SiloPort, Contract.GatewayPort, Contract.RedisPort, 53];
+        var egress = Manifests.Get("NetworkPolicy", "silo")["spec"]["egress"].Items;
+        int[] needed = [SiloContract.SiloPort, SiloContract.GatewayPort, SiloContract.RedisPort, 53];
         Assert.All(needed, p => Assert.Contains(egress, r => AllowsPort(r, p)));
     }
 

@@ -56,7 +56,7 @@ public class PodTests
         Manifests.OfKind("Secret").SelectMany(s => s["stringData"].Entries.Values.Append(s["data"])),
         v => Assert.Equal("", v.Text));
 
-    private static IEnumerable<string> FindHardeningGaps(Tree workload)
+    private static IEnumerable<string> FindHardeningGaps(YamlValue workload)
     {
         var pod = Manifests.Pod(workload);
         var container = Manifests.Container(workload);

@@ -39,7 +39,7 @@ public class StalePriceBorrowTests
         var tokens = 11.2e6 / (LoanToValue * Frozen);
         Assert.Equal(0, scene.Cash, 1e-6 * 11.2e6);
         Assert.Equal(11.2e6, Value(scene.Attack.Borrowed), 1e-6 * 11.2e6);
-        Assert.InRange(Value(scene.Attack.UnpaidLoan.Lender.Posted), tokens, 1.03 * tokens);
+        Assert.InRange(Value(scene.Attack.StrategicDefault.LenderPorts.Posted), tokens, 1.03 * tokens);
         Assert.InRange(Value(scene.Attack.Cost), tokens * Market / (1 - Fee), 1.06 * tokens * Market);
         var profit = 11.2e6 - Value(scene.Attack.Cost);
         Assert.Equal(profit, Value(scene.Attack.Profit), 1.1 * Value(scene.Attack.Inventory) * Market);
@@ -63,7 +63,7 @@ public class StalePriceBorrowTests
         var scene = new Scene(Fast, Frozen, cash: 11.2e6, supplyCap: 2e6);
         scene.Step(200);
         Assert.Equal(LoanToValue * 2e6, Value(scene.Attack.Borrowed), 1e-6 * 2e6);
-        Assert.Equal(2e6 / Frozen, Value(scene.Attack.UnpaidLoan.Lender.Posted), 1e-6 * 2e6 / Frozen);
+        Assert.Equal(2e6 / Frozen, Value(scene.Attack.StrategicDefault.LenderPorts.Posted), 1e-6 * 2e6 / Frozen);
     }
 
     [Theory]
@@ -107,7 +107,8 @@ public class StalePriceBorrowTests
             var change = Value(attack.Cash) + Value(attack.Purchases.Open) - usd;
             Assert.Equal(Value(attack.Received) - Value(attack.Paid), change, 1e-9 * 1e6);
             change = Value(attack.Inventory) - coins;
-            Assert.Equal(Value(attack.Bought) - Value(attack.UnpaidLoan.Lender.AttackCollateral), change, 1e-9 * 1e8);
+            Assert.Equal(Value(attack.Bought) - Value(attack.StrategicDefault.LenderPorts.AttackCollateral), change,
+                1e-9 * 1e8);
         }
 
         Assert.True(Value(attack.Borrowed) > 0);
@@ -122,7 +123,8 @@ public class StalePriceBorrowTests
         scene.Step(10);
         Assert.True(Value(scene.Attack.Purchases.Order) > 0);
         scene.Step(1);
-        Assert.Equal(0, Value(scene.Attack.Purchases.Order) + Value(scene.Attack.UnpaidLoan.Lender.AttackDebt));
+        Assert.Equal(
+            0, Value(scene.Attack.Purchases.Order) + Value(scene.Attack.StrategicDefault.LenderPorts.AttackDebt));
     }
 
     [Fact]
@@ -165,12 +167,14 @@ public class StalePriceBorrowTests
             _harness = new Harness(Attack);
             foreach (var (lane, value) in new (Lane, double)[]
             {
-                (Attack.UnpaidLoan.OraclePrice, oracle), (Attack.UnpaidLoan.Lender.BorrowLimit, LoanToValue),
+                (Attack.StrategicDefault.OraclePrice, oracle), (Attack.StrategicDefault.LenderPorts.BorrowLimit,
+                    LoanToValue),
                     (Attack.Purchases.Reserve, Quote),
                 (Attack.Purchases.Fee, Fee), (Attack.Purchases.Spot, Market), (Attack.MarketPrice, Market),
                     (Attack.Purchases.IsUp, 1),
-                (Attack.Purchases.Latency, 1), (Attack.GasBill.GasPrice, 20), (Attack.GasBill.NativePrice, 2000),
-                (Attack.Purchases.Curve, hasLadder ? 1 : 0), (Attack.UnpaidLoan.Lender.SupplyRoom, supplyCap / oracle),
+                (Attack.Purchases.Latency, 1), (Attack.GasCost.GasPrice, 20), (Attack.GasCost.NativePrice, 2000),
+                (Attack.Purchases.Curve, hasLadder ? 1 : 0), (Attack.StrategicDefault.LenderPorts.SupplyRoom,
+                    supplyCap / oracle),
             })
             {
                 _harness.Set(lane, value);
@@ -205,15 +209,15 @@ public class StalePriceBorrowTests
             {
                 _harness.Set(Attack.Purchases.Fill, 1)
                     .Set(Attack.Purchases.AveragePrice, _ordered > 0 ? _ordered / Bought(_ordered) : Market)
-                    .Set(Attack.UnpaidLoan.Lender.Lendable, Cash).Step();
+                    .Set(Attack.StrategicDefault.LenderPorts.Lendable, Cash).Step();
                 var granted = Math.Max(Math.Min(Math.Min(_asked, _posted * _oracle * LoanToValue - _owed), Cash), 0);
                 Cash -= granted;
                 _owed += granted;
-                _harness.Set(Attack.UnpaidLoan.Lender.Granted, granted * Attackers)
-                    .Set(Attack.UnpaidLoan.Lender.TotalRequested, _asked * Attackers)
-                    .Set(Attack.UnpaidLoan.Lender.SupplyRoom, _supplyCap / _oracle - _posted);
-                _posted += Value(Attack.UnpaidLoan.Lender.AttackCollateral);
-                _asked = Value(Attack.UnpaidLoan.Lender.AttackDebt);
+                _harness.Set(Attack.StrategicDefault.LenderPorts.Granted, granted * Attackers)
+                    .Set(Attack.StrategicDefault.LenderPorts.TotalRequested, _asked * Attackers)
+                    .Set(Attack.StrategicDefault.LenderPorts.SupplyRoom, _supplyCap / _oracle - _posted);
+                _posted += Value(Attack.StrategicDefault.LenderPorts.AttackCollateral);
+                _asked = Value(Attack.StrategicDefault.LenderPorts.AttackDebt);
                 _ordered = Value(Attack.Purchases.Order);
             }
         }

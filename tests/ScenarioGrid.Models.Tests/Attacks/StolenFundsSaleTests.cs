@@ -72,8 +72,8 @@ public class StolenFundsSaleTests
             scene.Step(stolen: tick == 0 ? 2e6 : 0);
         }
 
-        Assert.Equal(posted / Price, Value(scene.Attack.UnpaidLoan.Lender.Posted), 1e-9);
-        Assert.Equal(owed, Value(scene.Attack.UnpaidLoan.Owed), 1e-6);
+        Assert.Equal(posted / Price, Value(scene.Attack.StrategicDefault.LenderPorts.Posted), 1e-9);
+        Assert.Equal(owed, Value(scene.Attack.StrategicDefault.Owed), 1e-6);
         Assert.True(Value(scene.Attack.Profit) >= owed);
     }
 
@@ -176,8 +176,8 @@ public class StolenFundsSaleTests
             }
 
             _lender = lender;
-            _harness.Set(Attack.UnpaidLoan.OraclePrice, Price)
-                .Set(Attack.UnpaidLoan.Lender.BorrowLimit, lender.Limit).Start();
+            _harness.Set(Attack.StrategicDefault.OraclePrice, Price)
+                .Set(Attack.StrategicDefault.LenderPorts.BorrowLimit, lender.Limit).Start();
         }
 
         public StolenFundsSale Attack { get; }
@@ -190,13 +190,14 @@ public class StolenFundsSaleTests
             _stolen += stolen;
             var (sold, paid) = _orders.Dequeue();
             // The lender processes a request one tick later and reports the result in the tick after that.
-            var loan = Attack.UnpaidLoan;
+            var loan = Attack.StrategicDefault;
             var granted = Math.Min(_asked, _lender.Cash - _lent);
             _lent += granted;
-            _harness.Set(loan.Lender.SupplyRoom, Math.Max(_lender.Room / Price - Value(loan.Lender.Posted), 0))
-                .Set(loan.Lender.Lendable, _lender.Cash - _lent).Set(loan.Lender.Granted, granted)
-                .Set(loan.Lender.TotalRequested, _asked);
-            _asked = Value(loan.Lender.AttackDebt);
+            _harness.Set(
+                loan.LenderPorts.SupplyRoom, Math.Max(_lender.Room / Price - Value(loan.LenderPorts.Posted), 0))
+                .Set(loan.LenderPorts.Lendable, _lender.Cash - _lent).Set(loan.LenderPorts.Granted, granted)
+                .Set(loan.LenderPorts.TotalRequested, _asked);
+            _asked = Value(loan.LenderPorts.AttackDebt);
             _harness.Set(Attack.TargetStolen, _stolen).Set(Attack.TargetIsDraining, isDraining ? 1 : 0)
                 .Set(Attack.MarketPrice, price).Set(Attack.Sales.Spot, price)
                 .Set(Attack.Sales.Fill, 1).Set(Attack.Sales.AveragePrice, sold > 0 ? paid / sold : price).Step();

@@ -20,7 +20,7 @@ public partial class TwapManipulationTests
 
         // 10 of 150 blocks: 0.95^15, and 15 0.95 - 14 = 1/4.
         var q = mean == TwapOracle.Average.Geometric ? Math.Pow(0.95, 15) : 0.25;
-        Assert.Equal(q, Value(scene.Attack.SpotPush.SpotMultiple), 1e-12);
+        Assert.Equal(q, Value(scene.Attack.SpotManipulation.SpotMultiple), 1e-12);
     }
 
     [Fact]
@@ -32,7 +32,7 @@ public partial class TwapManipulationTests
         Assert.Equal(100 * 0.05 * Price, Value(scene.Attack.Winnable), 1e-9 * Price);
         scene.Step(10);
         Assert.Equal(100 * 0.05 * Price, Value(scene.Attack.Gain), 1e-6 * Price);
-        Assert.Equal(0, Value(scene.Attack.Lender.AttackDebt));
+        Assert.Equal(0, Value(scene.Attack.LenderPorts.AttackDebt));
     }
 
     [Theory]

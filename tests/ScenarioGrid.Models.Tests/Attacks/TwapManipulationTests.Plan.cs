@@ -41,7 +41,7 @@ public partial class TwapManipulationTests
         var scene = new Scene(attack, TwapOracle.Average.Median);
         scene.Step(77);
         Assert.Equal(1.2 * Price, Value(scene.Oracle.OracleAnswer.Price), 1e-9 * Price);
-        Assert.Equal(1.2, Value(scene.Attack.SpotPush.SpotMultiple), 1e-12);
+        Assert.Equal(1.2, Value(scene.Attack.SpotManipulation.SpotMultiple), 1e-12);
         var tooShort = attack with
         {
             Push = attack.Push with { HoldTime = new(12 * 75) },
@@ -100,7 +100,7 @@ public partial class TwapManipulationTests
             Unconditional with { TargetMultiple = new(1.5), Collateral = new(4e6) }, TwapOracle.Average.Geometric);
         scene.Lend(1e8, 0.8, lenderPrice: 1.3 * Price);
         scene.Step(11);
-        Assert.Equal(0.8 * 2000 * 1.3 * Price, Value(scene.Attack.Lender.AttackDebt), 1);
+        Assert.Equal(0.8 * 2000 * 1.3 * Price, Value(scene.Attack.LenderPorts.AttackDebt), 1);
     }
 
     [Fact]
@@ -111,12 +111,14 @@ public partial class TwapManipulationTests
             TwapOracle.Average.Geometric);
         scene.Lend(1e8, 0.8);
         scene.Step(10);
-        Assert.Equal((2000, 1e8), (Value(scene.Attack.Lender.AttackCollateral), Value(scene.Attack.Lender.AttackDebt)));
+        Assert.Equal((2000, 1e8),
+            (Value(scene.Attack.LenderPorts.AttackCollateral), Value(scene.Attack.LenderPorts.AttackDebt)));
         scene.Step(1);
-        Assert.Equal((0, 0), (Value(scene.Attack.Lender.AttackCollateral), Value(scene.Attack.Lender.AttackDebt)));
+        Assert.Equal(
+            (0, 0), (Value(scene.Attack.LenderPorts.AttackCollateral), Value(scene.Attack.LenderPorts.AttackDebt)));
         scene.Grant(4.5e6);
         scene.Step(1);
-        Assert.InRange(Value(scene.Attack.SpotPush.Trader.Received), 4.5e6, 4.6e6);
+        Assert.InRange(Value(scene.Attack.SpotManipulation.Trader.Received), 4.5e6, 4.6e6);
         Assert.Equal(0.5e6, Value(scene.Attack.Gain), 1e-3);
         scene.Step(1);
         Assert.Equal(0.5e6, Value(scene.Attack.Gain), 1e-3);
@@ -164,7 +166,7 @@ public partial class TwapManipulationTests
             Patience = new(1e6),
         });
         var harness = new Harness(attack, Paths, seconds);
-        var push = attack.SpotPush;
+        var push = attack.SpotManipulation;
         var trader = push.Trader;
         harness.Set(attack.OracleWindow, 1800).Set(attack.OraclePrice, Price).Set(trader.Sales.Spot, Price);
         harness.Set(trader.Sales.Reserve, 1000).Set(trader.Purchases.Reserve, 1000 * Price);

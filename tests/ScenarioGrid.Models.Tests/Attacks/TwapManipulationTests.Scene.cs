@@ -38,7 +38,7 @@ public partial class TwapManipulationTests
             _venue = new(Venue, seconds: seconds);
             _oracle = new(Oracle, seconds: seconds);
             _attack = new(Attack, seconds: seconds);
-            var exchange = Venue.Ports;
+            var exchange = Venue.VenuePorts;
             var record = Oracle.PoolObservations;
             _venue.Set(exchange.MarketPrice, Price).Set(exchange.MarketVolatility, 0.8).Set(exchange.ChainIsUp, 1);
             _oracle.Set(record.ChainIsUp, 1);
@@ -62,14 +62,14 @@ public partial class TwapManipulationTests
         public TwapManipulation Attack { get; }
 
         public void Lend(double cash, double limit, double lenderPrice = 0) => _attack
-            .Set(Attack.Lender.Lendable, cash).Set(Attack.Lender.SupplyRoom, 1e15)
-            .Set(Attack.Lender.BorrowLimit, limit).Set(Attack.LenderPrice, lenderPrice);
+            .Set(Attack.LenderPorts.Lendable, cash).Set(Attack.LenderPorts.SupplyRoom, 1e15)
+            .Set(Attack.LenderPorts.BorrowLimit, limit).Set(Attack.LenderPrice, lenderPrice);
 
         public void Grant(double loan, double askedByOthers = 0) => _attack
-            .Set(Attack.Lender.Granted, loan).Set(
-                Attack.Lender.TotalRequested, Value(Attack.LoanRequested) + askedByOthers);
+            .Set(Attack.LenderPorts.Granted, loan).Set(
+                Attack.LenderPorts.TotalRequested, Value(Attack.LoanRequested) + askedByOthers);
 
-        public void SetBudget(double cash) => _attack.Set(Attack.SpotPush.Trader.Cash, cash);
+        public void SetBudget(double cash) => _attack.Set(Attack.SpotManipulation.Trader.Cash, cash);
 
         public void Step(int ticks)
         {
@@ -82,8 +82,9 @@ public partial class TwapManipulationTests
         }
 
         /// <summary>Returns the attacker's wealth at the fair price. Open orders count at the amount sent.</summary>
-        public double Wealth() => Value(Attack.SpotPush.Trader.Cash) + Value(Attack.SpotPush.Trader.Purchases.Open)
-            + Price * (Value(Attack.Pledge) + Value(Attack.SpotPush.Trader.Inventory)
-                + Value(Attack.SpotPush.Trader.Sales.Open));
+        public double Wealth() =>
+            Value(Attack.SpotManipulation.Trader.Cash) + Value(Attack.SpotManipulation.Trader.Purchases.Open)
+            + Price * (Value(Attack.Pledge) + Value(Attack.SpotManipulation.Trader.Inventory)
+                + Value(Attack.SpotManipulation.Trader.Sales.Open));
     }
 }

@@ -32,7 +32,7 @@ public partial class TwapManipulationTests
         var q = mean == TwapOracle.Average.Geometric
             ? Formula.GeometricSpot(1.1, 150, 10)
             : Formula.ArithmeticSpot(1.1, 150, 10);
-        Assert.Equal(q, Value(scene.Attack.SpotPush.SpotMultiple), 1e-12 * q);
+        Assert.Equal(q, Value(scene.Attack.SpotManipulation.SpotMultiple), 1e-12 * q);
     }
 
     [Theory]
@@ -73,17 +73,18 @@ public partial class TwapManipulationTests
         var attack = scene.Attack;
         for (var tick = 0; tick < 60; tick++)
         {
-            var usd = Value(attack.SpotPush.Trader.Cash) + Value(attack.SpotPush.Trader.Purchases.Open);
-            var coins = Value(attack.Pledge) + Value(attack.SpotPush.Trader.Inventory)
-                + Value(attack.SpotPush.Trader.Sales.Open);
+            var usd = Value(attack.SpotManipulation.Trader.Cash) + Value(attack.SpotManipulation.Trader.Purchases.Open);
+            var coins = Value(attack.Pledge) + Value(attack.SpotManipulation.Trader.Inventory)
+                + Value(attack.SpotManipulation.Trader.Sales.Open);
             scene.Step(1);
-            var usdIn = Value(attack.SpotPush.Trader.Received);
-            var change = Value(attack.SpotPush.Trader.Cash) + Value(attack.SpotPush.Trader.Purchases.Open) - usd;
-            Assert.Equal(usdIn - Value(attack.SpotPush.Trader.Paid), change, 1e-12 * 1e9);
-            var coinsOut = Value(attack.SpotPush.Trader.Sold) + Value(attack.Lender.AttackCollateral);
-            change = Value(attack.Pledge) + Value(attack.SpotPush.Trader.Inventory)
-                + Value(attack.SpotPush.Trader.Sales.Open) - coins;
-            Assert.Equal(Value(attack.SpotPush.Trader.Bought) - coinsOut, change, 1e-9);
+            var usdIn = Value(attack.SpotManipulation.Trader.Received);
+            var change = Value(attack.SpotManipulation.Trader.Cash) + Value(
+                attack.SpotManipulation.Trader.Purchases.Open) - usd;
+            Assert.Equal(usdIn - Value(attack.SpotManipulation.Trader.Paid), change, 1e-12 * 1e9);
+            var coinsOut = Value(attack.SpotManipulation.Trader.Sold) + Value(attack.LenderPorts.AttackCollateral);
+            change = Value(attack.Pledge) + Value(attack.SpotManipulation.Trader.Inventory)
+                + Value(attack.SpotManipulation.Trader.Sales.Open) - coins;
+            Assert.Equal(Value(attack.SpotManipulation.Trader.Bought) - coinsOut, change, 1e-9);
         }
     }
 
@@ -94,17 +95,17 @@ public partial class TwapManipulationTests
             Unconditional with { TargetMultiple = new(1.5), Collateral = new(4e6) }, TwapOracle.Average.Geometric);
         scene.Lend(1e8, 0.8);
         scene.Step(11);
-        Assert.Equal(2000, Value(scene.Attack.Lender.AttackCollateral), 1e-9);
-        Assert.Equal(0.8 * 2000 * 1.5 * Price, Value(scene.Attack.Lender.AttackDebt), 1);
+        Assert.Equal(2000, Value(scene.Attack.LenderPorts.AttackCollateral), 1e-9);
+        Assert.Equal(0.8 * 2000 * 1.5 * Price, Value(scene.Attack.LenderPorts.AttackDebt), 1);
         scene.Step(1);
-        Assert.Equal(0, Value(scene.Attack.Lender.AttackDebt) + Value(scene.Attack.Lender.AttackCollateral));
+        Assert.Equal(0, Value(scene.Attack.LenderPorts.AttackDebt) + Value(scene.Attack.LenderPorts.AttackCollateral));
         scene.Grant(0.8 * 1.5 * 4e6);
         scene.Step(1);
         Assert.Equal(0.8 * 1.5 * 4e6 - 4e6, Value(scene.Attack.Gain), 1);
         var modest = new Scene(Unconditional, TwapOracle.Average.Geometric);
         modest.Lend(1e8, 0.8);
         modest.Step(11);
-        Assert.Equal(0, Value(modest.Attack.Lender.AttackDebt));
+        Assert.Equal(0, Value(modest.Attack.LenderPorts.AttackDebt));
     }
 
     [Fact]
@@ -114,7 +115,7 @@ public partial class TwapManipulationTests
             Unconditional with { TargetMultiple = new(1.5), Collateral = new(4e6) }, TwapOracle.Average.Geometric);
         scene.Lend(4.1e6, 0.8);
         scene.Step(11);
-        Assert.Equal(4.1e6, Value(scene.Attack.Lender.AttackDebt));
+        Assert.Equal(4.1e6, Value(scene.Attack.LenderPorts.AttackDebt));
     }
 
     [Fact]
@@ -160,9 +161,9 @@ public partial class TwapManipulationTests
     {
         var scene = new Scene(Unconditional, TwapOracle.Average.Geometric, onset: 600);
         scene.Step(50);
-        Assert.Equal(0, Value(scene.Attack.SpotPush.Trader.Purchases.Order) + Value(scene.Attack.Engaged));
+        Assert.Equal(0, Value(scene.Attack.SpotManipulation.Trader.Purchases.Order) + Value(scene.Attack.Engaged));
         scene.Step(1);
-        Assert.True(Value(scene.Attack.SpotPush.Trader.Purchases.Order) > 0);
+        Assert.True(Value(scene.Attack.SpotManipulation.Trader.Purchases.Order) > 0);
     }
 
     [Fact]
@@ -187,7 +188,7 @@ public partial class TwapManipulationTests
         scene.Step(30);
         Assert.Equal(
             [1128162.7624076323, 998567888.25695014],
-            new[] { Value(scene.Attack.Cost), Value(scene.Attack.SpotPush.Trader.Cash) });
+            new[] { Value(scene.Attack.Cost), Value(scene.Attack.SpotManipulation.Trader.Cash) });
     }
 
     internal static double Value(Lane lane) => lane.Span[0];

@@ -29,19 +29,19 @@ public class PrincipalTokenVenueTests
             : (1e6, 2e6, 1.03, 120.0, 30, 0.0005, 0.048790164169432);
         var (venue, harness) = Create(
             Quiet with { Arbitrage = false, Fee = new(1 - 1 / (1 + fee)), Liquidity = new(1e6) }, 1, days * Day);
-        harness.Set(venue.Ports.ReserveBase, tokens).Set(venue.Ports.ReserveQuote, held * index);
+        harness.Set(venue.VenuePorts.ReserveBase, tokens).Set(venue.VenuePorts.ReserveQuote, held * index);
         harness.Set(venue.ScalarRoot, root).Set(venue.ImpliedYield, yield);
-        harness.Set(venue.Ports.Buy, bought > 0 ? -shares * index : 0);
-        harness.Set(venue.Ports.Sell, bought > 0 ? 0 : -bought).Step();
+        harness.Set(venue.VenuePorts.Buy, bought > 0 ? -shares * index : 0);
+        harness.Set(venue.VenuePorts.Sell, bought > 0 ? 0 : -bought).Step();
 
         var (got, expected) = bought > 0
-            ? (Value(venue.Ports.BoughtBase), bought)
-            : (Value(venue.Ports.Proceeds) / index, shares);
+            ? (Value(venue.VenuePorts.BoughtBase), bought)
+            : (Value(venue.VenuePorts.Proceeds) / index, shares);
         Assert.Equal(expected, got, 1e-12 * Math.Abs(expected));
         Assert.Equal(yieldAfter, Value(venue.ImpliedYield), 1e-14);
         if (reserve > 0)
         {
-            var change = Value(venue.Ports.ReserveQuote) / index - held;
+            var change = Value(venue.VenuePorts.ReserveQuote) / index - held;
             Assert.Equal(-shares - reserve, change, 1e-10);
         }
     }
@@ -53,7 +53,7 @@ public class PrincipalTokenVenueTests
         var (venue, _) = Create(Quiet, 1, 180 * Day, 1 / 1.04);
 
         Assert.Equal(0.079530890560820405, Value(venue.ImpliedYield), 1e-15);
-        Assert.Equal(Value(venue.Ports.ReserveQuote), Value(venue.Ports.ReserveBase), 1e-6);
+        Assert.Equal(Value(venue.VenuePorts.ReserveQuote), Value(venue.VenuePorts.ReserveBase), 1e-6);
     }
 
     [Fact]
@@ -63,7 +63,7 @@ public class PrincipalTokenVenueTests
         foreach (var left in new[] { 120, 60, 1 })
         {
             harness.Set(venue.TimeLeft, left * Day).Step();
-            Assert.Equal(Math.Exp(-InitialYield * left / 365), Value(venue.Ports.Spot), 1e-12);
+            Assert.Equal(Math.Exp(-InitialYield * left / 365), Value(venue.VenuePorts.Spot), 1e-12);
         }
     }
 
@@ -71,7 +71,7 @@ public class PrincipalTokenVenueTests
     public void Arbitrageurs_bring_the_yield_to_the_market_less_the_fee()
     {
         var (venue, harness) = Create(Quiet, Day, 180 * Day);
-        harness.Set(venue.Ports.MarketPrice, Math.Exp(-0.2 * 180 / 365)).Step();
+        harness.Set(venue.VenuePorts.MarketPrice, Math.Exp(-0.2 * 180 / 365)).Step();
 
         Assert.Equal(0.2 - 0.001, Value(venue.ImpliedYield), 1e-5);
         Assert.True(Value(venue.LiquidityPool.LossVersusRebalancing) > 0);
@@ -83,9 +83,9 @@ public class PrincipalTokenVenueTests
         double Proceeds(double yield)
         {
             var (venue, harness) = Create(Quiet with { YieldMax = new(0.3), Liquidity = new(10e6) }, Day, 180 * Day);
-            harness.Set(venue.Ports.MarketPrice, Math.Exp(-yield * 180 / 365)).Step();
-            harness.Set(venue.Ports.Sell, 1e9).Step();
-            return Value(venue.Ports.Proceeds);
+            harness.Set(venue.VenuePorts.MarketPrice, Math.Exp(-yield * 180 / 365)).Step();
+            harness.Set(venue.VenuePorts.Sell, 1e9).Step();
+            return Value(venue.VenuePorts.Proceeds);
         }
 
         Assert.True(Proceeds(0.1) > 3.5e6, $"{Proceeds(0.1)}");
@@ -96,12 +96,12 @@ public class PrincipalTokenVenueTests
     public void A_slashing_reduces_the_asset_holdings_of_the_pool_proportionally()
     {
         var (venue, harness) = Create(Quiet with { Arbitrage = false }, Day, 180 * Day);
-        var before = Value(venue.Ports.ReserveQuote);
+        var before = Value(venue.VenuePorts.ReserveQuote);
         harness.Set(venue.AssetValue, 0.9).Set(venue.FaceValue, 0.9).Step();
 
-        Assert.Equal(0.9 * before, Value(venue.Ports.ReserveQuote), 1e-6);
-        Assert.Equal(0.1 * before, Value(venue.Ports.QuoteOut), 1e-6);
-        Assert.Equal(0.9 * Math.Exp(-InitialYield * 180 / 365), Value(venue.Ports.Spot), 1e-12);
+        Assert.Equal(0.9 * before, Value(venue.VenuePorts.ReserveQuote), 1e-6);
+        Assert.Equal(0.1 * before, Value(venue.VenuePorts.QuoteOut), 1e-6);
+        Assert.Equal(0.9 * Math.Exp(-InitialYield * 180 / 365), Value(venue.VenuePorts.Spot), 1e-12);
     }
 
     private static (PrincipalTokenVenue Venue, Harness Harness) Create(
@@ -109,8 +109,8 @@ public class PrincipalTokenVenueTests
     {
         var venue = new PrincipalTokenVenue(parameters);
         var harness = new Harness(venue, 8, seconds);
-        harness.Set(venue.Ports.MarketPrice, price ?? Math.Exp(-InitialYield * timeLeft / 365 / Day))
-            .Set(venue.Ports.MarketVolatility, 0.1).Set(venue.Ports.ChainIsUp, 1)
+        harness.Set(venue.VenuePorts.MarketPrice, price ?? Math.Exp(-InitialYield * timeLeft / 365 / Day))
+            .Set(venue.VenuePorts.MarketVolatility, 0.1).Set(venue.VenuePorts.ChainIsUp, 1)
             .Set(venue.TimeLeft, timeLeft).Set(venue.FaceValue, 1).Set(venue.AssetValue, 1);
         return (venue, harness.Start());
     }

@@ -42,7 +42,7 @@ public class CdpLendingKeeperTests
         var rig = new LendingRig(parameters, poolQuote: pool);
         rig.Set(rig.Lending.Liquidators.Keepers.Inclusion, 1);
         rig.Set(rig.Lending.Liquidators.Keepers.Blocks, 1);
-        rig.Set(rig.Lending.Liquidators.Keepers.GasBill.GasPrice, gas);
+        rig.Set(rig.Lending.Liquidators.Keepers.GasCost.GasPrice, gas);
         rig.Set(rig.Lending.Liquidators.Sales.Spot, 200 * fall);
         rig.Step(_ => 200 * fall);
         return rig;

@@ -63,7 +63,7 @@ internal static class LendingCases
         rig.Set(rig.Lending.PriceCheck.OracleIsValid, tick % 13 == 7 ? 0 : 1);
         rig.Set(rig.Lending.PriceCheck.OracleAge, tick % 11 == 9 ? 86_400 : 0);
         rig.Set(rig.Lending.Liquidators.Keepers.ChainIsUp, tick % 17 == 5 ? 0 : 1);
-        rig.Set(rig.Lending.Liquidators.Keepers.GasBill.GasPrice, c.GasPrice);
+        rig.Set(rig.Lending.Liquidators.Keepers.GasCost.GasPrice, c.GasPrice);
         rig.Step(path => 200 * Math.Exp(c.Depth * (Math.Cos(c.Frequency * tick + 0.3 * path) - 1) * 0.6));
     }
 

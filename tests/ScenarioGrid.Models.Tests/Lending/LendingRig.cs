@@ -45,7 +45,7 @@ internal sealed class LendingRig
         var keepers = Lending.Liquidators.Keepers;
         _harness.Set(Lending.OraclePrice, price);
         _harness.Set(sales.Fee, 0.003).Set(sales.IsUp, 1).Set(sales.Latency, latency);
-        _harness.Set(keepers.GasBill.GasPrice, gasPrice).Set(keepers.GasBill.NativePrice, price);
+        _harness.Set(keepers.GasCost.GasPrice, gasPrice).Set(keepers.GasCost.NativePrice, price);
         _harness.Set(keepers.Inclusion, 0.9).Set(keepers.Blocks, seconds / 12).Set(keepers.ChainIsUp, 1);
         PublishPool();
         Start();

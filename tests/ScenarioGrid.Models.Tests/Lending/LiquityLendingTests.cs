@@ -147,7 +147,7 @@ public class LiquityLendingTests
         }));
         var rig = new LendingRig(lending, poolQuote: 1e12);
         rig.Set(rig.Lending.Liquidators.Keepers.Inclusion, 1);
-        rig.Set(lending.Loans.Liquidators.Keepers.GasBill.GasPrice, gasCost / 1e6 / 200 * 1e9);
+        rig.Set(lending.Loans.Liquidators.Keepers.GasCost.GasPrice, gasCost / 1e6 / 200 * 1e9);
         rig.Set(lending.LogShift, Math.Log(0.994));
         rig.Step(_ => 200);
         Assert.Equal(pays ? 200e3 : 0, lending.Redeemed.Span[0], 1);

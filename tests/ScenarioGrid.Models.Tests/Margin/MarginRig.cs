@@ -39,7 +39,7 @@ internal sealed class MarginRig
             ClearingHouse.Sales.Latency, 1);
         _harness.Set(ClearingHouse.Keepers.ChainIsUp, 1).Set(ClearingHouse.Keepers.Inclusion, 1).Set(
             ClearingHouse.Keepers.Blocks, 60);
-        _harness.Set(ClearingHouse.Keepers.GasBill.NativePrice, 1);
+        _harness.Set(ClearingHouse.Keepers.GasCost.NativePrice, 1);
         Depth = depth;
         SetPrices(_ => price);
         _harness.Start();

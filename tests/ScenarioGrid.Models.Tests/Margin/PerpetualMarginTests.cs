@@ -21,7 +21,7 @@ public partial class PerpetualMarginTests
                     BackstopStart = new(fund / 2),
                 };
                 var rig = new MarginRig(parameters, depth: depth, slippage: slippage);
-                rig.Set(rig.ClearingHouse.Keepers.GasBill.GasPrice, 100);
+                rig.Set(rig.ClearingHouse.Keepers.GasCost.GasPrice, 100);
                 var price = 100.0;
                 foreach (var move in moves)
                 {
@@ -171,11 +171,11 @@ public partial class PerpetualMarginTests
     {
         // The fee of 1 % on 20,000 USD is 200 USD, but 500,000 gas at 300 gwei and 2000 USD costs 300 USD.
         var rig = new MarginRig(Plain with { Keepers = Costly });
-        rig.Set(rig.ClearingHouse.Keepers.GasBill.NativePrice, 2000);
-        rig.Set(rig.ClearingHouse.Keepers.GasBill.GasPrice, 300);
+        rig.Set(rig.ClearingHouse.Keepers.GasCost.NativePrice, 2000);
+        rig.Set(rig.ClearingHouse.Keepers.GasCost.GasPrice, 300);
         Assert.Equal(0, rig.Step(94, ticks: 5).Totals[rig.ClearingHouse.Liquidated]);
 
-        rig.Set(rig.ClearingHouse.Keepers.GasBill.GasPrice, 100);
+        rig.Set(rig.ClearingHouse.Keepers.GasCost.GasPrice, 100);
         Assert.True(rig.Step(94, ticks: 5).Totals[rig.ClearingHouse.Liquidated] > 90e6);
     }
 

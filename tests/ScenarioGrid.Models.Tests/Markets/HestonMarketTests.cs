@@ -25,7 +25,7 @@ public class HestonMarketTests
     {
         var (market, _) = MarketRig.Run(new HestonMarket(new()), 13, 100_000, Quarter / 13);
 
-        var variances = market.RandomVariance.SpotVariance.Span.ToArray();
+        var variances = market.StochasticVariance.SpotVariance.Span.ToArray();
         MarketRig.AssertMean(0.671658006836, variances);
         MarketRig.AssertMean(0.192712695294, [.. variances.Select(v => Math.Pow(v - 0.671658006836, 2))]);
     }
@@ -57,7 +57,8 @@ public class HestonMarketTests
         var p = new HestonMarket.Parameters { Variance = new() { Leverage = new(-0.8) } };
         var (market, _) = MarketRig.Run(new HestonMarket(p), 24, 4_000, 3600);
         var pairs =
-            market.MarketPrice.Price.Span.ToArray().Zip(market.RandomVariance.SpotVariance.Span.ToArray()).ToArray();
+            market.MarketPrice.Price.Span.ToArray().Zip(market.StochasticVariance.SpotVariance.Span.ToArray())
+                .ToArray();
 
         Assert.True(pairs.Where(x => x.First < 2000).Average(x => x.Second)
             > pairs.Where(x => x.First > 2000).Average(x => x.Second));
@@ -71,7 +72,7 @@ public class HestonMarketTests
         var (market, _) = MarketRig.Run(new HestonMarket(p), 50, 4, 3600);
 
         Assert.Equal(Pinned, market.MarketPrice.Price.Span[..4].ToArray());
-        Assert.Equal(PinnedVariance, market.RandomVariance.SpotVariance.Span[1]);
+        Assert.Equal(PinnedVariance, market.StochasticVariance.SpotVariance.Span[1]);
     }
 
     private static readonly double[] Pinned =

@@ -128,14 +128,14 @@ public class MarketTests
         {
             var venue = new ConstantProductVenue(new());
             new Harness(venue)
-                .Set(venue.Ports.MarketPrice, 2000)
-                .Set(venue.Ports.MarketVolatility, 0.8)
-                .Set(venue.Ports.ChainIsUp, 1)
+                .Set(venue.VenuePorts.MarketPrice, 2000)
+                .Set(venue.VenuePorts.MarketVolatility, 0.8)
+                .Set(venue.VenuePorts.ChainIsUp, 1)
                 .Start()
-                .Set(venue.Ports.LiquidityMultiple, stress)
-                .Set(venue.Ports.MarketLiquidity, market)
+                .Set(venue.VenuePorts.LiquidityMultiple, stress)
+                .Set(venue.VenuePorts.MarketLiquidity, market)
                 .Step(5);
-            return venue.Ports.ReserveQuote.Span[0];
+            return venue.VenuePorts.ReserveQuote.Span[0];
         }
     }
 

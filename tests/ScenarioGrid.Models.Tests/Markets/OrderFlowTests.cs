@@ -55,7 +55,7 @@ public class OrderFlowTests
     [Fact]
     public void Every_trade_adds_its_gas_to_the_demand_on_the_chain()
     {
-        var flow = new OrderFlow(Calm with { Users = new() { TradeSize = new(100) } });
+        var flow = new OrderFlow(Calm with { NoiseTraders = new() { TradeSize = new(100) } });
         Run(flow, Paths).Step();
         var trades = 20e6 / Day * Tick / (100 * Math.Exp(1.125));
         Assert.Equal(trades * 120_000, flow.GasUsed.Span.ToArray().Average(), 0.03 * trades * 120_000);

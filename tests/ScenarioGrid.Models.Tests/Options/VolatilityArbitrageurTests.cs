@@ -86,7 +86,7 @@ public class VolatilityArbitrageurTests
         harness.Set(taker.MarketVariance, 0.64).Set(taker.MarketStress, 1).Set(taker.ChainIsUp, 1);
         harness.Set(smile.CurrentVariance, variance).Set(smile.LongRunVariance, variance).Set(smile.ReversionSpeed, 1);
         harness.Set(smile.Fading, 365).Set(smile.Curvature, 0).Set(smile.Decay, 0.1);
-        harness.Set(taker.GasBill.GasPrice, gasPrice).Set(taker.GasBill.NativePrice, 3000);
+        harness.Set(taker.GasCost.GasPrice, gasPrice).Set(taker.GasCost.NativePrice, 3000);
         return (taker, harness.Start().Step());
     }
 }

@@ -52,7 +52,7 @@ public class OnChainPricerTests
     public void The_liquidation_cost_share_includes_gas_and_pricing_error()
     {
         var (pricer, harness) = Create(new() { Library = OnChainLibrary.Premia, Positions = new(20) });
-        harness.Set(pricer.Keepers.GasBill.GasPrice, 10).Set(pricer.Keepers.GasBill.NativePrice, 3000).Step();
+        harness.Set(pricer.Keepers.GasCost.GasPrice, 10).Set(pricer.Keepers.GasCost.NativePrice, 3000).Step();
         var gas = 350_000 + 20 * (20_000 + 33 * 20_400);
 
         Assert.Equal(gas * 10e-9 * 3000, pricer.LiquidationCost.Span[0], 1e-9);

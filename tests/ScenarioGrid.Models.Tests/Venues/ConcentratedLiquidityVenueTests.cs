@@ -18,37 +18,37 @@ public class ConcentratedLiquidityVenueTests
     {
         var (venue, harness) = Make(Narrow with { Arbitrage = false });
         var depth = 1e8 / (2 - 2 * Math.Exp(-0.05)) / Math.Sqrt(Price);
-        harness.Set(venue.Ports.Sell, sell).Step();
+        harness.Set(venue.VenuePorts.Sell, sell).Step();
         var root = LiquidityGrid.AfterBase(Math.Sqrt(Price), depth, 0.997 * sell)[0];
-        Assert.Equal(root * root, Value(venue.Ports.Spot), 1e-9 * Price);
+        Assert.Equal(root * root, Value(venue.VenuePorts.Spot), 1e-9 * Price);
         var paid = LiquidityGrid.QuoteBetween(root, Math.Sqrt(Price), depth)[0];
-        Assert.Equal(paid, Value(venue.Ports.Proceeds), 1e-9 * 1e7);
+        Assert.Equal(paid, Value(venue.VenuePorts.Proceeds), 1e-9 * 1e7);
     });
 
     [Fact]
     public void Full_range_liquidity_trades_like_a_constant_product_pool()
     {
         var (venue, harness) = Make(Quiet with { TailShare = new(1), Arbitrage = false });
-        harness.Set(venue.Ports.Sell, 1000).Step();
+        harness.Set(venue.VenuePorts.Sell, 1000).Step();
         var paid = ConstantProduct.AmountOut(1000, 25_000, 5e7, 0.997)[0];
-        Assert.Equal(paid, Value(venue.Ports.Proceeds), 2e-3 * paid);
+        Assert.Equal(paid, Value(venue.VenuePorts.Proceeds), 2e-3 * paid);
     }
 
     [Fact]
     public void An_order_that_exhausts_the_range_is_only_partly_filled()
     {
         var (venue, harness) = Make(Narrow);
-        var quote = Value(venue.Ports.ReserveQuote);
-        harness.Set(venue.Ports.MarketPrice, 1500).Set(venue.Ports.Sell, 1e6).Step();
-        Assert.Equal(quote, Value(venue.Ports.Proceeds), 1e-3);
-        Assert.InRange(Value(venue.Ports.SoldBase), 1, 1e6 - 1);
-        Assert.Equal((1e6 - Value(venue.Ports.SoldBase)) * 1500, Value(venue.PoolReport.Unfilled), 1);
+        var quote = Value(venue.VenuePorts.ReserveQuote);
+        harness.Set(venue.VenuePorts.MarketPrice, 1500).Set(venue.VenuePorts.Sell, 1e6).Step();
+        Assert.Equal(quote, Value(venue.VenuePorts.Proceeds), 1e-3);
+        Assert.InRange(Value(venue.VenuePorts.SoldBase), 1, 1e6 - 1);
+        Assert.Equal((1e6 - Value(venue.VenuePorts.SoldBase)) * 1500, Value(venue.PoolReport.Unfilled), 1);
         Assert.Equal((1.0, 0.0), (Value(venue.Exhausted), Value(venue.InRange)));
-        Assert.Equal(Price * Math.Exp(-0.1), Value(venue.Ports.Spot), 1e-9 * Price);
-        Assert.Equal(0, Value(venue.Ports.SellDepths) + Value(venue.PoolReport.Depth100));
+        Assert.Equal(Price * Math.Exp(-0.1), Value(venue.VenuePorts.Spot), 1e-9 * Price);
+        Assert.Equal(0, Value(venue.VenuePorts.SellDepths) + Value(venue.PoolReport.Depth100));
         harness.Step();
-        Assert.Equal(0, Value(venue.Ports.SoldBase));
-        harness.Set(venue.Ports.Sell, 0).Set(venue.Ports.MarketPrice, Price).Step();
+        Assert.Equal(0, Value(venue.VenuePorts.SoldBase));
+        harness.Set(venue.VenuePorts.Sell, 0).Set(venue.VenuePorts.MarketPrice, Price).Step();
         Assert.Equal((0.0, 1.0), (Value(venue.Exhausted), Value(venue.InRange)));
     }
 
@@ -68,7 +68,7 @@ public class ConcentratedLiquidityVenueTests
     {
         var eager = Narrow with { Providers = new() { LiquiditySpeed = new(100), HurdleScale = new(1) } };
         var (venue, harness) = Make(eager, seconds: 86_400);
-        harness.Set(venue.Ports.MarketVolatility, 0.8).Step();
+        harness.Set(venue.VenuePorts.MarketVolatility, 0.8).Step();
         var rate = LiquidityPosition.LossRate(0.8, 1, Math.Exp(-0.05), Math.Exp(0.05));
         var expected = 1e8 * Math.Exp(100.0 / 365 * Math.Tanh(-rate - 0.08));
         Assert.Equal(expected, Value(venue.LiquidityPool.Tvl), 1e-9 * expected);
@@ -78,7 +78,7 @@ public class ConcentratedLiquidityVenueTests
     public void Impermanent_loss_matches_the_formula_for_a_range()
     {
         var (venue, harness) = Make(Narrow with { Fee = new(0) });
-        harness.Set(venue.Ports.MarketPrice, Price * 0.95).Step();
+        harness.Set(venue.VenuePorts.MarketPrice, Price * 0.95).Step();
         var root = Math.Sqrt(0.95);
         var low = Math.Exp(-0.05);
         var high = Math.Exp(0.05);
@@ -86,7 +86,7 @@ public class ConcentratedLiquidityVenueTests
         var held = baseAmount * 0.95 + LiquidityGrid.QuoteBetween(low, 1, 1)[0];
         Assert.Equal(LiquidityPosition.Value(root, low, high, 1) / held - 1,
             Value(venue.LiquidityPool.ImpermanentLoss), 1e-9);
-        harness.Set(venue.Ports.MarketPrice, Price * 0.5).Step();
+        harness.Set(venue.VenuePorts.MarketPrice, Price * 0.5).Step();
         Assert.True(Value(venue.LiquidityPool.ImpermanentLoss) < -0.2);
     }
 
@@ -95,13 +95,13 @@ public class ConcentratedLiquidityVenueTests
     {
         var (venue, harness) = Make(Narrow with { RecentreAt = new(0.15), RecentreGas = new(1e7) });
         harness.Set(venue.LiquidityPool.GasCost.GasPrice, 20).Set(venue.LiquidityPool.GasCost.NativePrice, Price);
-        harness.Set(venue.Ports.MarketPrice, Price * 0.9).Step();
+        harness.Set(venue.VenuePorts.MarketPrice, Price * 0.9).Step();
 
         // Arbitrageurs act one tick before the providers do.
-        harness.Set(venue.Ports.MarketPrice, Price * 0.8).Step();
+        harness.Set(venue.VenuePorts.MarketPrice, Price * 0.8).Step();
         Assert.Equal(0, Value(venue.Recentred));
-        var baseAmount = Value(venue.Ports.ReserveBase);
-        var quote = Value(venue.Ports.ReserveQuote);
+        var baseAmount = Value(venue.VenuePorts.ReserveBase);
+        var quote = Value(venue.VenuePorts.ReserveQuote);
         harness.Step();
         Assert.Equal(1, Value(venue.Recentred));
         var value = baseAmount * Price * 0.8 + quote;
@@ -109,7 +109,7 @@ public class ConcentratedLiquidityVenueTests
         var cost = 0.001 * Math.Abs(baseAmount * Price * 0.8 - half) + 20e-9 * 1e7 * Price;
         Assert.Equal(cost, Value(venue.RecentreSpent), 1e-6 * cost);
         Assert.Equal(value - cost, Value(venue.LiquidityPool.Tvl), 1e-3);
-        Assert.Equal(Price * 0.8, Value(venue.Ports.Spot), 1e-9 * Price);
+        Assert.Equal(Price * 0.8, Value(venue.VenuePorts.Spot), 1e-9 * Price);
         Assert.Equal(1, Value(venue.InRange));
         harness.Step();
         Assert.Equal(0, Value(venue.Recentred));
@@ -124,7 +124,7 @@ public class ConcentratedLiquidityVenueTests
         var depths = new List<double> { Value(venue.PoolReport.Depth100) };
         for (var step = 1; step <= 3; step++)
         {
-            harness.Set(venue.Ports.MarketPrice, Price * Math.Exp(-0.04 * step)).Step();
+            harness.Set(venue.VenuePorts.MarketPrice, Price * Math.Exp(-0.04 * step)).Step();
             depths.Add(Value(venue.PoolReport.Depth100));
         }
 
@@ -136,12 +136,12 @@ public class ConcentratedLiquidityVenueTests
     public void A_fixed_seed_gives_the_pinned_result()
     {
         var (venue, harness) = Make(new(), seconds: 600);
-        harness.Set(venue.Ports.MarketVolatility, 0.8).Step(
-            100, tick => harness.Set(venue.Ports.MarketPrice, Price + 5 * tick).Set(venue.Ports.Sell, tick));
+        harness.Set(venue.VenuePorts.MarketVolatility, 0.8).Step(
+            100, tick => harness.Set(venue.VenuePorts.MarketPrice, Price + 5 * tick).Set(venue.VenuePorts.Sell, tick));
         Assert.Equal(
             [PinnedBase, PinnedQuote, PinnedFees],
-            new[] { Value(venue.Ports.ReserveBase), Value(venue.Ports.ReserveQuote),
-                Value(venue.Ports.Fees) });
+            new[] { Value(venue.VenuePorts.ReserveBase), Value(venue.VenuePorts.ReserveQuote),
+                Value(venue.VenuePorts.Fees) });
     }
 
     private const double PinnedBase = 2760.3304724241762;

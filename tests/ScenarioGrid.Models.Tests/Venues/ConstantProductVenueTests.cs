@@ -11,12 +11,12 @@ public class ConstantProductVenueTests
     public void An_order_receives_the_output_of_the_curve() => Gen.Double[1e-3, 1e6].Sample(sell =>
     {
         var (venue, harness) = Make(Quiet with { Arbitrage = false });
-        harness.Set(venue.Ports.Sell, sell).Step();
+        harness.Set(venue.VenuePorts.Sell, sell).Step();
         var paid = ConstantProduct.AmountOut(sell, 25_000, 5e7, 0.997)[0];
-        Assert.Equal(sell, Value(venue.Ports.SoldBase));
-        Assert.Equal(paid, Value(venue.Ports.Proceeds), 1e-12 * paid);
-        Assert.Equal(paid / sell, Value(venue.Ports.AverageSellPrice), 1e-12 * Price);
-        Assert.Equal(1 - paid / sell / Price, Value(venue.Ports.Slippage), 1e-10);
+        Assert.Equal(sell, Value(venue.VenuePorts.SoldBase));
+        Assert.Equal(paid, Value(venue.VenuePorts.Proceeds), 1e-12 * paid);
+        Assert.Equal(paid / sell, Value(venue.VenuePorts.AverageSellPrice), 1e-12 * Price);
+        Assert.Equal(1 - paid / sell / Price, Value(venue.VenuePorts.Slippage), 1e-10);
     });
 
     [Fact]
@@ -26,9 +26,9 @@ public class ConstantProductVenueTests
         var product = 25_000 * 5e7;
         harness.Step(500, tick =>
         {
-            harness.Set(venue.Ports.MarketPrice, Price * (1 + 0.2 * Math.Sin(tick / 20.0)))
-                .Set(venue.Ports.Sell, tick % 7 * 10);
-            var now = Value(venue.Ports.ReserveBase) * Value(venue.Ports.ReserveQuote);
+            harness.Set(venue.VenuePorts.MarketPrice, Price * (1 + 0.2 * Math.Sin(tick / 20.0)))
+                .Set(venue.VenuePorts.Sell, tick % 7 * 10);
+            var now = Value(venue.VenuePorts.ReserveBase) * Value(venue.VenuePorts.ReserveQuote);
             Assert.True(now >= product * (1 - 1e-14), $"{now:R} < {product:R} in tick {tick}");
             product = now;
         });
@@ -45,7 +45,7 @@ public class ConstantProductVenueTests
         const double Seconds = 86_400;
         var (venue, harness) = Make(Quiet with { Fee = new(0) }, Paths, Seconds);
         var expected = 1e8 * ArbitrageLoss.ExpectedLoss(Sigma, Seconds / Tick.SecondsPerYear);
-        harness.ApplyRandomMove(venue.Ports, Sigma, Seconds);
+        harness.ApplyRandomMove(venue.VenuePorts, Sigma, Seconds);
         harness.Step();
         AssertMean(expected, venue.LiquidityPool.LossVersusRebalancing.Span.ToArray());
     }
@@ -54,12 +54,12 @@ public class ConstantProductVenueTests
     public void A_fixed_seed_gives_the_pinned_result()
     {
         var (venue, harness) = Make(new(), seconds: 600);
-        harness.Set(venue.Ports.MarketVolatility, 0.8)
-            .Step(100, tick => harness.Set(venue.Ports.MarketPrice, Price + tick));
+        harness.Set(venue.VenuePorts.MarketVolatility, 0.8)
+            .Step(100, tick => harness.Set(venue.VenuePorts.MarketPrice, Price + tick));
         Assert.Equal(
             [PinnedBase, PinnedQuote, PinnedFees],
-            new[] { Value(venue.Ports.ReserveBase), Value(venue.Ports.ReserveQuote),
-                Value(venue.Ports.Fees) });
+            new[] { Value(venue.VenuePorts.ReserveBase), Value(venue.VenuePorts.ReserveQuote),
+                Value(venue.VenuePorts.Fees) });
     }
 
     private const double PinnedBase = 24605.939401949901;

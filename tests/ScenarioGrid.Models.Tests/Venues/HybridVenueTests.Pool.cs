@@ -17,7 +17,7 @@ public partial class HybridVenueTests
             var (venue, harness) = Make(Quiet with { ArbitrageGas = new(1e6), HalfSpread = new(0.05) });
             harness.Set(venue.OrderBook.SequencerIsUp, 0).Set(venue.GasCost.GasPrice, 1e3)
                 .Set(venue.GasCost.NativePrice, gas);
-            harness.Set(venue.Ports.MarketPrice, 1.02 * Price).Step();
+            harness.Set(venue.VenuePorts.MarketPrice, 1.02 * Price).Step();
             Assert.Equal(acts, Value(venue.PoolQuote) > 5e6);
             var fee = trade.QuoteIn[0] * 0.0005;
             Assert.Equal(acts ? trade.Profit[0] + fee : 0, Value(venue.AmmLvr), 1e-6 * trade.Profit[0]);
@@ -34,7 +34,7 @@ public partial class HybridVenueTests
         const double Seconds = 86_400;
         var p = Quiet with { AmmCapital = new(1), AmmFee = new(0) };
         var (venue, harness) = Make(p, Paths, Seconds);
-        harness.ApplyRandomMove(venue.Ports, Sigma, Seconds);
+        harness.ApplyRandomMove(venue.VenuePorts, Sigma, Seconds);
         harness.Step();
         var expected = 50e6 * ArbitrageLoss.ExpectedLoss(Sigma, Seconds / Tick.SecondsPerYear);
         AssertMean(expected, venue.AmmLvr.Span.ToArray());
@@ -45,8 +45,8 @@ public partial class HybridVenueTests
     {
         var (protocol, first) = Make(Quiet with { UncrossGain = HybridVenue.UncrossBeneficiary.Protocol });
         var (searchers, second) = Make(Quiet with { UncrossGain = HybridVenue.UncrossBeneficiary.Searchers });
-        first.Set(protocol.Ports.MarketPrice, 1.01 * Price).Step();
-        second.Set(searchers.Ports.MarketPrice, 1.01 * Price).Step();
+        first.Set(protocol.VenuePorts.MarketPrice, 1.01 * Price).Step();
+        second.Set(searchers.VenuePorts.MarketPrice, 1.01 * Price).Step();
         Assert.True(Value(protocol.UncrossProfit) > 0);
         Assert.Equal(Value(protocol.UncrossProfit), Value(protocol.AmmFees) - Value(searchers.AmmFees), 1e-6);
     }
@@ -56,13 +56,13 @@ public partial class HybridVenueTests
     {
         var (flat, _) = Make(Quiet with { AmmCapital = new(1) });
         var (concentrated, harness) = Make(Quiet with { AmmCapital = new(1), Concentration = new(20) });
-        Assert.Equal(20, concentrated.Ports.SellDepths.Row(2)[0] / flat.Ports.SellDepths.Row(2)[0], 1e-6);
-        harness.Set(concentrated.ArbitrageOff(), 1e9).Set(concentrated.Ports.Sell, 1e6).Step();
+        Assert.Equal(20, concentrated.VenuePorts.SellDepths.Row(2)[0] / flat.VenuePorts.SellDepths.Row(2)[0], 1e-6);
+        harness.Set(concentrated.ArbitrageOff(), 1e9).Set(concentrated.VenuePorts.Sell, 1e6).Step();
         Assert.Equal(0, Value(concentrated.PoolQuote), 1e-6);
-        Assert.True(Value(concentrated.Ports.SoldBase) < 20_000);
+        Assert.True(Value(concentrated.VenuePorts.SoldBase) < 20_000);
         Assert.Equal(12, Value(concentrated.OrderBook.TimeWithoutQuotes));
-        harness.Set(concentrated.Ports.Sell, 0).Set(concentrated.Ports.Buy, 1e5).Step();
-        Assert.InRange(Value(concentrated.Ports.AverageBuyPrice), Price * 0.95 * 0.95, Price * 0.95);
+        harness.Set(concentrated.VenuePorts.Sell, 0).Set(concentrated.VenuePorts.Buy, 1e5).Step();
+        Assert.InRange(Value(concentrated.VenuePorts.AverageBuyPrice), Price * 0.95 * 0.95, Price * 0.95);
     }
 
     // A huge order pushes the price of a pool worth a few cents to an extreme, and arbitrage restores it.
@@ -74,10 +74,10 @@ public partial class HybridVenueTests
         {
             var (venue, harness) = Make(p);
             var product = PoolInvariant(venue);
-            harness.Set(isSell ? venue.Ports.Sell : venue.Ports.Buy, isSell ? 1e12 : 1e15).Step();
+            harness.Set(isSell ? venue.VenuePorts.Sell : venue.VenuePorts.Buy, isSell ? 1e12 : 1e15).Step();
             Assert.InRange(Value(venue.PoolQuote) / Value(venue.PoolBase), 0.999 * Price, 1.001 * Price);
             Assert.Equal(product, PoolInvariant(venue), 1e-2 * product);
-            Assert.True(double.IsFinite(Value(venue.Ports.Spot)));
+            Assert.True(double.IsFinite(Value(venue.VenuePorts.Spot)));
         }
     }
 
@@ -85,9 +85,9 @@ public partial class HybridVenueTests
     public void Pool_liquidity_follows_the_multiplier_with_the_configured_exponent()
     {
         var (venue, harness) = Make(Quiet with { AmmFlight = new(0.5) });
-        harness.Set(venue.Ports.LiquidityMultiple, 0.04).Step();
+        harness.Set(venue.VenuePorts.LiquidityMultiple, 0.04).Step();
         Assert.Equal(0.2 * 0.2 * 25e6, Value(venue.PoolQuote), 1e-3);
-        harness.Set(venue.Ports.LiquidityMultiple, 1).Step();
+        harness.Set(venue.VenuePorts.LiquidityMultiple, 1).Step();
         Assert.Equal(0.2 * 25e6, Value(venue.PoolQuote), 1e-3);
     }
 }

@@ -30,7 +30,7 @@ public partial class HybridVenueTests
         {
             var p = Shaped with { DepthPower = new(power), AmmCapital = new(share) };
             var (venue, harness) = Make(p);
-            harness.Set(venue.ArbitrageOff(), 1e9).Set(venue.Ports.MarketPrice, move * Price).Step();
+            harness.Set(venue.ArbitrageOff(), 1e9).Set(venue.VenuePorts.MarketPrice, move * Price).Step();
             var bid = 0.9995 * Spot(venue);
             var ask = Spot(venue) / 0.9995;
             var size = Value(venue.OrderBook.MarketMakers.DepthMultiple) * (1 - share) * 25e6 / (move * Price);

@@ -32,14 +32,15 @@ public partial class HybridVenueTests
             if (isSell)
             {
                 var fill = HybridMatch.Sell(amount, pool, levels);
-                harness.Set(venue.Ports.Sell, amount).Step();
-                Assert.Equal(fill.Value, Value(venue.Ports.Proceeds), 1e-8 * fill.Value);
+                harness.Set(venue.VenuePorts.Sell, amount).Step();
+                Assert.Equal(fill.Value, Value(venue.VenuePorts.Proceeds), 1e-8 * fill.Value);
             }
             else
             {
                 var fill = HybridMatch.Buy(Math.Min(amount, 0.2 * 25_000), pool, levels);
-                harness.Set(venue.Ports.Buy, fill.Value).Step();
-                Assert.Equal(fill.Book + fill.Curve, Value(venue.Ports.BoughtBase), 1e-8 * (fill.Book + fill.Curve));
+                harness.Set(venue.VenuePorts.Buy, fill.Value).Step();
+                Assert.Equal(
+                    fill.Book + fill.Curve, Value(venue.VenuePorts.BoughtBase), 1e-8 * (fill.Book + fill.Curve));
             }
 
             Assert.Equal(0, Value(venue.OrderBook.TradeThroughs));
@@ -62,8 +63,9 @@ public partial class HybridVenueTests
                     AmmCapital = new(capital), Liquidity = new(liquidity), WithdrawalRate = new(1e6),
                     RefillHalfLife = new(0.01),
                 });
-                harness.Set(venue.Ports.LiquidityMultiple, multiple).Step(50).Set(venue.Ports.Sell, sell).Step();
-                return Value(venue.Ports.Proceeds);
+                harness.Set(venue.VenuePorts.LiquidityMultiple, multiple).Step(50).Set(venue.VenuePorts.Sell, sell)
+                    .Step();
+                return Value(venue.VenuePorts.Proceeds);
             }
         }, iter: 100);
 
@@ -84,7 +86,7 @@ public partial class HybridVenueTests
     public void The_book_never_stays_crossed_with_the_pool() => Gen.Double[0.9, 1.1].Sample(move =>
     {
         var (venue, harness) = Make(Quiet with { MakerLatency = new(0) });
-        harness.Set(venue.ArbitrageOff(), 1e9).Set(venue.Ports.MarketPrice, move * Price).Step();
+        harness.Set(venue.ArbitrageOff(), 1e9).Set(venue.VenuePorts.MarketPrice, move * Price).Step();
         var bid = 0.9995 * Spot(venue);
         var ask = Spot(venue) / 0.9995;
 
@@ -101,28 +103,28 @@ public partial class HybridVenueTests
     public void The_pool_keeps_trading_while_the_sequencer_is_down()
     {
         var (venue, harness) = Make(Quiet);
-        harness.Set(venue.ArbitrageOff(), 1e9).Set(venue.OrderBook.SequencerIsUp, 0).Set(venue.Ports.Sell, 100)
+        harness.Set(venue.ArbitrageOff(), 1e9).Set(venue.OrderBook.SequencerIsUp, 0).Set(venue.VenuePorts.Sell, 100)
             .Step();
         var paid = ConstantProduct.AmountOut(100, 0.2 * 12_500, 0.2 * 25e6, 0.9995)[0];
-        Assert.Equal(1, Value(venue.Ports.IsUp));
-        Assert.Equal(paid, Value(venue.Ports.Proceeds), 1e-9 * paid);
+        Assert.Equal(1, Value(venue.VenuePorts.IsUp));
+        Assert.Equal(paid, Value(venue.VenuePorts.Proceeds), 1e-9 * paid);
         Assert.Equal(1, Value(venue.AmmShare));
         var mid = 0.5 * Price * (0.9995 + 1 / 0.9995);
-        Assert.Equal(1 - paid / 100 / mid, Value(venue.Ports.Slippage), 1e-9);
+        Assert.Equal(1 - paid / 100 / mid, Value(venue.VenuePorts.Slippage), 1e-9);
         Assert.Equal(0, Value(venue.OrderBook.TimeWithoutQuotes));
 
         var (up, second) = Make(Quiet);
-        second.Set(up.Ports.Sell, 100).Step();
-        Assert.True(Value(venue.Ports.Slippage) > 20 * Value(up.Ports.Slippage));
+        second.Set(up.VenuePorts.Sell, 100).Step();
+        Assert.True(Value(venue.VenuePorts.Slippage) > 20 * Value(up.VenuePorts.Slippage));
     }
 
     [Fact]
     public void Nothing_trades_while_the_chain_is_down()
     {
         var (venue, harness) = Make(new());
-        harness.Set(venue.Ports.ChainIsUp, 0).Set(venue.Ports.Sell, 5);
-        harness.Set(venue.Ports.MarketPrice, 0.9 * Price).Step(3);
-        Assert.Equal(0, Value(venue.Ports.IsUp) + Value(venue.Ports.SoldBase) + Value(venue.AmmLvr)
+        harness.Set(venue.VenuePorts.ChainIsUp, 0).Set(venue.VenuePorts.Sell, 5);
+        harness.Set(venue.VenuePorts.MarketPrice, 0.9 * Price).Step(3);
+        Assert.Equal(0, Value(venue.VenuePorts.IsUp) + Value(venue.VenuePorts.SoldBase) + Value(venue.AmmLvr)
             + Value(venue.UncrossProfit));
         Assert.Equal(12, Value(venue.OrderBook.TimeWithoutQuotes));
     }
@@ -134,7 +136,7 @@ public partial class HybridVenueTests
         foreach (var multiple in new[] { 1, 0.5, 0.1, 0.02 })
         {
             var (venue, harness) = Make(Quiet with { WithdrawalRate = new(1e6), RefillHalfLife = new(0.01) });
-            harness.Set(venue.Ports.LiquidityMultiple, multiple).Step(50).Set(venue.Ports.Sell, 500).Step();
+            harness.Set(venue.VenuePorts.LiquidityMultiple, multiple).Step(50).Set(venue.VenuePorts.Sell, 500).Step();
             Assert.True(Value(venue.AmmShare) > before, $"{multiple}");
             before = Value(venue.AmmShare);
         }
@@ -149,8 +151,8 @@ public partial class HybridVenueTests
         static double Slippage(double multiple)
         {
             var (venue, harness) = Make(Quiet with { WithdrawalRate = new(1e6), RefillHalfLife = new(0.01) });
-            harness.Set(venue.Ports.LiquidityMultiple, multiple).Step(50).Set(venue.Ports.Sell, 1000).Step();
-            return Value(venue.Ports.Slippage);
+            harness.Set(venue.VenuePorts.LiquidityMultiple, multiple).Step(50).Set(venue.VenuePorts.Sell, 1000).Step();
+            return Value(venue.VenuePorts.Slippage);
         }
     }
 
@@ -176,15 +178,15 @@ public partial class HybridVenueTests
         var (hybrid, first) = Make(new Parameters { AmmCapital = new(0) });
         var book = new OrderBookVenue(new OrderBookVenue.Parameters());
         var second = new Harness(book);
-        second.Set(book.Ports.MarketPrice, Price).Set(book.Ports.MarketVolatility, 0.5);
-        second.Set(book.Ports.ChainIsUp, 1);
+        second.Set(book.VenuePorts.MarketPrice, Price).Set(book.VenuePorts.MarketVolatility, 0.5);
+        second.Set(book.VenuePorts.ChainIsUp, 1);
         second.Set(book.OrderBook.SequencerIsUp, 1).Start();
 
         // The two venues use different random streams, so noise trades are excluded from the comparison.
-        first.Set(hybrid.Ports.Sell, 50).Step();
-        second.Set(book.Ports.Sell, 50).Step();
-        Assert.Equal(Value(book.Ports.Proceeds), Value(hybrid.Ports.Proceeds));
-        Assert.Equal(Value(book.Ports.Slippage), Value(hybrid.Ports.Slippage));
+        first.Set(hybrid.VenuePorts.Sell, 50).Step();
+        second.Set(book.VenuePorts.Sell, 50).Step();
+        Assert.Equal(Value(book.VenuePorts.Proceeds), Value(hybrid.VenuePorts.Proceeds));
+        Assert.Equal(Value(book.VenuePorts.Slippage), Value(hybrid.VenuePorts.Slippage));
     }
 
     [Fact]
@@ -192,9 +194,9 @@ public partial class HybridVenueTests
     {
         var (one, first) = Make(Quiet);
         var (ten, second) = Make(Quiet with { Liquidity = new(500e6), TrackedSize = new(1000) });
-        first.Set(one.Ports.Sell, 300).Step(5);
-        second.Set(ten.Ports.Sell, 3000).Step(5);
-        Assert.Equal(Value(one.Ports.AverageSellPrice), Value(ten.Ports.AverageSellPrice), 1e-9 * Price);
+        first.Set(one.VenuePorts.Sell, 300).Step(5);
+        second.Set(ten.VenuePorts.Sell, 3000).Step(5);
+        Assert.Equal(Value(one.VenuePorts.AverageSellPrice), Value(ten.VenuePorts.AverageSellPrice), 1e-9 * Price);
         Assert.Equal(10 * Value(one.OrderBook.Depth100), Value(ten.OrderBook.Depth100), 1e-9
             * Value(ten.OrderBook.Depth100));
     }
@@ -210,8 +212,8 @@ public partial class HybridVenueTests
         {
             var (venue, harness) = Make(p);
             harness.Step(100, tick =>
-                harness.Set(venue.Ports.MarketPrice, Price + tick % 7).Set(venue.Ports.Sell, tick));
-            return [Value(venue.Ports.ReserveBase), Value(venue.PoolQuote), Value(venue.AmmLvr)];
+                harness.Set(venue.VenuePorts.MarketPrice, Price + tick % 7).Set(venue.VenuePorts.Sell, tick));
+            return [Value(venue.VenuePorts.ReserveBase), Value(venue.PoolQuote), Value(venue.AmmLvr)];
         }
     }
 
@@ -226,9 +228,10 @@ public partial class HybridVenueTests
         BalanceChecker money = new(venue, "usd", 8);
         for (var tick = 0; tick < 150; tick++)
         {
-            harness.Set(venue.Ports.MarketPrice, Price * (1 + swing * Math.Sin(tick / 9.0)));
-            harness.Set(venue.Ports.MarketVolatility, 1 + tick % 5);
-            harness.Set(venue.Ports.Sell, tick % 3 * 100.0 * swing).Set(venue.Ports.Buy, tick % 4 == 0 ? 5e5 : 0);
+            harness.Set(venue.VenuePorts.MarketPrice, Price * (1 + swing * Math.Sin(tick / 9.0)));
+            harness.Set(venue.VenuePorts.MarketVolatility, 1 + tick % 5);
+            harness.Set(venue.VenuePorts.Sell, tick % 3 * 100.0 * swing).Set(
+                venue.VenuePorts.Buy, tick % 4 == 0 ? 5e5 : 0);
             harness.Set(venue.OrderBook.SequencerIsUp, tick % 40 > 34 ? 0 : 1).Step();
             coins.Check();
             money.Check();
@@ -253,9 +256,9 @@ public partial class HybridVenueTests
     {
         var (venue, harness) = Make(p);
         harness.Set(venue.ArbitrageOff(), 1e9);
-        harness.Set(isSell ? venue.Ports.Sell : venue.Ports.Buy, isSell ? amount : amount * Price).Step();
+        harness.Set(isSell ? venue.VenuePorts.Sell : venue.VenuePorts.Buy, isSell ? amount : amount * Price).Step();
         Assert.Equal(0, Value(venue.OrderBook.TradeThroughs));
-        return Value(isSell ? venue.Ports.AverageSellPrice : venue.Ports.AverageBuyPrice);
+        return Value(isSell ? venue.VenuePorts.AverageSellPrice : venue.VenuePorts.AverageBuyPrice);
     }
 
     internal static double PoolInvariant(HybridVenue venue) => (Value(venue.PoolBase) + Value(venue.VirtualBase))
@@ -276,9 +279,9 @@ public partial class HybridVenueTests
     {
         var venue = new HybridVenue(p);
         var harness = new Harness(venue, paths, seconds);
-        harness.Set(venue.Ports.MarketPrice, Price).Set(venue.Ports.MarketVolatility, 0.5);
+        harness.Set(venue.VenuePorts.MarketPrice, Price).Set(venue.VenuePorts.MarketVolatility, 0.5);
         harness.Set(venue.GasCost.NativePrice, Price);
-        harness.Set(venue.Ports.ChainIsUp, 1).Set(venue.OrderBook.SequencerIsUp, 1).Start();
+        harness.Set(venue.VenuePorts.ChainIsUp, 1).Set(venue.OrderBook.SequencerIsUp, 1).Start();
         return (venue, harness);
     }
 

@@ -25,10 +25,10 @@ public class OrderBookVenueTests
         foreach (var multiple in new[] { 4.0, 1, 0.5, 0.2, 0.1, 0.05, 0.02 })
         {
             var (venue, harness) = Make(Quiet with { WithdrawalRate = new(1e6), RefillHalfLife = new(0.01) });
-            harness.Set(venue.Ports.LiquidityMultiple, multiple).Step(200).Set(venue.Ports.Sell, 200).Step();
-            Assert.True(Value(venue.Ports.Slippage) > before,
-                $"{multiple}: {Value(venue.Ports.Slippage)} after {before}");
-            before = Value(venue.Ports.Slippage);
+            harness.Set(venue.VenuePorts.LiquidityMultiple, multiple).Step(200).Set(venue.VenuePorts.Sell, 200).Step();
+            Assert.True(Value(venue.VenuePorts.Slippage) > before,
+                $"{multiple}: {Value(venue.VenuePorts.Slippage)} after {before}");
+            before = Value(venue.VenuePorts.Slippage);
         }
     }
 
@@ -38,12 +38,12 @@ public class OrderBookVenueTests
         foreach (var isChain in new[] { false, true })
         {
             var (venue, harness) = Make(new());
-            harness.Set(isChain ? venue.Ports.ChainIsUp : venue.OrderBook.SequencerIsUp, 0);
-            harness.Set(venue.Ports.Sell, 5).Set(venue.Ports.Buy, 5).Step(3);
-            Assert.Equal(0, Value(venue.Ports.IsUp) + Value(venue.Ports.SoldBase)
-                + Value(venue.Ports.SpentQuote) + Value(venue.Ports.Volume));
+            harness.Set(isChain ? venue.VenuePorts.ChainIsUp : venue.OrderBook.SequencerIsUp, 0);
+            harness.Set(venue.VenuePorts.Sell, 5).Set(venue.VenuePorts.Buy, 5).Step(3);
+            Assert.Equal(0, Value(venue.VenuePorts.IsUp) + Value(venue.VenuePorts.SoldBase)
+                + Value(venue.VenuePorts.SpentQuote) + Value(venue.VenuePorts.Volume));
             Assert.Equal(12, Value(venue.OrderBook.TimeWithoutQuotes));
-            Assert.Equal(Price, Value(venue.Ports.Spot), 1e-9);
+            Assert.Equal(Price, Value(venue.VenuePorts.Spot), 1e-9);
         }
     }
 
@@ -59,21 +59,21 @@ public class OrderBookVenueTests
         };
         var (one, first) = Make(plain);
         var (two, second) = Make(twice);
-        second.Set(two.Ports.MarketPrice, 2 * Price).Start();
-        first.Set(one.Ports.Sell, 20).Set(one.Ports.MarketVolatility, 2).Step(50);
-        second.Set(two.Ports.Sell, 20).Set(two.Ports.MarketVolatility, 2).Step(50);
+        second.Set(two.VenuePorts.MarketPrice, 2 * Price).Start();
+        first.Set(one.VenuePorts.Sell, 20).Set(one.VenuePorts.MarketVolatility, 2).Step(50);
+        second.Set(two.VenuePorts.Sell, 20).Set(two.VenuePorts.MarketVolatility, 2).Step(50);
         foreach (var (a, b) in new (Lane, Lane)[]
         {
-            (one.Ports.Proceeds, two.Ports.Proceeds), (one.OrderBook.Depth100, two.OrderBook.Depth100),
-                (one.Ports.ReserveQuote, two.Ports.ReserveQuote),
-            (one.Ports.Spot, two.Ports.Spot), (one.Ports.Volume, two.Ports.Volume),
+            (one.VenuePorts.Proceeds, two.VenuePorts.Proceeds), (one.OrderBook.Depth100, two.OrderBook.Depth100),
+                (one.VenuePorts.ReserveQuote, two.VenuePorts.ReserveQuote),
+            (one.VenuePorts.Spot, two.VenuePorts.Spot), (one.VenuePorts.Volume, two.VenuePorts.Volume),
         })
         {
             Assert.Equal(2 * Value(a), Value(b), 1e-9 * Value(b));
         }
 
-        Assert.Equal(Value(one.Ports.SoldBase), Value(two.Ports.SoldBase), 1e-9);
-        Assert.Equal(Value(one.Ports.Slippage), Value(two.Ports.Slippage), 1e-9);
+        Assert.Equal(Value(one.VenuePorts.SoldBase), Value(two.VenuePorts.SoldBase), 1e-9);
+        Assert.Equal(Value(one.VenuePorts.Slippage), Value(two.VenuePorts.Slippage), 1e-9);
     }
 
     [Fact]
@@ -87,8 +87,8 @@ public class OrderBookVenueTests
         {
             var (venue, harness) = Make(p);
             harness.Step(100, tick =>
-                harness.Set(venue.Ports.MarketPrice, Price + tick % 7).Set(venue.Ports.Sell, tick));
-            return [Value(venue.Ports.ReserveBase), Value(venue.Ports.ReserveQuote),
+                harness.Set(venue.VenuePorts.MarketPrice, Price + tick % 7).Set(venue.VenuePorts.Sell, tick));
+            return [Value(venue.VenuePorts.ReserveBase), Value(venue.VenuePorts.ReserveQuote),
                 Value(venue.OrderBook.EffectiveSpreads.EffectiveHalfSpreadMedium)];
         }
     }
@@ -107,8 +107,8 @@ public class OrderBookVenueTests
     {
         var venue = new OrderBookVenue(p);
         var harness = new Harness(venue, paths, seconds);
-        harness.Set(venue.Ports.MarketPrice, Price).Set(venue.Ports.MarketVolatility, 0.5);
-        harness.Set(venue.Ports.ChainIsUp, 1).Set(venue.OrderBook.SequencerIsUp, 1).Start();
+        harness.Set(venue.VenuePorts.MarketPrice, Price).Set(venue.VenuePorts.MarketVolatility, 0.5);
+        harness.Set(venue.VenuePorts.ChainIsUp, 1).Set(venue.OrderBook.SequencerIsUp, 1).Start();
         return (venue, harness);
     }
 

@@ -14,9 +14,9 @@ public class StableswapVenueTests
         Gen.Select(Gen.Double[1e-3, 8e7], Gen.Double[2, 2000]).Sample((sell, a) =>
         {
             var (venue, harness) = Make(Quiet with { Arbitrage = false, Amplification = new(a) });
-            harness.Set(venue.Ports.Sell, sell).Step();
+            harness.Set(venue.VenuePorts.Sell, sell).Step();
             var paid = StableBalances.Out([5e7, 5e7], 0, 1, sell, 2 * a) * 0.9996;
-            Assert.Equal(paid, Value(venue.Ports.Proceeds), 1e-12 * paid + 1e-7);
+            Assert.Equal(paid, Value(venue.VenuePorts.Proceeds), 1e-12 * paid + 1e-7);
         });
 
     [Fact]
@@ -27,14 +27,14 @@ public class StableswapVenueTests
             {
                 Arbitrage = false, Amplification = new(a), Coins = new(coins), Fee = new(0),
             });
-            harness.Set(venue.Ports.Sell, sell).Step();
-            var each = Value(venue.Ports.ReserveQuote) / (coins - 1);
-            double[] all = [Value(venue.Ports.ReserveBase), .. Enumerable.Repeat(each, coins - 1)];
+            harness.Set(venue.VenuePorts.Sell, sell).Step();
+            var each = Value(venue.VenuePorts.ReserveQuote) / (coins - 1);
+            double[] all = [Value(venue.VenuePorts.ReserveBase), .. Enumerable.Repeat(each, coins - 1)];
             Assert.Equal(1e8, StableBalances.Invariant(all, coins * a), 1e-2);
             Assert.Equal(1e8 / coins + sell, all[0], 1e-6);
-            Assert.Equal(1e8 * (coins - 1) / coins - each * (coins - 1), Value(venue.Ports.Proceeds), 1e-6);
+            Assert.Equal(1e8 * (coins - 1) / coins - each * (coins - 1), Value(venue.VenuePorts.Proceeds), 1e-6);
             var price = StableBalances.Price(all, 0, 1, coins * a);
-            Assert.Equal(price, Value(venue.Ports.Spot), 1e-9);
+            Assert.Equal(price, Value(venue.VenuePorts.Spot), 1e-9);
         });
 
     // Reference case A38: on 15 June 2023, USDT traded at 0.997 USD and made up 73.79 % of Curve's 3pool.
@@ -44,7 +44,7 @@ public class StableswapVenueTests
         var (venue, harness) = Make(
             Quiet with { Amplification = new(2000), Peg = new(1), Coins = new(3), Liquidity = new(4e8) }, 0.997);
         Assert.Equal(0.7379, Value(venue.Imbalance), 0.005);
-        harness.Set(venue.Ports.MarketPrice, 1).Step().Set(venue.Ports.MarketPrice, 0.997).Step();
+        harness.Set(venue.VenuePorts.MarketPrice, 1).Step().Set(venue.VenuePorts.MarketPrice, 0.997).Step();
         Assert.Equal(0.7379, Value(venue.Imbalance), 0.05);
     }
 
@@ -59,7 +59,7 @@ public class StableswapVenueTests
             Quiet with { Amplification = new(50), Peg = new(1), Liquidity = new(1e9) }, discount * 2000, quote: 2000);
         Assert.Equal(share, Value(venue.Imbalance), 1e-8);
         Assert.Equal(1e9, Value(venue.LiquidityPool.Tvl), 1e-3);
-        Assert.Equal(discount * 2000, Value(venue.Ports.Spot), 1e-6);
+        Assert.Equal(discount * 2000, Value(venue.VenuePorts.Spot), 1e-6);
         harness.Step();
         Assert.Equal(share, Value(venue.Imbalance), 1e-8);
     }
@@ -70,9 +70,9 @@ public class StableswapVenueTests
         (double Imbalance, double Return, double Slippage) Run(double a)
         {
             var (venue, harness) = Make(Quiet with { Amplification = new(a) });
-            harness.Step(50, tick => harness.Set(venue.Ports.MarketPrice, 1 - 0.01 * (tick + 1)));
-            harness.Set(venue.Ports.Sell, 1e7).Step();
-            return (Value(venue.Imbalance), Value(venue.PoolReport.LpReturn), Value(venue.Ports.Slippage));
+            harness.Step(50, tick => harness.Set(venue.VenuePorts.MarketPrice, 1 - 0.01 * (tick + 1)));
+            harness.Set(venue.VenuePorts.Sell, 1e7).Step();
+            return (Value(venue.Imbalance), Value(venue.PoolReport.LpReturn), Value(venue.VenuePorts.Slippage));
         }
 
         var flat = Run(2000);
@@ -88,12 +88,12 @@ public class StableswapVenueTests
         var invariant = 1e8;
         harness.Step(300, tick =>
         {
-            harness.Set(venue.Ports.MarketPrice, 1 + 0.2 * Math.Sin(tick / 20.0));
-            harness.Set(venue.Ports.Sell, tick % 7 * 1e5);
+            harness.Set(venue.VenuePorts.MarketPrice, 1 + 0.2 * Math.Sin(tick / 20.0));
+            harness.Set(venue.VenuePorts.Sell, tick % 7 * 1e5);
             var now = Value(venue.Invariant);
             Assert.True(now >= invariant * (1 - 1e-12), $"{now:R} < {invariant:R} in tick {tick}");
-            Assert.Equal(now, StableBalances.Invariant([Value(venue.Ports.ReserveBase),
-                Value(venue.Ports.ReserveQuote)], 200),
+            Assert.Equal(now, StableBalances.Invariant([Value(venue.VenuePorts.ReserveBase),
+                Value(venue.VenuePorts.ReserveQuote)], 200),
                 1e-3);
             invariant = now;
         });
@@ -104,21 +104,21 @@ public class StableswapVenueTests
     public void The_quote_reserve_is_revalued_at_the_price_of_the_quote_coin()
     {
         var (venue, harness) = Make(Quiet, 2000, quote: 2000);
-        harness.Set(venue.QuotePrice, 1000).Set(venue.Ports.MarketPrice, 1000).Step();
+        harness.Set(venue.QuotePrice, 1000).Set(venue.VenuePorts.MarketPrice, 1000).Step();
         Assert.Equal(-2.5e7, Value(venue.Revalued), 1e-6);
-        Assert.Equal(2.5e7, Value(venue.Ports.ReserveQuote), 1e-6);
+        Assert.Equal(2.5e7, Value(venue.VenuePorts.ReserveQuote), 1e-6);
         Assert.Equal(5e7, Value(venue.LiquidityPool.Tvl), 1e-6);
-        Assert.Equal(1000, Value(venue.Ports.Spot), 1e-9);
-        Assert.Equal(0, Value(venue.Ports.Volume) + Value(venue.LiquidityPool.LossVersusRebalancing), 1e-6);
+        Assert.Equal(1000, Value(venue.VenuePorts.Spot), 1e-9);
+        Assert.Equal(0, Value(venue.VenuePorts.Volume) + Value(venue.LiquidityPool.LossVersusRebalancing), 1e-6);
     }
 
     [Fact]
     public void The_moving_average_lags_by_one_tick_and_closes_half_the_gap_in_one_half_life()
     {
         var (venue, harness) = Make(Quiet with { EmaHalfLife = new(600) });
-        harness.Set(venue.Ports.MarketPrice, 0.9).Step();
+        harness.Set(venue.VenuePorts.MarketPrice, 0.9).Step();
         Assert.Equal(1, Value(venue.Ema), 1e-12);
-        var log = Math.Log(Value(venue.Ports.Spot));
+        var log = Math.Log(Value(venue.VenuePorts.Spot));
         harness.Step(50);
         Assert.Equal(Math.Exp(0.5 * log), Value(venue.Ema), 2e-4);
     }
@@ -129,10 +129,10 @@ public class StableswapVenueTests
         {
             var parameters = Quiet with { Amplification = new(a), Fee = new(fee), Arbitrage = false };
             var (venue, harness) = Make(parameters);
-            harness.Set(venue.Ports.Sell, Math.Exp(log + 10)).Step();
-            harness.Set(venue.Ports.Sell, 0).Set(venue.Ports.Buy, Math.Exp(log)).Step();
-            foreach (var lane in new Lane[] { venue.Ports.ReserveBase, venue.Ports.ReserveQuote,
-                venue.Ports.Spot, venue.Invariant })
+            harness.Set(venue.VenuePorts.Sell, Math.Exp(log + 10)).Step();
+            harness.Set(venue.VenuePorts.Sell, 0).Set(venue.VenuePorts.Buy, Math.Exp(log)).Step();
+            foreach (var lane in new Lane[] { venue.VenuePorts.ReserveBase, venue.VenuePorts.ReserveQuote,
+                venue.VenuePorts.Spot, venue.Invariant })
             {
                 Assert.True(double.IsFinite(Value(lane)) && Value(lane) > 0);
             }
@@ -142,11 +142,11 @@ public class StableswapVenueTests
     public void A_fixed_seed_gives_the_pinned_result()
     {
         var (venue, harness) = Make(new());
-        harness.Set(venue.Ports.MarketVolatility, 0.05).Step(100, tick =>
-            harness.Set(venue.Ports.MarketPrice, 1 - 0.0005 * tick).Set(venue.Ports.Sell, tick * 1000));
+        harness.Set(venue.VenuePorts.MarketVolatility, 0.05).Step(100, tick =>
+            harness.Set(venue.VenuePorts.MarketPrice, 1 - 0.0005 * tick).Set(venue.VenuePorts.Sell, tick * 1000));
         Assert.Equal(
             [PinnedBase, PinnedQuote, PinnedEma],
-            new[] { Value(venue.Ports.ReserveBase), Value(venue.Ports.ReserveQuote), Value(venue.Ema) });
+            new[] { Value(venue.VenuePorts.ReserveBase), Value(venue.VenuePorts.ReserveQuote), Value(venue.Ema) });
     }
 
     private const double PinnedBase = 85472587.112315074;
@@ -158,6 +158,6 @@ public class StableswapVenueTests
         Parameters parameters, double price = 1, double quote = 1, int paths = 8)
     {
         var (venue, harness) = Open(new StableswapVenue(parameters), paths, 12, price, quote);
-        return (venue, harness.Set(venue.Ports.MarketVolatility, 0.02));
+        return (venue, harness.Set(venue.VenuePorts.MarketVolatility, 0.02));
     }
 }

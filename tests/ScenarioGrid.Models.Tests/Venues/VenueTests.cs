@@ -16,9 +16,9 @@ public class VenueTests
     public void Depth_ladders_are_increasing_and_a_constant_product_pool_has_none(string kind)
     {
         var venue = Start(kind, 2000);
-        var hasLadder = venue.Ports.Curve.Span[0] >= 0.5;
+        var hasLadder = venue.VenuePorts.Curve.Span[0] >= 0.5;
         Assert.Equal(kind != "constant-product-venue", hasLadder);
-        foreach (var depths in new Lane[] { venue.Ports.SellDepths, venue.Ports.BuyDepths })
+        foreach (var depths in new Lane[] { venue.VenuePorts.SellDepths, venue.VenuePorts.BuyDepths })
         {
             double[] points = [.. Enumerable.Range(0, LiquidityLadder.Bins).Select(row => depths.Row(row)[3])];
             Assert.True(hasLadder ? points[0] > 0 : points[^1] == 0, $"{points[0]} to {points[^1]}");
@@ -32,11 +32,11 @@ public class VenueTests
     {
         var one = Start(kind, 2000);
         var two = Start(kind, 4000);
-        Assert.Equal(2000, one.Ports.Spot.Span[0], 1e-6);
-        Assert.Equal(one.Ports.ReserveQuote.Span[0], two.Ports.ReserveQuote.Span[0], 1e-9
-            * one.Ports.ReserveQuote.Span[0]);
-        Assert.Equal(one.Ports.ReserveBase.Span[0], 2 * two.Ports.ReserveBase.Span[0], 1e-9
-            * one.Ports.ReserveBase.Span[0]);
+        Assert.Equal(2000, one.VenuePorts.Spot.Span[0], 1e-6);
+        Assert.Equal(one.VenuePorts.ReserveQuote.Span[0], two.VenuePorts.ReserveQuote.Span[0], 1e-9
+            * one.VenuePorts.ReserveQuote.Span[0]);
+        Assert.Equal(one.VenuePorts.ReserveBase.Span[0], 2 * two.VenuePorts.ReserveBase.Span[0], 1e-9
+            * one.VenuePorts.ReserveBase.Span[0]);
     }
 
     [Theory]
@@ -44,12 +44,13 @@ public class VenueTests
     public void The_fill_ratios_match_the_filled_amounts(string kind)
     {
         var (venue, harness) = Open(kind, 2000);
-        var sell = 50 * venue.Ports.ReserveBase.Span[0];
-        var buy = 0.001 * venue.Ports.ReserveQuote.Span[0];
-        harness.Set(venue.Ports.ChainIsUp, 1).Set(venue.Ports.Sell, sell).Set(venue.Ports.Buy, buy).Step();
-        Assert.InRange(venue.Ports.SellFill.Span[0], 0.001, 1);
-        Assert.Equal(venue.Ports.SoldBase.Span[0], sell * venue.Ports.SellFill.Span[0], 1e-9 * sell);
-        Assert.Equal(venue.Ports.SpentQuote.Span[0], buy * venue.Ports.BuyFill.Span[0], 1e-9 * buy);
+        var sell = 50 * venue.VenuePorts.ReserveBase.Span[0];
+        var buy = 0.001 * venue.VenuePorts.ReserveQuote.Span[0];
+        harness.Set(venue.VenuePorts.ChainIsUp, 1).Set(venue.VenuePorts.Sell, sell).Set(venue.VenuePorts.Buy, buy)
+            .Step();
+        Assert.InRange(venue.VenuePorts.SellFill.Span[0], 0.001, 1);
+        Assert.Equal(venue.VenuePorts.SoldBase.Span[0], sell * venue.VenuePorts.SellFill.Span[0], 1e-9 * sell);
+        Assert.Equal(venue.VenuePorts.SpentQuote.Span[0], buy * venue.VenuePorts.BuyFill.Span[0], 1e-9 * buy);
     }
 
     [Fact]
@@ -75,7 +76,7 @@ public class VenueTests
         var kind = BuiltInComponents.Catalog.Components[name];
         var venue = (Venue)kind.Create([.. kind.Parameters.Select(p => p.Default)]);
         var harness = new Harness(venue);
-        harness.Set(venue.Ports.MarketPrice, price).Set(venue.Ports.MarketVolatility, 0.5);
+        harness.Set(venue.VenuePorts.MarketPrice, price).Set(venue.VenuePorts.MarketVolatility, 0.5);
         if (venue is StableswapVenue stable)
         {
             harness.Set(stable.QuotePrice, 1);

@@ -18,20 +18,20 @@ public class WeightedVenueTests
             var (venue, harness) = Make(Quiet with { Arbitrage = false, WeightBase = new(weight) });
             var x = 1e8 * weight / Price;
             var y = 1e8 * (1 - weight);
-            harness.Set(venue.Ports.Sell, sell).Step();
+            harness.Set(venue.VenuePorts.Sell, sell).Step();
             var paid = WeightedPool.AmountOut(sell, x, y, weight / (1 - weight), 0.997)[0];
-            Assert.Equal(paid, Value(venue.Ports.Proceeds), 1e-9 * paid);
-            Assert.Equal(1 - paid / sell / Price, Value(venue.Ports.Slippage), 1e-9);
+            Assert.Equal(paid, Value(venue.VenuePorts.Proceeds), 1e-9 * paid);
+            Assert.Equal(1 - paid / sell / Price, Value(venue.VenuePorts.Slippage), 1e-9);
         });
 
     [Fact]
     public void Equal_weights_trade_like_the_constant_product_pool() => Gen.Double[0.5, 2].Sample(move =>
     {
         var (venue, harness) = Make(Quiet with { WeightBase = new(0.5) });
-        harness.Set(venue.Ports.MarketPrice, Price * move).Set(venue.Ports.Sell, 100).Step();
+        harness.Set(venue.VenuePorts.MarketPrice, Price * move).Set(venue.VenuePorts.Sell, 100).Step();
         var (other, second) = Open(new ConstantProductVenue(VenueParts.Quiet));
-        second.Set(other.Ports.MarketPrice, Price * move).Set(other.Ports.Sell, 100).Step();
-        Assert.Equal(Value(other.Ports.ReserveQuote), Value(venue.Ports.ReserveQuote), 1e-3);
+        second.Set(other.VenuePorts.MarketPrice, Price * move).Set(other.VenuePorts.Sell, 100).Step();
+        Assert.Equal(Value(other.VenuePorts.ReserveQuote), Value(venue.VenuePorts.ReserveQuote), 1e-3);
         Assert.Equal(Value(other.LiquidityPool.LossVersusRebalancing),
             Value(venue.LiquidityPool.LossVersusRebalancing), 1e-3);
         Assert.Equal(Value(other.LiquidityPool.ImpermanentLoss), Value(venue.LiquidityPool.ImpermanentLoss), 1e-9);
@@ -44,9 +44,10 @@ public class WeightedVenueTests
         var invariant = 0.0;
         harness.Step(300, tick =>
         {
-            harness.Set(venue.Ports.MarketPrice, Price * (1 + 0.2 * Math.Sin(tick / 20.0)))
-                .Set(venue.Ports.Sell, tick % 7 * 10);
-            var now = WeightedInvariant.Compute([Value(venue.Ports.ReserveBase), Value(venue.Ports.ReserveQuote)],
+            harness.Set(venue.VenuePorts.MarketPrice, Price * (1 + 0.2 * Math.Sin(tick / 20.0)))
+                .Set(venue.VenuePorts.Sell, tick % 7 * 10);
+            var now = WeightedInvariant.Compute(
+                [Value(venue.VenuePorts.ReserveBase), Value(venue.VenuePorts.ReserveQuote)],
                 [0.8, 0.2]);
             Assert.True(now >= invariant * (1 - 1e-13), $"{now:R} < {invariant:R} in tick {tick}");
             invariant = now;
@@ -60,7 +61,7 @@ public class WeightedVenueTests
         {
             var (venue, harness) = Make(Quiet with { WeightBase = new(weight) });
             var depth = Value(venue.PoolReport.Depth100);
-            harness.Set(venue.Ports.MarketPrice, Price * 1.2).Step();
+            harness.Set(venue.VenuePorts.MarketPrice, Price * 1.2).Step();
             return (Value(venue.LiquidityPool.LossVersusRebalancing), depth);
         }
 
@@ -73,10 +74,10 @@ public class WeightedVenueTests
     public void A_fixed_seed_gives_the_pinned_result()
     {
         var (venue, harness) = Make(new());
-        harness.Set(venue.Ports.MarketVolatility, 0.8)
-            .Step(100, tick => harness.Set(venue.Ports.MarketPrice, Price + tick));
+        harness.Set(venue.VenuePorts.MarketVolatility, 0.8)
+            .Step(100, tick => harness.Set(venue.VenuePorts.MarketPrice, Price + tick));
         Assert.Equal([PinnedBase, PinnedQuote],
-            new[] { Value(venue.Ports.ReserveBase), Value(venue.Ports.ReserveQuote) });
+            new[] { Value(venue.VenuePorts.ReserveBase), Value(venue.VenuePorts.ReserveQuote) });
     }
 
     private const double PinnedBase = 42663.275623883732;

@@ -86,8 +86,9 @@ public sealed class Depositors(Depositors.Parameters p) : Part
         Vec lockInStart = p.LockInUtilisation;
         var rateStart = pool.InitialSupplyRate;
         var unrealisedLoss = loans.Shortfall(loans.MarketPrice(i) / loans.DebtUnitPrice(i), i) + inventoryLoss;
-        var insured = (pool.Insurance[i] + pool.Backstop[i] + pool.Cover.CoverLeft[i]) / loans.DebtUnitPrice(i);
-        var lost = Vec.Max(pool.Uncovered[i] - pool.Cover.CoverPaid[i] / loans.DebtUnitPrice(i), 0)
+        var insured = (pool.Insurance[i] + pool.Backstop[i] + pool.InsuranceCover.CoverLeft[i]) / loans.DebtUnitPrice(
+            i);
+        var lost = Vec.Max(pool.Uncovered[i] - pool.InsuranceCover.CoverPaid[i] / loans.DebtUnitPrice(i), 0)
             + Vec.Max(unrealisedLoss - insured, 0);
         var loss = Vec.Where(lost > 0, Vec.Min(lost / deposits, 1));
         var lockedIn = Vec.Max(pool.Utilisation[i] - lockInStart, 0) / (1 - lockInStart);

@@ -24,7 +24,7 @@ public sealed class Keepers(Keepers.Parameters p, string gatewayDelay) : Part
     }
 
     /// <summary>Gas cost of a transaction.</summary>
-    public GasCost GasBill { get; } = new();
+    public GasCost GasCost { get; } = new();
 
     /// <summary>Probability per block that a standard bid is included.</summary>
     public Lane<Fraction> Inclusion { get; } = Lane.Input<Fraction>("chain.inclusion", fallback: 1);
@@ -51,7 +51,7 @@ public sealed class Keepers(Keepers.Parameters p, string gatewayDelay) : Part
     public Mask IsOpen(int i) => (ChainIsUp[i] > 0.5) & (Halted[i] < 0.5);
 
     /// <summary>Returns the gas cost of one liquidation in dollars.</summary>
-    public Vec Cost(int i) => GasBill.Compute(i, p.LiquidationGas);
+    public Vec Cost(int i) => GasCost.Compute(i, p.LiquidationGas);
 
     /// <summary>Returns the share of keepers that react within the given time.</summary>
     public Vec ReactionProbability(double seconds, int i)

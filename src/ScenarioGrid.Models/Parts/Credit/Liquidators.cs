@@ -162,7 +162,7 @@ public sealed class Liquidators(Liquidators.Parameters p) : Part
         Sales.Order[i] += Vec.Where(Sales.Latency[i] < 1.5, Unsold[i]);
         if (p.GasPolicy == KeeperGasPolicy.Static)
         {
-            GasMean[i] += (Keepers.GasBill.GasPrice[i] - GasMean[i]) * -LaneMath.Expm1(-tick.Seconds / p.BidMemory);
+            GasMean[i] += (Keepers.GasCost.GasPrice[i] - GasMean[i]) * -LaneMath.Expm1(-tick.Seconds / p.BidMemory);
         }
 
         if (p.GasPolicy == KeeperGasPolicy.Dynamic || (FeeResponse[i] > 0).None)
@@ -219,7 +219,7 @@ public sealed class Liquidators(Liquidators.Parameters p) : Part
     /// </summary>
     public Vec SufficientBidShare(int i)
     {
-        var gas = Keepers.GasBill.GasPrice[i];
+        var gas = Keepers.GasCost.GasPrice[i];
         return p.GasPolicy != KeeperGasPolicy.Static || (gas > 0).None
             ? 1
             : Vec.Select(gas > 0, Bids.InclusionProbability(LaneMath.Log(p.StaticBid * GasMean[i] / gas), p.BidSpread),

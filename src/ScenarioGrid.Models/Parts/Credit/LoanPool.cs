@@ -51,7 +51,7 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     public Waterfall Waterfall { get; } = new();
 
     /// <summary>Depositors' shortfall and the external insurance that covers it.</summary>
-    public InsuranceCover Cover { get; } = new();
+    public InsuranceCover InsuranceCover { get; } = new();
 
     /// <summary>Interest retained by the protocol. It is a claim on the pool, not cash.</summary>
     public Lane<Usd> Reserve { get; } = Lane.State<Usd>();
@@ -137,7 +137,7 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     /// </summary>
     public void BeginTick(Vec lent, Vec debtUnitPrice, int i)
     {
-        var covered = Cover.CoverPaid[i] / debtUnitPrice;
+        var covered = InsuranceCover.CoverPaid[i] / debtUnitPrice;
         Cash[i] += covered - lent;
         Reserve[i] += Vec.Max(covered - Uncovered[i], 0);
         Uncovered[i] = Vec.Max(Uncovered[i] - covered, 0);
@@ -219,7 +219,7 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     public void PublishCover(Vec debtUnitPrice, Vec priceRatio, int i)
     {
         Insurance[i] = Vec.Max(Waterfall.Fund[i] + Reserve[i], 0) * debtUnitPrice;
-        Cover.Shortfall[i] = Uncovered[i] * debtUnitPrice;
+        InsuranceCover.Shortfall[i] = Uncovered[i] * debtUnitPrice;
         IsCovered[i] = (Uncovered[i] <= 0).ToIndicator();
         Haircut[i] = Vec.Where((Uncovered[i] > 0) & (Deposits[i] > 0), Uncovered[i] / Deposits[i]);
         if (HasBackstopTokens)

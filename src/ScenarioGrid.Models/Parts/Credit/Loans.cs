@@ -206,7 +206,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         Borrowers.Start(tick, Price(i), i);
         LoanPool.Start(i);
         InitialPrice[i] = MarketPrice(i);
-        Liquidators.GasMean[i] = Liquidators.Keepers.GasBill.GasPrice[i];
+        Liquidators.GasMean[i] = Liquidators.Keepers.GasCost.GasPrice[i];
         Debt[i] = p.Borrowers.Debt;
         CollateralMeasures.PublishValue(Borrowers.Collateral[i] * InitialPrice[i], Debt[i], i);
         BorrowLimit[i] = CapitalEfficiency[i] = rules.LoanToValue / (1 + LoanFee[i]);

@@ -13,7 +13,7 @@ public sealed class StrategicDefault : Part
     public const int DelayTicks = 2;
 
     /// <summary>The lender that the attacker borrows from.</summary>
-    public LenderPorts Lender { get; } = new();
+    public LenderPorts LenderPorts { get; } = new();
 
     /// <summary>Price of the lender's oracle.</summary>
     public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>("lending/oracle.price", fallback: 0);
@@ -25,12 +25,12 @@ public sealed class StrategicDefault : Part
     public Lane<Usd> PreviousRequest { get; } = Lane.State<Usd>();
 
     /// <summary>Returns the amount that the lender lends per token of collateral.</summary>
-    public Vec LoanPerToken(int i) => Lender.BorrowLimit[i] * OraclePrice[i];
+    public Vec LoanPerToken(int i) => LenderPorts.BorrowLimit[i] * OraclePrice[i];
 
     /// <summary>Receives the loan that the lender has granted.</summary>
     public Vec Receive(int i)
     {
-        var received = Vec.Min(Lender.GetGrantedAmount(i, PreviousRequest[i]), PreviousRequest[i]);
+        var received = Vec.Min(LenderPorts.GetGrantedAmount(i, PreviousRequest[i]), PreviousRequest[i]);
         Owed[i] += received;
         return received;
     }
@@ -39,13 +39,14 @@ public sealed class StrategicDefault : Part
     /// Returns the tokens that the lender still accepts, less the previous tick's deposit, which its published capacity
     /// does not include yet.
     /// </summary>
-    public Vec RemainingSupplyCapacity(int i) => Vec.Max(Lender.SupplyRoom[i] - Lender.AttackCollateral[i], 0);
+    public Vec RemainingSupplyCapacity(int i) =>
+        Vec.Max(LenderPorts.SupplyRoom[i] - LenderPorts.AttackCollateral[i], 0);
 
     /// <summary>
     /// Returns the amount that the lender can still lend, less the previous tick's request, which its published
     /// capacity does not include yet.
     /// </summary>
-    public Vec Lendable(int i) => Lender.Lendable[i] - Lender.AttackDebt[i];
+    public Vec Lendable(int i) => LenderPorts.Lendable[i] - LenderPorts.AttackDebt[i];
 
     /// <summary>
     /// Posts collateral and requests the largest loan that it supports, if the attack is still active.
@@ -53,11 +54,11 @@ public sealed class StrategicDefault : Part
     /// <returns>Tokens posted.</returns>
     public Vec Post(int i, Vec tokens, bool isActive)
     {
-        Lender.AttackCollateral[i] = isActive ? tokens : 0;
-        Lender.Posted[i] += Lender.AttackCollateral[i];
-        PreviousRequest[i] = Lender.AttackDebt[i];
-        var room = LoanPerToken(i) * Lender.Posted[i] - Owed[i] - PreviousRequest[i];
-        Lender.AttackDebt[i] = isActive ? Vec.Max(Vec.Min(room, Lendable(i)), 0) : 0;
-        return Lender.AttackCollateral[i];
+        LenderPorts.AttackCollateral[i] = isActive ? tokens : 0;
+        LenderPorts.Posted[i] += LenderPorts.AttackCollateral[i];
+        PreviousRequest[i] = LenderPorts.AttackDebt[i];
+        var room = LoanPerToken(i) * LenderPorts.Posted[i] - Owed[i] - PreviousRequest[i];
+        LenderPorts.AttackDebt[i] = isActive ? Vec.Max(Vec.Min(room, Lendable(i)), 0) : 0;
+        return LenderPorts.AttackCollateral[i];
     }
 }

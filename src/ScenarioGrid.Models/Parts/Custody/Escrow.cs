@@ -104,7 +104,7 @@ public sealed class Escrow(EscrowParameters p) : Part
     public Confirmations Confirmations { get; } = new(p.Confirmations);
 
     /// <summary>The claim holders' shortfall and the insurance that covers it.</summary>
-    public InsuranceCover Cover { get; } = new();
+    public InsuranceCover InsuranceCover { get; } = new();
 
     /// <summary>1 while the source chain produces blocks.</summary>
     public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", 1);
@@ -212,10 +212,10 @@ public sealed class Escrow(EscrowParameters p) : Part
     /// <summary>Starts the accounting of a tick. Returns the paths on which the bridge is not paused.</summary>
     public Mask Open(in Tick tick, int i)
     {
-        Entered[i] = Cover.CoverPaid[i];
+        Entered[i] = InsuranceCover.CoverPaid[i];
         Outgoing[i] = 0;
         ScenarioLoss[i] = 0;
-        Locked[i] += Cover.CoverPaid[i];
+        Locked[i] += InsuranceCover.CoverPaid[i];
         RecentRequests.RemoveExpired(i);
         Ready[i] += Large.RemoveExpired(i);
         Revalue(i);
@@ -284,7 +284,7 @@ public sealed class Escrow(EscrowParameters p) : Part
         Locked[i] += arrived;
         Minted[i] += arrived;
         Entered[i] += arrived;
-        var coveredShare = Cover.CoverLeft[i] / Vec.Max(Minted[i], 1e-300);
+        var coveredShare = InsuranceCover.CoverLeft[i] / Vec.Max(Minted[i], 1e-300);
         var demandMultiplier = 1 + _runMultiplier * Vec.Max(1 - KnownBacking[i] - coveredShare, 0);
         var normalRequests = p.Outflow * tick.Seconds / p.TransferSize;
         var expectedRequests = normalRequests * demandMultiplier * Vec.Max(OutflowMultiple[i], 0);
@@ -305,7 +305,7 @@ public sealed class Escrow(EscrowParameters p) : Part
         var minted = Vec.Max(Minted[i], 1e-300);
         Backing[i] = Vec.Select(Minted[i] > 0, Vec.Min(Locked[i] / minted, 1), 1);
         KnownBacking[i] = Vec.Select(isHidden, KnownBacking[i], Backing[i]);
-        Cover.Shortfall[i] = Minted[i] * (1 - (tick.IsLast ? Backing[i] : KnownBacking[i]));
+        InsuranceCover.Shortfall[i] = Minted[i] * (1 - (tick.IsLast ? Backing[i] : KnownBacking[i]));
         Held[i] = Large.Sum[i];
         Queue[i] = AwaitingLimiter[i] + Ready[i] + Held[i];
         var perDollar = p.Outflow > 0 ? 1 / p.Outflow : 0;

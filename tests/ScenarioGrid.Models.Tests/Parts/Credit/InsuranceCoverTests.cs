@@ -24,10 +24,10 @@ public class InsuranceCoverTests
         var harness = new Harness(bridge, seconds: 600);
         harness.Set(escrow.ChainIsUp, 1).Set(escrow.Price, 1).Start();
         harness.Set(escrow.Confirmations.ReorgDepth, 200).Set(escrow.Confirmations.BlockInterval, 12).Step();
-        Assert.Equal(Loss, escrow.Cover.Shortfall.Span[0], 1e-3);
+        Assert.Equal(Loss, escrow.InsuranceCover.Shortfall.Span[0], 1e-3);
 
-        harness.Set(escrow.Confirmations.ReorgDepth, 0).Set(escrow.Cover.CoverPaid, Loss).Step();
-        Assert.Equal(0, escrow.Cover.Shortfall.Span[0], 1e-3);
+        harness.Set(escrow.Confirmations.ReorgDepth, 0).Set(escrow.InsuranceCover.CoverPaid, Loss).Step();
+        Assert.Equal(0, escrow.InsuranceCover.Shortfall.Span[0], 1e-3);
         Assert.Equal(1, escrow.Backing.Span[0], 1e-12);
     }
 
@@ -53,7 +53,7 @@ public class InsuranceCoverTests
         var harness = new Harness(bridge, seconds: 3600);
         harness.Set(escrow.ChainIsUp, 1).Set(escrow.Price, 1).Start();
         escrow.KnownBacking.Span.Fill(2.0 / 3);
-        harness.Set(escrow.Cover.CoverLeft, cover).Step();
+        harness.Set(escrow.InsuranceCover.CoverLeft, cover).Step();
         Assert.Equal(times, escrow.Outgoing.Span[0] / 360_000, 0.1);
     }
 
@@ -71,10 +71,10 @@ public class InsuranceCoverTests
         var cash = pool.Cash.Span[0];
         foreach (var (shortfall, reserve) in new[] { (40.0, 0.0), (0, 20) })
         {
-            pool.Cover.CoverPaid.Span.Fill(60);
+            pool.InsuranceCover.CoverPaid.Span.Fill(60);
             pool.BeginTick(10, 1, 0);
             pool.PublishCover(1, 1, 0);
-            Assert.Equal((shortfall, reserve), (pool.Cover.Shortfall.Span[0], pool.Reserve.Span[0]));
+            Assert.Equal((shortfall, reserve), (pool.InsuranceCover.Shortfall.Span[0], pool.Reserve.Span[0]));
             Assert.Equal((60, 10), (pool.UsdIn.Span[0], pool.UsdOut.Span[0]));
         }
 

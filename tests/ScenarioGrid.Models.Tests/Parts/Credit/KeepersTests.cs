@@ -58,7 +58,7 @@ public class KeepersTests
     public void A_liquidation_costs_its_gas()
     {
         var (keepers, harness) = Create();
-        harness.Set(keepers.GasBill.GasPrice, 20).Set(keepers.GasBill.NativePrice, 2000);
+        harness.Set(keepers.GasCost.GasPrice, 20).Set(keepers.GasCost.NativePrice, 2000);
         Assert.Equal(14, keepers.Cost(0)[0], 1e-12);
     }
 

@@ -15,7 +15,7 @@ public class LiquidatorsTests
         var p = Unconstrained.With(new { GasPolicy = KeeperGasPolicy.Static, Cohorts = 2, RatioHeadroom = 1.001 });
         var rig = new LendingRig(p, paths: Paths, seconds: 12);
         rig.Set(rig.Lending.Liquidators.Keepers.Inclusion, 1);
-        rig.Set(rig.Lending.Liquidators.Keepers.GasBill.GasPrice, 120);
+        rig.Set(rig.Lending.Liquidators.Keepers.GasCost.GasPrice, 120);
         rig.Step(_ => 190);
         rig.Step(_ => 190);
 

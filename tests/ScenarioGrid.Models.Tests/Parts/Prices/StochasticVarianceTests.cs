@@ -40,6 +40,6 @@ public class StochasticVarianceTests
     {
         var heston = new HestonMarket(new());
         var bates = new BatesMarket(new());
-        return kind == "heston-market" ? (heston, heston.RandomVariance) : (bates, bates.RandomVariance);
+        return kind == "heston-market" ? (heston, heston.StochasticVariance) : (bates, bates.StochasticVariance);
     }
 }

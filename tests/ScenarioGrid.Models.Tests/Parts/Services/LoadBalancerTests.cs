@@ -21,7 +21,7 @@ public class LoadBalancerTests
             200);
         for (var path = 0; path < 8; path++)
         {
-            double[] jobs = [.. Enumerable.Range(0, 8).Select(row => balancer.Dispatcher.Jobs.Row(row)[path])];
+            double[] jobs = [.. Enumerable.Range(0, 8).Select(row => balancer.LoadBalancer.Jobs.Row(row)[path])];
             Assert.Equal((0, 0), (jobs[0], jobs[5]));
             Assert.Equal(policy == LoadBalancingPolicy.CentralQueue ? 6 : 200, jobs.Sum());
         }
@@ -36,7 +36,7 @@ public class LoadBalancerTests
         var balancer = new TestBalancer(
             new() { Policy = policy }, new(new() { Servers = new(5), SpeedSpread = new(0.5) }));
         new Harness(balancer).Start().Step(60);
-        Assert.Equal(expected, Enumerable.Range(0, 5).Select(row => balancer.Dispatcher.Jobs.Row(row)[0]));
+        Assert.Equal(expected, Enumerable.Range(0, 5).Select(row => balancer.LoadBalancer.Jobs.Row(row)[0]));
     }
 
     [Fact]
@@ -155,11 +155,11 @@ public class LoadBalancerTests
     {
         public ServerFleet Fleet { get; } = fleet;
 
-        public LoadBalancer Dispatcher { get; } = new(p, fleet);
+        public LoadBalancer LoadBalancer { get; } = new(p, fleet);
 
         protected override void Start(in Tick tick, int i) => Fleet.Start(i, 0);
 
-        protected override void BeginTick(in Tick tick) => Dispatcher.Begin(tick.Seconds);
+        protected override void BeginTick(in Tick tick) => LoadBalancer.Begin(tick.Seconds);
 
         protected override void Step(in Tick tick, int i)
         {
@@ -172,13 +172,13 @@ public class LoadBalancerTests
                 count += isListed.ToIndicator();
             }
 
-            Dispatcher.RefreshLoadReport(i);
+            LoadBalancer.RefreshLoadReport(i);
             var words = tick.Words(0, i);
-            var target = Dispatcher.SelectServer(
-                tick, i, 1, ranks, count, count > 0, words.Coarse0, Dispatcher.SampleOrigin(words.Coarse1));
+            var target = LoadBalancer.SelectServer(
+                tick, i, 1, ranks, count, count > 0, words.Coarse0, LoadBalancer.SampleOrigin(words.Coarse1));
             for (var row = 0; row < ranks.Length; row++)
             {
-                Dispatcher.Jobs[row, i] += Vec.Equal(target, row).ToIndicator();
+                LoadBalancer.Jobs[row, i] += Vec.Equal(target, row).ToIndicator();
             }
         }
     }

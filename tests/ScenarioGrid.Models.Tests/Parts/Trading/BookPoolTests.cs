@@ -34,7 +34,7 @@ public class BookPoolTests
         double Loss(Parameters p)
         {
             var (venue, harness) = Make(p with { AmmCapital = new(1) });
-            harness.Set(venue.Ports.MarketPrice, 1.02 * Price).Step();
+            harness.Set(venue.VenuePorts.MarketPrice, 1.02 * Price).Step();
             return Value(venue.AmmLvr);
         }
 
@@ -61,10 +61,10 @@ public class BookPoolTests
         {
             var p = Posted with { AmmCapital = new(1), AmmRefresh = new(refresh), AmmOrders = new(100) };
             var (venue, harness) = Make(p);
-            harness.Set(venue.Ports.MarketPrice, 1.02 * Price).Step();
-            spot = Value(venue.Ports.Spot);
-            harness.Set(venue.ArbitrageOff(), 1e9).Set(venue.Ports.Sell, 10).Step();
-            return Value(venue.Ports.AverageSellPrice);
+            harness.Set(venue.VenuePorts.MarketPrice, 1.02 * Price).Step();
+            spot = Value(venue.VenuePorts.Spot);
+            harness.Set(venue.ArbitrageOff(), 1e9).Set(venue.VenuePorts.Sell, 10).Step();
+            return Value(venue.VenuePorts.AverageSellPrice);
         }
     }
 
@@ -78,8 +78,8 @@ public class BookPoolTests
         for (var tick = 0; tick < 200; tick++)
         {
             var market = Price * (1 + 0.03 * Math.Sin(tick / 9.0));
-            first.Set(slow.Ports.MarketPrice, market).Step();
-            second.Set(fast.Ports.MarketPrice, market).Step();
+            first.Set(slow.VenuePorts.MarketPrice, market).Step();
+            second.Set(fast.VenuePorts.MarketPrice, market).Step();
             slowFees += Value(slow.AmmFees);
             fastFees += Value(fast.AmmFees);
         }
@@ -94,16 +94,16 @@ public class BookPoolTests
     {
         var p = Posted with { AmmCapital = new(1), AmmOrders = new(8), AmmRefresh = new(36) };
         var (venue, harness) = Make(p);
-        harness.Set(venue.ArbitrageOff(), 1e9).Set(venue.Ports.Sell, 1e6).Step();
+        harness.Set(venue.ArbitrageOff(), 1e9).Set(venue.VenuePorts.Sell, 1e6).Step();
         var all = 12_500 * (Math.Pow(1.001, 4) - 1) / 0.9995;
-        Assert.Equal(all, Value(venue.Ports.SoldBase), 1e-6);
+        Assert.Equal(all, Value(venue.VenuePorts.SoldBase), 1e-6);
         Assert.Equal(12, Value(venue.OrderBook.TimeWithoutQuotes));
         harness.Step();
-        Assert.Equal(0, Value(venue.Ports.SoldBase));
+        Assert.Equal(0, Value(venue.VenuePorts.SoldBase));
         harness.Step();
-        Assert.Equal(0, Value(venue.Ports.SoldBase));
+        Assert.Equal(0, Value(venue.VenuePorts.SoldBase));
         harness.Step();
-        Assert.Equal(all * Math.Pow(1.001, 4), Value(venue.Ports.SoldBase), 1e-6);
+        Assert.Equal(all * Math.Pow(1.001, 4), Value(venue.VenuePorts.SoldBase), 1e-6);
     }
 
     [Fact]

@@ -22,12 +22,12 @@ public class BookSideTests
     {
         var (venue, harness) = Make(Quiet with { MakerLatency = new(0) });
         var bids = Levels(venue.OrderBook.Bids.Sizes, venue, isAsk: false);
-        harness.Set(venue.Ports.Sell, sell).Step();
+        harness.Set(venue.VenuePorts.Sell, sell).Step();
         var fill = HybridMatch.Sell(sell, LiquidityCurve.ConstantProduct(1e-12, 1e-12, 1), bids);
-        Assert.Equal(fill.Book, Value(venue.Ports.SoldBase), 1e-9 * sell);
-        Assert.Equal(fill.Value, Value(venue.Ports.Proceeds), 1e-9 * fill.Value);
-        Assert.Equal(fill.Value / fill.Book, Value(venue.Ports.AverageSellPrice), 1e-6);
-        Assert.True(Value(venue.Ports.SoldBase) <= 12_500.0001);
+        Assert.Equal(fill.Book, Value(venue.VenuePorts.SoldBase), 1e-9 * sell);
+        Assert.Equal(fill.Value, Value(venue.VenuePorts.Proceeds), 1e-9 * fill.Value);
+        Assert.Equal(fill.Value / fill.Book, Value(venue.VenuePorts.AverageSellPrice), 1e-6);
+        Assert.True(Value(venue.VenuePorts.SoldBase) <= 12_500.0001);
     });
 
     [Fact]
@@ -39,11 +39,12 @@ public class BookSideTests
         {
             // The level spacing grows by 10 %, so the depth exceeds the power law by at most one grid step.
             var powerLaw = 12_500 * Math.Pow(move / priceRange, 2);
-            Assert.InRange(venue.Ports.SellDepths.Row(row)[0], powerLaw, powerLaw * 1.1 * 1.1 * 1.1);
+            Assert.InRange(venue.VenuePorts.SellDepths.Row(row)[0], powerLaw, powerLaw * 1.1 * 1.1 * 1.1);
         }
 
-        Assert.Equal(12_500, venue.Ports.SellDepths.Row(4)[0], 1e-6);
-        Assert.Equal(Value(venue.OrderBook.Depth100), venue.Ports.SellDepths.Row(2)[0] * Value(venue.Ports.Spot),
+        Assert.Equal(12_500, venue.VenuePorts.SellDepths.Row(4)[0], 1e-6);
+        Assert.Equal(
+            Value(venue.OrderBook.Depth100), venue.VenuePorts.SellDepths.Row(2)[0] * Value(venue.VenuePorts.Spot),
             1e-6);
     }
 
@@ -52,13 +53,13 @@ public class BookSideTests
     {
         var p = Quiet with { RefillHalfLife = new(12), MakerLatency = new(0) };
         var (venue, harness) = Make(p);
-        harness.Set(venue.Ports.Sell, 1e6).Step().Set(venue.Ports.Sell, 0);
-        Assert.Equal(0, venue.Ports.SellDepths.Row(4)[0]);
+        harness.Set(venue.VenuePorts.Sell, 1e6).Step().Set(venue.VenuePorts.Sell, 0);
+        Assert.Equal(0, venue.VenuePorts.SellDepths.Row(4)[0]);
         Assert.Equal(12, Value(venue.OrderBook.TimeWithoutQuotes));
         foreach (var share in new[] { 0.5, 0.75, 0.875 })
         {
             harness.Step();
-            Assert.Equal(share * 12_500, venue.Ports.SellDepths.Row(4)[0], 1e-6);
+            Assert.Equal(share * 12_500, venue.VenuePorts.SellDepths.Row(4)[0], 1e-6);
             Assert.Equal(0, Value(venue.OrderBook.TimeWithoutQuotes));
         }
     }
@@ -71,24 +72,25 @@ public class BookSideTests
             var p = Shaped with { Levels = new(64), TickGrowth = new(0), DepthPower = new(power) };
             var (shape, first) = Make(p);
             var (levels, second) = Make(p with { Mode = BookMode.Levels });
-            first.Set(isSell ? shape.Ports.Sell : shape.Ports.Buy, isSell ? amount : amount * Price).Step();
-            second.Set(isSell ? levels.Ports.Sell : levels.Ports.Buy, isSell ? amount : amount * Price).Step();
+            first.Set(isSell ? shape.VenuePorts.Sell : shape.VenuePorts.Buy, isSell ? amount : amount * Price).Step();
+            second.Set(isSell ? levels.VenuePorts.Sell : levels.VenuePorts.Buy, isSell ? amount : amount * Price)
+                .Step();
             var sign = isSell ? 1 : -1;
             var better = sign * (isSell
-                ? Value(levels.Ports.AverageSellPrice) - Value(shape.Ports.AverageSellPrice)
-                : Value(levels.Ports.AverageBuyPrice) - Value(shape.Ports.AverageBuyPrice));
+                ? Value(levels.VenuePorts.AverageSellPrice) - Value(shape.VenuePorts.AverageSellPrice)
+                : Value(levels.VenuePorts.AverageBuyPrice) - Value(shape.VenuePorts.AverageBuyPrice));
             Assert.InRange(better, 0, 1.01e-4 * Price);
-            Assert.Equal(Value(levels.Ports.SoldBase), Value(shape.Ports.SoldBase), 1e-9 * amount);
+            Assert.Equal(Value(levels.VenuePorts.SoldBase), Value(shape.VenuePorts.SoldBase), 1e-9 * amount);
         }, iter: 100);
 
     [Fact]
     public void The_proceeds_of_a_sale_in_shape_mode_match_the_closed_form() => Gen.Double[1, 12_000].Sample(sell =>
     {
         var (venue, harness) = Make(Shaped);
-        harness.Set(venue.Ports.Sell, sell).Step();
+        harness.Set(venue.VenuePorts.Sell, sell).Step();
         var end = PriceRange * Math.Sqrt(sell / SideDepth);
         var proceeds = Price * (1 - 0.0001) * sell * (1 - end * 2 / 3);
-        Assert.Equal(proceeds, Value(venue.Ports.Proceeds), 1e-10 * proceeds);
+        Assert.Equal(proceeds, Value(venue.VenuePorts.Proceeds), 1e-10 * proceeds);
         Assert.Equal(sell, Value(venue.OrderBook.Bids.ConsumedDepth), 1e-9 * sell);
         Assert.Equal(0, Value(venue.OrderBook.Asks.ConsumedDepth));
     });
@@ -97,7 +99,7 @@ public class BookSideTests
     public void Consumed_depth_decays_at_the_refill_half_life()
     {
         var (venue, harness) = Make(Shaped with { RefillHalfLife = new(12) });
-        harness.Set(venue.Ports.Sell, 8000).Step().Set(venue.Ports.Sell, 0);
+        harness.Set(venue.VenuePorts.Sell, 8000).Step().Set(venue.VenuePorts.Sell, 0);
         foreach (var left in new[] { 4000.0, 2000, 1000 })
         {
             harness.Step();
@@ -105,7 +107,7 @@ public class BookSideTests
 
             // The best bid is at the distance where the cumulative depth equals the consumed depth.
             var bid = 1 - 0.0001 - PriceRange * Math.Sqrt(left / SideDepth) * (1 - 0.0001);
-            Assert.Equal(0.5 * Price * (bid + 1.0001), Value(venue.Ports.Spot), 1e-7);
+            Assert.Equal(0.5 * Price * (bid + 1.0001), Value(venue.VenuePorts.Spot), 1e-7);
         }
     }
 
@@ -113,15 +115,15 @@ public class BookSideTests
     public void Trading_the_published_depth_of_a_shape_moves_the_price_by_one_percent()
     {
         var (venue, harness) = Make(Shaped with { RefillHalfLife = new(86_400) });
-        harness.Set(venue.Ports.Sell, 500).Step().Set(venue.Ports.Sell, 0).Step();
-        var spot = Value(venue.Ports.Spot);
-        var sell = venue.Ports.SellDepths.Row(2)[0];
-        var buy = venue.Ports.BuyDepths.Row(2)[0];
-        harness.Set(venue.Ports.Sell, sell).Set(venue.Ports.Buy, 0).Step();
+        harness.Set(venue.VenuePorts.Sell, 500).Step().Set(venue.VenuePorts.Sell, 0).Step();
+        var spot = Value(venue.VenuePorts.Spot);
+        var sell = venue.VenuePorts.SellDepths.Row(2)[0];
+        var buy = venue.VenuePorts.BuyDepths.Row(2)[0];
+        harness.Set(venue.VenuePorts.Sell, sell).Set(venue.VenuePorts.Buy, 0).Step();
         var bid =
             Price * (1 - 0.0001) * (1 - PriceRange * Math.Sqrt(Value(venue.OrderBook.Bids.ConsumedDepth) / SideDepth));
         Assert.Equal(0.99 * spot, bid, 1e-5 * Price);
-        harness.Set(venue.Ports.Sell, 0).Set(venue.Ports.Buy, buy).Step();
+        harness.Set(venue.VenuePorts.Sell, 0).Set(venue.VenuePorts.Buy, buy).Step();
         var ask =
             Price * (1 + 0.0001) * (1 + PriceRange * Math.Sqrt(Value(venue.OrderBook.Asks.ConsumedDepth) / SideDepth));
         Assert.Equal(1.01 * spot, ask, 1e-5 * Price);
@@ -131,7 +133,7 @@ public class BookSideTests
     public void Stale_quotes_in_shape_mode_are_sniped_up_to_the_market_price()
     {
         var (venue, harness) = Make(Shaped with { MakerLatency = new(1200), HalfSpread = new(0) });
-        harness.Set(venue.Ports.MarketVolatility, 0).Set(venue.Ports.MarketPrice, 1.01 * Price).Step();
+        harness.Set(venue.VenuePorts.MarketVolatility, 0).Set(venue.VenuePorts.MarketPrice, 1.01 * Price).Step();
         var gap = Math.Log(1.01) * Math.Sqrt(100 * (1 - Math.Exp(-0.01)));
         var stalePrice = 1.01 * Price * Math.Exp(-gap);
         var end = (1.01 * Price / stalePrice - 1) / PriceRange;
@@ -149,10 +151,10 @@ public class BookSideTests
     {
         var (venue, harness) = Make(Shaped with { RefillHalfLife = new(12) });
         harness.Set(venue.OrderBook.SequencerIsUp, 0).Step();
-        Assert.Equal(0, Value(venue.Ports.ReserveBase) + Value(venue.Ports.ReserveQuote));
+        Assert.Equal(0, Value(venue.VenuePorts.ReserveBase) + Value(venue.VenuePorts.ReserveQuote));
         harness.Set(venue.OrderBook.SequencerIsUp, 1).Step();
         Assert.Equal(0.5 * SideDepth, Value(venue.OrderBook.Asks.ConsumedDepth), 1e-9);
-        Assert.Equal(0.5 * SideDepth, Value(venue.Ports.ReserveBase), 1e-9);
+        Assert.Equal(0.5 * SideDepth, Value(venue.VenuePorts.ReserveBase), 1e-9);
         Assert.Equal(0, Value(venue.OrderBook.TimeWithoutQuotes));
     }
 }

@@ -13,19 +13,19 @@ public class CircuitBreakerTests
         {
             Breaker = new() { BreakerThreshold = new(0.1), BreakerWindow = new(96), HaltTime = new(60) },
         });
-        harness.Step(10).Set(venue.Ports.MarketPrice, Price * 0.8).Step();
-        Assert.Equal(1, Value(venue.Ports.IsUp));
-        harness.Set(venue.Ports.Sell, 10);
+        harness.Step(10).Set(venue.VenuePorts.MarketPrice, Price * 0.8).Step();
+        Assert.Equal(1, Value(venue.VenuePorts.IsUp));
+        harness.Set(venue.VenuePorts.Sell, 10);
         for (var tick = 0; tick < 5; tick++)
         {
             harness.Step();
-            Assert.Equal(0, Value(venue.Ports.IsUp));
-            Assert.Equal(0, Value(venue.Ports.SoldBase));
+            Assert.Equal(0, Value(venue.VenuePorts.IsUp));
+            Assert.Equal(0, Value(venue.VenuePorts.SoldBase));
         }
 
         harness.Step(3);
-        Assert.Equal(1, Value(venue.Ports.IsUp));
-        Assert.Equal(10, Value(venue.Ports.SoldBase));
+        Assert.Equal(1, Value(venue.VenuePorts.IsUp));
+        Assert.Equal(10, Value(venue.VenuePorts.SoldBase));
     }
 
     [Fact]
@@ -37,8 +37,8 @@ public class CircuitBreakerTests
         });
         harness.Step(300, tick =>
         {
-            harness.Set(venue.Ports.MarketPrice, Price * Math.Exp(-0.005 * tick));
-            Assert.Equal(1, Value(venue.Ports.IsUp));
+            harness.Set(venue.VenuePorts.MarketPrice, Price * Math.Exp(-0.005 * tick));
+            Assert.Equal(1, Value(venue.VenuePorts.IsUp));
         });
     }
 
@@ -55,7 +55,7 @@ public class CircuitBreakerTests
         });
         for (var tick = 1; tick <= 4; tick++)
         {
-            harness.Set(venue.Ports.MarketPrice, Price * Math.Exp(0.03 * tick)).Step();
+            harness.Set(venue.VenuePorts.MarketPrice, Price * Math.Exp(0.03 * tick)).Step();
         }
 
         Assert.Equal(halts, Value(venue.LiquidityPool.CircuitBreaker.HaltTimeRemaining) > 0);
@@ -88,20 +88,21 @@ public class CircuitBreakerTests
                 isHalted = !isHalted && Math.Abs(Math.Log(host.Price / last[0])) > Threshold;
                 last = wasHalted || isHalted
                     ? [.. Enumerable.Repeat(host.Price, window)] : [.. last.Skip(1), host.Price];
-                Assert.Equal(isHalted, Value(host.Breaker.HaltTimeRemaining) > 0);
+                Assert.Equal(isHalted, Value(host.CircuitBreaker.HaltTimeRemaining) > 0);
             }
         });
 
     private sealed class BreakerHost(CircuitBreakerParameters p) : Component
     {
-        public CircuitBreaker Breaker { get; } = new(p);
+        public CircuitBreaker CircuitBreaker { get; } = new(p);
 
         public double Price { get; set; } = 2000;
 
-        protected override void Start(in Tick tick, int i) => Breaker.Start(i, Price);
+        protected override void Start(in Tick tick, int i) => CircuitBreaker.Start(i, Price);
 
-        protected override void BeginTick(in Tick tick) => Breaker.Begin(tick);
+        protected override void BeginTick(in Tick tick) => CircuitBreaker.Begin(tick);
 
-        protected override void Step(in Tick tick, int i) => Breaker.Observe(tick, i, Price, Price, Vec.Zero < 1);
+        protected override void Step(in Tick tick, int i) =>
+            CircuitBreaker.Observe(tick, i, Price, Price, Vec.Zero < 1);
     }
 }

@@ -21,9 +21,9 @@ public class EffectiveSpreadsTests
             harness.Step();
         }
 
-        Assert.Equal(4 / 12_000.0, Value(host.SpreadsPaid.EffectiveHalfSpreadSmall), 1e-15);
-        Assert.Equal(20 / 10_001.0, Value(host.SpreadsPaid.EffectiveHalfSpreadMedium), 1e-15);
-        Assert.Equal(1000 / 250_000.0, Value(host.SpreadsPaid.EffectiveHalfSpreadLarge), 1e-15);
+        Assert.Equal(4 / 12_000.0, Value(host.EffectiveSpreads.EffectiveHalfSpreadSmall), 1e-15);
+        Assert.Equal(20 / 10_001.0, Value(host.EffectiveSpreads.EffectiveHalfSpreadMedium), 1e-15);
+        Assert.Equal(1000 / 250_000.0, Value(host.EffectiveSpreads.EffectiveHalfSpreadLarge), 1e-15);
     }
 
     [Fact]
@@ -31,7 +31,7 @@ public class EffectiveSpreadsTests
     {
         var (venue, harness) = Make(Quiet);
         double[] orderSizes = [2, 50, 2000];
-        harness.Step(30, tick => harness.Set(venue.Ports.Sell, orderSizes[tick % 3]));
+        harness.Step(30, tick => harness.Set(venue.VenuePorts.Sell, orderSizes[tick % 3]));
         var small = Value(venue.OrderBook.EffectiveSpreads.EffectiveHalfSpreadSmall);
         var medium =
             Value(venue.OrderBook.EffectiveSpreads.EffectiveHalfSpreadMedium);
@@ -41,12 +41,12 @@ public class EffectiveSpreadsTests
 
     private sealed class SpreadsHost : Component
     {
-        public EffectiveSpreads SpreadsPaid { get; } = new(new OrderBookVenue.Parameters());
+        public EffectiveSpreads EffectiveSpreads { get; } = new(new OrderBookVenue.Parameters());
 
         public double Value { get; set; }
 
         public double Cost { get; set; }
 
-        protected override void Step(in Tick tick, int i) => SpreadsPaid.Add(i, Value, Cost);
+        protected override void Step(in Tick tick, int i) => EffectiveSpreads.Add(i, Value, Cost);
     }
 }

@@ -10,11 +10,11 @@ public class IPoolCurveTests
     public void A_small_order_is_paid_at_the_marginal_price_less_the_fee(string curve)
     {
         var (venue, harness) = Make(curve, new() { Arbitrage = false });
-        var start = Value(venue.Ports.Spot);
-        harness.Set(venue.Ports.Sell, 1e-3).Step();
-        Assert.Equal(start * 0.997, Value(venue.Ports.AverageSellPrice), 1e-6 * start);
-        harness.Set(venue.Ports.Sell, 0).Set(venue.Ports.Buy, 1).Step();
-        Assert.Equal(start / 0.997, Value(venue.Ports.AverageBuyPrice), 1e-6 * start);
+        var start = Value(venue.VenuePorts.Spot);
+        harness.Set(venue.VenuePorts.Sell, 1e-3).Step();
+        Assert.Equal(start * 0.997, Value(venue.VenuePorts.AverageSellPrice), 1e-6 * start);
+        harness.Set(venue.VenuePorts.Sell, 0).Set(venue.VenuePorts.Buy, 1).Step();
+        Assert.Equal(start / 0.997, Value(venue.VenuePorts.AverageBuyPrice), 1e-6 * start);
     }
 
     [Theory]
@@ -25,8 +25,8 @@ public class IPoolCurveTests
             (double Average, double Spot) Sold(double amount)
             {
                 var (venue, harness) = Make(curve, new() { Arbitrage = false });
-                harness.Set(venue.Ports.Sell, amount).Step();
-                return (Value(venue.Ports.Proceeds) / amount, Value(venue.Ports.Spot));
+                harness.Set(venue.VenuePorts.Sell, amount).Step();
+                return (Value(venue.VenuePorts.Proceeds) / amount, Value(venue.VenuePorts.Spot));
             }
 
             var small = Sold(sell);
@@ -42,9 +42,9 @@ public class IPoolCurveTests
             (double Average, double Spot, double Fees) Run(double scale)
             {
                 var (venue, harness) = Make(curve, new() { Liquidity = new(1e8 * scale) });
-                harness.Set(venue.Ports.Sell, sell * scale).Set(venue.Ports.MarketPrice, Price * move).Step();
-                return (Value(venue.Ports.AverageSellPrice), Value(venue.Ports.Spot),
-                    Value(venue.Ports.Fees) / scale);
+                harness.Set(venue.VenuePorts.Sell, sell * scale).Set(venue.VenuePorts.MarketPrice, Price * move).Step();
+                return (Value(venue.VenuePorts.AverageSellPrice), Value(venue.VenuePorts.Spot),
+                    Value(venue.VenuePorts.Fees) / scale);
             }
 
             var one = Run(1);
@@ -62,11 +62,11 @@ public class IPoolCurveTests
             double[] Run(double scale)
             {
                 var (venue, harness) = Make(curve, new() { Liquidity = new(1e8 * scale) }, price: Price * scale);
-                harness.Set(venue.Ports.Sell, sell).Set(venue.Ports.MarketPrice, Price * scale * move).Step();
-                return [.. new Lane[] { venue.Ports.Proceeds, venue.Ports.Spot, venue.Ports.ReserveQuote,
+                harness.Set(venue.VenuePorts.Sell, sell).Set(venue.VenuePorts.MarketPrice, Price * scale * move).Step();
+                return [.. new Lane[] { venue.VenuePorts.Proceeds, venue.VenuePorts.Spot, venue.VenuePorts.ReserveQuote,
                     venue.Pool().Tvl,
                     venue.Pool().LossVersusRebalancing }.Select(l => Value(l) / scale),
-                        Value(venue.Ports.ReserveBase)];
+                        Value(venue.VenuePorts.ReserveBase)];
             }
 
             foreach (var (one, other) in Run(1).Zip(Run(factor)))
@@ -81,9 +81,9 @@ public class IPoolCurveTests
         Gen.Double[1, 5000].Sample(sell =>
         {
             var (venue, harness) = Make(curve, new() { Arbitrage = false });
-            harness.Set(venue.Ports.Sell, sell).Step();
-            harness.Set(venue.Ports.Sell, 0).Set(venue.Ports.Buy, Value(venue.Ports.Proceeds)).Step();
-            Assert.InRange(Value(venue.Ports.BoughtBase) / sell, 0.9, 0.997);
+            harness.Set(venue.VenuePorts.Sell, sell).Step();
+            harness.Set(venue.VenuePorts.Sell, 0).Set(venue.VenuePorts.Buy, Value(venue.VenuePorts.Proceeds)).Step();
+            Assert.InRange(Value(venue.VenuePorts.BoughtBase) / sell, 0.9, 0.997);
         });
 
     /// <summary>
@@ -98,12 +98,13 @@ public class IPoolCurveTests
         double[] AfterTradesOfOthers(double amount)
         {
             var (venue, harness) = Make(curve, new());
-            harness.Set(venue.Ports.MarketPrice, 1.02 * Price).Step().Set(venue.Ports.Sell, amount);
-            venue.Ports.Sell.Span[0] = 0;
-            harness.Step(3).Set(venue.Ports.Sell, 0).Set(venue.Ports.Buy, amount * Price);
-            venue.Ports.Buy.Span[0] = 0;
+            harness.Set(venue.VenuePorts.MarketPrice, 1.02 * Price).Step().Set(venue.VenuePorts.Sell, amount);
+            venue.VenuePorts.Sell.Span[0] = 0;
+            harness.Step(3).Set(venue.VenuePorts.Sell, 0).Set(venue.VenuePorts.Buy, amount * Price);
+            venue.VenuePorts.Buy.Span[0] = 0;
             harness.Step(3);
-            return [Value(venue.Ports.ReserveBase), Value(venue.Ports.ReserveQuote), Value(venue.Ports.Spot)];
+            return [Value(venue.VenuePorts.ReserveBase), Value(venue.VenuePorts.ReserveQuote),
+                Value(venue.VenuePorts.Spot)];
         }
     }
 
@@ -113,9 +114,9 @@ public class IPoolCurveTests
     public void No_trade_can_empty_a_reserve(string curve)
     {
         var (venue, harness) = Make(curve, Quiet with { Fee = new(0), Arbitrage = false });
-        harness.Set(venue.Ports.Buy, 1e30).Step();
-        Assert.True(Value(venue.Ports.ReserveBase) > 0 && double.IsFinite(Value(venue.Ports.Spot)));
-        harness.Set(venue.Ports.Buy, 0).Set(venue.Ports.Sell, 1e30).Step();
-        Assert.True(Value(venue.Ports.ReserveQuote) > 0 && Value(venue.Ports.Spot) > 0);
+        harness.Set(venue.VenuePorts.Buy, 1e30).Step();
+        Assert.True(Value(venue.VenuePorts.ReserveBase) > 0 && double.IsFinite(Value(venue.VenuePorts.Spot)));
+        harness.Set(venue.VenuePorts.Buy, 0).Set(venue.VenuePorts.Sell, 1e30).Step();
+        Assert.True(Value(venue.VenuePorts.ReserveQuote) > 0 && Value(venue.VenuePorts.Spot) > 0);
     }
 }

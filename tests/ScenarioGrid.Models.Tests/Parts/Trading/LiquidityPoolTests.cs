@@ -18,28 +18,30 @@ public class LiquidityPoolTests
                 {
                     Turnover = new(50), FeeVolatilityGain = new(2), Breaker = new() { BreakerThreshold = new(0.3) },
                 });
-                var x = Value(venue.Ports.ReserveBase);
-                var y = Value(venue.Ports.ReserveQuote);
+                var x = Value(venue.VenuePorts.ReserveBase);
+                var y = Value(venue.VenuePorts.ReserveQuote);
                 for (var tick = 0; tick < 10; tick++)
                 {
-                    harness.Set(venue.Ports.Sell, tick == 3 ? sell : 0);
-                    harness.Set(venue.Ports.Buy, tick is 3 or 5 ? buy : 0);
-                    harness.Set(venue.Ports.LiquidityMultiple, tick > 4 ? multiple : 1);
-                    harness.Set(venue.Ports.MarketPrice, tick > 6 ? Price * move : Price).Step();
-                    var x2 = Value(venue.Ports.ReserveBase);
-                    var y2 = Value(venue.Ports.ReserveQuote);
+                    harness.Set(venue.VenuePorts.Sell, tick == 3 ? sell : 0);
+                    harness.Set(venue.VenuePorts.Buy, tick is 3 or 5 ? buy : 0);
+                    harness.Set(venue.VenuePorts.LiquidityMultiple, tick > 4 ? multiple : 1);
+                    harness.Set(venue.VenuePorts.MarketPrice, tick > 6 ? Price * move : Price).Step();
+                    var x2 = Value(venue.VenuePorts.ReserveBase);
+                    var y2 = Value(venue.VenuePorts.ReserveQuote);
                     var (moreBase, moreQuote) = venue is ConcentratedLiquidityVenue c
                         ? (Value(c.RecentredBase), Value(c.RecentredQuote)) : (0, 0);
-                    AssertFlowsBalance(x, x2, Value(venue.Ports.BaseIn) + moreBase, Value(venue.Ports.BaseOut));
-                    AssertFlowsBalance(y, y2, Value(venue.Ports.QuoteIn) + moreQuote, Value(venue.Ports.QuoteOut));
+                    AssertFlowsBalance(
+                        x, x2, Value(venue.VenuePorts.BaseIn) + moreBase, Value(venue.VenuePorts.BaseOut));
+                    AssertFlowsBalance(
+                        y, y2, Value(venue.VenuePorts.QuoteIn) + moreQuote, Value(venue.VenuePorts.QuoteOut));
                     x = x2;
                     y = y2;
 
                     // Only a concentrated-liquidity pool can run out of one of its coins.
                     Assert.True(x >= 0 && y >= 0 && x + y > 0 && double.IsFinite(x + y));
                     Assert.True(venue is ConcentratedLiquidityVenue || (x > 0 && y > 0));
-                    Assert.InRange(Value(venue.Ports.SoldBase), 0, sell);
-                    Assert.InRange(Value(venue.Ports.SpentQuote), 0, buy);
+                    Assert.InRange(Value(venue.VenuePorts.SoldBase), 0, sell);
+                    Assert.InRange(Value(venue.VenuePorts.SpentQuote), 0, buy);
                 }
             }, iter: 200);
 
@@ -49,11 +51,11 @@ public class LiquidityPoolTests
         (curve is "constant-product" or "weighted" ? Gen.Double[0.2, 5] : Gen.Double[0.85, 1.17]).Sample(move =>
         {
             var (venue, harness) = Make(curve, new());
-            harness.Set(venue.Ports.MarketPrice, Price * move).Step();
+            harness.Set(venue.VenuePorts.MarketPrice, Price * move).Step();
 
             // A fee that stays in the pool moves the price back slightly, especially when one coin is scarce.
             var slack = curve is "stableswap" or "basket" ? 1e-2 : 1e-3;
-            Assert.InRange(Value(venue.Ports.Spot) / (Price * move), 0.997 - slack, 1 / 0.997 + slack);
+            Assert.InRange(Value(venue.VenuePorts.Spot) / (Price * move), 0.997 - slack, 1 / 0.997 + slack);
             Assert.InRange(Value(venue.Pool().MispricingMax), 0, slack - Math.Log(0.997));
             Assert.True(Value(venue.Pool().LossVersusRebalancing) >= -1e-6);
         });
@@ -63,8 +65,8 @@ public class LiquidityPoolTests
     public void Arbitrage_happens_only_if_it_covers_its_gas(string curve)
     {
         var (first, run) = Make(curve, new());
-        run.Set(first.Ports.MarketPrice, Price * 1.01).Step();
-        var profit = Value(first.Pool().LossVersusRebalancing) - Value(first.Ports.Fees);
+        run.Set(first.VenuePorts.MarketPrice, Price * 1.01).Step();
+        var profit = Value(first.Pool().LossVersusRebalancing) - Value(first.VenuePorts.Fees);
         Assert.True(profit > 0);
         if (curve == "constant-product")
         {
@@ -74,12 +76,12 @@ public class LiquidityPoolTests
         foreach (var (gas, acts) in new[] { (profit * 0.999, true), (profit * 1.001, false) })
         {
             var (venue, harness) = Make(curve, new());
-            var before = Value(venue.Ports.Spot);
+            var before = Value(venue.VenuePorts.Spot);
             harness.Set(venue.Pool().GasCost.NativePrice, 3000);
             harness.Set(venue.Pool().GasCost.GasPrice, gas / 3000 / 120_000 * 1e9);
-            harness.Set(venue.Ports.MarketPrice, Price * 1.01).Step();
-            Assert.Equal(acts, Value(venue.Ports.Spot) > before * 1.001);
-            Assert.Equal(!acts, Value(venue.Ports.Spot) == before);
+            harness.Set(venue.VenuePorts.MarketPrice, Price * 1.01).Step();
+            Assert.Equal(acts, Value(venue.VenuePorts.Spot) > before * 1.001);
+            Assert.Equal(!acts, Value(venue.VenuePorts.Spot) == before);
         }
     }
 
@@ -88,12 +90,13 @@ public class LiquidityPoolTests
     public void Nothing_trades_while_the_chain_is_down(string curve)
     {
         var (venue, harness) = Make(curve, new() { Turnover = new(50) });
-        var spot = Value(venue.Ports.Spot);
-        harness.Set(venue.Ports.ChainIsUp, 0).Set(venue.Ports.MarketPrice, 1000);
-        harness.Set(venue.Ports.Sell, 5).Set(venue.Ports.Buy, 5).Step(5);
-        Assert.Equal(spot, Value(venue.Ports.Spot));
-        Assert.Equal(0, Value(venue.Ports.IsUp) + Value(venue.Ports.SoldBase) + Value(venue.Ports.SpentQuote)
-            + Value(venue.Ports.Volume));
+        var spot = Value(venue.VenuePorts.Spot);
+        harness.Set(venue.VenuePorts.ChainIsUp, 0).Set(venue.VenuePorts.MarketPrice, 1000);
+        harness.Set(venue.VenuePorts.Sell, 5).Set(venue.VenuePorts.Buy, 5).Step(5);
+        Assert.Equal(spot, Value(venue.VenuePorts.Spot));
+        Assert.Equal(
+            0, Value(venue.VenuePorts.IsUp) + Value(venue.VenuePorts.SoldBase) + Value(venue.VenuePorts.SpentQuote)
+            + Value(venue.VenuePorts.Volume));
     }
 
     [Theory]
@@ -101,40 +104,40 @@ public class LiquidityPoolTests
     public void The_outflow_limit_caps_the_output_of_a_tick(string curve) => Gen.Double[0.001, 0.999].Sample(limit =>
     {
         var (venue, harness) = Make(curve, new() { Arbitrage = false, OutflowLimit = new(limit) });
-        var quote = Value(venue.Ports.ReserveQuote);
+        var quote = Value(venue.VenuePorts.ReserveQuote);
 
         // Stableswap pools deduct their fee from the output.
         var paid = curve is "stableswap" or "basket" ? 0.997 * limit : limit;
-        harness.Set(venue.Ports.Sell, 1e9).Step();
-        Assert.Equal(paid, Value(venue.Ports.Proceeds) / quote, 1e-9 * paid);
-        harness.Set(venue.Ports.Sell, 0).Set(venue.Ports.Buy, 1e18);
-        var baseReserve = Value(venue.Ports.ReserveBase);
+        harness.Set(venue.VenuePorts.Sell, 1e9).Step();
+        Assert.Equal(paid, Value(venue.VenuePorts.Proceeds) / quote, 1e-9 * paid);
+        harness.Set(venue.VenuePorts.Sell, 0).Set(venue.VenuePorts.Buy, 1e18);
+        var baseReserve = Value(venue.VenuePorts.ReserveBase);
         harness.Step();
-        Assert.Equal(paid, Value(venue.Ports.BoughtBase) / baseReserve, 1e-9 * paid);
+        Assert.Equal(paid, Value(venue.VenuePorts.BoughtBase) / baseReserve, 1e-9 * paid);
     });
 
     [Fact]
     public void Arbitrage_timing_determines_whether_price_impact_lasts_until_the_next_tick()
     {
         var (within, first) = Make(Quiet);
-        first.Set(within.Ports.Sell, 1000).Step();
-        Assert.InRange(Value(within.Ports.Spot) / Price, 0.996, 1);
+        first.Set(within.VenuePorts.Sell, 1000).Step();
+        Assert.InRange(Value(within.VenuePorts.Spot) / Price, 0.996, 1);
         var (next, second) = Make(Quiet with { ArbitrageTiming = ArbitrageTiming.NextTick });
-        second.Set(next.Ports.Sell, 1000).Step();
-        Assert.True(Value(next.Ports.Spot) < 0.93 * Price);
-        second.Set(next.Ports.Sell, 0).Step();
-        Assert.InRange(Value(next.Ports.Spot) / Price, 0.996, 1);
+        second.Set(next.VenuePorts.Sell, 1000).Step();
+        Assert.True(Value(next.VenuePorts.Spot) < 0.93 * Price);
+        second.Set(next.VenuePorts.Sell, 0).Step();
+        Assert.InRange(Value(next.VenuePorts.Spot) / Price, 0.996, 1);
     }
 
     [Fact]
     public void Fee_income_is_the_fee_rate_times_the_volume_of_noise_traders()
     {
         var (venue, harness) = Make(new() { Arbitrage = false, Providers = new() { LiquiditySpeed = new(0) } }, 64);
-        harness.Set(venue.Ports.MarketVolatility, 0.93).Step();
+        harness.Set(venue.VenuePorts.MarketVolatility, 0.93).Step();
         for (var path = 0; path < 64; path++)
         {
-            var volume = venue.Ports.Volume.Span[path];
-            Assert.Equal(0.003 * volume, venue.Ports.Fees.Span[path], 0.003 * (0.005 * volume) + 1e-9);
+            var volume = venue.VenuePorts.Volume.Span[path];
+            Assert.Equal(0.003 * volume, venue.VenuePorts.Fees.Span[path], 0.003 * (0.005 * volume) + 1e-9);
         }
     }
 
@@ -142,9 +145,9 @@ public class LiquidityPoolTests
     public void The_fee_rises_with_volatility_up_to_its_limit()
     {
         var (venue, harness) = Make(Quiet with { FeeVolatilityGain = new(10), FeeMax = new(0.01) });
-        harness.Set(venue.Ports.MarketVolatility, 0.5).Step();
+        harness.Set(venue.VenuePorts.MarketVolatility, 0.5).Step();
         Assert.Equal(0.003 + 10 * 0.5 * Math.Sqrt(12 / Tick.SecondsPerYear), Value(venue.LiquidityPool.Fee), 1e-15);
-        harness.Set(venue.Ports.MarketVolatility, 5).Step();
+        harness.Set(venue.VenuePorts.MarketVolatility, 5).Step();
         Assert.Equal(0.01, Value(venue.LiquidityPool.Fee));
     }
 }

@@ -9,10 +9,10 @@ public class LiquidityProvidersTests
     public void Liquidity_follows_the_multiplier_without_changing_the_price(string curve)
     {
         var (venue, harness) = Make(curve, new());
-        harness.Set(venue.Ports.LiquidityMultiple, 0.02).Step();
+        harness.Set(venue.VenuePorts.LiquidityMultiple, 0.02).Step();
         Assert.Equal(2e6, Value(venue.Pool().Tvl), 1e-6);
-        Assert.Equal(Price, Value(venue.Ports.Spot), 1e-9);
-        harness.Set(venue.Ports.LiquidityMultiple, 0).Step().Set(venue.Ports.LiquidityMultiple, 1).Step();
+        Assert.Equal(Price, Value(venue.VenuePorts.Spot), 1e-9);
+        harness.Set(venue.VenuePorts.LiquidityMultiple, 0).Step().Set(venue.VenuePorts.LiquidityMultiple, 1).Step();
         Assert.Equal(1e8, Value(venue.Pool().Tvl), 1e-3);
     }
 
@@ -22,7 +22,7 @@ public class LiquidityProvidersTests
         // With no fees and a loss of 8 % per year, the yield is 16 % below the hurdle rate. So liquidity changes at 0.3
         // per day times tanh(-2).
         var (venue, harness) = Make(new() { Turnover = new(0) }, seconds: 86_400);
-        harness.Set(venue.Ports.MarketVolatility, 0.8).Step();
+        harness.Set(venue.VenuePorts.MarketVolatility, 0.8).Step();
         Assert.Equal(1e8 * Math.Exp(0.3 * Math.Tanh(-2)), Value(venue.LiquidityPool.Tvl), 1);
     }
 
@@ -32,7 +32,7 @@ public class LiquidityProvidersTests
         // The initial fee yield is the turnover of 36.5 per year times the fee of 30 bps.
         var (venue, harness) = Make(new() { Turnover = new(36.5), Providers = new() { YieldMemory = new(120) } });
         Assert.Equal(0.1095, Value(venue.LiquidityPool.LiquidityProviders.FeeYield), 1e-12);
-        harness.Set(venue.Ports.ChainIsUp, 0).Step(10);
+        harness.Set(venue.VenuePorts.ChainIsUp, 0).Step(10);
         Assert.Equal(0.1095 / 2, Value(venue.LiquidityPool.LiquidityProviders.FeeYield), 1e-12);
     }
 
@@ -44,10 +44,10 @@ public class LiquidityProvidersTests
         var moved = Math.Max(flow, -0.95e8);
         Assert.Equal(moved, Value(venue.LiquidityPool.LiquidityProviders.LiquidityMoved), 1e-6);
         Assert.Equal(1e8 + moved, Value(venue.LiquidityPool.Tvl), 1e-6);
-        Assert.Equal(Price, Value(venue.Ports.Spot), 1e-9);
-        Assert.Equal(moved / 2 / Price, Value(venue.Ports.BaseIn) - Value(venue.Ports.BaseOut), 1e-6);
-        Assert.Equal(moved / 2, Value(venue.Ports.QuoteIn) - Value(venue.Ports.QuoteOut), 1e-6);
-        harness.Set(venue.Ports.ChainIsUp, 0).Step();
+        Assert.Equal(Price, Value(venue.VenuePorts.Spot), 1e-9);
+        Assert.Equal(moved / 2 / Price, Value(venue.VenuePorts.BaseIn) - Value(venue.VenuePorts.BaseOut), 1e-6);
+        Assert.Equal(moved / 2, Value(venue.VenuePorts.QuoteIn) - Value(venue.VenuePorts.QuoteOut), 1e-6);
+        harness.Set(venue.VenuePorts.ChainIsUp, 0).Step();
         Assert.Equal(0, Value(venue.LiquidityPool.LiquidityProviders.LiquidityMoved));
         Assert.Equal(1e8 + moved, Value(venue.LiquidityPool.Tvl), 1e-6);
     });

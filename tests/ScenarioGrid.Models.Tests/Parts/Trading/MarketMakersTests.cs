@@ -34,13 +34,13 @@ public class MarketMakersTests
     public void Makers_withdraw_fast_and_come_back_slowly()
     {
         var (venue, harness) = Make(Quiet with { RefillHalfLife = new(0.01) }, seconds: 600);
-        harness.Set(venue.Ports.LiquidityMultiple, 0.02).Step(6);
+        harness.Set(venue.VenuePorts.LiquidityMultiple, 0.02).Step(6);
         Assert.Equal(Math.Exp(Math.Log(0.02) * (1 - Math.Exp(-6))), Value(venue.OrderBook.MarketMakers.DepthMultiple),
             1e-9);
         var low = Value(venue.OrderBook.MarketMakers.DepthMultiple);
-        harness.Set(venue.Ports.LiquidityMultiple, 1).Step(6);
+        harness.Set(venue.VenuePorts.LiquidityMultiple, 1).Step(6);
         Assert.Equal(Math.Exp(Math.Log(low) * Math.Exp(-0.5)), Value(venue.OrderBook.MarketMakers.DepthMultiple), 1e-9);
-        Assert.Equal(Value(venue.OrderBook.MarketMakers.DepthMultiple) * 12_500, venue.Ports.SellDepths.Row(4)[0],
+        Assert.Equal(Value(venue.OrderBook.MarketMakers.DepthMultiple) * 12_500, venue.VenuePorts.SellDepths.Row(4)[0],
             1);
     }
 
@@ -48,10 +48,10 @@ public class MarketMakersTests
     public void The_withdrawal_loop_gain_is_positive_only_with_on_chain_price_discovery()
     {
         var (venue, harness) = Make(Quiet with { WithdrawalByDrawdown = new(2) });
-        harness.Set(venue.Ports.Sell, 1000).Step();
+        harness.Set(venue.VenuePorts.Sell, 1000).Step();
         Assert.Equal(0, Value(venue.OrderBook.MarketMakers.FlightGain));
         harness.Set(venue.OrderBook.MarketMakers.OnChainShare, 0.5).Step();
-        Assert.Equal(2 * 0.5 * Value(venue.Ports.Slippage), Value(venue.OrderBook.MarketMakers.FlightGain), 1e-12);
+        Assert.Equal(2 * 0.5 * Value(venue.VenuePorts.Slippage), Value(venue.OrderBook.MarketMakers.FlightGain), 1e-12);
         Assert.True(Value(venue.OrderBook.MarketMakers.FlightGain) > 0);
     }
 
@@ -60,7 +60,7 @@ public class MarketMakersTests
     {
         var p = Quiet with { WithdrawalRate = new(1e6), ReturnRate = new(1e6), WithdrawalByDrawdown = new(2) };
         var (venue, harness) = Make(p, seconds: 3600);
-        harness.Set(venue.Ports.MarketPrice, 0.8 * Price).Step(20);
+        harness.Set(venue.VenuePorts.MarketPrice, 0.8 * Price).Step(20);
         Assert.Equal(Math.Exp(-2 * 0.2), Value(venue.OrderBook.MarketMakers.DepthMultiple), 1e-9);
         harness.Step(6);
         Assert.Equal(1, Value(venue.OrderBook.MarketMakers.DepthMultiple), 1e-9);
@@ -80,11 +80,11 @@ public class MarketMakersTests
             TickSize = new(0.00001), TickGrowth = new(0), WithdrawalByDrawdown = new(0),
         };
         var (venue, harness) = Make(p, Paths, Tick);
-        harness.Set(venue.Ports.MarketVolatility, 0);
+        harness.Set(venue.VenuePorts.MarketVolatility, 0);
         var stdDev = Sigma * Math.Sqrt(Tick / ScenarioGrid.Kernel.Components.Tick.SecondsPerYear);
         for (var i = 0; i < harness.Tick.Vectors; i++)
         {
-            venue.Ports.MarketPrice[i] = Price * LaneMath.Exp(stdDev * harness.Tick.Normal(99, i));
+            venue.VenuePorts.MarketPrice[i] = Price * LaneMath.Exp(stdDev * harness.Tick.Normal(99, i));
         }
 
         harness.Step();
@@ -106,11 +106,11 @@ public class MarketMakersTests
     public void The_reference_price_of_market_makers_lags_by_their_latency()
     {
         var (venue, harness) = Make(Quiet with { MakerLatency = new(60) });
-        harness.Set(venue.Ports.MarketPrice, 1.01 * Price).Step();
+        harness.Set(venue.VenuePorts.MarketPrice, 1.01 * Price).Step();
         Assert.Equal(Math.Log(1.01) * Math.Exp(-12.0 / 60),
             Math.Log(1.01 * Price / Value(venue.OrderBook.MarketMakers.Anchor)), 1e-12);
         harness.Step(200);
-        Assert.Equal(1.01 * Price, Value(venue.Ports.Spot), 1e-6);
+        Assert.Equal(1.01 * Price, Value(venue.VenuePorts.Spot), 1e-6);
     }
 
     [Fact]
@@ -119,9 +119,9 @@ public class MarketMakersTests
         (double Loss, double Slippage) Run(double delay)
         {
             var (venue, harness) = Make(Quiet with { TakerFee = new(0.0001) });
-            harness.Set(venue.OrderBook.MarketMakers.GatewayDelay, delay).Set(venue.Ports.Sell, 1);
-            harness.Step(50, tick => harness.Set(venue.Ports.MarketPrice, Price * (tick % 2 == 0 ? 1.003 : 1)));
-            return (Value(venue.OrderBook.MakerLoss), Value(venue.Ports.Slippage));
+            harness.Set(venue.OrderBook.MarketMakers.GatewayDelay, delay).Set(venue.VenuePorts.Sell, 1);
+            harness.Step(50, tick => harness.Set(venue.VenuePorts.MarketPrice, Price * (tick % 2 == 0 ? 1.003 : 1)));
+            return (Value(venue.OrderBook.MakerLoss), Value(venue.VenuePorts.Slippage));
         }
 
         var fast = Run(0);

@@ -20,9 +20,9 @@ public partial class NoiseTradersTests
             var (venue, harness) = Make(
                 new() { Arbitrage = false, Providers = new() { LiquiditySpeed = new(0) }, Turnover = new(36.5) },
                 10_000, 600);
-            harness.Set(venue.Ports.MarketVolatility, volatility).Step();
-            AssertMean(multiple * 36.5 * 1e8 * 600 / Tick.SecondsPerYear, venue.Ports.Volume.Span.ToArray());
-            AssertMean(0, venue.Ports.NetFlow.Span.ToArray(), 100);
+            harness.Set(venue.VenuePorts.MarketVolatility, volatility).Step();
+            AssertMean(multiple * 36.5 * 1e8 * 600 / Tick.SecondsPerYear, venue.VenuePorts.Volume.Span.ToArray());
+            AssertMean(0, venue.VenuePorts.NetFlow.Span.ToArray(), 100);
         }
     }
 
@@ -91,7 +91,7 @@ public partial class NoiseTradersTests
         double At(int hour)
         {
             harness.Step(hour + 1 - harness.Ticks);
-            return venue.Ports.Volume.Span.ToArray().Average();
+            return venue.VenuePorts.Volume.Span.ToArray().Average();
         }
 
         Assert.Equal(1 / 3.0, At(4) / At(16), 0.03);
@@ -100,14 +100,14 @@ public partial class NoiseTradersTests
     /// <summary>Returns each path's total volume over several ticks, after a warm-up for the self-excitation.</summary>
     private static double[] Volumes(Venue venue, Harness harness)
     {
-        harness.Set(venue.Ports.MarketVolatility, 0.93).Step(10);
+        harness.Set(venue.VenuePorts.MarketVolatility, 0.93).Step(10);
         var volumes = new double[harness.Paths];
         for (var tick = 0; tick < Ticks; tick++)
         {
             harness.Step();
             for (var path = 0; path < volumes.Length; path++)
             {
-                volumes[path] += venue.Ports.Volume.Span[path];
+                volumes[path] += venue.VenuePorts.Volume.Span[path];
             }
         }
 

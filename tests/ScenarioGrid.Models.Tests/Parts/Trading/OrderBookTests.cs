@@ -15,7 +15,7 @@ public class OrderBookTests
         foreach (var (matching, isSniped) in new[] { (Matching.PriceTime, true), (Matching.Batch, false) })
         {
             var (venue, harness) = Make(Quiet with { Matching = matching, MakerLatency = new(12) });
-            harness.Set(venue.Ports.MarketPrice, 1.05 * Price).Step();
+            harness.Set(venue.VenuePorts.MarketPrice, 1.05 * Price).Step();
             Assert.Equal(isSniped, Value(venue.OrderBook.MakerLoss) > 0);
         }
     }
@@ -25,10 +25,10 @@ public class OrderBookTests
     {
         var (continuous, first) = Make(Quiet);
         var (batch, second) = Make(Batched);
-        first.Set(continuous.Ports.Sell, 3000).Step();
-        second.Set(batch.Ports.Sell, 3000).Step();
-        Assert.Equal(Value(continuous.Ports.SoldBase), Value(batch.Ports.SoldBase));
-        Assert.True(Value(batch.Ports.AverageSellPrice) < Value(continuous.Ports.AverageSellPrice));
+        first.Set(continuous.VenuePorts.Sell, 3000).Step();
+        second.Set(batch.VenuePorts.Sell, 3000).Step();
+        Assert.Equal(Value(continuous.VenuePorts.SoldBase), Value(batch.VenuePorts.SoldBase));
+        Assert.True(Value(batch.VenuePorts.AverageSellPrice) < Value(continuous.VenuePorts.AverageSellPrice));
         Assert.True(Value(batch.OrderBook.MakerRevenue) > Value(continuous.OrderBook.MakerRevenue));
     }
 
@@ -43,13 +43,13 @@ public class OrderBookTests
         var bids = Levels(venue.OrderBook.Bids.Sizes, venue, isAsk: false);
         var asks =
             Levels(venue.OrderBook.Asks.Sizes, venue, isAsk: true);
-        harness.Set(venue.Ports.Sell, sell).Set(venue.Ports.Buy, buy).Step();
-        var price = Value(venue.Ports.AverageSellPrice);
+        harness.Set(venue.VenuePorts.Sell, sell).Set(venue.VenuePorts.Buy, buy).Step();
+        var price = Value(venue.VenuePorts.AverageSellPrice);
         var auction = BatchAuction.Clear([.. bids, new(1e9, buy / price)], [.. asks, new(1e-9, sell)]);
         Assert.Equal(sell * Price > buy ? auction.PriceHigh : auction.PriceLow, price, 1e-9 * price);
         if (buy > 0)
         {
-            Assert.Equal(price, Value(venue.Ports.AverageBuyPrice), 1e-9 * price);
+            Assert.Equal(price, Value(venue.VenuePorts.AverageBuyPrice), 1e-9 * price);
         }
     }
 
@@ -61,22 +61,22 @@ public class OrderBookTests
         {
             Turnover = new(365_000), Users = new() { TradeSize = new(100_000), Excitation = new(0.6) },
         });
-        first.Set(alone.Ports.Sell, 100).Set(alone.Ports.Buy, 1000).Step();
-        second.Set(shared.Ports.Sell, 100).Set(shared.Ports.Buy, 1000).Step();
-        Assert.True(Value(shared.Ports.Volume) > 2 * Value(alone.Ports.Volume));
-        Assert.NotEqual(Value(alone.Ports.AverageSellPrice), Value(shared.Ports.AverageSellPrice));
-        Assert.Equal(Value(shared.Ports.AverageBuyPrice), Value(shared.Ports.AverageSellPrice), 1e-6);
-        Assert.InRange(Value(shared.Ports.SoldBase), 99, 100);
+        first.Set(alone.VenuePorts.Sell, 100).Set(alone.VenuePorts.Buy, 1000).Step();
+        second.Set(shared.VenuePorts.Sell, 100).Set(shared.VenuePorts.Buy, 1000).Step();
+        Assert.True(Value(shared.VenuePorts.Volume) > 2 * Value(alone.VenuePorts.Volume));
+        Assert.NotEqual(Value(alone.VenuePorts.AverageSellPrice), Value(shared.VenuePorts.AverageSellPrice));
+        Assert.Equal(Value(shared.VenuePorts.AverageBuyPrice), Value(shared.VenuePorts.AverageSellPrice), 1e-6);
+        Assert.InRange(Value(shared.VenuePorts.SoldBase), 99, 100);
     }
 
     [Fact]
     public void Buys_and_sells_are_netted_at_the_mid_price()
     {
         var (venue, harness) = Make(Quiet);
-        harness.Set(venue.Ports.Sell, 100).Set(venue.Ports.Buy, 100 * Price).Step();
-        Assert.Equal(100 * Price, Value(venue.Ports.Proceeds), 1e-6);
-        Assert.Equal(100, Value(venue.Ports.BoughtBase), 1e-9);
-        Assert.Equal(0, Value(venue.Ports.Slippage), 1e-12);
-        Assert.Equal(0, Value(venue.Ports.NetFlow), 1e-6);
+        harness.Set(venue.VenuePorts.Sell, 100).Set(venue.VenuePorts.Buy, 100 * Price).Step();
+        Assert.Equal(100 * Price, Value(venue.VenuePorts.Proceeds), 1e-6);
+        Assert.Equal(100, Value(venue.VenuePorts.BoughtBase), 1e-9);
+        Assert.Equal(0, Value(venue.VenuePorts.Slippage), 1e-12);
+        Assert.Equal(0, Value(venue.VenuePorts.NetFlow), 1e-6);
     }
 }

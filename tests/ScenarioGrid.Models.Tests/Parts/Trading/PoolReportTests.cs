@@ -21,30 +21,30 @@ public class PoolReportTests
             for (var k = 0; k < steps.Length; k++)
             {
                 var (venue, harness) = Make(curve, noFee);
-                harness.Set(venue.Ports.MarketPrice, Price * move).Step();
-                var before = Value(venue.Ports.Spot);
+                harness.Set(venue.VenuePorts.MarketPrice, Price * move).Step();
+                var before = Value(venue.VenuePorts.Spot);
                 var sell = Sell(venue, k);
                 var buy = Buy(venue, k);
                 var depth = Value(venue.Report().Depth100);
                 var (down, first) = Make(curve, noFee);
-                first.Set(down.Ports.MarketPrice, Price * move).Set(down.Ports.Sell, sell).Step();
+                first.Set(down.VenuePorts.MarketPrice, Price * move).Set(down.VenuePorts.Sell, sell).Step();
                 var (up, second) = Make(curve, noFee);
-                second.Set(up.Ports.MarketPrice, Price * move).Set(up.Ports.Buy, buy).Step();
+                second.Set(up.VenuePorts.MarketPrice, Price * move).Set(up.VenuePorts.Buy, buy).Step();
 
                 // The range is finite, so the liquidity may run out before the price reaches the ladder point.
                 var mayEnd = venue is ConcentratedLiquidityVenue && steps[k] > 0.01;
                 var low = before * (1 - steps[k]);
                 var high = before * (1 + steps[k]);
-                Assert.InRange(Value(down.Ports.Spot), low * (1 - 1e-9), mayEnd ? before : low * (1 + 1e-9));
-                Assert.InRange(Value(up.Ports.Spot), mayEnd ? before : high * (1 - 1e-9), high * (1 + 1e-9));
-                Assert.True(k != 2 || Math.Abs(Value(down.Ports.Proceeds) - depth) < 1e-7 * depth);
+                Assert.InRange(Value(down.VenuePorts.Spot), low * (1 - 1e-9), mayEnd ? before : low * (1 + 1e-9));
+                Assert.InRange(Value(up.VenuePorts.Spot), mayEnd ? before : high * (1 - 1e-9), high * (1 + 1e-9));
+                Assert.True(k != 2 || Math.Abs(Value(down.VenuePorts.Proceeds) - depth) < 1e-7 * depth);
             }
         }, iter: 20);
 
     [Theory]
     [MemberData(nameof(Curves), MemberType = typeof(VenueParts))]
     public void The_curve_port_shows_whether_a_pool_has_a_ladder(string curve) =>
-        Assert.Equal(curve == "constant-product" ? 0 : 1, Value(Make(curve, new()).Venue.Ports.Curve));
+        Assert.Equal(curve == "constant-product" ? 0 : 1, Value(Make(curve, new()).Venue.VenuePorts.Curve));
 
     // With no fee, no gas and arbitrage in every step, the pool loses its loss rate times its value.
     [Theory]
@@ -57,7 +57,7 @@ public class PoolReportTests
         const int Paths = 20_000;
         var (sigma, seconds) = curve == "stableswap" ? (0.02, 12) : (0.8, 600);
         var (venue, harness) = Make(curve, new() { Fee = new(0) }, Paths, seconds);
-        harness.ApplyRandomMove(venue.Ports, sigma, seconds);
+        harness.ApplyRandomMove(venue.VenuePorts, sigma, seconds);
         var rate = venue switch
         {
             WeightedVenue => 0.5 * 0.8 * 0.2,
@@ -83,9 +83,9 @@ public class PoolReportTests
     public void The_return_of_providers_is_fees_less_the_loss_to_arbitrageurs(string curve)
     {
         var (venue, harness) = Make(curve, new());
-        harness.Set(venue.Ports.MarketPrice, Price * 1.05).Step();
-        var value = 1e8 + 0.05 * Price * Value(Make(curve, new()).Venue.Ports.ReserveBase);
-        var expected = (Value(venue.Ports.Fees) - Value(venue.Pool().LossVersusRebalancing)) / value;
+        harness.Set(venue.VenuePorts.MarketPrice, Price * 1.05).Step();
+        var value = 1e8 + 0.05 * Price * Value(Make(curve, new()).Venue.VenuePorts.ReserveBase);
+        var expected = (Value(venue.VenuePorts.Fees) - Value(venue.Pool().LossVersusRebalancing)) / value;
         Assert.Equal(expected, Value(venue.Report().LpReturn), 1e-9);
         Assert.True(expected < 0);
     }
@@ -97,14 +97,15 @@ public class PoolReportTests
         double[] Run(int paths)
         {
             var (venue, harness) = Make(curve, new() { Turnover = new(50) }, paths, 600);
-            harness.Step(50, t => harness.Set(venue.Ports.MarketPrice, Price * (1 + 0.01 * Math.Sin(t))));
-            return [.. venue.Ports.ReserveQuote.Span[..16].ToArray(), .. venue.Ports.Spot.Span[..16].ToArray()];
+            harness.Step(50, t => harness.Set(venue.VenuePorts.MarketPrice, Price * (1 + 0.01 * Math.Sin(t))));
+            return [.. venue.VenuePorts.ReserveQuote.Span[..16].ToArray(),
+                .. venue.VenuePorts.Spot.Span[..16].ToArray()];
         }
 
         Assert.Equal(Run(16), Run(64));
     }
 
-    private static double Sell(Venue venue, int row) => venue.Ports.SellDepths.Row(row)[0];
+    private static double Sell(Venue venue, int row) => venue.VenuePorts.SellDepths.Row(row)[0];
 
-    private static double Buy(Venue venue, int row) => venue.Ports.BuyDepths.Row(row)[0];
+    private static double Buy(Venue venue, int row) => venue.VenuePorts.BuyDepths.Row(row)[0];
 }

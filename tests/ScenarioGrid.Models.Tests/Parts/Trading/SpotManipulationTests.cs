@@ -37,7 +37,8 @@ public class SpotManipulationTests
             TwapOracle.Average.Geometric);
         scene.Step(12);
         Assert.Equal(0, Value(scene.Attack.Cost), 1e-3);
-        Assert.True(Value(scene.Attack.SpotPush.Capital) > 0 || Value(scene.Attack.SpotPush.Trader.Inventory) < 1e-6);
+        Assert.True(Value(scene.Attack.SpotManipulation.Capital) > 0 || Value(
+            scene.Attack.SpotManipulation.Trader.Inventory) < 1e-6);
     }
 
     [Fact]
@@ -57,8 +58,8 @@ public class SpotManipulationTests
         var scene = new Scene(Unconditional with { Push = Unconditional.Push with { UnwindImpact = new(0.2) } },
             TwapOracle.Average.Geometric, 0.003);
         scene.Step(400);
-        Assert.Equal(0, Value(scene.Attack.SpotPush.Trader.Inventory), 1e-9);
-        Assert.Equal(0, Value(scene.Attack.SpotPush.Trader.Sales.Open), 1e-9);
+        Assert.Equal(0, Value(scene.Attack.SpotManipulation.Trader.Inventory), 1e-9);
+        Assert.Equal(0, Value(scene.Attack.SpotManipulation.Trader.Sales.Open), 1e-9);
     }
 
     [Fact]
@@ -107,20 +108,20 @@ public class SpotManipulationTests
     {
         var rich = After(exposure: 1e5);
         var poor = After(exposure: 0);
-        Assert.InRange(Value(rich.SpotPush.Trader.Inventory), 5e5, 5e5 + 0.2 * Quote / Price);
-        Assert.True(Value(rich.SpotPush.Trader.Cash) > 1e6);
-        Assert.Equal(0, Value(poor.SpotPush.Trader.Cash), 1e-6);
-        Assert.Equal(5e5 - Value(poor.Cost) / Price, Value(poor.SpotPush.Trader.Inventory), 1e-6);
+        Assert.InRange(Value(rich.SpotManipulation.Trader.Inventory), 5e5, 5e5 + 0.2 * Quote / Price);
+        Assert.True(Value(rich.SpotManipulation.Trader.Cash) > 1e6);
+        Assert.Equal(0, Value(poor.SpotManipulation.Trader.Cash), 1e-6);
+        Assert.Equal(5e5 - Value(poor.Cost) / Price, Value(poor.SpotManipulation.Trader.Inventory), 1e-6);
 
         static TwapManipulation After(double exposure)
         {
             var scene = new Scene(
                 Down with { Push = Down.Push with { UnwindImpact = new(0.2) }, Exposure = new(exposure) },
                     TwapOracle.Average.Geometric, 0.003);
-            Assert.Equal(5e5, Value(scene.Attack.SpotPush.Trader.Inventory), 1e-6);
+            Assert.Equal(5e5, Value(scene.Attack.SpotManipulation.Trader.Inventory), 1e-6);
             scene.Step(400);
-            Assert.Equal((0.0, 0.0), (Value(scene.Attack.SpotPush.Trader.Purchases.Order),
-                Value(scene.Attack.SpotPush.Trader.Sales.Order)));
+            Assert.Equal((0.0, 0.0), (Value(scene.Attack.SpotManipulation.Trader.Purchases.Order),
+                Value(scene.Attack.SpotManipulation.Trader.Sales.Order)));
             return scene.Attack;
         }
     }
@@ -145,7 +146,7 @@ public class SpotManipulationTests
             var scene = new Scene(attack, TwapOracle.Average.Geometric, fee: 0.003, seconds: seconds);
             scene.Step((int)(360 / seconds) + 1);
             var oracleMultiple = Value(scene.Oracle.OracleAnswer.Price) / Price;
-            var capital = Value(scene.Attack.SpotPush.Capital);
+            var capital = Value(scene.Attack.SpotManipulation.Capital);
             scene.Step(1);
             return [Value(scene.Attack.ExpectedCost), Value(scene.Attack.Cost), oracleMultiple, capital];
         }

@@ -19,12 +19,12 @@ public class TrackedOrdersTests
             var (venue, harness) = Make(p with { Matching = matching });
             harness.Step();
             Assert.Equal(0.5, Value(venue.OrderBook.TrackedOrders.QueueAhead), 1e-9);
-            harness.Set(venue.Ports.Sell, 0.25 * touch).Step();
+            harness.Set(venue.VenuePorts.Sell, 0.25 * touch).Step();
             var fills = venue.OrderBook.TrackedOrders.TrackedFills;
             Assert.Equal(share * touch * Price, Value(fills), 1e-3 * touch * Price);
 
             // Under time priority, the tracked order has moved up the queue, because new orders join behind it.
-            harness.Set(venue.Ports.Sell, 0.5 * touch).Step();
+            harness.Set(venue.VenuePorts.Sell, 0.5 * touch).Step();
             var next = matching == Matching.PriceTime ? 0.25 : 0.1875;
             Assert.Equal(next * touch * Price, Value(fills), 1e-3 * touch * Price);
         }

@@ -51,7 +51,7 @@ public class VenueDepthTests
                 var (attack, harness) = Open(multiple, fee);
                 SetPool(harness, attack, 1000, 1000 * Price * (1 + off), ladder);
                 harness.Start().Step();
-                return [Value(attack.SpotPush.Trader.Purchases.Order), Value(attack.Winnable)];
+                return [Value(attack.SpotManipulation.Trader.Purchases.Order), Value(attack.Winnable)];
             }
 
             var plain = Costs(false);
@@ -70,7 +70,7 @@ public class VenueDepthTests
         double Cost(double multiple)
         {
             var (attack, harness) = Open(multiple);
-            var trader = attack.SpotPush.Trader;
+            var trader = attack.SpotManipulation.Trader;
             harness.Set(trader.Sales.Spot, Price).Set(trader.Sales.Curve, 1);
             harness.Set(trader.Sales.Reserve, 500).Set(trader.Purchases.Reserve, 1e6);
             harness.Set(trader.Purchases.Depths, 1e5).Start().Step();
@@ -90,7 +90,7 @@ public class VenueDepthTests
                 var (attack, harness) = Open(multiple, fee);
                 SetPool(harness, attack, 1000, 1000 * Price, ladder);
                 harness.Start().Step();
-                return [Value(attack.SpotPush.Trader.Sales.Order), Value(attack.ExpectedCost)];
+                return [Value(attack.SpotManipulation.Trader.Sales.Order), Value(attack.ExpectedCost)];
             }
 
             var plain = Costs(false);
@@ -110,7 +110,7 @@ public class VenueDepthTests
     {
         var (venue, pool) = VenueParts.Make(
             "concentrated", new() { Fee = new(0), ArbitrageTiming = ArbitrageTiming.NextTick });
-        var ports = venue.Ports;
+        var ports = venue.VenuePorts;
         var (attack, harness) = Open(multiple, unwindImpact: 1e-4);
         harness.Connect("target/venue", venue).Start().Step();
         pool.Step();
@@ -133,7 +133,7 @@ public class VenueDepthTests
             TargetMultiple = new(multiple), Exposure = new(1000),
         });
         var harness = new Harness(attack);
-        var push = attack.SpotPush;
+        var push = attack.SpotManipulation;
         harness.Set(attack.OracleWindow, 12).Set(attack.OracleAveraging, 1).Set(attack.OraclePrice, Price);
         harness.Set(attack.MarketPrice, Price).Set(push.ArbitrageLag, 1);
         harness.Set(push.Trader.Sales.Latency, 1).Set(push.Trader.Sales.IsUp, 1).Set(push.Trader.Sales.Fee, fee);
@@ -142,13 +142,14 @@ public class VenueDepthTests
 
     private static void SetPool(Harness harness, TwapManipulation attack, double x, double y, bool ladder)
     {
-        harness.Set(attack.SpotPush.Trader.Sales.Reserve, x).Set(attack.SpotPush.Trader.Purchases.Reserve, y)
-            .Set(attack.SpotPush.Trader.Sales.Spot, y / x);
-        harness.Set(attack.SpotPush.Trader.Sales.Curve, ladder ? 1 : 0);
+        harness.Set(attack.SpotManipulation.Trader.Sales.Reserve, x).Set(
+            attack.SpotManipulation.Trader.Purchases.Reserve, y)
+            .Set(attack.SpotManipulation.Trader.Sales.Spot, y / x);
+        harness.Set(attack.SpotManipulation.Trader.Sales.Curve, ladder ? 1 : 0);
         for (var k = 0; k < LiquidityLadder.ExtendedBins; k++)
         {
-            harness.Set(attack.SpotPush.Trader.Sales.Depths, k, x * (LiquidityLadder.SellRoots[k] - 1));
-            harness.Set(attack.SpotPush.Trader.Purchases.Depths, k, y * (LiquidityLadder.BuyRoots[k] - 1));
+            harness.Set(attack.SpotManipulation.Trader.Sales.Depths, k, x * (LiquidityLadder.SellRoots[k] - 1));
+            harness.Set(attack.SpotManipulation.Trader.Purchases.Depths, k, y * (LiquidityLadder.BuyRoots[k] - 1));
         }
     }
 }

@@ -62,8 +62,8 @@ internal static class VenueParts
         where TVenue : Venue
     {
         var harness = new Harness(venue, paths, seconds);
-        harness.Set(venue.Ports.MarketPrice, price).Set(venue.Ports.MarketVolatility, 0.93)
-            .Set(venue.Ports.ChainIsUp, 1);
+        harness.Set(venue.VenuePorts.MarketPrice, price).Set(venue.VenuePorts.MarketVolatility, 0.93)
+            .Set(venue.VenuePorts.ChainIsUp, 1);
         if (venue is StableswapVenue stable)
         {
             harness.Set(stable.QuotePrice, quote);

@@ -12,7 +12,7 @@ public class VenuePortsTests
     public void No_order_is_filled_while_trading_is_halted(string kind)
     {
         var (venue, harness) = VenueTests.Open(kind, Price);
-        var ports = venue.Ports;
+        var ports = venue.VenuePorts;
         harness.Set(ports.ChainIsUp, 1).Set(ports.Halted, 1).Set(ports.Sell, 5).Set(ports.Buy, 1e4).Step(3);
         Assert.Equal(0, Value(ports.IsUp) + Value(ports.SoldBase) + Value(ports.SpentQuote) + Value(ports.Volume));
         Assert.Equal((0, 0), (Value(ports.SellFill), Value(ports.BuyFill)));
@@ -25,10 +25,10 @@ public class VenuePortsTests
     public void Purchases_count_towards_slippage()
     {
         var (venue, harness) = Make("constant-product", new() { Arbitrage = false, Turnover = new(0) });
-        var spent = 0.2 * Value(venue.Ports.ReserveQuote);
-        harness.Set(venue.Ports.Buy, spent).Step();
-        Assert.Equal(1 - Value(venue.Ports.BoughtBase) * Price / spent, Value(venue.Ports.Slippage), 1e-12);
-        Assert.True(Value(venue.Ports.Slippage) > 0.15);
+        var spent = 0.2 * Value(venue.VenuePorts.ReserveQuote);
+        harness.Set(venue.VenuePorts.Buy, spent).Step();
+        Assert.Equal(1 - Value(venue.VenuePorts.BoughtBase) * Price / spent, Value(venue.VenuePorts.Slippage), 1e-12);
+        Assert.True(Value(venue.VenuePorts.Slippage) > 0.15);
     }
 
     [Fact]
@@ -36,7 +36,7 @@ public class VenuePortsTests
     {
         // At a spot price of 2000, 8 of 10 tokens were sold for 15,600 USD, and 4000 USD bought 1.9 tokens.
         var testVenue = new TestVenue { Sold = new(8, 15_600), Bought = new(4000, 1.9) };
-        var ports = testVenue.Exchange;
+        var ports = testVenue.VenuePorts;
         new Harness(testVenue).Set(ports.Sell, 10).Set(ports.Buy, 4000).Step();
         Assert.Equal((0.8, 1), (Value(ports.SellFill), Value(ports.BuyFill)));
         Assert.Equal((1950, 4000 / 1.9), (Value(ports.AverageSellPrice), Value(ports.AverageBuyPrice)));
@@ -48,7 +48,7 @@ public class VenuePortsTests
     public void The_best_prices_are_published_if_nothing_was_filled()
     {
         var testVenue = new TestVenue();
-        var ports = testVenue.Exchange;
+        var ports = testVenue.VenuePorts;
         new Harness(testVenue).Set(ports.Sell, 10).Step();
         Assert.Equal((1990, 2010), (Value(ports.AverageSellPrice), Value(ports.AverageBuyPrice)));
         Assert.Equal((0, 0, 0), (Value(ports.SellFill), Value(ports.BuyFill), Value(ports.Slippage)));
@@ -61,7 +61,7 @@ public class VenuePortsTests
     public void Shock_and_regime_multipliers_are_combined_and_clamped(double shock, double regime, double expected)
     {
         var testVenue = new TestVenue();
-        var ports = testVenue.Exchange;
+        var ports = testVenue.VenuePorts;
         new Harness(testVenue).Set(ports.LiquidityMultiple, shock).Set(ports.MarketLiquidity, regime).Step();
         Assert.Equal(expected, Value(testVenue.TargetMultiple), 1e-12 * expected);
     }
@@ -91,7 +91,7 @@ public class VenuePortsTests
     /// <summary>A component that settles the fills set by a test, around a price of 2000.</summary>
     private sealed class TestVenue : Component
     {
-        public VenuePorts Exchange { get; } = new(isLadder: false);
+        public VenuePorts VenuePorts { get; } = new(isLadder: false);
 
         public Lane<Fraction> SellSlippage { get; } = Lane.State<Fraction>();
 
@@ -103,8 +103,8 @@ public class VenuePortsTests
 
         protected override void Step(in Tick tick, int i)
         {
-            SellSlippage[i] = Exchange.Settle(i, Sold, Bought, (1990, 2010), (2000, 2000));
-            TargetMultiple[i] = Exchange.TargetLiquidityMultiple(i);
+            SellSlippage[i] = VenuePorts.Settle(i, Sold, Bought, (1990, 2010), (2000, 2000));
+            TargetMultiple[i] = VenuePorts.TargetLiquidityMultiple(i);
         }
     }
 }
