@@ -155,7 +155,8 @@ public sealed class Instance
         {
             foreach (var (_, to) in paths)
             {
-                Lanes[port][0].Span[to] = -LaneMath.Log(tick.Uniform(port, to / Vec.Width)[to % Vec.Width]);
+                var uniform = tick.Uniform(Kind.Ports[port].RedrawStream, to / Vec.Width)[to % Vec.Width];
+                Lanes[port][0].Span[to] = -LaneMath.Log(uniform);
             }
         }
     }

@@ -365,7 +365,15 @@ public sealed class FeedbackLoopAttribute(string forcedSales, string loss) : Att
 /// observed. When importance splitting clones a path, it can redraw this state so that the clones diverge.
 /// </summary>
 [AttributeUsage(AttributeTargets.Property)]
-public sealed class MemorylessAttribute : Attribute;
+public sealed class MemorylessAttribute : Attribute
+{
+    /// <summary>
+    /// The random stream from which the state is redrawn. The memoryless states of a component need distinct streams.
+    /// To choose the stream of a part's state, repeat the attribute on the property that holds the part.
+    /// </summary>
+    /// <remarks>The stream is explicit so that renaming or adding other lanes does not change any result.</remarks>
+    public int Stream { get; init; }
+}
 
 /// <summary>
 /// Names the parameter that a stress input multiplies. The stress input has no effect if that parameter is 0 or

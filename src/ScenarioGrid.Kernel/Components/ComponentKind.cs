@@ -30,6 +30,7 @@ public sealed class ComponentKind
         MaxSlotCounts = type.GetCustomAttributes<MaxCountAttribute>()
             .ToDictionary(m => m.Slot, m => m.Count, StringComparer.Ordinal);
         Slots = ReadSlots(Ports, RequiredSlotGroups);
+        CheckRedrawStreams();
         SameInstances = [.. type.GetCustomAttributes<SameInstanceAttribute>()];
     }
 
@@ -302,6 +303,17 @@ public sealed class ComponentKind
         return new PortInfo(
             PortInfo.GetName(chain), chain, kind, unit, rows, false, parsedRoute, absent, Aggregation.None, low, high,
             balanceAsset, inflowAsset, outflowAsset);
+    }
+
+    private void CheckRedrawStreams()
+    {
+        var streams = Ports.Where(port => port.IsMemoryless).GroupBy(port => port.RedrawStream);
+        if (streams.FirstOrDefault(ports => ports.Count() > 1) is { } shared)
+        {
+            var names = string.Join(" and ", shared.Select(port => port.Name));
+            throw new InvalidOperationException(
+                $"{Type.Name}: {names} are redrawn from the same stream. Give each its own [Memoryless(Stream = n)].");
+        }
     }
 
     private static List<SlotInfo> ReadSlots(

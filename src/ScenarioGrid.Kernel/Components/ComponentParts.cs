@@ -109,6 +109,11 @@ public sealed record PortInfo(
     /// </summary>
     public bool IsMemoryless { get; } = PropertyChain[^1].IsDefined(typeof(MemorylessAttribute));
 
+    /// <summary>The random stream from which a memoryless state is redrawn. The outermost attribute decides.</summary>
+    public int RedrawStream { get; } =
+        PropertyChain.Select(p => p.GetCustomAttribute<MemorylessAttribute>()).FirstOrDefault(a => a is not null)
+            ?.Stream ?? 0;
+
     /// <summary>
     /// True if only one instance of the kind may read a given source. See <see cref="ExclusiveReaderAttribute"/>.
     /// </summary>

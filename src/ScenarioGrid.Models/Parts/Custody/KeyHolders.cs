@@ -106,7 +106,7 @@ public sealed class KeyHolders(KeyParameters p) : Part
     public Lane<Count> Keys { get; } = Lane.State<Count>(0, p.Organisations);
 
     /// <summary>Clock of breaches and key rotations.</summary>
-    public HazardClock KeyClock { get; } = new();
+    [Memoryless(Stream = 36)] public HazardClock KeyClock { get; } = new();
 
     /// <summary>Number of organisations with at least one uncompromised key.</summary>
     [Bounds(0, 64)] public Lane<Count> Sound { get; } = Lane.Output<Count>();
