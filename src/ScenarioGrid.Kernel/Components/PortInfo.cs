@@ -4,41 +4,6 @@ using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Kernel.Components;
 
-/// <summary>Metadata of a parameter: its name, unit, bounds and default.</summary>
-/// <remarks>
-/// Every parameter value is stored as one double. A choice is stored as its index, and a switch as 0 or 1.
-/// </remarks>
-/// <param name="Name">Name in campaign files.</param>
-/// <param name="Unit">Unit of a quantity, or null for switches and choices.</param>
-/// <param name="Low">Smallest allowed value, in base units.</param>
-/// <param name="High">Largest allowed value, in base units.</param>
-/// <param name="IsInteger">True if only integers are allowed.</param>
-/// <param name="Choices">Names of the choices, or null if the parameter is not a choice.</param>
-/// <param name="Default">Value used if the campaign does not set the parameter, in base units.</param>
-/// <param name="Property">Property of the parameter record that declares the parameter.</param>
-public sealed record ParameterInfo(
-    string Name, UnitInfo? Unit, double Low, double High, bool IsInteger, IReadOnlyList<string>? Choices,
-    double Default,
-    PropertyInfo Property)
-{
-    /// <summary>True for a parameter that is on or off.</summary>
-    public bool IsSwitch => Unit is null && Choices is null;
-
-    /// <summary>True for a limit that also accepts <see cref="Quantity.None"/>.</summary>
-    public bool AllowsNone { get; init; }
-
-    /// <summary>
-    /// True if the severity of the attack multiplies the parameter. See <see cref="AttackResourceAttribute"/>.
-    /// </summary>
-    public bool IsAttackResource { get; init; }
-
-    /// <summary>
-    /// Default stress case of a parameter that the operator of the market does not control, or null for other
-    /// parameters.
-    /// </summary>
-    public UncertainAttribute? Uncertainty { get; init; }
-}
-
 /// <summary>
 /// Metadata of a port. A port is a lane, or a list of lanes, that other instances and measures refer to by name.
 /// </summary>
@@ -186,32 +151,3 @@ public sealed record PortInfo(
             .Compile();
     }
 }
-
-/// <summary>The source of an input or the destination of a push.</summary>
-/// <param name="Slots">Chain of slots to follow. The first slot belongs to the component itself.</param>
-/// <param name="Port">Name of the port on the instance at the end of the chain.</param>
-public sealed record Route(IReadOnlyList<string> Slots, string Port)
-{
-    /// <summary>
-    /// True if the instances in the slot need not have the port. An instance without it is treated as if the slot were
-    /// not set.
-    /// </summary>
-    public bool IsOptional { get; init; }
-
-    /// <summary>Parses "slot.port" or "slot/slot.port". A trailing question mark makes the port optional.</summary>
-    /// <exception cref="FormatException">The text has neither form.</exception>
-    public static Route Parse(string text)
-    {
-        var dot = text.LastIndexOf('.');
-        return dot > 0 && dot < text.Length - 1
-            ? new Route(text[..dot].Split('/'), text[(dot + 1)..].TrimEnd('?')) { IsOptional = text[^1] == '?' }
-            : throw new FormatException($"'{text}' is not a valid route; write slot.port or slot/slot.port");
-    }
-
-    public override string ToString() => $"{string.Join('/', Slots)}.{Port}";
-}
-
-/// <summary>
-/// Metadata of a slot. A slot is a key in the campaign file that names another instance, or a list of instances.
-/// </summary>
-public sealed record SlotInfo(string Name, bool IsList, bool Required, IReadOnlyList<PortInfo> Ports);

@@ -1,0 +1,33 @@
+using ScenarioGrid.Kernel.Units;
+
+namespace ScenarioGrid.Kernel.Components;
+
+/// <summary>A component that attacks the system, starting at a given onset time.</summary>
+public abstract class Attack : Component
+{
+    /// <summary>
+    /// Indicator that the attack was attempted (1) or not (0). Its mean is the probability of an attempt.
+    /// </summary>
+    [DisplayName("an attempted attack", IsEvent = true)]
+    [Bounds(0, 1)] public Lane<Fraction> Engaged { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
+
+    /// <summary>
+    /// Reason why the attack was blocked when the attacker last evaluated it, as the numeric value of an
+    /// <see cref="Obstacle"/>.
+    /// </summary>
+    [Bounds(0, (int)AttackBlocker.Horizon)]
+    public Lane<Count> Obstacle { get; } = Lane.Output<Count>(0, Aggregation.Final);
+
+    /// <summary>
+    /// Indicator that the attack achieved its goal (1) or not (0). Its mean is the probability of success. An attack
+    /// that is unprofitable for the attacker can still cause a loss to the target.
+    /// </summary>
+    [DisplayName("a successful attack", IsEvent = true)]
+    [Bounds(0, 1)] public Lane<Fraction> Success { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
+
+    /// <summary>
+    /// Time from the start of the scenario to the first tick of the attack, in seconds. The engine sets it before it
+    /// calls <see cref="Component.Start(in Tick)"/>.
+    /// </summary>
+    public double Onset { get; set; }
+}

@@ -1,0 +1,12 @@
+namespace ScenarioGrid.Kernel.Components;
+
+/// <summary>
+/// Marks a duration that can be right-censored. If the named port is positive at the end of a path, the episode
+/// outlasted the scenario and the duration is reported as infinite.
+/// </summary>
+[AttributeUsage(AttributeTargets.Property)]
+public sealed class CensoredWhenAttribute(string port) : Attribute
+{
+    /// <summary>Property name of the lane that is positive while the episode lasts.</summary>
+    public string Port { get; } = port;
+}

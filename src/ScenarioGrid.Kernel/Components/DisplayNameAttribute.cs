@@ -1,0 +1,16 @@
+namespace ScenarioGrid.Kernel.Components;
+
+/// <summary>
+/// Sets the display name of a measure, such as "value stolen". Use it if the words of the property name are unclear.
+/// </summary>
+[AttributeUsage(AttributeTargets.Property)]
+public sealed class DisplayNameAttribute(string text) : Attribute
+{
+    /// <summary>Display name of the measure.</summary>
+    public string Text { get; } = text;
+
+    /// <summary>
+    /// True for an indicator that becomes 1 once an event has occurred. Its mean is the probability of the event.
+    /// </summary>
+    public bool IsEvent { get; init; }
+}

@@ -1,0 +1,12 @@
+namespace ScenarioGrid.Kernel.Components;
+
+/// <summary>
+/// Averages a port over items, such as requests, instead of over time. Each tick is weighted by the value of the named
+/// port. A path with no items has no mean and is excluded from statistics.
+/// </summary>
+[AttributeUsage(AttributeTargets.Property)]
+public sealed class MeanOverAttribute(string port) : Attribute
+{
+    /// <summary>Property name of the lane that counts the items in each tick.</summary>
+    public string Port { get; } = port;
+}

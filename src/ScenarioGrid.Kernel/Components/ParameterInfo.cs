@@ -1,0 +1,39 @@
+using System.Reflection;
+using ScenarioGrid.Kernel.Units;
+
+namespace ScenarioGrid.Kernel.Components;
+
+/// <summary>Metadata of a parameter: its name, unit, bounds and default.</summary>
+/// <remarks>
+/// Every parameter value is stored as one double. A choice is stored as its index, and a switch as 0 or 1.
+/// </remarks>
+/// <param name="Name">Name in campaign files.</param>
+/// <param name="Unit">Unit of a quantity, or null for switches and choices.</param>
+/// <param name="Low">Smallest allowed value, in base units.</param>
+/// <param name="High">Largest allowed value, in base units.</param>
+/// <param name="IsInteger">True if only integers are allowed.</param>
+/// <param name="Choices">Names of the choices, or null if the parameter is not a choice.</param>
+/// <param name="Default">Value used if the campaign does not set the parameter, in base units.</param>
+/// <param name="Property">Property of the parameter record that declares the parameter.</param>
+public sealed record ParameterInfo(
+    string Name, UnitInfo? Unit, double Low, double High, bool IsInteger, IReadOnlyList<string>? Choices,
+    double Default,
+    PropertyInfo Property)
+{
+    /// <summary>True for a parameter that is on or off.</summary>
+    public bool IsSwitch => Unit is null && Choices is null;
+
+    /// <summary>True for a limit that also accepts <see cref="Quantity.None"/>.</summary>
+    public bool AllowsNone { get; init; }
+
+    /// <summary>
+    /// True if the severity of the attack multiplies the parameter. See <see cref="AttackResourceAttribute"/>.
+    /// </summary>
+    public bool IsAttackResource { get; init; }
+
+    /// <summary>
+    /// Default stress case of a parameter that the operator of the market does not control, or null for other
+    /// parameters.
+    /// </summary>
+    public UncertainAttribute? Uncertainty { get; init; }
+}
