@@ -75,6 +75,26 @@ public sealed class CellRunner
         return taken;
     }
 
+    /// <summary>Runs cells on the calling thread and returns their results in the same order.</summary>
+    /// <param name="plan">The campaign's plan.</param>
+    /// <param name="cells">The numbers of the cells to run, or null for all cells.</param>
+    /// <param name="pathCache">The cache of per-path values, or null for no caching.</param>
+    /// <param name="cancellationToken">Cancels the run between time slices.</param>
+    public static IReadOnlyList<CellResult> Run(
+        ScenarioPlan plan, IEnumerable<long>? cells = null, IPathValueCache? pathCache = null,
+        CancellationToken cancellationToken = default)
+    {
+        cells ??= Enumerable.Range(0, checked((int)plan.Cells.Count)).Select(cell => (long)cell);
+        var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), cells, pathCache);
+        while (!runner.IsDone)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            runner.RunTimeSlice(TimeProvider.System);
+        }
+
+        return runner.TakeResults();
+    }
+
     /// <summary>Runs one time slice.</summary>
     public void RunTimeSlice(TimeProvider time)
     {

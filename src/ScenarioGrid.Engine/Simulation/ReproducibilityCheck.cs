@@ -51,14 +51,8 @@ public static class ReproducibilityCheck
             MaxDegreeOfParallelism = Environment.ProcessorCount };
         Parallel.ForEach(stored, options, result =>
         {
-            var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), [result.Cell]);
-            while (!runner.IsDone)
-            {
-                stop.ThrowIfCancellationRequested();
-                runner.RunTimeSlice(TimeProvider.System);
-            }
-
-            if (!runner.TakeResults()[0].ToCanonicalBytes().AsSpan().SequenceEqual(result.ToCanonicalBytes()))
+            var recomputed = CellRunner.Run(plan, [result.Cell], cancellationToken: stop)[0];
+            if (!recomputed.ToCanonicalBytes().AsSpan().SequenceEqual(result.ToCanonicalBytes()))
             {
                 lock (different)
                 {

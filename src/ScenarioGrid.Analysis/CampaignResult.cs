@@ -1,0 +1,79 @@
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Analysis;
+
+/// <summary>The results of a campaign that <see cref="CampaignRunner"/> has run, and their analysis.</summary>
+public sealed class CampaignResult
+{
+    internal CampaignResult(Campaign campaign, CellGrid grid, IReadOnlyList<CellResult> results)
+    {
+        Campaign = campaign;
+        Grid = grid;
+        Results = results;
+        Frontier = Frontier.Compute(campaign, grid, results);
+        var context = new AssessmentContext(campaign, grid, Frontier, results);
+        Assessment = RunAssessor.Assess(context, isFinished: true, disputedCells: 0);
+    }
+
+    /// <summary>The campaign that was run.</summary>
+    public Campaign Campaign { get; }
+
+    /// <summary>The configurations of the campaign, by cell number.</summary>
+    public CellGrid Grid { get; }
+
+    /// <summary>The result of every cell, indexed by cell number.</summary>
+    public IReadOnlyList<CellResult> Results { get; }
+
+    /// <summary>The Pareto frontier, the recommended configuration and the sensitivities.</summary>
+    public Frontier Frontier { get; }
+
+    /// <summary>The verdict of the run and the reasons for it.</summary>
+    public RunAssessment Assessment { get; }
+
+    /// <summary>The SHA-256 hash of the results. <c>scenariogrid run</c> reports the same hash.</summary>
+    public string ResultHash => field ??= CellResult.Hash(Results);
+
+    /// <summary>Returns a statistic of a measure in the base case, in base units such as USD and seconds.</summary>
+    /// <param name="cell">The cell number.</param>
+    /// <param name="name">The measure and the statistic, as in a campaign file: <c>vaults.badDebt.es99</c>.</param>
+    /// <exception cref="ArgumentException">The campaign has no such cell, measure or statistic.</exception>
+    /// <exception cref="InvalidOperationException">The cell could not be computed.</exception>
+    public Estimate GetEstimate(long cell, string name)
+    {
+        ArgumentOutOfRangeException.ThrowIfNegative(cell);
+        ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(cell, Results.Count);
+        var (measure, statistic) = Find(name);
+        var result = Results[(int)cell];
+        return result.Error is null
+            ? result.At(measure, statistic, Campaign.Statistics.Count)
+            : throw new InvalidOperationException($"Cell {cell} could not be computed: {result.Error}");
+    }
+
+    /// <summary>Returns the value of every varied parameter in a cell, by name and in base units.</summary>
+    /// <param name="cell">The cell number.</param>
+    public IReadOnlyDictionary<string, double> GetSettings(long cell) =>
+        Grid.Axes.Zip(Grid.Settings(cell)).ToDictionary(pair => pair.First.Name, pair => pair.Second);
+
+    private (int Measure, int Statistic) Find(string name)
+    {
+        // Both parts can contain dots, as in "router.cost.deep.p99.9", so the name cannot simply be split.
+        foreach (var (position, statistic) in Campaign.Statistics.Index())
+        {
+            var suffix = "." + statistic;
+            if (name.EndsWith(suffix, StringComparison.Ordinal)
+                && Campaign.IndexOfMeasure(name[..^suffix.Length]) is >= 0 and var measure)
+            {
+                return (measure, position);
+            }
+        }
+
+        var known = Campaign.Measures.SelectMany(m => Campaign.Statistics.Select(s => $"{m.Name}.{s}"));
+        throw new ArgumentException(
+            $"The campaign computes {string.Join(", ", Campaign.Statistics)} of each measure, and has no "
+            + $"'{name}'{Suggestion.Text(name, known)}", nameof(name));
+    }
+}

@@ -1,0 +1,115 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Analysis;
+
+/// <summary>The entry point for programs that use ScenarioGrid as a library.</summary>
+/// <remarks>
+/// A campaign runs in this process, on the thread pool, and writes no file. Its results are bit-for-bit those of
+/// <c>scenariogrid run</c>. All results are kept in memory, so use the command line for millions of cells.
+/// </remarks>
+/// <example>
+/// <code>
+/// var campaign = CampaignLoader.Load("oracle-window.yaml", BuiltInComponents.Catalog);
+/// var result = await CampaignRunner.RunAsync(campaign);
+/// var badDebt = result.GetEstimate(cell: 0, "vaults.badDebt.es99");
+/// </code>
+/// </example>
+public static class CampaignRunner
+{
+    /// <summary>Runs every cell of a campaign and analyses the results.</summary>
+    /// <remarks>
+    /// A cell that cannot be computed does not cause an exception. Its result contains the error, and the status of the
+    /// run is <see cref="RunStatus.Incomplete"/>.
+    /// </remarks>
+    /// <param name="campaign">The campaign, usually from <see cref="Engine.Loading.CampaignLoader"/>.</param>
+    /// <param name="options">The options, or null for the defaults.</param>
+    /// <param name="progress">Receives the progress several times per second, one call at a time.</param>
+    /// <param name="cancellationToken">Cancels the run.</param>
+    /// <exception cref="ArgumentException">An option is out of range.</exception>
+    /// <exception cref="InsufficientMemoryException">The workers need more memory than is available.</exception>
+    /// <exception cref="OperationCanceledException">The run was cancelled.</exception>
+    public static async Task<CampaignResult> RunAsync(
+        Campaign campaign, CampaignRunOptions? options = null, IProgress<RunProgress>? progress = null,
+        CancellationToken cancellationToken = default)
+    {
+        ArgumentNullException.ThrowIfNull(campaign);
+        options ??= new CampaignRunOptions();
+        Validate(options);
+
+        var plan = new ScenarioPlan(campaign, options.BlockPaths);
+        var workers = (int)Math.Min(options.Workers, plan.Cells.Count);
+        if (WorkerMemory.CheckBudget(plan, WorkerMemory.GetBudget(workers)) is { } shortage)
+        {
+            throw new InsufficientMemoryException(shortage);
+        }
+
+        var queue = new CellQueue(plan, progress);
+        var parallel = new ParallelOptions { MaxDegreeOfParallelism = workers, CancellationToken = cancellationToken };
+        await Parallel.ForAsync(0, workers, parallel, (_, token) => queue.WorkAsync(token)).ConfigureAwait(false);
+        return new CampaignResult(campaign, plan.Cells, queue.Results);
+    }
+
+    private static void Validate(CampaignRunOptions options)
+    {
+        if (options.Workers < 1)
+        {
+            throw new ArgumentException("Workers must be at least 1.", nameof(options));
+        }
+
+        if (!ScenarioPlan.IsValidBlockSize(options.BlockPaths))
+        {
+            throw new ArgumentException($"BlockPaths must be {ScenarioPlan.BlockSizeRule}.", nameof(options));
+        }
+    }
+
+    /// <summary>The cells of one run, which the workers take one at a time.</summary>
+    private sealed class CellQueue(ScenarioPlan plan, IProgress<RunProgress>? progress)
+    {
+        private readonly Lock _lock = new();
+        private RunProgress _total = new(plan.Cells.Count, Done: 0, Failed: 0, PathTicks: 0);
+        private long _lastTaken = -1;
+
+        public CellResult[] Results { get; } = new CellResult[plan.Cells.Count];
+
+        /// <summary>Runs cells until none is left.</summary>
+        public async ValueTask WorkAsync(CancellationToken cancellationToken)
+        {
+            var instances = ScenarioFactory.CreateInstances(plan);
+            while (Interlocked.Increment(ref _lastTaken) is var cell && cell < Results.Length)
+            {
+                var runner = new CellRunner(plan, instances, [cell]);
+                while (!runner.IsDone)
+                {
+                    cancellationToken.ThrowIfCancellationRequested();
+                    var pathTicksBefore = runner.PathTicks;
+                    runner.RunTimeSlice(TimeProvider.System);
+                    Record(runner.TakeResults(), runner.PathTicks - pathTicksBefore);
+
+                    // Let the application's other work use this pool thread between time slices.
+                    await Task.Yield();
+                }
+            }
+        }
+
+        private void Record(IReadOnlyList<CellResult> finished, long pathTicks)
+        {
+            lock (_lock)
+            {
+                foreach (var result in finished)
+                {
+                    Results[result.Cell] = result;
+                }
+
+                _total = _total with
+                {
+                    Done = _total.Done + finished.Count,
+                    Failed = _total.Failed + finished.Count(result => result.Error is not null),
+                    PathTicks = _total.PathTicks + pathTicks,
+                };
+                progress?.Report(_total);
+            }
+        }
+    }
+}
