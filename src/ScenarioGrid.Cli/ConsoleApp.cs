@@ -81,7 +81,7 @@ public static class ConsoleApp
         ClusterConnectionException e => (ExitCode.FromFailure(e.Failure), e.Message),
         RunFolderException e => (ExitCode.NotFound, e.Message),
         ScenarioFaultException e => (ExitCode.Failed, e.Message),
-        GridException e => (ExitCode.Of(e.Code), $"{e.Code}: {e.Message}"),
+        GridException e => (ExitCode.Of(e.Code), $"{e.CodeText}: {e.Message}"),
         OperationCanceledException when isStopped => (ExitCode.Interrupted, null),
         IOException or UnauthorizedAccessException => (ExitCode.CannotWrite, $"cannot read or write: {fault.Message}"),
         _ => (ExitCode.Internal, $"internal error: {fault.GetType().Name}: {fault.Message.ReplaceLineEndings(" ")}; "

@@ -12,12 +12,6 @@ namespace ScenarioGrid.Client;
 /// <param name="address">The cluster's address for messages; null for a grid in this process.</param>
 public sealed class CampaignClient(ICampaignService service, Caller caller, string? address = null)
 {
-    /// <summary>Error code: the campaign is completed, but some of its stored results cannot be read.</summary>
-    public const string ResultsDamaged = "RESULTS_DAMAGED";
-
-    /// <summary>Error code: the collected results do not match the audited hash.</summary>
-    public const string ResultsDiffer = "RESULTS_DIFFER";
-
     private const int ShownHashLength = 16;
 
     /// <summary>Submits a campaign and returns once it is stored.</summary>
@@ -57,7 +51,7 @@ public sealed class CampaignClient(ICampaignService service, Caller caller, stri
         {
             await service.RemoveAsync(campaign, caller);
         }
-        catch (GridException e) when (e.Code == "NOT_ENDED")
+        catch (GridException e) when (e.Code == GridErrorCode.NotEnded)
         {
             await CancelAsync(campaign, reason);
             await service.RemoveAsync(campaign, caller);
@@ -138,9 +132,9 @@ public sealed class CampaignClient(ICampaignService service, Caller caller, stri
                 case CheckState.Completed:
                     return job;
                 case CheckState.Failed:
-                    throw new GridException(job.ErrorCode!, job.Reason!);
+                    throw GridException.FromResponse(job.ErrorCode!, job.Reason!);
                 case CheckState.Cancelled:
-                    throw new GridException("CANCELLED", $"{check} was cancelled: {job.Reason}");
+                    throw new GridException(GridErrorCode.Cancelled, $"{check} was cancelled: {job.Reason}");
             }
 
             var status = job.Status!;
@@ -150,7 +144,8 @@ public sealed class CampaignClient(ICampaignService service, Caller caller, stri
         }
     }
 
-    private static bool IsUnknown(GridException e) => e.Code is "UNKNOWN_CAMPAIGN" or ErrorCodes.StoreLost;
+    private static bool IsUnknown(GridException e) =>
+        e.Code is GridErrorCode.UnknownCampaign or GridErrorCode.StoreLost;
 
     private static async Task ReadAsync(
         ResultReader reader, CampaignStatus status, IResultSink results, CancellationToken stop)
@@ -174,7 +169,7 @@ public sealed class CampaignClient(ICampaignService service, Caller caller, stri
         if (missing > 0)
         {
             var clusterOption = address is null ? "" : $" --cluster {address}";
-            throw new GridException(ResultsDamaged, FormattableString.Invariant(
+            throw new GridException(GridErrorCode.ResultsDamaged, FormattableString.Invariant(
                 $"{missing} results of {campaign} from {address ?? "the grid"} are damaged; ")
                 + $"recompute them with: scenariogrid retry {campaign}{clusterOption}");
         }
@@ -189,7 +184,7 @@ public sealed class CampaignClient(ICampaignService service, Caller caller, stri
         var collectedHash = results.ComputeHash();
         if (collectedHash != auditedHash)
         {
-            throw new GridException(ResultsDiffer,
+            throw new GridException(GridErrorCode.ResultsDiffer,
                 $"the collected results of {campaign} hash to {collectedHash[..ShownHashLength]}, those of the "
                 + $"cluster to {auditedHash[..ShownHashLength]}; delete the local copy and fetch them again");
         }

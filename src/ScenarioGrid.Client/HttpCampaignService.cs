@@ -163,7 +163,8 @@ public sealed class HttpCampaignService : ICampaignService, IDisposable
         catch (Exception e) when (e is JsonException or FormatException or NotSupportedException)
         {
             throw new GridException(
-                "PROTOCOL", $"{_fronts[front].Authority} does not answer like a ScenarioGrid cluster: {e.Message}");
+                GridErrorCode.Protocol,
+                $"{_fronts[front].Authority} does not answer like a ScenarioGrid cluster: {e.Message}");
         }
     }
 
@@ -172,17 +173,24 @@ public sealed class HttpCampaignService : ICampaignService, IDisposable
     {
         var problem = await ProblemAsync(response);
         var wait = response.Headers.RetryAfter?.Delta;
-        return (problem?.Code, response.StatusCode) switch
+        if (problem is not null)
         {
-            ("STORE_DOWN" or ErrorCodes.Timeout, _) =>
-                new LostConnectionException(problem.Detail, wait: wait),
-            (ErrorCodes.RateLimited, _) => new LostConnectionException(problem.Detail, isBusy: true, wait),
-            ({ } code, _) => new GridException(code, problem!.Detail),
-            (null, HttpStatusCode.BadGateway or HttpStatusCode.ServiceUnavailable or HttpStatusCode.GatewayTimeout) =>
+            return GridErrorCodeText.Parse(problem.Code) switch
+            {
+                GridErrorCode.StoreDown or GridErrorCode.Timeout =>
+                    new LostConnectionException(problem.Detail, wait: wait),
+                GridErrorCode.RateLimited => new LostConnectionException(problem.Detail, isBusy: true, wait),
+                _ => GridException.FromResponse(problem.Code, problem.Detail),
+            };
+        }
+
+        return response.StatusCode switch
+        {
+            HttpStatusCode.BadGateway or HttpStatusCode.ServiceUnavailable or HttpStatusCode.GatewayTimeout =>
                 new LostConnectionException($"HTTP {(int)response.StatusCode}", wait: wait),
-            (null, HttpStatusCode.Unauthorized) => new GridException(ErrorCodes.Unauthenticated, "a token is needed"),
-            _ => new GridException("PROTOCOL", $"HTTP {(int)response.StatusCode} from "
-                + $"{response.RequestMessage!.RequestUri!.Authority}, which is perhaps no ScenarioGrid cluster"),
+            HttpStatusCode.Unauthorized => new GridException(GridErrorCode.Unauthenticated, "a token is needed"),
+            _ => new GridException(GridErrorCode.Protocol, $"HTTP {(int)response.StatusCode} from "
+                + $"{response.RequestMessage!.RequestUri!.Authority}, which may not be a ScenarioGrid cluster"),
         };
     }
 

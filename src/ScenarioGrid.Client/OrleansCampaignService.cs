@@ -165,7 +165,7 @@ public sealed class OrleansCampaignService : ICampaignService, IAsyncDisposable
         {
             return await ask();
         }
-        catch (GridException e) when (e.Code == "STORE_DOWN")
+        catch (GridException e) when (e.Code == GridErrorCode.StoreDown)
         {
             throw new LostConnectionException(e.Message);
         }

@@ -204,7 +204,7 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
         {
             return await collect(new FolderSink(folder));
         }
-        catch (GridException e) when (e.Code is CampaignClient.ResultsDamaged or CampaignClient.ResultsDiffer)
+        catch (GridException e) when (e.Code is GridErrorCode.ResultsDamaged or GridErrorCode.ResultsDiffer)
         {
             folder.End("interrupted", _clock.Elapsed.TotalSeconds);
             throw;

@@ -54,14 +54,14 @@ public sealed class RetryingCampaignService(
         AskAsync(() => front.CancelAsync(campaign, reason, caller));
 
     public Task<CampaignStatus> RetryAsync(string campaign, Caller caller) => OnceAsync(
-        () => front.RetryAsync(campaign, caller), "NOT_ENDED", () => front.GetStatusAsync(campaign, caller));
+        () => front.RetryAsync(campaign, caller), GridErrorCode.NotEnded, () => front.GetStatusAsync(campaign, caller));
 
     public Task RemoveAsync(string campaign, Caller caller) => OnceAsync(
         async () =>
         {
             await front.RemoveAsync(campaign, caller);
             return true;
-        }, "UNKNOWN_CAMPAIGN", () => Task.FromResult(true));
+        }, GridErrorCode.UnknownCampaign, () => Task.FromResult(true));
 
     public Task<ClusterStatus> GetClusterStatusAsync(Caller caller) =>
         AskAsync(() => front.GetClusterStatusAsync(caller));
@@ -87,7 +87,7 @@ public sealed class RetryingCampaignService(
     /// <param name="ask">The call.</param>
     /// <param name="done">Code of the refusal when it was done before.</param>
     /// <param name="then">The answer when an earlier try did it.</param>
-    private Task<T> OnceAsync<T>(Func<Task<T>> ask, string done, Func<Task<T>> then)
+    private Task<T> OnceAsync<T>(Func<Task<T>> ask, GridErrorCode done, Func<Task<T>> then)
     {
         var tries = 0;
         return AskAsync(async () =>

@@ -29,7 +29,7 @@ public static class TableTransfer
                 return await service.SubmitAsync(submission, caller);
             }
             catch (GridException e)
-                when (e.Code == ErrorCodes.TableMissing && tables.All.Count > 0 && attempt < MaxAttempts)
+                when (e.Code == GridErrorCode.TableMissing && tables.All.Count > 0 && attempt < MaxAttempts)
             {
                 // Another campaign with the same table was removed between the upload and the submission.
             }
@@ -67,12 +67,12 @@ public static class TableTransfer
         }
         catch (TableException e)
         {
-            throw new GridException("INVALID", e.Message);
+            throw new GridException(GridErrorCode.Invalid, e.Message);
         }
     }
 
     /// <summary>Creates the error for a stored table that does not match its hash.</summary>
-    public static GridException Mismatch(string hash) => new(ErrorCodes.TableDamaged,
+    public static GridException Mismatch(string hash) => new(GridErrorCode.TableDamaged,
         $"the cluster's copy of table {hash} does not match its hash; remove the campaigns that use it and submit "
         + "them again");
 
@@ -86,7 +86,8 @@ public static class TableTransfer
             var next = await service.WriteTableAsync(new TableChunk(table.Hash, length, stored, bytes), caller);
             stored = next > stored
                 ? next
-                : throw new GridException(ErrorCodes.TableMissing, $"table {table.Hash} was deleted during its upload");
+                : throw new GridException(
+                    GridErrorCode.TableMissing, $"table {table.Hash} was deleted during its upload");
         }
     }
 

@@ -76,14 +76,14 @@ public sealed class ClusterLink : IAsyncDisposable
         {
             return await Front.GetStatusAsync(id, Caller);
         }
-        catch (GridException e) when (e.Code is "UNKNOWN_CAMPAIGN" or ErrorCodes.StoreLost)
+        catch (GridException e) when (e.Code is GridErrorCode.UnknownCampaign or GridErrorCode.StoreLost)
         {
             var all = await Front.ListAsync(Caller);
             var found = all.Where(c => c.Campaign.StartsWith(id, StringComparison.Ordinal)).ToList();
             return found.Count switch
             {
                 1 => found[0],
-                0 when e.Code == ErrorCodes.StoreLost => throw new GridException(e.Code, e.Message),
+                0 when e.Code == GridErrorCode.StoreLost => throw new GridException(e.Code, e.Message),
                 0 => throw new CommandException(ExitCode.NotFound,
                     $"there is no campaign '{id}' at {Address}{Suggestion.Text(id, all.Select(c => c.Campaign))}"),
                 _ => throw new CommandException(

@@ -26,7 +26,7 @@ public sealed class SiloCount(ClusterLink link)
             var cluster = await link.Front.GetClusterStatusAsync(ClusterLink.Caller);
             _count = cluster.Silos.Count(s => s.State is "working" or "draining");
         }
-        catch (GridException e) when (e.Code == "FORBIDDEN")
+        catch (GridException e) when (e.Code == GridErrorCode.Forbidden)
         {
             _isRefused = true;
         }

@@ -1,4 +1,5 @@
 using ScenarioGrid.Client;
+using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Statistics;
 
@@ -69,13 +70,15 @@ public static class ExitCode
     };
 
     /// <summary>The exit code of a grid's refusal.</summary>
-    public static int Of(string gridCode) => gridCode switch
+    public static int Of(GridErrorCode gridCode) => gridCode switch
     {
-        "INVALID" or "CONFLICT" or "NOT_ENDED" or "TOO_LARGE" => Usage,
-        "STORE_DOWN" or "TIMEOUT" => Unreachable,
-        "UNKNOWN_CAMPAIGN" or "UNKNOWN_CHECK" or "UNKNOWN_SILO" or "NOT_FOUND" => NotFound,
-        "FORBIDDEN" or "UNAUTHENTICATED" or "HOST" or "ORIGIN" => NotAllowed,
-        "BUSY" or "RATE_LIMITED" => Busy,
+        GridErrorCode.Invalid or GridErrorCode.Conflict or GridErrorCode.NotEnded or GridErrorCode.TooLarge => Usage,
+        GridErrorCode.StoreDown or GridErrorCode.Timeout => Unreachable,
+        GridErrorCode.UnknownCampaign or GridErrorCode.UnknownCheck or GridErrorCode.UnknownSilo
+            or GridErrorCode.NotFound => NotFound,
+        GridErrorCode.Forbidden or GridErrorCode.Unauthenticated or GridErrorCode.HostNotAllowed
+            or GridErrorCode.OriginNotAllowed => NotAllowed,
+        GridErrorCode.Busy or GridErrorCode.RateLimited => Busy,
         _ => Failed,
     };
 }

@@ -222,7 +222,7 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
         {
             await _client.SubmitAsync(submission, round.Tables);
         }
-        catch (GridException e) when (e.Code == "CONFLICT")
+        catch (GridException e) when (e.Code == GridErrorCode.Conflict)
         {
             // An earlier start left this round behind, and it was cancelled or belongs to another engine.
             await _client.DiscardAsync(id, "replaced by a new start of its search");

@@ -30,7 +30,8 @@ public sealed record CheckRequest(
         foreach (var text in Constants)
         {
             var (name, value) = CheckConstants.ParseOverride(text)
-                ?? throw new GridException("INVALID", $"'{text}' is not a valid constant; write name=number");
+                ?? throw new GridException(
+                    GridErrorCode.Invalid, $"'{text}' is not a valid constant; write name=number");
             constants[name] = value;
         }
 
@@ -44,15 +45,16 @@ public sealed record CheckRequest(
             if (sweep.Select(axis => axis.Constant).Except(constants.Keys).FirstOrDefault() is { } swept)
             {
                 throw new GridException(
-                    "INVALID", $"the model sweeps {swept}; send one request for each value, with set={swept}=number");
+                    GridErrorCode.Invalid,
+                    $"the model sweeps {swept}; send one request for each value, with set={swept}=number");
             }
 
             return CheckFile.Read("model", bytes, constants, diagnostics)
-                ?? throw new GridException("INVALID", string.Join('\n', diagnostics.Sorted()));
+                ?? throw new GridException(GridErrorCode.Invalid, string.Join('\n', diagnostics.Sorted()));
         }
         catch (Exception e) when (e is not (GridException or OutOfMemoryException))
         {
-            throw new GridException("INVALID", $"the text is not a valid model: {e.Message}");
+            throw new GridException(GridErrorCode.Invalid, $"the text is not a valid model: {e.Message}");
         }
     }
 }
@@ -128,7 +130,8 @@ public sealed record CheckedRule(
     {
         if (!Enum.TryParse<RuleKind>(Kind, ignoreCase: true, out var kind))
         {
-            throw new GridException("CONFLICT", "the cluster has another version of the model checker; upgrade it");
+            throw new GridException(
+                GridErrorCode.Conflict, "the cluster has another version of the model checker; upgrade it");
         }
 
         var trace = Actions.Zip(States, (action, state) =>

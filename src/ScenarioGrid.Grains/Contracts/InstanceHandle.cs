@@ -26,12 +26,12 @@ public sealed class InstanceHandleCodec : IFieldCodec<InstanceHandle>
         ref Writer<TBufferWriter> writer, uint fieldIdDelta, Type? expectedType, InstanceHandle? value)
         where TBufferWriter : IBufferWriter<byte> =>
         throw new GridException(
-            "LOAN_LEFT_SILO",
+            GridErrorCode.HandleLeftSilo,
             "an instance was checked out from another silo; its scenario grain must run on the same silo");
 
     public InstanceHandle ReadValue<TInput>(ref Reader<TInput> reader, Field field) =>
         throw new GridException(
-            "LOAN_LEFT_SILO",
+            GridErrorCode.HandleLeftSilo,
             "an instance was checked out from another silo; its scenario grain must run on the same silo");
 }
 

@@ -9,12 +9,6 @@ namespace ScenarioGrid.Grains.Execution;
 /// </summary>
 public sealed class GridExceptionFilter : IIncomingGrainCallFilter
 {
-    /// <summary>Error code: an unexpected exception occurred.</summary>
-    public const string Internal = "INTERNAL";
-
-    /// <summary>Error code: the store is unavailable.</summary>
-    public const string StoreDown = "STORE_DOWN";
-
     public async Task Invoke(IIncomingGrainCallContext context)
     {
         try
@@ -31,8 +25,8 @@ public sealed class GridExceptionFilter : IIncomingGrainCallFilter
     /// <summary>Converts an exception to a <see cref="GridException"/> with the matching error code.</summary>
     public static GridException ToGridException(Exception e, string call) => e switch
     {
-        ScenarioFaultException => new GridException(PartitionedRunner.FaultCode, e.Message),
-        StoreException => new GridException(StoreDown, e.Message),
-        _ => new GridException(Internal, $"{call}: {e.GetType().Name}: {e.Message}"),
+        ScenarioFaultException => new GridException(GridErrorCode.ScenarioFault, e.Message),
+        StoreException => new GridException(GridErrorCode.StoreDown, e.Message),
+        _ => new GridException(GridErrorCode.Internal, $"{call}: {e.GetType().Name}: {e.Message}"),
     };
 }

@@ -21,7 +21,7 @@ public abstract class InstanceGrain(PlanCache plans) : Grain, IInstanceGrain
         {
             var key = this.GetPrimaryKeyString();
             throw new GridException(
-                "FENCED", $"{key}: fencing token {fencingToken} must be higher than {_fencingToken}");
+                GridErrorCode.Fenced, $"{key}: fencing token {fencingToken} must be higher than {_fencingToken}");
         }
 
         if (_instance is null)
@@ -56,7 +56,7 @@ public abstract class InstanceGrain(PlanCache plans) : Grain, IInstanceGrain
 
     public ValueTask<byte[]> Checkpoint() => _isCheckedOut
         ? throw new GridException(
-            "BUSY", $"{this.GetPrimaryKeyString()} is checked out; try again after the current time slice")
+            GridErrorCode.Busy, $"{this.GetPrimaryKeyString()} is checked out; try again after the current time slice")
         : new(_instance?.Save() ?? []);
 
     public ValueTask End()

@@ -17,7 +17,7 @@ public sealed class PartitionGrain(PlanCache plans, ComputePool compute) : Grain
 
     /// <summary>The partition. It exists only in the activation on which <see cref="Start"/> was called.</summary>
     private ScenarioPartition Partition => _partition ?? throw new GridException(
-        PartitionedRunner.LostPartition, $"{this.GetPrimaryKeyString()} was reactivated and has lost its state");
+        GridErrorCode.PartitionLost, $"{this.GetPrimaryKeyString()} was reactivated and has lost its state");
 
     public async Task Start(
         string campaign, string contentHash, double[] settings, int paths, int block, int partition,
@@ -72,7 +72,7 @@ public sealed class PartitionGrain(PlanCache plans, ComputePool compute) : Grain
         catch (Exception failure) when (failure is not (ScenarioFaultException or OutOfMemoryException))
         {
             throw new GridException(
-                PartitionedRunner.FaultCode, $"internal-fault: {failure.GetType().Name}: {failure.Message}");
+                GridErrorCode.ScenarioFault, $"internal-fault: {failure.GetType().Name}: {failure.Message}");
         }
     });
 }

@@ -19,14 +19,6 @@ public sealed class PartitionedRunner(
     ScenarioPlan plan, Lease lease, string key, PartitionPlacement placement, IGrainFactory grains, TimeProvider time)
 {
     /// <summary>
-    /// Error code: the scenario itself failed inside a partition, for example by violating an invariant.
-    /// </summary>
-    public const string FaultCode = "SCENARIO_FAULT";
-
-    /// <summary>Error code: a partition was reactivated and has lost its state.</summary>
-    public const string LostPartition = "LOST_PART";
-
-    /// <summary>
     /// Maximum number of consecutive restarts of one block after lost partitions. A further loss counts as a failure of
     /// the cell.
     /// </summary>
@@ -71,7 +63,7 @@ public sealed class PartitionedRunner(
                     EndStressCase(_stressCases.Advance(), finished);
                 }
             }
-            catch (GridException fault) when (fault.Code == FaultCode)
+            catch (GridException fault) when (fault.Code == GridErrorCode.ScenarioFault)
             {
                 if (_stressCases!.TrySkip(out var hasMore))
                 {
@@ -194,7 +186,8 @@ public sealed class PartitionedRunner(
             return await call(partition.Grain);
         }
         catch (Exception e) when (
-            e is not (GridException { Code: FaultCode or LostPartition } or OperationCanceledException))
+            e is not (GridException { Code: GridErrorCode.ScenarioFault or GridErrorCode.PartitionLost }
+                or OperationCanceledException))
         {
             // The partition's silo is dead, unreachable or unable to compute.
             _failedSilos.Add(partition.Silo);

@@ -71,7 +71,7 @@ public sealed class PlanCache(CampaignRepository repository, ComponentCatalog ca
             "campaign", Encoding.UTF8.GetBytes(submission.Text), catalog, diagnostics, tables);
         return campaign is not null
             ? new ScenarioPlan(campaign, submission.BlockPaths)
-            : throw new GridException("INVALID", diagnostics.ToString());
+            : throw new GridException(GridErrorCode.Invalid, diagnostics.ToString());
     }
 
     private async Task<CachedPlan> FindAsync(string campaign, string contentHash)
@@ -95,7 +95,7 @@ public sealed class PlanCache(CampaignRepository repository, ComponentCatalog ca
             && record.ContentHash == contentHash
             ? new CachedPlan(await CreateAsync(submission, record.Owner), submission.Spread)
             : throw new GridException(
-                "UNKNOWN_CAMPAIGN", $"there is no campaign '{campaign}' with content hash {contentHash}");
+                GridErrorCode.UnknownCampaign, $"there is no campaign '{campaign}' with content hash {contentHash}");
 
     private sealed record CachedPlan(ScenarioPlan Plan, bool IsPartitioned);
 }

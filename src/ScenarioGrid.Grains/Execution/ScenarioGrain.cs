@@ -57,7 +57,7 @@ public sealed class ScenarioGrain(
     {
         cancellation.ThrowIfCancellationRequested();
         var lease = _lease
-            ?? throw new GridException("NO_ORDER", $"{this.GetPrimaryKeyString()} has no cells to run");
+            ?? throw new GridException(GridErrorCode.NoLease, $"{this.GetPrimaryKeyString()} has no cells to run");
         if (_partitioned is not null)
         {
             return await _partitioned.AdvanceAsync(CellRunner.GetTimeSliceSize(_plan), cancellation);
@@ -68,7 +68,8 @@ public sealed class ScenarioGrain(
         if (!runner.UsesInstances(instances))
         {
             throw new GridException(
-                "LOST_INSTANCE", "an instance was reactivated between time slices; the cell must be restarted");
+                GridErrorCode.InstanceLost,
+                "an instance was reactivated between time slices; the cell must be restarted");
         }
 
         var before = runner.PathTicks;
@@ -84,7 +85,7 @@ public sealed class ScenarioGrain(
             _lease = null;
             _runner = null;
             _instances = null;
-            throw new GridException("STUCK", e.Message, runner.Cell);
+            throw new GridException(GridErrorCode.Stuck, e.Message, runner.Cell);
         }
 
         await _instances.CheckInAsync(runner);

@@ -99,7 +99,7 @@ public sealed class CampaignService(
         if (shard < 0 || shard >= Shard.CountShards(record.Cells) || from < 0)
         {
             throw new GridException(
-                "INVALID", $"campaign '{campaign}' has shards 0 to {Shard.CountShards(record.Cells) - 1}");
+                GridErrorCode.Invalid, $"campaign '{campaign}' has shards 0 to {Shard.CountShards(record.Cells) - 1}");
         }
 
         var repository = new ShardRepository(store, record, shard);
@@ -133,7 +133,8 @@ public sealed class CampaignService(
         var record = await GetRecordAsync(campaign, caller);
         if (!await IsEngineAvailableAsync(record.Engine))
         {
-            throw new GridException("CONFLICT", $"campaign '{campaign}' needs engine {record.Engine}, which no silo is "
+            throw new GridException(
+                GridErrorCode.Conflict, $"campaign '{campaign}' needs engine {record.Engine}, which no silo is "
                 + $"running: submit it again for engine {heartbeat.Engine}");
         }
 
@@ -173,7 +174,7 @@ public sealed class CampaignService(
         CheckStore();
         if ((await GuardAsync(store.GetHeartbeatsAsync)).All(b => b.Silo != silo))
         {
-            throw new GridException("UNKNOWN_SILO", $"there is no silo '{silo}'");
+            throw new GridException(GridErrorCode.UnknownSilo, $"there is no silo '{silo}'");
         }
 
         // The write is rejected if a drain was already requested, which has the same effect.
@@ -213,7 +214,8 @@ public sealed class CampaignService(
         if (caller.Role < requiredRole)
         {
             throw new GridException(
-                "FORBIDDEN", $"{caller.Name} is {caller.Role}; this needs {requiredRole}".ToLowerInvariant());
+                GridErrorCode.Forbidden,
+                $"{caller.Name} is {caller.Role}; this needs {requiredRole}".ToLowerInvariant());
         }
     }
 
@@ -221,7 +223,7 @@ public sealed class CampaignService(
     {
         if (!condition)
         {
-            throw new GridException("INVALID", problem);
+            throw new GridException(GridErrorCode.Invalid, problem);
         }
     }
 
@@ -262,7 +264,7 @@ public sealed class CampaignService(
         || (await GuardAsync(() => cluster.GetAsync(ClusterView.RefreshAge))).Silos.HasEngine(engine);
 
     private static GridException UnknownCampaign(string campaign) =>
-        new("UNKNOWN_CAMPAIGN", $"there is no campaign '{campaign}'");
+        new(GridErrorCode.UnknownCampaign, $"there is no campaign '{campaign}'");
 
     /// <summary>Runs an operation and reports a store failure to the client as STORE_DOWN.</summary>
     private static async Task<T> GuardAsync<T>(Func<Task<T>> operation)
@@ -273,7 +275,7 @@ public sealed class CampaignService(
         }
         catch (StoreException e)
         {
-            throw new GridException(GridExceptionFilter.StoreDown, e.Message);
+            throw new GridException(GridErrorCode.StoreDown, e.Message);
         }
     }
 
@@ -305,16 +307,17 @@ public sealed class CampaignService(
         }
 
         throw await GuardAsync(campaigns.GetDataLossTimeAsync) is { } lostAt
-            ? new GridException(ErrorCodes.StoreLost, FormattableString.Invariant(
+            ? new GridException(GridErrorCode.StoreLost, FormattableString.Invariant(
                 $"there is no campaign '{campaign}'; the store lost its data at {lostAt:u}: submit it again"))
             : UnknownCampaign(campaign);
     }
 
     private void CheckStore()
     {
-        if (fence.Has(ErrorCodes.StoreLost))
+        if (fence.Has(SiloFence.StoreLost))
         {
-            throw new GridException("STORE_LOST", "the store lost its data, so no campaign is reported as successful; "
+            throw new GridException(
+                GridErrorCode.StoreLost, "the store lost its data, so no campaign is reported as successful; "
                 + "restore a backup and restart the silos, or submit the campaigns again");
         }
     }

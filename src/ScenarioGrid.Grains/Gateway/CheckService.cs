@@ -56,7 +56,8 @@ internal sealed class CheckService(IJobStore store, CampaignRepository campaigns
 
     private static bool MaySee(CheckJob job, Caller caller) => caller.Role == Role.Operator || job.Owner == caller.Name;
 
-    private static GridException Unknown(string id) => new("UNKNOWN_CHECK", $"there is no model check '{id}'");
+    private static GridException Unknown(string id) =>
+        new(GridErrorCode.UnknownCheck, $"there is no model check '{id}'");
 
     private async Task<CheckRecord> FindAsync(string id, Caller caller)
     {
@@ -75,7 +76,7 @@ internal sealed class CheckService(IJobStore store, CampaignRepository campaigns
         catch (Exception e) when (e is OrleansException or TimeoutException)
         {
             throw new GridException(
-                GridExceptionFilter.StoreDown, "the silo that coordinates the check does not respond");
+                GridErrorCode.StoreDown, "the silo that coordinates the check does not respond");
         }
     }
 }

@@ -9,9 +9,6 @@ namespace ScenarioGrid.Grains.Gateway;
 /// </remarks>
 public sealed class ClientFilter : IIncomingGrainCallFilter
 {
-    /// <summary>Error code: the client is not allowed to make this call.</summary>
-    public const string Forbidden = "FORBIDDEN";
-
     private const string HostedClient = "hosted-";
 
     /// <summary>The Orleans system target from which clients read the list of grain types.</summary>
@@ -20,7 +17,7 @@ public sealed class ClientFilter : IIncomingGrainCallFilter
     public Task Invoke(IIncomingGrainCallContext context) =>
         MayCall(context.SourceId, context.TargetId, context.InterfaceMethod.DeclaringType)
             ? context.Invoke()
-            : throw new GridException(Forbidden, "clients may only call the campaign service");
+            : throw new GridException(GridErrorCode.Forbidden, "clients may only call the campaign service");
 
     /// <summary>Returns true if a call is allowed.</summary>
     /// <param name="source">The caller, or null for the silo itself.</param>

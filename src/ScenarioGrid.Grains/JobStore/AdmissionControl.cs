@@ -38,7 +38,7 @@ internal sealed class AdmissionControl(IJobStore store, AdmissionLimits limits)
         var (waiting, bytes) = await campaigns.GetBacklogAsync(active);
         if (waiting + cells > limits.MaxQueuedCells)
         {
-            throw new GridException("BUSY", FormattableString.Invariant(
+            throw new GridException(GridErrorCode.Busy, FormattableString.Invariant(
                 $"the queue has {waiting:N0} cells, and {cells:N0} more would exceed the limit of ")
                 + FormattableString.Invariant($"{limits.MaxQueuedCells:N0}: try later"));
         }
@@ -56,7 +56,7 @@ internal sealed class AdmissionControl(IJobStore store, AdmissionLimits limits)
         var usage = (memory with { Used = memory.Used + addedBytes }).UsedFraction;
         if (usage > MaxStoreUsage)
         {
-            throw new GridException("BUSY", FormattableString.Invariant(
+            throw new GridException(GridErrorCode.Busy, FormattableString.Invariant(
                 $"the store's memory is {100 * usage:0} % full: remove campaigns that have ended, then try again"));
         }
     }
@@ -81,9 +81,9 @@ internal sealed class AdmissionControl(IJobStore store, AdmissionLimits limits)
 
         var needs = FormattableString.Invariant($"the results need {newBytes / BytesPerMb:N0} MB and the store has ");
         throw newBytes > memory.Limit
-            ? new GridException("INVALID", needs + FormattableString.Invariant(
+            ? new GridException(GridErrorCode.Invalid, needs + FormattableString.Invariant(
                 $"{memory.Limit / BytesPerMb:N0} MB in total: use fewer cells or measures"))
-            : new GridException("BUSY", needs + FormattableString.Invariant(
+            : new GridException(GridErrorCode.Busy, needs + FormattableString.Invariant(
                 $"{freeBytes / BytesPerMb:N0} MB left: remove campaigns that have ended, or try later"));
     }
 
@@ -103,7 +103,7 @@ internal sealed class AdmissionControl(IJobStore store, AdmissionLimits limits)
         if (campaigns + checks >= limits.MaxCampaignsPerOwner)
         {
             var checksText = checks == 0 ? "" : $" and {checks} running model checks";
-            throw new GridException("BUSY", $"{owner} has {campaigns} running campaigns{checksText}, "
+            throw new GridException(GridErrorCode.Busy, $"{owner} has {campaigns} running campaigns{checksText}, "
                 + $"and the limit is {limits.MaxCampaignsPerOwner}: wait or cancel one");
         }
     }

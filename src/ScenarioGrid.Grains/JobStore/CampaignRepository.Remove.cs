@@ -23,7 +23,7 @@ public sealed partial class CampaignRepository
 
         if (!record.IsRemoving)
         {
-            throw new GridException("NOT_ENDED", $"campaign '{id}' is running; cancel it first");
+            throw new GridException(GridErrorCode.NotEnded, $"campaign '{id}' is running; cancel it first");
         }
 
         for (var shard = 0; shard < Shard.CountShards(record.Cells); shard++)

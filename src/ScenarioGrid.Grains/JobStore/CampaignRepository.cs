@@ -54,7 +54,7 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
 
             if (known is not null && submission.Id is not null)
             {
-                throw new GridException("CONFLICT", DescribeConflict(known, content));
+                throw new GridException(GridErrorCode.Conflict, DescribeConflict(known, content));
             }
 
             // The content hash is mapped to the id first, so that concurrent identical submissions get the same id.
@@ -124,9 +124,6 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
         await store.ReadAsync(Array.ConvertAll(ids, StoreKeys.Campaign)),
         r => r.Value is { } bytes ? CampaignRecord.Read(bytes) : null);
 
-    /// <summary>Error code: the stored campaign differs from the one that was accepted.</summary>
-    public const string Damaged = "CAMPAIGN_DAMAGED";
-
     /// <summary>Returns a campaign together with its submission, or null if it does not exist.</summary>
     /// <exception cref="GridException">CAMPAIGN_DAMAGED: the stored submission does not match its hash.</exception>
     public async Task<(CampaignRecord Record, CampaignSubmission Submission)?> FindWithSubmissionAsync(
@@ -145,7 +142,7 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
         return record.Engine != engine
             || ComputeContentHash(submission, record.Owner, record.Engine) == record.ContentHash
             ? (record, submission)
-            : throw new GridException(Damaged,
+            : throw new GridException(GridErrorCode.CampaignDamaged,
                 $"the stored text of campaign '{id}' differs from the accepted text: remove it, and submit it again");
     }
 
@@ -194,7 +191,8 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
     {
         if (!record.IsRetrying && record is not { State: CampaignState.Completed, IsRemoving: false })
         {
-            throw new GridException("NOT_ENDED", $"campaign '{id}' has not completed, so it cannot be retried");
+            throw new GridException(
+                GridErrorCode.NotEnded, $"campaign '{id}' has not completed, so it cannot be retried");
         }
 
         if (record.IsRetrying)

@@ -40,7 +40,7 @@ public sealed class CompletionAudit(
             return claimed.IsRetrying ? await ReopenAsync(claimed, silo) : await VerifyAsync(claimed, silo);
         }
         catch (GridException damage) when (
-            damage.Code is CampaignRepository.Damaged or ErrorCodes.TableDamaged or ErrorCodes.TableMissing)
+            damage.Code is GridErrorCode.CampaignDamaged or GridErrorCode.TableDamaged or GridErrorCode.TableMissing)
         {
             // No silo can ever audit this campaign, so it is cancelled to notify the clients that wait for it.
             return await campaigns.CancelAsync(claimed.Id, damage.Message);

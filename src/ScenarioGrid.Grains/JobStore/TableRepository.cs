@@ -218,7 +218,7 @@ public sealed class TableRepository(IJobStore store, AdmissionLimits limits)
     {
         if (!condition)
         {
-            throw new GridException("INVALID", message);
+            throw new GridException(GridErrorCode.Invalid, message);
         }
     }
 
@@ -227,7 +227,7 @@ public sealed class TableRepository(IJobStore store, AdmissionLimits limits)
             ? entry
             : throw NotStored(hash);
 
-    private static GridException NotStored(string hash) => new(ErrorCodes.TableMissing,
+    private static GridException NotStored(string hash) => new(GridErrorCode.TableMissing,
         $"table {hash} is not stored for this owner; submit the campaign with scenariogrid submit, which uploads it");
 
     private static StoreException Contended(string owner) => new($"the tables of {owner} keep changing; try again");
@@ -251,7 +251,8 @@ public sealed class TableRepository(IJobStore store, AdmissionLimits limits)
         var used = index.Entries.Values.Sum(entry => (long)entry.Length);
         if (used + length > limits.TableBytesPerOwner || index.Entries.Count >= MaxTablesPerOwner)
         {
-            throw new GridException("BUSY", $"{owner} has {index.Entries.Count} tables of {used} bytes and needs "
+            throw new GridException(
+                GridErrorCode.Busy, $"{owner} has {index.Entries.Count} tables of {used} bytes and needs "
                 + $"{length} more; the quota is {MaxTablesPerOwner} tables and {limits.TableBytesPerOwner} bytes; "
                 + "remove campaigns that have ended, or wait an hour for unused uploads to expire");
         }

@@ -60,7 +60,8 @@ public sealed class CheckMemoryBudget(long maxBytes)
         }
     }
 
-    private static GridException Exceeded(string subject, long limit) => new("BUSY", FormattableString.Invariant(
+    private static GridException Exceeded(string subject, long limit) =>
+        new(GridErrorCode.Busy, FormattableString.Invariant(
         $"{subject} need more than the {limit >> 20:N0} MiB that they may use on a silo: ")
         + "try later, start more silos, or use smaller constants");
 }

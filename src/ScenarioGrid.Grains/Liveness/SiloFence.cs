@@ -1,3 +1,5 @@
+using ScenarioGrid.Client.Contracts;
+
 namespace ScenarioGrid.Grains.Liveness;
 
 /// <summary>
@@ -9,6 +11,9 @@ namespace ScenarioGrid.Grains.Liveness;
 /// </remarks>
 public sealed class SiloFence
 {
+    /// <summary>The reason that is recorded when the job store has lost its data.</summary>
+    public static readonly string StoreLost = GridErrorCode.StoreLost.ToText();
+
     private readonly Lock _lock = new();
     private readonly List<string> _reasons = [];
 

@@ -41,7 +41,7 @@ public static class SiloLiveness
                 TaskCreationOptions.LongRunning,
                 TaskScheduler.Default);
         }
-        catch (GridException e) when (e.Code == "BUSY")
+        catch (GridException e) when (e.Code == GridErrorCode.Busy)
         {
             return outcome;
         }

@@ -45,11 +45,11 @@ internal sealed class StoreEpochMonitor(IJobStore store, SiloFence fence, ILogge
     public async Task<bool> DetectDataLossAsync()
     {
         var isLost = await store.GetOrSetEpochAsync(null) != _epoch;
-        if (isLost && !fence.Has(ErrorCodes.StoreLost))
+        if (isLost && !fence.Has(SiloFence.StoreLost))
         {
             log.LogCritical("STORE_LOST: the store has lost its data since this silo started. No campaign is reported "
                 + "as successful; restore a backup, restart the silos, or submit again");
-            fence.Fence(ErrorCodes.StoreLost);
+            fence.Fence(SiloFence.StoreLost);
             _isLossRecorded = false;
         }
 

@@ -62,7 +62,7 @@ internal sealed class CheckPartition(ComputePool compute, CheckMemoryBudget budg
     public async Task<T> RunAsync<T>(Func<StatePartition, T> action)
     {
         var partition = _partition ?? throw new GridException(
-            PartitionedRunner.LostPartition, "a partition of the check was reactivated and has lost its states");
+            GridErrorCode.PartitionLost, "a partition of the check was reactivated and has lost its states");
         T? result = default;
         await compute.RunAsync(() =>
         {

@@ -43,9 +43,9 @@ public sealed class CheckRunner(
             var result = await ExploreAsync(request, job.Owner, progress, stop);
             job = job with { State = CheckState.Completed, Status = result };
         }
-        catch (GridException e) when (e.Code is "INVALID" or "BUSY")
+        catch (GridException e) when (e.Code is GridErrorCode.Invalid or GridErrorCode.Busy)
         {
-            job = job with { State = CheckState.Failed, ErrorCode = e.Code, Reason = e.Message };
+            job = job with { State = CheckState.Failed, ErrorCode = e.CodeText, Reason = e.Message };
         }
         catch (Exception e) when (!stop.IsCancellationRequested)
         {
@@ -53,7 +53,7 @@ public sealed class CheckRunner(
             job = job with
             {
                 State = CheckState.Failed,
-                ErrorCode = GridExceptionFilter.Internal,
+                ErrorCode = GridErrorCode.Internal.ToText(),
                 Reason = "the check failed repeatedly; the log of the silos has the details",
             };
         }
@@ -82,7 +82,8 @@ public sealed class CheckRunner(
                 return CheckStatus.From(outcome, time.GetElapsedTime(start));
             }
             catch (Exception lost) when (restarts < MaxRestarts
-                && lost is not (OperationCanceledException or GridException { Code: "INVALID" or "BUSY" }))
+                && lost is not (OperationCanceledException
+                    or GridException { Code: GridErrorCode.Invalid or GridErrorCode.Busy }))
             {
                 // A silo was lost with its states, so the check restarts on the remaining silos.
                 await Task.Delay(RestartPause * restarts, time, stop);

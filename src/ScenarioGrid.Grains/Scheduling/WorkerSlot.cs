@@ -104,7 +104,7 @@ public sealed class WorkerSlot(
                 return;
             }
 
-            if (e is GridException { Code: GridExceptionFilter.StoreDown })
+            if (e is GridException { Code: GridErrorCode.StoreDown })
             {
                 GridMeter.StoreFailures.Add(1);
                 log.LogWarning("STORE_DOWN: worker {Worker} pauses its work on {Campaign}: {Problem}",

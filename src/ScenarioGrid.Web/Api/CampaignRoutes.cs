@@ -112,7 +112,8 @@ public static class CampaignRoutes
     {
         if (reason.Length > ReasonLengthMax)
         {
-            throw new GridException("INVALID", $"reason has {reason.Length} characters; at most {ReasonLengthMax}");
+            throw new GridException(
+                GridErrorCode.Invalid, $"reason has {reason.Length} characters; at most {ReasonLengthMax}");
         }
     }
 
@@ -133,7 +134,7 @@ public static class CampaignRoutes
         }
         catch (DecoderFallbackException)
         {
-            throw new GridException("INVALID", "the body must be UTF-8 text");
+            throw new GridException(GridErrorCode.Invalid, "the body must be UTF-8 text");
         }
     }
 
@@ -142,6 +143,6 @@ public static class CampaignRoutes
         "low" => Priority.Low,
         "normal" => Priority.Normal,
         "high" => Priority.High,
-        _ => throw new GridException("INVALID", $"priority '{text}' must be low, normal or high"),
+        _ => throw new GridException(GridErrorCode.Invalid, $"priority '{text}' must be low, normal or high"),
     };
 }

@@ -37,7 +37,7 @@ public static class EventRoutes
         var token = http.TokenIdOf()!;
         if (limit.Open(token) is not { } stream)
         {
-            throw new GridException(ErrorCodes.RateLimited, "this token has as many open event streams as it may");
+            throw new GridException(GridErrorCode.RateLimited, "this token has as many open event streams as it may");
         }
 
         http.Response.RegisterForDispose(stream);
@@ -85,7 +85,7 @@ public static class EventRoutes
             {
                 if (!IsLetIn())
                 {
-                    throw new GridException(ErrorCodes.Unauthenticated, "the token has expired or was revoked");
+                    throw new GridException(GridErrorCode.Unauthenticated, "the token has expired or was revoked");
                 }
 
                 return Say(await Front.GetStatusAsync(Campaign, Caller).WaitAsync(ended));
@@ -94,7 +94,7 @@ public static class EventRoutes
             {
                 var fault = GridFault.Of(e);
                 var status = HttpProblem.StatusOf(fault.Code);
-                var problem = new ProblemDocument(fault.Code, "", status, fault.Detail);
+                var problem = new ProblemDocument(fault.Code.ToText(), "", status, fault.Detail);
                 return (
                     new(JsonSerializer.Serialize(problem, ApiDocuments.Options), "problem"),
                     status < StatusCodes.Status500InternalServerError || ended.IsCancellationRequested);

@@ -19,7 +19,7 @@ public static class ResultRoutes
     {
         if (shard < 0 || from < 0)
         {
-            throw new GridException("INVALID", $"shard {shard} and from {from} must not be negative");
+            throw new GridException(GridErrorCode.Invalid, $"shard {shard} and from {from} must not be negative");
         }
 
         var page = await front.GetResultsAsync(id, shard, from, http.Caller()).WaitAsync(http.RequestAborted);

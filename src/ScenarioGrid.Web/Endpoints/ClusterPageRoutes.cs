@@ -29,7 +29,7 @@ internal static class ClusterPageRoutes
             try
             {
                 return http.Caller().Role < Role.Operator
-                    ? throw new GridException("FORBIDDEN", Forbidden)
+                    ? throw new GridException(GridErrorCode.Forbidden, Forbidden)
                     : http.Page(await PageAsync(
                         http, board, await watch.NowAsync(http.Caller()).WaitAsync(http.RequestAborted)));
             }

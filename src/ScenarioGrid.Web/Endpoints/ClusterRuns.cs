@@ -83,7 +83,7 @@ public sealed class ClusterRuns(ICampaignService front, ComponentCatalog catalog
             _edited = new EditedTables(caller.Name, tables);
             return tables;
         }
-        catch (GridException e) when (e.Code == ErrorCodes.TableMissing)
+        catch (GridException e) when (e.Code == GridErrorCode.TableMissing)
         {
             return TableSet.Empty;
         }

@@ -122,7 +122,8 @@ public static class PageRoutes
         if (http.Caller().Role < Role.Submitter)
         {
             http.RequestServices.GetService<AuditLog>()?.Denied(http, "its role may not");
-            throw new GridException("FORBIDDEN", $"a {http.Caller().Role.ToString().ToLowerInvariant()} may only look");
+            throw new GridException(
+                GridErrorCode.Forbidden, $"a {http.Caller().Role.ToString().ToLowerInvariant()} may only look");
         }
     }
 
@@ -137,7 +138,7 @@ public static class PageRoutes
         {
             return await next(call);
         }
-        catch (GridException e) when (e.Code != GridFault.Internal)
+        catch (GridException e) when (e.Code != GridErrorCode.Internal)
         {
             return call.HttpContext.Refuse(e.Message, HttpProblem.StatusOf(e.Code));
         }

@@ -57,7 +57,7 @@ public sealed class FolderRuns(string root, ComponentCatalog catalog, Func<RunFo
         }
         catch (TableException e)
         {
-            throw new GridException("INVALID", e.Message);
+            throw new GridException(GridErrorCode.Invalid, e.Message);
         }
     }
 
@@ -67,11 +67,11 @@ public sealed class FolderRuns(string root, ComponentCatalog catalog, Func<RunFo
         var tables = await FindTablesAsync(TableReferences.Find(text), caller);
         var bytes = Encoding.UTF8.GetBytes(text);
         var campaign = CampaignFile.Read("campaign", bytes, catalog, problems, tables)
-            ?? throw new GridException("INVALID", problems.Sorted()[0].ToString());
+            ?? throw new GridException(GridErrorCode.Invalid, problems.Sorted()[0].ToString());
         var memory = WorkerMemory.GetBudget(Environment.ProcessorCount);
         if (WorkerMemory.CheckBudget(new ScenarioPlan(campaign), memory) is { } problem)
         {
-            throw new GridException("INVALID", problem);
+            throw new GridException(GridErrorCode.Invalid, problem);
         }
 
         var folder = RunFolder.Create(root, null, campaign, ScenarioPlan.DefaultBlockPaths, DateTime.UtcNow);
@@ -84,7 +84,8 @@ public sealed class FolderRuns(string root, ComponentCatalog catalog, Func<RunFo
     {
         if (!_begun.TryGetValue(id, out var run))
         {
-            throw new GridException("CONFLICT", $"{id} was not begun here; end it where it runs, with Ctrl-C");
+            throw new GridException(
+                GridErrorCode.Conflict, $"{id} was not begun here; end it where it runs, with Ctrl-C");
         }
 
         await run.Stop.CancelAsync();

@@ -57,7 +57,7 @@ public static class HttpApi
         {
             Timeout = limits.RequestTime,
             WriteTimeoutResponse = c => HttpProblem.WriteAsync(
-                c, ErrorCodes.Timeout, "the grid did not answer in time"),
+                c, GridErrorCode.Timeout, "the grid did not answer in time"),
         });
         services.AddOpenTelemetry().WithMetrics(m => m.AddPrometheusExporter());
         OpenApi.AddDocument(services);

@@ -1,6 +1,7 @@
 using System.Net;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
+using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Web.Http;
 
 namespace ScenarioGrid.Web.Security;
@@ -19,13 +20,14 @@ public static class HostCheck
         if (!IsOurs(context.Request.Host, http))
         {
             return HttpProblem.WriteAsync(
-                context, "HOST", "this silo does not answer to that host name (setting hosts)");
+                context, GridErrorCode.HostNotAllowed, "this silo does not answer to that host name (setting hosts)");
         }
 
         var origins = context.Request.Headers.Origin;
         return origins.Count == 0 || (origins.Count == 1 && IsOwn(origins[0], context.Request.Host))
             ? next(context)
-            : HttpProblem.WriteAsync(context, "ORIGIN", "requests from pages of another origin are refused");
+            : HttpProblem.WriteAsync(
+                context, GridErrorCode.OriginNotAllowed, "requests from pages of another origin are refused");
     });
 
     private static bool IsOurs(HostString host, HttpSettings http)

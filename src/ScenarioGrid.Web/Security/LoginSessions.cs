@@ -75,7 +75,7 @@ public sealed class LoginSessions(Access access, ILoginKeyStore store, TimeProvi
         catch (StoreException e)
         {
             // Operators need the pages most while the store is down.
-            key = cached?.Value ?? throw new GridException("STORE_DOWN", e.Message);
+            key = cached?.Value ?? throw new GridException(GridErrorCode.StoreDown, e.Message);
         }
 
         _key = new CachedKey(key, time.GetTimestamp());

@@ -31,7 +31,7 @@ public static class RequestLimits
         {
             var wait = rejected.Lease.TryGetMetadata(MetadataName.RetryAfter, out var after) ? after : DefaultWait;
             await HttpProblem.WriteAsync(
-                rejected.HttpContext, ErrorCodes.RateLimited, "this token asks more often than it may", wait);
+                rejected.HttpContext, GridErrorCode.RateLimited, "this token asks more often than it may", wait);
         };
     }
 

@@ -79,7 +79,7 @@ public sealed class TokenAuthentication(
 
         if (failures.Count(Context.Connection.RemoteIpAddress) is { } wait)
         {
-            await HttpProblem.WriteAsync(Context, ErrorCodes.RateLimited, "too many refused tokens", wait);
+            await HttpProblem.WriteAsync(Context, GridErrorCode.RateLimited, "too many refused tokens", wait);
             return;
         }
 
@@ -87,13 +87,14 @@ public sealed class TokenAuthentication(
         audit.Denied(Context, reason);
         Response.Headers.WWWAuthenticate = "Bearer";
         await HttpProblem.WriteAsync(
-            Context, ErrorCodes.Unauthenticated, $"{reason}; send Authorization: Bearer sg_...");
+            Context, GridErrorCode.Unauthenticated, $"{reason}; send Authorization: Bearer sg_...");
     }
 
     protected override async Task HandleForbiddenAsync(AuthenticationProperties properties)
     {
         audit.Denied(Context, "its role may not");
-        await HttpProblem.WriteAsync(Context, "FORBIDDEN", $"{Context.Caller().Role} may not {Request.Method} this");
+        await HttpProblem.WriteAsync(
+            Context, GridErrorCode.Forbidden, $"{Context.Caller().Role} may not {Request.Method} this");
     }
 
     private AuthenticateResult Ticket(Caller caller, string tokenId) => AuthenticateResult.Success(

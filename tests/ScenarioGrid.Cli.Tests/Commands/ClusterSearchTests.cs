@@ -89,7 +89,7 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
 
         var ended = (await BalanceAsync()).Expect(ExitCode.Failed);
 
-        Assert.StartsWith(CampaignClient.ResultsDiffer, ended.ErrorLines[^1], StringComparison.Ordinal);
+        Assert.StartsWith(GridErrorCode.ResultsDiffer.ToText(), ended.ErrorLines[^1], StringComparison.Ordinal);
         Assert.False(Directory.Exists(_runs["found"]));
     }
 
@@ -138,7 +138,7 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
         var allRounds = _rounds;
         _rounds = 0;
         Front.Before = call => call == nameof(Front.SubmitAsync) && _rounds == 1
-            ? throw new GridException("BUSY", "the quota is used up")
+            ? throw new GridException(GridErrorCode.Busy, "the quota is used up")
             : Task.CompletedTask;
 
         (await BreakAsync()).Expect(ExitCode.Busy);

@@ -109,7 +109,7 @@ public sealed class PriceTableTests : IDisposable
     }
 
     private static async Task AssertNotStoredAsync(ICampaignService front, string hash) => Assert.Equal(
-        ErrorCodes.TableMissing,
+        GridErrorCode.TableMissing,
         (await Assert.ThrowsAsync<GridException>(() => front.ReadTableAsync(hash, 0, null, Caller.Local))).Code);
 
     /// <summary>Opens the pages that run paths again, and checks and starts the campaign as the editor does.</summary>

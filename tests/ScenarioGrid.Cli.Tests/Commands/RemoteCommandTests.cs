@@ -274,7 +274,7 @@ public class RemoteCommandTests(SmallRun run)
     {
         await using var cluster = await Finished();
         cluster.Front.Before = call => call == "Submit"
-            ? throw new GridException(code, "a test says so")
+            ? throw GridException.FromResponse(code, "a test says so")
             : Task.CompletedTask;
         var ended = (await Ask(cluster, "submit", SmallRun.File, "--no-wait")).Expect(exit);
         Assert.Equal($"{code}: a test says so", ended.ErrorLines[^1]);
@@ -287,7 +287,7 @@ public class RemoteCommandTests(SmallRun run)
         await using var cluster = await Finished();
         var refusals = 3;
         cluster.Front.Before = _ => refusals-- > 0
-            ? throw new GridException("STORE_DOWN", "the store does not answer")
+            ? throw new GridException(GridErrorCode.StoreDown, "the store does not answer")
             : Task.CompletedTask;
         (await Ask(cluster, "wait", "small-01")).Expect(ExitCode.Ok);
         Assert.True(refusals < 0);

@@ -198,7 +198,7 @@ public class SubmitCommandTests(SmallRun run)
 
         var ended = (await Submit(cluster, "--runs", folder.Path)).Expect(ExitCode.Failed);
 
-        Assert.Contains(CampaignClient.ResultsDiffer, ended.Error, StringComparison.Ordinal);
+        Assert.Contains(GridErrorCode.ResultsDiffer.ToText(), ended.Error, StringComparison.Ordinal);
         Assert.Empty(Directory.GetFiles(folder["small-01"], "report.*"));
     }
 

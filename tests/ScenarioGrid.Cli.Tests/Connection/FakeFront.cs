@@ -109,7 +109,7 @@ internal sealed class FakeFront : ICampaignService
         await Called(nameof(RemoveAsync));
         if (!Known(campaign).Status.HasEnded)
         {
-            throw new GridException("NOT_ENDED", $"campaign '{campaign}' is running; cancel it first");
+            throw new GridException(GridErrorCode.NotEnded, $"campaign '{campaign}' is running; cancel it first");
         }
 
         Campaigns.TryRemove(campaign, out _);
@@ -171,7 +171,7 @@ internal sealed class FakeFront : ICampaignService
 
     private FakeCampaign Known(string id) => Campaigns.TryGetValue(id, out var known)
         ? known
-        : throw new GridException("UNKNOWN_CAMPAIGN", $"there is no campaign '{id}'");
+        : throw new GridException(GridErrorCode.UnknownCampaign, $"there is no campaign '{id}'");
 
     private async Task Called(string name)
     {

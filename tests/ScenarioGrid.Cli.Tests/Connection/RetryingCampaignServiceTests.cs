@@ -51,16 +51,16 @@ public class RetryingCampaignServiceTests
         var fault = await Assert.ThrowsAsync<GridException>(() => Front(_ =>
         {
             asked++;
-            throw new GridException("FORBIDDEN", "no");
+            throw new GridException(GridErrorCode.Forbidden, "no");
         }).ListAsync(Caller.Local));
-        Assert.Equal(("FORBIDDEN", 1), (fault.Code, asked));
+        Assert.Equal((GridErrorCode.Forbidden, 1), (fault.Code, asked));
     }
 
     /// <summary>Without its answer a call is repeated, and then there is nothing left to do.</summary>
     [Theory]
-    [InlineData("UNKNOWN_CAMPAIGN")]
-    [InlineData("NOT_ENDED")]
-    public async Task What_was_done_though_its_answer_was_lost_has_succeeded(string refusal)
+    [InlineData(GridErrorCode.UnknownCampaign)]
+    [InlineData(GridErrorCode.NotEnded)]
+    public async Task What_was_done_though_its_answer_was_lost_has_succeeded(GridErrorCode refusal)
     {
         var asked = 0;
         var fake = new FakeFront
@@ -74,10 +74,12 @@ public class RetryingCampaignServiceTests
         };
         fake.Campaigns["a"] = FakeCampaign.Running(new(await File.ReadAllTextAsync(SmallRun.File), 64));
         var front = new RetryingCampaignService(fake, "here", Child.HangLimit, TimeProvider.System, _ => { }, default);
-        await (refusal == "NOT_ENDED" ? front.RetryAsync("a", Caller.Local) : front.RemoveAsync("a", Caller.Local));
+        await (refusal == GridErrorCode.NotEnded
+            ? front.RetryAsync("a", Caller.Local)
+            : front.RemoveAsync("a", Caller.Local));
 
         asked = 1;
-        Assert.Equal(refusal, (await Assert.ThrowsAsync<GridException>(() => refusal == "NOT_ENDED"
+        Assert.Equal(refusal, (await Assert.ThrowsAsync<GridException>(() => refusal == GridErrorCode.NotEnded
             ? front.RetryAsync("a", Caller.Local)
             : front.RemoveAsync("a", Caller.Local))).Code);
     }
@@ -124,7 +126,8 @@ public class RetryingCampaignServiceTests
         await using var cluster = await FakeCluster.Start();
         using var front = new HttpCampaignService([new Uri(cluster.Address)], null);
         cluster.Front.Before = _ => throw new InvalidOperationException("a bug");
-        Assert.Equal("INTERNAL", (await Assert.ThrowsAsync<GridException>(() => front.ListAsync(Caller.Local))).Code);
+        Assert.Equal(GridErrorCode.Internal,
+            (await Assert.ThrowsAsync<GridException>(() => front.ListAsync(Caller.Local))).Code);
     }
 
     private static RetryingCampaignService Front(Func<string, Task> before, CancellationToken stop = default) => new(

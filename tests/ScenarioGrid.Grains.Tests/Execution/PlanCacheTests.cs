@@ -25,7 +25,7 @@ public sealed class PlanCacheTests
 
         // A worker that is still on the first campaign gets that plan or an error, but never the second plan.
         plans.Retain([second]);
-        Assert.Equal("UNKNOWN_CAMPAIGN",
+        Assert.Equal(GridErrorCode.UnknownCampaign,
             (await Assert.ThrowsAsync<GridException>(() => plans.GetAsync("job", first.ContentHash))).Code);
     }
 }

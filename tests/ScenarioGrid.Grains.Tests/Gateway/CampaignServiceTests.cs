@@ -47,19 +47,20 @@ public sealed class CampaignServiceTests : IAsyncLifetime
         Assert.Equal((first.Campaign, true, false), (second.Campaign, first.IsNew, second.IsNew));
         var other = await _cluster.Service.SubmitAsync(new CampaignSubmission(Text, 128), Caller.Local);
         Assert.NotEqual(first.Campaign, other.Campaign);
-        await AssertRejected("CONFLICT", () => _cluster.Service.SubmitAsync(
+        await AssertRejected(GridErrorCode.Conflict, () => _cluster.Service.SubmitAsync(
             new CampaignSubmission(Text + "# more\n", 64, Id: first.Campaign), Caller.Local));
     }
 
     [Fact]
     public async Task An_invalid_campaign_is_rejected_with_its_first_error()
     {
-        var error = await AssertRejected("INVALID", () => _cluster.Service.SubmitAsync(
+        var error = await AssertRejected(GridErrorCode.Invalid, () => _cluster.Service.SubmitAsync(
             new CampaignSubmission(Text.Replace("seed:", "sead:", StringComparison.Ordinal), 64, Id: "invalid"),
             Caller.Local));
         Assert.Contains(
             "UNKNOWN_KEY: unknown key 'sead' (did you mean 'seed'?)", error.Message, StringComparison.Ordinal);
-        await AssertRejected("UNKNOWN_CAMPAIGN", () => _cluster.Service.GetStatusAsync("invalid", Caller.Local));
+        await AssertRejected(
+            GridErrorCode.UnknownCampaign, () => _cluster.Service.GetStatusAsync("invalid", Caller.Local));
     }
 
     [Theory]
@@ -68,7 +69,7 @@ public sealed class CampaignServiceTests : IAsyncLifetime
     [InlineData(1 << 20)]
     public async Task An_invalid_block_size_is_rejected(int blockPaths)
     {
-        var error = await AssertRejected("INVALID", () => _cluster.Service.SubmitAsync(
+        var error = await AssertRejected(GridErrorCode.Invalid, () => _cluster.Service.SubmitAsync(
             new CampaignSubmission(Text, blockPaths), Caller.Local));
         Assert.Equal(
             $"blockPaths is {blockPaths}; it must be a multiple of 8 between 8 and 65536", error.Message);
@@ -78,7 +79,7 @@ public sealed class CampaignServiceTests : IAsyncLifetime
     public async Task A_rare_event_campaign_cannot_be_partitioned()
     {
         var text = ReferenceCampaign.Text(paths: 4096, skipIdle: false) + "\nrare: vaults.badDebt\n";
-        var error = await AssertRejected("INVALID", () => _cluster.Service.SubmitAsync(
+        var error = await AssertRejected(GridErrorCode.Invalid, () => _cluster.Service.SubmitAsync(
             new CampaignSubmission(text, 64, Spread: true), Caller.Local));
         Assert.Contains("cannot be partitioned across silos", error.Message, StringComparison.Ordinal);
     }
@@ -89,7 +90,7 @@ public sealed class CampaignServiceTests : IAsyncLifetime
         await using var small = await TestCluster.Start(1, limits: new AdmissionLimits(WorkerBytes: 1 << 20));
         var large = Text.Replace("paths: 16", "paths: 1000000", StringComparison.Ordinal);
         var error = await AssertRejected(
-            "INVALID", () => small.Service.SubmitAsync(new CampaignSubmission(large, 64), Caller.Local));
+            GridErrorCode.Invalid, () => small.Service.SubmitAsync(new CampaignSubmission(large, 64), Caller.Local));
         Assert.Contains("limited to 1 MiB. Use at most ", error.Message, StringComparison.Ordinal);
         await small.Service.SubmitAsync(new CampaignSubmission(Text, 64), Caller.Local);
     }
@@ -114,7 +115,8 @@ public sealed class CampaignServiceTests : IAsyncLifetime
         await repository.UpdateAsync("ended", (record, _) =>
             (record with { State = CampaignState.Completed, ResultHash = "ab" },
                 [new StoreEffect.Add(StoreKeys.Counters("ended"), CounterNames.Failed, 1)]));
-        var error = await AssertRejected("CONFLICT", () => _cluster.Service.RetryAsync("ended", Caller.Local));
+        var error = await AssertRejected(
+            GridErrorCode.Conflict, () => _cluster.Service.RetryAsync("ended", Caller.Local));
         Assert.Contains("engine 0.0.9+feed, which no silo is running", error.Message, StringComparison.Ordinal);
         Assert.Equal("ab", (await _cluster.Service.GetStatusAsync("ended", Caller.Local)).ResultHash);
     }
@@ -166,7 +168,8 @@ public sealed class CampaignServiceTests : IAsyncLifetime
             l => l.Text == "cancelled: enough");
         await service.RemoveAsync("cancelled", Caller.Local);
         await AssertRejected(
-            "UNKNOWN_CAMPAIGN", () => service.GetSubmissionAsync("cancelled", new Caller("other", Role.Viewer)));
+            GridErrorCode.UnknownCampaign, () => service.GetSubmissionAsync(
+                "cancelled", new Caller("other", Role.Viewer)));
     }
 
     [Fact]
@@ -179,14 +182,15 @@ public sealed class CampaignServiceTests : IAsyncLifetime
         Assert.Equal("ann", (await service.GetStatusAsync("anns", ann)).Owner);
         Assert.Equal("ann", (await service.GetStatusAsync("anns", Caller.Local)).Owner);
         Assert.Empty(await service.ListAsync(bob));
-        await AssertRejected("UNKNOWN_CAMPAIGN", () => service.GetStatusAsync("anns", bob));
-        await AssertRejected("UNKNOWN_CAMPAIGN", () => service.CancelAsync("anns", "mine", bob));
-        await AssertRejected("FORBIDDEN", () => service.CancelAsync("anns", "no", new Caller("ann", Role.Viewer)));
-        await AssertRejected("FORBIDDEN", () => service.SubmitAsync(
+        await AssertRejected(GridErrorCode.UnknownCampaign, () => service.GetStatusAsync("anns", bob));
+        await AssertRejected(GridErrorCode.UnknownCampaign, () => service.CancelAsync("anns", "mine", bob));
+        await AssertRejected(
+            GridErrorCode.Forbidden, () => service.CancelAsync("anns", "no", new Caller("ann", Role.Viewer)));
+        await AssertRejected(GridErrorCode.Forbidden, () => service.SubmitAsync(
             new CampaignSubmission(Text, 64), new Caller("ann", Role.Viewer)));
-        await AssertRejected("FORBIDDEN", () => service.GetClusterStatusAsync(ann));
-        await AssertRejected("FORBIDDEN", () => service.DrainAsync("any", ann));
-        await AssertRejected("UNKNOWN_SILO", () => service.DrainAsync("any", Caller.Local));
+        await AssertRejected(GridErrorCode.Forbidden, () => service.GetClusterStatusAsync(ann));
+        await AssertRejected(GridErrorCode.Forbidden, () => service.DrainAsync("any", ann));
+        await AssertRejected(GridErrorCode.UnknownSilo, () => service.DrainAsync("any", Caller.Local));
     }
 
     [Fact]
@@ -210,7 +214,7 @@ public sealed class CampaignServiceTests : IAsyncLifetime
         Assert.Equal(
             ["nightly", "nightly@bob"], (await service.ListAsync(Caller.Local)).Select(c => c.Campaign).Order());
         await AssertRejected(
-            "CONFLICT", () => service.SubmitAsync(new CampaignSubmission(Text, 64, Id: "nightly"), bob));
+            GridErrorCode.Conflict, () => service.SubmitAsync(new CampaignSubmission(Text, 64, Id: "nightly"), bob));
     }
 
     [Fact]
@@ -268,11 +272,12 @@ public sealed class CampaignServiceTests : IAsyncLifetime
             .FindIndex(i => i.Name == "pool");
         var error = await Assert.ThrowsAsync<GridException>(
             async () => await venue.CheckOut(7, "fence", content, index));
-        Assert.Equal("LOAN_LEFT_SILO", error.Code);
+        Assert.Equal(GridErrorCode.HandleLeftSilo, error.Code);
         var view = await venue.Inspect();
         Assert.Equal(("reference-pool", true, 7), (view.Kind, view.IsCheckedOut, view.FencingToken));
-        Assert.Equal("BUSY", (await Assert.ThrowsAsync<GridException>(async () => await venue.Checkpoint())).Code);
-        Assert.Equal("FENCED", (await Assert.ThrowsAsync<GridException>(
+        Assert.Equal(
+            GridErrorCode.Busy, (await Assert.ThrowsAsync<GridException>(async () => await venue.Checkpoint())).Code);
+        Assert.Equal(GridErrorCode.Fenced, (await Assert.ThrowsAsync<GridException>(
             async () => await venue.CheckOut(7, "fence", content, index))).Code);
         await venue.CheckIn(7, 0, 0, 0);
         for (var attempt = 0; attempt < 1000 && (await venue.Inspect()).IsCheckedOut; attempt++)
@@ -289,7 +294,7 @@ public sealed class CampaignServiceTests : IAsyncLifetime
             StringComparison.Ordinal)
         .Replace("vaults.copy: {from: 1, to: 600, steps: 8}", $"bomb.level: {levels}", StringComparison.Ordinal);
 
-    private static async Task<GridException> AssertRejected(string code, Func<Task> call)
+    private static async Task<GridException> AssertRejected(GridErrorCode code, Func<Task> call)
     {
         var error = await Assert.ThrowsAsync<GridException>(call);
         Assert.Equal(code, error.Code);

@@ -32,7 +32,7 @@ public sealed class CampaignRepositoryTests
             }
             catch (GridException e)
             {
-                return e.Code;
+                return e.CodeText;
             }
         })));
         Assert.Equal(7, responses.Count(a => a == "CONFLICT"));
@@ -69,7 +69,7 @@ public sealed class CampaignRepositoryTests
         await limited.AcceptAsync(JobStoreFixture.Submission("b"), "b", 40, "ann", "1");
         foreach (var (owner, cells) in new[] { ("ann", 1L), ("bob", 21L) })
         {
-            Assert.Equal("BUSY", (await Assert.ThrowsAsync<GridException>(
+            Assert.Equal(GridErrorCode.Busy, (await Assert.ThrowsAsync<GridException>(
                 () => limited.AcceptAsync(JobStoreFixture.Submission("c"), "c", cells, owner, "1"))).Code);
         }
 
@@ -156,7 +156,7 @@ public sealed class CampaignRepositoryTests
         bytes = [.. bytes.Select(b => b == (byte)'1' ? (byte)'3' : b)];
         await _grid.Store.ApplyAsync(new StoreChange("other", 0, [],
             new StoreEffect.Put(StoreKeys.Submission("job"), bytes)));
-        Assert.Equal("CAMPAIGN_DAMAGED",
+        Assert.Equal(GridErrorCode.CampaignDamaged,
             (await Assert.ThrowsAsync<GridException>(() => _grid.Campaigns.FindWithSubmissionAsync(
                 "job", ClusterVersion.Compute(BuiltInComponents.Catalog)))).Code);
     }
@@ -165,9 +165,9 @@ public sealed class CampaignRepositoryTests
     public async Task A_running_campaign_cannot_be_removed_or_retried()
     {
         await _grid.Accept(10);
-        Assert.Equal("NOT_ENDED",
+        Assert.Equal(GridErrorCode.NotEnded,
             (await Assert.ThrowsAsync<GridException>(() => _grid.Campaigns.RemoveAsync("job"))).Code);
-        Assert.Equal("NOT_ENDED",
+        Assert.Equal(GridErrorCode.NotEnded,
             (await Assert.ThrowsAsync<GridException>(() => _grid.Campaigns.RetryAsync("job"))).Code);
         await _grid.Campaigns.RemoveAsync("nobody");
     }
@@ -178,7 +178,7 @@ public sealed class CampaignRepositoryTests
         await Complete("job", "text");
         await _grid.Campaigns.RetryAsync("job");
         await _grid.Campaigns.CancelAsync("job", "why");
-        Assert.Equal("NOT_ENDED",
+        Assert.Equal(GridErrorCode.NotEnded,
             (await Assert.ThrowsAsync<GridException>(() => _grid.Campaigns.RetryAsync("job"))).Code);
     }
 
@@ -203,7 +203,7 @@ public sealed class CampaignRepositoryTests
             }
             catch (GridException e)
             {
-                return e.Code;
+                return e.CodeText;
             }
         })));
         Assert.Equal(3, errorCodes.Count(code => code == "BUSY"));

@@ -86,7 +86,7 @@ public class CheckRepositoryTests
     }
 
     private static async Task AssertBusyAsync(Func<Task> submit) =>
-        Assert.Equal("BUSY", (await Assert.ThrowsAsync<GridException>(submit)).Code);
+        Assert.Equal(GridErrorCode.Busy, (await Assert.ThrowsAsync<GridException>(submit)).Code);
 
     private Task<CheckRecord> AcceptCheckAsync(string text, string owner = "ann") =>
         _checks.AcceptAsync(new CheckRequest(text, [], 100), owner, Engine);

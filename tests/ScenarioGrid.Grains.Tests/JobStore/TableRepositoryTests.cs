@@ -27,8 +27,8 @@ public sealed class TableRepositoryTests
         Assert.Equal(Chunk, await WriteAsync("ann", table, 0));
         Assert.Equal(Chunk, await WriteAsync("ann", table, 0));
         Assert.Equal(Chunk, await WriteAsync("ann", table, 2 * Chunk));
-        await AssertErrorAsync(ErrorCodes.TableMissing, () => Tables.LoadAsync("ann", [table.Hash]));
-        await AssertErrorAsync(ErrorCodes.TableMissing, () => AcceptAsync("ann", "early", table));
+        await AssertErrorAsync(GridErrorCode.TableMissing, () => Tables.LoadAsync("ann", [table.Hash]));
+        await AssertErrorAsync(GridErrorCode.TableMissing, () => AcceptAsync("ann", "early", table));
 
         await UploadAsync("ann", table);
 
@@ -42,7 +42,7 @@ public sealed class TableRepositoryTests
     {
         var table = CreateTable(1, Chunk + 5);
         await Tables.WriteAsync("ann", new TableChunk(table.Hash, Chunk + 5, 0, new byte[Chunk]));
-        await AssertErrorAsync("INVALID", () => WriteAsync("ann", table, Chunk));
+        await AssertErrorAsync(GridErrorCode.Invalid, () => WriteAsync("ann", table, Chunk));
         Assert.False(await IsStoredAsync("ann", table));
 
         await UploadAsync("ann", table);
@@ -55,7 +55,7 @@ public sealed class TableRepositoryTests
         var table = CreateTable(1, 10);
         await UploadAsync("ann", table);
         await _store.ApplyAsync(new StoreChange(StoreKeys.TableChunk("ann", table.Hash, 0), 1, new byte[10]));
-        await AssertErrorAsync(ErrorCodes.TableDamaged, () => Tables.LoadAsync("ann", [table.Hash]));
+        await AssertErrorAsync(GridErrorCode.TableDamaged, () => Tables.LoadAsync("ann", [table.Hash]));
     }
 
     [Theory]
@@ -66,7 +66,8 @@ public sealed class TableRepositoryTests
     [InlineData(null, Chunk, -Chunk, Chunk)]
     [InlineData(null, 2 * Chunk, 0, 10)]
     public Task A_malformed_chunk_is_rejected(string? hash, int length, int offset, int size) => AssertErrorAsync(
-        "INVALID", () => Tables.WriteAsync("ann", new(hash ?? new string('a', 64), length, offset, new byte[size])));
+        GridErrorCode.Invalid, () => Tables.WriteAsync(
+            "ann", new(hash ?? new string('a', 64), length, offset, new byte[size])));
 
     [Fact]
     public async Task Concurrent_uploads_do_not_exceed_the_quota_and_other_owners_are_unaffected()
@@ -75,7 +76,7 @@ public sealed class TableRepositoryTests
             Task.Run(() => Record.ExceptionAsync(() => UploadAsync("ann", CreateTable(seed, 2 * Chunk))))));
 
         Assert.Equal(2, errors.Count(error => error is null));
-        Assert.Equal(6, errors.Count(error => error is GridException { Code: "BUSY" }));
+        Assert.Equal(6, errors.Count(error => error is GridException { Code: GridErrorCode.Busy }));
         await UploadAsync("bob", CreateTable(0, 4 * Chunk));
     }
 
@@ -87,9 +88,9 @@ public sealed class TableRepositoryTests
         await AcceptAsync("ann", "first", table);
 
         Assert.Equal(0, await Tables.WriteAsync("bob", new TableChunk(table.Hash, 10, 0, [])));
-        await AssertErrorAsync(ErrorCodes.TableMissing, () => Tables.ReadAsync("bob", table.Hash, 0));
-        await AssertErrorAsync(ErrorCodes.TableMissing, () => AcceptAsync("bob", "stolen", table));
-        await AssertErrorAsync(ErrorCodes.TableMissing, () => Tables.ReadAsync("ann", table.Hash, 0, "other"));
+        await AssertErrorAsync(GridErrorCode.TableMissing, () => Tables.ReadAsync("bob", table.Hash, 0));
+        await AssertErrorAsync(GridErrorCode.TableMissing, () => AcceptAsync("bob", "stolen", table));
+        await AssertErrorAsync(GridErrorCode.TableMissing, () => Tables.ReadAsync("ann", table.Hash, 0, "other"));
         Assert.Equal(10, (await Tables.ReadAsync("ann", table.Hash, 0, "first")).Length);
     }
 
@@ -128,7 +129,7 @@ public sealed class TableRepositoryTests
             var error = await Record.ExceptionAsync(() => AcceptAsync("ann", "new", table));
             await removal;
 
-            Assert.True(error is null or GridException { Code: ErrorCodes.TableMissing }, error?.ToString());
+            Assert.True(error is null or GridException { Code: GridErrorCode.TableMissing }, error?.ToString());
             Assert.Equal(error is null, await IsStoredAsync("ann", table));
             await RemoveAsync("new");
         }
@@ -141,7 +142,7 @@ public sealed class TableRepositoryTests
         return new Table(bytes);
     }
 
-    private static async Task AssertErrorAsync(string code, Func<Task> call) =>
+    private static async Task AssertErrorAsync(GridErrorCode code, Func<Task> call) =>
         Assert.Equal(code, (await Assert.ThrowsAsync<GridException>(call)).Code);
 
     private Task<int> WriteAsync(string owner, Table table, int offset)

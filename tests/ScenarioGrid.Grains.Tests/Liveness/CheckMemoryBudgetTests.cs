@@ -11,10 +11,10 @@ public class CheckMemoryBudgetTests
         var budget = new CheckMemoryBudget(maxBytes: 100);
         budget.Charge("ann", 75);
 
-        Assert.Equal("BUSY", Assert.Throws<GridException>(() => budget.Charge("ann", 1)).Code);
+        Assert.Equal(GridErrorCode.Busy, Assert.Throws<GridException>(() => budget.Charge("ann", 1)).Code);
         budget.Charge("ann", -1);
         budget.Charge("bob", 25);
         Assert.Equal(100, budget.UsedBytes);
-        Assert.Equal("BUSY", Assert.Throws<GridException>(() => budget.Charge("carol", 1)).Code);
+        Assert.Equal(GridErrorCode.Busy, Assert.Throws<GridException>(() => budget.Charge("carol", 1)).Code);
     }
 }

@@ -51,7 +51,7 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
     {
         var rejection = await Assert.ThrowsAsync<GridException>(() => RunCheck(silos.Cluster, Request(name)));
 
-        Assert.Equal("INVALID", rejection.Code);
+        Assert.Equal(GridErrorCode.Invalid, rejection.Code);
         Assert.Contains(reason, rejection.Message, StringComparison.Ordinal);
     }
 
@@ -93,7 +93,7 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
         var rejection = await Assert.ThrowsAsync<GridException>(
             () => RunCheck(silos.Cluster, new CheckRequest(text, [], long.MaxValue)));
 
-        Assert.Equal("INVALID", rejection.Code);
+        Assert.Equal(GridErrorCode.Invalid, rejection.Code);
         Assert.Contains(reason, rejection.Message, StringComparison.Ordinal);
     }
 
@@ -107,13 +107,13 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
         var formula = string.Concat(Enumerable.Repeat(fragment, 20_000)) + "a = 1 -> a = 1";
         var text = $"variables: {{a: 0..9}}\nactions: {{go: '{formula}'}}\n";
 
-        Assert.Equal("INVALID", (await Assert.ThrowsAsync<GridException>(
+        Assert.Equal(GridErrorCode.Invalid, (await Assert.ThrowsAsync<GridException>(
             () => RunCheck(silos.Cluster, new CheckRequest(text, [], long.MaxValue)))).Code);
     }
 
     [Fact]
     public async Task A_viewer_cannot_submit_a_check() =>
-        Assert.Equal("FORBIDDEN", (await Assert.ThrowsAsync<GridException>(
+        Assert.Equal(GridErrorCode.Forbidden, (await Assert.ThrowsAsync<GridException>(
         () => silos.Cluster.Service.SubmitCheckAsync(Request("lending"), new Caller("eve", Role.Viewer)))).Code);
 
     [Fact]
@@ -126,7 +126,7 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
         var rejection = await Assert.ThrowsAsync<GridException>(() => RunCheck(silos.Cluster, request));
         budget.Charge("other", -(1L << 60));
 
-        Assert.Equal("BUSY", rejection.Code);
+        Assert.Equal(GridErrorCode.Busy, rejection.Code);
         Assert.Equal(41, (await RunCheck(silos.Cluster, request)).Progress.Distinct);
     }
 
@@ -152,7 +152,8 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
             {
                 job = await cluster.Service.PollCheckAsync(job.Id, Caller.Local);
             }
-            catch (Exception e) when (e is OrleansException or TimeoutException or GridException { Code: "STORE_DOWN" })
+            catch (Exception e) when (e is OrleansException or TimeoutException
+                or GridException { Code: GridErrorCode.StoreDown })
             {
                 // The lost silo was the gateway or the coordinator. The command line also polls again in this case.
             }
@@ -210,7 +211,7 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
 
         var poll = await Assert.ThrowsAsync<GridException>(() => service.PollCheckAsync(id, stranger));
         var cancel = await Assert.ThrowsAsync<GridException>(() => service.CancelCheckAsync(id, "", stranger));
-        Assert.Equal(("UNKNOWN_CHECK", "UNKNOWN_CHECK"), (poll.Code, cancel.Code));
+        Assert.Equal((GridErrorCode.UnknownCheck, GridErrorCode.UnknownCheck), (poll.Code, cancel.Code));
         Assert.Empty(await service.ListChecksAsync(stranger));
         Assert.Contains(await service.ListChecksAsync(Caller.Local), job => job.Id == id && job.Owner == "ann");
 
@@ -218,7 +219,7 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
 
         var ended = await Assert.ThrowsAsync<GridException>(
             () => new CampaignClient(service, owner).FollowCheckAsync(id, _ => { }, stop.Token));
-        Assert.Equal("CANCELLED", ended.Code);
+        Assert.Equal(GridErrorCode.Cancelled, ended.Code);
         while (cluster.Silos.Any(
             silo => cluster.GetSiloServiceProvider(silo.SiloAddress).GetRequiredService<CheckMemoryBudget>()
                 .UsedBytes > 0))

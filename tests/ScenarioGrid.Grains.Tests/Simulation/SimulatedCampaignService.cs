@@ -71,7 +71,7 @@ public sealed class SimulatedCampaignService(Simulation simulation, Node client)
                     return await CallOnce(up[Loop.Random.Next(up.Count)], call);
                 }
             }
-            catch (Exception e) when (e is TimeoutException or GridException { Code: "STORE_DOWN" })
+            catch (Exception e) when (e is TimeoutException or GridException { Code: GridErrorCode.StoreDown })
             {
                 Loop.Trace(client, e.Message);
             }

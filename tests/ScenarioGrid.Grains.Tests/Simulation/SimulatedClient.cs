@@ -41,14 +41,14 @@ public sealed class SimulatedClient
             NewSubmission(id), mayCancel: _simulation.Options.ClientsManageCampaigns && _loop.Chance(0.4));
         if (status is { State: CampaignState.Completed, Failed: > 0 } && _simulation.Options.ClientsManageCampaigns)
         {
-            await Tolerate("NOT_ENDED", () => _service.RetryAsync(status.Campaign, _caller));
+            await Tolerate(GridErrorCode.NotEnded, () => _service.RetryAsync(status.Campaign, _caller));
             status = await RunToEnd(null, mayCancel: _loop.Chance(0.3), status.Campaign);
         }
 
         if (_simulation.Options.ClientsManageCampaigns && status is not null && _loop.Chance(0.7))
         {
             // The id is reused with a different text. No data of the first campaign may appear in the second.
-            await Tolerate("NOT_ENDED", async () =>
+            await Tolerate(GridErrorCode.NotEnded, async () =>
             {
                 await _service.RemoveAsync(status.Campaign, _caller);
                 _loop.Trace(Node, $"removed {status.Campaign}");
@@ -86,16 +86,17 @@ public sealed class SimulatedClient
                     await Wait(0.5, 3);
                 }
             }
-            catch (GridException e) when (e.Code is "STORE_LOST" or "UNKNOWN_CAMPAIGN" or "CONFLICT" or "BUSY")
+            catch (GridException e) when (e.Code is GridErrorCode.StoreLost or GridErrorCode.UnknownCampaign
+                or GridErrorCode.Conflict or GridErrorCode.Busy)
             {
-                _loop.Trace(Node, $"{e.Code}: {e.Message}");
-                if (campaign is not null && (e.Code == "STORE_LOST" ? Losses.Lives == 0
-                    : e.Code == "UNKNOWN_CAMPAIGN" && before == Losses))
+                _loop.Trace(Node, $"{e.CodeText}: {e.Message}");
+                if (campaign is not null && (e.Code == GridErrorCode.StoreLost ? Losses.Lives == 0
+                    : e.Code == GridErrorCode.UnknownCampaign && before == Losses))
                 {
                     _loop.ReportViolation($"{campaign} was accepted and is lost: {e.Message}");
                 }
 
-                if (submission is null || e.Code == "CONFLICT")
+                if (submission is null || e.Code == GridErrorCode.Conflict)
                 {
                     // A removal or the store's latest writes were lost, so the id still belongs to the old campaign.
                     return null;
@@ -136,16 +137,17 @@ public sealed class SimulatedClient
         }
     }
 
-    private async Task Tolerate<T>(string code, Func<Task<T>> call)
+    private async Task Tolerate<T>(GridErrorCode code, Func<Task<T>> call)
     {
         var before = Losses;
         try
         {
             await call();
         }
-        catch (GridException e) when (e.Code == code || (e.Code is "UNKNOWN_CAMPAIGN" or "STORE_LOST"))
+        catch (GridException e) when (e.Code == code
+            || (e.Code is GridErrorCode.UnknownCampaign or GridErrorCode.StoreLost))
         {
-            _loop.Trace(Node, $"{e.Code}: {e.Message}");
+            _loop.Trace(Node, $"{e.CodeText}: {e.Message}");
         }
     }
 

@@ -148,16 +148,16 @@ public sealed class SimulatedScenario(
     {
         if (silo.Node.FailsEveryCell)
         {
-            throw new GridException(GridExceptionFilter.Internal, "the engine fails on every cell on this silo", cell);
+            throw new GridException(GridErrorCode.Internal, "the engine fails on every cell on this silo", cell);
         }
 
         switch (SimulatedCells.GetBehaviour(_plan.Campaign.Seed, cell, options.MayKill))
         {
             case CellBehaviour.Throws:
-                throw new GridException("INTERNAL", "the engine failed", cell);
+                throw new GridException(GridErrorCode.Internal, "the engine failed", cell);
             case CellBehaviour.Hangs:
                 await silo.Node.Delay(options.StuckAfter, cancellation);
-                throw new GridException("STUCK", "the time slice did not finish", cell);
+                throw new GridException(GridErrorCode.Stuck, "the time slice did not finish", cell);
             case CellBehaviour.Crashes:
                 silo.Node.Loop.Trace(silo.Node, $"crashes on cell {cell}");
                 silo.Node.Crash();

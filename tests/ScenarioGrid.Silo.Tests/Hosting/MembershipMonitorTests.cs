@@ -71,11 +71,11 @@ public sealed class MembershipMonitorTests
         Assert.False(_fence.IsFenced);
 
         _read = Never;
-        _fence.Fence(ErrorCodes.StoreLost);
+        _fence.Fence(SiloFence.StoreLost);
         await Look(watch, TimeSpan.FromSeconds(30));
         _read = good;
         await Look(watch, TimeSpan.FromSeconds(5));
-        Assert.Equal(ErrorCodes.StoreLost, _fence.Reason);
+        Assert.Equal(SiloFence.StoreLost, _fence.Reason);
         Assert.Equal(0, end.Code);
     }
 

@@ -175,7 +175,7 @@ public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
     }
 
     private static async Task Denied(Func<Task> call) =>
-        Assert.Equal("FORBIDDEN", (await Assert.ThrowsAsync<GridException>(call)).Code);
+        Assert.Equal(GridErrorCode.Forbidden, (await Assert.ThrowsAsync<GridException>(call)).Code);
 
     private static async Task<string?> EmbeddedHash()
     {

@@ -48,7 +48,7 @@ public sealed class RetentionGrainTests(SiloHostTests.TwoSilos silos) : IClassFi
 
         Assert.Equal(1, await retention.Sweep());
         var gone = await Assert.ThrowsAsync<GridException>(() => front.GetStatusAsync("old", Caller.Local));
-        Assert.Equal("UNKNOWN_CAMPAIGN", gone.Code);
+        Assert.Equal(GridErrorCode.UnknownCampaign, gone.Code);
     }
 
     [SkippableFact]

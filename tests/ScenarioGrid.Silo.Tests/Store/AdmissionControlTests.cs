@@ -21,7 +21,7 @@ public sealed class AdmissionControlTests(RedisServer server) : IClassFixture<Re
                 var submission = new CampaignSubmission($"text {n}", 8);
                 return (await campaigns.AcceptAsync(submission, $"job{n}", 20, n % 2 == 0 ? "ann" : "bob", "1")).IsNew;
             }
-            catch (GridException e) when (e.Code == "BUSY")
+            catch (GridException e) when (e.Code == GridErrorCode.Busy)
             {
                 return false;
             }

@@ -36,7 +36,7 @@ public sealed class FullStoreTests : IAsyncLifetime
         await Fill(store, "second-01");
 
         var error = await Assert.ThrowsAsync<GridException>(() => campaigns.Tables.WriteAsync("bob", chunk));
-        Assert.Equal("BUSY", error.Code);
+        Assert.Equal(GridErrorCode.Busy, error.Code);
         await campaigns.CancelAsync("first-01", "full");
         await campaigns.RemoveAsync("first-01");
         Assert.Single((await campaigns.Tables.LoadAsync("ann", [table.Hash])).All);
@@ -61,7 +61,7 @@ public sealed class FullStoreTests : IAsyncLifetime
             { () => campaigns.PrecheckAsync(new string('c', 64), "ann", "1"), () => campaigns.RetryAsync("ended-01") })
         {
             var refused = await Assert.ThrowsAsync<GridException>(ask);
-            Assert.Equal("BUSY", refused.Code);
+            Assert.Equal(GridErrorCode.Busy, refused.Code);
             Assert.Contains("full: remove campaigns that have ended", refused.Message, StringComparison.Ordinal);
         }
 
@@ -84,9 +84,9 @@ public sealed class FullStoreTests : IAsyncLifetime
 
         Assert.True((await Submit("a", 4000)).IsNew);
         var refused = await Assert.ThrowsAsync<GridException>(() => Submit("b", 4000));
-        Assert.Equal("BUSY", refused.Code);
+        Assert.Equal(GridErrorCode.Busy, refused.Code);
         Assert.StartsWith("the results need 4 MB and the store has ", refused.Message, StringComparison.Ordinal);
-        Assert.Equal("INVALID", (await Assert.ThrowsAsync<GridException>(() => Submit("c", 9000))).Code);
+        Assert.Equal(GridErrorCode.Invalid, (await Assert.ThrowsAsync<GridException>(() => Submit("c", 9000))).Code);
         await campaigns.CancelAsync("a-01", "room");
         Assert.True((await Submit("b", 4000)).IsNew);
     }

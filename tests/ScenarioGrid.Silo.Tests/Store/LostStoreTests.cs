@@ -20,15 +20,16 @@ public sealed class LostStoreTests(RedisServer server) : IClassFixture<RedisServ
         await new CampaignRepository(store, new AdmissionLimits()).AcceptAsync(
             new("text", 8, Id: "mine"), "n", 1, "ann", "1");
         Assert.Equal("mine", (await old.GetStatusAsync("mine", s_ann)).Campaign);
-        await Refused("UNKNOWN_CAMPAIGN", old, "never");
+        await Refused(GridErrorCode.UnknownCampaign, old, "never");
 
         await using var admin = await ConnectionMultiplexer.ConnectAsync($"{server.Address},allowAdmin=true");
         await admin.GetServers()[0].FlushAllDatabasesAsync();
         await oldPulse.SendAsync();
-        await Refused("STORE_LOST", old, "mine");
+        await Refused(GridErrorCode.StoreLost, old, "mine");
 
         var (next, _) = await PlainSilo.Start(store, "next");
-        Assert.Contains("submit it again", await Refused("STORE_LOST", next, "mine"), StringComparison.Ordinal);
+        Assert.Contains(
+            "submit it again", await Refused(GridErrorCode.StoreLost, next, "mine"), StringComparison.Ordinal);
         await new CampaignRepository(store, new AdmissionLimits()).AcceptAsync(
             new("text", 8, Id: "mine"), "n", 1, "ann", "1");
         Assert.Equal("mine", (await next.GetStatusAsync("mine", s_ann)).Campaign);
@@ -36,8 +37,9 @@ public sealed class LostStoreTests(RedisServer server) : IClassFixture<RedisServ
         // Another's campaign and none at all have the same answer, so that nobody learns of either.
         await new CampaignRepository(store, new AdmissionLimits()).AcceptAsync(
             new("text", 8, Id: "bobs"), "n", 1, "bob", "1");
-        Assert.Equal((await Refused("STORE_LOST", next, "none")).Replace("none", "bobs", StringComparison.Ordinal),
-            await Refused("STORE_LOST", next, "bobs"));
+        Assert.Equal(
+            (await Refused(GridErrorCode.StoreLost, next, "none")).Replace("none", "bobs", StringComparison.Ordinal),
+            await Refused(GridErrorCode.StoreLost, next, "bobs"));
     }
 
     [SkippableFact]
@@ -54,15 +56,16 @@ public sealed class LostStoreTests(RedisServer server) : IClassFixture<RedisServ
         await admin.GetDatabase().ExecuteAsync("SAVE");
         await campaigns.AcceptAsync(new("text 2", 8, Id: "late"), "n", 1, "ann", "1");
         await pulse.SendAsync();
-        await Refused("UNKNOWN_CAMPAIGN", front, "never");
+        await Refused(GridErrorCode.UnknownCampaign, front, "never");
 
         await admin.GetDatabase().ExecuteAsync("DEBUG", "RELOAD", "NOSAVE");
-        Assert.Contains("submit it again", await Refused("STORE_LOST", front, "late"), StringComparison.Ordinal);
+        Assert.Contains(
+            "submit it again", await Refused(GridErrorCode.StoreLost, front, "late"), StringComparison.Ordinal);
         Assert.Equal("kept", (await front.GetStatusAsync("kept", s_ann)).Campaign);
         await redis.DisposeAsync();
     }
 
-    private static async Task<string> Refused(string code, CampaignService front, string campaign)
+    private static async Task<string> Refused(GridErrorCode code, CampaignService front, string campaign)
     {
         var refused = await Assert.ThrowsAsync<GridException>(() => front.GetStatusAsync(campaign, s_ann));
         Assert.Equal(code, refused.Code);

@@ -69,9 +69,10 @@ public sealed class RunChoice
             terminal.Note($"{e.Message}; this is what was fetched before");
             return await CommonOptions.OpenAsync(root, id);
         }
-        catch (GridException e) when (isHere && !isWanted && e.Code is "UNAUTHENTICATED" or "FORBIDDEN")
+        catch (GridException e) when (isHere && !isWanted
+            && e.Code is GridErrorCode.Unauthenticated or GridErrorCode.Forbidden)
         {
-            terminal.Note($"{e.Code}: {e.Message}; this is what was fetched before");
+            terminal.Note($"{e.CodeText}: {e.Message}; this is what was fetched before");
             return await CommonOptions.OpenAsync(root, id);
         }
     }

@@ -119,7 +119,7 @@ public class CampaignRoutesTests
     public async Task Every_code_of_the_grid_has_its_status_and_keeps_its_sentence(string code, int status)
     {
         await using var front = await TestFront.Start();
-        front.Front.Fault = new GridException(code, "what happened");
+        front.Front.Fault = GridException.FromResponse(code, "what happened");
         using var client = front.Client(Role.Submitter);
         using var answer = await client.PostAsync(Campaigns, new StringContent("x"));
         Assert.Equal(status, (int)answer.StatusCode);
@@ -137,7 +137,8 @@ public class CampaignRoutesTests
         using var client = front.Client(Role.Viewer);
         foreach (var fault in new Exception[]
         {
-            new InvalidOperationException("secret detail"), new GridException("INTERNAL", "secret detail at X.cs"),
+            new InvalidOperationException("secret detail"), new GridException(
+                GridErrorCode.Internal, "secret detail at X.cs"),
         })
         {
             front.Front.Fault = fault;

@@ -57,7 +57,7 @@ public class EventRoutesTests
         await foreach (var item in Read(client))
         {
             last = item.Data;
-            front.Front.Fault = new GridException("UNKNOWN_CAMPAIGN", "gone");
+            front.Front.Fault = new GridException(GridErrorCode.UnknownCampaign, "gone");
         }
 
         Assert.Contains("UNKNOWN_CAMPAIGN", last, StringComparison.Ordinal);

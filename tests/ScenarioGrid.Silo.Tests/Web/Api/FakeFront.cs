@@ -130,7 +130,8 @@ public sealed class FakeFront : ICampaignService
     public async Task<CheckJob> PollCheckAsync(string check, Caller caller)
     {
         await Answer();
-        return check == Mine ? RunningCheck(check) : throw new GridException("UNKNOWN_CHECK", "no such check");
+        return check == Mine
+            ? RunningCheck(check) : throw new GridException(GridErrorCode.UnknownCheck, "no such check");
     }
 
     public async Task<CheckJob[]> ListChecksAsync(Caller caller) => [await PollCheckAsync(Mine, caller)];
@@ -149,7 +150,7 @@ public sealed class FakeFront : ICampaignService
         await Answer();
         if (campaign != Mine && !(campaign == Hers && caller.Role == Role.Operator))
         {
-            throw new GridException("UNKNOWN_CAMPAIGN", $"there is no campaign '{campaign}'");
+            throw new GridException(GridErrorCode.UnknownCampaign, $"there is no campaign '{campaign}'");
         }
     }
 
