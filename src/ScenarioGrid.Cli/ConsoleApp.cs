@@ -2,12 +2,14 @@ using System.CommandLine;
 using System.CommandLine.Invocation;
 using System.CommandLine.Parsing;
 using System.Runtime.InteropServices;
+using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Cluster;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Models;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli;
@@ -54,7 +56,7 @@ public static class ConsoleApp
         using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
         try
         {
-            var configuration = new InvocationConfiguration
+            var configuration = new CommandContext(new(() => BuiltInComponents.Catalog))
             {
                 EnableDefaultExceptionHandler = false,
                 ProcessTerminationTimeout = null,

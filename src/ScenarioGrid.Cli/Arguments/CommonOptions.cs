@@ -2,7 +2,7 @@ using System.CommandLine;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Models;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Arguments;
@@ -95,8 +95,9 @@ public static class CommonOptions
 
     /// <summary>Opens the run that an id, the beginning of one, or a path names.</summary>
     /// <exception cref="CommandException">There is none, or several.</exception>
-    public static async Task<RunFolder> OpenAsync(string root, string id, bool isMended = false) =>
-        await RunFolder.OpenAsync(Need(root, id), BuiltInComponents.Catalog, isMended);
+    public static async Task<RunFolder> OpenAsync(
+        string root, string id, ComponentCatalog catalog, bool isMended = false) =>
+        await RunFolder.OpenAsync(Need(root, id), catalog, isMended);
 
     /// <summary>The folder of the run that an id, the beginning of one, or a path names.</summary>
     /// <exception cref="CommandException">There is none, or several.</exception>

@@ -1,15 +1,16 @@
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.ModelChecking;
-using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Cli.Connection;
 
 /// <summary>Runs a model check on a cluster.</summary>
 /// <param name="link">The cluster.</param>
+/// <param name="catalog">The catalog of this process.</param>
 /// <param name="terminal">Receives the check's id and warnings.</param>
-public sealed class ClusterCheck(ClusterLink link, Terminal terminal)
+public sealed class ClusterCheck(ClusterLink link, ComponentCatalog catalog, Terminal terminal)
 {
     /// <summary>Runs the check on the cluster, then decides here any leads-to property that was too large for a
     /// silo.</summary>
@@ -22,7 +23,7 @@ public sealed class ClusterCheck(ClusterLink link, Terminal terminal)
     public async Task<(CheckOutcome Outcome, TimeSpan Time)> RunAsync(
         CheckModel model, CheckRequest question, Action<ExplorationProgress> progress, CancellationToken stop)
     {
-        var client = link.Cluster.Client;
+        var client = link.Client;
         var job = await client.SubmitCheckAsync(question);
         terminal.Note($"{job.Id} is running at {link.Address}");
         try
@@ -35,10 +36,10 @@ public sealed class ClusterCheck(ClusterLink link, Terminal terminal)
             throw;
         }
 
-        if (job.Engine != ClusterVersion.Compute(BuiltInComponents.Catalog))
+        if (job.Engine != ClusterVersion.Compute(catalog))
         {
             terminal.Note(
-                $"{job.Id} was computed by engine {job.Engine}; this is {ClusterVersion.Compute(BuiltInComponents.Catalog)}");
+                $"{job.Id} was computed by engine {job.Engine}; this is {ClusterVersion.Compute(catalog)}");
         }
 
         var result = job.Status!;

@@ -3,7 +3,7 @@ using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Models;
+using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Cli.Connection;
 
@@ -34,8 +34,8 @@ public sealed class ClusterLink : IAsyncDisposable
     /// <summary>Who asks, where no token says it: inside the trust zone the user of this machine.</summary>
     public static Caller Caller { get; } = new(NameOf(Environment.UserName), Role.Operator);
 
-    /// <summary>The cluster as results are fetched from it.</summary>
-    public RemoteCluster Cluster => new(Front, Caller, Address, BuiltInComponents.Catalog);
+    /// <summary>A client that submits and follows work as <see cref="Caller"/>.</summary>
+    public CampaignClient Client => new(Front, Caller);
 
     /// <summary>A client for cancelling and removing work. It still works after Ctrl-C and gives up quickly.</summary>
     public CampaignClient CleanupClient => new(
@@ -66,6 +66,9 @@ public sealed class ClusterLink : IAsyncDisposable
             new RetryingCampaignService(
                 front, address.Text, time, TimeProvider.System, terminal.Note, stop), front, address.Text);
     }
+
+    /// <summary>Returns the cluster as a source of results, whose campaigns are read with a catalog.</summary>
+    public RemoteCluster ToRemoteCluster(ComponentCatalog catalog) => new(Front, Caller, Address, catalog);
 
     /// <summary>The campaign that an id or the beginning of one names.</summary>
     /// <exception cref="CommandException">There is none, or several.</exception>

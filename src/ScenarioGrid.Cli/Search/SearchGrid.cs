@@ -2,7 +2,7 @@ using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Grains.Hosting;
-using ScenarioGrid.Models;
+using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Cli.Search;
 
@@ -13,12 +13,13 @@ namespace ScenarioGrid.Cli.Search;
 public sealed record SearchGrid(RemoteCluster Cluster, CampaignClient CleanupClient, EmbeddedGrid? Embedded)
 {
     /// <summary>Creates the grid of a search on a cluster.</summary>
-    public static SearchGrid FromCluster(ClusterLink link) => new(link.Cluster, link.CleanupClient, null);
+    public static SearchGrid FromCluster(ClusterLink link, ComponentCatalog catalog) =>
+        new(link.ToRemoteCluster(catalog), link.CleanupClient, null);
 
     /// <summary>Creates the grid of a search in this process.</summary>
-    public static SearchGrid FromEmbedded(EmbeddedGrid grid)
+    public static SearchGrid FromEmbedded(EmbeddedGrid grid, ComponentCatalog catalog)
     {
-        var cluster = new RemoteCluster(grid.Service, Caller.Local, "this machine", BuiltInComponents.Catalog);
+        var cluster = new RemoteCluster(grid.Service, Caller.Local, "this machine", catalog);
         return new SearchGrid(cluster, cluster.Client, grid);
     }
 }

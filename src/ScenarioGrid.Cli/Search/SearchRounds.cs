@@ -7,7 +7,6 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Engine.Yaml;
-using ScenarioGrid.Models;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Search;
@@ -63,7 +62,7 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
         var root = SpecReader.Read(campaign.Name, Encoding.UTF8.GetBytes(campaign.Text), problems) as SpecMap
             ?? throw new CommandException(problems);
         var changed = CampaignOverrides.Read(
-            campaign.Name, root, overrides, BuiltInComponents.Catalog, problems, campaign.Tables)
+            campaign.Name, root, overrides, campaign.Catalog, problems, campaign.Tables)
             ?? throw new CommandException(problems);
         if (campaign.Tables.All.Count == 0)
         {
@@ -174,7 +173,7 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
     private string ComputeId(Campaign round)
     {
         var identity = string.Join('\0', Environment.MachineName, _roundsPath, grid.Cluster.Address,
-            ClusterVersion.Compute(BuiltInComponents.Catalog), blockPaths, round.Text);
+            ClusterVersion.Compute(grid.Cluster.Catalog), blockPaths, round.Text);
         return "search-" + RunFolder.HashOf(Encoding.UTF8.GetBytes(identity))[..16];
     }
 
@@ -191,7 +190,7 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
             return false;
         }
 
-        var folder = await RunFolder.OpenAsync(path, BuiltInComponents.Catalog, isMended: true);
+        var folder = await RunFolder.OpenAsync(path, grid.Cluster.Catalog, isMended: true);
         var isComplete = folder.Manifest is { State: "completed", Doubtful: 0 } && folder.Count == folder.Grid.Count;
         folder.Resume(DateTime.UtcNow);
         _folders.Add(id, folder);

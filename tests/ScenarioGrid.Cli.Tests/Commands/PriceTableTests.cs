@@ -68,7 +68,7 @@ public sealed class PriceTableTests : IDisposable
         (await ConsoleRun.Of(["trace", .. run, "--cell", "0"])).Expect(ExitCode.Ok);
         (await ConsoleRun.Of(["report", .. run])).Expect(ExitCode.Ok);
         (await ConsoleRun.Of(["resume", .. run, "--paths", "32"])).Expect(ExitCode.Ok);
-        await AssertPagesAsync(UiCommand.OpenFolder(_folder["runs"]), "small");
+        await AssertPagesAsync(UiCommand.OpenFolder(_folder["runs"], BuiltInComponents.Catalog), "small");
 
         var table = Directory.GetFiles(_folder["runs/small/tables"])[0];
         await File.AppendAllTextAsync(table, "x");

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Models;
 using ScenarioGrid.Reporting;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
@@ -61,7 +62,7 @@ public class SearchCommandTests(SmallRun run)
 
     private static async Task<string> Choice(string runs, string id)
     {
-        using var folder = await CommonOptions.OpenAsync(runs, id);
+        using var folder = await CommonOptions.OpenAsync(runs, id, BuiltInComponents.Catalog);
         var outcome = Pipeline.Outcome(folder, withSeries: false);
         var choice = outcome.Frontier.Recommendation!.Cell;
         return $"{string.Join(' ', choice.Settings)}: {string.Join(' ', choice.Objectives)}";

@@ -2,6 +2,7 @@ using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Cli.Tests.Connection;
 
@@ -18,7 +19,7 @@ public class ClusterCheckTests
         var question = new CheckRequest(await File.ReadAllTextAsync(Repository.Path("models", "bridge.yaml")), [], 10);
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(
-            () => new ClusterCheck(link, terminal).RunAsync(
+            () => new ClusterCheck(link, BuiltInComponents.Catalog, terminal).RunAsync(
                 question.ParseModel(), question, _ => stop.Cancel(), stop.Token));
 
         Assert.Equal(CheckState.Cancelled, cluster.Front.Check!.State);

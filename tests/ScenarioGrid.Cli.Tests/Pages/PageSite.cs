@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Builder;
 using ScenarioGrid.Cli.Commands.Runs;
+using ScenarioGrid.Models;
 using ScenarioGrid.Tests.Reporting;
 using ScenarioGrid.Web.Endpoints;
 using ScenarioGrid.Web.Hosting;
@@ -16,7 +17,7 @@ internal sealed class PageSite : IAsyncDisposable
 
     private PageSite(IRunSource? source)
     {
-        _source = source ?? UiCommand.OpenFolder(Root);
+        _source = source ?? UiCommand.OpenFolder(Root, BuiltInComponents.Catalog);
         _board = new RunCache(_source, TimeProvider.System);
         _app = PageServer.Build(_board, 0, Access);
     }

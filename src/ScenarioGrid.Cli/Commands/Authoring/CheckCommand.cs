@@ -8,8 +8,8 @@ using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.ModelChecking;
-using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Cli.Commands.Authoring;
 
@@ -66,13 +66,13 @@ public static class CheckCommand
                 var model = CheckFile.Read(path, bytes, values, problems) ?? throw new CommandException(problems);
                 if (parsed.GetValue(replay) is not null)
                 {
-                    CheckReplay(model);
+                    CheckReplay(model, parsed.GetCatalog());
                 }
 
                 var clock = Stopwatch.StartNew();
                 void Show(ExplorationProgress now) => Progress(terminal, now, clock);
                 var (outcome, time) = link is not null
-                    ? await new ClusterCheck(link, terminal).RunAsync(
+                    ? await new ClusterCheck(link, parsed.GetCatalog(), terminal).RunAsync(
                         model, Question(bytes, values, parsed.GetValue(states)), Show, stop)
                     : (await RunCompletion.PromptlyAsync(() => Exploration.Run(
                         model, CommonOptions.CheckWorkers(parsed.GetValue(threads)), parsed.GetValue(states),
@@ -82,7 +82,7 @@ public static class CheckCommand
                 if (parsed.GetValue(replay) is { } to
                     && outcome.Rules.FirstOrDefault(r => r.Holds == false) is { } broken)
                 {
-                    Write(model, broken, to, terminal);
+                    Write(model, broken, parsed.GetCatalog(), to, terminal);
                 }
             }
 
@@ -97,12 +97,12 @@ public static class CheckCommand
         [.. constants.Select(c => FormattableString.Invariant($"{c.Key}={c.Value}"))], states);
 
     /// <summary>Rejects a model whose counterexamples cannot be replayed, before time is spent on the search.</summary>
-    private static void CheckReplay(CheckModel model)
+    private static void CheckReplay(CheckModel model, ComponentCatalog catalog)
     {
         CommonOptions.Check(model.Replay is not null, $"--replay: {model.Name} has no 'replay' section; add one that "
             + "maps its actions to shocks and attacks, or remove --replay");
         var problems = new DiagnosticBag();
-        _ = Replay.CreateCampaign(model, [], BuiltInComponents.Catalog, problems);
+        _ = Replay.CreateCampaign(model, [], catalog, problems);
         if (problems.HasErrors)
         {
             throw new CommandException(problems);
@@ -111,10 +111,11 @@ public static class CheckCommand
 
     /// <summary>Writes a counterexample as a campaign. A failure is only noted, so that the verdict is still shown.
     /// </summary>
-    private static void Write(CheckModel model, RuleOutcome broken, string to, Terminal terminal)
+    private static void Write(
+        CheckModel model, RuleOutcome broken, ComponentCatalog catalog, string to, Terminal terminal)
     {
         var problems = new DiagnosticBag();
-        if (Replay.CreateCampaign(model, broken.Trace, BuiltInComponents.Catalog, problems) is not { } campaign)
+        if (Replay.CreateCampaign(model, broken.Trace, catalog, problems) is not { } campaign)
         {
             var reason = problems.HasErrors
                 ? problems.ToString()

@@ -11,14 +11,13 @@ public static class ExplainCommand
 {
     public static Command Create()
     {
-        var glossary = new Glossary(BuiltInComponents.Catalog);
         var name = new Argument<string?>("name")
         {
             Description = "kind, kind.parameter, kind.port, statistic, shock, crisis or unit; nothing lists all",
             HelpName = "name",
             Arity = ArgumentArity.ZeroOrOne,
         };
-        name.CompletionSources.Add(_ => glossary.Names);
+        name.CompletionSources.Add(_ => new Glossary(BuiltInComponents.Catalog).Names);
         var output = CommonOptions.Output("table", "json");
         var noColor = CommonOptions.NoColor();
         var pages = new Option<DirectoryInfo?>("--pages")
@@ -36,7 +35,7 @@ public static class ExplainCommand
             if (parsed.GetValue(pages) is { } folder)
             {
                 folder.Create();
-                foreach (var (file, text) in MarkdownPages.All(BuiltInComponents.Catalog))
+                foreach (var (file, text) in MarkdownPages.All(parsed.GetCatalog()))
                 {
                     File.WriteAllText(Path.Combine(folder.FullName, file), text);
                 }
@@ -44,6 +43,7 @@ public static class ExplainCommand
                 return;
             }
 
+            var glossary = new Glossary(parsed.GetCatalog());
             var page = parsed.GetValue(name) is { Length: > 0 } asked
                 ? glossary.Find(asked) ?? throw new CommandException(ExitCode.NotFound, glossary.Missing(asked))
                 : glossary.All();

@@ -2,7 +2,7 @@ using System.CommandLine;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Models;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Reporting.Reference;
 using ScenarioGrid.Storage;
 using ScenarioGrid.Web.Endpoints;
@@ -42,13 +42,13 @@ public static class InitCommand
                     + $"known: {string.Join(", ", ExampleCampaigns.Names)}");
             }
 
-            Write(name, parsed.GetValue(folder)!);
+            Write(name, parsed.GetValue(folder)!, parsed.GetCatalog());
             return ExitCode.Ok;
         });
         return command;
     }
 
-    private static void Write(string template, string folder)
+    private static void Write(string template, string folder, ComponentCatalog catalog)
     {
         var campaign = Path.Combine(folder, "campaign.yaml");
         var schema = Path.Combine(folder, "scenariogrid.schema.json");
@@ -60,7 +60,7 @@ public static class InitCommand
 
         Directory.CreateDirectory(folder);
         AtomicFile.Write(schema,
-            s => s.Write(System.Text.Encoding.UTF8.GetBytes(XmlDocs.CreateSchema(BuiltInComponents.Catalog) + "\n")));
+            s => s.Write(System.Text.Encoding.UTF8.GetBytes(XmlDocs.CreateSchema(catalog) + "\n")));
         AtomicFile.Write(campaign, s => s.Write(ExampleCampaigns.Read(template)));
         Terminal.Line(campaign);
         Terminal.Line(schema);

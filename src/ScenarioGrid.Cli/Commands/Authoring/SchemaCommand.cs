@@ -1,6 +1,6 @@
 using System.CommandLine;
+using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
-using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Reference;
 
 namespace ScenarioGrid.Cli.Commands.Authoring;
@@ -13,7 +13,7 @@ public static class SchemaCommand
         var command = new Command("schema",
             "Print the JSON Schema (draft-07) of campaign files, for completion in editors.\n\n"
             + "Example: scenariogrid schema > scenariogrid.schema.json");
-        command.SetAction(_ => Terminal.Line(XmlDocs.CreateSchema(BuiltInComponents.Catalog)));
+        command.SetAction(parsed => Terminal.Line(XmlDocs.CreateSchema(parsed.GetCatalog())));
         return command;
     }
 }

@@ -4,7 +4,6 @@ using System.Runtime.InteropServices;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Cli.Commands.Authoring;
 
@@ -19,7 +18,7 @@ public static class VersionCommand
         {
             (string Name, string Text)[] facts =
             [
-                ("version", EngineVersion.Compute(BuiltInComponents.Catalog)),
+                ("version", EngineVersion.Compute(parsed.GetCatalog())),
                 ("runtime", RuntimeInformation.FrameworkDescription),
                 ("os", RuntimeInformation.OSDescription),
                 ("architecture", RuntimeInformation.ProcessArchitecture.ToString()),

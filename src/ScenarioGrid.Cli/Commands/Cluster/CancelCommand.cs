@@ -24,7 +24,7 @@ public static class CancelCommand
             var name = parsed.GetValue(verb.Campaign)!;
             if (name.StartsWith(CheckJob.IdPrefix, StringComparison.Ordinal))
             {
-                var job = await link.Cluster.Client.CancelCheckAsync(name, parsed.GetValue(reason)!);
+                var job = await link.Client.CancelCheckAsync(name, parsed.GetValue(reason)!);
                 Terminal.Line($"{job.Id} {job.State.ToString().ToLowerInvariant()}");
                 return ExitCode.Ok;
             }

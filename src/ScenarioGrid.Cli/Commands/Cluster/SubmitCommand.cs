@@ -6,6 +6,7 @@ using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Reporting;
 
 namespace ScenarioGrid.Cli.Commands.Cluster;
@@ -50,15 +51,16 @@ public static class SubmitCommand
             var address = ClusterOption.Need(parsed.GetValue(cluster));
             var submission = new CampaignSubmission(campaign.Text, paths, parsed.GetValue(spread),
                 Enum.Parse<Priority>(parsed.GetValue(priority)!, ignoreCase: true), parsed.GetValue(id));
-            var chosenId = SubmissionId.Choose(submission, campaign.Name, parsed.GetValue(runs)!);
+            var chosenId = SubmissionId.Choose(submission, campaign, parsed.GetValue(runs)!);
             submission = submission with { Id = chosenId };
             await using var link = await ClusterLink.OpenAsync(address, terminal, stop);
-            var answer = await link.Cluster.Client.SubmitAsync(submission, campaign.Tables);
+            var answer = await link.Client.SubmitAsync(submission, campaign.Tables);
             CommonOptions.CheckCampaign(answer.Campaign);
             var isAlone = parsed.GetValue(noWait);
             Say(campaign, answer, parsed.GetValue(output)!, isAlone, terminal);
             return isAlone ? ExitCode.Ok : await CollectAsync(
-                link, answer.Campaign, parsed.GetValue(runs)!, parsed.GetValue(output)!, terminal, stop);
+                link, campaign.Catalog, answer.Campaign,
+                parsed.GetValue(runs)!, parsed.GetValue(output)!, terminal, stop);
         });
         return command;
     }
@@ -97,15 +99,16 @@ public static class SubmitCommand
 
     /// <summary>Takes results into a run folder until the campaign ends, and shows what it came to.</summary>
     private static async Task<int> CollectAsync(
-        ClusterLink link, string id, string runs, string output, Terminal terminal, CancellationToken stop)
+        ClusterLink link, ComponentCatalog catalog, string id, string runs, string output, Terminal terminal,
+        CancellationToken stop)
     {
         try
         {
-            using var folder = await RemoteRun.OpenAsync(link.Cluster, id, runs);
+            using var folder = await RemoteRun.OpenAsync(link.ToRemoteCluster(catalog), id, runs);
             folder.Go(DateTime.UtcNow);
             var line = new ClusterProgress(terminal);
             var silos = new SiloCount(link);
-            var run = new RemoteRun(link.Cluster.Client, folder);
+            var run = new RemoteRun(link.Client, folder);
             var status = await run.FollowAsync(Pipeline.Finish, async s => line.Show(s, await silos.NowAsync()), stop);
             terminal.ClearLive();
             var exit = await RunCompletion.ShowAsync(folder, run.Outcome, output, terminal, stop);

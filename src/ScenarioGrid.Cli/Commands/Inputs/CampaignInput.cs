@@ -1,10 +1,11 @@
 using System.CommandLine;
+using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Yaml;
-using ScenarioGrid.Models;
+using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Cli.Commands.Inputs;
 
@@ -54,7 +55,7 @@ public sealed class CampaignInput
     /// <summary>The campaign, or all problems on standard error and exit code 2.</summary>
     public async Task<Campaign> ReadAsync(ParseResult parsed)
     {
-        var source = Open(parsed.GetValue(File)!, parsed.GetValue(Prices));
+        var source = Open(parsed.GetValue(File)!, parsed.GetCatalog(), parsed.GetValue(Prices));
         var overrides = (parsed.GetValue(Set) ?? []).ToList();
         if (parsed.GetValue(Paths) is { } paths)
         {
@@ -92,13 +93,13 @@ public sealed class CampaignInput
     }
 
     /// <summary>The campaign of a file as it stands, but for some settings.</summary>
-    public static Task<Campaign> ReadAsync(string path, params string[] overrides) =>
-        BindAsync(Open(path, null), overrides);
+    public static Task<Campaign> ReadAsync(string path, ComponentCatalog catalog, params string[] overrides) =>
+        BindAsync(Open(path, catalog, null), overrides);
 
-    private static CampaignSource Open(string path, string? prices)
+    private static CampaignSource Open(string path, ComponentCatalog catalog, string? prices)
     {
         var problems = new DiagnosticBag();
-        return CampaignSource.Open(path, ReadBounded(path), BuiltInComponents.Catalog, problems, prices)
+        return CampaignSource.Open(path, ReadBounded(path), catalog, problems, prices)
             ?? throw new CommandException(problems);
     }
 

@@ -39,12 +39,13 @@ public sealed class RunChoice
     public async Task<RunFolder> OpenAsync(ParseResult parsed, string id, Terminal terminal, CancellationToken stop)
     {
         var root = parsed.GetValue(Runs)!;
+        var catalog = parsed.GetCatalog();
         var flag = parsed.GetValue(Cluster);
         var here = CommonOptions.Locate(root, id);
         var isHere = here is not null;
         if (id.Contains('/', StringComparison.Ordinal) || ClusterOption.Find(flag) is not { } address)
         {
-            return await CommonOptions.OpenAsync(root, id);
+            return await CommonOptions.OpenAsync(root, id, catalog);
         }
 
         // A run of this machine is not asked for elsewhere, unless somebody says so.
@@ -54,37 +55,37 @@ public sealed class RunChoice
         {
             terminal.Note($"{id} is a run of this machine; for a campaign of that id on the cluster, add --cluster "
                 + $"{address}");
-            return await CommonOptions.OpenAsync(root, id);
+            return await CommonOptions.OpenAsync(root, id, catalog);
         }
 
         try
         {
             await using var link = await ClusterLink.OpenAsync(
                 address, terminal, stop, isHere && !isWanted ? ShortPatience : null);
-            return await FetchAsync(link, await link.FindAsync(id), root, terminal, stop);
+            return await FetchAsync(link.ToRemoteCluster(catalog), await link.FindAsync(id), root, terminal, stop);
         }
         catch (Exception e) when (isHere && !isWanted && e is CommandException { Code: ExitCode.NotFound }
             or ClusterConnectionException { Failure: ConnectionFailure.Unreachable })
         {
             terminal.Note($"{e.Message}; this is what was fetched before");
-            return await CommonOptions.OpenAsync(root, id);
+            return await CommonOptions.OpenAsync(root, id, catalog);
         }
         catch (GridException e) when (isHere && !isWanted
             && e.Code is GridErrorCode.Unauthenticated or GridErrorCode.Forbidden)
         {
             terminal.Note($"{e.CodeText}: {e.Message}; this is what was fetched before");
-            return await CommonOptions.OpenAsync(root, id);
+            return await CommonOptions.OpenAsync(root, id, catalog);
         }
     }
     private static async Task<RunFolder> FetchAsync(
-        ClusterLink link, CampaignStatus status, string root, Terminal terminal, CancellationToken stop)
+        RemoteCluster cluster, CampaignStatus status, string root, Terminal terminal, CancellationToken stop)
     {
         if (!status.HasEnded)
         {
             new ClusterProgress(terminal).NoteTrouble(status);
         }
 
-        var folder = await RemoteRun.FetchAsync(link.Cluster, status, root, Pipeline.Finish, cells =>
+        var folder = await RemoteRun.FetchAsync(cluster, status, root, Pipeline.Finish, cells =>
         {
             if (terminal.IsLive && cells > 0)
             {

@@ -2,7 +2,7 @@ using System.Text;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Models;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Commands.Inputs;
@@ -17,10 +17,10 @@ internal static class SubmissionId
 
     /// <summary>Returns the id to submit under, or null if the cluster may number the campaign.</summary>
     /// <param name="submission">The submission, with the id that the user asked for, if any.</param>
-    /// <param name="campaignName">The name of the campaign.</param>
+    /// <param name="campaign">The submitted campaign.</param>
     /// <param name="runsFolder">The folder of runs on this machine.</param>
     /// <exception cref="CommandException">The requested id belongs to a local run of another campaign file.</exception>
-    public static string? Choose(CampaignSubmission submission, string campaignName, string runsFolder)
+    public static string? Choose(CampaignSubmission submission, Campaign campaign, string runsFolder)
     {
         var inputHash = RunFolder.HashOf(Encoding.UTF8.GetBytes(submission.Text));
         var otherRuns = RunFolder.ListIds(runsFolder)
@@ -34,16 +34,17 @@ internal static class SubmissionId
             return requested;
         }
 
-        if (otherRuns.All(run => run.Campaign != campaignName))
+        if (otherRuns.All(run => run.Campaign != campaign.Name))
         {
             return null;
         }
 
         // The id depends only on what is submitted, so submitting the same file twice gives the same campaign.
+        var version = ClusterVersion.Compute(campaign.Catalog);
         var content = FormattableString.Invariant(
-            $"{inputHash} {submission.BlockPaths} {submission.Spread} {submission.Priority} {ClusterVersion.Compute(BuiltInComponents.Catalog)}");
+            $"{inputHash} {submission.BlockPaths} {submission.Spread} {submission.Priority} {version}");
         var suffix = RunFolder.HashOf(Encoding.UTF8.GetBytes(content))[..HashLength];
-        return $"{campaignName[..Math.Min(campaignName.Length, MaxNameLength)]}-{suffix}";
+        return $"{campaign.Name[..Math.Min(campaign.Name.Length, MaxNameLength)]}-{suffix}";
     }
 
     private static RunManifest? TryReadManifest(string folder)

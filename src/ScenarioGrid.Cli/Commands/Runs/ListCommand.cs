@@ -5,7 +5,6 @@ using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Storage;
@@ -59,7 +58,7 @@ public static class ListCommand
                 foreach (var id in ids)
                 {
                     var run = await RunListItem.ReadAsync(
-                        Path.Combine(root, id), BuiltInComponents.Catalog, DateTime.UtcNow);
+                        Path.Combine(root, id), parsed.GetCatalog(), DateTime.UtcNow);
                     rows.Add(Row(run, DateTime.UtcNow));
                 }
             }

@@ -4,7 +4,6 @@ using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Models;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
@@ -34,11 +33,12 @@ public static class ResumeCommand
         {
             var count = CommonOptions.CheckWorkers(parsed.GetValue(workers));
             using var folder = await CommonOptions.OpenAsync(
-                parsed.GetValue(runs)!, parsed.GetValue(run)!, isMended: true);
+                parsed.GetValue(runs)!, parsed.GetValue(run)!, parsed.GetCatalog(), isMended: true);
+            var engine = EngineVersion.Compute(folder.Campaign.Catalog);
             if (!EngineVersion.Matches(folder.Manifest.Engine, folder.Campaign.Catalog))
             {
                 throw new CommandException(ExitCode.Usage,
-                    $"{folder.Id} was begun by version {folder.Manifest.Engine}, this is {EngineVersion.Compute(BuiltInComponents.Catalog)}: "
+                    $"{folder.Id} was begun by version {folder.Manifest.Engine}, this is {engine}: "
                     + "mixing would break reproducibility; start a new run");
             }
 
@@ -79,7 +79,8 @@ public static class ResumeCommand
         }
 
         var campaign = await CampaignInput.ReadAsync(
-            Path.Combine(folder.FullPath, "campaign.yaml"), FormattableString.Invariant($"paths={paths}"));
+            Path.Combine(folder.FullPath, "campaign.yaml"), folder.Campaign.Catalog,
+            FormattableString.Invariant($"paths={paths}"));
         CommonOptions.CheckMemory(new ScenarioPlan(campaign, folder.Manifest.BlockPaths), workers);
         return RunFolder.Create(runs, null, campaign, folder.Manifest.BlockPaths, DateTime.UtcNow);
     }

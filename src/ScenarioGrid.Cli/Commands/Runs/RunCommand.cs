@@ -6,7 +6,6 @@ using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Grains.Hosting;
-using ScenarioGrid.Models;
 using ScenarioGrid.Reporting;
 using ScenarioGrid.Storage;
 
@@ -102,7 +101,7 @@ public static class RunCommand
         try
         {
             var cells = new EmbeddedCellSource(
-                BuiltInComponents.Catalog, folder.Id, workers, new PathTable(folder, earlier));
+                folder.Campaign.Catalog, folder.Id, workers, new PathTable(folder, earlier));
             await Pipeline.RunAsync(folder, cells, progress, stop);
             var outcome = await RunCompletion.WriteAsync(folder, stop);
             folder.End("completed", clock.Elapsed.TotalSeconds);

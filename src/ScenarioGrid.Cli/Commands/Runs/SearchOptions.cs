@@ -7,7 +7,6 @@ using ScenarioGrid.Cli.Search;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Grains.Hosting;
-using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
 
@@ -47,12 +46,12 @@ public sealed class SearchOptions
             if (parsed.GetValue(_cluster) is { } address)
             {
                 await using var link = await ClusterLink.OpenAsync(ClusterOption.Need(address), terminal, stop);
-                return await RunOnAsync(SearchGrid.FromCluster(link));
+                return await RunOnAsync(SearchGrid.FromCluster(link, campaign.Catalog));
             }
 
             CommonOptions.CheckMemory(new ScenarioPlan(campaign, block), workers);
-            await using var embedded = await EmbeddedGrid.StartAsync(BuiltInComponents.Catalog, workers);
-            return await RunOnAsync(SearchGrid.FromEmbedded(embedded));
+            await using var embedded = await EmbeddedGrid.StartAsync(campaign.Catalog, workers);
+            return await RunOnAsync(SearchGrid.FromEmbedded(embedded, campaign.Catalog));
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {

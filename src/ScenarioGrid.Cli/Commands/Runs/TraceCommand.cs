@@ -86,7 +86,7 @@ public static class TraceCommand
     {
         if (parsed.GetValue(run.Run) is { } what && File.Exists(what))
         {
-            return (new ScenarioPlan(await CampaignInput.ReadAsync(what)), null);
+            return (new ScenarioPlan(await CampaignInput.ReadAsync(what, parsed.GetCatalog())), null);
         }
 
         using var folder = await run.OpenAsync(parsed, terminal, stop);

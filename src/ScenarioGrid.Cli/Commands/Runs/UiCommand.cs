@@ -4,7 +4,7 @@ using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
-using ScenarioGrid.Models;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Web.Endpoints;
 using ScenarioGrid.Web.Hosting;
 
@@ -40,19 +40,19 @@ public static class UiCommand
                 await using var link = await ClusterLink.OpenAsync(
                     ClusterOption.Need(address), new Terminal(noColor: true), stop);
                 var campaigns = new ClusterRuns(
-                    link.Front, BuiltInComponents.Catalog, link.Address, TimeProvider.System);
+                    link.Front, parsed.GetCatalog(), link.Address, TimeProvider.System);
                 return await ServeAsync(campaigns, wanted, stop);
             }
 
-            await using var folder = OpenFolder(parsed.GetValue(runs)!);
+            await using var folder = OpenFolder(parsed.GetValue(runs)!, parsed.GetCatalog());
             return await ServeAsync(folder, wanted, stop);
         });
         return command;
     }
 
     /// <summary>Returns the runs of a folder as a source for the pages. New runs use all cores.</summary>
-    public static FolderRuns OpenFolder(string root) => new(
-        root, BuiltInComponents.Catalog,
+    public static FolderRuns OpenFolder(string root, ComponentCatalog catalog) => new(
+        root, catalog,
         (folder, stop) => RunCommand.ComputeAsync(folder, Environment.ProcessorCount, _ => { }, stop));
 
     private static async Task<int> ServeAsync(IRunSource source, int wanted, CancellationToken stop)

@@ -5,7 +5,6 @@ using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Models;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
@@ -63,7 +62,7 @@ public static class VerifyCommand
     private static void CheckEngine(RunFolder folder, Terminal terminal)
     {
         var then = folder.Manifest.Engine;
-        var now = EngineVersion.Compute(BuiltInComponents.Catalog);
+        var now = EngineVersion.Compute(folder.Campaign.Catalog);
         var text = $"{folder.Id} was computed by version {then}, this is {now}: bits may differ";
         CommonOptions.Check(then.Split('+')[0] == now.Split('+')[0], text);
         if (!EngineVersion.Matches(then, folder.Campaign.Catalog))
