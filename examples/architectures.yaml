@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: architectures
-about: >-
+description: >-
   Should a perpetual futures exchange run on Ethereum, on a rollup with one sequencer or on its own chain, and how much
   leverage can it offer there through a crash? Faster liquidation allows more leverage, but a sequencer can stop and a
   small chain has few validators to secure it.
@@ -28,7 +28,7 @@ scenario:
 sweep:
   perps.chain: [ethereum, rollup, own-chain]
   perps.initialMargin: [2 %, 3 %, 5 %, 7 %, 10 %, 15 %, 20 %]
-across:
+uncertainties:
   fall.size: [-35 %]
   sequencer.for: [40m]
   validators.for: [40m]
@@ -37,6 +37,6 @@ objectives:
   robustness: minimise perps.badDebt.mean
   scalability: minimise perps.chain.delay.p95
   efficiency: minimise perps.capitalPerNotional.mean
-thresholds:
+limits:
   - perps.socialisedLoss.p95 < 500k USD
   - perps.adlNotional.p95 < 10M USD

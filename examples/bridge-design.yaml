@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: bridge-design
-about: >-
+description: >-
   Which signature threshold (out of 19 signers), daily outflow limit, key rotation rate and number of confirmations
   should a bridge use? The sweep has 10,000 configurations. "scenariogrid balance" searches them adaptively and finds
   the recommended one with a tenth of the work.
@@ -27,7 +27,7 @@ sweep:
   bridge.keyRotation: {from: 0.5 /yr, to: 12 /yr, steps: 10, scale: log}
   bridge.confirmations: [2 blocks, 4 blocks, 8 blocks, 16 blocks, 32 blocks, 48 blocks, 64 blocks, 80 blocks,
                          128 blocks, 256 blocks]
-across:
+uncertainties:
   bridge.keyCompromise: [0.4 /yr]
   chain-reorganisation.blocks: [60 blocks]
 current: {bridge.threshold: 10, bridge.dailyLimit: 50M USD, bridge.confirmations: 32 blocks}
@@ -35,6 +35,6 @@ objectives:
   robustness: minimise bridge.expectedLoss.mean
   scalability: minimise bridge.delay.p95
   efficiency: minimise upkeep.mean
-thresholds:
+limits:
   - bridge.expectedLoss.mean < 500k USD
   - bridge.delay.p95 < 6h

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: bridge-threshold
-about: >-
+description: >-
   How many of 19 signers should a transfer require, and what should the daily outflow limit be, when an attacker pays to
   steal keys? A low signature threshold makes theft likely, and a high outflow limit makes it large. A high threshold
   halts the bridge when signers are offline, and a low limit delays customers.
@@ -42,7 +42,7 @@ objectives:
   robustness: minimise bridge.stolen.mean
   scalability: minimise bridge.delay.p95
   efficiency: minimise bridge.livenessCost.mean
-thresholds:
+limits:
   - bridge.isDrained.prob < 2 %
   - bridge.delay.p95 < 6h
   - bridge.downtime.mean < 2d

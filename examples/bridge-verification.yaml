@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: bridge-verification
-about: >-
+description: >-
   Which bridge design should hold 300M USD of ether when the source chain can reorganise, and how many confirmations
   should it require? The candidates are a multisig, an optimistic bridge, a light client, a light client with validity
   proofs and a liquidity network. With too few confirmations, the bridge pays for deposits that a reorganisation
@@ -48,7 +48,7 @@ sweep:
   wrapped.bridge: [signers, watchers, light-client, proofs, providers-20m, providers-60m]
   wrapped.bridge.confirmations: [64 blocks, 300 blocks, 1200 blocks, 10000 blocks]
 current: {wrapped.bridge: signers, wrapped.bridge.confirmations: 64 blocks}
-across:
+uncertainties:
   chain-reorganisation.blocks: [600 blocks]
   bridge-run.multiple: [30]
   # Without this stress case the multisig is recommended instead of the light client, with the same confirmations.
@@ -57,7 +57,7 @@ across:
 objectives:
   robustness: minimise cost.mean
   scalability: minimise wrapped.bridge.delay.p95
-thresholds:
+limits:
   - wrapped.bridge.isDrained.prob < 2 %
   - wrapped.bridge.undone.mean < 500k USD
   - wrapped.bridge.expectedLoss.mean < 500k USD

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: challenge-window
-about: >-
+description: >-
   How long must the challenge window of an optimistic rollup be, and how many watchers does it need, when an attacker
   bribes block builders to censor challenges? A longer window locks capital and delays withdrawals, so the best window
   is the shortest that outlasts the bribes, the bursts of censorship and the watchers' downtime. The defenders have 1M
@@ -32,7 +32,7 @@ scenario:
     - {at: 9d, shock: gas-demand, chain: ethereum, multiple: 3, for: 4d}
     - {at: 10d, attack: challenge-censorship, target: rollup, budget: 500M USD, claim: 500M USD,
        defenderBudget: 1M USD}
-across:
+uncertainties:
   challenge-censorship.budget: [1000M USD]
   challenge-censorship.claim: [800M USD]
   rollup.detectionTime: [18h]
@@ -44,6 +44,6 @@ objectives:
   robustness: minimise rollup.stolen.mean
   scalability: minimise rollup.withdrawalDelay.mean
   efficiency: minimise rollup.lockedCost.mean
-thresholds:
+limits:
   - rollup.fraudAccepted.prob < 2 %
   - rollup.withdrawalDelay.p95 < 7d

@@ -5,7 +5,7 @@
 # because the protocol cannot control their behaviour.
 version: 1
 campaign: collateral-balancing
-about: >-
+description: >-
   Which liquidation ratio and which auction type keep a lender solvent through 12 March 2020, and what do they cost
   vault owners? The campaign trades bad debt against the amount that can be borrowed per dollar of collateral. English
   auctions (flip) sell a third of the lots for a zero bid, while Dutch auctions (clip) have no zero bids.
@@ -34,6 +34,6 @@ objectives:
   robustness: minimise vaults.badDebt.es95
   efficiency: maximise vaults.capitalEfficiency.mean
   owners: minimise vaults.bonusPaid.mean
-thresholds:
+limits:
   - vaults.badDebt.p99 < 5M USD
   - vaults.zeroBidShare.mean < 5 %

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: coupled-crisis
-about: >-
+description: >-
   Which configuration of a lender, a bridge and a rollup survives a combined crisis, and does it help to pause lending
   while prices fall? A crash raises gas prices, which delays liquidations. A cloud outage and a chain halt delay the
   bridge and the rollup, and attackers target all three. An oracle window or liquidation threshold that is safe in
@@ -63,7 +63,7 @@ objectives:
   robustness: minimise vaults.badDebt.es95
   scalability: minimise bridge.delay.mean
   efficiency: maximise vaults.capitalEfficiency.mean
-thresholds:
+limits:
   - vaults.badDebt.p99 < 25M USD
   - oracle-push.success.prob < 1 %
   - rollup.fraudAccepted.prob < 5 %

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: custody-proofs
-about: >-
+description: >-
   How often must a custodian publish a proof of reserves for its wrapped bitcoin to be acceptable collateral, and at
   which liquidation threshold? The custodian misappropriates customer funds to buy its own token. When that token falls,
   it misappropriates more to recover the shortfall. Eventually a customer notices that a proof omits their account, and
@@ -31,7 +31,7 @@ scenario:
     - {at: 22d, shock: chain-halt, chain: ethereum, for: 5h}
 measures:
   cost: custodian.missing + custodian.runningCost + vaults.badDebt
-across:
+uncertainties:
   custodian.ventured: [40 %]
   price-jump.size: [-85 %]
 sweep:
@@ -41,6 +41,6 @@ current: {custodian.proofInterval: 30d, vaults.liquidationThreshold: 80 %}
 objectives:
   robustness: minimise cost.mean
   efficiency: maximise vaults.capitalEfficiency.mean
-thresholds:
+limits:
   - vaults.badDebt.mean < 1M USD
   - custodian.missing.mean < 50M USD

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: deposit-confirmations
-about: >-
+description: >-
   How many confirmations should an exchange require before it credits a deposit of 10M USD? Chains fork by accident, and
   an attacker with enough hash power can reorganise the confirming blocks and double-spend. Very little of Bitcoin's
   hash power is for rent, but a mining pool could attack. An attack is most profitable with large deposits, with few
@@ -36,14 +36,14 @@ sweep:
   btc-desk.depositLimit: [10M USD, 20M USD, 50M USD]
   eth-desk.confirmations: [12 blocks, 80 blocks, 120 blocks]
 current: {btc-desk.confirmations: 3 blocks, btc-desk.depositLimit: 50M USD, eth-desk.confirmations: 12 blocks}
-across:
+uncertainties:
   bitcoin.rentableHash: [0.001, 0.1]
   miner.otherDeposits: [20M USD]
   ethereum.accidentDepth: [32 blocks]
 objectives:
   robustness: minimise cost.mean
   scalability: minimise btc-desk.delay.mean
-thresholds:
+limits:
   - btc-desk.isRobbed.prob < 2 %
   - eth-desk.isRobbed.prob < 2 %
   - loss.mean < 100k USD

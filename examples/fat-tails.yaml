@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: fat-tails
-about: >-
+description: >-
   How far short does an insurance fund fall if it was sized for lognormal prices? Every stress case has the variance of
   the base case, but a third of it comes from 3, 12 or 48 jumps a year. During the simulated month the chain halts for
   12 hours, which stops liquidations, and market makers leave the venues.
@@ -33,11 +33,11 @@ scenario:
     - {at: 15d, shock: liquidity-flight, venue: venues, fraction: 60 %, for: 12h, recovery: 1d}
 sweep:
   exchange.insuranceStart: [2M USD, 10M USD, 25M USD, 50M USD, 100M USD, 200M USD]
-across:
+uncertainties:
   eth: [rare-jumps, jumps, many-jumps]
 current: {exchange.insuranceStart: 2M USD}
 objectives:
   robustness: minimise exchange.socialisedLoss.mean
   efficiency: minimise exchange.capitalPerNotional.mean
-thresholds:
+limits:
   - exchange.socialisedLoss.prob < 2 %

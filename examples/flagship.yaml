@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: flagship
-about: >-
+description: >-
   What should a market that spans three chains change first, what does the change cost, and what would still make it
   fail? The campaign simulates a ten-day crisis. It covers lending on Ethereum and on a validity rollup, perpetual
   futures on an optimistic rollup, a bridge, and the validators, provers, councils and hosts that they depend on.
@@ -56,7 +56,7 @@ scenario:
     # An attacker who takes over the host can send false data to every service that relies on it.
     - {name: takeover, at: 6d, shock: host-takeover, host: region, for: 2h, severity: 0}
     - {name: halt, at: 50h, shock: chain-halt, chain: ethereum, for: 30m}
-ledger:
+costs:
   bad-debt-on-ethereum: vaults.badDebt
   bad-debt-of-wrapped-loans: loans.badDebt
   losses-of-the-exchange: perps.badDebt
@@ -71,18 +71,18 @@ sweep:
   bridge.secondHost: [region, elsewhere]
 current: {vaults.liquidationThreshold: 83 %, perps.oracle: perps-feed, perps.initialMargin: 5 %,
           bridge.secondHost: region}
-across:
+uncertainties:
   fall.size: [-45 %]
   outage.for: [15h]
   halt.for: [6h]
   # A takeover is a once-a-century event that hits all services at once, so it is a stress case, not the base case.
   takeover.severity: [1]
 objectives:
-  robustness: minimise ledger.mean
+  robustness: minimise totalCost.mean
   scalability: minimise bridge.delay.mean
   efficiency: maximise vaults.capitalEfficiency.mean
   margin: minimise perps.capitalPerNotional.mean
-thresholds:
+limits:
   # This is 0.1 % per day of the 2 billion USD at stake.
-  - ledger.mean < 20M USD
+  - totalCost.mean < 20M USD
   - vaults.haircut.mean < 1 %

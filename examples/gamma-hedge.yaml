@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: gamma-hedge
-about: >-
+description: >-
   Should a vault that sells options limit its jump risk by selling fewer, or by buying options from a market maker?
   Delta hedging does not protect against jumps, and buying options costs part of the premium. The campaign finds the
   most profitable mix whose expected shortfall (ES 95) stays below 25 %.
@@ -28,12 +28,12 @@ scenario:
 sweep:
   hedger.cover: [0 %, 25 %, 50 %]
   vault.leverage: [0.8, 1, 1.2, 1.4, 2]
-across:
+uncertainties:
   eth.jumpMean: [-0.2]
   makers.spread: [0.5 %]
   surface.premium: [10 %]
 current: {hedger.cover: 0 %, vault.leverage: 2}
 objectives:
   efficiency: minimise vault.lost.mean
-thresholds:
+limits:
   - vault.lost.es95 < 25 %

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: governance-timelock
-about: >-
+description: >-
   How long should the voting period and the timelock be, and who should be able to pause lending? Delegates need time to
   vote, and guardians need time to veto a proposal that uses bought votes to drain the treasury. But slow governance
   also delays a pause. Once the collateral falls below the oracle's minimum price, attackers borrow against worthless
@@ -32,7 +32,7 @@ scenario:
        speed: 5 USD/s}
 measures:
   loss: dao.stolen + vaults.badDebt
-across:
+uncertainties:
   dao.noticeTime: [1d]
   council.reactionTime: [12h]
   buyer.budget: [120M USD]
@@ -44,6 +44,6 @@ current: {dao.votingPeriod: 3d, dao.timelock: 2d, guard.governance: dao}
 objectives:
   robustness: minimise loss.mean
   scalability: minimise dao.decisionTime.mean
-thresholds:
+limits:
   - dao.isCaptured.prob < 2 %
   - loss.p95 < 12M USD

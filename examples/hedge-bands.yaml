@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: hedge-bands
-about: >-
+description: >-
   How should a vault delta-hedge short options on 5M USD of ether: at fixed intervals or with a no-trade band, how
   often, and on which chain? Trades on Ethereum cost more gas, while the rollup's pool is thinner and charges a higher
   fee.
@@ -29,7 +29,7 @@ scenario:
     - {name: stop, at: 14d, shock: chain-halt, chain: rollup, for: 3h}
     - {at: 14d, shock: liquidity-flight, venue: mainnet, fraction: 60 %, halfLife: 10m, for: 6h, recovery: 1d}
     - {name: exit, at: 14d, shock: liquidity-flight, venue: layer2, fraction: 60 %, halfLife: 10m, for: 6h, recovery: 1d}
-across:
+uncertainties:
   price-jump.size: [-25 %]
   full.for: [2h]
 sweep:
@@ -40,5 +40,5 @@ current: {hedger.router: mainnet, hedger.rule: interval, hedger.interval: 1d}
 objectives:
   robustness: minimise vault.lost.es95
   efficiency: minimise vault.lost.mean
-thresholds:
+limits:
   - vault.isRuined.prob < 2 %

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: hybrid-book
-about: >-
+description: >-
   How much of a hybrid exchange's capital must be in its on-chain pool rather than its order book, and how high can a
   lender that liquidates there set its liquidation threshold? In a crash like that of October 2025, market makers
   withdraw and the order book's sequencer fails, but the pool's liquidity remains.
@@ -32,6 +32,6 @@ objectives:
   robustness: minimise vaults.badDebt.es95
   scalability: minimise exchange.capitalPerDepth.mean
   efficiency: maximise vaults.capitalEfficiency.mean
-thresholds:
+limits:
   - vaults.badDebt.p95 < 1M USD
   - exchange.timeWithoutQuotes.mean < 5m

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: insurance-fund
-about: >-
+description: >-
   How large should an insurance fund shared by a bridge and a lender be, is it worth its cost, and should it hold ether
   or dollars? Attackers steal from the bridge, and crashes cause bad debt. Capital in ether is cheaper to raise than
   capital in dollars, but it loses value in the same crashes that cause the claims.
@@ -31,11 +31,11 @@ sweep:
   fund.capital: [0 USD, 10M USD, 20M USD, 40M USD, 80M USD]
   fund.tokenShare: [0 %, 100 %]
 current: {fund.capital: 0 USD, fund.tokenShare: 0 %}
-across:
+uncertainties:
   eth.systemicMean: [-0.7]
   thieves.effort: [3 /yr]
 objectives:
   robustness: minimise cost.es95
   efficiency: minimise cost.mean
-thresholds:
+limits:
   - fund.unpaid.p95 < 2M USD

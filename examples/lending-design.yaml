@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: lending-design
-about: >-
+description: >-
   Which liquidation threshold, liquidation bonus, close factor and oracle deviation threshold should a lending market
   use to survive a day like Black Thursday? The sweep has 10,000 configurations. "scenariogrid balance" searches them
   adaptively instead of running them all.
@@ -28,7 +28,7 @@ sweep:
   vaults.liquidationBonus: {from: 2 %, to: 11 %, steps: 10}
   vaults.closeFactor: {from: 10 %, to: 100 %, steps: 10}
   feed.deviation: {from: 0.1 %, to: 10 %, steps: 10, scale: log}
-across:
+uncertainties:
   price-path.severity: [1.15]
   pool.liquidity: [50M USD]
 current: {vaults.liquidationThreshold: 83 %, vaults.liquidationBonus: 6 %, vaults.closeFactor: 50 %, feed.deviation: 0.5 %}
@@ -36,5 +36,5 @@ objectives:
   robustness: minimise vaults.badDebt.mean
   fairness: minimise burden.mean
   efficiency: maximise vaults.capitalEfficiency.mean
-thresholds:
+limits:
   - vaults.badDebt.mean < 1M USD

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: load-balancing
-about: >-
+description: >-
   How should liquidation orders be routed over three pools on two chains when the deepest pool drains during a crash,
   and should liquidity be moved to follow the orders? Sending everything to one pool at a time causes bad debt, which
   moving liquidity reduces. Splitting orders by depth or price needs no such moves, and is harmed by them because
@@ -38,7 +38,7 @@ objectives:
   execution: minimise router.regretLoss.mean
   scalability: minimise router.waitingTime.mean
   efficiency: maximise router.capitalEfficiency.mean
-thresholds:
+limits:
   - vaults.badDebt.mean < 250k USD
   - router.regretLoss.mean < 50k USD
   - router.waitingTime.mean < 5m

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: margin-architectures
-about: >-
+description: >-
   Which margin model (isolated, cross or scenario-based portfolio margin) needs the least capital for the losses that it
   passes on to other users? When a crash exhausts the insurance fund, should the shortfall be shared among all
   depositors, or taken from profitable traders by auto-deleveraging?
@@ -24,7 +24,7 @@ scenario:
     - {at: 1d, shock: volatility, market: eth, multiple: 1.8, for: 12h}
     - {name: halt, at: 1d, shock: chain-halt, chain: rollup, for: 20m}
     - {at: 1d, shock: liquidity-flight, venue: venues, fraction: 60 %, halfLife: 10m, for: 2h, recovery: 12h}
-across:
+uncertainties:
   fall.size: [-35 %, 25 %]
 measures:
   # Losses borne by users other than the defaulting trader, under either allocation rule.
@@ -37,6 +37,6 @@ current: {exchange.marginModel: isolated, exchange.insuranceStart: 5M USD, excha
 objectives:
   robustness: minimise others-loss.mean
   efficiency: minimise exchange.capitalPerNotional.mean
-thresholds:
+limits:
   - others-loss.p95 < 1M USD
   - exchange.adlNotional.p95 < 40M USD

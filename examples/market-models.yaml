@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: market-models
-about: >-
+description: >-
   How high can a lending market set its liquidation threshold when the right price model is unknown? The base case has
   four downward jumps a year with a mean size of 5 %. In the stress cases the mean size is 10 % or 17 %, or prices are
   resampled from historical hourly returns. The threshold should not depend on a single price model.
@@ -21,12 +21,12 @@ scenario:
     vaults: {kind: cdp-lending, chain: ethereum, oracle: twap, router: router, debt: 200M USD, cohorts: 32}
 sweep:
   vaults.liquidationThreshold: [70 %, 75 %, 80 %, 85 %, 90 %]
-across:
+uncertainties:
   eth: [eth-as-recorded]
   eth.downRate: [10, 6]
 current: {vaults.liquidationThreshold: 85 %}
 objectives:
   robustness: minimise vaults.badDebt.es99
   efficiency: maximise vaults.capitalEfficiency.mean
-thresholds:
+limits:
   - vaults.badDebt.p99 < 10M USD

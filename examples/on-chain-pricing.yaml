@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: on-chain-pricing
-about: >-
+description: >-
   How many option positions can an account hold and still be liquidated in one transaction? To check an account's
   margin, a contract prices each option in 33 scenarios. A low position limit forces market makers to split their books
   and post margin for risks that would offset. An account whose check exceeds the gas limit can never be liquidated.
@@ -29,14 +29,14 @@ sweep:
   pricer.library: [lyra-utils, solady, premia]
   pricer.positions: [40, 80, 120, 160, 200]
   pricer.gasLimit: [16.8M gas, 30M gas]
-across:
+uncertainties:
   crash.size: [-22 %]
   rush.multiple: [4]
 current: {pricer.library: lyra-utils, pricer.positions: 120, pricer.gasLimit: 16.8M gas}
 objectives:
   robustness: minimise exchange.badDebt.es95
   efficiency: minimise exchange.capitalPerNotional.mean
-thresholds:
+limits:
   - exchange.socialisedLoss.p95 < 1M USD
   # Any pricing error is profit for the traders who trade against it.
   - pricer.priceError.mean < 1k USD

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: optimistic-oracle
-about: >-
+description: >-
   How long should the dispute window of an optimistic oracle be before a lender uses its price? With a short window, an
   attacker can bribe block builders to censor disputes and then borrow against a false price. With a long window, the
   price is so stale in a crash that liquidations are unprofitable unless the liquidation bonus compensates.
@@ -34,10 +34,10 @@ current: {oracle.window: 2h, oracle.watchers: 2, vaults.liquidationBonus: 5 %}
 objectives:
   robustness: minimise loss.mean
   efficiency: minimise oracle.lag.mean
-thresholds:
+limits:
   # An insurance fund of 5 % of the debt would cover this loss.
   - vaults.badDebt.mean < 2.5M USD
   - oracle.falseAccepted.prob < 5 %
-across:
+uncertainties:
   bribes.defenderBudget: [50k USD]
   crash.size: [-50 %]

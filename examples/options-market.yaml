@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: options-market
-about: >-
+description: >-
   Which margin model, hedging interval and insurance fund get an options and perpetuals exchange on a rollup through a
   crash? Ether falls by 25 % in 40 minutes, and the sequencer is down for 20 of them. Scenario-based margin requires
   half as much capital from market makers as isolated margin, but may be less safe. Every hedge trade costs a fee.
@@ -26,7 +26,7 @@ scenario:
     - {at: 5d, shock: volatility, market: eth, multiple: 1.8, for: 12h}
     - {name: halt, at: 5d, shock: chain-halt, chain: rollup, for: 20m}
     - {at: 5d, shock: liquidity-flight, venue: venues, fraction: 60 %, halfLife: 10m, for: 2h, recovery: 12h}
-across:
+uncertainties:
   fall.size: [-30 %]
   halt.for: [40m]
 sweep:
@@ -38,7 +38,7 @@ objectives:
   robustness: minimise exchange.badDebt.es95
   makers: minimise exchange.makersClosed.mean
   efficiency: minimise exchange.capitalPerNotional.mean
-thresholds:
+limits:
   - exchange.socialisedLoss.p95 < 1M USD
   # The market still has quotes if two thirds of its market makers remain.
   - exchange.makersClosed.mean < 33 %

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: oracle-design
-about: >-
+description: >-
   Which TWAP window, type of average and truncation should a lending market use for a token that trades in one thin
   pool? An average over minutes can be manipulated by an attacker who holds the spot price up or proposes two
   consecutive blocks. An average over hours reacts to a crash too late.
@@ -36,7 +36,7 @@ objectives:
   robustness: minimise vaults.badDebt.mean
   scalability: minimise twap.lag.mean
   efficiency: maximise vaults.capitalEfficiency.mean
-thresholds:
+limits:
   - vaults.badDebt.p95 < 200k USD
   - market-push.success.prob < 1 %
   - proposer-push.success.prob < 1 %

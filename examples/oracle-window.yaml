@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: oracle-window
-about: >-
+description: >-
   Which oracle window and liquidation threshold let a lending market survive Black Thursday? An attacker can manipulate
   a short TWAP window, while a long window delays liquidations. A higher liquidation threshold makes both problems
   worse.
@@ -35,6 +35,6 @@ objectives:
   robustness: minimise vaults.badDebt.es99
   scalability: minimise twap.lag.p95
   efficiency: maximise vaults.capitalEfficiency.mean
-thresholds:
+limits:
   - vaults.badDebt.p99 < 8M USD
   - twap-manipulation.success.prob < 1 %

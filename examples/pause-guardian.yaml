@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: pause-guardian
-about: >-
+description: >-
   How sensitive should a bridge's outflow alarm be, given that false alarms have a cost too? Guardians pause the bridge
   when its outflow is abnormally high. A low alarm threshold stops attackers early but often blocks customers. Guardians
   in a single time zone are cheaper, but attackers can act while they are asleep.
@@ -36,7 +36,7 @@ scenario:
     - {at: 60d, shock: chain-halt, chain: ethereum, for: 5h}
 measures:
   cost: bridge.stolen + bridge.keyCost + guard.guardCost
-across:
+uncertainties:
   thieves.effort: [4 /yr]
   guard.reaction: [3h]
 sweep:
@@ -46,5 +46,5 @@ sweep:
 current: {guard.threshold: 6, guard.regions: 1, bridge.keyRotation: 4 /yr}
 objectives:
   efficiency: minimise cost.mean
-thresholds:
+limits:
   - bridge.downtime.mean < 2d

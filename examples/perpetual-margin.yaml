@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: perpetual-margin
-about: >-
+description: >-
   Which margin mode (isolated or cross), initial margin, maintenance margin and insurance fund does a perpetual
   futures exchange need to get through a fall of 31 % in 40 minutes without auto-deleveraging its profitable
   traders?
@@ -30,6 +30,6 @@ objectives:
   robustness: minimise perps.adlNotional.es95
   owners: minimise perps.longsClosed.mean
   efficiency: minimise perps.capitalPerNotional.mean
-thresholds:
+limits:
   - perps.adlNotional.p95 < 10M USD
   - perps.socialisedLoss.p95 < 500k USD

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: pool-perpetuals
-about: >-
+description: >-
   Which open interest cap, trading fee and oracle window make it unprofitable to manipulate perpetuals on a small token?
   Positions open at the oracle price without slippage, and the oracle reads a thin spot market.
 seed: 20220918
@@ -21,7 +21,7 @@ scenario:
        collateral: 0 USD, budget: 30M USD, patience: 5d, holdTime: 0s}
     - {name: push, at: 1d, attack: twap-manipulation, target: oracle, perpetuals: perpetuals, targetMultiple: 1.05,
        collateral: 0 USD, budget: 30M USD, patience: 5d, holdTime: 0s}
-across:
+uncertainties:
   token.drift: [8 /yr]
 sweep:
   perpetuals.openInterestCap: [2M USD, 4M USD, 8M USD, 16M USD]
@@ -31,6 +31,6 @@ current: {perpetuals.openInterestCap: 16M USD, perpetuals.tradeFee: 6 bps, oracl
 objectives:
   robustness: minimise perpetuals.providerLoss.mean
   scalability: maximise perpetuals.openInterest.mean
-thresholds:
+limits:
   - perpetuals.manipulated.p95 < 10k USD
   - perpetuals.providerLoss.mean < 0 %

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: portfolio-margin
-about: >-
+description: >-
   How wide must the price range of an options exchange's margin scenarios be for market makers to get through 99 % of
   days? A narrow range liquidates them on bad days, when hedging is expensive. A wide range ties up their capital.
 seed: 20200312
@@ -25,7 +25,7 @@ scenario:
     - {at: 6h, shock: volatility, market: eth, multiple: 1.2, for: 12h}
     - {at: 8h, shock: chain-halt, chain: rollup, for: 20m}
     - {at: 8h, shock: liquidity-flight, venue: venues, fraction: 30 %, halfLife: 10m, for: 2h, recovery: 6h}
-across:
+uncertainties:
   volatility.multiple: [2]
 sweep:
   exchange.priceRange: [5 %, 8 %, 10 %, 12.5 %, 16 %, 20 %, 25 %, 35 %]
@@ -33,7 +33,7 @@ current: {exchange.priceRange: 16 %}
 objectives:
   robustness: minimise exchange.makersLoss.es99
   efficiency: minimise exchange.capitalPerNotional.mean
-thresholds:
+limits:
   # A market maker that loses a third of its capital quotes less the next day, when liquidity is needed most.
   - exchange.makersLoss.p99 < 33 %
   - exchange.socialisedLoss.p99 < 1M USD

@@ -6,7 +6,7 @@
 # falls. An oracle that follows the pool keeps liquidations profitable, provided that the pool is deep enough.
 version: 1
 campaign: principal-tokens
-about: >-
+description: >-
   How much can be lent against a principal token when rates jump, and which oracle should price it? The oracle uses a
   linear discount of at most 15 % a year, or the pool's average yield over three hours or over a week. In the stress
   cases, yields rise by 40 percentage points instead of 30, or the underlying asset loses 20 % in five days.
@@ -38,12 +38,12 @@ sweep:
   lender.liquidationThreshold: [70 %, 75 %, 80 %, 85 %, 90 %]
   lender.oracle: [linear, prompt, weekly]
   pool.liquidity: [20M USD, 60M USD, 180M USD]
-across:
+uncertainties:
   rates.rise: [40 %/yr]
   depeg.severity: [1]
 current: {lender.liquidationThreshold: 90 %, lender.oracle: linear, pool.liquidity: 20M USD}
 objectives:
   robustness: minimise lender.badDebt.es95
   efficiency: maximise lender.capitalEfficiency.mean
-thresholds:
+limits:
   - lender.badDebt.p95 < 2M USD

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: prover-fleet
-about: >-
+description: >-
   How many provers keep a rollup's settlement time under 30 minutes at peak load, what do they cost, and what happens if
   a proof system is broken? The load triples for 12 hours. Small batches are proved sooner, but each needs a proof to be
   verified on chain. A second, independent proof system doubles the work and protects the rollup if the first is broken.
@@ -28,10 +28,10 @@ current: {prover.provers: 700, prover.batchInterval: 12m, prover.secondProof: no
 objectives:
   robustness: minimise rollup.expectedLoss.mean
   efficiency: minimise prover.provingCost.mean
-thresholds:
+limits:
   - rollup.settlementMax.p95 < 30m
   - rollup.expectedLoss.mean < 100k USD
-across:
+uncertainties:
   break.severity: [1]
   outage.severity: [1]
   rush.multiple: [4]

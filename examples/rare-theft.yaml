@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: rare-theft
-about: >-
+description: >-
   How many of 15 signers must sign to keep the annual probability of theft with stolen keys below one in a million?
-  Crude Monte Carlo cannot estimate so small a probability, so 'rare' turns on importance splitting by the number of
+  Crude Monte Carlo cannot estimate so small a probability, so 'rareEvent' turns on importance splitting by the number of
   compromised keys. Failures that expose all keys at once are excluded, because no signature threshold prevents them.
 seed: 20230706
 paths: 4096
@@ -23,10 +23,10 @@ scenario:
       outageTime: 1d
 sweep:
   bridge.threshold: [6, 7, 8, 9, 10]
-across:
+uncertainties:
   bridge.keyCompromise: [0.2 /yr]
 objectives:
   efficiency: minimise bridge.livenessCost.mean
-thresholds:
+limits:
   - bridge.isCompromised.prob < 0.0001 %
-rare: bridge.keysCompromised
+rareEvent: bridge.keysCompromised

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: rebalancing-tools
-about: >-
+description: >-
   What is the cheapest way, including gas, to keep a fund of 500,000 USD about 50 % in ether? The campaign compares
   rebalancing to the target with rebalancing to the edge of a tolerance band, for six band widths on two chains.
 seed: 19880601
@@ -22,7 +22,7 @@ scenario:
     feed: {kind: push-feed, chain: ethereum, market: eth}
     fund: {kind: balanced-portfolio, oracle: feed, router: mainnet, chain: fund.router.chain, value: 500k USD,
            interval: 4h}
-across:
+uncertainties:
   eth.volatility: [110 %/yr]
   ethereum.referenceBaseFee: [100 gwei]
 sweep:
@@ -33,5 +33,5 @@ current: {fund.router: mainnet, fund.rule: threshold, fund.width: 1 %}
 objectives:
   robustness: minimise fund.trackingError.mean
   efficiency: minimise fund.tradingCost.mean
-thresholds:
+limits:
   - fund.trackingError.p95 < 3 %/yr

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: resilience
-about: >-
+description: >-
   Which bridge rate limit and insurance fund let a market recover quickly from overlapping shocks? Prices fall,
   liquidity is withdrawn, the sequencer stops, users rush to withdraw, and attackers try to steal the bridge's
   keys. A tight rate limit delays honest users, while a loose one lets attackers take more than the fund can
@@ -32,11 +32,11 @@ sweep:
   bridge.bucketCapacity: [5M USD, 10M USD, 20M USD, 40M USD, 80M USD]
   fund.capital: [0 USD, 10M USD, 20M USD, 40M USD, 80M USD]
 current: {bridge.bucketCapacity: 40M USD, fund.capital: 0 USD}
-across:
+uncertainties:
   thieves.effort: [50 /yr]
   crash.size: [-50 %]
 objectives:
   robustness: minimise market.lost.mean
   efficiency: minimise fund.coverCost.mean
-thresholds:
+limits:
   - market.recoveryTime.p90 < 3d

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: risk-budget
-about: >-
+description: >-
   Which volatility target, lookback period and leverage limit give a 200M USD fund the most ether exposure without a 50
   % drawdown? The fund borrows dollars in calm markets, and its sales in a crash move the price.
 seed: 20210519
@@ -24,7 +24,7 @@ scenario:
     - {at: 100d, shock: price-jump, market: eth, size: -35 %, fall: 12h, recovery: 0s}
     - {at: 100d, shock: volatility, market: eth, multiple: 2.5, for: 10d}
     - {at: 100d, shock: liquidity-flight, venue: venues, fraction: 60 %, for: 1d, recovery: 5d}
-across:
+uncertainties:
   price-jump.size: [-50 %]
   venues.liquidity: [2B USD]
 sweep:
@@ -35,6 +35,6 @@ current: {fund.volatilityGoal: 40 %/yr, fund.lookback: 60d, fund.leverageLimit: 
 objectives:
   efficiency: maximise fund.held.mean
   cost: minimise fund.tradingCost.mean
-thresholds:
+limits:
   - fund.isLiquidated.prob < 1 %
   - fund.drawdown.p95 < 50 %

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: risk-parity
-about: >-
+description: >-
   Which weighting rule and lookback period minimise a fund's loss over a year in which all assets crash together, as in
   March 2020? The fund holds 20M USD in bitcoin, ether, a smaller token and tokenised gold, and has a volatility target
   of 25 % a year.
@@ -56,7 +56,7 @@ scenario:
 sweep:
   fund.weights: [equal-risk, inverse-volatility, equal-weight]
   fund.lookback: [2d, 5d, 10d, 30d, 180d]
-across:
+uncertainties:
   # After an overnight crash, a fund with a short lookback period sells at the bottom.
   btc-fall.fall: [8h]
   eth-fall.fall: [8h]
@@ -67,5 +67,5 @@ current: {fund.weights: equal-weight, fund.lookback: 180d}
 objectives:
   robustness: minimise fund.drawdown.es95
   efficiency: minimise fund.lost.mean
-thresholds:
+limits:
   - fund.drawdown.p95 < 55 %

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: rollup-proof
-about: >-
+description: >-
   Is a validity rollup with an upgrade key safer than an optimistic rollup with a seven-day challenge window? If the
   proof system is broken, a security council must freeze the rollup before invalid blocks pay out, and can install a
   fixed verifier after the upgrade delay. Without a delay, an attacker who steals the council's keys takes everything at
@@ -36,11 +36,11 @@ current: {vaults.chain: fraud-proofs, council.upgradeDelay: 7d}
 objectives:
   robustness: minimise cost.mean
   scalability: minimise vaults.chain.withdrawalDelay.mean
-thresholds:
+limits:
   # About a tenth of the cost of insuring the rollup's 2 billion USD at 0.2 % a year.
   - vaults.chain.expectedLoss.mean < 330k USD
   - vaults.chain.withdrawalDelay.p95 < 8d
-across:
+uncertainties:
   council.reactionTime: [12h]
   council.commonCause: [0.03 /yr]
   prover.breakRate: [0.3 /yr]

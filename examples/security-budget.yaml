@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: security-budget
-about: >-
+description: >-
   How should a security budget of 500,000 USD a year be split between rotating a bridge's keys and paying a rollup's
   watchers, and what should the bridge's daily outflow limit be? A lending market on the rollup accepts the bridged
   ether as collateral. The objective is the total cost in dollars of thefts, other losses, security controls and delays
@@ -29,7 +29,7 @@ scenario:
     - {name: run, at: 30d, shock: bridge-run, bridge: bridge, multiple: 3, for: 2d}
 measures:
   spent: bridge.runningCost + 60k USD/yr * rollup.watchers
-ledger:
+costs:
   thefts: bridge.expectedLoss
   false-blocks: rollup.expectedLoss
   bad-debt: vaults.badDebt
@@ -41,12 +41,12 @@ sweep:
   rollup.watchers: [1, 2, 3, 4, 6]
   bridge.dailyLimit: [5M USD, 7M USD, 10M USD, 20M USD, 50M USD]
 current: {bridge.keyRotation: 0.5 /yr, rollup.watchers: 1, bridge.dailyLimit: 50M USD}
-across:
+uncertainties:
   bridge.keyCompromise: [0.3 /yr]
   rollup.fraudRate: [0.1 /yr]
   fall.size: [-50 %]
 objectives:
-  cost: minimise ledger.mean
-thresholds:
+  cost: minimise totalCost.mean
+limits:
   - spent.mean < 125k USD
   - bridge.delayMax.p95 < 3d

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: service-pool
-about: >-
+description: >-
   Which load-balancing policy and how many servers does a gateway need when traffic rises by 50 % in a crash and a third
   of the servers fail? Policies that cannot detect a failed or overloaded server drop critical requests that other
   servers could have handled. Market makers whose quotes arrive late lose money to faster traders. Spare servers cost
@@ -44,6 +44,6 @@ objectives:
   scalability: maximise gateway.availability.mean
   execution: minimise book.makerLoss.mean
   efficiency: minimise gateway.serverCost.mean
-thresholds:
+limits:
   - gateway.availability.mean > 98 %
   - gateway.criticalP99.mean < 1500ms

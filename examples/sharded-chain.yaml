@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: sharded-chain
-about: >-
+description: >-
   Do a lending protocol's liquidations get through when a popular app congests its shard during a crash? Adding shards
   alone makes things worse for apps on the congested shard. A balancer that migrates apps within minutes solves the
   problem, but one that takes hours does not. Splitting the popular app helps to the extent that its load is divisible.
@@ -30,7 +30,7 @@ objectives:
   robustness: minimise vaults.badDebt.es95
   scalability: minimise shards.delay.mean
   efficiency: minimise shards.migrationCost.mean
-thresholds:
+limits:
   - vaults.badDebt.p95 < 500k USD
   - vaults.lateLiquidations.mean < 10M USD
   - shards.delay.p95 < 30s

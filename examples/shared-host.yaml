@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: shared-host
-about: >-
+description: >-
   Which services cause losses by sharing a host, and is a second host worth its cost? The price feeds, a bridge's
   signers and a rollup's sequencer all run in one cloud region. The region fails while prices fall. Later an attacker
   takes it over, publishes false prices and forges transfers.
@@ -31,7 +31,7 @@ scenario:
        speed: 2000 USD/s}
 measures:
   loss: vaults.badDebt + bridge.stolen + bridge.runningCost
-across:
+uncertainties:
   takeover.for: [12h]
   price-jump.size: [-30 %]
 sweep:
@@ -42,5 +42,5 @@ current: {vaults.oracle: feed, second-feed.host: east, bridge.secondHost: east}
 objectives:
   robustness: minimise loss.mean
   scalability: minimise bridge.downtime.mean
-thresholds:
+limits:
   - loss.p95 < 8M USD

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: stable-depeg
-about: >-
+description: >-
   Which amplification and fee should a stablecoin's main pool use if the coin falls 12 % below its peg in two hours and
   recovers over a day? High amplification gives low slippage until the pool runs out of the other coin. After that,
   liquidators cannot sell the stablecoin collateral, and liquidity providers are left holding it.
@@ -31,6 +31,6 @@ objectives:
   robustness: minimise vaults.badDebt.es95
   scalability: minimise pool.slippage.p95
   efficiency: maximise pool.lpReturn.mean
-thresholds:
+limits:
   - vaults.badDebt.p99 < 100k USD
   - pool.slippage.p95 < 1.2 %

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: staking-run
-about: >-
+description: >-
   Does a chain's stake still cover the value that it secures after its token falls by 60 %? The gain from an attack by a
   third of the validators is in dollars, but the penalty is in tokens. Exiting validators sell, which lowers the price
   further.
@@ -28,7 +28,7 @@ sweep:
   validators.slashedShare: [50 %, 100 %]
   services.restakedShare: [0 %, 5 %, 20 %]
 current: {validators.unbondingTime: 1d, validators.slashedShare: 100 %, services.restakedShare: 5 %}
-across:
+uncertainties:
   price-jump.severity: [1.2]
   validators.flight: [6 /yr]
   # No large chain has been attacked by a third of its validators. The base case assumes one profitable attack a decade.
@@ -36,7 +36,7 @@ across:
 objectives:
   robustness: minimise loss.mean
   scalability: minimise validators.exitDelay.mean
-thresholds:
+limits:
   - validators.isCorrupted.prob < 2 %
   - validators.isUncovered.mean < 5 %
   # This is 1 % of the value that the chain secures.

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: surface-audit
-about: >-
+description: >-
   How much do market makers lose to arbitrageurs when their volatility surface is stale or has no smile? Each update
   costs gas. Between updates, an arbitrageur who knows the true price process trades against mispriced quotes.
 seed: 19730501
@@ -26,12 +26,12 @@ measures:
 sweep:
   quotes.interval: [30m, 1h, 3h, 1d]
   quotes.curvature: [0, 0.65, 1.2]
-across:
+uncertainties:
   volatility.multiple: [2.5]
   taker.depth: [3M USD/d]
 current: {quotes.interval: 1d, quotes.curvature: 0}
 objectives:
   robustness: minimise cost.es95
   efficiency: minimise cost.mean
-thresholds:
+limits:
   - cost.mean < 130k USD

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: theta-vault
-about: >-
+description: >-
   When should a vault that sells puts and calls on ether roll them, how many should it sell, and how much gamma can it
   carry without one jump wiping out three months of premium? Time decay is fastest in the last days before expiry, but
   that is also when a jump costs most.
@@ -24,11 +24,11 @@ sweep:
   vault.rollTime: [0s, 2d, 7d]
   vault.leverage: [0.7, 1, 1.4, 2]
   vault.gammaLimit: [5, 1000]
-across:
+uncertainties:
   eth.jumpMean: [-0.2]
 current: {vault.rollTime: 0s, vault.leverage: 2, vault.gammaLimit: 1000}
 objectives:
   robustness: minimise vault.lost.es95
   efficiency: minimise vault.lost.mean
-thresholds:
+limits:
   - vault.lost.p95 < 25 %

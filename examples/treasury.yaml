@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./scenariogrid.schema.json
 version: 1
 campaign: treasury
-about: >-
+description: >-
   How much of its own token should a protocol's treasury sell, and how much runway should it hold in dollars? It spends
   17M USD a year and holds 39M USD of ether, 230M USD of its own token and no dollars. The token is illiquid and falls
   with ether, so late sales fetch low prices.
@@ -24,7 +24,7 @@ scenario:
   stress:
     - {at: 90d, shock: price-jump, market: eth, size: -40 %, fall: 30d, recovery: 0s}
     - {at: 90d, shock: price-jump, market: own, size: -60 %, fall: 30d, recovery: 0s}
-across:
+uncertainties:
   eth.drift: [-0.5 /yr]
   thin.liquidity: [100M USD]
 sweep:
@@ -34,5 +34,5 @@ current: {dao.saleShare: 0 %, dao.runway: 0s}
 objectives:
   robustness: minimise dao.isBroke.mean
   efficiency: minimise dao.saleCost.mean
-thresholds:
+limits:
   - dao.isBroke.prob < 5 %

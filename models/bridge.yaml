@@ -1,6 +1,6 @@
 version: 1
 model: bridge
-about: >-
+description: >-
   Can an optimistic bridge pay a fraudulent claim? A claim is paid after W steps unless one of n watchers challenges it.
   An attacker can censor a challenge C times. With HONEST = 1, at least one watcher is always online.
 constants: {n: 3, W: 5, C: 4, HONEST: 1}
@@ -51,4 +51,4 @@ replay:
         eth: {kind: gbm-market}
         ethereum: {kind: proof-of-stake-chain, market: eth}
         rollup: {kind: optimistic-rollup, chain: ethereum, tvl: 1000M USD, window: 5d, watchers: 3}
-    thresholds: [rollup.stolen.mean < 1M USD]
+    limits: [rollup.stolen.mean < 1M USD]

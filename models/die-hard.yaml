@@ -1,6 +1,6 @@
 version: 1
 model: die-hard
-about: The Die Hard puzzle. Can exactly 4 gallons be measured with a 3-gallon jug and a 5-gallon jug?
+description: The Die Hard puzzle. Can exactly 4 gallons be measured with a 3-gallon jug and a 5-gallon jug?
 variables:
   big: 0..5
   small: 0..3

@@ -1,6 +1,6 @@
 version: 1
 model: governance
-about: >-
+description: >-
   Can an attacker with borrowed votes execute a proposal before users have had EX steps to exit? VD is the voting delay,
   VP the voting period and TL the timelock. The attacker can buy BM votes and borrow M, and the quorum is Q. With SNAP =
   1, voting power is fixed when voting starts. With VETO = 1, guardians can cancel a queued proposal.
@@ -61,4 +61,4 @@ replay:
         chain: {kind: proof-of-stake-chain}
         exchange: {kind: constant-product-venue, chain: chain, market: token, liquidity: 60M USD, liquiditySpeed: 0 /yr}
         dao: {kind: token-governance, votingDelay: 0s, votingPeriod: 1h, timelock: 0s, answerTime: 1d, treasury: 24M USD}
-    thresholds: [dao.stolen.mean < 1M USD]
+    limits: [dao.stolen.mean < 1M USD]

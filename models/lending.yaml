@@ -1,6 +1,6 @@
 version: 1
 model: lending
-about: >-
+description: >-
   Can a loan's debt ever exceed the value of its collateral when the oracle lags the price? With G = 1, the price moves
   only after the oracle has caught up and any unhealthy loan has been liquidated.
 constants: {P: 4, C: 3, D: 6, LN: 1, LD: 2, TN: 3, TD: 4, G: 0}
@@ -42,4 +42,4 @@ replay:
         pool: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 100M USD}
         feed: {kind: push-feed, chain: ethereum, market: eth, deviation: 10 %}
         vaults: {kind: cdp-lending, chain: ethereum, oracle: feed, router: pool, debt: 50M USD, liquidationThreshold: 75 %}
-    thresholds: [vaults.badDebt.mean < 1M USD]
+    limits: [vaults.badDebt.mean < 1M USD]

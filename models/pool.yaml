@@ -1,6 +1,6 @@
 version: 1
 model: pool
-about: >-
+description: >-
   Can a trader profit from rounding in an integer constant-product pool? Payouts round down, or up with UP = 1.
 constants: {X: 6, Y: 6, MOST: 12, A: 3, UP: 0}
 variables:

@@ -1,6 +1,6 @@
 version: 1
 model: swap
-about: >-
+description: >-
   Can party B take party A's coins in a cross-chain atomic swap while A receives nothing? A's lock expires at TA and B's
   at TB. Once the secret is revealed, a transaction that uses it is included within D steps.
 constants: {TA: 4, TB: 3, D: 1}

@@ -1,6 +1,6 @@
 version: 1
 model: two-phase
-about: Two-phase commit (Lamport). A transaction manager and n resource managers must all commit or all abort.
+description: Two-phase commit (Lamport). A transaction manager and n resource managers must all commit or all abort.
 constants: {n: 3}
 variables:
   rm[n]: working | prepared | committed | aborted

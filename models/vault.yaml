@@ -1,6 +1,6 @@
 version: 1
 model: vault
-about: >-
+description: >-
   Can an attacker with MA tokens make a user who deposits MV tokens lose more than TOL of them in an ERC-4626 vault with
   integer arithmetic (the inflation attack)? VS and VA are the virtual shares and virtual assets.
 constants: {MA: 6, MV: 3, VS: 0, VA: 0, TOL: 1}

@@ -1,5 +1,6 @@
 using System.Numerics;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Renames;
 using ScenarioGrid.Engine.Yaml;
 using Scope = System.Collections.Immutable.ImmutableDictionary<string, ScenarioGrid.ModelChecking.Term>;
 
@@ -10,7 +11,7 @@ public sealed class CheckFile
 {
     private static readonly string[] Keys =
     [
-        "version", "model", "about", "constants", "sweep", "variables", "define", "actions", "invariants", "goals",
+        "version", "model", "description", "constants", "sweep", "variables", "define", "actions", "invariants", "goals",
         "leads-to", "fair", "symmetry", "never-enabled", "deadlock", "replay",
     ];
 
@@ -27,7 +28,9 @@ public sealed class CheckFile
 
     private CheckFile(SpecMap root, DiagnosticBag problems)
     {
-        _root = root;
+        var renamer = new TreeRenamer(problems);
+        renamer.RenameKeys(root, RenameScope.Key, RenameTable.ModelOwner);
+        _root = renamer.Apply(root);
         _keys = new KeyReader(problems);
         _declarations = new DeclarationReader(_keys, _binder);
     }
@@ -71,7 +74,7 @@ public sealed class CheckFile
         var fair = ReadGroups("fair", _actionNames, "action");
         var replay = ReadReplay();
         var name = _keys.OptionalText(_root, "model") ?? "";
-        var about = _keys.OptionalText(_root, "about") ?? "";
+        var description = _keys.OptionalText(_root, "description") ?? "";
         var deadlock = _keys.OptionalText(_root, "deadlock");
         if (deadlock is not (null or "fault"))
         {
@@ -92,7 +95,7 @@ public sealed class CheckFile
         return new CheckModel
         {
             Name = name,
-            Description = about,
+            Description = description,
             Constants = _declarations.Constants,
             Layout = layout,
             DeclaredActions = [.. _actionNames.Select(n => new DeclaredAction(n, neverEnabled.Contains(n)))],

@@ -14,7 +14,7 @@ public sealed class GridReproducibilityTests
         .Replace("horizon: 600000s", "horizon: 24000s", StringComparison.Ordinal)
         .Replace("instances:", "instances:\n    storm: {kind: reference-market}", StringComparison.Ordinal)
         + "\nmeasures:\n  sum: vaults.market.price + storm.price + market.price"
-        + "\nsweep:\n  vaults.skipIdle: [true, false]\nacross:\n  market: [storm]\n";
+        + "\nsweep:\n  vaults.skipIdle: [true, false]\nuncertainties:\n  market: [storm]\n";
 
     private static readonly Lazy<string> ExpectedHash = new(() => RunWithoutGrid(BlockPaths));
 

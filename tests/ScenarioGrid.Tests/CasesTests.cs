@@ -35,7 +35,7 @@ public class CasesTests
     }
 
     [Theory]
-    [InlineData("severity", "price-path.severity is an uncertainty, not a decision; move it under across")]
+    [InlineData("severity", "price-path.severity is an uncertainty, not a decision; move it under uncertainties")]
     [InlineData("never-struck", "HORIZON: this stress starts after 14 d")]
     public void Sweeping_an_uncertainty_or_scheduling_a_stress_after_the_horizon_is_an_error(
         string name, string message)

@@ -15,8 +15,8 @@ scenario:
   stress:
     - {name: pump, at: 20m, attack: twap-manipulation, target: twap, lending: lender, budget: 5M USD,
        collateral: 5M USD, targetMultiple: 2, holdTime: 0s}
-across: {}
+uncertainties: {}
 objectives:
   lag: maximise twap.lag.mean
-thresholds:
+limits:
   - pump.success.prob < 10 %

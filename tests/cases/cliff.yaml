@@ -1,7 +1,7 @@
 # Thinner pool, larger liquidity flight, richer attacker. Expected: 15m is recommended, as 5m is nearly always exploited.
 version: 1
 campaign: cliff
-about: >-
+description: >-
   Which oracle window and liquidation threshold let a lending market survive Black Thursday? An attacker can manipulate
   a short TWAP window, while a long window delays liquidations. A higher liquidation threshold makes both problems
   worse.
@@ -34,6 +34,6 @@ objectives:
   robustness: minimise vaults.badDebt.es99
   scalability: minimise twap.lag.p95
   efficiency: maximise vaults.capitalEfficiency.mean
-thresholds:
+limits:
   - vaults.badDebt.p99 < 8M USD
   - twap-manipulation.success.prob < 1 %

@@ -1,7 +1,7 @@
 # With 60 % of the validators offline, the inactivity leak burns about 40 % of all stake by day 27.
 version: 1
 campaign: leak
-about: Most validators go offline for five weeks.
+description: Most validators go offline for five weeks.
 seed: 1
 paths: 32
 scenario:

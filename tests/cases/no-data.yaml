@@ -10,7 +10,7 @@ scenario:
   instances:
     eth: {kind: gbm-market}
     book: {kind: order-book-venue, market: eth, liquidity: 1M USD, turnover: 0 /yr}
-thresholds:
+limits:
   - book.effectiveHalfSpreadLarge.mean < 10 bps
   - book.effectiveHalfSpreadSmall.mean < 10 bps
   - book.slippage.max < 1 %

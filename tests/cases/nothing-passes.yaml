@@ -12,5 +12,5 @@ sweep:
   bridge.limit: [none, governor]
 objectives:
   robustness: minimise bridge.stolen.mean
-thresholds:
+limits:
   - bridge.isDrained.prob < 5 %

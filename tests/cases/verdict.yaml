@@ -12,8 +12,8 @@ scenario:
 sweep:
   b.liquidity: [100k USD, 20M USD]
 current: {b.liquidity: 100k USD}
-across: {}
+uncertainties: {}
 objectives:
   efficiency: minimise b.runningCost.mean
-thresholds:
+limits:
   - b.delay.mean < 1h

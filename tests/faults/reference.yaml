@@ -1,6 +1,6 @@
 version: 1
 campaign: reference
-about: A bridge, a lender, an oracle and venues on one chain, small enough to run thousands of cells per fault test.
+description: A bridge, a lender, an oracle and venues on one chain, small enough to run thousands of cells per fault test.
 seed: 7
 paths: 1024
 scenario:

@@ -111,7 +111,7 @@ public sealed record ReverseStressResult(
             return this;
         }
 
-        var evaluated = cell is null ? SearchRounds.With(campaign, "sweep={}", "packages={}") : campaign;
+        var evaluated = cell is null ? SearchRounds.With(campaign, "sweep={}", "presets={}") : campaign;
         var results = await rounds.RunAsync(evaluated, [cell ?? 0], "the required stress cases", stop);
         return this with { Assessment = Assess(evaluated, results[0]) };
     }
@@ -141,7 +141,7 @@ public sealed record ReverseStressResult(
         if (Assessment.Status == RunStatus.Fail && !Expected.ViolatesLimit)
         {
             yield return $"{VerdictText.Label(Assessment.Status)}: the configuration exceeds a limit in a stress case "
-                + "under 'across'.";
+                + "under 'uncertainties'.";
         }
 
         if (Assessment.Status == RunStatus.Undecided)
@@ -163,8 +163,8 @@ public sealed record ReverseStressResult(
         string[] design = [.. campaign.Sweep.Axes.Zip(settings ?? []).Select(s => Text(s.First, s.Second))];
         var packages = worlds.Select((w, i) => FormattableString.Invariant(
             $"w{i}: {{{string.Join(", ", design.Concat(w))}}}"));
-        return SearchRounds.With(campaign, "objectives={}", "sweep={}", "across={}", "current=",
-            $"packages={{{string.Join(", ", packages)}}}");
+        return SearchRounds.With(campaign, "objectives={}", "sweep={}", "uncertainties={}", "current=",
+            $"presets={{{string.Join(", ", packages)}}}");
     }
 
     private static async Task<IReadOnlyList<StressEvaluation>> RunAsync(

@@ -39,8 +39,11 @@ public sealed class DiagnosticBag
     }
 
     /// <summary>Adds a warning, which does not prevent the campaign from running.</summary>
-    public void Warn(SpecNode at, string code, string message) =>
-        _warnings.Add(new Diagnostic(at.File, at.Line, at.Column, code, message));
+    public void Warn(SpecNode at, string code, string message) => Warn(at.File, at.Line, at.Column, code, message);
+
+    /// <summary>Adds a warning at a location, unless it is a duplicate.</summary>
+    public void Warn(string file, int line, int column, string code, string message) =>
+        _warnings.Add(new Diagnostic(file, line, column, code, message));
 
     /// <summary>
     /// Adds an error and suppresses later errors at the same location. For example, a key with a forbidden character is

@@ -19,8 +19,8 @@ public static class CampaignFile
     /// <summary>Keys of the top level.</summary>
     internal static readonly string[] Keys =
     [
-        "version", "campaign", "about", "seed", "paths", "scenario", "sweep", "packages", "across", "current",
-        "measures", "ledger", "objectives", "thresholds", "rare",
+        "version", "campaign", "description", "seed", "paths", "scenario", "sweep", "presets", "uncertainties",
+        "current", "measures", "costs", "objectives", "limits", "rareEvent",
     ];
 
     private static readonly string[] ScenarioKeys = ["horizon", "tick", "instances", "correlations", "stress"];
@@ -54,7 +54,9 @@ public static class CampaignFile
             return null;
         }
 
-        return CheckVersion(map, problems) ? BindMap(map, text, catalog, problems, tables ?? TableSet.Empty) : null;
+        return CheckVersion(map, problems)
+            ? BindMap(CampaignUpgrade.Apply(map, catalog, problems), text, catalog, problems, tables ?? TableSet.Empty)
+            : null;
     }
 
     private static Campaign? BindMap(
@@ -71,14 +73,15 @@ public static class CampaignFile
         var (sweep, current) = ReadSweep(map, system, keys, values, hasObjectives);
         var measures = new MeasureBinder(system, keys, values, tick * ticks);
         measures.Sums.Read(keys.OptionalMap(map, "measures"));
-        var costs = measures.Sums.ReadCosts(keys.OptionalMap(map, "ledger"));
+        var costs = measures.Sums.ReadCosts(keys.OptionalMap(map, "costs"));
         var objectives = measures.ReadObjectives(keys.OptionalMap(map, "objectives"));
-        var thresholds = measures.ReadLimits(keys.OptionalList(map, "thresholds"));
+        var limits = measures.ReadLimits(keys.OptionalList(map, "limits"));
         var (initialPaths, paths) = ReadPaths(map, keys);
-        var rare = measures.ReadRareEvent(map.TryGet("rare", out var rareNode) ? rareNode : null, initialPaths, paths);
-        var criteria = measures.ExpandSums(objectives.Select(o => o.Measure).Concat(thresholds.Select(t => t.Measure)));
+        map.TryGet("rareEvent", out var rareNode);
+        var rare = measures.ReadRareEvent(rareNode, initialPaths, paths);
+        var criteria = measures.ExpandSums(objectives.Select(o => o.Measure).Concat(limits.Select(t => t.Measure)));
         var stressCases = new UncertaintyBinder(system, sweep, keys, values)
-            .Read(keys.OptionalMap(map, "across"), criteria, thresholds.Count > 0);
+            .Read(keys.OptionalMap(map, "uncertainties"), criteria, limits.Count > 0);
         new SlotChecks(system, measures.All, criteria, catalog).Check(sweep, stressCases, map, problems);
         if (!problems.HasErrors)
         {
@@ -87,13 +90,13 @@ public static class CampaignFile
 
         var name = ReadName(map, keys, problems);
         var seed = keys.Integer(map, "seed", 0, long.MaxValue, 1);
-        var description = keys.OptionalText(map, "about") ?? "";
+        var description = keys.OptionalText(map, "description") ?? "";
         if (problems.HasErrors)
         {
             return null;
         }
 
-        WarnAboutTooFewPaths(keys.OptionalList(map, "thresholds"), rare is null ? thresholds : [], paths, problems);
+        WarnAboutTooFewPaths(keys.OptionalList(map, "limits"), rare is null ? limits : [], paths, problems);
         return new Campaign
         {
             Name = name,
@@ -112,7 +115,7 @@ public static class CampaignFile
             RareEvent = rare,
             Current = current,
             Objectives = objectives,
-            Limits = thresholds,
+            Limits = limits,
             Measures = measures.All,
             Costs = costs,
             Statistics = measures.Statistics,
@@ -162,10 +165,10 @@ public static class CampaignFile
         {
             keys.Problems.Add(range, "RANGE", $"paths.from ({first}) must not exceed paths.to ({last})");
         }
-        else if (!map.TryGet("objectives", out _) && !map.TryGet("thresholds", out _))
+        else if (!map.TryGet("objectives", out _) && !map.TryGet("limits", out _))
         {
             keys.Problems.Add(range, "PATHS",
-                "a range of paths needs objectives or thresholds to decide when to stop; give a single number");
+                "a range of paths needs objectives or limits to decide when to stop; give a single number");
         }
 
         return ((int)first, (int)last);
@@ -225,18 +228,18 @@ public static class CampaignFile
 
     /// <summary>Warns about limits that no configuration can pass because there are too few paths.</summary>
     private static void WarnAboutTooFewPaths(
-        SpecList? nodes, IReadOnlyList<LimitSpec> thresholds, int paths, DiagnosticBag problems)
+        SpecList? nodes, IReadOnlyList<LimitSpec> limits, int paths, DiagnosticBag problems)
     {
-        foreach (var (i, threshold) in thresholds.Index())
+        foreach (var (i, limit) in limits.Index())
         {
             var needed = RequiredSampleSize.Compute(
-                StatisticCatalog.Find(threshold.Statistic)!, StressCaseVerdict.ParseComparison(
-                    threshold.Sign), threshold.Limit,
+                StatisticCatalog.Find(limit.Statistic)!, StressCaseVerdict.ParseComparison(
+                    limit.Sign), limit.Limit,
                 paths);
             if (needed > paths)
             {
                 problems.Warn(nodes!.Items[i], "PATHS", FormattableString.Invariant(
-                    $"{threshold.Text} cannot be confirmed with only {paths} paths; set paths to {needed} or more"));
+                    $"{limit.Text} cannot be confirmed with only {paths} paths; set paths to {needed} or more"));
             }
         }
     }

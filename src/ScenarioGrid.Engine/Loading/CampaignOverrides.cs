@@ -2,6 +2,7 @@ using System.Text;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Renames;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
 
@@ -25,13 +26,18 @@ public static class CampaignOverrides
     /// <param name="tables">The tables that the campaign refers to, or null for none.</param>
     public static Campaign? Read(
         string file, SpecMap root, IReadOnlyList<string> overrides, ComponentCatalog catalog, DiagnosticBag problems,
-        TableSet? tables = null) => Apply(file, root, overrides, problems) is { } changed
+        TableSet? tables = null) => Apply(file, root, overrides, catalog, problems) is { } changed
         ? CampaignFile.Bind(changed, ToYaml(changed), catalog, problems, tables)
         : null;
 
     /// <summary>Returns a copy of a tree with overrides applied, or null after reporting a problem.</summary>
-    internal static SpecMap? Apply(string file, SpecMap root, IReadOnlyList<string> overrides, DiagnosticBag problems)
+    internal static SpecMap? Apply(
+        string file, SpecMap root, IReadOnlyList<string> overrides, ComponentCatalog catalog, DiagnosticBag problems)
     {
+        // The file and the overrides may use different names for one setting, so both get current names first.
+        root = CampaignUpgrade.Apply(root, catalog, problems);
+        string GetCurrentName(string name) => CampaignUpgrade.RenameOverride(
+            root, name, catalog, rename => problems.Warn($"{Option} {name}", 1, 1, Rename.WarningCode, rename.Warning));
         var changes = new Dictionary<string, SpecNode>(StringComparer.Ordinal);
         foreach (var text in overrides)
         {
@@ -41,7 +47,7 @@ public static class CampaignOverrides
                 problems.Add(
                     Option, 1, 1, "OVERRIDE", $"{Diagnostic.Quote(text)} is not an override; write name=value");
             }
-            else if (ResolvePath(root, text[..equals]) is not { } path)
+            else if (ResolvePath(root, GetCurrentName(text[..equals])) is not { } path)
             {
                 problems.Add(Option, 1, 1, "OVERRIDE",
                     $"{Diagnostic.Quote(text[..equals])} does not match any key, instance or stress entry in {file}");
@@ -63,7 +69,7 @@ public static class CampaignOverrides
             problems.Add(value, "OVERRIDE", $"{Diagnostic.Quote(path)} cannot be set: its parent is not a map");
         }
 
-        return changes.Count > 0 ? null : (SpecMap)changed;
+        return changes.Count > 0 ? null : CampaignUpgrade.Apply((SpecMap)changed, catalog, problems);
     }
 
     private static SpecNode? ParseValue(string place, string text, DiagnosticBag problems) =>
@@ -196,8 +202,8 @@ public static class CampaignOverrides
         string[] parts = path.Split('.');
         var maxDepth = parts[0] switch
         {
-            "sweep" or "across" or "current" => 1,
-            "packages" => 2,
+            "sweep" or "uncertainties" or "current" => 1,
+            "presets" => 2,
             _ => parts.Length,
         };
         return string.Join('.', parts[..Math.Min(maxDepth, parts.Length - 1)]);

@@ -60,7 +60,7 @@ public sealed class CampaignSource
     /// <param name="problems">The collector of errors and warnings.</param>
     public Campaign? Bind(IReadOnlyList<string> overrides, DiagnosticBag problems)
     {
-        if (CampaignOverrides.Apply(_file, _root, overrides, problems) is not { } root)
+        if (CampaignOverrides.Apply(_file, _root, overrides, _catalog, problems) is not { } root)
         {
             return null;
         }

@@ -70,7 +70,7 @@ public static class CellFilter
                     grid.Settings(cell), (axis, value) => $"{axis.Name}: {FormatExactly(axis, value)}"));
             var kept = campaign.Sweep.Presets.Where(p => IsWanted(p.Cell))
                 .Select(p => $"{p.Name}: {{{FormatSettings(p.Cell)}}}");
-            yield return $"packages={{{string.Join(", ", kept)}}}";
+            yield return $"presets={{{string.Join(", ", kept)}}}";
         }
     }
 

@@ -10,7 +10,7 @@ namespace ScenarioGrid.Engine.Loading;
 /// <summary>The binder of correlations between markets: a list of {between: [a, b], correlation: 0.8}.</summary>
 internal sealed class CorrelationBinder(KeyReader keys)
 {
-    /// <summary>The prefix of a key under <c>across</c> that names a pair of markets.</summary>
+    /// <summary>The prefix of a key under <c>uncertainties</c> that names a pair of markets.</summary>
     public const string Prefix = "correlation.";
 
     /// <summary>Maximum number of uncertain correlations. Each one doubles the number of matrices to check.</summary>
@@ -50,7 +50,7 @@ internal sealed class CorrelationBinder(KeyReader keys)
     }
 
     /// <summary>Reads the levels of an uncertain correlation, as in <c>correlation.eth.btc: [0.4, 0.95]</c>.</summary>
-    /// <param name="map">The <c>across</c> section.</param>
+    /// <param name="map">The <c>uncertainties</c> section.</param>
     /// <param name="entry">The entry to read.</param>
     /// <param name="declared">The scenario's correlations, which must include the pair.</param>
     /// <param name="values">The reader of levels.</param>

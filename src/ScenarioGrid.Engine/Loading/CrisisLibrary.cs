@@ -65,12 +65,12 @@ public static class CrisisLibrary
             throw new FormatException($"{file}: {problems.Sorted().Select(p => p.ToString()).FirstOrDefault()}");
         }
 
-        keys.CheckKnown(map, ["id", "about", "source", "roles", "stress"]);
+        keys.CheckKnown(map, ["id", "description", "source", "roles", "stress"]);
         var roles = keys.Map(map, "roles")?.Entries
             .Select(e => new CrisisRole(e.Key, keys.As<SpecScalar>(e.Value, e.Key, "text")?.Text ?? "")).ToList();
         var stress = keys.Required(map, "stress") as SpecList;
         var id = keys.Text(map, "id")?.Text ?? "";
-        var description = keys.Text(map, "about")?.Text ?? "";
+        var description = keys.Text(map, "description")?.Text ?? "";
         var source = keys.Text(map, "source")?.Text ?? "";
         var entries = (stress?.Items ?? []).Select(item => keys.As<SpecMap>(item, "an entry of stress", "a map"));
         CrisisEvent[] events = [.. entries.OfType<SpecMap>().Select(entry => CreateEvent(entry, roles ?? []))];

@@ -87,14 +87,14 @@ internal sealed class MeasureBinder
             { Item = item, ListItemName = named });
 
     /// <summary>Reads the score for importance splitting: "bridge.keysCompromised" or "eth.price falls".</summary>
-    /// <param name="node">The value of the key <c>rare</c>, or null.</param>
+    /// <param name="node">The value of the key <c>rareEvent</c>, or null.</param>
     /// <param name="initialPaths">The initial number of paths per configuration.</param>
     /// <param name="maxPaths">The maximum number of paths per configuration.</param>
     public RareEventSpec? ReadRareEvent(SpecNode? node, int initialPaths, int maxPaths)
     {
         const int MinPaths = RareEventSpec.GroupSize * RareEventSpec.MinGroups;
         if (node is null
-            || _keys.As<SpecScalar>(node, "rare", "a measure like 'bridge.keysCompromised'") is not { } scalar)
+            || _keys.As<SpecScalar>(node, "rareEvent", "a measure like 'bridge.keysCompromised'") is not { } scalar)
         {
             return null;
         }
@@ -111,13 +111,13 @@ internal sealed class MeasureBinder
             != 0)
         {
             _keys.Problems.Add(scalar, "PATHS", FormattableString.Invariant(
-                $"with 'rare', paths must be a multiple of {RareEventSpec.GroupSize} and at least {MinPaths}"));
+                $"with 'rareEvent', paths must be a multiple of {RareEventSpec.GroupSize} and at least {MinPaths}"));
         }
 
         foreach (var unsupported in _statistics.Where(s => StatisticCatalog.Find(s) is not IWeightedStatistic))
         {
             _keys.Problems.Add(scalar, "RARE", $"{unsupported} cannot be estimated with importance splitting; "
-                + "remove 'rare', or use mean, prob, p99 or es99");
+                + "remove 'rareEvent', or use mean, prob, p99 or es99");
         }
 
         return FindMeasure(scalar, words[0], words[0]) is { } measure

@@ -25,7 +25,7 @@ internal sealed class PresetBinder(BoundScenario system, KeyReader keys, ValueRe
     /// <param name="hasObjectives">True if the campaign has objectives, so presets may not set uncertainties.</param>
     public (Sweep Sweep, long? Current) Read(SpecMap root, Sweep sweep, bool hasObjectives)
     {
-        var given = ReadPresets(GetSection(root, "packages")).ToList();
+        var given = ReadPresets(GetSection(root, "presets")).ToList();
         var current = GetSection(root, "current");
         if (current is not null)
         {
@@ -95,11 +95,11 @@ internal sealed class PresetBinder(BoundScenario system, KeyReader keys, ValueRe
                 _settings.CheckIsDecisionVariable(map, axis);
             }
 
-            if (root.TryGet("across", out var across) && across is SpecMap uncertainties
+            if (root.TryGet("uncertainties", out var section) && section is SpecMap uncertainties
                 && uncertainties.TryGet(axis.Name, out _))
             {
                 Problems.Add(map.File, entry.Line, entry.Column, "CHOICE_OR_CHANCE",
-                    $"{axis.Name} is also listed under across; it cannot be both a decision and an uncertainty");
+                    $"{axis.Name} is also listed under uncertainties; it cannot be both a decision and an uncertainty");
                 continue;
             }
 

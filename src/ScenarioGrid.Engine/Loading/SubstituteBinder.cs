@@ -3,7 +3,7 @@ using ScenarioGrid.Engine.Yaml;
 
 namespace ScenarioGrid.Engine.Loading;
 
-/// <summary>The binder of substitute instances, such as <c>eth: [eth-storms]</c> under <c>across</c>.</summary>
+/// <summary>The binder of substitute instances, such as <c>eth: [eth-storms]</c> under <c>uncertainties</c>.</summary>
 /// <remarks>
 /// A substitute is another instance of the scenario. It inherits the wiring, shocks and correlations of the instance
 /// that it replaces.
@@ -54,7 +54,7 @@ internal sealed class SubstituteBinder(BoundScenario system, Sweep sweep, KeyRea
     /// substitute and replaced. If stress cases are combinations, a replaced instance may not have uncertain
     /// parameters.
     /// </summary>
-    /// <param name="map">The <c>across</c> section.</param>
+    /// <param name="map">The <c>uncertainties</c> section.</param>
     /// <param name="axes">All uncertainties.</param>
     /// <param name="isCombined">True if the stress cases are combinations of levels.</param>
     public void CheckCombinations(SpecMap map, IReadOnlyList<Axis> axes, bool isCombined)
@@ -85,7 +85,7 @@ internal sealed class SubstituteBinder(BoundScenario system, Sweep sweep, KeyRea
         var reason = other switch
         {
             _ when other == replaced => "they are the same instance",
-            { Kind.IsAttack: true } => "an attack cannot be a substitute; list its resources under across instead",
+            { Kind.IsAttack: true } => "an attack cannot be a substitute; list its resources under uncertainties instead",
             _ when other.Kind.Stage != replaced.Kind.Stage =>
                 $"{other.Kind.NameWithArticle} is not in the {replaced.Kind.Stage.ToString().ToLowerInvariant()} stage",
             _ => FindIncompatibility(system, system.Instances, criteria, replaced.Name, other.Name),

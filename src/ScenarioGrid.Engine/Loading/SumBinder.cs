@@ -18,7 +18,7 @@ internal sealed class SumBinder(
     Func<SpecScalar, string, string, int?> find)
 {
     /// <summary>Name of the measure that totals the cost breakdown.</summary>
-    private const string Total = "ledger";
+    private const string Total = "totalCost";
 
     /// <summary>Names of the columns of the paths table that are not measures.</summary>
     private static readonly string[] ReservedColumns = ["cell", "path", "settings"];
@@ -57,6 +57,12 @@ internal sealed class SumBinder(
         {
             keys.Problems.Add(map.File, reserved.Line, reserved.Column, "DUPLICATE_NAME",
                 $"{Diagnostic.Quote(Total)} is reserved for the total of all entries; rename this entry");
+        }
+
+        if (map is { Entries.Count: > 0 } && all.Exists(m => SafeName.HaveSameColumn(m.Name, Total)))
+        {
+            keys.Problems.Add(map, "DUPLICATE_NAME",
+                $"{Diagnostic.Quote(Total)} is reserved for the total of the costs; rename the sum under 'measures'");
         }
 
         Read(map);

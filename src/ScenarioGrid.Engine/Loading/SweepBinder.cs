@@ -93,7 +93,7 @@ internal sealed class SweepBinder(BoundScenario system, KeyReader keys, ValueRea
     }
 
     /// <summary>Reads every setting of a section with its levels.</summary>
-    /// <param name="map">The <c>sweep</c> or <c>across</c> section.</param>
+    /// <param name="map">The <c>sweep</c> or <c>uncertainties</c> section.</param>
     /// <param name="others">The keys of the section that are not settings.</param>
     public List<Axis> ReadAxes(SpecMap map, IReadOnlyCollection<string> others) =>
         [.. map.Entries.Where(e => !others.Contains(e.Key)).Select(e => ReadAxis(map, e)).OfType<Axis>()];

@@ -24,11 +24,11 @@ internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyRe
     /// <summary>Severe factor for shocks.</summary>
     private const double SevereShockFactor = 1.2;
 
-    private static readonly string[] Keys = ["design", "share", "sample", "worlds"];
+    private static readonly string[] Keys = ["design", "minPassShare", "sample", "cases"];
     private static readonly string[] Designs = ["one-by-one", "product"];
 
     /// <summary>Reads the stress cases of a campaign.</summary>
-    /// <param name="map">The <c>across</c> section, or null.</param>
+    /// <param name="map">The <c>uncertainties</c> section, or null.</param>
     /// <param name="criteria">The measures that objectives and limits use.</param>
     /// <param name="hasLimits">True if the campaign has limits. Without them, no stress case can fail.</param>
     public StressCaseSet Read(SpecMap? map, IReadOnlyList<MeasureSpec> criteria, bool hasLimits)
@@ -62,8 +62,8 @@ internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyRe
                 $"{axis.Name} is also listed under sweep; it cannot be both a decision and an uncertainty");
         }
 
-        var share = keys.Problems.HasErrors || !map.TryGet("share", out var node) ? 1 : values.Read(
-            node, new ParameterInfo("share", Fraction.Info, 0, 1, false, null, 1, null!)) ?? 1;
+        var share = keys.Problems.HasErrors || !map.TryGet("minPassShare", out var node) ? 1 : values.Read(
+            node, new ParameterInfo("minPassShare", Fraction.Info, 0, 1, false, null, 1, null!)) ?? 1;
         if (keys.Problems.HasErrors || axes.Count == 0)
         {
             return StressCaseSet.None;
@@ -92,7 +92,7 @@ internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyRe
     {
         var finder = new SettingFinder(system, keys.Problems);
         var named = new List<Axis>();
-        foreach (var stressCase in (keys.OptionalList(map, "worlds")?.Items ?? []).OfType<SpecMap>())
+        foreach (var stressCase in (keys.OptionalList(map, "cases")?.Items ?? []).OfType<SpecMap>())
         {
             foreach (var entry in stressCase.Entries.Where(e => !axes.Concat(named).Any(a => a.Name == e.Key)))
             {
@@ -111,9 +111,9 @@ internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyRe
     /// <summary>Reads the explicitly listed stress cases, which may combine several uncertainties.</summary>
     private IEnumerable<StressCase> ReadListedCases(SpecMap map, List<Axis> axes, double[] baseValues)
     {
-        foreach (var item in keys.OptionalList(map, "worlds")?.Items ?? [])
+        foreach (var item in keys.OptionalList(map, "cases")?.Items ?? [])
         {
-            if (keys.As<SpecMap>(item, "worlds", "maps of settings") is { } stressCase)
+            if (keys.As<SpecMap>(item, "cases", "maps of settings") is { } stressCase)
             {
                 double[] settings = [.. baseValues.Zip(axes).Select(e => stressCase.TryGet(e.Second.Name, out var node)
                     ? values.Read(node, system.GetParameter(e.Second)) ?? e.First : e.First)];

@@ -20,19 +20,19 @@ public sealed partial class CampaignSchema
 
     private static JsonObject Uncertainties()
     {
-        var across = Levels(
+        var schema = Levels(
             "The uncertainties, each with a list or range of levels. Every configuration that passes the base case "
                 + "is also evaluated in the stress cases that they define.",
             ("design", Choice(["one-by-one", "product"])),
             ("sample",
                 Sample(SweepBinder.SpaceFillingDesigns, UncertaintyBinder.MaxStressCases, "Number of stress cases.")),
-            ("worlds", List(SettingsMap("A stress case that combines several uncertainties.", minCount: 1))),
-            ("share", Quantity(
+            ("cases", List(SettingsMap("A stress case that combines several uncertainties.", minCount: 1))),
+            ("minPassShare", Quantity(
                 Fraction.Info, "Share of the stress cases in which the limits must be met. The default is 100 %.")));
-        across["patternProperties"]![$@"^correlation\.{Name}\.{Name}$"] = List(
+        schema["patternProperties"]![$@"^correlation\.{Name}\.{Name}$"] = List(
             new JsonObject { ["type"] = "number", ["minimum"] = -1, ["maximum"] = 1 });
-        across["patternProperties"]![$"^{Name}$"] = List(Identifier());
-        return across;
+        schema["patternProperties"]![$"^{Name}$"] = List(Identifier());
+        return schema;
     }
 
     private static JsonObject Levels(string description, params (string Key, JsonObject Value)[] fixedKeys)

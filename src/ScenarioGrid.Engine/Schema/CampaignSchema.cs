@@ -52,21 +52,21 @@ public sealed partial class CampaignSchema
         var root = Map(
             ("version", new JsonObject { ["const"] = CampaignFile.Version }),
             ("campaign", Pattern("[A-Za-z0-9_][A-Za-z0-9._-]{0,63}", "Name of the campaign and of its run folders.")),
-            ("about", new JsonObject { ["type"] = "string", ["description"] = "Description shown in the report." }),
+            ("description", new JsonObject { ["type"] = "string", ["description"] = "Description shown in the report." }),
             ("seed", Integer(0, long.MaxValue, "Seed of all random numbers.")),
             ("paths", Paths()),
             ("scenario", Scenario()),
             ("sweep", Sweep()),
-            ("packages", Presets()),
-            ("across", Uncertainties()),
+            ("presets", Presets()),
+            ("uncertainties", Uncertainties()),
             ("current", Current()),
             ("measures", MapOf(Pattern(Sum, "Sum of measures on each path: vaults.badDebt + bridge.stolen"))),
-            ("ledger", MapOf(Pattern(Sum, "Cost in USD, such as vaults.badDebt or 8 %/yr * fund.capital. The measure "
-                + "'ledger' is the total of all entries."))),
+            ("costs", MapOf(Pattern(Sum, "Cost in USD, such as vaults.badDebt or 8 %/yr * fund.capital. The measure "
+                + "'totalCost' is the total of all entries."))),
             ("objectives", MapOf(
                 Pattern($"(minimi[sz]e|maximi[sz]e) +{Measure}", "minimise instance.measure.statistic"))),
-            ("thresholds", List(Pattern($"{Measure} (<|<=|>|>=) .+", "instance.measure.statistic < limit"))),
-            ("rare", Pattern(
+            ("limits", List(Pattern($"{Measure} (<|<=|>|>=) .+", "instance.measure.statistic < limit"))),
+            ("rareEvent", Pattern(
                 $"{NameOrSlot}( +(rises|falls))?",
                 "Enables importance splitting. Names a measure that rises (or falls) as the rare event approaches.")));
         root["required"] = StringArray(["version", "campaign", "paths", "scenario"]);

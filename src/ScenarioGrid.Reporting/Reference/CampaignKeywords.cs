@@ -8,7 +8,7 @@ public static class CampaignKeywords
     [
         new("version", "Version of the format of the file.", "version: 1"),
         new("campaign", "Name of the campaign and of its runs.", "campaign: oracle-window"),
-        new("about", "What a reader should learn from it.", "about: How long may the window be?"),
+        new("description", "What a reader should learn from it.", "description: How long may the window be?"),
         new("seed", "Begins the random numbers: the same seed gives the same results.", "seed: 7"),
         new("paths", "How many random futures each design goes through.", "paths: 512"),
         new("scenario", "The system, what happens to it, and for how long.", "scenario: {horizon: 25h, ...}"),
@@ -22,17 +22,17 @@ public static class CampaignKeywords
             "- {at: 1h, shock: price-jump, market: eth, size: -30 %}"),
         new("sweep", "Settings to choose from: each combination is a design that is simulated.",
             "twap.window: [5m, 30m, 2h]"),
-        new("packages", "Settings that make sense only together, by name: each package is a design.",
+        new("presets", "Settings that make sense only together, by name: each package is a design.",
             "careful: {twap.window: 2h}"),
-        new("across", "What nobody knows or can choose: a design must hold whatever it is.",
+        new("uncertainties", "What nobody knows or can choose: a design must hold whatever it is.",
             "eth.volatility: [60 %/yr, 120 %/yr]"),
         new("current", "Settings that are live today, to compare with.", "current: {twap.window: 30m}"),
         new("measures", "Your own measures: sums of others.", "loss: vaults.badDebt + bridge.stolen"),
-        new("ledger", "What is lost or paid, in dollars; the report adds it up.", "debt: vaults.badDebt"),
+        new("costs", "What is lost or paid, in dollars; the report adds it up.", "debt: vaults.badDebt"),
         new("objectives", "What a good design has little or much of.", "robustness: minimise vaults.badDebt.es99"),
-        new("thresholds", "Limits that a design must keep to pass.", "- vaults.badDebt.p99 < 8M USD"),
-        new("rare", "Measure that rises on the way to an event too rare for plain simulation.",
-            "rare: bridge.stolen"),
+        new("limits", "Limits that a design must keep to pass.", "- vaults.badDebt.p99 < 8M USD"),
+        new("rareEvent", "Measure that rises on the way to an event too rare for plain simulation.",
+            "rareEvent: bridge.stolen"),
     ];
 }
 

@@ -175,7 +175,7 @@ public static class ExecutiveSummary
         cell.StressCases.Count(w => w.IsAccepted && !w.IsInconclusive && w.Limits.Any(t => t.Verdict != Verdict.Pass))
             is > 0 and var count && cell.Passes
             ? $" In {count} of these worlds, {data.Campaign.StressCases.GetPathCount(data.Campaign.Paths)} paths are too few to "
-                + "prove that it holds; name under 'across' what must be proven."
+                + "prove that it holds; name under 'uncertainties' what must be proven."
             : "";
 
     private static string Breaks(ReportData data, Recommendation choice)

@@ -96,10 +96,10 @@
     const isValue = /(?:^|[\s{,])"?[\w.\- >|]+"?:\s+[^,{}[\]]*$/.test(line) && !/[{,]\s*[\w.\-]*$/.test(line);
     let nodes = [words.schema];
     frames.slice(1).forEach(frame => { nodes = child(nodes, frame.key, frame.map); });
-    if (['sweep', 'across', 'current', 'packages'].includes(section) && !isValue) {
+    if (['sweep', 'uncertainties', 'current', 'presets'].includes(section) && !isValue) {
       return { typed, found: dotted(editor, typed, false) };
     }
-    if (['objectives', 'thresholds', 'measures'].includes(section) && (isValue || section === 'thresholds')) {
+    if (['objectives', 'limits', 'measures'].includes(section) && (isValue || section === 'limits')) {
       const verbs = section === 'objectives' && !/minimi|maximi/.test(line) ? [['minimise ', ''], ['maximise ', '']] : [];
       return { typed, found: [...verbs, ...dotted(editor, typed, true)] };
     }

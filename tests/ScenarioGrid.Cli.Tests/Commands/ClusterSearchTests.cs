@@ -244,5 +244,5 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
 
     private Task<Ended> BreakAsync() => ConsoleRun.Of(
         "break", SmallRun.File, "--cell", "11", "--cluster", _cluster.Address, "--runs", _runs.Path, "-o", "json",
-        "--set", "across={eth.volatility: [150 %/yr]}", "--set", "thresholds=[twap.lag.mean < 1 %]");
+        "--set", "uncertainties={eth.volatility: [150 %/yr]}", "--set", "limits=[twap.lag.mean < 1 %]");
 }

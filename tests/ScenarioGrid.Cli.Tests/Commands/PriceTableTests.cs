@@ -146,7 +146,7 @@ public sealed class PriceTableTests : IDisposable
             sweep: {twap.window: [5m, 30m]}
             measures: {both: eth.price + btc.price}
             objectives: {spread: minimise both.sd, lag: minimise twap.lag.mean}
-            across: {}
+            uncertainties: {}
             """);
     }
 

@@ -75,7 +75,7 @@ public class RunCommandTests(SmallRun run)
     public async Task Too_few_paths_are_told_before_the_run()
     {
         var ended = (await ConsoleRun.Of("plan", SmallRun.File, "--paths", "64",
-            "--set", "thresholds=[eth.drawdown.prob < 1 %]")).Expect(ExitCode.Ok);
+            "--set", "limits=[eth.drawdown.prob < 1 %]")).Expect(ExitCode.Ok);
         Assert.Contains("set paths to 368 or more", ended.Error, StringComparison.Ordinal);
     }
 
@@ -84,7 +84,7 @@ public class RunCommandTests(SmallRun run)
     {
         using var folder = new TempFolder();
         (await ConsoleRun.Of("run", SmallRun.File, "--runs", folder.Path, "--cells", "twap.window=5m",
-            "--set", "thresholds=[pool.volume.mean > 1B USD]")).Expect(ExitCode.Threshold);
+            "--set", "limits=[pool.volume.mean > 1B USD]")).Expect(ExitCode.Threshold);
     }
 
     [Fact]
@@ -92,7 +92,7 @@ public class RunCommandTests(SmallRun run)
     {
         using var folder = new TempFolder();
         var ended = (await ConsoleRun.Of("run", SmallRun.File, "--runs", folder.Path, "--cells", "twap.window=5m",
-            "--set", "objectives={}", "--set", "thresholds=[pool.volume.mean > 1B USD]")).Expect(ExitCode.Threshold);
+            "--set", "objectives={}", "--set", "limits=[pool.volume.mean > 1B USD]")).Expect(ExitCode.Threshold);
         var line = ended.OutLines.Single(l => l.Contains("pool.volume.mean > 1B", StringComparison.Ordinal));
         Assert.Contains("FAIL", line, StringComparison.Ordinal);
     }
@@ -104,7 +104,7 @@ public class RunCommandTests(SmallRun run)
     {
         using var folder = new TempFolder();
         (await ConsoleRun.Of("run", SmallRun.File, "--runs", folder.Path,
-            "--set", "thresholds=[twap.lag.mean < 20 bps]", "--set", "across={}",
+            "--set", "limits=[twap.lag.mean < 20 bps]", "--set", "uncertainties={}",
             "--set", $"current={{twap.window: {window}, pool.fee: 5 bps}}")).Expect(exit);
     }
 

@@ -35,7 +35,7 @@ public class SearchCommandTests(SmallRun run)
         using var folder = new TempFolder();
         var file = folder["small.yaml"];
         await File.WriteAllTextAsync(file, await File.ReadAllTextAsync(SmallRun.File)
-            + "across: {eth.volatility: [150 %/yr]}\nthresholds: [twap.lag.mean < 1 %]\n");
+            + "uncertainties: {eth.volatility: [150 %/yr]}\nlimits: [twap.lag.mean < 1 %]\n");
 
         var ended = (await ConsoleRun.Of("break", file, "--cell", "11", "--runs", folder.Path, "-o", "json"))
             .Expect(ExitCode.Ok);

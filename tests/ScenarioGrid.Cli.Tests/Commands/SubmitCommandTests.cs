@@ -74,7 +74,7 @@ public class SubmitCommandTests(SmallRun run)
         await using var cluster = await FakeCluster.Start();
         cluster.Front.Accepts = s => FakeCampaign.Completed(s, small.Results);
         using var folder = new TempFolder();
-        (await Submit(cluster, "--runs", folder.Path, "--set", "thresholds=[pool.volume.mean > 1B USD]"))
+        (await Submit(cluster, "--runs", folder.Path, "--set", "limits=[pool.volume.mean > 1B USD]"))
             .Expect(ExitCode.Threshold);
     }
 

@@ -27,7 +27,7 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
     [Theory]
     [InlineData("fail", 99, "✗ Fail", "current-fails", "verdict.yaml", "seed=7")]
     [InlineData("pass", 0, "✓ Pass", null, "verdict.yaml", "current={b.liquidity: 20M USD}")]
-    [InlineData("no-limits", 0, "○ No limits", null, "verdict.yaml", "thresholds=[]")]
+    [InlineData("no-limits", 0, "○ No limits", null, "verdict.yaml", "limits=[]")]
     [InlineData("undecided", 98, "? Undecided", "limit-undecided", "no-data.yaml", "seed=7")]
     [InlineData("not-tested", 98, "? Not tested", "attack-not-tested", "attack-too-late.yaml", "seed=7")]
     public async Task A_completed_run_has_one_verdict_locally_and_on_a_cluster(
@@ -82,7 +82,7 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
         var file = Repository.Path("tests", "cases", "attack-too-late.yaml");
 
         var ended = await ConsoleRun.Of(
-            "break", file, "--set", setting, "--set", "across={pump.budget: [6M USD]}", "--runs", Runs, "-o", "json");
+            "break", file, "--set", setting, "--set", "uncertainties={pump.budget: [6M USD]}", "--runs", Runs, "-o", "json");
 
         Assert.Equal(status, GetStatus(Parse(ended.Expect(ExitCode.Undecided).Out)));
     }
@@ -92,7 +92,7 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
     {
         var ended = await ConsoleRun.Of(
             "break", VerdictFile, "--cell", "1", "--runs", Runs, "-o", "json",
-            "--set", "across={b.outflow: [310 USD/s, 30000 USD/s]}");
+            "--set", "uncertainties={b.outflow: [310 USD/s, 30000 USD/s]}");
 
         Assert.Equal("fail", GetStatus(Parse(ended.Expect(ExitCode.Threshold).Out)));
     }

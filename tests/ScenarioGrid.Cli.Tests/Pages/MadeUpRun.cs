@@ -61,13 +61,13 @@ internal static class MadeUpRun
         sweep:
           pool.fee: {from: 1 bps, to: 100 bps, steps: {{levels}}}
           pool.liquidity: {from: 1M USD, to: 100M USD, steps: {{levels}}}
-        across:
+        uncertainties:
           eth.spot: [3000 USD]
         current: {pool.fee: 30.5 bps, pool.liquidity: 40M USD}
         objectives:
           robustness: minimise eth.price.mean
           efficiency: maximise pool.volume.mean
-        thresholds:
+        limits:
           - eth.price.p95 < {{limit}} USD
 
         """);

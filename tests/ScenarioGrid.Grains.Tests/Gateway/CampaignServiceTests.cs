@@ -35,7 +35,7 @@ public sealed class CampaignServiceTests : IAsyncLifetime
     [InlineData("> 1e15 USD", 0)]
     public async Task A_completed_campaign_reports_how_many_cells_pass_every_limit(string limit, int passing)
     {
-        var (status, _) = await Run("judged", Text + $"thresholds:\n  - vaults.badDebt.mean {limit}\n");
+        var (status, _) = await Run("judged", Text + $"limits:\n  - vaults.badDebt.mean {limit}\n");
         Assert.Equal(passing, status.Passing);
     }
 
@@ -78,7 +78,7 @@ public sealed class CampaignServiceTests : IAsyncLifetime
     [Fact]
     public async Task A_rare_event_campaign_cannot_be_partitioned()
     {
-        var text = ReferenceCampaign.Text(paths: 4096, skipIdle: false) + "\nrare: vaults.badDebt\n";
+        var text = ReferenceCampaign.Text(paths: 4096, skipIdle: false) + "\nrareEvent: vaults.badDebt\n";
         var error = await AssertRejected(GridErrorCode.Invalid, () => _cluster.Service.SubmitAsync(
             new CampaignSubmission(text, 64, Spread: true), Caller.Local));
         Assert.Contains("cannot be partitioned across silos", error.Message, StringComparison.Ordinal);

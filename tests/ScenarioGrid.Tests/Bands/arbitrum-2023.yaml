@@ -1,6 +1,6 @@
 version: 1
 campaign: arbitrum-2023
-about: >-
+description: >-
   The sequencer stops for 78 minutes at 40 % utilisation, as on 15 December 2023. How long does the backlog take to
   clear, and what is the mean delay? Requests are served in order and are never abandoned.
 seed: 20231215

@@ -14,5 +14,5 @@ scenario:
   stress:
     - {name: pump, at: 30m, attack: twap-manipulation, target: twap, lending: lender, budget: 300k USD,
        collateral: 230k USD, targetMultiple: 10, holdTime: 10m}
-thresholds:
+limits:
   - pump.success.prob < 1 %

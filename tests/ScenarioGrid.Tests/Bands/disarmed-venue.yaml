@@ -19,5 +19,5 @@ sweep:
   pool.arbitrageTiming: [within-tick, next-tick]
 objectives:
   loss: minimise lender.badDebtOfAttacks.mean
-thresholds:
+limits:
   - pump.success.prob < 1 %

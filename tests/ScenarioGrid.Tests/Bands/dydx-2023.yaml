@@ -23,5 +23,5 @@ sweep:
 objectives:
   robustness: minimise perp.insuranceDraw.mean
   efficiency: minimise perp.marginPerNotional.mean
-thresholds:
+limits:
   - perp.insuranceDraw.p95 < 9M USD

@@ -2,7 +2,7 @@
 # reserve of 49.3 WETH (170k USD). The lender's available cash is set to the amount stolen, 15.6M USD.
 version: 1
 campaign: inverse-2022
-about: >-
+description: >-
   Inverse Finance, 2 April 2022. Can an attacker drain a lender by manipulating a thin pool whose price is averaged over
   one block? The attack is prevented by a 30-minute window with enough full-range liquidity, or by lending no more than
   the manipulation costs.

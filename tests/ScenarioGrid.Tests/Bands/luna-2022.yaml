@@ -3,7 +3,7 @@
 # 0.107 USD is 145.8M tokens, which are worth 11,664M USD at the starting price.
 version: 1
 campaign: luna-2022
-about: >-
+description: >-
   LUNA, May 2022. A token falls from 80 USD to one cent while a lender's feed has a floor of 0.107 USD. With the floor,
   attackers borrow as much as the supply cap and loan-to-value ratio allow. Without it, they gain nothing.
 seed: 20220512

@@ -2,7 +2,7 @@
 # published. It is calibrated so that 10M USD holds a 13-fold price for 30 minutes against arbitrage in every block.
 version: 1
 campaign: mango-2022
-about: >-
+description: >-
   Mango Markets, 11 October 2022. Can an attacker raise a token's price 13-fold in 30 minutes and borrow against it? The
   attack is prevented by a 30-minute window with enough full-range liquidity, or by lending no more than the
   manipulation costs.

@@ -4,7 +4,7 @@
 # oracle price is known an hour in advance.
 version: 1
 campaign: may-2021
-about: >-
+description: >-
   On 19 May 2021, ether falls by 42 % in half a day while gas prices triple. How much collateral do three lenders
   liquidate, and do they incur bad debt? Borrowers' health factors are calibrated to Maker's sales of 60M USD that day.
   The sales of the other two lenders test the model.

@@ -1,6 +1,6 @@
 version: 1
 campaign: october-2025
-about: >-
+description: >-
   10 October 2025. How much more do the same sales by deleveraging bots cost when 98 % of market depth is withdrawn?
   What happens to perpetual positions that are liquidated in an equally thin market?
 seed: 20251010

@@ -1,6 +1,6 @@
 version: 1
 campaign: steth-2022
-about: >-
+description: >-
   stETH trades at a discount to ether in May and June 2022. What are the balances of the stETH/ETH pool at each
   discount? The pool's price should match the published price at the published balances.
 seed: 20220617

@@ -2,7 +2,7 @@
 # pools, the verdict explains what prevents it.
 version: 1
 campaign: mango
-about: The built-in Mango crisis, applied to a lender whose oracle reads a thin pool.
+description: The built-in Mango crisis, applied to a lender whose oracle reads a thin pool.
 seed: 1
 paths: 64
 scenario:

@@ -53,7 +53,7 @@ public class BlockedAttackTests
         var data = new ReportData(CampaignRuns.RunAllCells(TestCampaigns.Parse("""
             version: 1
             campaign: votes
-            about: Test.
+            description: Test.
             seed: 7
             paths: 32
             scenario:
@@ -81,7 +81,7 @@ public class BlockedAttackTests
         var data = new ReportData(CampaignRuns.RunAllCells(TestCampaigns.Parse("""
             version: 1
             campaign: miner
-            about: Test.
+            description: Test.
             seed: 7
             paths: 32
             scenario:

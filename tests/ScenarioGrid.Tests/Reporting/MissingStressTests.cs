@@ -27,7 +27,7 @@ public class MissingStressTests
                 pool: {kind: constant-product-venue, market: eth, chain: l1}
               stress: {{stress}}
             objectives: {cost: minimise pool.slippage.mean}
-            thresholds: [eth.drawdown.p95 < 99 %]
+            limits: [eth.drawdown.p95 < 99 %]
             """);
         Assert.Equal([told], GetSentences(new ReportData(CampaignRuns.RunAllCells(campaign))));
     }

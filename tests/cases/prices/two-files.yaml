@@ -13,4 +13,4 @@ measures:
   both: eth.price + btc.price
 objectives:
   spread: minimise both.sd
-across: {}
+uncertainties: {}

@@ -25,6 +25,6 @@ objectives:
   safety: minimise market.badDebt.es99
   speed: minimise twap.lag.p95
   efficiency: maximise market.capitalEfficiency.mean
-thresholds:
+limits:
   - market.badDebt.p95 < 5M USD
   - twap-manipulation.success.prob < 2 %

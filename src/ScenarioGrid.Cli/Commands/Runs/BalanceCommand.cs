@@ -91,7 +91,7 @@ public static class BalanceCommand
 
             mixed.Add(
                 $"{{{string.Join(", ", ReverseStressResult.WorldOf(asked, breaking.Hardships, nearest.Evaluation.Severities))}}}");
-            campaign = SearchRounds.With(asked, $"across.worlds=[{string.Join(", ", mixed)}]");
+            campaign = SearchRounds.With(asked, $"uncertainties.cases=[{string.Join(", ", mixed)}]");
         }
     }
 }

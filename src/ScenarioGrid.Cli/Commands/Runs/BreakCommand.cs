@@ -23,7 +23,7 @@ public static class BreakCommand
         };
         var output = CommonOptions.Output("table", "json");
         var command = new Command("break", "Find the smallest shock that breaks a threshold of a campaign: everything "
-            + "under 'across' grows, alone and together, until one does. 1 is as hard as the campaign names it.\n\n"
+            + "under 'uncertainties' grows, alone and together, until one does. 1 is as hard as the campaign names it.\n\n"
             + "Example: scenariogrid break examples/oracle-window.yaml --cell 17" + ClusterOption.Help);
         input.AddTo(command);
         search.AddTo(command);
@@ -39,7 +39,7 @@ public static class BreakCommand
             {
                 var found = await rounds.SearchAsync(() => SearchAsync(rounds, campaign, number, stop), stop);
                 CommonOptions.Check(found is not null,
-                    "there is nothing to break: set thresholds, and name under 'across' what may get worse");
+                    "there is nothing to break: set thresholds, and name under 'uncertainties' what may get worse");
                 rounds.MarkSucceeded();
                 if (campaign.StressCases.Axes.Where((_, a) => found!.Hardships.All(h => h.Steps[a] == 0)).Select(
                     a => a.Name)

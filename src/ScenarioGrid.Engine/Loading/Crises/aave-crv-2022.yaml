@@ -1,5 +1,5 @@
 id: A3
-about: >-
+description: >-
   22 November 2022: about 40M USD of CRV was borrowed on Aave to push the price down, but a short squeeze drove it up.
   The order books were too thin to close the position in time, which left 1.6 to 2M USD of bad debt.
 source: >-

@@ -1,5 +1,5 @@
 id: O1a
-about: >-
+description: >-
   14 September 2021: the Arbitrum sequencer stopped for 45 minutes.
 source: offchain.medium.com, Offchain Labs.
 roles:

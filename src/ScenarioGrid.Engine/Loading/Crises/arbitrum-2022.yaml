@@ -1,5 +1,5 @@
 id: O1b
-about: >-
+description: >-
   9 January 2022: the Arbitrum sequencer and its backup stopped for about seven hours (ten according to another source),
   delaying 284 transactions.
 source: medium.com/offchainlabs, cointelegraph.

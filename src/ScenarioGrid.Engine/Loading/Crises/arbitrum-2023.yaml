@@ -1,5 +1,5 @@
 id: O1c
-about: >-
+description: >-
   15 December 2023: the Arbitrum sequencer stopped for 78 minutes during a surge of inscription transactions.
 source: cointelegraph, bitkan.
 roles:

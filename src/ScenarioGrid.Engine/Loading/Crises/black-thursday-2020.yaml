@@ -1,5 +1,5 @@
 id: S1
-about: >-
+description: >-
   11 to 13 March 2020: ETH fell 57 % and BTC 50 % from high to low within two days (47 % and 44.5 % within one day). The
   average gas price rose about sixfold, from 12.9 to 77.9 and 84.8 gwei. Transactions of keepers with fixed gas prices
   were not included, so 36 % of Maker's auctions were won by bids near 0. Four addresses obtained 8.32M USD (62,890 ETH)

@@ -1,5 +1,5 @@
 id: D1
-about: >-
+description: >-
   26 November 2020: DAI traded at up to 1.30 USD on the only venue that Compound's oracle read, and over 88M USD of
   healthy positions were liquidated.
 source: >-

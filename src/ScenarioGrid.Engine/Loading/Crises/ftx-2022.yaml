@@ -1,5 +1,5 @@
 id: S6
-about: >-
+description: >-
   5 to 11 November 2022: ETH fell 36 % and BTC 27 % from high to low in five days. SOL fell 60 % in the week and FTT
   90 %. Customers withdrew 6bn USD in 72 hours before withdrawals were halted on 8 November. Depth within 2 % of the
   price fell by 57 % (Kraken), 25 % (Binance) and 18 % (Coinbase), and BTC depth was still 40 % lower three months

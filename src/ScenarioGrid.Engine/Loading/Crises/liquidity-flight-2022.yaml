@@ -1,5 +1,5 @@
 id: L1
-about: >-
+description: >-
   The withdrawal of market makers and liquidity providers in a crisis, without the price fall. Order-book depth fell
   57 % within hours (Kraken, November 2022; Binance 25 %, Coinbase 18 %) and was still 40 % lower three months later.
   Pool liquidity fell 86.5 % over several weeks (Curve ETH/stETH, June 2022).

@@ -1,5 +1,5 @@
 id: A1
-about: >-
+description: >-
   11 October 2022: an attacker used two accounts of 5M USD each to raise the price of MNGO 13-fold in 30 minutes on the
   three venues that its oracle read, while holding perpetuals of over 400M MNGO (19M USD on each side). The attacker
   then borrowed 110 to 116M USD (144M at book value) against the profit and did not repay it.

@@ -1,5 +1,5 @@
 id: S2
-about: >-
+description: >-
   18 and 19 May 2021: ETH fell 45 % and BTC 35 % from high to low within a day. The daily average gas price rose from 88
   to 299 gwei and was back at 127 a day later. Liquidations totalled 377M USD on 19 May (Aave 170M, Compound 147M, Maker
   60M) and 1.17bn USD over the whole decline.

@@ -1,5 +1,5 @@
 id: S8
-about: >-
+description: >-
   10 October 2025, 20:50 to 21:30 UTC: BTC fell 12 to 14 %, ETH 12 to 16 %, SOL 31 % and smaller tokens 70 to 90 %.
   Liquidations reached 6.93bn USD in 40 minutes (3.21bn in one minute), and 19.1bn USD across 1.6M accounts in a day.
   Order-book depth fell by up to 98 %, and USDe traded at 0.65 on one venue. Withdrawals were blocked for 100 minutes

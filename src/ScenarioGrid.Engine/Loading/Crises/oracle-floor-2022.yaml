@@ -1,5 +1,5 @@
 id: S4
-about: >-
+description: >-
   12 May 2022: LUNA traded at 0.01 USD while the feed's minimum answer held its reported price at 0.107. Venus lent
   11.2M USD against it (13.5M according to another source) and Blizz lent 8.28M. The floor is a parameter of the feed,
   so this crisis models only the price fall through the floor.

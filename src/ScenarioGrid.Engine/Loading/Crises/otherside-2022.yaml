@@ -1,5 +1,5 @@
 id: G1
-about: >-
+description: >-
   30 April and 1 May 2022: a sale of virtual land congested Ethereum. The daily average base fee exceeded 800 gwei.
   About 55,490 ETH was paid for gas in under three hours, and 14,000 transactions failed. 71,718 ETH was burned that
   day, and for four hours the burn exceeded issuance.

@@ -1,5 +1,5 @@
 id: B1
-about: >-
+description: >-
   23 March 2022: five of the nine validator keys of the Ronin bridge were stolen, four of them from one organisation.
   The attacker took 173,600 ETH and 25.5M USDC (600 to 625M USD), and the theft went undetected for six days. The
   signers and the signature threshold are parameters of the bridge, so this crisis models only a persistent attacker.

@@ -1,5 +1,5 @@
 id: O2a
-about: >-
+description: >-
   14 September 2021: Solana stopped for 17 h 21 m.
 source: cryptotimes.io, table of outages.
 roles:

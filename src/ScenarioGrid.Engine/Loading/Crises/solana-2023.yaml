@@ -1,5 +1,5 @@
 id: O2e
-about: >-
+description: >-
   25 February 2023: Solana stopped for 18 h 50 m.
 source: cryptotimes.io, table of outages.
 roles:

@@ -1,5 +1,5 @@
 id: O2f
-about: >-
+description: >-
   6 February 2024: Solana stopped for 4 h 46 m.
 source: cryptotimes.io, table of outages.
 roles:

@@ -1,5 +1,5 @@
 id: O2c
-about: >-
+description: >-
   1 June 2022: Solana stopped for 4 h 10 m.
 source: cryptotimes.io, table of outages.
 roles:

@@ -1,5 +1,5 @@
 id: O2b
-about: >-
+description: >-
   30 April 2022: Solana stopped for 13 h 44 m.
 source: cryptotimes.io, table of outages.
 roles:

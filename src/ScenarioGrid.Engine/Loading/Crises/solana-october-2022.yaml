@@ -1,5 +1,5 @@
 id: O2d
-about: >-
+description: >-
   30 September 2022: Solana stopped for 7 h 18 m.
 source: cryptotimes.io, table of outages.
 roles:

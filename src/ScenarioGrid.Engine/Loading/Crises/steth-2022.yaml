@@ -1,5 +1,5 @@
 id: S5
-about: >-
+description: >-
   May and June 2022: stETH traded at a discount to ETH of 2 % (12 May), 4.7 % (13 May) and over 6 % (17 June, at most
   8 %). The Curve pool held 111,300 ETH against 491,000 stETH and had lost 86 % of its liquidity.
 source: >-

@@ -1,5 +1,5 @@
 id: S7
-about: >-
+description: >-
   10 to 13 March 2023: 3.3bn of the 40bn USD of USDC reserves were held at Silicon Valley Bank. USDC fell to 0.87 (0.86
   to 0.88 depending on the venue), DAI to 0.88 and FRAX to 0.885, while USDT rose to 1.06. Redemptions reached 2.34bn
   USD in a day. The peg was restored about 60 hours after it broke.

@@ -1,5 +1,5 @@
 id: S3
-about: >-
+description: >-
   7 to 13 May 2022: UST fell from 0.9857 (8 May) to about 0.6 (10 May) and 0.2998 (11 May). LUNA fell from over 80 USD
   to 0.69 in five days, and then below 0.01. ETH fell 42 % and BTC 33 %. Anchor lost 16 % of its 14bn USD of deposits in
   two days. 250M USD of UST liquidity was withdrawn from Curve before sales of 85M and 350M USD.

@@ -1,5 +1,5 @@
 id: B2
-about: >-
+description: >-
   2 February 2022: an attacker used a forged signature to mint 120,000 wETH (320 to 326M USD) and redeemed 93,750 within
   the hour. The owner of the bridge covered the shortfall within a day. The forgery is modelled as a key compromise that
   reaches the signature threshold immediately.

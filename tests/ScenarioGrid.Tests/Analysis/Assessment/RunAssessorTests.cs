@@ -75,8 +75,8 @@ public class RunAssessorTests
                 stake: {kind: validator-stake, market: coin, securedValue: 100B USD}
               stress:
                 - {name: bribe, at: 1d, attack: validator-bribery, target: stake{{budget}}}
-            across: {}
-            thresholds: [bribe.success.prob < 10 %]
+            uncertainties: {}
+            limits: [bribe.success.prob < 10 %]
             """)));
 
         Assert.Contains(data.Assessment.Findings, finding => finding.Code == FindingCode.AttackOverBudget);

@@ -20,14 +20,14 @@ public class CostBenefitTests
             ethereum: {kind: proof-of-stake-chain, market: eth}
             bridge: {kind: multisig-bridge, chain: ethereum, market: eth, signers: 9, threshold: 5}
         measures: {upkeep: bridge.runningCost + 10k USD/yr * bridge.signers}
-        ledger:
+        costs:
           thefts: bridge.expectedLoss
           upkeep-twice: 2 * upkeep
           capital: 5 %/yr * bridge.tvl
         sweep: {bridge.keyRotation: [0.5 /yr, 4 /yr], bridge.threshold: [5, 7]}
         current: {bridge.keyRotation: 0.5 /yr, bridge.threshold: 5}
-        across: {}
-        objectives: {cost: minimise ledger.mean}
+        uncertainties: {}
+        objectives: {cost: minimise totalCost.mean}
         """;
 
     [Fact]
@@ -42,7 +42,7 @@ public class CostBenefitTests
         Assert.All(Of("upkeep").Zip(Of("bridge.runningCost")),
             u => Assert.Equal(u.Second + 9 * 10_000 / 5.0, u.First, 1e-6));
         Assert.All(Enumerable.Range(0, 64), path => Assert.Equal(
-            Of("thefts")[path] + 2 * Of("upkeep")[path] + Of("capital")[path], Of("ledger")[path], 1e-3));
+            Of("thefts")[path] + 2 * Of("upkeep")[path] + Of("capital")[path], Of("totalCost")[path], 1e-3));
     }
 
     [Fact]

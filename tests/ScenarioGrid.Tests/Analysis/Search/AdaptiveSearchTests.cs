@@ -26,12 +26,12 @@ public class AdaptiveSearchTests
           bridge.dailyLimit: {from: 5M USD, to: 50M USD, steps: 10, scale: log}
           bridge.keyRotation: {from: 0.5 /yr, to: 12 /yr, steps: 10, scale: log}
           bridge.confirmations: {from: 1 blocks, to: 91 blocks, steps: 10}
-        across: {}
+        uncertainties: {}
         objectives:
           robustness: minimise bridge.stolen.mean
           scalability: minimise bridge.delay.p95
           efficiency: minimise bridge.runningCost.mean
-        thresholds:
+        limits:
           - bridge.stolen.mean < 200k USD
           - bridge.delay.p95 < 3h
         """);
@@ -86,9 +86,9 @@ public class AdaptiveSearchTests
               bridge.tvl: {from: 0 USD, to: 1M USD, steps: 21}
               bridge.dailyLimit: {from: 0 USD, to: 1M USD, steps: 21}
               bridge.bucketCapacity: {from: 0 USD, to: 1M USD, steps: 21}
-            across: {}
+            uncertainties: {}
             objectives: {cost: minimise bridge.stolen.mean}
-            thresholds: [bridge.runningCost.mean <= 1M USD]
+            limits: [bridge.runningCost.mean <= 1M USD]
             """);
         var grid = new CellGrid(campaign.Sweep, campaign.Seed);
         var found = await new AdaptiveSearch(campaign, (cells, _, _) =>
@@ -189,8 +189,8 @@ public class AdaptiveSearchTests
               tick: 1h
               instances:
                 bridge: {kind: multisig-bridge}
-            across: {}
-            thresholds: [{{limits}}]
+            uncertainties: {}
+            limits: [{{limits}}]
             objectives: {cost: minimise bridge.runningCost.mean}
             sweep:
 

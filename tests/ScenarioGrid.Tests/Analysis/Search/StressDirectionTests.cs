@@ -17,7 +17,7 @@ public class StressDirectionTests
             bridge: {kind: multisig-bridge, chain: ethereum, keyCompromise: 0.1 /yr}
           stress:
             - {name: fall, at: 1h, shock: price-jump, market: eth, size: -25 %}
-        thresholds:
+        limits:
           - bridge.stolen.mean < 1M USD
         """;
 
@@ -26,7 +26,7 @@ public class StressDirectionTests
     {
         var found = StressDirection.FromCampaign(TestCampaigns.Parse(Text + """
 
-            across:
+            uncertainties:
               fall.size: [-30 %, -35 %, 25 %]
               bridge.keyCompromise: [0.4 /yr]
             """));

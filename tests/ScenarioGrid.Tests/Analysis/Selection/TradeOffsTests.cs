@@ -12,11 +12,11 @@ public class TradeOffsTests
         paths: 100
         scenario: {horizon: 1d, tick: 1h, instances: {bridge: {kind: multisig-bridge}}}
         sweep: {bridge.threshold: [7, 8, 9, 10, 11]}
-        across: {}
+        uncertainties: {}
         objectives:
           robustness: minimise bridge.stolen.mean
           efficiency: minimise bridge.runningCost.mean
-        thresholds: [bridge.delay.mean < 3m]
+        limits: [bridge.delay.mean < 3m]
         """);
 
     // security.md section 11, row TO-8; computed independently.

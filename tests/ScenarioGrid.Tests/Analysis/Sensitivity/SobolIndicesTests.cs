@@ -68,7 +68,7 @@ public class SobolIndicesTests
 
     [Theory]
     [InlineData("sweep", 7, "saltelli needs at least two groups of 4 points, but points is 7")]
-    [InlineData("across", 8, "design is 'saltelli'; it must be one of sobol, latin-hypercube")]
+    [InlineData("uncertainties", 8, "design is 'saltelli'; it must be one of sobol, latin-hypercube")]
     public void A_Saltelli_design_requires_a_sweep_with_at_least_two_rows(string where, int points, string message)
     {
         var problems = new DiagnosticBag();

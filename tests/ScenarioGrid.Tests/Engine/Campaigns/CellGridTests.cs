@@ -16,7 +16,7 @@ public class CellGridTests
           tick: 1h
           instances: {bridge: {kind: multisig-bridge}}
         sweep: {bridge.threshold: [7, 8, 9, 10], bridge.signers: [15, 17, 19], ONLY}
-        packages: {large: {bridge.signers: 21}, known: {bridge.threshold: 9, bridge.signers: 17}}
+        presets: {large: {bridge.signers: 21}, known: {bridge.threshold: 9, bridge.signers: 17}}
         current: {bridge.threshold: 10, bridge.signers: 19}
         """;
 

@@ -22,12 +22,12 @@ public class SlotNamesTests
     public void Slots_and_measures_reject_a_reference_to_several_instances()
     {
         Assert.Equal("venue: " + Several, GetErrors("more: {kind: twap-oracle, venue: router.venues}", ""));
-        Assert.Equal(Several, GetErrors("", "thresholds: [router.venues.tvl.mean > 1 USD]"));
+        Assert.Equal(Several, GetErrors("", "limits: [router.venues.tvl.mean > 1 USD]"));
     }
 
     [Fact]
     public void A_reference_to_a_list_with_one_instance_is_resolved() => Assert.Equal("", GetErrors(
-        "one: {kind: optimal-router, venues: [pool]}", "thresholds: [one.venues.tvl.mean > 1 USD]"));
+        "one: {kind: optimal-router, venues: [pool]}", "limits: [one.venues.tvl.mean > 1 USD]"));
 
     [Fact]
     public void A_reference_that_is_unresolved_in_some_configurations_is_rejected() => Assert.Equal(
@@ -73,8 +73,8 @@ public class SlotNamesTests
     public void A_substitute_must_be_compatible_in_every_configuration() => Assert.StartsWith(
         "with vaults.router = router: more cannot replace router: vaults.router: 'more' is a liquidity-",
         GetErrors("more: {kind: liquidity-rebalancer, venues: [pool, deep]}",
-            "sweep: {vaults.router: [pool, router]}\nacross: {router: [more]}\n"
-            + "thresholds: [vaults.badDebt.mean < 1 USD]"),
+            "sweep: {vaults.router: [pool, router]}\nuncertainties: {router: [more]}\n"
+            + "limits: [vaults.badDebt.mean < 1 USD]"),
         StringComparison.Ordinal);
 
     [Theory]
@@ -85,7 +85,7 @@ public class SlotNamesTests
         "r.cost.price and r-cost.price would have the same column name in the results; rename r")]
     public void Measures_with_the_same_column_name_are_rejected(string instances, string expected) =>
         Assert.Equal(
-            expected, GetErrors(instances, "thresholds: [vaults.oracle.lag.mean < 0.1, vaults.oracle.lag.p95 < 1]"));
+            expected, GetErrors(instances, "limits: [vaults.oracle.lag.mean < 0.1, vaults.oracle.lag.p95 < 1]"));
 
     /// <summary>Returns the error messages of a campaign, or an empty string if it is valid.</summary>
     internal static string GetErrors(string instance, string rest)

@@ -30,7 +30,7 @@ public class StressTimesTests
     [Fact]
     public void A_later_onset_delays_all_following_entries()
     {
-        var plan = new ScenarioPlan(Read(Falls, "across: {first.at: [1h, 5h], first.severity: [0, 2]}"));
+        var plan = new ScenarioPlan(Read(Falls, "uncertainties: {first.at: [1h, 5h], first.severity: [0, 2]}"));
 
         var late = plan.GetShocks([18_000, 2]);
         Assert.Equal([18_000, 19_800, 19_800, 19_800], late.Select(s => s.Moment.Onset));
@@ -86,7 +86,7 @@ public class StressTimesTests
     {
         var plan = new ScenarioPlan(Read(
             "- {name: theft, at: 1h, attack: bridge-key-compromise, target: bridge, effort: 20 /yr, budget: 3M USD}",
-            "across: {theft.severity: [0, 1, 2.5, 100], theft.effort: [40 /yr, 60000 /yr]}"));
+            "uncertainties: {theft.severity: [0, 1, 2.5, 100], theft.effort: [40 /yr, 60000 /yr]}"));
         var kind = plan.Campaign.Instances[^1].Kind;
         var attacks = new[] { 0, 1, 2.5, 100 }.SelectMany(s => new[] { [s, 40.0], new[] { s, 60_000 } })
             .Select(s => plan.GetAttackParameters(plan.Campaign.Instances.Count - 1, s, plan.GetSchedule(s))).ToList();
@@ -102,9 +102,9 @@ public class StressTimesTests
 
     [Theory]
     [InlineData("jitter: 1h", "", "the attack theft follows fall, whose onset is random")]
-    [InlineData("jitter: 0s", "across: {fall.jitter: [0s, 1h]}", "the attack theft follows fall, whose onset")]
-    [InlineData("jitter: 0s", "across: {theft.jitter: [0s, 1h]}", "has no parameter 'jitter'")]
-    [InlineData("jitter: 0s", "across: {fall.at: [0s, 1h], theft.at: [0s, 1h]}", "")]
+    [InlineData("jitter: 0s", "uncertainties: {fall.jitter: [0s, 1h]}", "the attack theft follows fall, whose onset")]
+    [InlineData("jitter: 0s", "uncertainties: {theft.jitter: [0s, 1h]}", "has no parameter 'jitter'")]
+    [InlineData("jitter: 0s", "uncertainties: {fall.at: [0s, 1h], theft.at: [0s, 1h]}", "")]
     public void An_attack_cannot_follow_an_entry_with_jitter_in_any_stress_case(
         string jitter, string sweep, string message)
     {
@@ -123,7 +123,7 @@ public class StressTimesTests
         "this stress starts after 24 h, too late for the horizon of 24 h")]
     [InlineData("- {at: 1h, crisis: steth-2022, eth: eth}", "", "this stress starts after 29.04 d")]
     [InlineData("- {name: a, at: 1h, shock: price-jump, market: eth}\n- {after: a, at: 20h, shock: price-jump, "
-        + "market: eth}", "across: {a.at: [1h, 4h]}", "this stress starts after 24 h")]
+        + "market: eth}", "uncertainties: {a.at: [1h, 4h]}", "this stress starts after 24 h")]
     [InlineData("- {at: 1430m, shock: price-jump, market: eth}", "", "")]
     public void A_stress_that_starts_after_the_horizon_in_any_stress_case_is_an_error(
         string stress, string across, string message)

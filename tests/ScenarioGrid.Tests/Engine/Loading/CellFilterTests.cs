@@ -10,7 +10,7 @@ public class CellFilterTests
 {
     private const string Lines = """
         sweep: {pool.fee: [5 bps, 30 bps], vaults.liquidationThreshold: {from: 70 %, to: 80 %, steps: 4}}
-        packages: {a: {pool.fee: 5 bps, vaults.gasPolicy: static}, b: {pool.fee: 10 bps}}
+        presets: {a: {pool.fee: 5 bps, vaults.gasPolicy: static}, b: {pool.fee: 10 bps}}
         current: {pool.fee: 30 bps}
         """;
 

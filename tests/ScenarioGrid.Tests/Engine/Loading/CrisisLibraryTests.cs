@@ -121,7 +121,7 @@ public partial class CrisisLibraryTests
 
     [Fact]
     public void An_incomplete_crisis_file_is_rejected() =>
-        Assert.Throws<FormatException>(() => CrisisLibrary.Parse("x.yaml", "id: X\nabout: y\n"u8.ToArray()));
+        Assert.Throws<FormatException>(() => CrisisLibrary.Parse("x.yaml", "id: X\ndescription: y\n"u8.ToArray()));
 
     /// <summary>Returns the name of an instance that suits a role, judging by the first event that uses it.</summary>
     private static string GetInstanceFor(Crisis crisis, string role)

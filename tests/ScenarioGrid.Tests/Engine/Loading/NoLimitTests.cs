@@ -74,8 +74,8 @@ public class NoLimitTests
     public void A_reverse_stress_test_does_not_scale_a_step_from_none()
     {
         var campaign = TestCampaigns.Parse(Text("""
-            across: {twap.truncation: [100], eth.volatility: [200 %/yr]}
-            thresholds: [vaults.badDebt.mean < 1M USD]
+            uncertainties: {twap.truncation: [100], eth.volatility: [200 %/yr]}
+            limits: [vaults.badDebt.mean < 1M USD]
             """));
         var hardship = Assert.Single(StressDirection.FromCampaign(campaign));
         Assert.Equal("eth.volatility", campaign.StressCases.Axes[hardship.Axis].Name);

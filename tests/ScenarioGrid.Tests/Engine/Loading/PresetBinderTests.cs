@@ -14,7 +14,7 @@ public class PresetBinderTests
     public void A_preset_becomes_an_extra_cell_after_the_grid()
     {
         var (campaign, grid) = Read(Sweep
-            + "packages: {gauntlet-2024: {pool.fee: 10 bps, vaults.closeFactor: 40 %}, other: {pool.fee: 7 bps}}");
+            + "presets: {gauntlet-2024: {pool.fee: 10 bps, vaults.closeFactor: 40 %}, other: {pool.fee: 7 bps}}");
         Assert.Equal((6, 8), (grid.SweptCount, grid.Count));
         Assert.Equal(["pool.fee", "vaults.liquidationThreshold", "vaults.closeFactor"], grid.Axes.Select(a => a.Name));
         Assert.Equal([5e-4, 0.7, 0.5], grid.Settings(0));
@@ -27,7 +27,7 @@ public class PresetBinderTests
     [Fact]
     public void Preset_values_are_labelled_as_they_were_written()
     {
-        var grid = Read(Sweep + "packages: {a: {pool.fee: 0.1 %, vaults.gasPolicy: static}}").Grid;
+        var grid = Read(Sweep + "presets: {a: {pool.fee: 0.1 %, vaults.gasPolicy: static}}").Grid;
         Assert.Equal(["0.1 %", "83 %", "static"], grid.Axes.Zip(grid.Settings(6), (a, v) => a.Label(v)));
         Assert.Equal("dynamic", grid.Axes[2].Label(grid.Settings(0)[2]));
     }
@@ -36,7 +36,7 @@ public class PresetBinderTests
     public void Presets_do_not_change_the_numbers_or_settings_of_grid_cells()
     {
         var alone = Read(Sweep).Grid;
-        var extended = Read(Sweep + "packages: {a: {vaults.closeFactor: 40 %}}").Grid;
+        var extended = Read(Sweep + "presets: {a: {vaults.closeFactor: 40 %}}").Grid;
         for (var cell = 0; cell < alone.Count; cell++)
         {
             Assert.Equal(alone.Settings(cell), extended.Settings(cell)[..2]);
@@ -47,7 +47,7 @@ public class PresetBinderTests
     public void A_preset_that_matches_a_grid_cell_reuses_that_cell()
     {
         var (campaign, grid) = Read(Sweep + """
-            packages:
+            presets:
               known: {pool.fee: 30 bps, vaults.liquidationThreshold: 80 %}
               same: {pool.fee: 30 bps, vaults.liquidationThreshold: 80 %}
             current: {pool.fee: 30 bps, vaults.liquidationThreshold: 80 %}
@@ -81,26 +81,26 @@ public class PresetBinderTests
     [Fact]
     public void The_grid_cell_nearest_to_a_preset_has_the_nearest_level_on_each_axis()
     {
-        var grid = Read(Sweep + "packages: {a: {pool.fee: 25 bps, vaults.liquidationThreshold: 72 %}}").Grid;
+        var grid = Read(Sweep + "presets: {a: {pool.fee: 25 bps, vaults.liquidationThreshold: 72 %}}").Grid;
         Assert.Equal((3, 2), (grid.Nearest(6), grid.Nearest(2)));
     }
 
     [Theory]
-    [InlineData("packages: {a: {pool.fe: 5 bps}}", ":15:16: UNKNOWN_PARAMETER", "did you mean 'fee'?")]
-    [InlineData("packages: {a: {poool.fee: 5 bps}}", ":15:16: UNKNOWN_REF", "did you mean 'pool'?")]
-    [InlineData("packages: {a: {pool.fee: 500 %}}", ":15:26: RANGE", "fee is 500 %; it must be between")]
-    [InlineData("packages: {a: {pool.fee: 5 USD}}", ":15:28: UNIT", "fee needs a fraction like 83 %, not 'USD'")]
-    [InlineData("packages: {a: {pool.fee: [5 bps]}}", ":15:26: SHAPE", "fee takes one value")]
-    [InlineData("packages: {a: 5}", ":15:15: SHAPE", "a takes a map of settings")]
-    [InlineData("packages: {a: {}}", ":15:15: EMPTY", "a has no settings")]
-    [InlineData("packages: {2024: {pool.fee: 5 bps}}", ":15:12: NAME", "'2024' is not a valid name")]
-    [InlineData("packages: {a: {vaults.ratioHigh: 1.1}}", ":15:34: RANGE", "with these settings ratioHigh is 1.1")]
+    [InlineData("presets: {a: {pool.fe: 5 bps}}", ":15:16: UNKNOWN_PARAMETER", "did you mean 'fee'?")]
+    [InlineData("presets: {a: {poool.fee: 5 bps}}", ":15:16: UNKNOWN_REF", "did you mean 'pool'?")]
+    [InlineData("presets: {a: {pool.fee: 500 %}}", ":15:26: RANGE", "fee is 500 %; it must be between")]
+    [InlineData("presets: {a: {pool.fee: 5 USD}}", ":15:28: UNIT", "fee needs a fraction like 83 %, not 'USD'")]
+    [InlineData("presets: {a: {pool.fee: [5 bps]}}", ":15:26: SHAPE", "fee takes one value")]
+    [InlineData("presets: {a: 5}", ":15:15: SHAPE", "a takes a map of settings")]
+    [InlineData("presets: {a: {}}", ":15:15: EMPTY", "a has no settings")]
+    [InlineData("presets: {2024: {pool.fee: 5 bps}}", ":15:12: NAME", "'2024' is not a valid name")]
+    [InlineData("presets: {a: {vaults.ratioHigh: 1.1}}", ":15:34: RANGE", "with these settings ratioHigh is 1.1")]
     [InlineData("current: {vaults.closeFactr: 5 %}", ":15:11: UNKNOWN_PARAMETER", "did you mean 'closeFactor'?")]
-    [InlineData("objectives: {a: minimise vaults.badDebt.mean}\npackages: {a: {eth.volatility: 9 %/yr}}",
+    [InlineData("objectives: {a: minimise vaults.badDebt.mean}\npresets: {a: {eth.volatility: 9 %/yr}}",
         ":16:16: CHOICE_OR_CHANCE", "eth.volatility is an uncertainty")]
-    [InlineData("across: {pool.fee: [5 bps]}\npackages: {a: {pool.fee: 9 bps}}", ":16:16: CHOICE_OR_CHANCE",
-        "pool.fee is also listed under across")]
-    [InlineData("sweep: {pool.fee: {from: 5 bps, to: 9 bps, steps: 5000000}}\npackages: {a: {pool.fee: 1 bps}}",
+    [InlineData("uncertainties: {pool.fee: [5 bps]}\npresets: {a: {pool.fee: 9 bps}}", ":16:16: CHOICE_OR_CHANCE",
+        "pool.fee is also listed under uncertainties")]
+    [InlineData("sweep: {pool.fee: {from: 5 bps, to: 9 bps, steps: 5000000}}\npresets: {a: {pool.fee: 1 bps}}",
         ":16:15: GRID_SIZE", "5,000,001 configurations with presets; the limit is 5,000,000")]
     public void An_invalid_preset_is_reported_once_with_its_location(string lines, string location, string message)
     {

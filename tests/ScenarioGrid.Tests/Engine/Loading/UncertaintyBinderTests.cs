@@ -13,7 +13,7 @@ public class UncertaintyBinderTests
     public void Uncertainties_are_varied_one_at_a_time_and_then_all_together()
     {
         var cases = Read("""
-            across:
+            uncertainties:
               pool.liquidity: [20M USD, 10M USD]
               price-jump.severity: [1, 1.5]
             """).StressCases;
@@ -30,10 +30,10 @@ public class UncertaintyBinderTests
     public void Listed_stress_cases_precede_the_combined_worst_case()
     {
         var cases = Read("""
-            across:
+            uncertainties:
               pool.liquidity: [20M USD, 10M USD]
               price-jump.severity: [1, 1.5]
-              worlds: [{pool.liquidity: 15M USD, price-jump.severity: 1.2}]
+              cases: [{pool.liquidity: 15M USD, price-jump.severity: 1.2}]
             """).StressCases;
         Assert.Equal(["pool.liquidity 15M USD, price-jump.severity 1.2", "all uncertainties at their worst"],
             cases.All.Skip(2).Select(w => w.Name));
@@ -44,7 +44,7 @@ public class UncertaintyBinderTests
     public void A_product_design_has_every_combination_except_the_base_case()
     {
         var cases = Read("""
-            across:
+            uncertainties:
               design: product
               pool.liquidity: [20M USD, 10M USD]
               price-jump.severity: [1, 1.5]
@@ -57,7 +57,7 @@ public class UncertaintyBinderTests
     public void Sampled_stress_cases_lie_between_the_levels_and_do_not_depend_on_the_seed()
     {
         const string Lines = """
-            across:
+            uncertainties:
               sample: {design: sobol, points: 16}
               pool.liquidity: {from: 20M USD, to: 10M USD, steps: 2}
               price-jump.severity: [1, 1.5]
@@ -72,13 +72,13 @@ public class UncertaintyBinderTests
     [Fact]
     public void Sampling_discrete_levels_gives_no_duplicate_stress_cases() => Assert.Equal(
         ["pool.fee 5 bps", "pool.fee 60 bps"],
-        Read("across: {sample: {design: sobol, points: 16}, pool.fee: [5 bps, 30 bps, 60 bps]}").StressCases.All
+        Read("uncertainties: {sample: {design: sobol, points: 16}, pool.fee: [5 bps, 30 bps, 60 bps]}").StressCases.All
             .Select(w => w.Name).Order(StringComparer.Ordinal));
 
     [Fact]
     public void A_correlation_can_be_an_uncertainty()
     {
-        var campaign = Read("across: {correlation.btc.eth: [0.9]}", "\n    btc: {kind: gbm-market}",
+        var campaign = Read("uncertainties: {correlation.btc.eth: [0.9]}", "\n    btc: {kind: gbm-market}",
             "\n  correlations: [{between: [eth, btc], correlation: 0.5}]");
         Assert.Equal([0.5], campaign.StressCases.BaseValues);
         var plan = new ScenarioPlan(campaign);
@@ -96,7 +96,7 @@ public class UncertaintyBinderTests
             (0.72 * (l + 1) / levels).ToString("R", CultureInfo.InvariantCulture)));
         var problems = new DiagnosticBag();
         Assert.Null(CampaignFile.Read(
-            Text($"across: {"{"}correlation.eth.btc: [{list}], correlation.eth.sol: [{list}]{"}"}",
+            Text($"uncertainties: {"{"}correlation.eth.btc: [{list}], correlation.eth.sol: [{list}]{"}"}",
                 "\n    btc: {kind: gbm-market}\n    sol: {kind: gbm-market}",
                 "\n  correlations: [{between: [eth, btc], correlation: 0}, {between: [eth, sol], correlation: 0}, "
                     + "{between: [btc, sol], correlation: -0.2}]"),
@@ -119,8 +119,8 @@ public class UncertaintyBinderTests
     }
 
     [Theory]
-    [InlineData("across: {}")]
-    [InlineData("thresholds: []")]
+    [InlineData("uncertainties: {}")]
+    [InlineData("limits: []")]
     public void Default_stress_cases_are_omitted_if_disabled_or_if_there_are_no_limits(string line) =>
         Assert.Empty(Read(line).StressCases.All);
 
@@ -133,23 +133,23 @@ public class UncertaintyBinderTests
         "price-jump.severity is an uncertainty")]
     [InlineData("sweep: {eth.volatility: [50 %/yr]}\nobjectives: {a: minimise vaults.badDebt.mean}",
         "eth.volatility is an uncertainty")]
-    [InlineData("sweep: {pool.fee: [5 bps]}\nacross: {pool.fee: [30 bps]}", "pool.fee is also listed under sweep")]
-    [InlineData("across: {design: some, pool.fee: [30 bps]}", "it must be one of one-by-one, product")]
-    [InlineData("across: {design: product, sample: {design: sobol, points: 4}, pool.fee: [1 bps]}", "remove one of")]
-    [InlineData("across: {sample: {design: sobol, points: 4000}, pool.fee: [1 bps]}",
+    [InlineData("sweep: {pool.fee: [5 bps]}\nuncertainties: {pool.fee: [30 bps]}", "pool.fee is also listed under sweep")]
+    [InlineData("uncertainties: {design: some, pool.fee: [30 bps]}", "it must be one of one-by-one, product")]
+    [InlineData("uncertainties: {design: product, sample: {design: sobol, points: 4}, pool.fee: [1 bps]}", "remove one of")]
+    [InlineData("uncertainties: {sample: {design: sobol, points: 4000}, pool.fee: [1 bps]}",
         "4000 stress cases exceed the maximum of 1000")]
-    [InlineData("across: {correlation.btc.eth: [0.9]}", "the scenario does not declare 'correlation.btc.eth'")]
-    [InlineData("across: {pool.fee: {from: 1 bps, to: 30 bps, steps: 1200}}",
+    [InlineData("uncertainties: {correlation.btc.eth: [0.9]}", "the scenario does not declare 'correlation.btc.eth'")]
+    [InlineData("uncertainties: {pool.fee: {from: 1 bps, to: 30 bps, steps: 1200}}",
         "1200 stress cases exceed the maximum of 1000")]
-    [InlineData("across: {pool.fee: {from: 1 bps, to: 30 bps, steps: 2000000000}}", "steps")]
-    [InlineData("across: {eth: [nobody]}", "instance 'nobody' is not defined")]
-    [InlineData("across: {eth: [pool]}",
+    [InlineData("uncertainties: {pool.fee: {from: 1 bps, to: 30 bps, steps: 2000000000}}", "steps")]
+    [InlineData("uncertainties: {eth: [nobody]}", "instance 'nobody' is not defined")]
+    [InlineData("uncertainties: {eth: [pool]}",
         "pool cannot replace eth: a constant-product-venue is not in the market stage")]
-    [InlineData("across: {eth: [eth]}", "eth cannot replace eth: they are the same instance")]
-    [InlineData("across: {eth: []}", "the list of substitutes for eth is empty")]
-    [InlineData("across: {eth: other}", "a list of substitute instances")]
-    [InlineData("across: {eth: [{a: b}]}", "names of instances")]
-    [InlineData("sweep: {twap.window: [1m]}\nacross: {twap: [twap]}", "twap.window is a decision variable")]
+    [InlineData("uncertainties: {eth: [eth]}", "eth cannot replace eth: they are the same instance")]
+    [InlineData("uncertainties: {eth: []}", "the list of substitutes for eth is empty")]
+    [InlineData("uncertainties: {eth: other}", "a list of substitute instances")]
+    [InlineData("uncertainties: {eth: [{a: b}]}", "names of instances")]
+    [InlineData("sweep: {twap.window: [1m]}\nuncertainties: {twap: [twap]}", "twap.window is a decision variable")]
     public void Invalid_decision_variables_and_uncertainties_are_rejected(string lines, string message)
     {
         var problems = new DiagnosticBag();
@@ -188,7 +188,7 @@ public class UncertaintyBinderTests
             vaults: {"{"}kind: cdp-lending, oracle: twap, router: pool, debt: 10M USD{"}"}{instance}{scenario}
           stress:
             - {"{"}at: 1h, shock: price-jump, market: eth, size: -30 %{"}"}
-        {(lines.Contains("thresholds", StringComparison.Ordinal) ? "" : "thresholds: [vaults.badDebt.mean < 1M USD]")}
+        {(lines.Contains("thresholds", StringComparison.Ordinal) ? "" : "limits: [vaults.badDebt.mean < 1M USD]")}
         {lines}
         """;
 }

@@ -121,10 +121,10 @@ public class AttackHorizonScenarioTests
                 dao: {kind: token-governance, treasury: 5B USD, noticeTime: 60h}
               stress:
                 - {name: it, at: 2h, attack: vote-buying, {{Votes}}, source: bribed}
-            across: {}
+            uncertainties: {}
             objectives:
               loss: minimise dao.stolen.mean
-            thresholds:
+            limits:
               - dao.isCaptured.prob < 2 %
             """);
 
@@ -152,7 +152,7 @@ public class AttackHorizonScenarioTests
               tick: 1h
               instances: {token: {kind: gbm-market, spot: 10 USD, volatility: 1 %/yr}, {{Instances}}}
               stress: [{name: it, at: {{OnsetHours}}h, attack: {{Kind}}, {{Settings}}}, {{Shock}}]
-            across: {}
+            uncertainties: {}
             objectives:
               success: minimise it.success.mean
             """;

@@ -54,7 +54,7 @@ public class BridgeScenarioTests
         var text = $$"""
             version: 1
             campaign: loot
-            about: Test.
+            description: Test.
             seed: 7
             paths: 32
             scenario:

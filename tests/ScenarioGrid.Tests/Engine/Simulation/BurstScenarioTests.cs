@@ -26,7 +26,7 @@ public class BurstScenarioTests
     private static Func<string, double> Run(string volume, int servers = 16) => CampaignRun.Means($$"""
         version: 1
         campaign: burst
-        about: Test.
+        description: Test.
         seed: 7
         paths: 16
         scenario:

@@ -30,7 +30,7 @@ public class DepositScenarioTests
     private static Func<string, double> Run(string runSpeed, string fall) => CampaignRun.Means($$"""
         version: 1
         campaign: run
-        about: Test.
+        description: Test.
         seed: 7
         paths: 32
         scenario:

@@ -25,7 +25,7 @@ public class DisputeScenarioTests
     private static Func<string, double> Run(double window) => CampaignRun.Means(FormattableString.Invariant($$"""
         version: 1
         campaign: disputes
-        about: Test.
+        description: Test.
         seed: 7
         paths: 32
         scenario:

@@ -40,7 +40,7 @@ public class ExecutionDelayTests
     private static Func<string, double> Run(string delay, string reaction, int paths) => CampaignRun.Means($$"""
         version: 1
         campaign: execution-delay
-        about: Test.
+        description: Test.
         seed: 7
         paths: {{paths}}
         scenario:

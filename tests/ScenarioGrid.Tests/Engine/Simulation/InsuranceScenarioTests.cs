@@ -29,7 +29,7 @@ public class InsuranceScenarioTests
     private static Func<string, double> Run(string capital, string tokens = "0 %") => CampaignRun.Means($$"""
         version: 1
         campaign: insurance
-        about: Test.
+        description: Test.
         seed: 7
         paths: 32
         scenario:

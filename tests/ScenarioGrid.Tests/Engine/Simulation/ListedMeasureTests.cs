@@ -81,7 +81,7 @@ public class ListedMeasureTests
         Assert.Matches(objective, "minimise router.cost.uni-v3.mean");
     }
 
-    private const string Across = "across: {router: [other]}\n";
+    private const string Across = "uncertainties: {router: [other]}\n";
 
     private static string Text(string measure, string others = "deep") => $$"""
         version: 1

@@ -13,7 +13,7 @@ public class OracleScenarioTests
     private const string Head = """
         version: 1
         campaign: oracles
-        about: Test.
+        description: Test.
         seed: 7
         paths: 32
 

@@ -19,7 +19,7 @@ public class PoolPerpetualsScenarioTests
         var run = CampaignRun.Means($$"""
             version: 1
             campaign: cap
-            about: Test.
+            description: Test.
             seed: 7
             paths: 8
             scenario:

@@ -37,7 +37,7 @@ public class ReorganisationScenarioTests
         CampaignRun.Means($$"""
         version: 1
         campaign: reorganisation
-        about: Test.
+        description: Test.
         seed: 7
         paths: 32
         scenario:

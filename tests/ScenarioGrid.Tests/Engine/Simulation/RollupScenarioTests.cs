@@ -64,7 +64,7 @@ public class RollupScenarioTests
         var run = CampaignRun.Means($$"""
             version: 1
             campaign: keys
-            about: Test.
+            description: Test.
             seed: 1
             paths: 64
             scenario:
@@ -91,7 +91,7 @@ public class RollupScenarioTests
         CampaignRun.Means($$"""
         version: 1
         campaign: rollup
-        about: Test.
+        description: Test.
         seed: 7
         paths: {{paths}}
         scenario:

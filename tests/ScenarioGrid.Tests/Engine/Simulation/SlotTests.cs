@@ -58,9 +58,9 @@ public class SlotTests
     [InlineData("sweep: {vaults.oracle: [twap, pool]}", "with vaults.oracle = pool: vaults.oracle: 'pool' is a "
         + "constant-product-venue, which has no output 'age' that a cdp-lending needs; oracle takes ")]
     [InlineData("sweep: {vaults.oracle: [twap, nobody]}", "nobody")]
-    [InlineData("packages: {other: {vaults.oracle: pool}}", "with vaults.oracle = pool: ")]
+    [InlineData("presets: {other: {vaults.oracle: pool}}", "with vaults.oracle = pool: ")]
     [InlineData("current: {vaults.oracle: eth}", "with vaults.oracle = eth: ")]
-    [InlineData("across: {vaults.oracle: [eth]}", "with vaults.oracle = eth: ")]
+    [InlineData("uncertainties: {vaults.oracle: [eth]}", "with vaults.oracle = eth: ")]
     [InlineData("sweep: {vaults.oracle: [feed, eth], vaults.chain: [l1, l2]}", "with vaults.oracle = eth: ")]
     [InlineData("sweep: {vaults.oracle: [twap, feed], vaults.oracle.window: [10m]}", "with vaults.oracle = feed: "
         + "vaults.oracle.window needs 'window', which a push-feed lacks")]
@@ -85,7 +85,7 @@ public class SlotTests
 
     [Theory]
     [InlineData("current")]
-    [InlineData("across")]
+    [InlineData("uncertainties")]
     public void A_slot_that_follows_another_slot_cannot_be_overridden(string key) => Assert.Contains(
         "feed.chain refers to vaults.chain in the scenario; to vary it, name an instance there",
         GetOnlyError(Text(sweep: $"{key}: {{feed.chain: l2}}", host: "vaults.chain")), StringComparison.Ordinal);
@@ -120,7 +120,7 @@ public class SlotTests
     public void A_sum_can_contain_another_sum_in_a_campaign_with_stress_cases()
     {
         var text = Text(sum: "vaults.badDebt + vaults.badDebt, all: loss + vaults.badDebt")
-            .Replace("minimise loss", "minimise all", StringComparison.Ordinal) + "across: {l1: [l2]}\n";
+            .Replace("minimise loss", "minimise all", StringComparison.Ordinal) + "uncertainties: {l1: [l2]}\n";
         var campaign = TestCampaigns.Parse(text);
         var values = PathTrace.ComputeValues(new ScenarioPlan(campaign), 0);
         double[] Values(string name) => values[campaign.Measures.ToList().FindIndex(m => m.Name == name)];

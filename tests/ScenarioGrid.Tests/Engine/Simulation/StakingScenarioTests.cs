@@ -58,7 +58,7 @@ public class StakingScenarioTests
         CampaignRun.Means($$"""
         version: 1
         campaign: stake
-        about: Test.
+        description: Test.
         seed: 7
         paths: 32
         scenario:

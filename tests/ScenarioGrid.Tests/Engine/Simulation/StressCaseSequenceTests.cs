@@ -9,9 +9,9 @@ public class StressCaseSequenceTests
     [Fact]
     public void A_stress_case_matches_a_scenario_written_with_its_values()
     {
-        var (campaign, cell) = Run("20M USD", "1", "across: {pool.liquidity: [5M USD], price-jump.severity: [1.4]}");
-        Assert.Equal(GetCriteria(Run("5M USD", "1", "across: {}")), cell.StressCases[0]);
-        Assert.Equal(GetCriteria(Run("20M USD", "1.4", "across: {}")), cell.StressCases[1]);
+        var (campaign, cell) = Run("20M USD", "1", "uncertainties: {pool.liquidity: [5M USD], price-jump.severity: [1.4]}");
+        Assert.Equal(GetCriteria(Run("5M USD", "1", "uncertainties: {}")), cell.StressCases[0]);
+        Assert.Equal(GetCriteria(Run("20M USD", "1.4", "uncertainties: {}")), cell.StressCases[1]);
 
         // Here a thinner pool absorbs fewer forced sales and leaves less bad debt, so the base liquidity is the worst
         // level. The combined worst case therefore equals the second stress case, whose result is reused.
@@ -31,7 +31,7 @@ public class StressCaseSequenceTests
     [Fact]
     public void A_cell_that_fails_the_base_case_skips_the_stress_cases()
     {
-        var (_, cell) = Run("20M USD", "1", "across: {pool.liquidity: [5M USD]}", limit: "-1 USD");
+        var (_, cell) = Run("20M USD", "1", "uncertainties: {pool.liquidity: [5M USD]}", limit: "-1 USD");
         Assert.Empty(cell.StressCases);
     }
 
@@ -46,10 +46,10 @@ public class StressCaseSequenceTests
     [Fact]
     public void Without_limits_all_cases_run_and_the_combined_case_uses_the_last_levels()
     {
-        const string Lines = "across: {pool.liquidity: [10M USD, 5M USD], price-jump.severity: [1.4]}";
+        const string Lines = "uncertainties: {pool.liquidity: [10M USD, 5M USD], price-jump.severity: [1.4]}";
         var (_, cell) = Run("20M USD", "1", Lines, limit: null);
         Assert.Equal(4, cell.StressCases.Count);
-        Assert.Equal(GetCriteria(Run("5M USD", "1.4", "across: {}", limit: null)), cell.StressCases[3]);
+        Assert.Equal(GetCriteria(Run("5M USD", "1.4", "uncertainties: {}", limit: null)), cell.StressCases[3]);
     }
 
     [Theory]
@@ -59,10 +59,10 @@ public class StressCaseSequenceTests
         string severity, string limit, int paths)
     {
         const string Range = "{from: 72, to: 600}";
-        var cell = Run("20M USD", severity, "across: {}", limit, paths: Range).Cell;
+        var cell = Run("20M USD", severity, "uncertainties: {}", limit, paths: Range).Cell;
         Assert.Equal(paths, cell.Paths);
-        Assert.Equal(cell.ToBytes(), Run("20M USD", severity, "across: {}", limit, paths: $"{paths}").Cell.ToBytes());
-        var small = Run("20M USD", severity, "across: {}", limit, block: 8, paths: Range).Cell;
+        Assert.Equal(cell.ToBytes(), Run("20M USD", severity, "uncertainties: {}", limit, paths: $"{paths}").Cell.ToBytes());
+        var small = Run("20M USD", severity, "uncertainties: {}", limit, block: 8, paths: Range).Cell;
         Assert.Equal(cell.ToBytes(), small.ToBytes());
     }
 
@@ -105,7 +105,7 @@ public class StressCaseSequenceTests
                 - {at: 1h, shock: price-jump, market: eth, size: -40 %, severity: {{severity}}}
             objectives:
               robustness: minimise vaults.badDebt.es95
-            thresholds: [{{(limit is null ? "" : $"vaults.badDebt.mean < {limit}")}}]
+            limits: [{{(limit is null ? "" : $"vaults.badDebt.mean < {limit}")}}]
             {{lines}}
             """);
         var plan = new ScenarioPlan(campaign, block);

@@ -15,8 +15,8 @@ public class SubstituteInstanceTests
     [Fact]
     public void A_substitute_instance_inherits_the_wiring_shocks_and_correlations_of_the_original()
     {
-        var (_, substituted) = Run(Calm, Turbulent, "across: {eth: [other]}");
-        var (campaign, written) = Run(Turbulent, Calm, "across: {}");
+        var (_, substituted) = Run(Calm, Turbulent, "uncertainties: {eth: [other]}");
+        var (campaign, written) = Run(Turbulent, Calm, "uncertainties: {}");
         Assert.Equal(
             campaign.CriterionStatistics().Select(j => written.At(j.Measure, j.Statistic, campaign.Statistics.Count)),
             Assert.Single(substituted.StressCases));
@@ -29,7 +29,7 @@ public class SubstituteInstanceTests
     public void An_instance_cannot_take_part_in_two_substitutions(string across)
     {
         var problems = new DiagnosticBag();
-        CampaignFile.Read(Text(Calm, Turbulent, $"across: {{{across}}}"), BuiltInComponents.Catalog, problems);
+        CampaignFile.Read(Text(Calm, Turbulent, $"uncertainties: {{{across}}}"), BuiltInComponents.Catalog, problems);
         Assert.Contains("is used in two substitutions", Assert.Single(problems.Sorted()).Message,
             StringComparison.Ordinal);
     }
@@ -67,7 +67,7 @@ public class SubstituteInstanceTests
         objectives:
           robustness: minimise vaults.badDebt.es95
           scalability: minimise eth.price.mean
-        thresholds: [vaults.badDebt.mean < 1B USD]
+        limits: [vaults.badDebt.mean < 1B USD]
         {{across}}
         """;
 }

@@ -21,7 +21,7 @@ public class TreasuryScenarioTests
         var run = CampaignRun.Means($$"""
             version: 1
             campaign: two-years
-            about: Test.
+            description: Test.
             seed: 7
             paths: 4096
             scenario:

@@ -56,8 +56,8 @@ public class WeightedEnsembleResamplerTests
                 claims: {kind: test-claims}
                 fund: {kind: insurance-fund, covered: [claims], capital: 22M USD, claimRate: 100 /yr,
                        meanClaim: 1M USD, loading: 1}
-            thresholds: [fund.isRuined.prob < 0.01 %]
-            rare: fund.funds falls
+            limits: [fund.isRuined.prob < 0.01 %]
+            rareEvent: fund.funds falls
             """), "fund.isRuined", 0.6);
     }
 
@@ -100,7 +100,7 @@ public class WeightedEnsembleResamplerTests
     {
         var text = Barrier(1);
         var weighted = Run(text);
-        var crude = Run(text.Replace("rare: eth.price falls", "", StringComparison.Ordinal));
+        var crude = Run(text.Replace("rareEvent: eth.price falls", "", StringComparison.Ordinal));
         Assert.All(["mean", "p50", "p95", "p99", "es99"], statistic =>
         {
             var one = weighted.GetEstimate("eth.price", statistic);
@@ -167,8 +167,8 @@ public class WeightedEnsembleResamplerTests
           instances:
             eth: {kind: gbm-market, spot: 2000 USD, volatility: 60 %/yr}
             watch: {kind: test-barrier, market: eth}
-        thresholds: [watch.isBelow.prob < 0.01 %]
-        rare: eth.price falls
+        limits: [watch.isBelow.prob < 0.01 %]
+        rareEvent: eth.price falls
         """;
 
     private static string Keys(int seed) => $$"""
@@ -183,8 +183,8 @@ public class WeightedEnsembleResamplerTests
             chain: {kind: proof-of-stake-chain}
             bridge: {kind: multisig-bridge, chain: chain, signers: 19, threshold: 10, keyCompromise: 0.1 /yr,
                      keyRotation: 0 /yr, commonCause: 0 /yr, launchRate: 0 /yr}
-        thresholds: [bridge.isCompromised.prob < 0.01 %]
-        rare: bridge.keysCompromised
+        limits: [bridge.isCompromised.prob < 0.01 %]
+        rareEvent: bridge.keysCompromised
         """;
 
     private static Outcome Run(string text, int blockPaths = 64)

@@ -25,7 +25,7 @@ public class VerdictTextTests
             sweep: {pool.fee: [1 bps, 2 bps, 5 %]}
             current: {pool.fee: {{today}}}
             objectives: {near: minimise pool.mispricing.mean}
-            thresholds: [pool.mispricing.mean < 0.005]
+            limits: [pool.mispricing.mean < 0.005]
             """)));
         Assert.Equal((status, line), (data.Assessment.Status, VerdictText.Line(data)));
     }

@@ -105,7 +105,7 @@ public class PathTimelineTests
                 lender: {kind: test-lender, {{lender}}}
                 other: {kind: test-lender, {{lender}}}
               stress: [{{stress}}]
-            thresholds:
+            limits:
               - lender.badDebt.p99 < 2M USD
             """, Catalog);
         return new ScenarioPlan(campaign);

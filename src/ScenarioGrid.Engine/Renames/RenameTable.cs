@@ -1,0 +1,45 @@
+using System.Collections.Frozen;
+
+namespace ScenarioGrid.Engine.Renames;
+
+/// <summary>The table of all old names that are still accepted. It is read from an embedded data file.</summary>
+public static class RenameTable
+{
+    /// <summary>The owner of top-level keys, of kinds and of the total cost.</summary>
+    public const string CampaignOwner = "campaign";
+
+    /// <summary>The owner of the top-level keys of a model file.</summary>
+    public const string ModelOwner = "model";
+
+    private const string Resource = "ScenarioGrid.Renames";
+
+    /// <summary>All renames in the order of the table.</summary>
+    public static IReadOnlyList<Rename> All { get; } = Read();
+
+    private static FrozenDictionary<(RenameScope Scope, string Owner, string OldName), Rename> ByOldName { get; } = All
+        .SelectMany(rename => rename.Owners.Select(owner => (Owner: owner, Rename: rename)))
+        .ToFrozenDictionary(row => (row.Rename.Scope, row.Owner, row.Rename.OldName), row => row.Rename);
+
+    private static FrozenSet<string> OldNames { get; } = All.Select(rename => rename.OldName).ToFrozenSet();
+
+    /// <summary>Returns the rename of a name, or null if the owner never had that name or still has it.</summary>
+    public static Rename? Find(RenameScope scope, string owner, string name) =>
+        ByOldName.GetValueOrDefault((scope, owner, name));
+
+    /// <summary>Returns true if any owner had this name in an earlier release.</summary>
+    internal static bool IsOldName(string name) => OldNames.Contains(name);
+
+    private static Rename[] Read()
+    {
+        using var reader = new StreamReader(typeof(RenameTable).Assembly.GetManifestResourceStream(Resource)!);
+        var lines = reader.ReadToEnd()
+            .Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+        return [.. lines.Where(line => line[0] != '#').Select(Parse)];
+    }
+
+    private static Rename Parse(string line)
+    {
+        var columns = line.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        return new Rename(Enum.Parse<RenameScope>(columns[0], ignoreCase: true), columns[1], columns[2], columns[3..]);
+    }
+}
