@@ -78,7 +78,7 @@ internal static class SampleOutcome
     public static RunOutcome LongNames() => Of(
         [Window(6), Threshold(5)],
         owner: "the-collateralised-debt-vaults-of-the-second-layer-with-a-very-long-name",
-        description: string.Join(' ', Enumerable.Repeat("A campaign whose description goes on for rather a long time.", 6)));
+        about: string.Join(' ', Enumerable.Repeat("A campaign whose description goes on for rather a long time.", 6)));
 
     /// <summary>Every text that a user may choose is an attack on the page.</summary>
     public static RunOutcome Hostile(string attack) =>
