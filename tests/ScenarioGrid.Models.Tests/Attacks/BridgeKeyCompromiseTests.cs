@@ -1,6 +1,5 @@
 using ScenarioGrid.Models.Attacks;
 using ScenarioGrid.Models.Bridges;
-using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Attacks;
 

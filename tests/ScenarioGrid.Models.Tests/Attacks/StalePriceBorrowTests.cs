@@ -1,6 +1,5 @@
 using ScenarioGrid.Models.Attacks;
 using ScenarioGrid.Models.Formulas.Routing;
-using ScenarioGrid.Models.Tests.Kernel;
 using LiquidityLadder = ScenarioGrid.Models.Formulas.Routing.LiquidityLadder;
 using Parameters = ScenarioGrid.Models.Attacks.StalePriceBorrow.Parameters;
 

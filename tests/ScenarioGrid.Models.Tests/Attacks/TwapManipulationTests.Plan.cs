@@ -1,7 +1,6 @@
 using ScenarioGrid.Models.Attacks;
 using ScenarioGrid.Models.Oracles;
 using ScenarioGrid.Models.Parts.Trading;
-using ScenarioGrid.Models.Tests.Kernel;
 using Formula = ScenarioGrid.Models.Tests.References.ManipulationCost;
 
 namespace ScenarioGrid.Models.Tests.Attacks;

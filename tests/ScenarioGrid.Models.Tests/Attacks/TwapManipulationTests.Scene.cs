@@ -1,7 +1,6 @@
 using ScenarioGrid.Models.Attacks;
 using ScenarioGrid.Models.Oracles;
 using ScenarioGrid.Models.Parts.Trading;
-using ScenarioGrid.Models.Tests.Kernel;
 using ScenarioGrid.Models.Venues;
 using Parameters = ScenarioGrid.Models.Attacks.TwapManipulation.Parameters;
 

@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Attacks;
-using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Attacks;
 

@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Balancers;
-using ScenarioGrid.Models.Tests.Kernel;
 using Parameters = ScenarioGrid.Models.Balancers.LiquidityRebalancer.Parameters;
 
 namespace ScenarioGrid.Models.Tests.Balancers;

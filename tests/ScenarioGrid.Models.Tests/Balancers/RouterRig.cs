@@ -2,7 +2,6 @@ using ScenarioGrid.Models.Balancers;
 using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Formulas.Routing;
 using ScenarioGrid.Models.Parts.Routing;
-using ScenarioGrid.Models.Tests.Kernel;
 using Parameters = ScenarioGrid.Models.Balancers.OptimalRouter.Parameters;
 
 namespace ScenarioGrid.Models.Tests.Balancers;

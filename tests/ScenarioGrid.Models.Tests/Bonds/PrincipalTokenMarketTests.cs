@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Bonds;
-using ScenarioGrid.Models.Tests.Kernel;
 using ScenarioGrid.Models.Tests.Markets;
 using Parameters = ScenarioGrid.Models.Bonds.PrincipalTokenMarket.Parameters;
 

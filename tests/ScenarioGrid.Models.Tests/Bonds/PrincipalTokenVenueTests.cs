@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Bonds;
-using ScenarioGrid.Models.Tests.Kernel;
 using static ScenarioGrid.Models.Tests.Parts.Trading.VenueParts;
 using Parameters = ScenarioGrid.Models.Bonds.PrincipalTokenVenue.Parameters;
 

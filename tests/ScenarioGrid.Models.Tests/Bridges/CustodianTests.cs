@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Bridges;
-using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Bridges;
 

@@ -1,6 +1,5 @@
 using ScenarioGrid.Models.Bridges;
 using ScenarioGrid.Models.Parts.Custody;
-using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Bridges;
 

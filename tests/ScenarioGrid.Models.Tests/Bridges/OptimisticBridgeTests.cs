@@ -1,7 +1,6 @@
 using ScenarioGrid.Models.Bridges;
 using ScenarioGrid.Models.Parts.Custody;
-using ScenarioGrid.Models.Tests.Kernel;
-using static ScenarioGrid.Models.Tests.Kernel.StandardErrors;
+using static ScenarioGrid.Testing.StandardErrors;
 
 namespace ScenarioGrid.Models.Tests.Bridges;
 

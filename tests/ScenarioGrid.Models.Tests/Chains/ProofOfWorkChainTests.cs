@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Chains;
-using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Chains;
 

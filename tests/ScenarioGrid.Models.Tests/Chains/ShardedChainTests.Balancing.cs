@@ -1,6 +1,5 @@
 using ScenarioGrid.Models.Chains;
 using ScenarioGrid.Models.Parts.Blocks;
-using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Chains;
 

@@ -1,7 +1,6 @@
 using ScenarioGrid.Models.Cryptography;
 using ScenarioGrid.Models.Formulas.Security;
-using ScenarioGrid.Models.Tests.Kernel;
-using static ScenarioGrid.Models.Tests.Kernel.StandardErrors;
+using static ScenarioGrid.Testing.StandardErrors;
 
 namespace ScenarioGrid.Models.Tests.Cryptography;
 

@@ -1,6 +1,5 @@
 using ScenarioGrid.Models.Defences;
 using ScenarioGrid.Models.Tests.Formulas.Probability;
-using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Defences;
 

@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Defences;
-using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Defences;
 

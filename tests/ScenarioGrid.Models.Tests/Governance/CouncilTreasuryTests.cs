@@ -1,6 +1,5 @@
 using ScenarioGrid.Models.Governance;
 using ScenarioGrid.Models.Parts.Custody;
-using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Governance;
 

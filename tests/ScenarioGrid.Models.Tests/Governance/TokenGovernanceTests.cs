@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Governance;
-using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Governance;
 

@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Lending;
-using ScenarioGrid.Models.Tests.Kernel;
 using static ScenarioGrid.Models.Tests.Lending.LendingCases;
 
 namespace ScenarioGrid.Models.Tests.Lending;

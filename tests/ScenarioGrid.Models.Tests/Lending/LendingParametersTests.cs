@@ -1,6 +1,5 @@
 using ScenarioGrid.Models.Lending;
 using ScenarioGrid.Models.Parts.Credit;
-using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Lending;
 

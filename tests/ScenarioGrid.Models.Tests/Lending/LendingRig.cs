@@ -1,7 +1,6 @@
 using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Lending;
 using ScenarioGrid.Models.Parts.Credit;
-using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Lending;
 

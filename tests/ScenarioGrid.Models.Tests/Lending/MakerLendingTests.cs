@@ -2,7 +2,6 @@ using ScenarioGrid.Kernel.MarketData;
 using ScenarioGrid.Models.Formulas.Fees;
 using ScenarioGrid.Models.Lending;
 using ScenarioGrid.Models.Shocks;
-using ScenarioGrid.Models.Tests.Kernel;
 using static ScenarioGrid.Models.Tests.Lending.LendingCases;
 
 namespace ScenarioGrid.Models.Tests.Lending;

@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Margin;
-using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Margin;
 

@@ -1,6 +1,5 @@
 using ScenarioGrid.Models.Margin;
 using ScenarioGrid.Models.Parts.Options;
-using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Margin;
 

@@ -1,6 +1,5 @@
 using ScenarioGrid.Models.Chains;
 using ScenarioGrid.Models.Markets;
-using ScenarioGrid.Models.Tests.Kernel;
 using ScenarioGrid.Models.Venues;
 
 namespace ScenarioGrid.Models.Tests.Markets;

@@ -1,6 +1,5 @@
 using ScenarioGrid.Models.Formulas.Risk;
 using ScenarioGrid.Models.Markets;
-using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Markets;
 

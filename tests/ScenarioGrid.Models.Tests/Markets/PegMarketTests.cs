@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Markets;
-using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Markets;
 

@@ -1,6 +1,5 @@
 using ScenarioGrid.Kernel.MarketData;
 using ScenarioGrid.Models.Markets;
-using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Markets;
 

@@ -1,6 +1,5 @@
 using ScenarioGrid.Models.Formulas.Options;
 using ScenarioGrid.Models.Options;
-using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Options;
 

@@ -1,7 +1,6 @@
 using ScenarioGrid.Models.Formulas.Options;
 using ScenarioGrid.Models.Markets;
 using ScenarioGrid.Models.Options;
-using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Options;
 

@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Oracles;
-using ScenarioGrid.Models.Tests.Kernel;
 using Parameters = ScenarioGrid.Models.Oracles.CompositeOracle.Parameters;
 using Rule = ScenarioGrid.Models.Oracles.CompositeOracle.Rule;
 

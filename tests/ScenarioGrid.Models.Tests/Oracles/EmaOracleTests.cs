@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Oracles;
-using ScenarioGrid.Models.Tests.Kernel;
 using Parameters = ScenarioGrid.Models.Oracles.EmaOracle.Parameters;
 
 namespace ScenarioGrid.Models.Tests.Oracles;

@@ -2,7 +2,6 @@ using ScenarioGrid.Models.Formulas.Options;
 using ScenarioGrid.Models.Markets;
 using ScenarioGrid.Models.Oracles;
 using ScenarioGrid.Models.Parts.Options;
-using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Oracles;
 

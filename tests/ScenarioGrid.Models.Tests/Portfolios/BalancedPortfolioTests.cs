@@ -1,6 +1,5 @@
 using ScenarioGrid.Models.Parts.Trading;
 using ScenarioGrid.Models.Portfolios;
-using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Portfolios;
 

@@ -1,7 +1,6 @@
 using ScenarioGrid.Models.Formulas.Options;
 using ScenarioGrid.Models.Parts.Trading;
 using ScenarioGrid.Models.Portfolios;
-using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Portfolios;
 

@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Portfolios;
-using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Portfolios;
 

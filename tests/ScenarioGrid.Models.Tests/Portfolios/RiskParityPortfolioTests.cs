@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Portfolios;
-using ScenarioGrid.Models.Tests.Kernel;
 using static ScenarioGrid.Models.Portfolios.RiskParityPortfolio;
 
 namespace ScenarioGrid.Models.Tests.Portfolios;

@@ -1,6 +1,5 @@
 using ScenarioGrid.Models.Markets;
 using ScenarioGrid.Models.Portfolios;
-using ScenarioGrid.Models.Tests.Kernel;
 using ScenarioGrid.Models.Tests.Markets;
 
 namespace ScenarioGrid.Models.Tests.Portfolios;

@@ -1,7 +1,6 @@
 using ScenarioGrid.Models.Parts.Claims;
 using ScenarioGrid.Models.Rollups;
-using ScenarioGrid.Models.Tests.Kernel;
-using static ScenarioGrid.Models.Tests.Kernel.StandardErrors;
+using static ScenarioGrid.Testing.StandardErrors;
 
 namespace ScenarioGrid.Models.Tests.Rollups;
 

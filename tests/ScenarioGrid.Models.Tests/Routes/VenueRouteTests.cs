@@ -1,6 +1,5 @@
 using ScenarioGrid.Models.Formulas.Routing;
 using ScenarioGrid.Models.Routes;
-using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Routes;
 

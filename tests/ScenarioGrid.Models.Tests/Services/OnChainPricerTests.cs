@@ -1,6 +1,5 @@
 using ScenarioGrid.Models.Formulas.Options;
 using ScenarioGrid.Models.Services;
-using ScenarioGrid.Models.Tests.Kernel;
 using Parameters = ScenarioGrid.Models.Services.OnChainPricer.Parameters;
 
 namespace ScenarioGrid.Models.Tests.Services;

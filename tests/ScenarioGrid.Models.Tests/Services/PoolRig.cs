@@ -1,6 +1,5 @@
 using ScenarioGrid.Models.Parts.Services;
 using ScenarioGrid.Models.Services;
-using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Services;
 

@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Services;
-using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Services;
 

@@ -1,6 +1,6 @@
 using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Tests.Parts.Trading;
-using static ScenarioGrid.Models.Tests.Kernel.StandardErrors;
+using static ScenarioGrid.Testing.StandardErrors;
 using static ScenarioGrid.Models.Tests.Parts.Trading.VenueParts;
 
 namespace ScenarioGrid.Models.Tests.Venues;

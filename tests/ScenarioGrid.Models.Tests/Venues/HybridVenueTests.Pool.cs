@@ -1,7 +1,7 @@
 using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Tests.Parts.Trading;
 using ScenarioGrid.Models.Venues;
-using static ScenarioGrid.Models.Tests.Kernel.StandardErrors;
+using static ScenarioGrid.Testing.StandardErrors;
 
 namespace ScenarioGrid.Models.Tests.Venues;
 

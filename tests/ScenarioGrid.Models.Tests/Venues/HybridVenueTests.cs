@@ -1,6 +1,5 @@
 using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Parts.Trading;
-using ScenarioGrid.Models.Tests.Kernel;
 using ScenarioGrid.Models.Venues;
 using Parameters = ScenarioGrid.Models.Venues.HybridVenue.Parameters;
 

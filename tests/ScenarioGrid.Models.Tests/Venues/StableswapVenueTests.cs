@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Tests.Kernel;
 using ScenarioGrid.Models.Venues;
 using static ScenarioGrid.Models.Tests.Parts.Trading.VenueParts;
 using Parameters = ScenarioGrid.Models.Venues.StableswapVenue.Parameters;

@@ -1,6 +1,5 @@
 using ScenarioGrid.Models.Bonds;
 using ScenarioGrid.Models.Formulas.Routing;
-using ScenarioGrid.Models.Tests.Kernel;
 using ScenarioGrid.Models.Venues;
 
 namespace ScenarioGrid.Models.Tests.Venues;

@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Formulas.Amm;
-using ScenarioGrid.Models.Tests.Kernel;
 using ScenarioGrid.Models.Tests.Parts.Trading;
 using ScenarioGrid.Models.Venues;
 using static ScenarioGrid.Models.Tests.Parts.Trading.VenueParts;

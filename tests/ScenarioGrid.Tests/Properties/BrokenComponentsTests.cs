@@ -1,4 +1,5 @@
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Testing;
 using ScenarioGrid.Tests.Properties.Broken;
 
 namespace ScenarioGrid.Tests.Properties;
@@ -25,9 +26,8 @@ public class BrokenComponentsTests
     [InlineData("broken-parameters", "every parameter matters")]
     public void Each_property_check_detects_its_broken_component(string kind, params string[] properties)
     {
-        var caught = ComponentProperty.All.Where(l => l.FindViolation(Catalog.Components[kind]) is not null).Select(
-            l => l.Name);
-        Assert.Equal(properties, caught);
+        var violations = CommonProperties.FindViolations(Catalog.Components[kind], Catalog);
+        Assert.Equal(properties, violations.Select(violation => violation.Property));
     }
 
     [Theory]
@@ -37,32 +37,41 @@ public class BrokenComponentsTests
         "no allocation", "every parameter matters")]
     public void Each_property_check_detects_its_broken_shock(string kind, params string[] properties)
     {
-        var caught = ShockProperties.All.Where(l => l.Value(Catalog.Shocks[kind], Catalog) is not null).Select(
-            l => l.Key);
-        Assert.Equal(properties, caught);
+        var violations = CommonProperties.FindViolations(Catalog.Shocks[kind], Catalog);
+        Assert.Equal(properties, violations.Select(violation => violation.Property));
     }
 
     [Fact]
-    public void A_violation_names_the_kind_the_property_the_location_and_how_to_reproduce_it()
+    public void A_valid_component_and_a_valid_shock_pass()
     {
-        var breach = ComponentProperty.Get("outputs within declared bounds").FindViolation(
-            Catalog.Components["broken-bounds"])!;
+        CommonProperties.Verify<ValidComponent>();
+        CommonProperties.Verify<ValidShock>();
+    }
+
+    [Fact]
+    public void A_class_that_declares_no_kind_is_rejected() =>
+        Assert.Throws<ArgumentException>(() => CommonProperties.Verify<BrokenComponentsTests>());
+
+    [Fact]
+    public void A_violation_names_the_kind_the_property_the_location_and_the_scenario()
+    {
+        var message = Assert.Throws<ComponentAssertionException>(() => CommonProperties.Verify<BrokenBounds>()).Message;
         Assert.StartsWith(
-            "broken-bounds violates the property \"outputs within declared bounds\"\n  share = 1.00", breach,
+            "broken-bounds violates the property \"outputs within declared bounds\"\n  share = 1.00", message,
             StringComparison.Ordinal);
-        Assert.Contains("at tick ", breach, StringComparison.Ordinal);
-        Assert.Contains(", path ", breach, StringComparison.Ordinal);
-        Assert.Contains("is outside [0, 1]", breach, StringComparison.Ordinal);
-        Assert.Contains("repeat: LAWS_SEED=1 dotnet test tests/ScenarioGrid.Tests", breach, StringComparison.Ordinal);
+        Assert.Contains("at tick ", message, StringComparison.Ordinal);
+        Assert.Contains(", path ", message, StringComparison.Ordinal);
+        Assert.Contains("is outside [0, 1]", message, StringComparison.Ordinal);
+        Assert.Contains("scenario 1: ", message, StringComparison.Ordinal);
     }
 
     [Fact]
     public void An_unused_parameter_and_equivalent_choices_are_reported()
     {
-        var breach = ComponentProperty.Get("every parameter matters").FindViolation(
-            Catalog.Components["broken-parameters"])!;
-        Assert.Contains("parameter rate affects no output or push", breach, StringComparison.Ordinal);
-        Assert.Contains("parameter policy: trebles and also-trebles never differ", breach, StringComparison.Ordinal);
-        Assert.DoesNotContain("doubles and", breach, StringComparison.Ordinal);
+        var violations = CommonProperties.FindViolations(Catalog.Components["broken-parameters"], Catalog);
+        var message = Assert.Single(violations).Details;
+        Assert.Contains("parameter rate affects no output or push", message, StringComparison.Ordinal);
+        Assert.Contains("parameter policy: trebles and also-trebles never differ", message, StringComparison.Ordinal);
+        Assert.DoesNotContain("doubles and", message, StringComparison.Ordinal);
     }
 }

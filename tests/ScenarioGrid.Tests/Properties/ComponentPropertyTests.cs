@@ -1,38 +1,30 @@
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Models;
+using ScenarioGrid.Testing;
 
 namespace ScenarioGrid.Tests.Properties;
 
 /// <summary>
 /// Property tests of every component and shock in the catalogue. New kinds are included automatically.
 /// </summary>
-[TestCaseOrderer("ScenarioGrid.Tests.Laws.ByKind", "ScenarioGrid.Tests")]
 public class ComponentPropertyTests
 {
     private static readonly ComponentCatalog Catalog = BuiltInComponents.Catalog;
 
-    public static TheoryData<string, string> ComponentsAndProperties() =>
-        Pairs(Catalog.Components.Keys, ComponentProperty.All.Select(l => l.Name));
+    public static TheoryData<string> Components => [.. Catalog.Components.Keys];
 
-    public static TheoryData<string, string> ShocksAndProperties() =>
-        Pairs(Catalog.Shocks.Keys, ShockProperties.All.Keys);
+    public static TheoryData<string> Shocks => [.. Catalog.Shocks.Keys];
 
     [Theory]
-    [MemberData(nameof(ComponentsAndProperties))]
-    public void Every_component_satisfies_every_property(string kind, string property)
-    {
-        var violation = ComponentProperty.Get(property).FindViolation(Catalog.Components[kind]);
-        Assert.True(violation is null, violation);
-    }
+    [MemberData(nameof(Components))]
+    public void Every_component_satisfies_every_property(string kind) =>
+        CommonProperties.Verify(Catalog.Components[kind], Catalog);
 
     [Theory]
-    [MemberData(nameof(ShocksAndProperties))]
-    public void Every_shock_satisfies_every_property(string kind, string property)
-    {
-        var violation = ShockProperties.All[property](Catalog.Shocks[kind], Catalog);
-        Assert.True(violation is null, violation);
-    }
+    [MemberData(nameof(Shocks))]
+    public void Every_shock_satisfies_every_property(string kind) =>
+        CommonProperties.Verify(Catalog.Shocks[kind], Catalog);
 
     [Fact]
     public void No_model_is_left_out_of_the_catalog() => Assert.Empty(Catalog.Skipped);
@@ -72,17 +64,5 @@ public class ComponentPropertyTests
                 .Where(p => !(p.AllowsNone && p.Default is Quantity.None));
             Assert.Empty(outOfBounds.Select(p => $"{kind.Name}.{p.Name}: its default is out of bounds"));
         }
-    }
-
-    private static TheoryData<string, string> Pairs(IEnumerable<string> kinds, IEnumerable<string> properties)
-    {
-        var pairs = new TheoryData<string, string>();
-        var sortedKinds = kinds.Order(StringComparer.Ordinal);
-        foreach (var (kind, property) in sortedKinds.SelectMany(k => properties.Select(p => (k, p))))
-        {
-            pairs.Add(kind, property);
-        }
-
-        return pairs;
     }
 }

@@ -1,3 +1,5 @@
+using ScenarioGrid.Kernel.MarketData;
+
 namespace ScenarioGrid.Models.Formulas.Routing;
 
 /// <summary>
@@ -42,12 +44,6 @@ public readonly ref struct LiquidityLadder
 
     /// <summary>Vectors of memory that an extended ladder needs.</summary>
     public const int ExtendedMemorySize = 2 + 3 * ExtendedBins;
-
-    private static readonly double[] Moves = [10e-4, 50e-4, 100e-4, 200e-4, 1000e-4];
-    private static readonly double[] SellPriceTable = [.. Moves.Select(m => 1 - m), 1 / 1.25, 1 / 2.0, 1 / 10.0];
-    private static readonly double[] BuyPriceTable = [.. Moves.Select(m => 1 + m), 1.25, 2, 10];
-    private static readonly double[] SellRootTable = [.. SellPriceTable.Select(m => 1 / Math.Sqrt(m))];
-    private static readonly double[] BuyRootTable = [.. BuyPriceTable.Select(Math.Sqrt)];
 
     private readonly Span<Vec> _knots;
     private readonly Span<Vec> _filled;
@@ -97,16 +93,16 @@ public readonly ref struct LiquidityLadder
     }
 
     /// <summary>Ratio of price to spot price at each point, for sellers: 0.999 to 0.1.</summary>
-    public static ReadOnlySpan<double> SellPrices => SellPriceTable;
+    public static ReadOnlySpan<double> SellPrices => LadderPoints.SellPrices;
 
     /// <summary>Ratio of price to spot price at each point, for buyers: 1.001 to 10.</summary>
-    public static ReadOnlySpan<double> BuyPrices => BuyPriceTable;
+    public static ReadOnlySpan<double> BuyPrices => LadderPoints.BuyPrices;
 
     /// <summary>Ratio of u at each point to u at the spot price, for sellers: 1/sqrt(price ratio).</summary>
-    public static ReadOnlySpan<double> SellRoots => SellRootTable;
+    public static ReadOnlySpan<double> SellRoots => LadderPoints.SellRoots;
 
     /// <summary>Ratio of u at each point to u at the spot price, for buyers: sqrt(price ratio).</summary>
-    public static ReadOnlySpan<double> BuyRoots => BuyRootTable;
+    public static ReadOnlySpan<double> BuyRoots => LadderPoints.BuyRoots;
 
     /// <summary>u at the spot and at the points: 1/sqrt(price) for sellers, sqrt(price) for buyers.</summary>
     public ReadOnlySpan<Vec> Knots => _knots;
@@ -189,7 +185,7 @@ public readonly ref struct LiquidityLadder
 
     private void SetBin(int bin, Vec depth)
     {
-        var roots = _isSell ? SellRootTable : BuyRootTable;
+        var roots = _isSell ? SellRoots : BuyRoots;
         double from = bin == 0 ? 1 : roots[bin - 1];
         var to = roots[bin];
         _knots[bin + 1] = _knots[0] * to;

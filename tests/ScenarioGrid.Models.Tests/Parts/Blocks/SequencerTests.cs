@@ -1,7 +1,6 @@
 using ScenarioGrid.Models.Formulas.Fees;
 using ScenarioGrid.Models.Parts.Blocks;
 using ScenarioGrid.Models.Rollups;
-using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Parts.Blocks;
 

@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Staking;
-using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Parts.Claims;
 

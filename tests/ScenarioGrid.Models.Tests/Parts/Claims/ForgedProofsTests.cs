@@ -1,6 +1,5 @@
 using ScenarioGrid.Models.Parts.Claims;
-using ScenarioGrid.Models.Tests.Kernel;
-using static ScenarioGrid.Models.Tests.Kernel.StandardErrors;
+using static ScenarioGrid.Testing.StandardErrors;
 
 namespace ScenarioGrid.Models.Tests.Parts.Claims;
 

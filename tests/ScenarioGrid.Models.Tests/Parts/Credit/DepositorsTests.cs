@@ -1,6 +1,5 @@
 using ScenarioGrid.Models.Lending;
 using ScenarioGrid.Models.Parts.Credit;
-using ScenarioGrid.Models.Tests.Kernel;
 using ScenarioGrid.Models.Tests.Lending;
 using static ScenarioGrid.Models.Tests.Lending.LendingCases;
 

@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Parts.Credit;
-using ScenarioGrid.Models.Tests.Kernel;
 using ScenarioGrid.Models.Tests.Lending;
 using static ScenarioGrid.Models.Tests.Lending.LendingCases;
 

@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Parts.Custody;
-using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Parts.Custody;
 

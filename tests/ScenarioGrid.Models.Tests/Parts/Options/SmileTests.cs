@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Parts.Options;
-using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Parts.Options;
 

@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Markets;
-using ScenarioGrid.Models.Tests.Kernel;
 using static ScenarioGrid.Models.Tests.Markets.MertonJumpMarketTests;
 
 namespace ScenarioGrid.Models.Tests.Parts.Prices;

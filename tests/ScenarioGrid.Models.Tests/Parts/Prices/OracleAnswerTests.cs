@@ -1,6 +1,5 @@
 using ScenarioGrid.Models.Oracles;
 using ScenarioGrid.Models.Parts.Prices;
-using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Parts.Prices;
 

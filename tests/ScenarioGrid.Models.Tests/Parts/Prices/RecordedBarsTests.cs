@@ -1,6 +1,5 @@
 using ScenarioGrid.Kernel.MarketData;
 using ScenarioGrid.Models.Markets;
-using ScenarioGrid.Models.Tests.Kernel;
 using ScenarioGrid.Models.Tests.Markets;
 
 namespace ScenarioGrid.Models.Tests.Parts.Prices;

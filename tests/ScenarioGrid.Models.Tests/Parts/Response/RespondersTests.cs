@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Parts.Response;
-using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Parts.Response;
 

@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Parts.Services;
-using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Parts.Services;
 

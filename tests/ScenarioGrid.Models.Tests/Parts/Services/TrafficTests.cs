@@ -1,7 +1,6 @@
 using ScenarioGrid.Models.Parts.Services;
 using ScenarioGrid.Models.Services;
-using ScenarioGrid.Models.Tests.Kernel;
-using static ScenarioGrid.Models.Tests.Kernel.StandardErrors;
+using static ScenarioGrid.Testing.StandardErrors;
 using static ScenarioGrid.Models.Tests.Services.PoolRig;
 
 namespace ScenarioGrid.Models.Tests.Parts.Services;

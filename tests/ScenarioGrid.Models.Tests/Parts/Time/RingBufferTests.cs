@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Parts.Time;
-using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Parts.Time;
 

@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Parts.Trading;
-using ScenarioGrid.Models.Tests.Kernel;
 using static ScenarioGrid.Models.Tests.Parts.Trading.VenueParts;
 
 namespace ScenarioGrid.Models.Tests.Parts.Trading;

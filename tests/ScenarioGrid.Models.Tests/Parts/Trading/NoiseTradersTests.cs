@@ -1,6 +1,5 @@
-using ScenarioGrid.Models.Tests.Kernel;
 using ScenarioGrid.Models.Venues;
-using static ScenarioGrid.Models.Tests.Kernel.StandardErrors;
+using static ScenarioGrid.Testing.StandardErrors;
 using static ScenarioGrid.Models.Tests.Parts.Trading.VenueParts;
 using Book = ScenarioGrid.Models.Tests.Venues.OrderBookVenueTests;
 

@@ -1,7 +1,6 @@
 using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Formulas.Routing;
 using ScenarioGrid.Models.Parts.Trading;
-using ScenarioGrid.Models.Tests.Kernel;
 
 namespace ScenarioGrid.Models.Tests.Parts.Trading;
 

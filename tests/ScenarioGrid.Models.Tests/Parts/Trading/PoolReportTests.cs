@@ -1,6 +1,6 @@
 using ScenarioGrid.Models.Parts.Trading;
 using ScenarioGrid.Models.Venues;
-using static ScenarioGrid.Models.Tests.Kernel.StandardErrors;
+using static ScenarioGrid.Testing.StandardErrors;
 using static ScenarioGrid.Models.Tests.Parts.Trading.VenueParts;
 
 namespace ScenarioGrid.Models.Tests.Parts.Trading;

@@ -1,7 +1,6 @@
 using ScenarioGrid.Models.Attacks;
 using ScenarioGrid.Models.Formulas.Routing;
 using ScenarioGrid.Models.Parts.Trading;
-using ScenarioGrid.Models.Tests.Kernel;
 using static ScenarioGrid.Models.Tests.Attacks.TwapManipulationTests;
 using LiquidityLadder = ScenarioGrid.Models.Formulas.Routing.LiquidityLadder;
 

@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Parts.Trading;
-using ScenarioGrid.Models.Tests.Kernel;
 using ScenarioGrid.Models.Tests.Venues;
 using static ScenarioGrid.Models.Tests.Parts.Trading.VenueParts;
 

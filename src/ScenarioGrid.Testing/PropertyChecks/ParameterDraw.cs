@@ -1,8 +1,7 @@
 using System.Collections.Concurrent;
-using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Tests.Properties;
+namespace ScenarioGrid.Testing.PropertyChecks;
 
 /// <summary>The generator of random parameter values that satisfy a kind's bounds and constraints.</summary>
 internal static class ParameterDraw

@@ -1,4 +1,6 @@
-namespace ScenarioGrid.Models.Tests.Kernel;
+using ScenarioGrid.Engine.Simulation;
+
+namespace ScenarioGrid.Testing;
 
 /// <summary>
 /// A conservation check for a component under test. In each tick, the change of its balance must equal its inflows
@@ -11,14 +13,24 @@ public sealed class BalanceChecker
     private readonly Lane[] _outflows;
     private readonly double[] _before;
 
+    /// <summary>Creates a check and records the current balances as the opening balances.</summary>
+    /// <param name="component">A component whose lanes a <see cref="Harness"/> has allocated.</param>
+    /// <param name="asset">The name of the asset in the component's <c>[Balance]</c> attributes.</param>
+    /// <param name="paths">The value of <see cref="Harness.Paths"/>.</param>
+    /// <exception cref="ArgumentException">The component has no balance of the asset.</exception>
     public BalanceChecker(Component component, string asset, int paths)
     {
-        var ports = BuiltInComponents.Catalog.Components.Values.Single(k => k.Type == component.GetType()).Ports;
+        ArgumentNullException.ThrowIfNull(component);
+        var ports = KindLookup.Find(component).Ports;
         _balances = LanesOf(p => p.BalanceAsset);
         _inflows = LanesOf(p => p.InflowAsset);
         _outflows = LanesOf(p => p.OutflowAsset);
         _before = new double[paths];
-        Assert.NotEmpty(_balances);
+        if (_balances.Length == 0)
+        {
+            throw new ArgumentException($"{component.GetType().Name} has no balance of '{asset}'.", nameof(asset));
+        }
+
         RecordBalances();
 
         Lane[] LanesOf(Func<PortInfo, string?> assetOf) =>
@@ -35,6 +47,7 @@ public sealed class BalanceChecker
     }
 
     /// <summary>Checks the tick that has just run, and records the opening balances of the next.</summary>
+    /// <exception cref="ComponentAssertionException">The asset is not conserved on some path.</exception>
     public void Check()
     {
         for (var path = 0; path < _before.Length; path++)
@@ -43,10 +56,14 @@ public sealed class BalanceChecker
             var inflow = Total(_inflows, path);
             var outflow = Total(_outflows, path);
             var residual = Math.Abs(now - _before[path] - (inflow - outflow));
-            var allowed = 1e-9 * (Math.Abs(inflow) + Math.Abs(outflow))
-                + 1e-12 * (Math.Abs(now) + Math.Abs(_before[path]));
-            Assert.True(residual <= allowed,
-                $"path {path}: balance went from {_before[path]:R} to {now:R}, inflow {inflow:R}, outflow {outflow:R}");
+            var allowed = ConservationCheck.FlowTolerance * (Math.Abs(inflow) + Math.Abs(outflow))
+                + ConservationCheck.BalanceTolerance * (Math.Abs(now) + Math.Abs(_before[path]));
+            if (double.IsNaN(residual) || residual > allowed)
+            {
+                throw new ComponentAssertionException(
+                    $"On path {path}, the balance changed from {_before[path]:R} to {now:R}, "
+                    + $"but the inflow was {inflow:R} and the outflow was {outflow:R}.");
+            }
         }
 
         RecordBalances();

@@ -1,6 +1,4 @@
-using ScenarioGrid.Kernel.Components;
-
-namespace ScenarioGrid.Tests.Properties;
+namespace ScenarioGrid.Testing.PropertyChecks;
 
 /// <summary>The property that a step does not allocate, measured after a warm-up run.</summary>
 internal sealed class StepAllocatesNothing : ComponentProperty
@@ -9,10 +7,10 @@ internal sealed class StepAllocatesNothing : ComponentProperty
 
     public override int Scenarios => 6;
 
-    public override string? Check(ComponentKind kind, int seed)
+    public override string? Check(TestSubject subject, int seed)
     {
         // The runtime may allocate occasionally on this thread, so the minimum over several runs is used.
-        var testCase = TrialCache.Get(kind, seed).Case;
+        var testCase = subject.GetTrial(seed).Case;
         var runs = Enumerable.Range(0, 4).Select(_ => Measure(testCase)).ToArray();
         var (bytes, first) = runs.Skip(1).MinBy(r => r.Bytes);
         return bytes == 0 ? null

@@ -1,8 +1,7 @@
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Tests.Properties;
+namespace ScenarioGrid.Testing.PropertyChecks;
 
 /// <summary>
 /// A run of one component that mimics the engine: the instance is bound once and started for each block, and its inputs

@@ -1,8 +1,7 @@
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.MarketData;
 using ScenarioGrid.Kernel.Units;
-using ScenarioGrid.Models.Formulas.Routing;
 
-namespace ScenarioGrid.Tests.Properties;
+namespace ScenarioGrid.Testing.PropertyChecks;
 
 /// <summary>
 /// The generator of a component's inputs on one path: a price, reserves that are consistent with it, and simple random
@@ -17,6 +16,7 @@ internal sealed class SignalGenerator
     /// <summary>Names of cumulative ports, whose values never decrease.</summary>
     private static readonly string[] Totals = ["stolen", "slashed", "badDebt", "griefBurn"];
 
+    private readonly PortRanges _ranges;
     private readonly Random _random;
     private readonly double _deviation;
     private readonly double _idle;
@@ -26,14 +26,17 @@ internal sealed class SignalGenerator
     private double _price;
     private double _reserve;
 
+    /// <param name="ranges">The valid range of each port.</param>
     /// <param name="random">Random numbers of this path.</param>
     /// <param name="seconds">Length of a tick.</param>
     /// <param name="calm">From 0 for a busy scenario to 1 for one with few flows and failures.</param>
     /// <param name="latency">Ticks until the result of an order can be read.</param>
     /// <param name="common">The initial price and base reserve of all paths, or null to draw them.</param>
     public SignalGenerator(
-        Random random, double seconds, double calm, int latency, (double Price, double Reserve)? common)
+        PortRanges ranges, Random random, double seconds, double calm, int latency,
+        (double Price, double Reserve)? common)
     {
+        _ranges = ranges;
         _random = random;
         _deviation = Math.Min((0.2 + 1.5 * random.NextDouble()) * Math.Sqrt(seconds / Tick.SecondsPerYear), 0.2);
         _idle = calm;
@@ -45,7 +48,8 @@ internal sealed class SignalGenerator
         Array.Fill(_premium, 1);
         for (var item = 1; item < MaxItems; item++)
         {
-            (_share[item], _premium[item]) = (LogUniform(0.03, 1), Math.Exp(0.01 * Normal()));
+            _share[item] = LogUniform(0.03, 1);
+            _premium[item] = Math.Exp(0.01 * Normal());
         }
     }
 
@@ -72,7 +76,7 @@ internal sealed class SignalGenerator
             LaneKind.Inbox => Flow(port, name),
             _ => Input(port, name, item, row, last),
         };
-        var (low, high) = PortRanges.Get(name, port);
+        var (low, high) = _ranges.Get(name, port);
         return Math.Clamp(value, low, high);
     }
 
@@ -84,8 +88,8 @@ internal sealed class SignalGenerator
         (_, "reserveQuote") => _reserve * _share[item] * _price * _premium[item],
         (_, "liquidityMoved") => Bernoulli(0.5) ? 1e12 : -1e12,
         (_, "curve") => _share[item] is > 0.1 and < 0.5 ? 1 : 0,
-        (_, "sellDepths") => Depth(item) * (LiquidityLadder.SellRoots[row] - 1),
-        (_, "buyDepths") => Depth(item) * _price * _premium[item] * (LiquidityLadder.BuyRoots[row] - 1),
+        (_, "sellDepths") => Depth(item) * (LadderPoints.SellRoots[row] - 1),
+        (_, "buyDepths") => Depth(item) * _price * _premium[item] * (LadderPoints.BuyRoots[row] - 1),
         (_, "fee") => double.IsNaN(last) ? 0.02 * _random.NextDouble() * _random.NextDouble() : last,
         _ when name.StartsWith("is", StringComparison.Ordinal) || name.Contains("Is", StringComparison.Ordinal) =>
             Flag(last),

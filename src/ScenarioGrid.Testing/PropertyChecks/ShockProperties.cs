@@ -1,6 +1,4 @@
-using ScenarioGrid.Kernel.Components;
-
-namespace ScenarioGrid.Tests.Properties;
+namespace ScenarioGrid.Testing.PropertyChecks;
 
 /// <summary>The properties that every shock must satisfy.</summary>
 internal static class ShockProperties
@@ -23,25 +21,26 @@ internal static class ShockProperties
     {
         var neutrals = GetStressInputs(kind, catalog).Select(d => d.Initial).Distinct().ToArray();
         return neutrals.Length == 1 ? null
-            : $"{kind.Name}: {kind.Shock!.StressInput} must have one neutral value, but has [{string.Join(", ", neutrals)}]";
+            : $"  the stress input {kind.Shock!.StressInput} must exist in the catalog and have one neutral value, "
+                + $"but has [{string.Join(", ", neutrals)}]";
     }
 
     private static string? ZeroIsNeutral(ComponentKind kind, ComponentCatalog catalog)
     {
         var neutral = GetStressInputs(kind, catalog).Select(d => d.Initial).FirstOrDefault(double.NaN);
         return FindViolation(kind, (shock, seconds, _) => shock.ValueAt(seconds, 0) is var value && value != neutral
-            ? FormattableString.Invariant($"At({seconds:R}, 0) is {value:R}, neutral is {neutral:R}") : null);
+            ? FormattableString.Invariant($"ValueAt({seconds:R}, 0) is {value:R}, neutral is {neutral:R}") : null);
     }
 
     private static string? IsFinite(ComponentKind kind, ComponentCatalog catalog) =>
         FindViolation(kind, (shock, seconds, severity) =>
         shock.ValueAt(seconds, severity) is var value && !double.IsFinite(value)
-            ? FormattableString.Invariant($"At({seconds:R}, {severity:R}) is {value}") : null);
+            ? FormattableString.Invariant($"ValueAt({seconds:R}, {severity:R}) is {value}") : null);
 
     private static string? IsDeterministic(ComponentKind kind, ComponentCatalog catalog) =>
         FindViolation(kind, (shock, seconds, severity) =>
         (shock.ValueAt(seconds, severity), shock.ValueAt(seconds, severity)) is var (one, two) && !one.Equals(two)
-            ? FormattableString.Invariant($"At({seconds:R}, {severity:R}) is {one:R}, then {two:R}") : null);
+            ? FormattableString.Invariant($"ValueAt({seconds:R}, {severity:R}) is {one:R}, then {two:R}") : null);
 
     private static string? AllocatesNothing(ComponentKind kind, ComponentCatalog catalog) =>
         FindViolation(kind, (shock, seconds, severity) =>
@@ -51,7 +50,7 @@ internal static class ShockProperties
         shock.ValueAt(seconds, severity);
         var bytes = GC.GetAllocatedBytesForCurrentThread() - before;
         return bytes == 0 ? null
-            : FormattableString.Invariant($"At({seconds:R}, {severity:R}) allocates {bytes} bytes");
+            : FormattableString.Invariant($"ValueAt({seconds:R}, {severity:R}) allocates {bytes} bytes");
     });
 
     private static string? EveryParameterMatters(ComponentKind kind, ComponentCatalog catalog)
@@ -65,7 +64,7 @@ internal static class ShockProperties
                     t => kind.CreateShock(values).ValueAt(t, 1) != kind.CreateShock(other).ValueAt(t, 1));
         })).Select(p => kind.Parameters[p].Name).ToArray();
         return unused.Length == 0 ? null
-            : $"{kind.Name}: nothing changes with {string.Join(", ", unused)} in {Scenarios} scenarios";
+            : $"  nothing changes with {string.Join(", ", unused)} in {Scenarios} scenarios";
     }
 
     private static string? FindViolation(ComponentKind kind, Func<Shock, double, double, string?> check)
@@ -81,7 +80,7 @@ internal static class ShockProperties
                 {
                     var parameters = kind.Parameters.Select((p, i) =>
                         FormattableString.Invariant($"{p.Name} = {values[i]:R}"));
-                    return $"{kind.Name}: {violation}\n  scenario {seed}: {string.Join(", ", parameters)}";
+                    return $"  {violation}\n  scenario {seed}: {string.Join(", ", parameters)}";
                 }
             }
         }

@@ -1,7 +1,6 @@
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Tests.Properties;
+namespace ScenarioGrid.Testing.PropertyChecks;
 
 /// <summary>A recording of a component's state, outputs and pushes after initialisation and every tick.</summary>
 internal sealed class Recording

@@ -1,6 +1,4 @@
-using ScenarioGrid.Kernel.Components;
-
-namespace ScenarioGrid.Tests.Properties;
+namespace ScenarioGrid.Testing.PropertyChecks;
 
 /// <summary>The property that every parameter affects the outputs in at least one scenario.</summary>
 internal sealed class EveryParameterMatters : ComponentProperty
@@ -14,12 +12,15 @@ internal sealed class EveryParameterMatters : ComponentProperty
 
     public override int Scenarios => 1;
 
-    public override string? Check(ComponentKind kind, int seed)
+    public override string? Check(TestSubject subject, int seed)
     {
+        var kind = subject.Kind;
+
         // One scenario with a difference is enough, so the slow scenarios are tried last.
-        var attempts = Enumerable.Range(seed * 1000, Attempts).OrderBy(n => PropertyCase.UsesExtraTickLength(kind, n))
-            .Select(n =>
-            new Trial(() => PropertyCase.Draw(kind, n, Ticks, Paths, LongestTick))).ToArray();
+        var attempts = Enumerable.Range(seed * 1000, Attempts)
+            .OrderBy(number => PropertyCase.UsesExtraTickLength(kind, number))
+            .Select(number => new Trial(() => PropertyCase.Draw(subject, number, Ticks, Paths, LongestTick)))
+            .ToArray();
         var unused = Enumerable.Range(0, kind.Parameters.Count).SelectMany(p => DescribeIfUnused(kind, p, attempts))
             .ToArray();
         return unused.Length == 0 ? null

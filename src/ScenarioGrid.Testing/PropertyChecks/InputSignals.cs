@@ -1,6 +1,4 @@
-using ScenarioGrid.Kernel.Components;
-
-namespace ScenarioGrid.Tests.Properties;
+namespace ScenarioGrid.Testing.PropertyChecks;
 
 /// <summary>
 /// Plausible random values on each path for a component's inputs, inboxes, stress inputs and risk factors.
@@ -25,15 +23,16 @@ internal sealed class InputSignals
     }
 
     /// <summary>Generates signals for the given numbers of paths and ticks.</summary>
-    /// <param name="kind">The kind whose ports are fed.</param>
+    /// <param name="subject">The kind whose ports are fed.</param>
     /// <param name="listCounts">The number of lanes of each port.</param>
     /// <param name="seed">Seed of the whole scenario.</param>
     /// <param name="ticks">Ticks of the scenario.</param>
     /// <param name="seconds">Length of a tick.</param>
     /// <param name="paths">Paths of the scenario.</param>
     public static InputSignals Draw(
-        ComponentKind kind, int[] listCounts, int seed, int ticks, double seconds, int paths)
+        TestSubject subject, int[] listCounts, int seed, int ticks, double seconds, int paths)
     {
+        var kind = subject.Kind;
         var random = new Random(seed);
         var slots = kind.Ports.Where(p => p.Route is not null).Select(p => GetSlotPath(p)).Distinct()
             .ToDictionary(s => s, _ => random.Next(10) < 7, StringComparer.Ordinal);
@@ -50,7 +49,7 @@ internal sealed class InputSignals
         for (var path = 0; path < paths; path++)
         {
             var pathRandom = new Random(unchecked(seed * 7919 + path));
-            var generator = new SignalGenerator(pathRandom, seconds, calm, latency, common);
+            var generator = new SignalGenerator(subject.Ranges, pathRandom, seconds, calm, latency, common);
             for (var tick = 0; tick < ticks; tick++)
             {
                 generator.Advance();

@@ -1,8 +1,19 @@
 using System.Reflection;
+using ScenarioGrid.Kernel.Numerics;
 
-namespace ScenarioGrid.Models.Tests.Kernel;
+namespace ScenarioGrid.Testing;
 
 /// <summary>Runs one component in isolation. The harness allocates its lanes, and the test sets its inputs.</summary>
+/// <remarks>
+/// Call <see cref="Start"/> once and then <see cref="Step"/>, and read the results from the component's lanes. Unlike
+/// the engine, the harness does not clear inboxes or draw risk factors. They keep the values that the test sets.
+/// </remarks>
+/// <example>
+/// <code>
+/// new Harness(vault, seconds: 60).Set(vault.Price, 2000).Start().Step(ticks: 10);
+/// Assert.Equal(0, vault.BadDebt.Span[0]);
+/// </code>
+/// </example>
 public sealed class Harness
 {
     private readonly Component _component;
@@ -13,6 +24,7 @@ public sealed class Harness
     private readonly int _count;
     private readonly int _firstPath;
 
+    /// <summary>Allocates the lanes of a component.</summary>
     /// <param name="component">The component under test.</param>
     /// <param name="paths">Number of paths. It is rounded up to whole vectors.</param>
     /// <param name="seconds">Length of a tick.</param>
@@ -24,6 +36,7 @@ public sealed class Harness
         Component component, int paths = 8, double seconds = 12, int count = 1_000_000, ulong seed = 1, int lists = 2,
         int firstPath = 0)
     {
+        ArgumentNullException.ThrowIfNull(component);
         _component = component;
         _seconds = seconds;
         _count = count;
@@ -34,25 +47,31 @@ public sealed class Harness
         foreach (var (lane, isListItem) in GetLanes(component, lists))
         {
             lane.Attach(Paths);
-            _lanes.AddRange(isListItem ? [] : [lane]);
+            if (!isListItem)
+            {
+                _lanes.Add(lane);
+            }
         }
     }
 
+    /// <summary>Number of paths, rounded up to whole vectors.</summary>
     public int Paths { get; }
 
     /// <summary>Number of ticks run so far.</summary>
     public int Ticks { get; private set; }
 
+    /// <summary>The context of the next tick.</summary>
     public Tick Tick => new(Ticks, _count, _seconds, _firstPath, Paths, _key, _sharedKey);
 
     /// <summary>Sets an input, inbox, stress input or factor on all paths.</summary>
     /// <remarks>If several parts read the same port, all their inputs are set.</remarks>
     public Harness Set(Lane lane, double value)
     {
-        foreach (var same in _lanes.Contains(lane) && lane.Kind == LaneKind.Input
-            ? _lanes.Where(l => l.Kind == LaneKind.Input && l.Route == lane.Route) : [lane])
+        var isInput = lane.Kind == LaneKind.Input && _lanes.Contains(lane);
+        var targets = isInput ? _lanes.Where(l => l.Kind == LaneKind.Input && l.Route == lane.Route) : [lane];
+        foreach (var target in targets)
         {
-            same.AllRows.Fill(value);
+            target.AllRows.Fill(value);
         }
 
         return this;
@@ -61,12 +80,21 @@ public sealed class Harness
     /// <summary>Connects the component to another one, as if a campaign had named that one in the slot.</summary>
     public Harness Connect(string slot, Component other)
     {
-        var kind = BuiltInComponents.Catalog.Components.Values.Single(k => k.Type == other.GetType());
+        var kind = KindLookup.Find(other);
         foreach (var lane in _lanes.Where(l => l.Route?[..l.Route.LastIndexOf('.')] == slot))
         {
-            var port = (Lane)kind.FindPort(lane.Route![(slot.Length + 1)..])!.Read(other);
-            var (to, from) = lane.Kind == LaneKind.Push ? (port, lane) : (lane, port);
-            to.Attach(from);
+            var name = lane.Route![(slot.Length + 1)..];
+            var portInfo = kind.FindPort(name)
+                ?? throw new ArgumentException($"{kind.Name} has no port '{name}'.", nameof(other));
+            var port = (Lane)portInfo.Read(other);
+            if (lane.Kind == LaneKind.Push)
+            {
+                port.Attach(lane);
+            }
+            else
+            {
+                lane.Attach(port);
+            }
         }
 
         return this;
@@ -79,6 +107,7 @@ public sealed class Harness
         return this;
     }
 
+    /// <summary>Initialises the component. Set the inputs that its initial state depends on first.</summary>
     public Harness Start()
     {
         _component.Start(Tick);

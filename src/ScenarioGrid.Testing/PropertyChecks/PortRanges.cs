@@ -1,22 +1,19 @@
-using ScenarioGrid.Kernel.Components;
-using ScenarioGrid.Models;
-
-namespace ScenarioGrid.Tests.Properties;
+namespace ScenarioGrid.Testing.PropertyChecks;
 
 /// <summary>The valid ranges of inputs, derived from the bounds of outputs with the same name.</summary>
-internal static class PortRanges
+internal sealed class PortRanges(ComponentCatalog catalog)
 {
-    private static readonly ILookup<string, PortInfo> Outputs = BuiltInComponents.Catalog.Components.Values
+    private readonly ILookup<string, PortInfo> _outputs = catalog.Components.Values
         .SelectMany(k => k.Ports).Where(p => p.Kind == LaneKind.Output).ToLookup(p => p.Name, StringComparer.Ordinal);
 
     /// <summary>Returns the lowest and highest valid value of a port that is fed externally.</summary>
-    public static (double Low, double High) Get(string name, PortInfo port)
+    public (double Low, double High) Get(string name, PortInfo port)
     {
         var low = port.Low;
         var high = port.High;
         if (port.Kind == LaneKind.Input)
         {
-            foreach (var output in Outputs[name].Where(o => o.Unit.IsCompatibleWith(port.Unit)))
+            foreach (var output in _outputs[name].Where(o => o.Unit.IsCompatibleWith(port.Unit)))
             {
                 low = Math.Max(low, output.Low);
                 high = Math.Min(high, output.High);

@@ -1,8 +1,7 @@
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Numerics;
 
-namespace ScenarioGrid.Tests.Properties;
+namespace ScenarioGrid.Testing.PropertyChecks;
 
 /// <summary>One random test scenario for a kind: its parameter values, tick settings and input signals.</summary>
 internal sealed record PropertyCase(
@@ -17,13 +16,14 @@ internal sealed record PropertyCase(
     private static readonly double[] TickLengths = [1, 12, 60, 600, 3600];
 
     /// <summary>Generates the scenario with the given number.</summary>
-    /// <param name="kind">Kind under test.</param>
+    /// <param name="subject">Kind under test.</param>
     /// <param name="seed">Number of the scenario.</param>
     /// <param name="ticks">Number of ticks, which is reduced if the ticks are long.</param>
     /// <param name="paths">Paths, a multiple of <see cref="Vec.MaxWidth"/>.</param>
     /// <param name="longest">An extra tick length that is exempt from the time limit, for slow effects.</param>
-    public static PropertyCase Draw(ComponentKind kind, int seed, int ticks, int paths, double longest = 60)
+    public static PropertyCase Draw(TestSubject subject, int seed, int ticks, int paths, double longest = 60)
     {
+        var kind = subject.Kind;
         var caseSeed = ComputeSeed(kind.Name, seed);
         var random = new Random(caseSeed);
         var length = random.Next(TickLengths.Length + 1);
@@ -31,14 +31,15 @@ internal sealed record PropertyCase(
         ticks = seconds == longest ? ticks : Math.Min(ticks, Math.Max(MinTicks, (int)(MaxSeconds / seconds)));
         var lists = kind.Slots.Where(s => s.IsList).ToDictionary(s => s.Name, _ => 1 + random.Next(4));
         int[] counts = [.. kind.Ports.Select(p => p.IsList ? lists[p.Route!.Slots[0]] : 1)];
-        return new PropertyCase(kind, seed, ParameterDraw.Values(kind, random),
-            Math.Floor(random.NextDouble() * ticks / 2) * seconds,
-            seconds, ticks, paths, counts, InputSignals.Draw(kind, counts, caseSeed, ticks, seconds, paths));
+        var values = ParameterDraw.Values(kind, random);
+        var onset = Math.Floor(random.NextDouble() * ticks / 2) * seconds;
+        var inputs = InputSignals.Draw(subject, counts, caseSeed, ticks, seconds, paths);
+        return new PropertyCase(kind, seed, values, onset, seconds, ticks, paths, counts, inputs);
     }
 
     /// <summary>Generates a scenario of the standard size, with a number of ticks that depends on the seed.</summary>
-    public static PropertyCase DrawStandard(ComponentKind kind, int seed, int paths = 32) =>
-        Draw(kind, seed, 40 + seed * 37 % 121, paths);
+    public static PropertyCase DrawStandard(TestSubject subject, int seed, int paths = 32) =>
+        Draw(subject, seed, 40 + seed * 37 % 121, paths);
 
     /// <summary>
     /// Returns true if a scenario uses the extra tick length, which can make it a hundred times slower.

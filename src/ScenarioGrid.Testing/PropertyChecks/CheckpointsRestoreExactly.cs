@@ -1,0 +1,18 @@
+namespace ScenarioGrid.Testing.PropertyChecks;
+
+/// <summary>
+/// The property that lanes hold all state, so a run restored into a new instance at any tick continues identically.
+/// </summary>
+internal sealed class CheckpointsRestoreExactly : ComponentProperty
+{
+    public override string Name => "checkpoints restore exactly";
+
+    public override string? Check(TestSubject subject, int seed)
+    {
+        var trial = subject.GetTrial(seed);
+        var testCase = trial.Case;
+        var at = 1 + testCase.Random(1).Next(testCase.Ticks - 1);
+        return DescribeDivergence(testCase, $"without and with a checkpoint before tick {at}",
+            trial.Recording.FindDifference(new PropertyRun(testCase, testCase.Paths) { RestoreAt = at }.Record()));
+    }
+}
