@@ -7,25 +7,24 @@ using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Conventions.Tests;
 
-/// <summary>A component is one model file and one test file: the guide shows those of one, and a campaign that uses
-/// it.</summary>
+/// <summary>The guide to adding a component shows real code and a campaign that runs.</summary>
 public partial class AddingAComponentTests
 {
     private const string Page = "docs/adding-a-component.md";
 
     [Fact]
-    public void The_code_of_the_guide_is_that_of_the_files_it_names()
+    public void The_listings_match_the_files_that_they_name()
     {
-        var shown = Shown().Matches(Repository.Read(Page));
-        Assert.Equal(2, shown.Count);
-        Assert.All(shown, m => Assert.Contains(
+        var listings = Listing().Matches(Repository.Read(Page));
+        Assert.Equal(2, listings.Count);
+        Assert.All(listings, m => Assert.Contains(
             m.Groups[2].Value, Repository.Read(m.Groups[1].Value), StringComparison.Ordinal));
-        Assert.Equal(shown[0].Groups[2].Value, Repository.Read(shown[0].Groups[1].Value));
+        Assert.Equal(listings[0].Groups[2].Value, Repository.Read(listings[0].Groups[1].Value));
     }
 
     [Fact]
-    public void Nothing_but_its_two_files_speaks_of_the_component() => Assert.Equal(
-        Shown().Matches(Repository.Read(Page)).Select(m => m.Groups[1].Value),
+    public void Only_the_model_file_and_its_test_file_refer_to_the_component() => Assert.Equal(
+        Listing().Matches(Repository.Read(Page)).Select(m => m.Groups[1].Value),
         Repository.Sources().Where(f => Repository.Read(f).Contains("LiquidityNetworkBridge", StringComparison.Ordinal)
             && !f.EndsWith($"{nameof(AddingAComponentTests)}.cs", StringComparison.Ordinal)));
 
@@ -62,7 +61,7 @@ public partial class AddingAComponentTests
     [GeneratedRegex(@"^```yaml\n(.*?)^```$", RegexOptions.Multiline | RegexOptions.Singleline)]
     private static partial Regex Campaign();
 
-    /// <summary>A file by its name, and what is shown of it.</summary>
+    /// <summary>Matches the path of a file and the listing that follows it.</summary>
     [GeneratedRegex(@"^`([\w./]+\.cs)`.*?^```csharp\n(.*?)^```$", RegexOptions.Multiline | RegexOptions.Singleline)]
-    private static partial Regex Shown();
+    private static partial Regex Listing();
 }

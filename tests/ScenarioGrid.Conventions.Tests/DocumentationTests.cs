@@ -6,53 +6,56 @@ using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Conventions.Tests;
 
-/// <summary>What explain, schema and the catalog page show is written at the class, so it must be there.</summary>
+/// <summary>The XML comments that explain, the schema and the reference pages print are complete.</summary>
 public class DocumentationTests
 {
-    private static readonly Dictionary<string, XElement> Members = XDocument
-        .Load(Path.ChangeExtension(BuiltInComponents.Assembly.Location, ".xml"))
-        .Descendants("member").ToDictionary(m => m.Attribute("name")!.Value, StringComparer.Ordinal);
+    private static readonly Dictionary<string, XElement> Members =
+        new[] { typeof(Component).Assembly, BuiltInComponents.Assembly }
+            .SelectMany(
+                assembly => XDocument.Load(Path.ChangeExtension(assembly.Location, ".xml")).Descendants("member"))
+            .DistinctBy(m => m.Attribute("name")!.Value)
+            .ToDictionary(m => m.Attribute("name")!.Value, StringComparer.Ordinal);
 
     private static IEnumerable<ComponentKind> Kinds =>
         BuiltInComponents.Catalog.Components.Values.Concat(BuiltInComponents.Catalog.Shocks.Values);
 
     [Fact]
-    public void Every_kind_says_what_it_is_with_equations_and_source()
+    public void Every_kind_has_a_summary_equations_and_a_source()
     {
-        var broken = Kinds.SelectMany(k => Broken(k).Select(f => $"{k.Type.FullName}: {f}"));
-        Faults.None(broken);
+        var omissions = Kinds.SelectMany(k => FindOmissions(k).Select(f => $"{k.Type.FullName}: {f}"));
+        Violations.AssertNone(omissions);
     }
 
     [Fact]
-    public void Every_parameter_has_a_summary() => Faults.None(Kinds
+    public void Every_parameter_has_a_summary() => Violations.AssertNone(Kinds
         .SelectMany(k => k.Parameters.Select(p => p.Property))
-        .Select(p => $"P:{IdOf(p.DeclaringType!)}.{p.Name}").Where(id => Summary(id).Length == 0));
+        .Select(p => $"P:{GetId(p.DeclaringType!)}.{p.Name}").Where(id => Summary(id).Length == 0));
 
     [Fact]
-    public void No_parameter_uses_zero_for_no_limit() => Faults.None(Kinds
+    public void No_parameter_uses_zero_for_no_limit() => Violations.AssertNone(Kinds
         .SelectMany(k => k.Parameters.Select(p => p.Property))
-        .Select(p => $"P:{IdOf(p.DeclaringType!)}.{p.Name}")
+        .Select(p => $"P:{GetId(p.DeclaringType!)}.{p.Name}")
         .Where(id => Regex.IsMatch(Summary(id), @"\b0\s+(is|means)\s+(no\s+(limit|cap)|never|unlimited)")));
 
     [Fact]
-    public void Every_parameter_that_accepts_none_documents_it() => Faults.None(Kinds
+    public void Every_parameter_that_accepts_none_documents_it() => Violations.AssertNone(Kinds
         .SelectMany(k => k.Parameters.Where(p => p.AllowsNone).Select(p => p.Property))
-        .Select(p => $"P:{IdOf(p.DeclaringType!)}.{p.Name}")
+        .Select(p => $"P:{GetId(p.DeclaringType!)}.{p.Name}")
         .Where(id => !Summary(id).Contains(Quantity.NoneText, StringComparison.Ordinal)));
 
     [Fact]
-    public void Every_lane_has_a_summary() => Faults.None(Kinds
+    public void Every_lane_has_a_summary() => Violations.AssertNone(Kinds
         .SelectMany(k => k.Ports.Select(p => p.Property))
-        .Select(p => $"P:{IdOf(p.DeclaringType!)}.{p.Name}").Where(id => Summary(id).Length == 0));
+        .Select(p => $"P:{GetId(p.DeclaringType!)}.{p.Name}").Where(id => Summary(id).Length == 0));
 
     [Fact]
-    public void Every_choice_has_a_summary() => Faults.None(Kinds
+    public void Every_choice_has_a_summary() => Violations.AssertNone(Kinds
         .SelectMany(k => k.Parameters.Select(p => p.Property.PropertyType)).Where(t => t.IsEnum).Distinct()
-        .SelectMany(t => Enum.GetNames(t).Select(n => $"F:{IdOf(t)}.{n}")).Where(id => Summary(id).Length == 0));
+        .SelectMany(t => Enum.GetNames(t).Select(n => $"F:{GetId(t)}.{n}")).Where(id => Summary(id).Length == 0));
 
-    private static IEnumerable<string> Broken(ComponentKind kind)
+    private static IEnumerable<string> FindOmissions(ComponentKind kind)
     {
-        var id = $"T:{IdOf(kind.Type)}";
+        var id = $"T:{GetId(kind.Type)}";
         if (Summary(id).Length == 0)
         {
             yield return "no summary";
@@ -70,7 +73,7 @@ public class DocumentationTests
         }
     }
 
-    private static string IdOf(Type type) =>
+    private static string GetId(Type type) =>
         (type.IsGenericType ? type.GetGenericTypeDefinition() : type).FullName!.Replace('+', '.');
 
     private static string Summary(string id) => Members.GetValueOrDefault(id)?.Element("summary")?.Value.Trim() ?? "";

@@ -4,7 +4,7 @@ using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Conventions.Tests;
 
-/// <summary>Examples are read like any campaign file, so none can drift from the program.</summary>
+/// <summary>The examples are valid campaign files for the current version.</summary>
 public class ExampleTests
 {
     private const string Modeline = "# yaml-language-server: $schema=";
@@ -12,18 +12,18 @@ public class ExampleTests
     [Fact]
     public void Every_example_is_a_valid_campaign()
     {
-        var broken = Repository.Files("examples", ".yaml").SelectMany(file =>
+        var errors = Repository.Files("examples", ".yaml").SelectMany(file =>
         {
             var problems = new DiagnosticBag();
             var bytes = File.ReadAllBytes(Path.Combine(Repository.Root, file));
             CampaignFile.Read(file, bytes, BuiltInComponents.Catalog, problems);
             return problems.Sorted().Select(p => p.ToString());
         });
-        Faults.None(broken);
+        Violations.AssertNone(errors);
     }
 
     [Fact]
     public void Every_example_begins_with_its_schema() =>
-        Faults.None(Repository.Files("examples", ".yaml")
+        Violations.AssertNone(Repository.Files("examples", ".yaml")
             .Where(f => !Repository.Lines(f)[0].StartsWith(Modeline, StringComparison.Ordinal)));
 }

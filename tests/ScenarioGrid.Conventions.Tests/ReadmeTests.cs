@@ -4,11 +4,11 @@ using ScenarioGrid.Cli;
 
 namespace ScenarioGrid.Conventions.Tests;
 
-/// <summary>Every command in the README and the documents can be typed: its verb, its options and its files
+/// <summary>The commands shown in the README and the documentation use only subcommands, options and files that
 /// exist.</summary>
 public partial class ReadmeTests
 {
-    private static readonly string[] DotnetVerbs =
+    private static readonly string[] DotnetSubcommands =
         ["build", "test", "run", "restore", "publish", "format", "pack", "tool"];
 
     private static readonly string[] Suffixes = [".yaml", ".csproj", ".sln", ".cs", ".md", ".txt", ".sh"];
@@ -19,31 +19,32 @@ public partial class ReadmeTests
             "README.md is missing at the root: it is the first file that people open");
 
     [Fact]
-    public void Every_command_names_existing_verbs_and_files()
+    public void Every_command_names_existing_subcommands_and_files()
     {
         var files = Repository.Files("docs", ".md").Append("README.md").ToList();
         Assert.True(files.Count > 10);
-        Faults.None(files.SelectMany(file => Commands(Repository.Lines(file))
-            .SelectMany(c => Told(c).Select(f => $"{file}: {c}: {f}"))));
+        Violations.AssertNone(files.SelectMany(file => FindCommands(Repository.Lines(file))
+            .SelectMany(c => FindErrors(c).Select(f => $"{file}: {c}: {f}"))));
     }
 
     [Theory]
-    [InlineData("scenariogrid vanish examples/oracle-window.yaml", "no verb 'vanish'")]
+    [InlineData("scenariogrid vanish examples/oracle-window.yaml", "no subcommand 'vanish'")]
     [InlineData("./scenariogrid run examples/no-such-file.yaml", "no file 'examples/no-such-file.yaml'")]
     [InlineData("scenariogrid list --runes x", "Unrecognized command or argument '--runes'.")]
-    [InlineData("dotnet dance", "no dotnet verb 'dance'")]
+    [InlineData("dotnet dance", "no dotnet subcommand 'dance'")]
     [InlineData("dotnet test tests/No.Such.Tests", "no file 'tests/No.Such.Tests'")]
-    public void A_wrong_command_is_told(string command, string fault) => Assert.Equal([fault], Told(command));
+    public void An_invalid_command_is_reported(string command, string error) =>
+        Assert.Equal([error], FindErrors(command));
 
     [Theory]
     [InlineData("scenariogrid --help")]
     [InlineData("scenariogrid run --help")]
     [InlineData("dotnet build ScenarioGrid.sln -c Release")]
     [InlineData("dotnet run --project src/ScenarioGrid.Cli -- validate tests/corpus/bad/B09-unknown-key.yaml")]
-    public void A_right_command_is_not(string command) => Assert.Empty(Told(command));
+    public void A_valid_command_is_accepted(string command) => Assert.Empty(FindErrors(command));
 
-    /// <summary>Lines of fenced blocks that start a program of ours, without the prompt.</summary>
-    private static IEnumerable<string> Commands(IEnumerable<string> lines)
+    /// <summary>Returns the dotnet and scenariogrid commands in the code blocks, without the prompt.</summary>
+    private static IEnumerable<string> FindCommands(IEnumerable<string> lines)
     {
         var isFenced = false;
         foreach (var line in lines)
@@ -58,26 +59,27 @@ public partial class ReadmeTests
         }
     }
 
-    private static IEnumerable<string> Told(string command)
+    private static IEnumerable<string> FindErrors(string command)
     {
         var words = Word().Matches(command).Select(w => w.Value).TakeWhile(w => w[0] != '>' && w != "|").ToArray();
         var separator = Array.IndexOf(words, "--");
-        var ours = words[0] != "dotnet" ? words[1..] : separator >= 0 ? words[(separator + 1)..] : [];
-        var verb = ours.FirstOrDefault(w => !w.StartsWith('-'));
-        if (words[0] == "dotnet" && words.Length > 1 && !words[1].StartsWith('-') && !DotnetVerbs.Contains(words[1]))
+        var arguments = words[0] != "dotnet" ? words[1..] : separator >= 0 ? words[(separator + 1)..] : [];
+        var subcommand = arguments.FirstOrDefault(w => !w.StartsWith('-'));
+        if (words[0] == "dotnet" && words.Length > 1 && !words[1].StartsWith('-') && !DotnetSubcommands.Contains(
+            words[1]))
         {
-            yield return $"no dotnet verb '{words[1]}'";
+            yield return $"no dotnet subcommand '{words[1]}'";
         }
 
-        if (verb is not null && !CommandList.All().Any(c => c.Name == verb))
+        if (subcommand is not null && !CommandList.All().Any(c => c.Name == subcommand))
         {
-            yield return $"no verb '{verb}'";
+            yield return $"no subcommand '{subcommand}'";
         }
-        else if (ours.Length > 0)
+        else if (arguments.Length > 0)
         {
             var root = new RootCommand();
             CommandList.All().ToList().ForEach(root.Subcommands.Add);
-            foreach (var error in root.Parse(ours).Errors.Take(1))
+            foreach (var error in root.Parse(arguments).Errors.Take(1))
             {
                 yield return error.Message;
             }
@@ -89,11 +91,11 @@ public partial class ReadmeTests
         }
     }
 
-    /// <summary>What a shell takes for one word, where nothing is quoted.</summary>
+    /// <summary>Matches one unquoted shell argument.</summary>
     [GeneratedRegex(@"(?:\\.|[^ ])+")]
     private static partial Regex Word();
 
-    /// <summary>Run folders are made by the commands themselves, so they need not be there.</summary>
+    /// <summary>Returns true for a path that must exist. Run folders are created by the commands.</summary>
     private static bool IsFile(string word) => !word.StartsWith('-')
         && !word.StartsWith("runs", StringComparison.Ordinal)
         && !word.Contains("://", StringComparison.Ordinal)

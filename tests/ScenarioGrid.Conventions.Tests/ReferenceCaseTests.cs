@@ -10,30 +10,36 @@ namespace ScenarioGrid.Conventions.Tests;
 public partial class ReferenceCaseTests
 {
     private const string Models = "src/ScenarioGrid.Models";
+    private const string Numerics = "src/ScenarioGrid.Kernel/Numerics";
     private const string Tests = "tests/ScenarioGrid.Models.Tests";
     private const string Oracles = Tests + "/References/";
 
     /// <summary>The engine code that prepares every scenario, such as the correlations of its markets.</summary>
-    private const string Engine = "src/ScenarioGrid/Scenarios/ScenarioPlan.cs";
+    private const string Engine = "src/ScenarioGrid.Engine/Simulation/ScenarioPlan.cs";
+
+    /// <summary>The types that oracles use for their own arithmetic. Calling them is not a comparison.</summary>
+    private static readonly string[] BasicNumerics =
+        ["ComplexNumber", "Counts", "Gaussian", "LaneMath", "Philox", "Trigonometry", "Vec"];
 
     private static readonly ReferenceCase[] Rows =
         [.. ReferenceCase.Parse(Repository.Files($"{Models}/References", ".txt").SelectMany(Repository.Lines))];
 
-    private static readonly SourceFile[] Product = [.. Repository.Files(Models, ".cs").Select(SourceFile.Read)];
+    private static readonly SourceFile[] Product =
+        [.. Repository.Files(Models, ".cs").Concat(Repository.Files(Numerics, ".cs")).Select(SourceFile.Read)];
 
     private static readonly SourceFile[] TestFiles = [.. Repository.Files(Tests, ".cs").Select(SourceFile.Read)];
 
     [Fact]
-    public void Every_reference_case_is_held_by_a_test()
+    public void Every_reference_case_is_checked_by_a_test()
     {
         Assert.NotEmpty(Rows);
-        Faults.None(Rows.Where(row => !Checking(row).Any()).Select(row => row.Id));
+        Violations.AssertNone(Rows.Where(row => !FindCheckingTests(row).Any()).Select(row => row.Id));
     }
 
     [Fact]
-    public void Every_listed_case_is_reproduced_by_its_kinds() => Faults.None(
+    public void Every_listed_case_is_reproduced_by_its_kinds() => Violations.AssertNone(
         from listing in Rows.SelectMany(row => row.Kinds, (row, kind) => (Row: row, Kind: kind)).GroupBy(l => l.Kind)
-        let code = CodeOf(listing.Key)
+        let code = FindCode(listing.Key)
         from row in listing.Select(l => l.Row)
         where !IsReproduced(row, code)
         select $"{row.Id}: {listing.Key} does not reproduce it by '{row.ComputedBy}'");
@@ -43,22 +49,23 @@ public partial class ReferenceCaseTests
     [InlineData("Q6", "service-pool", "oracle Erlang.WaitQuantile")]
     [InlineData("Q1", "service-pool", "Erlang.MeanWait")]
     public void A_case_that_its_kind_does_not_reproduce_is_detected(string id, string kind, string computedBy) =>
-        Assert.False(IsReproduced(Rows.Single(row => row.Id == id) with { ComputedBy = computedBy }, CodeOf(kind)));
+        Assert.False(IsReproduced(Rows.Single(row => row.Id == id) with { ComputedBy = computedBy }, FindCode(kind)));
 
     [Fact]
     public void Every_test_oracle_is_compared_with_product_code()
     {
         var oracles = TestFiles.Where(file => file.IsInOracleFolder && !file.IsTest).ToArray();
-        var formulas = Product.Where(file => !file.Path.Contains("/Kernel/", StringComparison.Ordinal))
-            .Select(file => file.Name).Except(oracles.Select(oracle => oracle.Name)).ToArray();
+        var formulas = Product.Select(file => file.Name).Except(BasicNumerics)
+            .Except(oracles.Select(oracle => oracle.Name)).ToArray();
         var comparing = TestFiles.Where(file => !file.IsInOracleFolder || (file.IsTest && formulas.Any(file.Calls)));
-        Faults.None(oracles.Except(Reach(comparing, oracles)).Select(file => $"{file.Path}: connect or delete it"));
+        Violations.AssertNone(
+            oracles.Except(Reach(comparing, oracles)).Select(file => $"{file.Path}: connect or delete it"));
     }
 
     private static bool IsReproduced(ReferenceCase row, HashSet<SourceFile> code)
     {
         var names = row.ComputedBy.Split(' ')[^1].Split('.');
-        if (!Checking(row).Any(test => names.All(test.Words.Contains)))
+        if (!FindCheckingTests(row).Any(test => names.All(test.Words.Contains)))
         {
             return false;
         }
@@ -76,15 +83,15 @@ public partial class ReferenceCaseTests
             && comparisons.Any(test => code.Any(file => test.Name.StartsWith(file.Name, StringComparison.Ordinal)));
     }
 
-    private static IEnumerable<SourceFile> Checking(ReferenceCase row) =>
+    private static IEnumerable<SourceFile> FindCheckingTests(ReferenceCase row) =>
         TestFiles.Where(file => file.Text.Contains($"\"{row.Id}\"", StringComparison.Ordinal));
 
-    private static HashSet<SourceFile> CodeOf(string kindName)
+    private static HashSet<SourceFile> FindCode(string kindName)
     {
         var kind = BuiltInComponents.Catalog.Components[kindName];
         var own = Product.Single(file => file.Path == $"{Models}/{kind.Family}/{kind.Type.Name}.cs");
         var engine = SourceFile.Read(Engine);
-        var shared = Product.Where(file => file.Path.Split('/')[2] is "Parts" or "Formulas");
+        var shared = Product.Where(file => file.Path.Split('/')[2] is "Parts" or "Formulas" or "Numerics");
         var bases = Product.Where(file => file.Name == kind.Type.BaseType!.Name);
         return Reach([own, engine, .. bases], [.. shared]);
     }
@@ -128,7 +135,7 @@ public partial class ReferenceCaseTests
             Path = path;
             Name = System.IO.Path.GetFileName(path).Split('.')[0];
             Text = Repository.Read(path);
-            _code = SourceText.Bare(Text);
+            _code = SourceText.RemoveCommentsAndLiterals(Text);
             Words = [.. Word().Matches(_code).Select(match => match.Value)];
             WordsOutsideChecks = [.. Word().Matches(Check().Replace(_code, "")).Select(match => match.Value)];
             UsedTypes = [.. TypeUse().Matches(_code).Select(match => match.Value)];

@@ -1,27 +1,29 @@
 namespace ScenarioGrid.Conventions.Tests;
 
-/// <summary>The files of the repository, as they lie on disk.</summary>
+/// <summary>Read access to the files of the repository.</summary>
 internal static class Repository
 {
-    private static readonly string[] Made =
+    private static readonly string[] OutputFolders =
         ["bin", "obj", "runs", "artifacts", "TestResults", "BenchmarkDotNet.Artifacts"];
 
-    /// <summary>The folder of the solution.</summary>
+    private static readonly string[] SourceFolders = ["src", "tests", "bench", "analyzers", "samples"];
+
+    /// <summary>The folder that contains the solution.</summary>
     public static string Root { get; } = FindRoot();
 
-    /// <summary>Files under a folder with an ending, as paths from the root with slashes, sorted.</summary>
-    public static IReadOnlyList<string> Files(string folder, string ending)
+    /// <summary>Returns the files below a folder that have a suffix, as sorted paths relative to the root.</summary>
+    public static IReadOnlyList<string> Files(string folder, string suffix)
     {
         var start = Path.Combine(Root, folder);
         return Directory.Exists(start)
-            ? [.. Walk(start).Where(f => f.EndsWith(ending, StringComparison.Ordinal))
+            ? [.. Walk(start).Where(f => f.EndsWith(suffix, StringComparison.Ordinal))
                 .Select(f => Path.GetRelativePath(Root, f).Replace('\\', '/')).Order(StringComparer.Ordinal)]
             : [];
     }
 
-    /// <summary>Every C# file that people write.</summary>
+    /// <summary>Returns every hand-written C# file.</summary>
     public static IReadOnlyList<string> Sources() =>
-        [.. Files("src", ".cs"), .. Files("tests", ".cs"), .. Files("bench", ".cs")];
+        [.. SourceFolders.SelectMany(folder => Files(folder, ".cs"))];
 
     public static string Read(string path) => File.ReadAllText(Path.Combine(Root, path));
 
@@ -31,7 +33,8 @@ internal static class Repository
 
     private static IEnumerable<string> Walk(string folder) => Directory.EnumerateFiles(folder)
         .Concat(Directory.EnumerateDirectories(folder)
-            .Where(d => !Made.Contains(Path.GetFileName(d)) && !Path.GetFileName(d).StartsWith('.')).SelectMany(Walk));
+            .Where(d => !OutputFolders.Contains(Path.GetFileName(d)) && !Path.GetFileName(d).StartsWith('.'))
+            .SelectMany(Walk));
 
     private static string FindRoot()
     {

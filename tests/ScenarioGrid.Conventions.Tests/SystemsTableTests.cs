@@ -4,14 +4,13 @@ using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Conventions.Tests;
 
-/// <summary>The table of the thirty systems tells the truth: what it names is there, and what is not there is called
-/// planned.</summary>
+/// <summary>Every file, kind and measure that the table of the thirty systems names exists.</summary>
 public partial class SystemsTableTests
 {
     private const string Page = "docs/systems.md";
 
     [Fact]
-    public void The_thirty_systems_are_all_there() =>
+    public void All_thirty_systems_are_listed() =>
         Assert.Equal(Enumerable.Range(1, 30).Select(i => $"{i}"), Rows().Select(r => r[0]));
 
     [Fact]
@@ -19,7 +18,7 @@ public partial class SystemsTableTests
     {
         var missing = Repository.Lines(Page).SelectMany(l => Quoted().Matches(l)).Select(m => m.Groups[1].Value)
             .Where(q => q.Contains('/', StringComparison.Ordinal) && !Repository.Exists(q));
-        Faults.None(missing);
+        Violations.AssertNone(missing);
     }
 
     [Fact]
@@ -35,11 +34,11 @@ public partial class SystemsTableTests
             .Select(p => p.Name)).ToHashSet(StringComparer.Ordinal);
         var unknown = Rows().SelectMany(r => Quoted().Matches(r[3])).Select(m => m.Groups[1].Value)
             .Where(m => !measures.Contains(m) && !keys.Contains(m));
-        Faults.None(kinds.Concat(unknown));
+        Violations.AssertNone(kinds.Concat(unknown));
     }
 
     [Fact]
-    public void A_row_without_files_is_planned() =>
+    public void A_system_without_components_is_marked_as_planned() =>
         Assert.All(Rows(), r => Assert.Equal(Quoted().IsMatch(r[2]) ? "built" : "planned", r[6].Split(':')[0]));
 
     private static IEnumerable<string[]> Rows() => Repository.Lines(Page)

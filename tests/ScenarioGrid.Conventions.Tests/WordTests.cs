@@ -2,44 +2,45 @@ using System.Text.RegularExpressions;
 
 namespace ScenarioGrid.Conventions.Tests;
 
-/// <summary>Words that must not stand in finished work.</summary>
+/// <summary>Words and calls that must not appear in the repository.</summary>
 public partial class WordTests
 {
     private const string Own = "tests/ScenarioGrid.Conventions.Tests/WordTests.cs";
 
     [Fact]
-    public void Nothing_is_left_to_do()
+    public void No_source_file_has_a_marker_for_unfinished_work()
     {
-        var broken = Find(Repository.Sources(), Unfinished(), keepComments: true);
-        Faults.None(broken);
+        var markers = Find(Repository.Sources(), Unfinished(), keepComments: true);
+        Violations.AssertNone(markers);
     }
 
     [Fact]
     public void Tests_wait_for_events_and_not_for_time() =>
-        Faults.None(Find(
+        Violations.AssertNone(Find(
             Repository.Files("tests", ".cs").Where(f => f.Contains(".Tests/", StringComparison.Ordinal)),
             Sleeps(), keepComments: false));
 
     [Fact]
-    public void No_test_is_switched_off() =>
-        Faults.None(Find(Repository.Files("tests", ".cs"), Skips(), keepComments: false));
+    public void No_test_is_disabled() =>
+        Violations.AssertNone(Find(Repository.Files("tests", ".cs"), Skips(), keepComments: false));
 
     [Fact]
-    public void Nothing_names_a_folder_of_a_developer() =>
-        Faults.None(Find(
+    public void No_file_contains_a_path_on_a_developer_machine() =>
+        Violations.AssertNone(Find(
             [.. Repository.Sources(), .. Repository.Files("docs", ".md"), .. Repository.Files("examples", ".yaml"),
                 .. Repository.Files("", ".csproj"), .. Repository.Files("", ".props")],
             HomePaths(), keepComments: true));
 
     private static IEnumerable<string> Find(IEnumerable<string> files, Regex words, bool keepComments) => files
         .Where(f => f != Own)
-        .SelectMany(f => words.Matches(keepComments ? Repository.Read(f) : SourceText.Bare(Repository.Read(f)))
+        .SelectMany(f => words.Matches(
+            keepComments ? Repository.Read(f) : SourceText.RemoveCommentsAndLiterals(Repository.Read(f)))
             .Select(m => $"{f}: {m.Value}"));
 
     [GeneratedRegex(@"\b(TODO|FIXME|HACK|XXX|NotImplementedException)\b")]
     private static partial Regex Unfinished();
 
-    // A delay that names its clock waits for simulated time, which passes by events.
+    // A delay with a time provider is allowed, because tests advance that clock themselves.
     [GeneratedRegex(@"\bThread\.Sleep\b|\bTask\.Delay\b(?![^;]*\bTime\b)|\bSpinWait\b")]
     private static partial Regex Sleeps();
 

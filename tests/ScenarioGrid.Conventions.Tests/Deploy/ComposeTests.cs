@@ -14,10 +14,11 @@ public partial class ComposeTests
         Services.Where(s => s.Key.StartsWith("silo", StringComparison.Ordinal));
 
     [Fact]
-    public void Every_service_is_hardened() => Faults.None(Services.SelectMany(s => FindHardeningGaps(s.Value)));
+    public void Every_service_is_hardened() =>
+        Violations.AssertNone(Services.SelectMany(s => FindHardeningGaps(s.Value)));
 
     [Fact]
-    public void The_grace_period_of_a_silo_exceeds_its_drain_time() => Faults.None(Silos
+    public void The_grace_period_of_a_silo_exceeds_its_drain_time() => Violations.AssertNone(Silos
         .Where(s => ParseSeconds(s.Value["stop_grace_period"].Text) <= SiloContract.DrainSeconds).Select(s => s.Key));
 
     [Fact]
@@ -42,14 +43,15 @@ public partial class ComposeTests
     [Fact]
     public void Every_environment_variable_is_a_silo_setting()
     {
-        Faults.None(Services.SelectMany(s => s.Value["environment"].Entries.Keys).Except(SiloContract.Settings));
+        Violations.AssertNone(
+            Services.SelectMany(s => s.Value["environment"].Entries.Keys).Except(SiloContract.Settings));
         Assert.All(Silos, s => Assert.NotEmpty(s.Value["environment"].Entries));
     }
 
     [Fact]
     public void The_compose_file_contains_no_secrets()
     {
-        Faults.None(Services.SelectMany(s => s.Value["environment"].Entries
+        Violations.AssertNone(Services.SelectMany(s => s.Value["environment"].Entries
             .Where(e => SecretWord().IsMatch(e.Key) && !e.Key.EndsWith("_FILE", StringComparison.Ordinal))
             .Select(e => e.Value.Location)));
         Assert.All(Compose["secrets"].Entries, s => Assert.StartsWith("./deploy/secrets/", s.Value["file"].Text));
@@ -60,7 +62,7 @@ public partial class ComposeTests
     }
 
     [Fact]
-    public void Images_are_pinned() => Faults.None(Services.Select(s => s.Value["image"].Text)
+    public void Images_are_pinned() => Violations.AssertNone(Services.Select(s => s.Value["image"].Text)
         .Where(i => !SiloContract.IsPinned(i)));
 
     [Fact]
@@ -68,10 +70,10 @@ public partial class ComposeTests
     {
         var mounts = Services.SelectMany(s => s.Value["volumes"].Texts)
             .Where(v => v.StartsWith("./", StringComparison.Ordinal)).Select(v => v[2..].Split(':')[0]);
-        Faults.None(mounts.Where(m => !m.StartsWith("deploy/secrets/", StringComparison.Ordinal))
+        Violations.AssertNone(mounts.Where(m => !m.StartsWith("deploy/secrets/", StringComparison.Ordinal))
             .Where(m => !Repository.Exists(m)));
         var redis = Services["redis"];
-        Faults.None(
+        Violations.AssertNone(
             SiloContract.FindMissingScripts(redis["entrypoint"].Texts.Concat(redis["healthcheck"]["test"].Texts)));
     }
 

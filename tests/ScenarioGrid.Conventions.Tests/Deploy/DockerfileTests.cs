@@ -36,15 +36,15 @@ public partial class DockerfileTests
     {
         var copied = Instructions.Where(i => i.StartsWith("COPY ") && !i.Contains("--from", StringComparison.Ordinal))
             .SelectMany(i => i.Split(' ')[1..^1]).ToArray();
-        Faults.None(copied.Where(c => !Repository.Exists(c)));
-        Faults.None(FindProjects("src/ScenarioGrid.Silo/ScenarioGrid.Silo.csproj")
+        Violations.AssertNone(copied.Where(c => !Repository.Exists(c)));
+        Violations.AssertNone(FindProjects("src/ScenarioGrid.Silo/ScenarioGrid.Silo.csproj")
             .SelectMany(p => new[] { p, $"{Path.GetDirectoryName(p)}/packages.lock.json" }).Except(copied));
     }
 
     [Fact]
     public void No_secret_can_be_copied_into_the_image()
     {
-        Faults.None(Instructions.Where(i => SecretWord().IsMatch(i)));
+        Violations.AssertNone(Instructions.Where(i => SecretWord().IsMatch(i)));
         var ignored = Repository.Lines(".dockerignore").Where(l => l.Length > 0 && l[0] != '#').ToArray();
         Assert.Equal("*", ignored[0]);
         Assert.DoesNotContain(ignored, l => l.StartsWith("!deploy", StringComparison.Ordinal));

@@ -23,7 +23,8 @@ public partial class KubernetesTests
     };
 
     [Fact]
-    public void Every_object_has_its_required_fields() => Faults.None(Manifests.All.SelectMany(FindMissingFields));
+    public void Every_object_has_its_required_fields() =>
+        Violations.AssertNone(Manifests.All.SelectMany(FindMissingFields));
 
     [Fact]
     public void The_kustomization_lists_every_manifest_except_the_secrets_template()
@@ -31,7 +32,7 @@ public partial class KubernetesTests
         var files = Repository.Files(Manifests.Folder, ".yaml").Where(f => f != Manifests.Template).ToArray();
         var kustomization = YamlValue.Load("deploy/kustomization.yaml").Single();
         Assert.Equal(files, kustomization["resources"].Texts.Select(r => $"deploy/{r}").Order(StringComparer.Ordinal));
-        Faults.None(kustomization["configMapGenerator"].Items.Single()["files"].Texts
+        Violations.AssertNone(kustomization["configMapGenerator"].Items.Single()["files"].Texts
             .Where(f => !Repository.Exists($"deploy/{f}")));
     }
 
@@ -53,13 +54,13 @@ public partial class KubernetesTests
     [Fact]
     public void Services_and_probes_refer_to_ports_and_scripts_that_exist()
     {
-        Faults.None(Manifests.OfKind("Service").SelectMany(s => s["spec"]["ports"].Items
+        Violations.AssertNone(Manifests.OfKind("Service").SelectMany(s => s["spec"]["ports"].Items
             .Where(p => !Manifests.Ports(Manifests.MatchSelector(s["spec"]["selector"].Strings).Single())
                 .ContainsKey(p["targetPort"].Text)).Select(p => p.Location)));
-        Faults.None(Manifests.Workloads.SelectMany(w => Probes(w)
+        Violations.AssertNone(Manifests.Workloads.SelectMany(w => Probes(w)
             .Select(p => p["httpGet"]["port"].Exists ? p["httpGet"]["port"] : p["tcpSocket"]["port"])
             .Where(p => p.Exists && !Manifests.Ports(w).ContainsKey(p.Text)).Select(p => p.Location)));
-        Faults.None(SiloContract.FindMissingScripts(Manifests.Workloads.SelectMany(w => Probes(w)
+        Violations.AssertNone(SiloContract.FindMissingScripts(Manifests.Workloads.SelectMany(w => Probes(w)
             .SelectMany(p => p["exec"]["command"].Texts).Concat(Manifests.Container(w)["command"].Texts))));
         Assert.All(Manifests.Workloads, w => Assert.Equal(3, Probes(w).Count(p => p.Exists)));
     }
@@ -67,7 +68,7 @@ public partial class KubernetesTests
     [Fact]
     public void Environment_variables_are_silo_settings_and_match_the_container_ports()
     {
-        Faults.None(Manifests.Workloads.SelectMany(w => Manifests.Environment(w).Keys)
+        Violations.AssertNone(Manifests.Workloads.SelectMany(w => Manifests.Environment(w).Keys)
             .Except(SiloContract.Settings).Except(SiloContract.HostingSettings));
         var silo = Manifests.Get("Deployment", "silo");
         var settings = Manifests.Environment(silo);
@@ -85,7 +86,7 @@ public partial class KubernetesTests
         var silo = Manifests.Get("Deployment", "silo");
         var labels = Manifests.Labels(silo);
         var settings = Manifests.Environment(silo);
-        Faults.None(SiloContract.HostingSettings.Except(settings.Keys));
+        Violations.AssertNone(SiloContract.HostingSettings.Except(settings.Keys));
         Assert.All(new[] { ("orleans/serviceId", "SERVICE_ID"), ("orleans/clusterId", "CLUSTER_ID") }, pair =>
         {
             var (label, name) = pair;
@@ -101,7 +102,7 @@ public partial class KubernetesTests
         {
             var references = VariableReference().Matches(setting["value"].Text).Select(m => m.Groups[1].Value);
             var declaredEarlier = names.Take(names.IndexOf(name));
-            Faults.None(references.Except(declaredEarlier).Select(r => $"{setting.Location}: $({r})"));
+            Violations.AssertNone(references.Except(declaredEarlier).Select(r => $"{setting.Location}: $({r})"));
         }
     }
 

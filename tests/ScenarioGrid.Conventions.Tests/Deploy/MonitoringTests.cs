@@ -17,7 +17,8 @@ public class MonitoringTests
     [Fact]
     public void Every_alert_uses_metrics_that_exist()
     {
-        Faults.None(Alerts.SelectMany(a => SiloContract.FindMetrics(a["expr"].Text)).Except(SiloContract.Metrics));
+        Violations.AssertNone(
+            Alerts.SelectMany(a => SiloContract.FindMetrics(a["expr"].Text)).Except(SiloContract.Metrics));
         Assert.All(Alerts, a => Assert.NotEmpty(SiloContract.FindMetrics(a["expr"].Text)));
     }
 
@@ -59,7 +60,7 @@ public class MonitoringTests
     }
 
     [Fact]
-    public void Histogram_buckets_are_summed_by_upper_bound() => Faults.None(Queries
+    public void Histogram_buckets_are_summed_by_upper_bound() => Violations.AssertNone(Queries
         .Concat(Alerts.Select(a => a["expr"].Text)).Where(e => e.Contains("_bucket", StringComparison.Ordinal))
         .Where(e => !e.Contains("sum by (le)", StringComparison.Ordinal)));
 

@@ -21,7 +21,7 @@ public class NetworkPolicyTests
     }
 
     [Fact]
-    public void No_ingress_rule_is_unrestricted() => Faults.None(IngressRules()
+    public void No_ingress_rule_is_unrestricted() => Violations.AssertNone(IngressRules()
         .Where(r => r["from"].Items.Count == 0 || r["ports"].Items.Count == 0
             || r["from"].Items.Any(f => f.Entries.Values.All(s => s.Entries.Count == 0) || f["ipBlock"].Exists))
         .Select(r => r.Location));

@@ -9,16 +9,17 @@ public partial class OperationsTests
 
     [Fact]
     public void Internal_links_point_to_existing_sections() =>
-        Faults.None(Link().Matches(Text).Select(m => m.Groups[1].Value)
+        Violations.AssertNone(Link().Matches(Text).Select(m => m.Groups[1].Value)
         .Except(OperationsGuide.ReadAnchors()));
 
     [Fact]
-    public void Mentioned_files_exist() => Faults.None(DeployedFile().Matches(Text).Select(m => m.Value.TrimEnd('.'))
+    public void Mentioned_files_exist() =>
+        Violations.AssertNone(DeployedFile().Matches(Text).Select(m => m.Value.TrimEnd('.'))
         .Where(f => !f.StartsWith("deploy/secrets", StringComparison.Ordinal) && !Repository.Exists(f)));
 
     [Fact]
     public void Mentioned_settings_exist() =>
-        Faults.None(Setting().Matches(Text).Select(m => m.Value).Except(SiloContract.Settings));
+        Violations.AssertNone(Setting().Matches(Text).Select(m => m.Value).Except(SiloContract.Settings));
 
     [Fact]
     public void Figures_in_the_guide_match_the_deployment_files()

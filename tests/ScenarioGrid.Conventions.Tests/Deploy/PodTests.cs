@@ -4,7 +4,7 @@ namespace ScenarioGrid.Conventions.Tests.Deploy;
 public class PodTests
 {
     [Fact]
-    public void Every_pod_is_hardened() => Faults.None(Manifests.Workloads.SelectMany(FindHardeningGaps));
+    public void Every_pod_is_hardened() => Violations.AssertNone(Manifests.Workloads.SelectMany(FindHardeningGaps));
 
     [Fact]
     public void The_grace_period_of_a_silo_exceeds_its_drain_time()
@@ -25,9 +25,9 @@ public class PodTests
                     .Order(StringComparer.Ordinal));
             var maps = YamlValue.Load("deploy/kustomization.yaml").Single()["configMapGenerator"].Items
                 .Select(m => m["name"].Text);
-            Faults.None(pod["volumes"].Items.Select(v => v["configMap"]["name"]).Where(n => n.Exists)
+            Violations.AssertNone(pod["volumes"].Items.Select(v => v["configMap"]["name"]).Where(n => n.Exists)
                 .Select(n => n.Text).Except(maps));
-            Faults.None(pod["volumes"].Items.Select(v => v["secret"]["secretName"]).Where(n => n.Exists)
+            Violations.AssertNone(pod["volumes"].Items.Select(v => v["secret"]["secretName"]).Where(n => n.Exists)
                 .Select(n => n.Text).Except(Manifests.OfKind("Secret").Select(s => s["metadata"]["name"].Text)));
         }
     }

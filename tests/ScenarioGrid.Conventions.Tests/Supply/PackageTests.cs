@@ -21,7 +21,8 @@ public class PackageTests
 
     [Fact]
     public void Every_package_has_a_licence_that_allows_redistribution() =>
-        Faults.None(Package.All.Where(p => !Allowed.Contains(p.Licence)).Select(p => $"{p.Name}: '{p.Licence}'"));
+        Violations.AssertNone(
+            Package.All.Where(p => !Allowed.Contains(p.Licence)).Select(p => $"{p.Name}: '{p.Licence}'"));
 
     [Fact]
     public void The_notices_name_every_package_with_its_licence()
@@ -68,7 +69,7 @@ public class PackageTests
             var packages = frameworks.EnumerateObject().SelectMany(framework => framework.Value.EnumerateObject())
                 .Where(p => p.Value.GetProperty("type").GetString() != "Project");
             var withoutHash = packages.Where(p => !p.Value.TryGetProperty("contentHash", out _));
-            Faults.None(withoutHash.Select(p => $"{file}: {p.Name}"));
+            Violations.AssertNone(withoutHash.Select(p => $"{file}: {p.Name}"));
         }
     }
 

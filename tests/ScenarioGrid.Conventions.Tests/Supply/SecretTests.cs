@@ -17,7 +17,7 @@ public partial class SecretTests
             .Where(f => !BinaryExtensions.Contains(Path.GetExtension(f)))
             .Where(f => !f.StartsWith("deploy/secrets/", StringComparison.Ordinal));
         var lines = files.SelectMany(f => Repository.Lines(f).Select((text, i) => (Location: $"{f}:{i + 1}", text)));
-        Faults.None(lines
+        Violations.AssertNone(lines
             .Where(l => Secret().IsMatch(l.text) && !Samples.Any(s => l.text.Contains(s, StringComparison.Ordinal)))
             .Select(l => l.Location));
     }

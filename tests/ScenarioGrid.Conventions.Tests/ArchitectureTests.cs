@@ -1,0 +1,80 @@
+using System.Reflection;
+using System.Xml.Linq;
+using ArchUnitNET.Fluent.Slices;
+using Microsoft.AspNetCore.Components;
+using ArchLoader = ArchUnitNET.Loader.ArchLoader;
+
+namespace ScenarioGrid.Conventions.Tests;
+
+/// <summary>The dependency rules between projects and between folders (ADR 0014).</summary>
+public class ArchitectureTests
+{
+    /// <summary>The projects that each project may reference directly. It may also use whatever those
+    /// reference.</summary>
+    private static readonly Dictionary<string, string[]> AllowedReferences = new()
+    {
+        ["Kernel"] = [],
+        ["Models"] = ["Kernel"],
+        ["Engine"] = ["Kernel"],
+        ["ModelChecking"] = ["Engine"],
+        ["Analysis"] = ["Engine"],
+        ["Testing"] = ["Engine"],
+        ["Storage"] = ["Analysis"],
+        ["Reporting"] = ["Storage"],
+        ["Client"] = ["Storage", "ModelChecking"],
+        ["Grains"] = ["Client"],
+        ["Web"] = ["Reporting", "Client"],
+        ["Silo"] = ["Web", "Grains", "Models"],
+        ["Query"] = [],
+        ["Store"] = [],
+        ["Cli"] = ["Silo", "Query", "Store"],
+    };
+
+    /// <summary>The projects that have folders and are loaded into this test process.</summary>
+    public static TheoryData<string> ProjectsWithFolders { get; } =
+        [.. AllowedReferences.Keys.Except(["Query", "Store", "Testing"])];
+
+    [Fact]
+    public void Every_project_references_only_the_layers_below_it() => Violations.AssertNone(
+        from file in Repository.Files("src", ".csproj")
+        let project = GetShortName(file)
+        from reference in XDocument.Parse(Repository.Read(file)).Descendants("ProjectReference")
+        let target = GetShortName(reference.Attribute("Include")!.Value)
+        where !GetLayersBelow(project).Contains(target)
+        select $"{project} references {target}");
+
+    [Theory]
+    [MemberData(nameof(ProjectsWithFolders))]
+    public void The_folders_of_a_project_form_no_cycle(string project)
+    {
+        var architecture = new ArchLoader().LoadAssembly(Load(project)).Build();
+        var rule = SliceRuleDefinition.Slices().Matching($"ScenarioGrid.{project}.(**)").Should().BeFreeOfCycles();
+        Violations.AssertNone(rule.Evaluate(architecture).Where(result => !result.Passed).Select(r => r.Description));
+    }
+
+    [Theory]
+    [InlineData("Kernel")]
+    [InlineData("Models")]
+    public void Component_code_uses_no_third_party_library(string project) => Violations.AssertNone(
+        Load(project).GetReferencedAssemblies().Select(reference => reference.Name!)
+            .Where(name => name != "ScenarioGrid.Kernel" && !name.StartsWith("System.", StringComparison.Ordinal)));
+
+    [Theory]
+    [MemberData(nameof(ProjectsWithFolders))]
+    public void A_public_class_is_sealed_unless_it_is_abstract_or_a_record(string project) => Violations.AssertNone(
+        from type in Load(project).GetExportedTypes()
+        where type is { IsClass: true, IsSealed: false, IsAbstract: false }
+        where type.GetMethod("<Clone>$") is null && !IsGenerated(type)
+        select type.FullName);
+
+    private static bool IsGenerated(Type type) =>
+        type.Namespace?.StartsWith("ScenarioGrid", StringComparison.Ordinal) != true
+        || type.IsSubclassOf(typeof(ComponentBase));
+
+    private static Assembly Load(string project) => Assembly.Load($"ScenarioGrid.{project}");
+
+    private static string GetShortName(string projectFile) => Path.GetFileName(projectFile).Split('.')[1];
+
+    private static IEnumerable<string> GetLayersBelow(string project) =>
+        AllowedReferences[project].SelectMany(layer => GetLayersBelow(layer).Append(layer));
+}
