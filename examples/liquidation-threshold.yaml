@@ -1,0 +1,34 @@
+# yaml-language-server: $schema=./scenariogrid.schema.json
+version: 1
+campaign: liquidation-threshold
+description: >-
+  Which liquidation threshold and bonus keep the bad debt of a lending market below 2 % of its debt on a day like Black
+  Thursday 2020? ETH crashes, gas prices rise and liquidity leaves the pool in which liquidators sell collateral.
+  Their sales lower the pool's price, which makes the next liquidations less profitable.
+seed: 20200312
+paths: 384
+scenario:
+  horizon: 25h
+  tick: 3m
+  instances:
+    eth: {kind: merton-jump-market, spot: 194 USD, volatility: 69 %/yr}
+    ethereum: {kind: proof-of-stake-chain, market: eth, gasLimit: 10M gas, referenceBaseFee: 12 gwei}
+    pool: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 80M USD, fee: 30 bps}
+    feed: {kind: push-feed, chain: ethereum, market: eth, heartbeat: 1h, deviation: 0.5 %}
+    lending: {kind: cdp-lending, chain: ethereum, oracle: feed, router: pool, debt: 60M USD, utilisationStart: 60 %,
+              cohorts: 16, liquidationsPerBlock: 28}
+  stress:
+    - {at: 1h, shock: price-path, market: eth, shape: black-thursday-2020}
+    - {at: 3h, shock: gas-demand, chain: ethereum, multiple: 2.45, for: 24h}
+    - {at: 3h, shock: liquidity-flight, venue: pool, fraction: 50 %, halfLife: 6h}
+sweep:
+  lending.liquidationThreshold: [70 %, 75 %, 80 %, 85 %]
+  lending.liquidationBonus: [5 %, 10 %, 15 %]
+uncertainties:
+  pool.liquidity: [40M USD]
+  price-path.severity: [1.2]
+objectives:
+  robustness: minimise lending.badDebt.es99
+  efficiency: maximise lending.capitalEfficiency.mean
+limits:
+  - lending.badDebt.p99 < 1.2M USD
