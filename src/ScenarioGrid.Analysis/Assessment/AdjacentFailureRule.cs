@@ -17,11 +17,11 @@ internal sealed class AdjacentFailureRule : IFindingRule
         var numericParameters = context.Grid.Axes
             .Where(axis => axis.Setting is { Choices: null, IsSwitch: false, Property: not null })
             .Select(axis => axis.Name)
-            .ToHashSet<string?>();
-        var worstStep = recommendation.Reasons
+            .ToHashSet();
+        var worstStep = recommendation.Steps
             .Where(step => numericParameters.Contains(step.Parameter))
-            .Where(step => step.Neighbour?.Limits.Any(limit => limit.Verdict == Verdict.Fail) == true)
-            .MinBy(step => GetMargin(step.Neighbour!));
+            .Where(step => step.Neighbour.Limits.Any(limit => limit.Verdict == Verdict.Fail))
+            .MinBy(step => GetMargin(step.Neighbour));
         if (worstStep?.Neighbour is { } neighbour)
         {
             var finding = new Finding(FindingCode.AdjacentFailure, FindingSeverity.Warning)

@@ -46,9 +46,9 @@ internal sealed class BoundaryOptimumRule : IFindingRule
     private static bool IsStillImproving(Campaign campaign, Recommendation recommendation, Axis axis)
     {
         var cell = recommendation.Cell;
-        foreach (var stepBack in recommendation.Reasons.Where(reason => reason.Parameter == axis.Name))
+        foreach (var stepBack in recommendation.Steps.Where(step => step.Parameter == axis.Name))
         {
-            var gainedStressCases = stepBack.Neighbour!.PassedCaseCount < cell.PassedCaseCount
+            var gainedStressCases = stepBack.Neighbour.PassedCaseCount < cell.PassedCaseCount
                 && cell.PassedCaseCount < cell.StressCases.Count;
             var gainedOnObjective = stepBack.Changes
                 .Zip(campaign.Objectives, (change, objective) =>

@@ -22,7 +22,7 @@ public static class DiagnosticReruns
         return !FeedbackAttribution.IsIn(campaign) ? [] : [.. Charted(campaign, frontier).Take(1)
             .Concat(frontier.Cells.Select(c => c.Index).Where(c => c == campaign.Current))
             .Concat(Charted(campaign, frontier))
-            .Concat(frontier.Recommendation?.Reasons.Select(r => r.Neighbour?.Index).OfType<long>() ?? [])
+            .Concat(frontier.Recommendation?.Steps.Select(step => step.Neighbour.Index) ?? [])
             .Distinct().Take(LoopedMax)];
     }
 

@@ -103,13 +103,9 @@ public sealed record Frontier(
     private static Recommendation ChooseCell(
         Campaign campaign, CellGrid grid, List<EvaluatedCell> cells, List<Objective> objectives)
     {
-        string FormatSetting(int axis, double value) => grid.Axes[axis].Label(value);
-        string FormatOutcome(int o, double value) => QuantityFormat.Text(
-            value, campaign.GetUnit(campaign.Objectives[o].Measure, campaign.Objectives[o].Statistic));
-
         var currentSettings = campaign.Current is { } current ? grid.Settings(current) : null;
         return Recommendation.Create(
-            cells, [.. grid.Axes.Select(a => a.Name)], objectives, FormatSetting, FormatOutcome, currentSettings,
+            cells, [.. grid.Axes.Select(a => a.Name)], objectives, currentSettings,
             [.. grid.Axes.Select(a => a.Unit is not null)]);
     }
 

@@ -6,11 +6,14 @@ namespace ScenarioGrid.Analysis.Selection;
 /// <summary>The rule that picked the recommended cell.</summary>
 public enum ChoiceRule
 {
-    /// <summary>
-    /// The knee of the frontier, which is furthest below the plane through its extremes. With stress cases, the cell
-    /// with the lowest sum of normalised objectives.
-    /// </summary>
+    /// <summary>The knee of the frontier, which is furthest below the plane through its extremes.</summary>
     Knee,
+
+    /// <summary>
+    /// The cell with the lowest equally weighted sum of objectives, each normalised within the base case and every
+    /// stress case. This rule applies whenever the candidates have stress cases.
+    /// </summary>
+    LowestNormalisedSum,
 
     /// <summary>
     /// The cell nearest to the ideal point, because the frontier has no knee or the cells differ in only one objective.
@@ -20,12 +23,6 @@ public enum ChoiceRule
     /// <summary>The cell with the smallest violation, because no cell passes every limit.</summary>
     LeastViolation,
 }
-
-/// <summary>A cell that was nearly recommended, and what choosing it instead would change.</summary>
-/// <param name="Cell">The cell.</param>
-/// <param name="Changes">Each objective compared with the recommended cell.</param>
-/// <param name="Sentence">The same in plain English.</param>
-public sealed record RunnerUp(EvaluatedCell Cell, IReadOnlyList<ObjectiveChange> Changes, string Sentence);
 
 /// <summary>The recommended configuration, with the reasons for it and the closest alternatives.</summary>
 /// <remarks>
@@ -51,14 +48,14 @@ public sealed record RunnerUp(EvaluatedCell Cell, IReadOnlyList<ObjectiveChange>
 /// <param name="Rule">The rule that selected it.</param>
 /// <param name="Candidates">The numbers of the candidate cells, in ascending order.</param>
 /// <param name="Passing">The number of cells that pass every limit.</param>
-/// <param name="Reasons">The reasons for the choice, most important first.</param>
+/// <param name="Steps">The effect of moving each parameter to an adjacent level.</param>
 /// <param name="RunnersUp">Up to three next best cells.</param>
 public sealed record Recommendation(
     EvaluatedCell Cell,
     ChoiceRule Rule,
     IReadOnlyList<long> Candidates,
     int Passing,
-    IReadOnlyList<Reason> Reasons,
+    IReadOnlyList<ParameterStep> Steps,
     IReadOnlyList<RunnerUp> RunnersUp)
 {
     private const int MaxRunnersUp = 3;
@@ -66,14 +63,26 @@ public sealed record Recommendation(
     /// <summary>True if the recommended cell passes every limit.</summary>
     public bool Passes => Rule != ChoiceRule.LeastViolation;
 
+    /// <summary>The number of cells that were evaluated.</summary>
+    public int CellCount { get; init; }
+
+    /// <summary>The number of passing cells that pass as many stress cases as the recommended cell.</summary>
+    public int EquallyRobustCount { get; init; }
+
+    /// <summary>
+    /// The number of cells that the rule ranked. If any cell passes, these are the non-dominated ones.
+    /// </summary>
+    public int FrontierSize { get; init; }
+
+    /// <summary>The indices of the objectives in which the ranked cells differ.</summary>
+    public IReadOnlyList<int> DiscriminatingObjectives { get; init; } = [];
+
+    /// <summary>The reason for preferring a nearly equal cell to the rule's choice, or null if it was kept.</summary>
+    public TieBreak? TieBreak { get; init; }
     /// <summary>Chooses a cell.</summary>
     /// <param name="cells">All evaluated cells, at least one.</param>
     /// <param name="parameters">Names of the swept parameters, in the order of the settings.</param>
     /// <param name="objectives">The objectives, at least one.</param>
-    /// <param name="setting">
-    /// Formats a parameter value with its unit, given the parameter's index. Null gives plain numbers.
-    /// </param>
-    /// <param name="outcome">Formats an objective value in the same way.</param>
     /// <param name="current">The settings of the current configuration, or null if there is none.</param>
     /// <param name="hasOrder">For each parameter, true if its levels are ordered. Null means that all are.</param>
     /// <exception cref="ArgumentException">There is no cell.</exception>
@@ -81,8 +90,6 @@ public sealed record Recommendation(
         IReadOnlyList<EvaluatedCell> cells,
         IReadOnlyList<string> parameters,
         IReadOnlyList<Objective> objectives,
-        Func<int, double, string>? setting = null,
-        Func<int, double, string>? outcome = null,
         double[]? current = null,
         bool[]? hasOrder = null)
     {
@@ -104,16 +111,25 @@ public sealed record Recommendation(
         var rest = eligible.Except(safest).ToArray();
         var others = rest.Length > 0 ? RankByBalance(rest, objectives).Ranked : [];
         var near = new Neighbourhood(ordered, parameters.Count);
-        int[] steps = [.. Enumerable.Range(0, parameters.Count).Where(p => hasOrder is null || hasOrder[p])];
-        var (chosen, reason) = safest.Length > 0
-            ? TieBreaker.Choose(ranked[0], safest, objectives, current, c => near.CountPassingNeighbours(c, steps))
+        int[] ordinal = [.. Enumerable.Range(0, parameters.Count).Where(p => hasOrder is null || hasOrder[p])];
+        var (chosen, tieBreak) = safest.Length > 0
+            ? TieBreaker.Choose(ranked[0], safest, objectives, current, c => near.CountPassingNeighbours(c, ordinal))
             : (ranked[0], null);
-        var words = new RecommendationText(parameters, objectives, setting, outcome);
         long[] candidates = [.. ranked.Append(chosen).Select(c => c.Index).Distinct().Order()];
-        var reasons = words.Reasons(chosen, rule, ordered, near, ranked.Count, deciding, reason);
-        RunnerUp[] runnersUp = [.. ranked.Where(c => c != chosen).Concat(others).Take(MaxRunnersUp)
-            .Select(c => words.RunnerUp(c, chosen))];
-        return new Recommendation(chosen, rule, candidates, passing.Length, reasons, runnersUp);
+        var steps =
+            from parameter in parameters.Index()
+            from neighbour in near.GetNeighbours(chosen, parameter.Index)
+            select new ParameterStep(parameter.Item, neighbour, ObjectiveChange.Compare(chosen, neighbour, objectives));
+        var runnersUp = ranked.Where(c => c != chosen).Concat(others).Take(MaxRunnersUp)
+            .Select(c => RunnerUp.Compare(c, chosen, objectives));
+        return new Recommendation(chosen, rule, candidates, passing.Length, [.. steps], [.. runnersUp])
+        {
+            CellCount = ordered.Length,
+            EquallyRobustCount = passing.Count(c => c.PassedCaseCount == chosen.PassedCaseCount),
+            FrontierSize = ranked.Count,
+            DiscriminatingObjectives = deciding,
+            TieBreak = tieBreak,
+        };
     }
 
     /// <summary>Ranks the non-dominated cells by how well they balance the objectives.</summary>
@@ -160,7 +176,7 @@ public sealed record Recommendation(
         EvaluatedCell[] candidates = [.. cells.Where((_, i) => kept[i])];
         var order = Enumerable.Range(0, candidates.Length).OrderBy(i => means[i].Sum()).ThenBy(i => i);
         int[] deciding = [.. Enumerable.Range(0, directions.Length).Where(j => means.Any(m => m[j] != means[0][j]))];
-        return new Ranking(ChoiceRule.Knee, [.. order.Select(i => candidates[i])], deciding);
+        return new Ranking(ChoiceRule.LowestNormalisedSum, [.. order.Select(i => candidates[i])], deciding);
     }
 
     /// <summary>

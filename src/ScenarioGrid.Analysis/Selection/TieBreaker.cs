@@ -24,13 +24,6 @@ internal static class TieBreaker
     private const double Tolerance = 0.05;
     private const double ImmaterialTolerance = 0.15;
 
-    /// <summary>Descriptions of the tie-breaking criteria, in order of priority.</summary>
-    private static readonly string[] Criteria =
-    [
-        "gains on the rest", "stands further from a limit", "changes less of what is set today",
-        "has more neighbours that pass",
-    ];
-
     /// <summary>
     /// Returns the preferred cell and the reason for preferring it. The reason is null if the best balanced cell is
     /// kept.
@@ -43,7 +36,7 @@ internal static class TieBreaker
     /// Counts the passing neighbours of a cell. The count is used only for cells that do not differ materially from the
     /// best.
     /// </param>
-    public static (EvaluatedCell Cell, string? Why) Choose(
+    public static (EvaluatedCell Cell, TieBreak? Reason) Choose(
         EvaluatedCell best, EvaluatedCell[] cells, IReadOnlyList<Objective> objectives, double[]? current,
         Func<EvaluatedCell, int> countPassingNeighbours)
     {
@@ -57,6 +50,7 @@ internal static class TieBreaker
         var all = Enumerable.Range(0, objectives.Count);
         bool IsNearlyAsGood(int c) => all.All(o =>
             Gain(c, o) is var gain && (gain >= -Tolerance || (gain >= -ImmaterialTolerance && !Differs(c, o))));
+        // The scores are in the order of TieBreakCriterion.
         double[] Score(int c) =>
         [
             Math.Round(all.Where(o => Gain(c, o) > Tolerance && Differs(c, o)).Sum(o => Math.Min(Gain(c, o), 1)), 1),
@@ -72,9 +66,13 @@ internal static class TieBreaker
             .Prepend((Cell: best, Merits: merits));
         var lexicographic = Comparer<double[]>.Create((a, b) => a.AsSpan().SequenceCompareTo(b));
         var chosen = candidates.MaxBy(c => c.Merits, lexicographic);
-        return chosen.Cell == best ? (best, null) : (chosen.Cell,
-            $"Cell {best.Index} balances them best; this one is hardly worse on anything, and "
-            + $"{Criteria[chosen.Merits.AsSpan().CommonPrefixLength(merits)]}.");
+        if (chosen.Cell == best)
+        {
+            return (best, null);
+        }
+
+        var criterion = (TieBreakCriterion)chosen.Merits.AsSpan().CommonPrefixLength(merits);
+        return (chosen.Cell, new TieBreak(best.Index, criterion));
     }
 
     /// <summary>Returns the improvement over a reference value, relative to the size of the reference.</summary>

@@ -167,19 +167,19 @@ public static class OutcomePrinter
             : data.Assessment.Counts.Undecided > 0
             ? terminal.Yellow($"Undecided; nearest to passing: {chosen.Cell.Title}") + $" ({settings})"
             : terminal.Red($"No cell passes every threshold; nearest: {chosen.Cell.Title}") + $" ({settings})");
-        foreach (var reason in chosen.Reasons)
+        foreach (var reason in data.Reasons)
         {
-            Terminal.Line("  - " + reason.Sentence);
+            Terminal.Line("  - " + reason);
         }
 
         foreach (var runner in chosen.RunnersUp)
         {
-            Terminal.Line(terminal.Faint("  runner-up: ") + runner.Sentence);
+            Terminal.Line(terminal.Faint("  runner-up: ") + data.Describe(runner));
         }
 
         foreach (var other in data.Others.Where(o => chosen.RunnersUp.All(r => r.Cell.Index != o.Cell.Index)))
         {
-            Terminal.Line(terminal.Faint("  compared: ") + other.Sentence);
+            Terminal.Line(terminal.Faint("  compared: ") + data.Describe(other));
         }
     }
 

@@ -40,7 +40,7 @@ public static class FanChart
         return new Chart
         {
             Id = $"fan-{position}",
-            Title = $"{(isChosen ? RecommendationText.Capital(data.ChoiceName) : "For comparison")}: cell {cell}",
+            Title = $"{(isChosen ? Prose.Capitalise(data.ChoiceName) : "For comparison")}: cell {cell}",
             About = $"{data.Settings(data.Outcome.Grid.Settings(cell))}. Quantiles over the paths at each time: median,"
                 + " and the bands that hold the middle 50, 90 and 98 % of the paths.",
             Option = Base(data, time, horizon),

@@ -3,53 +3,51 @@ using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Comparisons;
 
-/// <summary>What two campaigns say differently: what they set, vary, want and limit, whatever the order or the layout
-/// of their files.</summary>
+/// <summary>
+/// Finds the differences in settings, sweeps, objectives and limits between two campaigns, regardless of the order and
+/// layout of their files.
+/// </summary>
 public static class CampaignComparison
 {
-    /// <summary>Levels up to which all are named.</summary>
-    private const int LevelsMost = 8;
+    /// <summary>Maximum number of levels that are listed individually.</summary>
+    private const int MaxLevelsListed = 8;
 
-    /// <summary>What differs, by name; null where a campaign does not say it.</summary>
-    public static IReadOnlyList<(string Name, string? From, string? To)> Of(Campaign from, Campaign to)
+    /// <summary>Returns the settings that differ.</summary>
+    public static IReadOnlyList<SettingDifference> Of(Campaign from, Campaign to)
     {
         ArgumentNullException.ThrowIfNull(from);
         ArgumentNullException.ThrowIfNull(to);
-        var before = Said(from);
-        var after = Said(to);
-        return [.. before.Keys.Union(after.Keys)
-            .Select(k => (k, From: before.GetValueOrDefault(k), To: after.GetValueOrDefault(k)))
-            .Where(s => s.From != s.To)];
+        return SettingDifference.Find(Describe(from), Describe(to));
     }
 
-    private static Dictionary<string, string> Said(Campaign campaign)
+    private static Dictionary<string, string> Describe(Campaign campaign)
     {
-        var said = ComparedCell.Written(campaign);
+        var settings = SettingsText.Format(campaign);
         foreach (var axis in campaign.Sweep.Axes.Where(a => a.IsSwept))
         {
-            said[axis.Name] = "varied: " + Levels(axis);
+            settings[axis.Name] = "swept: " + FormatLevels(axis);
         }
 
         foreach (var axis in campaign.StressCases.IsUserDefined ? campaign.StressCases.Axes : [])
         {
-            said[$"{axis.Name} in other worlds"] = Levels(axis);
+            settings[$"{axis.Name} in stress cases"] = FormatLevels(axis);
         }
 
         foreach (var objective in campaign.Objectives)
         {
-            said[$"objective {objective.Axis}"] = objective.Text(campaign);
+            settings[$"objective {objective.Axis}"] = objective.Text(campaign);
         }
 
         foreach (var limits in campaign.Limits.GroupBy(t => $"{campaign.Measures[t.Measure].Name}.{t.Statistic}"))
         {
-            said[$"threshold of {limits.Key}"] = string.Join(", ", limits.Select(
+            settings[$"limit on {limits.Key}"] = string.Join(", ", limits.Select(
                 l => $"{l.Sign} {DisplayUnit.Text(l.Limit, campaign.GetUnit(l.Measure, l.Statistic))}"));
         }
 
-        return said;
+        return settings;
     }
 
-    private static string Levels(Axis axis) => axis.Levels <= LevelsMost
+    private static string FormatLevels(Axis axis) => axis.Levels <= MaxLevelsListed
         ? string.Join(", ", Enumerable.Range(0, axis.Levels).Select(l => axis.Label(axis.Value(l))))
         : FormattableString.Invariant(
             $"{axis.Label(axis.Value(0))} to {axis.Label(axis.Value(axis.Levels - 1))} in {axis.Levels} steps");

@@ -101,10 +101,10 @@ public sealed class JsonReport : ReportFormat
         ["rule"] = JsonNamingPolicy.CamelCase.ConvertName(choice.Rule.ToString()),
         ["settings"] = data.Settings(choice.Cell.Settings),
         ["cellsPassing"] = choice.Passing,
-        ["reasons"] = List(choice.Reasons.Select(r => JsonValue.Create(r.Sentence))),
+        ["reasons"] = List(data.Reasons.Select(reason => JsonValue.Create(reason))),
         ["runnersUp"] = List(choice.RunnersUp.Select(r => new JsonObject
         {
-            ["cell"] = r.Cell.Index, ["sentence"] = r.Sentence,
+            ["cell"] = r.Cell.Index, ["sentence"] = data.Describe(r),
         })),
     };
 

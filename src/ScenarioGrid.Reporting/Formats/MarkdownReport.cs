@@ -85,16 +85,16 @@ public sealed class MarkdownReport : ReportFormat
             return;
         }
 
-        foreach (var reason in choice.Reasons)
+        foreach (var reason in data.Reasons)
         {
-            writer.WriteLine($"- {Plain(reason.Sentence)}");
+            writer.WriteLine($"- {Plain(reason)}");
         }
 
         var others = data.Others.Where(o => choice.RunnersUp.All(r => r.Cell.Index != o.Cell.Index)).ToList();
         if (others.Count > 0)
         {
             writer.WriteLine($"\nFor comparison, {data.NamedWords}:\n");
-            others.ForEach(o => writer.WriteLine($"- {Plain(o.Sentence)}"));
+            others.ForEach(o => writer.WriteLine($"- {Plain(data.Describe(o))}"));
         }
 
         if (choice.RunnersUp.Count > 0)
@@ -104,7 +104,7 @@ public sealed class MarkdownReport : ReportFormat
 
         foreach (var other in choice.RunnersUp)
         {
-            writer.WriteLine($"- {Plain(other.Sentence)}");
+            writer.WriteLine($"- {Plain(data.Describe(other))}");
         }
 
         writer.WriteLine();

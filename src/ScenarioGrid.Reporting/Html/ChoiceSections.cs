@@ -61,9 +61,9 @@ public static class ChoiceSections
         html.Section("recommendation", title, () =>
         {
             html.Add($"<ul>");
-            foreach (var reason in choice.Reasons)
+            foreach (var reason in data.Reasons)
             {
-                html.Add($"<li>{reason.Sentence}</li>");
+                html.Add($"<li>{reason}</li>");
             }
 
             html.Add($"</ul>");
@@ -83,7 +83,7 @@ public static class ChoiceSections
             html.Add($"<h4>What another choice would change</h4><ul>");
             foreach (var other in others)
             {
-                html.Add($"<li>{other.Sentence}</li>");
+                html.Add($"<li>{data.Describe(other)}</li>");
             }
 
             html.Add($"</ul>");

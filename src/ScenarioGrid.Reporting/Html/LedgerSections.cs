@@ -33,7 +33,7 @@ internal static class LedgerSections
             html.Add($"<p>{Sentence(data, all)}</p>");
             const string Sure = "95 % confidence interval";
             html.Table([$"cost in {Horizon(data)}, on average", "today", data.ChoiceName, "difference", Sure],
-                all.Lines.Select(l => new Row([RecommendationText.Capital(l.Cause), Money(l.From), Money(l.To),
+                all.Lines.Select(l => new Row([Prose.Capitalise(l.Cause), Money(l.From), Money(l.To),
                     Signed(l.More.Value), Interval(l.More)])), 1, 2, 3, 4);
             if (alone.Count > 0)
             {

@@ -35,27 +35,27 @@ internal static class TradeOffSections
     internal static IEnumerable<string> Rates(ReportData data)
     {
         var choice = data.Recommendation;
-        foreach (var steps in choice?.Reasons.Where(r => r.Kind == ReasonKind.Step).GroupBy(r => r.Parameter) ?? [])
+        foreach (var steps in choice?.Steps.GroupBy(r => r.Parameter) ?? [])
         {
             var a = data.Axes.ToList().FindIndex(x => x.Name == steps.Key);
             string[] told = [.. steps.Select(s => Rate(data, s, a, choice!.Cell.Settings[a])).OfType<string>()];
             if (told.Length > 0)
             {
-                yield return $"{RecommendationText.Capital(ExecutiveSummary.AxisWords(data.Axes[a]))}: {string.Join("; ", told)}.";
+                yield return $"{Prose.Capitalise(ExecutiveSummary.AxisWords(data.Axes[a]))}: {string.Join("; ", told)}.";
             }
         }
     }
 
     /// <summary>"1 d more brings stolen value -3.1M USD and locked capital +1.9M USD"; null where noise hides
     /// it.</summary>
-    private static string? Rate(ReportData data, Reason step, int axis, double from)
+    private static string? Rate(ReportData data, ParameterStep step, int axis, double from)
     {
         // The step is told as it was run: between two settings there may be a cliff, and no slope.
         var unit = data.Axes[axis].Unit;
-        var apart = step.Neighbour!.Settings[axis] - from;
+        var apart = step.Neighbour.Settings[axis] - from;
         return unit is null || !double.IsFinite(apart) || step.Changes.All(c => c.Change == Change.WithinNoise) ? null
             : $"{Amount(Math.Abs(apart), unit, data.Axes[axis].Suffix)} {(apart > 0 ? "more" : "less")} brings "
-                + RecommendationText.List(
+                + Prose.List(
                     step.Changes.Index().Where(c => c.Item.Change != Change.WithinNoise).Select(c =>
                 {
                     var objective = data.Campaign.Objectives[c.Index];
@@ -97,6 +97,6 @@ internal static class TradeOffSections
         return told.Select(o => (o.Why, Other: data.Against(
                 offs.Regret?.Best == o.Cell ? offs.Regret.Value.Choice : choice.Cell, o.Cell)))
             .Where(o => o.Other.Changes.Any(c => c.Change != Change.WithinNoise))
-            .Select(o => $"{o.Why} {o.Other.Sentence}");
+            .Select(o => $"{o.Why} {data.Describe(o.Other)}");
     }
 }

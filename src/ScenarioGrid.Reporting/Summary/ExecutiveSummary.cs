@@ -40,7 +40,7 @@ public static class ExecutiveSummary
         ArgumentNullException.ThrowIfNull(data);
         ArgumentNullException.ThrowIfNull(cell);
         ArgumentNullException.ThrowIfNull(from);
-        return RecommendationText.List(
+        return Prose.List(
             data.Axes.Index().Where(a => cell.Settings[a.Index] != from.Settings[a.Index]).Select(a =>
             (data.Axes.Count(o => o.Field == a.Item.Field) > 1 ? AxisWords(a.Item) : FieldWords(a.Item))
             + $" at {Value(a.Item, cell.Settings[a.Index])}"));
@@ -111,7 +111,7 @@ public static class ExecutiveSummary
                 ? $", and {Rule(data)} {(o.Cell.Limits.Length == 1 ? "holds" : "hold")} too" : ""));
         var gains = data.ObjectiveWords.Zip(choice.Cell.Means)
             .Any(o => o.First.StartsWith("loss", StringComparison.Ordinal) && o.Second.Value < 0);
-        return $"{RecommendationText.Capital(RecommendationText.List(outcomes))}{string.Concat(others)}."
+        return $"{Prose.Capitalise(Prose.List(outcomes))}{string.Concat(others)}."
             + (gains ? " A loss below 0 is a gain." : "");
     }
 
@@ -140,7 +140,7 @@ public static class ExecutiveSummary
         var named = data.Others.Select(o => o.Cell).ToList();
         return named
             .Concat(choice.RunnersUp.Select(r => r.Cell))
-            .Concat(choice.Reasons.Select(r => r.Neighbour).OfType<EvaluatedCell>())
+            .Concat(choice.Steps.Select(step => step.Neighbour))
             .DistinctBy(c => c.Index).Select(c => data.Against(choice.Cell, c))
             .OrderBy(o => !named.Contains(o.Cell) && o.Cell.Passes == choice.Passes
                 && o.Changes.All(c => c.Change == Change.WithinNoise))
@@ -210,7 +210,7 @@ public static class ExecutiveSummary
             var gravest = last == first
                 ? "" : $", and most with {World(data, last.Name)}: {Missed(data.Campaign, last.Limits)}";
             return $"It breaks with {World(data, first.Name)}: {Missed(data.Campaign, first.Limits)}{gravest}; it "
-                + $"holds in {RecommendationText.HeldIn(cell, worse)}{contrast}.";
+                + $"passes {RecommendationText.DescribePassedCases(cell)}{contrast}.";
         }
 
         if (cell.StressCases.Where(w => w.IsInconclusive).MinBy(w => w.Limits.Min(t => t.Margin)) is { } near)
@@ -224,7 +224,7 @@ public static class ExecutiveSummary
         var names = cell.StressCases.Take(WorldsMax).Select(w => World(data, w.Name)).ToList();
         var rest = cell.StressCases.Count - names.Count;
         return $"None of {cell.StressCases.Count} {worse} worlds broke it: "
-            + RecommendationText.List(rest > 0 ? names.Append($"{rest} more") : names) + $"{contrast}.";
+            + Prose.List(rest > 0 ? names.Append($"{rest} more") : names) + $"{contrast}.";
     }
 
     /// <summary>"bad debt in 99 of 100 cases at most is 12M USD, and the limit is 8M USD", of the threshold missed by
@@ -269,7 +269,7 @@ public static class ExecutiveSummary
     {
         var owner = "";
         var told = "";
-        return RecommendationText.List(
+        return Prose.List(
             data.Axes.Index().Where(a => IsTold(data, a.Item, a.Index, cell)).Select(indexed =>
         {
             var (a, axis) = indexed;

@@ -51,7 +51,7 @@ public static class FeedbackText
             ? $"feed on themselves: {more}; " + (loop.BadDebt.Whole > loop.BadDebt.Cut
                 ? $"average bad debt is {whole}, without this spiral {cut}" : "bad debt does not rise by it")
             : $"spoil their own price: average bad debt is {whole}, and {cut} if they moved none";
-        return RecommendationText.Capital($"{where}forced sales of {loop.Instance} {added}.");
+        return Prose.Capitalise($"{where}forced sales of {loop.Instance} {added}.");
     }
 
     private static string Name(ReportData data, long cell) =>

@@ -50,7 +50,7 @@ public static class FindingText
     private static string DescribeAdjacentFailure(ReportData data, Finding finding)
     {
         var recommendation = data.Recommendation!;
-        var neighbour = recommendation.Reasons.First(step => step.Neighbour?.Index == finding.Cell).Neighbour!;
+        var neighbour = recommendation.Steps.First(step => step.Neighbour.Index == finding.Cell).Neighbour;
         return $"Go no further: with {ExecutiveSummary.Differences(data, neighbour, recommendation.Cell)}, "
             + $"{ExecutiveSummary.Missed(data.Campaign, neighbour.Limits)}.";
     }
@@ -74,7 +74,7 @@ public static class FindingText
             named.Add("other terms the rest");
         }
 
-        return $"To {sum.Port.DisplayName}, on average in the base case, {RecommendationText.List(named)}.";
+        return $"To {sum.Port.DisplayName}, on average in the base case, {Prose.List(named)}.";
     }
 
     private static string FormatMean(Finding finding, UnitInfo unit)
@@ -99,18 +99,18 @@ public static class FindingText
             var shock = group.Key == FindingCode.NoChainHalt ? "a halt of" : "a withdrawal of liquidity from";
             return $"{shock} {FormatNames([.. group])}";
         });
-        return $"Not simulated: {RecommendationText.List(shocks)}.";
+        return $"Not simulated: {Prose.List(shocks)}.";
     }
 
     private static string FormatNames(List<string> names)
     {
         if (names.Count <= MaxInstancesNamed)
         {
-            return RecommendationText.List(names);
+            return Prose.List(names);
         }
 
         var shown = names[..(MaxInstancesNamed - 1)];
-        return RecommendationText.List([.. shown, FormattableString.Invariant($"{names.Count - shown.Count} more")]);
+        return Prose.List([.. shown, FormattableString.Invariant($"{names.Count - shown.Count} more")]);
     }
 
     private static string DescribeBoundaries(ReportData data, IReadOnlyList<Finding> findings)
@@ -121,6 +121,6 @@ public static class FindingText
             var side = finding.Code == FindingCode.OptimumAtLowestValue ? "below" : "above";
             return $"{ExecutiveSummary.AxisWords(axis)} {side} {ExecutiveSummary.Value(axis, finding.Figures["value"])}";
         });
-        return $"A better choice may lie beyond what was tried: {RecommendationText.List(boundaries)}.";
+        return $"A better choice may lie beyond what was tried: {Prose.List(boundaries)}.";
     }
 }

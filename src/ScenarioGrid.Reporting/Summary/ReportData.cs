@@ -91,10 +91,18 @@ public sealed class ReportData
     public IEnumerable<RunnerUp> Others => Recommendation is { } choice
         ? Named.Where(c => c.Index != choice.Cell.Index).Select(c => Against(choice.Cell, c)) : [];
 
-    /// <summary>What another cell would change.</summary>
+    /// <summary>The reasons for the recommendation, most important first. It is empty without one.</summary>
+    public IReadOnlyList<string> Reasons => Recommendation is { } choice ? Text.GetReasons(choice) : [];
+
+    private RecommendationText Text =>
+        field ??= new RecommendationText([.. Axes.Select(a => a.Name)], Frontier.Objectives, Label, ObjectiveText);
+
+    /// <summary>Compares another cell with a chosen one.</summary>
     public RunnerUp Against(EvaluatedCell choice, EvaluatedCell other) =>
-        new RecommendationText([.. Axes.Select(a => a.Name)], Frontier.Objectives, Label, ObjectiveText)
-            .RunnerUp(other, choice);
+        RunnerUp.Compare(other, choice, Frontier.Objectives);
+
+    /// <inheritdoc cref="RecommendationText.Describe"/>
+    public string Describe(RunnerUp alternative) => Text.Describe(alternative);
 
     /// <summary>What the cell of the recommendation is called.</summary>
     public string ChoiceName => NameOf(Recommendation);

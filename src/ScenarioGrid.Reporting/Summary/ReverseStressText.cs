@@ -38,7 +38,7 @@ public sealed class ReverseStressText(
         if ((isMixed ? together : nearest) is not { } first)
         {
             return [$"Nothing that was tried breaks {who.ToLowerInvariant()}: "
-                + $"{RecommendationText.List(hardships.Select((h, i) => Words(i, Math.Min(h.MaxSeverity, ReverseStressSearch.MaxDistance))))}."];
+                + $"{Prose.List(hardships.Select((h, i) => Words(i, Math.Min(h.MaxSeverity, ReverseStressSearch.MaxDistance))))}."];
         }
 
         var told = $"{who} break with {World(first.Evaluation)}: {Missed(first.Evaluation)}.";
@@ -74,7 +74,7 @@ public sealed class ReverseStressText(
     /// <summary>The threshold missed by most: "bad debt is 12M USD, and the limit is 8M USD".</summary>
     public string Missed(StressEvaluation world) => ExecutiveSummary.Missed(tried, world.Limits);
 
-    private string World(StressEvaluation world) => RecommendationText.List(
+    private string World(StressEvaluation world) => Prose.List(
         world.Severities.Index().Where(s => s.Item > 0.05 * world.Distance).Select(s => Words(s.Index, s.Item)));
 
     /// <summary>What is used up most by then, against the scenario as written.</summary>

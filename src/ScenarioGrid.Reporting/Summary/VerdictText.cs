@@ -59,7 +59,7 @@ public static class VerdictText
     private static string GetReason(RunAssessment assessment, int limitCount)
     {
         var counts = assessment.Counts;
-        var limits = RecommendationText.All(limitCount);
+        var limits = RecommendationText.DescribeAllLimits(limitCount);
         var verb = counts.Passing == 1 ? "keeps" : "keep";
         var tally = Invariant($"{counts.Passing} of {counts.Total} cells {verb} {limits}");
         return (assessment.Status, assessment.Current) switch
@@ -90,7 +90,7 @@ public static class VerdictText
             : "every cell has a result, but the run has not finished";
     }
 
-    private static string ListUntestedAttacks(RunAssessment assessment) => RecommendationText.List(assessment.Findings
+    private static string ListUntestedAttacks(RunAssessment assessment) => Prose.List(assessment.Findings
         .Where(finding => finding.Code == FindingCode.AttackNotTested)
         .Select(finding => finding.Subject!));
 

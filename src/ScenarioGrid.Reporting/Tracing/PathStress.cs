@@ -44,7 +44,7 @@ internal static class PathStress
     {
         string[] details = [size, severity == 1 ? "" : $"severity {QuantityFormat.Number(severity)}"];
         var told = string.Join(", ", details.Where(d => d.Length > 0));
-        return what + (on[0].Length > 0 ? $" on {RecommendationText.List(on)}" : "")
+        return what + (on[0].Length > 0 ? $" on {Prose.List(on)}" : "")
             + (told.Length > 0 ? $" ({told})" : "");
     }
 }

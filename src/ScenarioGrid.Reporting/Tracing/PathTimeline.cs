@@ -145,7 +145,7 @@ public sealed class PathTimeline
         var told = merged.OrderBy(h => h.Rank).ThenByDescending(h => h.Weight).Take(HappeningsMax)
             .OrderBy(h => h.Seconds).ThenByDescending(h => h.Rank == Rank.Stress)
             .Select(h => new StoryLine(
-                h.Seconds, Clock(h.Seconds), (h.Who.Length > 0 ? RecommendationText.List(h.Who) + ": " : "") + h.What))
+                h.Seconds, Clock(h.Seconds), (h.Who.Length > 0 ? Prose.List(h.Who) + ": " : "") + h.What))
             .ToList();
         if (told.Count == 0)
         {

@@ -58,7 +58,7 @@ public static class ComparePage
 
         html.Cards(["setting", a.Run, b.Run], names.Select(axis => new Row(
         [
-            RecommendationText.Capital(DesignNumbers.Words(axis)), Value(a, axis), Value(b, axis),
+            Prose.Capitalise(DesignNumbers.Words(axis)), Value(a, axis), Value(b, axis),
         ])));
     }
 
@@ -76,7 +76,7 @@ public static class ComparePage
             .Select(p => p.Index).DefaultIfEmpty(-1).First() ?? -1;
         return place >= 0 && axis is { Target: AxisTarget.Instance, Unit: not null }
             ? ExecutiveSummary.Value(axis, instance!.Values[place])
-            : cell.Settings().GetValueOrDefault(axis.Name, "has none");
+            : SettingsText.Format(cell).GetValueOrDefault(axis.Name, "has none");
     }
 
     private static void Outcomes(ComparedRun a, ComparedRun b, Html html)
@@ -92,7 +92,7 @@ public static class ComparePage
         html.Add($"interval. Better and worse are said of {b.Run}.</p>");
         html.Cards(["measure", a.Run, b.Run, "difference"], comparison.Measures.Select(m => new Row(
         [
-            RecommendationText.Capital(m.Words), Outcome(a, m, m.From), Outcome(b, m, m.To), Difference(m),
+            Prose.Capitalise(m.Words), Outcome(a, m, m.From), Outcome(b, m, m.To), Difference(m),
         ])));
     }
 

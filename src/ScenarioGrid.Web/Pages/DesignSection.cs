@@ -42,7 +42,7 @@ internal static class DesignSection
 
     /// <summary>"Holds in 3 of 5 worse worlds; breaks first with ...".</summary>
     private static string Worlds(ReportData data, EvaluatedCell cell) => cell.StressCases.Count == 0 ? ""
-        : $" It holds in {RecommendationText.HeldIn(cell, data.Campaign.StressCases.IsUserDefined ? "other" : "worse")}"
+        : $" It passes {RecommendationText.DescribePassedCases(cell)}"
             + (cell.StressCases.FirstOrDefault(w => w.Fails) is { } first
                 ? $", and breaks first with {ExecutiveSummary.World(data, first.Name)}." : ".");
 
@@ -58,7 +58,7 @@ internal static class DesignSection
         string[] head = ["setting", "value", .. today is null ? [] : new[] { "today" }];
         html.Table(head, data.Axes.Select((axis, a) => new Row(
         [
-            RecommendationText.Capital(DesignNumbers.Words(axis)), Bold(data.Label(a, cell.Settings[a])),
+            Prose.Capitalise(DesignNumbers.Words(axis)), Bold(data.Label(a, cell.Settings[a])),
             .. today is null ? [] : new object[]
             {
                 today.Settings[a] == cell.Settings[a] ? "the same" : data.Label(a, today.Settings[a]),
@@ -87,7 +87,7 @@ internal static class DesignSection
         var interval = Html.Encode(ReportData.Interval(estimate, unit));
         return new Row(
         [
-            RecommendationText.Capital(MeasureLabels.Get(data.Campaign, measure, statistic)),
+            Prose.Capitalise(MeasureLabels.Get(data.Campaign, measure, statistic)),
             new Markup($"{Bold(DisplayUnit.Text(estimate.Value, unit)).Text}<small>{interval}</small>"), rule,
         ]);
     }

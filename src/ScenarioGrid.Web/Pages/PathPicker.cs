@@ -76,7 +76,7 @@ internal static class PathPicker
 
         if (designs.Campaign.RareEvent is not null)
         {
-            html.Add($"<p class=\"note\">{RecommendationText.Capital(PathChoice.NotLed)}.</p>");
+            html.Add($"<p class=\"note\">{Prose.Capitalise(PathChoice.NotLed)}.</p>");
         }
     }
 }

@@ -75,10 +75,10 @@ internal sealed partial class ReferenceEntryPage(ReferenceIndex index)
         var owner = page.Subject.Split('.')[0];
         return group is not null
             ? new($"<a href=\"{ReferencePage.Address}#{ReferencePage.Id(group)}\">"
-                + $"{Html.Encode(RecommendationText.Capital(page.What))}</a>")
+                + $"{Html.Encode(Prose.Capitalise(page.What))}</a>")
             : index.Names.Contains(owner)
-                ? new($"{Html.Encode(RecommendationText.Capital(page.What))} of {Link(owner)}")
-            : new(Html.Encode(RecommendationText.Capital(page.What)));
+                ? new($"{Html.Encode(Prose.Capitalise(page.What))} of {Link(owner)}")
+            : new(Html.Encode(Prose.Capitalise(page.What)));
     }
 
     private void Facts(Explanation page, Html html)
@@ -121,7 +121,7 @@ internal sealed partial class ReferenceEntryPage(ReferenceIndex index)
     private void Table(Explanation page, FactTable table, HashSet<string> ids, Html html)
     {
         var (title, about, isOpen) = Tables.GetValueOrDefault(
-            table.Name, (RecommendationText.Capital(table.Name), "", true));
+            table.Name, (Prose.Capitalise(table.Name), "", true));
         var slots = table.Name == "slots" ? index.Catalog.Components[page.Subject].Slots : [];
         string[] more = slots.Count > 0 ? ["kinds"] : [];
         html.Section(ReferencePage.Id(title), title, () =>

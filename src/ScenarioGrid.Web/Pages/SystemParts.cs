@@ -98,7 +98,7 @@ internal sealed class SystemParts
 
     /// <summary>Whom it names: "ethereum and eth".</summary>
     public string Reads(int part) =>
-        RecommendationText.List(Wires.Where(w => w.To == part).Select(w => _film.System[w.From].Name));
+        Prose.List(Wires.Where(w => w.To == part).Select(w => _film.System[w.From].Name));
 
     /// <summary>What it is, what it reads, and what it lost, in sentences.</summary>
     public string About(int part) => string.Join(" ", new[]
@@ -134,7 +134,7 @@ internal sealed class SystemParts
         {
             string[] all = [.. ports.Where(p => p.Kind == kind && p.Route!.Slots.Count == 1)
                 .Select(p => other.Kind.FindPort(p.Route!.Port)?.DisplayName).OfType<string>().Distinct()];
-            return RecommendationText.List(all.Length <= WordsMost + 1 ? all
+            return Prose.List(all.Length <= WordsMost + 1 ? all
                 : all.Take(WordsMost).Append($"{all.Length - WordsMost} more"));
         }
 

@@ -49,7 +49,7 @@ public class AdjacentFailureTests
                 Recommendation = outcome.Frontier.Recommendation! with
                 {
                     Rule = passes ? ChoiceRule.Knee : ChoiceRule.LeastViolation, Cell = choice,
-                    Reasons = [new Reason(ReasonKind.Step, "", outcome.Grid.Axes[1].Name, near, [])],
+                    Steps = [new ParameterStep(outcome.Grid.Axes[1].Name, near, [])],
                 },
             },
         });

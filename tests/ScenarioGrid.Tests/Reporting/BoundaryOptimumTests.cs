@@ -54,7 +54,7 @@ public class BoundaryOptimumTests
                 Recommendation = outcome.Frontier.Recommendation! with
                 {
                     Cell = cell,
-                    Reasons = [.. outcome.Grid.Axes.Select(a => new Reason(ReasonKind.Step, "", a.Name, cell,
+                    Steps = [.. outcome.Grid.Axes.Select(a => new ParameterStep(a.Name, cell,
                         [new ObjectiveChange("bad debt", debt, 2, Estimate.Exact(1, 8), back)]))],
                 },
             },

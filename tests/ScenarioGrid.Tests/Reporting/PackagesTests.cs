@@ -50,12 +50,12 @@ public class PackagesTests
         Assert.Contains("; today, with ", ExecutiveSummary.Of(data)[1], StringComparison.Ordinal);
         Assert.Contains("; with preset known (the ", ExecutiveSummary.Of(data)[1], StringComparison.Ordinal);
         Assert.Contains(data.Others, o =>
-            o.Sentence.StartsWith("Cell 54, preset between (", StringComparison.Ordinal));
+            o.Cell.Title == "cell 54, preset between");
     }
 
     [Fact]
     public void A_step_leads_to_no_cell_beside_the_sweep() => Assert.All(
-        Outcome.Frontier.Recommendation!.Reasons, r => Assert.True(r.Neighbour is not { IsSwept: false }));
+        Outcome.Frontier.Recommendation!.Steps, r => Assert.True(r.Neighbour is not { IsSwept: false }));
 
     [Theory]
     [InlineData("html")]

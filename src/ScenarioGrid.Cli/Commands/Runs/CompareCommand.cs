@@ -133,7 +133,7 @@ public static class CompareCommand
             cell != "current", $"{folder.Id} does not say what is set today; add current: to its campaign");
         CommonOptions.Check(
             !folder.IsLarge, $"{folder.Id} is too large for a recommendation; name a cell by its number");
-        return ComparedCell.Recommended(folder) ?? throw new CommandException(
+        return ComparedCell.FindDefault(folder.Campaign, folder.Grid, folder.Results) ?? throw new CommandException(
             ExitCode.Usage, $"{folder.Id} recommends no cell; name one by its number");
     }
 

@@ -19,22 +19,16 @@ public class RecommendationTests
         Assert.Equal((2, ChoiceRule.Knee, 4, true),
             (result.Cell.Index, result.Rule, result.Passing, result.Passes));
         Assert.Equal([1, 2, 3, 4], result.Candidates);
-        Assert.Equal(
-        [
-            "It passes the threshold on the confidence bound, as 4 of 5 cells do.",
-            "4 of 4 passing cells are on their frontier: no other of them is better beyond noise on one objective "
-                + "and no worse on the rest.",
-            "It is the knee of that frontier: beyond it a gain on one objective costs the most on the others.",
-            "Changing window from 15 to 5 cuts lag.p95 by 50 % but raises badDebt.es99 by 150 %.",
-            "Changing window from 15 to 30 cuts badDebt.es99 by 15 % but raises lag.p95 by 100 %.",
-        ], result.Reasons.Select(r => r.Sentence));
+        Assert.Equal((5, 4, 4), (result.CellCount, result.EquallyRobustCount, result.FrontierSize));
+        Assert.Equal([1, 3], result.Steps.Select(step => step.Neighbour.Index));
+        Assert.Null(result.TieBreak);
     }
 
     [Fact]
     public void Parameter_steps_are_available_as_structured_data()
     {
-        var step = Recommendation.Create(Windows(limit: 120), Parameters, Objectives).Reasons[^1];
-        Assert.Equal((ReasonKind.Step, "window", 3), (step.Kind, step.Parameter, step.Neighbour!.Index));
+        var step = Recommendation.Create(Windows(limit: 120), Parameters, Objectives).Steps[^1];
+        Assert.Equal(("window", 3), (step.Parameter, step.Neighbour.Index));
         Assert.Equal([Change.Better, Change.Worse], step.Changes.Select(c => c.Change));
         Assert.Equal([-0.15, 1.0], step.Changes.Select(c => c.Relative));
     }
@@ -42,16 +36,15 @@ public class RecommendationTests
     [Fact]
     public void Runners_up_report_their_changes_and_the_limits_they_fail()
     {
-        var result = Recommendation.Create(Windows(limit: 120), Parameters, Objectives, (_, v) => $"{v} min");
+        var result = Recommendation.Create(Windows(limit: 120), Parameters, Objectives);
         Assert.Equal([3, 1, 4], result.RunnersUp.Select(r => r.Cell.Index));
-        Assert.Equal("Cell 3 (window 30 min) cuts badDebt.es99 by 15 % but raises lag.p95 by 100 %.",
-            result.RunnersUp[0].Sentence);
+        Assert.Equal([-0.15, 1.0], result.RunnersUp[0].Changes.Select(c => c.Relative));
+        Assert.Empty(result.RunnersUp[0].LostLimits);
 
         var strict = Recommendation.Create(Windows(limit: 37), Parameters, Objectives);
         Assert.Equal((3, ChoiceRule.NearestToIdeal, 2), (strict.Cell.Index, strict.Rule, strict.Passing));
-        Assert.Contains(strict.Reasons, r => r.Sentence ==
-            "Changing window from 30 to 15 cuts lag.p95 by 50 % but raises badDebt.es99 by 18 %, "
-            + "and fails 'badDebt.es99 < 37'.");
+        var failing = RunnerUp.Compare(strict.Steps[0].Neighbour, strict.Cell, Objectives);
+        Assert.Equal("badDebt.es99 < 37", Assert.Single(failing.LostLimits).Text);
     }
 
     [Fact]
@@ -60,9 +53,6 @@ public class RecommendationTests
         var result = Recommendation.Create(Windows(limit: 20), Parameters, Objectives);
         Assert.Equal((4, ChoiceRule.LeastViolation, 0, false),
             (result.Cell.Index, result.Rule, result.Passing, result.Passes));
-        Assert.Equal(
-            "No cell passes every threshold; this one comes nearest: it fails 'badDebt.es99 < 20' (bound off by 60 %).",
-            result.Reasons[0].Sentence);
         Assert.Equal([3, 2, 1], result.RunnersUp.Select(r => r.Cell.Index));
     }
 
@@ -97,7 +87,7 @@ public class RecommendationTests
         var result = Recommendation.Create(
             [.. cells.Select(c => c with { StressCases = [Case(c, "thinner pools"), Case(c, "harsher shocks")] })],
             Parameters, Objectives);
-        Assert.Equal((1, ChoiceRule.Knee), (result.Cell.Index, result.Rule));
+        Assert.Equal((1, ChoiceRule.LowestNormalisedSum), (result.Cell.Index, result.Rule));
     }
 
     [Fact]
@@ -109,21 +99,19 @@ public class RecommendationTests
         {
             StressCases = [new("thinner pools", c.Objectives, [], true)],
         })], Parameters, Objectives);
-        Assert.Equal((1, ChoiceRule.Knee), (result.Cell.Index, result.Rule));
+        Assert.Equal((1, ChoiceRule.LowestNormalisedSum), (result.Cell.Index, result.Rule));
         Assert.Equal([0, 1], result.Candidates);
     }
 
     [Fact]
-    public void Insignificant_differences_are_described_as_such()
+    public void Insignificant_differences_are_classified_as_such()
     {
         EvaluatedCell[] cells =
             [Cell(0, 1, (10, 5), (3, 0.1)), Cell(1, 2, (11, 5), (3, 0.1)), Cell(2, 3, (11, 5), (2, 0.1))];
         var result = Recommendation.Create(cells, Parameters, Objectives);
         Assert.Equal(2, result.Cell.Index);
-        Assert.Equal("No thresholds are set, so every cell may be chosen.", result.Reasons[0].Sentence);
-        Assert.Equal("It is the only cell on that frontier.", result.Reasons[2].Sentence);
-        Assert.Equal("Changing window from 3 to 2 raises lag.p95 by 50 %; badDebt.es99 stays within noise.",
-            result.Reasons[3].Sentence);
+        Assert.Equal(1, result.FrontierSize);
+        Assert.Equal([Change.WithinNoise, Change.Worse], Assert.Single(result.Steps).Changes.Select(c => c.Change));
     }
 
     [Fact]
@@ -146,17 +134,7 @@ public class RecommendationTests
             [.. cells.Select(c => c with { Objectives = [c.Objectives[0]] })], Parameters, [Objectives[0]]);
         Assert.Equal((1, ChoiceRule.NearestToIdeal), (result.Cell.Index, result.Rule));
         Assert.Equal([0, 1], result.Candidates);
-        Assert.Equal("These cells differ only within noise; by its estimates this one is nearest to the best.",
-            result.Reasons[2].Sentence);
-    }
-
-    [Fact]
-    public void A_change_from_zero_is_shown_with_its_unit()
-    {
-        EvaluatedCell[] cells = [Cell(0, 1, (0, 0), (10, 0.1)), Cell(1, 2, (2e6, 1), (9, 0.1))];
-        var result = Recommendation.Create(cells, Parameters, Objectives, outcome: (_, v) => $"{v / 1e6}M USD");
-        Assert.Contains("raises badDebt.es99 from 0M USD to 2M USD", result.RunnersUp[0].Sentence,
-            StringComparison.Ordinal);
+        Assert.Empty(result.DiscriminatingObjectives);
     }
 
     [Fact]

@@ -13,31 +13,31 @@ public class TieBreakerTests
     private static readonly EvaluatedCell Best = Cell(1, debt: 100, useful: 0.4);
 
     [Theory]
-    [InlineData(104, 0.6, 1, "gains on the rest")]
+    [InlineData(104, 0.6, 1, TieBreakCriterion.MaterialGain)]
     [InlineData(108, 0.6, 1, null)]
-    [InlineData(108, 0.6, 20, "gains on the rest")]
+    [InlineData(108, 0.6, 20, TieBreakCriterion.MaterialGain)]
     [InlineData(118, 0.6, 20, null)]
     [InlineData(100, 0.415, 0, null)]
     [InlineData(60, 0.37, 1, null)]
     public void A_negligible_loss_is_accepted_for_a_material_gain(
-        double debt, double useful, double error, string? expectedReason) =>
+        double debt, double useful, double error, TieBreakCriterion? expectedReason) =>
         Check(Cell(2, debt, useful, error), null, expectedReason);
 
     [Fact]
     public void Headroom_takes_priority_over_keeping_the_current_settings()
     {
         var further = Cell(2, 101, 0.4, limit: 400);
-        Check(further, null, "stands further from a limit");
-        Check(further, Best, "stands further from a limit");
+        Check(further, null, TieBreakCriterion.Headroom);
+        Check(further, Best, TieBreakCriterion.Headroom);
         var alike = Cell(2, 101, 0.4);
-        Check(alike, alike, "changes less of what is set today");
+        Check(alike, alike, TieBreakCriterion.FewerChanges);
         Check(alike, Best, null);
     }
 
     [Fact]
     public void A_tie_goes_to_the_cell_with_more_passing_neighbours()
     {
-        Check(Cell(2, 101, 0.4), null, "has more neighbours that pass", passingAround: 1);
+        Check(Cell(2, 101, 0.4), null, TieBreakCriterion.PassingNeighbours, passingAround: 1);
         Check(Cell(2, 104.9, 0.4, error: 0.1), null, null, passingAround: 1);
     }
 
@@ -52,13 +52,12 @@ public class TieBreakerTests
     }
 
     private static void Check(
-        EvaluatedCell other, EvaluatedCell? current, string? expectedReason, int passingAround = 0)
+        EvaluatedCell other, EvaluatedCell? current, TieBreakCriterion? expectedReason, int passingAround = 0)
     {
         var (cell, reason) = TieBreaker.Choose(Best, [Best, other], Objectives, current?.Settings,
             c => c == other ? passingAround : 0);
         Assert.Equal(expectedReason is null ? Best : other, cell);
-        Assert.Equal(expectedReason is null ? null
-            : $"Cell 1 balances them best; this one is hardly worse on anything, and {expectedReason}.", reason);
+        Assert.Equal(expectedReason is { } criterion ? new TieBreak(Best.Index, criterion) : null, reason);
     }
 
     private static EvaluatedCell Cell(long index, double debt, double useful, double error = 1, double limit = 200)

@@ -1,34 +1,20 @@
-using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
-using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Reporting.Comparisons;
 
-/// <summary>A cell of a run that is held against another.</summary>
-/// <param name="Campaign">Its campaign.</param>
-/// <param name="Grid">The cells of the campaign.</param>
-/// <param name="Result">What it came to, without an error.</param>
-public sealed record ComparedCell(Campaign Campaign, CellGrid Grid, CellResult Result)
+/// <summary>Formats every setting of a campaign or cell, keyed by names such as <c>twap.window</c>.</summary>
+public static class SettingsText
 {
-    /// <summary>The cell that a run recommends, or its only one; null where there is none.</summary>
-    /// <param name="folder">The run; not a large one.</param>
-    public static long? Recommended(RunFolder folder)
+    /// <summary>Formats the settings of a cell.</summary>
+    public static Dictionary<string, string> Format(ComparedCell cell)
     {
-        ArgumentNullException.ThrowIfNull(folder);
-        return Frontier.Recommend(folder.Campaign, folder.Grid, folder.Results).Recommendation?.Cell.Index
-            ?? (folder.Grid.Count == 1 ? 0 : null);
-    }
-
-    /// <summary>Everything that is set, by name: "twap.window" is "30m".</summary>
-    public IReadOnlyDictionary<string, string> Settings()
-    {
-        var settings = Written(Campaign);
-        foreach (var (axis, value) in Grid.Axes.Zip(Grid.Settings(Result.Cell)))
+        var settings = Format(cell.Campaign);
+        foreach (var (axis, value) in cell.Grid.Axes.Zip(cell.Grid.Settings(cell.Result.Cell)))
         {
             settings[axis.Name] = axis.Label(value);
         }
@@ -36,8 +22,8 @@ public sealed record ComparedCell(Campaign Campaign, CellGrid Grid, CellResult R
         return settings;
     }
 
-    /// <summary>The same as the campaign says it, before anything is varied.</summary>
-    internal static Dictionary<string, string> Written(Campaign campaign)
+    /// <summary>Formats the settings of a campaign's scenario, before the sweep changes any of them.</summary>
+    public static Dictionary<string, string> Format(Campaign campaign)
     {
         var settings = new Dictionary<string, string>(StringComparer.Ordinal)
         {
@@ -67,18 +53,6 @@ public sealed record ComparedCell(Campaign Campaign, CellGrid Grid, CellResult R
         }
 
         return settings;
-    }
-
-    /// <summary>A statistic of the cell, and what its noise shares with other cells where it is judged; null where the
-    /// campaign has no such statistic.</summary>
-    public (Estimate Estimate, float[]? Noise, UnitInfo Unit)? Find(string measure, string statistic)
-    {
-        var m = Campaign.IndexOfMeasure(measure);
-        var s = Campaign.Statistics.ToList().IndexOf(statistic);
-        var judged = Campaign.CriterionStatistics().ToList().IndexOf((m, s));
-        return m < 0 || s < 0 ? null
-            : (Result.At(m, s, Campaign.Statistics.Count),
-                judged < 0 ? null : Result.Residuals.ElementAtOrDefault(judged), Campaign.GetUnit(m, statistic));
     }
 
     private static void Add(

@@ -1,0 +1,74 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Units;
+
+namespace ScenarioGrid.Analysis.Assessment;
+
+/// <summary>
+/// A limit on the change of a statistic between two cells. It is written as the condition that fails the comparison,
+/// such as <c>vaults.badDebt.p99 > +5 %</c>.
+/// </summary>
+/// <param name="Measure">The name of the measure, such as <c>vaults.badDebt</c>.</param>
+/// <param name="Statistic">The name of the statistic, such as <c>p99</c>.</param>
+/// <param name="IsUpperLimit">True if a change above the bound fails, and false if a change below it fails.</param>
+/// <param name="Bound">The signed change that is still acceptable.</param>
+/// <param name="IsRelative">True if the bound is a share of the baseline value, and false if it is in base units.</param>
+/// <param name="Text">The condition as the user wrote it.</param>
+public sealed record ChangeLimit(
+    string Measure, string Statistic, bool IsUpperLimit, double Bound, bool IsRelative, string Text)
+{
+    private const string Option = "--fail-if";
+
+    /// <summary>Parses a condition. If it is invalid, adds an error to the diagnostics and returns null.</summary>
+    /// <param name="text">The condition.</param>
+    /// <param name="campaign">The campaign that defines the measures and their units.</param>
+    /// <param name="diagnostics">Receives the errors.</param>
+    public static ChangeLimit? Read(string text, Campaign campaign, DiagnosticBag diagnostics)
+    {
+        ArgumentNullException.ThrowIfNull(text);
+        ArgumentNullException.ThrowIfNull(campaign);
+        ArgumentNullException.ThrowIfNull(diagnostics);
+        var words = text.Split(' ', 3, StringSplitOptions.RemoveEmptyEntries);
+        var dot = words.Length == 3 ? words[0].LastIndexOf('.') : -1;
+        if (dot < 0 || words[1] is not (">" or "<") || words[2][0] is not ('+' or '-'))
+        {
+            diagnostics.Add(Option, 1, 1, "EXPRESSION",
+                $"{Diagnostic.Quote(text)}: write the failing change as 'instance.measure.statistic > +5 %'");
+            return null;
+        }
+
+        var measure = words[0][..dot];
+        var statistic = words[0][(dot + 1)..];
+        var index = campaign.IndexOfMeasure(measure);
+        if (index < 0 || !campaign.Statistics.Contains(statistic))
+        {
+            string[] known = [.. campaign.Measures.SelectMany(m => campaign.Statistics.Select(s => $"{m.Name}.{s}"))];
+            diagnostics.Add(Option, 1, 1, "UNKNOWN_MEASURE",
+                $"the run has no {Diagnostic.Quote(words[0])}{Suggestion.Text(words[0], known)}");
+            return null;
+        }
+
+        // A percentage is relative to the baseline value: a share of 75 % that may fall by 4 % may fall to 72 %.
+        var isRelative = words[2].EndsWith('%');
+        var amount = new SpecScalar(null, "", Option, 1, 1, words[2][1..].Trim(), true, 0);
+        var unit = isRelative ? Fraction.Info : campaign.GetUnit(index, statistic);
+        if (new ValueReader(diagnostics).ReadQuantity(amount, "the change", unit, out _) is not { } size)
+        {
+            return null;
+        }
+
+        var bound = words[2][0] == '-' ? -size : size;
+        return new ChangeLimit(measure, statistic, words[1] == ">", bound, isRelative, text);
+    }
+
+    /// <summary>Evaluates a change against the limit at 95 % confidence.</summary>
+    internal LimitVerdict Evaluate(ComparedMeasure compared)
+    {
+        var comparison = IsUpperLimit ? Comparison.LessOrEqual : Comparison.GreaterOrEqual;
+        var bound = IsRelative ? Bound * Math.Abs(compared.From.Value) : Bound;
+        return LimitVerdict.Evaluate(Text, compared.Difference, comparison, bound);
+    }
+}

@@ -1,0 +1,30 @@
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Analysis.Assessment;
+
+/// <summary>One side of a comparison between two cells, which may belong to different runs.</summary>
+/// <param name="Campaign">The campaign of the cell.</param>
+/// <param name="Grid">The cells of that campaign.</param>
+/// <param name="Result">The result of the cell, which must not be an error.</param>
+public sealed record ComparedCell(Campaign Campaign, CellGrid Grid, CellResult Result)
+{
+    /// <summary>Returns the recommended cell of a run, or its only cell. Returns null if there is neither.</summary>
+    public static long? FindDefault(Campaign campaign, CellGrid grid, IEnumerable<CellResult> results) =>
+        Frontier.Recommend(campaign, grid, results).Recommendation?.Cell.Index ?? (grid.Count == 1 ? 0 : null);
+
+    /// <summary>Returns the estimate of a statistic of a measure, or null if the campaign does not have it.</summary>
+    public Estimate? Find(string measure, string statistic)
+    {
+        var (m, s) = GetIndices(measure, statistic);
+        return m < 0 || s < 0 ? null : Result.At(m, s, Campaign.Statistics.Count);
+    }
+
+    /// <summary>Returns the batch residuals of a statistic, or null if no objective or limit uses it.</summary>
+    internal float[]? FindResiduals(string measure, string statistic) => Result.Residuals.ElementAtOrDefault(
+        Campaign.CriterionStatistics().ToList().IndexOf(GetIndices(measure, statistic)));
+
+    private (int Measure, int Statistic) GetIndices(string measure, string statistic) =>
+        (Campaign.IndexOfMeasure(measure), Campaign.Statistics.ToList().IndexOf(statistic));
+}

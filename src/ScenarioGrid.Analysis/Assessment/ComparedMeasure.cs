@@ -1,0 +1,74 @@
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Units;
+
+namespace ScenarioGrid.Analysis.Assessment;
+
+/// <summary>A statistic of a measure, compared between a baseline cell and another cell.</summary>
+/// <param name="Measure">The name of the measure, such as <c>vaults.badDebt</c>.</param>
+/// <param name="Statistic">The name of the statistic, such as <c>es99</c>.</param>
+/// <param name="Words">The display label of the statistic and measure.</param>
+/// <param name="Unit">The unit of the statistic.</param>
+/// <param name="From">The estimate in the baseline cell.</param>
+/// <param name="To">The estimate in the other cell.</param>
+/// <param name="Difference">To - From, paired by path where the cells share random numbers.</param>
+/// <param name="Change">
+/// The direction of the change. It is null for a material change if no objective or limit defines which direction is
+/// better.
+/// </param>
+public sealed record ComparedMeasure(
+    string Measure, string Statistic, string Words, UnitInfo Unit, Estimate From, Estimate To, Estimate Difference,
+    Change? Change)
+{
+    /// <summary>Compares a statistic between two cells. Returns null if either cell does not have it.</summary>
+    internal static ComparedMeasure? Compute(ComparedCell from, ComparedCell to, string measure, string statistic)
+    {
+        if (from.Find(measure, statistic) is not { } before || to.Find(measure, statistic) is not { } after)
+        {
+            return null;
+        }
+
+        // The paths of two cells can be paired only if their campaigns have the same seed.
+        var difference = from.Campaign.Seed == to.Campaign.Seed
+            ? BatchResiduals.Difference(
+                after, to.FindResiduals(measure, statistic), before, from.FindResiduals(measure, statistic))
+            : BatchResiduals.Difference(after, null, before, null);
+
+        var campaign = to.Campaign;
+        var index = campaign.IndexOfMeasure(measure);
+        var test = new Difference(after, before, difference, campaign.GetUpperBound(index, statistic));
+        var label = MeasureLabels.Get(campaign, index, statistic);
+        var change = Classify(test, IsLowerBetter(campaign, index, statistic));
+        return new ComparedMeasure(
+            measure, statistic, label, campaign.GetUnit(index, statistic), before, after, difference, change);
+    }
+
+    private static Change? Classify(Difference difference, bool? isLowerBetter)
+    {
+        if (!difference.IsMaterial)
+        {
+            return Selection.Change.WithinNoise;
+        }
+
+        if (isLowerBetter is null)
+        {
+            return null;
+        }
+
+        var isLower = difference.Estimate.Value < 0;
+        return isLower == isLowerBetter ? Selection.Change.Better : Selection.Change.Worse;
+    }
+
+    private static bool? IsLowerBetter(Campaign campaign, int measure, string statistic)
+    {
+        var fromObjectives = campaign.Objectives
+            .Where(objective => objective.Measure == measure && objective.Statistic == statistic)
+            .Select(objective => (bool?)!objective.Maximise);
+        var fromLimits = campaign.Limits
+            .Where(limit => limit.Measure == measure)
+            .Select(limit => (bool?)(limit.Sign[0] == '<'));
+        return fromObjectives.Concat(fromLimits).FirstOrDefault();
+    }
+}

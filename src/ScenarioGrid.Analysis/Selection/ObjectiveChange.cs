@@ -1,0 +1,47 @@
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Analysis.Selection;
+
+/// <summary>The direction in which an objective changes from one cell to another.</summary>
+public enum Change
+{
+    /// <summary>A material improvement.</summary>
+    Better,
+
+    /// <summary>A material deterioration.</summary>
+    Worse,
+
+    /// <summary>The difference is within sampling error, or too small to affect a choice.</summary>
+    WithinNoise,
+}
+
+/// <summary>The change of one objective from a reference cell to another cell.</summary>
+/// <param name="Measure">The display label of the objective.</param>
+/// <param name="From">The value in the reference cell.</param>
+/// <param name="To">The value in the other cell.</param>
+/// <param name="Difference">To - From, paired by path where the cells share random numbers.</param>
+/// <param name="Change">The direction of the change.</param>
+public sealed record ObjectiveChange(string Measure, double From, double To, Estimate Difference, Change Change)
+{
+    /// <summary>The relative change (To - From) / |From|. It is infinite for a change from 0.</summary>
+    public double Relative => To == From ? 0 : (To - From) / Math.Abs(From);
+
+    /// <summary>Compares every objective between two cells.</summary>
+    internal static ObjectiveChange[] Compare(
+        EvaluatedCell from, EvaluatedCell to, IReadOnlyList<Objective> objectives) =>
+        [.. objectives.Select((o, j) => Create(o, Pareto.Difference.ComputeForMeans(to, from, objectives, j)))];
+
+    private static ObjectiveChange Create(Objective objective, Difference difference)
+    {
+        var change = Change.WithinNoise;
+        if (difference.IsMaterial)
+        {
+            var isLower = difference.Estimate.Value < 0;
+            change = isLower == (objective.Direction == Direction.Minimise) ? Change.Better : Change.Worse;
+        }
+
+        return new ObjectiveChange(
+            objective.Label, difference.To.Value, difference.From.Value, difference.Estimate, change);
+    }
+}
