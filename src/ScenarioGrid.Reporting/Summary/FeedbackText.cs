@@ -1,5 +1,4 @@
 using ScenarioGrid.Analysis.Attribution;
-using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 

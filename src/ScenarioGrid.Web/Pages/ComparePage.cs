@@ -1,4 +1,4 @@
-using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Comparisons;

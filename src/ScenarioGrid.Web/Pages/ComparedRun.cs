@@ -1,6 +1,6 @@
+using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Reporting.Comparisons;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Storage;
 

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Html;

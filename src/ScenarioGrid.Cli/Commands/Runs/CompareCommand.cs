@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
+using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
