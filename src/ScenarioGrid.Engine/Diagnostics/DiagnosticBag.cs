@@ -1,5 +1,3 @@
-using ScenarioGrid.Engine.Yaml;
-
 namespace ScenarioGrid.Engine.Diagnostics;
 
 /// <summary>The collector of a file's errors and warnings, so that all of them are reported in one run.</summary>
@@ -23,11 +21,11 @@ public sealed class DiagnosticBag
     public bool HasErrors => _errors.Count > 0;
 
     /// <summary>Returns true if a node already has an error, so that follow-on errors can be skipped.</summary>
-    public bool HasErrorAt(SpecNode at) =>
+    public bool HasErrorAt(ISourceLocation at) =>
         _errors.Any(p => (p.File, p.Line, p.Column) == (at.File, at.Line, at.Column));
 
     /// <summary>Adds an error at the location of a node.</summary>
-    public void Add(SpecNode at, string code, string message) => Add(at.File, at.Line, at.Column, code, message);
+    public void Add(ISourceLocation at, string code, string message) => Add(at.File, at.Line, at.Column, code, message);
 
     /// <summary>Adds an error, unless it is a duplicate or further errors at its location are suppressed.</summary>
     public void Add(string file, int line, int column, string code, string message)
@@ -39,7 +37,7 @@ public sealed class DiagnosticBag
     }
 
     /// <summary>Adds a warning, which does not prevent the campaign from running.</summary>
-    public void Warn(SpecNode at, string code, string message) => Warn(at.File, at.Line, at.Column, code, message);
+    public void Warn(ISourceLocation at, string code, string message) => Warn(at.File, at.Line, at.Column, code, message);
 
     /// <summary>Adds a warning at a location, unless it is a duplicate.</summary>
     public void Warn(string file, int line, int column, string code, string message) =>

@@ -1,10 +1,11 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
+using ScenarioGrid.Engine.Diagnostics;
 
 namespace ScenarioGrid.Engine.Yaml;
 
 /// <summary>A node of a parsed campaign file, with its location. The tree is immutable after parsing.</summary>
-public abstract class SpecNode
+public abstract class SpecNode : ISourceLocation
 {
     private readonly SpecNode? _parent;
     private readonly string _segment;

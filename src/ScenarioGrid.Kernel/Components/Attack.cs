@@ -6,10 +6,10 @@ namespace ScenarioGrid.Kernel.Components;
 public abstract class Attack : Component
 {
     /// <summary>
-    /// Indicator that the attack was attempted (1) or not (0). Its mean is the probability of an attempt.
+    /// True once the attack has been attempted. Its mean is the probability of an attempt.
     /// </summary>
     [DisplayName("an attempted attack", IsEvent = true)]
-    [Bounds(0, 1)] public Lane<Fraction> Engaged { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
+    public FlagLane Engaged { get; } = FlagLane.Output(false, Aggregation.Final);
 
     /// <summary>
     /// Reason why the attack was blocked when the attacker last evaluated it, as the numeric value of an
@@ -19,11 +19,11 @@ public abstract class Attack : Component
     public Lane<Count> Obstacle { get; } = Lane.Output<Count>(0, Aggregation.Final);
 
     /// <summary>
-    /// Indicator that the attack achieved its goal (1) or not (0). Its mean is the probability of success. An attack
+    /// True if the attack achieved its goal. Its mean is the probability of success. An attack
     /// that is unprofitable for the attacker can still cause a loss to the target.
     /// </summary>
     [DisplayName("a successful attack", IsEvent = true)]
-    [Bounds(0, 1)] public Lane<Fraction> Success { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
+    public FlagLane Success { get; } = FlagLane.Output(false, Aggregation.Final);
 
     /// <summary>
     /// Time from the start of the scenario to the first tick of the attack, in seconds. The engine sets it before it

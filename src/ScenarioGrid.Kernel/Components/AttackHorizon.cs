@@ -19,7 +19,7 @@ public static class AttackHorizon
     public static void BlockIfUnfinished(Attack attack, int i, Mask isUnfinished)
     {
         ArgumentNullException.ThrowIfNull(attack);
-        var isBlocked = isUnfinished & (attack.Success[i] <= 0);
+        var isBlocked = isUnfinished & !attack.Success[i];
         attack.Obstacle[i] = Vec.Select(isBlocked, (int)AttackBlocker.Horizon, attack.Obstacle[i]);
     }
 }

@@ -275,14 +275,18 @@ public sealed class ComponentKind
                 return ReadPorts(part, chain);
             case Lane lane:
                 var port = ReadPort(chain, lane.Kind, lane.Unit, lane.Rows, lane.Route, lane.Fallback);
-                return [port with { Aggregation = lane.Aggregation, Initial = lane.Initial, IsTable = lane.IsTable }];
+                port = port with { Aggregation = lane.Aggregation, Initial = lane.Initial, IsTable = lane.IsTable };
+                return [lane is FlagLane ? AsFlag(port) : port];
             case LaneList list:
                 var listPort = ReadPort(chain, list.Kind, list.Unit, list.Rows, list.Route, list.Fallback);
-                return [listPort with { IsList = true, Initial = list.Initial, Aggregation = list.Aggregation }];
+                listPort = listPort with { IsList = true, Initial = list.Initial, Aggregation = list.Aggregation };
+                return [list is FlagLaneList ? AsFlag(listPort) : listPort];
             default:
                 return [];
         }
     }
+
+    private static PortInfo AsFlag(PortInfo port) => port with { IsFlag = true, Low = 0, High = 1 };
 
     private static PortInfo ReadPort(
         PropertyInfo[] chain, LaneKind kind, UnitInfo unit, int rows, string? route, double? absent)

@@ -13,7 +13,7 @@ namespace ScenarioGrid.Kernel.Components;
 public abstract class Lane
 {
     /// <summary>Row count of a table that is not connected, as in a component that runs in isolation.</summary>
-    private const int UnconnectedTableRows = 4;
+    private protected const int UnconnectedTableRows = 4;
 
     private unsafe Vec* _first;
     private int _vectors;
@@ -51,7 +51,7 @@ public abstract class Lane
     public int Rows => _rowSource?.Rows ?? _rows;
 
     /// <summary>True for an input or push that takes its row count from the port that it is connected to.</summary>
-    public bool IsTable { get; private init; }
+    public bool IsTable { get; private protected init; }
 
     /// <summary>
     /// Source of an input or destination of a push. The form is "slot.port", or "slot/slot.port" to follow a slot of

@@ -42,6 +42,9 @@ public sealed record PortInfo(
     /// <summary>True if the port takes its row count from the port that it is connected to.</summary>
     public bool IsTable { get; init; }
 
+    /// <summary>True if the port is a <see cref="FlagLane"/> or a list of them, and so holds only 0 or 1.</summary>
+    public bool IsFlag { get; init; }
+
     /// <summary>Property that declares the lane.</summary>
     public PropertyInfo Property => PropertyChain[^1];
 

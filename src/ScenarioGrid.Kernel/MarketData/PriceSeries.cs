@@ -1,4 +1,3 @@
-using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Numerics;
 
 namespace ScenarioGrid.Kernel.MarketData;
@@ -151,7 +150,7 @@ public sealed class PriceSeries
 
 /// <summary>
 /// A component that is driven by historical prices. The engine sets the series before it calls
-/// <see cref="Component.Start(in Tick)"/>.
+/// <c>Component.Start</c>.
 /// </summary>
 public interface ISeriesReader
 {

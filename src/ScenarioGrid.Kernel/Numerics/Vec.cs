@@ -188,6 +188,20 @@ public readonly struct Mask
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Mask operator !(Mask a) => new(Vector.OnesComplement(a.Bits));
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static Mask operator ^(Mask a, Mask b) => new(Vector.Xor(a.Bits, b.Bits));
+
+    /// <summary>Converts a Boolean value to a mask that has this value on every path.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static implicit operator Mask(bool value) => new(value ? Vector<double>.AllBitsSet : Vector<double>.Zero);
+
+    /// <summary>
+    /// Returns <paramref name="ifTrue"/> where the condition is set, and <paramref name="ifFalse"/> elsewhere.
+    /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static Mask Select(Mask condition, Mask ifTrue, Mask ifFalse) =>
+        new(Vector.ConditionalSelect(condition.Bits, ifTrue.Bits, ifFalse.Bits));
+
     /// <summary>Returns 1 where the mask is set, and 0 elsewhere.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Vec ToIndicator() => Vec.Where(this, 1.0);

@@ -102,14 +102,14 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
         }
 
         var stolen = TargetStolen[i] - StolenBefore[i];
-        var acts = !(stolen > 0) & (Engaged[i] > 0);
+        var acts = !(stolen > 0) & Engaged[i];
         var price = isActive ? p.Spending * tick.Seconds : 0;
         var paid = Vec.Where(acts, Vec.Min(price, Vec.Max(p.Budget - Cost[i], 0)));
         var fundedShare = price > 0 ? paid / price : 1;
         Hazard[i] = isActive ? Vec.Where(acts, p.Effort * fundedShare) : 0;
         Cost[i] += paid;
         Profit[i] = stolen - Cost[i];
-        Success[i] = (stolen > 0).ToIndicator();
+        Success[i] = stolen > 0;
     }
 
     /// <summary>Returns the paths on which the scenario does not cover the paid time and the target's delay, or ends
@@ -121,7 +121,7 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
         var isCutShort = Onset + duration > tick.Count * tick.Seconds;
         var holdsKeys = (TargetMissing[i] <= 0) & (TargetPrize[i] > 0);
         var isOutOfReach = Vec.Equal(Obstacle[i], (int)AttackBlocker.Unreachable);
-        return (Engaged[i] > 0) & (holdsKeys | (isCutShort & !isOutOfReach));
+        return Engaged[i] & (holdsKeys | (isCutShort & !isOutOfReach));
     }
 
     /// <summary>Decides once, at the onset, whether to attack.</summary>
@@ -134,7 +134,7 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
         var reason = Vec.Select(wouldPay, (int)AttackBlocker.InsufficientBudget, (int)AttackBlocker.Cost);
         var blocker = Vec.Where(!pays, reason);
         Obstacle[i] = Vec.Select(expectedGain <= 0, (int)AttackBlocker.Unreachable, blocker);
-        Engaged[i] = p.Rational ? pays.ToIndicator() : 1;
+        Engaged[i] = pays | !p.Rational;
     }
 
     /// <summary>Returns the expected gain from an attack of the given duration.</summary>

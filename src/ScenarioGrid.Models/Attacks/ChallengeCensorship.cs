@@ -61,8 +61,8 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
         public bool Rational { get; init; } = true;
     }
 
-    /// <summary>1 while the rollup has an open fraudulent claim.</summary>
-    public Lane<Fraction> ClaimIsLive { get; } = Lane.Input<Fraction>("target.claimIsLive");
+    /// <summary>True while the rollup has an open fraudulent claim.</summary>
+    public FlagLane ClaimIsLive { get; } = FlagLane.Input("target.claimIsLive");
 
     /// <summary>Value stolen from the rollup so far.</summary>
     [ExclusiveReader] public Lane<Usd> TargetStolen { get; } = Lane.Input<Usd>("target.stolen");
@@ -94,8 +94,8 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     /// <summary>Phase of the attack: 0 before the claim, 1 while it may be open, 2 once it is decided.</summary>
     public Lane<Number> Phase { get; } = Lane.State<Number>();
 
-    /// <summary>1 where the claim was made too late to become final before the scenario ends.</summary>
-    public Lane<Fraction> IsTooLate { get; } = Lane.State<Fraction>();
+    /// <summary>True where the claim was made too late to become final before the scenario ends.</summary>
+    public FlagLane IsTooLate { get; } = FlagLane.State();
 
     /// <summary>Value stolen before the onset.</summary>
     public Lane<Usd> StolenBefore { get; } = Lane.State<Usd>();
@@ -150,18 +150,18 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
             SlashedBefore[i] = TargetSlashed[i];
         }
 
-        Phase[i] = Vec.Select(Vec.Equal(Phase[i], Claimed) & !(ClaimIsLive[i] > 0), Decided, Phase[i]);
+        Phase[i] = Vec.Select(Vec.Equal(Phase[i], Claimed) & !ClaimIsLive[i], Decided, Phase[i]);
         var waits = Vec.Equal(Phase[i], 0);
         FraudClaim[i] = tick.Start >= Onset && waits.Any ? Vec.Where(Decide(tick, i, waits), p.Claim) : 0;
         Censor(i, Vec.Equal(Phase[i], Claimed), Vec.Min(Blocks[i], Window(i, tick.Seconds)));
         var stolen = TargetStolen[i] - StolenBefore[i];
         Cost[i] = Paid[i] + Vec.Max(TargetSlashed[i] - SlashedBefore[i], 0);
         Profit[i] = stolen - Cost[i];
-        Success[i] = (stolen > 0).ToIndicator();
+        Success[i] = stolen > 0;
     }
 
     /// <summary>Returns the paths on which the claim is still live, or was made too late to become final.</summary>
-    private Mask IsUnfinished(int i) => Vec.Equal(Phase[i], Claimed) | (IsTooLate[i] > 0);
+    private Mask IsUnfinished(int i) => Vec.Equal(Phase[i], Claimed) | IsTooLate[i];
 
     /// <summary>Decides once whether to make the claim. Returns the paths on which it is made.</summary>
     private Mask Decide(in Tick tick, int i, Mask waits)
@@ -176,8 +176,8 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
         Winnable[i] = Vec.Select(waits, Vec.Min(p.Claim, TargetValue[i]), Winnable[i]);
         var makes = p.Rational ? waits & pays : waits;
         Phase[i] = Vec.Select(waits, Vec.Select(makes, Claimed, Decided), Phase[i]);
-        Engaged[i] = Vec.Select(makes, 1, Engaged[i]);
-        IsTooLate[i] = Vec.Select(makes & isLate, 1, IsTooLate[i]);
+        Engaged[i] |= makes;
+        IsTooLate[i] |= makes & isLate;
         return makes;
     }
 

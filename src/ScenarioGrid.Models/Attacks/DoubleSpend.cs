@@ -88,8 +88,8 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
     /// <summary>Number of honest blocks until the deposit is credited.</summary>
     public Lane<Block> BlocksLeft { get; } = Lane.State<Block>();
 
-    /// <summary>1 once a race has ended early enough for the exchange to observe its result.</summary>
-    public Lane<Fraction> HasFinishedRace { get; } = Lane.State<Fraction>();
+    /// <summary>True once a race has ended early enough for the exchange to observe its result.</summary>
+    public FlagLane HasFinishedRace { get; } = FlagLane.State();
 
     /// <summary>Value of the attacker's deposit.</summary>
     public Lane<Usd> Deposit { get; } = Lane.State<Usd>();
@@ -140,7 +140,7 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
         var published = Vec.Equal(Phase[i], Publishing);
         var stolen = Vec.Where(published, Stolen[i] - StolenBefore[i]);
         Cash[i] += Vec.Where(published, stolen * p.Kept + OtherGain[i]);
-        Success[i] = Vec.Select(stolen > 0, 1, Success[i]);
+        Success[i] |= stolen > 0;
         Phase[i] = Vec.Where(!published, Phase[i]);
         StolenBefore[i] = Stolen[i];
 
@@ -154,7 +154,7 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
             Phase[i] = Vec.Select(isOver, Vec.Where(wins, Publishing), Phase[i]);
             if (!tick.IsLast)
             {
-                HasFinishedRace[i] = Vec.Select(isOver, 1, HasFinishedRace[i]);
+                HasFinishedRace[i] |= isOver;
             }
         }
 
@@ -163,7 +163,7 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
     }
 
     /// <summary>Returns the paths on which not even the first race has finished.</summary>
-    private Mask IsUnfinished(int i) => (Engaged[i] > 0) & (HasFinishedRace[i] <= 0);
+    private Mask IsUnfinished(int i) => Engaged[i] & !HasFinishedRace[i];
 
     /// <summary>Starts an attempt on the paths where it is profitable.</summary>
     private void Decide(int i, Mask waits)
@@ -182,7 +182,7 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
             (int)AttackBlocker.Cost);
         blocker = Vec.Select(Odds[i] > 0, blocker, (int)AttackBlocker.Unreachable);
         blocker = Vec.Select(Prize[i] > 0, blocker, (int)AttackBlocker.NoOpportunity);
-        Obstacle[i] = Vec.Where(Success[i] <= 0, Vec.Select(waits, blocker, Obstacle[i]));
+        Obstacle[i] = Vec.Where(!Success[i], Vec.Select(waits, blocker, Obstacle[i]));
         ExpectedCost[i] = Vec.Select(waits, cost, ExpectedCost[i]);
         Winnable[i] = Vec.Select(waits, gain, Winnable[i]);
 
@@ -194,6 +194,6 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
         Cash[i] -= Vec.Where(starts, cost);
         Cost[i] += Vec.Where(starts, cost);
         Tries[i] = starts.ToIndicator();
-        Engaged[i] = Vec.Select(starts, 1, Engaged[i]);
+        Engaged[i] |= starts;
     }
 }

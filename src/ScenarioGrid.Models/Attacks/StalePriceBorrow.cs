@@ -162,7 +162,7 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
         var taken = StrategicDefault.RemainingSupplyCapacity(i);
         var posted = StrategicDefault.Post(i, Vec.Where(pays, Vec.Min(Inventory[i], taken)), isActive);
         Inventory[i] -= posted;
-        Engaged[i] = Vec.Select(posted > 0, 1, Engaged[i]);
+        Engaged[i] |= posted > 0;
         return taken - posted;
     }
 
@@ -174,7 +174,7 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
         var spot = Purchases.Spot[i];
         var edge = loanPerToken * afterFee / spot;
         Edge[i] = Vec.Min(edge, MaxEdge);
-        var acts = (edge > 1 + p.Margin) & (Purchases.IsUp[i] >= 0.5) & (loanPerToken > 0);
+        var acts = (edge > 1 + p.Margin) & Purchases.IsUp[i] & (loanPerToken > 0);
         if (!isActive || acts.None)
         {
             Purchases.Order[i] = 0;
@@ -206,8 +206,8 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
         Profit[i] = Funds[i] + Inventory[i] * FairPrice(i) + equity - p.Budget;
         Capital[i] = Vec.Max(p.Budget - Cash[i], 0);
         Borrowed[i] = StrategicDefault.Owed[i];
-        Success[i] = ((Engaged[i] > 0) & (Profit[i] > 0)).ToIndicator();
-        Obstacle[i] = Vec.Where(!(Engaged[i] > 0), (int)AttackBlocker.NoOpportunity);
+        Success[i] = Engaged[i] & (Profit[i] > 0);
+        Obstacle[i] = Vec.Where(!Engaged[i], (int)AttackBlocker.NoOpportunity);
     }
 
     /// <summary>Returns the market price, or the venue's spot price if there is no market.</summary>

@@ -58,8 +58,8 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     /// <summary>Value stolen from the bridge so far.</summary>
     [ExclusiveReader] public Lane<Usd> TargetStolen { get; } = Lane.Input<Usd>("target.stolen");
 
-    /// <summary>1 while a theft is in progress.</summary>
-    public Lane<Fraction> TargetIsDraining { get; } = Lane.Input<Fraction>("target.isDraining");
+    /// <summary>True while a theft is in progress.</summary>
+    public FlagLane TargetIsDraining { get; } = FlagLane.Input("target.isDraining");
 
     /// <summary>Price of the stolen token.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price");
@@ -125,7 +125,7 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     {
         Take(tick, i);
         Profit[i] += StrategicDefault.Receive(i) * (1 - p.Laundering);
-        Success[i] = (Profit[i] > 0).ToIndicator();
+        Success[i] = Profit[i] > 0;
         if ((Held[i] > 0).None)
         {
             StrategicDefault.Post(i, 0, isActive: true);
@@ -137,7 +137,7 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
         Held[i] -= Sold[i];
         Shortfall[i] = Sold[i] * MarketPrice[i] - Proceeds[i];
         Profit[i] += Proceeds[i] * (1 - p.Laundering);
-        Success[i] = (Profit[i] > 0).ToIndicator();
+        Success[i] = Profit[i] > 0;
 
         // Fills may be reported a tick later. An order whose result is still due does not indicate a lack of depth.
         var fallen = 1 - p.SellImpact;
@@ -151,7 +151,7 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
             Vec.Min(Available(i), Vec.Min(StrategicDefault.RemainingSupplyCapacity(i), needed)));
         Held[i] -= StrategicDefault.Post(i, pledged, isActive: true);
 
-        var lost = Vec.Where(TargetIsDraining[i] < 0.5, Available(i) * _frozenShare);
+        var lost = Vec.Where(!TargetIsDraining[i], Available(i) * _frozenShare);
         Held[i] -= lost;
         Frozen[i] += lost;
 
@@ -161,7 +161,7 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
 
     /// <summary>Returns the paths on which the first theft came too late for a sale or a loan to pay.</summary>
     private Mask IsUnfinished(in Tick tick, int i) =>
-        (Engaged[i] > 0) & (FirstTheftTick[i] + StrategicDefault.DelayTicks >= tick.Count);
+        Engaged[i] & (FirstTheftTick[i] + StrategicDefault.DelayTicks >= tick.Count);
 
     private Vec Available(int i) => Vec.Max(Held[i] - Sales.Open[i], 0);
 
@@ -171,8 +171,8 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
         Taken[i] = tick.Start >= Onset ? Vec.Max(TargetStolen[i] - StolenBefore[i], 0) / price : 0;
         Held[i] += Taken[i];
         StolenBefore[i] = TargetStolen[i];
-        FirstTheftTick[i] = Vec.Select(Engaged[i] > 0, FirstTheftTick[i], tick.Index);
-        Engaged[i] = Vec.Select(Taken[i] > 0, 1, Engaged[i]);
-        Obstacle[i] = Vec.Where(!(Engaged[i] > 0), (int)AttackBlocker.NoOpportunity);
+        FirstTheftTick[i] = Vec.Select(Engaged[i], FirstTheftTick[i], tick.Index);
+        Engaged[i] |= Taken[i] > 0;
+        Obstacle[i] = Vec.Where(!Engaged[i], (int)AttackBlocker.NoOpportunity);
     }
 }

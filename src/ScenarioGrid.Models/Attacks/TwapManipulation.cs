@@ -241,7 +241,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         }
 
         var price = FairPrice(i);
-        var hasLadder = (SpotManipulation.Trader.Sales.Curve[i] >= 0.5).Any;
+        var hasLadder = SpotManipulation.Trader.Sales.Curve[i].Any;
         var venue = SpotManipulation.GetVenueDepth(i, hasLadder ? stackalloc Vec[VenueDepth.MemorySize] : []);
         if (_isWaiting)
         {
@@ -264,7 +264,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     }
 
     /// <summary>Returns the paths on which the push began too late for the loan to arrive.</summary>
-    private Mask IsUnfinished(in Tick tick, int i) => (Engaged[i] > 0) & (StartTick[i] > GetLastStart(tick));
+    private Mask IsUnfinished(in Tick tick, int i) => Engaged[i] & (StartTick[i] > GetLastStart(tick));
 
     /// <summary>Returns the last tick in which a push can begin and still finish. The loan is requested in the last
     /// tick of the hold or in the next one, and is read two ticks later.</summary>
@@ -331,7 +331,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         SpotManipulation.SpotMultiple[i] = Vec.Select(waits, q, SpotManipulation.SpotMultiple[i]);
         StartTick[i] = Vec.Select(starts, tick.Index, StartTick[i]);
         Position[i] = Vec.Select(starts, PositionRoom[i] / price, Position[i]);
-        Engaged[i] = Vec.Select(starts, 1, Engaged[i]);
+        Engaged[i] |= starts;
     }
 
     /// <summary>Estimates the cost and the gain of pushing the oracle to a multiple of the fair price.</summary>
@@ -427,11 +427,11 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
 
     private void UpdateMeasures(int i, Vec price, Mask isOn, in Tick tick)
     {
-        var engaged = Engaged[i] > 0;
+        var engaged = Engaged[i];
         var interest = SpotManipulation.Close(tick, i, price, engaged);
         Cost[i] = Cost[i] + SpotManipulation.TradingLoss[i] + interest;
         Profit[i] = Gain[i] - Cost[i];
-        Success[i] = (engaged & (Profit[i] > 0)).ToIndicator();
+        Success[i] = engaged & (Profit[i] > 0);
         var ratio = p.TargetMultiple > 1 ? OraclePrice[i] / price : price / OraclePrice[i];
         OracleShift[i] = isOn.Any ? Vec.Where(isOn, LaneMath.Log(ratio)) : 0;
     }

@@ -47,8 +47,8 @@ public sealed class ValidatorBribery(ValidatorBribery.Parameters p) : Attack
     /// <summary>Value stolen through corrupt validators.</summary>
     [ExclusiveReader] public Lane<Usd> Stolen { get; } = Lane.Input<Usd>("target.stolen");
 
-    /// <summary>Share of the stake that has accepted the bribe.</summary>
-    public Lane<Fraction> Bribed { get; } = Lane.Push<Fraction>("target.bribed");
+    /// <summary>True in the tick in which a third of the stake accepts the bribe.</summary>
+    public FlagLane Bribed { get; } = FlagLane.Push("target.bribed");
 
     /// <summary>Expected cost when the attack was last evaluated.</summary>
     [Bounds(0)] public Lane<Usd> ExpectedCost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
@@ -70,10 +70,10 @@ public sealed class ValidatorBribery(ValidatorBribery.Parameters p) : Attack
 
     private void Act(in Tick tick, int i)
     {
-        Bribed[i] = 0;
-        var waits = Engaged[i] <= 0;
-        Success[i] = Vec.Where(!waits, (Stolen[i] > 0).ToIndicator());
-        Profit[i] = Success[i] * (p.Kept * Stolen[i] - ExpectedCost[i]);
+        Bribed[i] = false;
+        var waits = !Engaged[i];
+        Success[i] = (Stolen[i] > 0) & !waits;
+        Profit[i] = Success[i].ToIndicator() * (p.Kept * Stolen[i] - ExpectedCost[i]);
         if (tick.Start < Onset || waits.None)
         {
             return;
@@ -87,10 +87,10 @@ public sealed class ValidatorBribery(ValidatorBribery.Parameters p) : Attack
         ExpectedCost[i] = Vec.Select(waits, cost, ExpectedCost[i]);
         Winnable[i] = Vec.Select(waits, gain, Winnable[i]);
         var starts = waits & (blocker <= 0);
-        Engaged[i] = Vec.Select(starts, 1, Engaged[i]);
-        Bribed[i] = starts.ToIndicator();
+        Engaged[i] |= starts;
+        Bribed[i] = starts;
     }
 
     /// <summary>Returns the paths with a bribe in the last tick. Validators act on a bribe one tick later.</summary>
-    private Mask IsUnfinished(int i) => Bribed[i] > 0;
+    private Mask IsUnfinished(int i) => Bribed[i];
 }

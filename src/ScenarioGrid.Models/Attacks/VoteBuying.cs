@@ -118,8 +118,8 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
     /// <summary>Number of votes needed to pass a proposal.</summary>
     public Lane<Token> VotesNeeded { get; } = Lane.Input<Token>("governance.votesNeeded");
 
-    /// <summary>1 if tokens held only at the moment of the proposal can vote.</summary>
-    public Lane<Fraction> CountsAtOnce { get; } = Lane.Input<Fraction>("governance.countsAtOnce");
+    /// <summary>True if tokens held only at the moment of the proposal can vote.</summary>
+    public FlagLane CountsAtOnce { get; } = FlagLane.Input("governance.countsAtOnce");
 
     /// <summary>Probability that a malicious proposal is not stopped.</summary>
     public Lane<Fraction> PassChance { get; } = Lane.Input<Fraction>("governance.passChance");
@@ -133,8 +133,8 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
     /// <summary>Value stolen through malicious proposals.</summary>
     [ExclusiveReader] public Lane<Usd> Stolen { get; } = Lane.Input<Usd>("governance.stolen");
 
-    /// <summary>1 while the proposal is open.</summary>
-    public Lane<Fraction> IsPending { get; } = Lane.Input<Fraction>("governance.isPending");
+    /// <summary>True while the proposal is open.</summary>
+    public FlagLane IsPending { get; } = FlagLane.Input("governance.isPending");
 
     /// <summary>Market price of the token, or 0 without a market.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price", fallback: 0);
@@ -154,11 +154,11 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
     /// <summary>Phase of the attack: waiting, acquiring votes, proposing or selling.</summary>
     public Lane<Number> Phase { get; } = Lane.State<Number>();
 
-    /// <summary>1 where the proposal was made too late to be executed before the scenario ends.</summary>
-    public Lane<Fraction> IsTooLate { get; } = Lane.State<Fraction>();
+    /// <summary>True where the proposal was made too late to be executed before the scenario ends.</summary>
+    public FlagLane IsTooLate { get; } = FlagLane.State();
 
-    /// <summary>1 if the attacker buys all votes in one order.</summary>
-    public Lane<Fraction> IsSingleOrder { get; } = Lane.State<Fraction>();
+    /// <summary>True if the attacker buys all votes in one order.</summary>
+    public FlagLane IsSingleOrder { get; } = FlagLane.State();
 
     /// <summary>Standard deviation of daily returns when the attack started.</summary>
     public Lane<Number> Deviation { get; } = Lane.State<Number>();
@@ -196,10 +196,10 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         }
 
         // The governance component has now processed the votes of the previous tick.
-        var ends = Vec.Equal(Phase[i], Proposing) & (IsPending[i] <= 0);
+        var ends = Vec.Equal(Phase[i], Proposing) & !IsPending[i];
         var proceeds = Vec.Where(ends, Stolen[i]) * p.Kept;
         Trader.Earn(i, proceeds);
-        Success[i] = Vec.Select(proceeds > 0, 1, Success[i]);
+        Success[i] |= proceeds > 0;
         Phase[i] = Vec.Select(ends, Selling, Phase[i]);
 
         var votes = p.Source == VoteSource.Bought ? Trader.Inventory[i] : needed;
@@ -208,7 +208,7 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
 
         // The governance receives the proposal in the next tick, and must execute it by the last one.
         var timeLeft = (tick.Count - tick.Index - 2) * tick.Seconds;
-        IsTooLate[i] = Vec.Select(proposes & (ExecutionDelay[i] > timeLeft), 1, IsTooLate[i]);
+        IsTooLate[i] |= proposes & (ExecutionDelay[i] > timeLeft);
         if (p.Source == VoteSource.Bribed)
         {
             Trader.Pay(i, Vec.Where(proposes, Capital[i]));
@@ -228,7 +228,7 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
     private Mask IsUnfinished(int i)
     {
         var isBuying = Vec.Equal(Phase[i], Acquiring) & (Trader.TotalCash[i] >= MinFunds);
-        return isBuying | (IsTooLate[i] > 0);
+        return isBuying | IsTooLate[i];
     }
 
     /// <summary>Starts the attack on the paths where it is profitable.</summary>
@@ -244,7 +244,7 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         var fee = Trader.Sales.Fee[i];
         var days = needed / p.DailyVolume;
         var deviation = MarketVolatility[i] / Math.Sqrt(365);
-        Vec counts = 1;
+        Mask votesCount = true;
         var singleOrderCost = SingleOrderCost(i, needed);
         var gradualCost = Vec.Select(days * Day > p.Patience * p.VolumeShare, Unaffordable,
             GradualCost(needed, Trader.Sales.Spot[i], days, deviation, 1 - fee) * (1 + p.BuyImpact));
@@ -254,7 +254,7 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         {
             capital = 0;
             cost = value * p.LoanFee;
-            counts = CountsAtOnce[i];
+            votesCount = CountsAtOnce[i];
         }
         else if (p.Source == VoteSource.Bribed)
         {
@@ -264,15 +264,15 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         var gain = PassChance[i] * p.Kept * Prize[i];
         var blocker = Vec.Where(capital > Trader.Cash[i], (int)AttackBlocker.InsufficientBudget);
         blocker = Vec.Select(gain > cost, blocker, (int)AttackBlocker.Cost);
-        blocker = Vec.Select(counts > 0.5, blocker, (int)AttackBlocker.Unreachable);
+        blocker = Vec.Select(votesCount, blocker, (int)AttackBlocker.Unreachable);
         Obstacle[i] = Vec.Select(waits, blocker, Obstacle[i]);
         ExpectedCost[i] = Vec.Select(waits, cost, ExpectedCost[i]);
         Winnable[i] = Vec.Select(waits, gain, Winnable[i]);
         var starts = waits & (blocker <= 0);
         Phase[i] = Vec.Select(starts, Acquiring, Phase[i]);
-        Engaged[i] = Vec.Select(starts, 1, Engaged[i]);
+        Engaged[i] |= starts;
         Capital[i] = Vec.Select(starts, capital, Capital[i]);
-        IsSingleOrder[i] = Vec.Select(starts, (singleOrderCost < gradualCost).ToIndicator(), IsSingleOrder[i]);
+        IsSingleOrder[i] = Mask.Select(starts, singleOrderCost < gradualCost, IsSingleOrder[i]);
         Deviation[i] = Vec.Select(starts, deviation, Deviation[i]);
     }
 
@@ -284,7 +284,7 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
     /// <summary>Returns the log price impact of the tokens bought gradually so far.</summary>
     private Vec LogPriceImpact(int i)
     {
-        var lifts = Vec.Equal(Phase[i], Acquiring) & (IsSingleOrder[i] < 0.5) & (Trader.Inventory[i] > 0);
+        var lifts = Vec.Equal(Phase[i], Acquiring) & !IsSingleOrder[i] & (Trader.Inventory[i] > 0);
         var days = Vec.Where(lifts, Trader.Inventory[i] / p.DailyVolume);
         return lifts.None ? 0 : LogPriceImpact(days, Deviation[i]);
     }
@@ -294,7 +294,7 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
     {
         var spot = Trader.Sales.Spot[i];
         Vec root = Math.Sqrt(1 + p.BuyImpact);
-        var isUp = Trader.Sales.IsUp[i] >= 0.5;
+        var isUp = Trader.Sales.IsUp[i];
         var high = spot * (1 + p.BuyImpact);
         var low = spot / (1 + p.BuyImpact);
         var missing = Vec.Max(needed - Trader.Inventory[i], 0);
@@ -302,7 +302,7 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         var gradualCost = Vec.Min(
             unnoticed * high / (1 - Trader.Sales.Fee[i]), Trader.Purchases.InputToReach(i, high, root));
         var singleOrderCost = SingleOrderCost(i, missing);
-        var spent = Vec.Select(IsSingleOrder[i] > 0, Vec.Where(singleOrderCost < Unaffordable, singleOrderCost),
+        var spent = Vec.Select(IsSingleOrder[i], Vec.Where(singleOrderCost < Unaffordable, singleOrderCost),
             gradualCost)
             - Trader.Purchases.Open[i];
         var sold = Vec.Min(Trader.Inventory[i], Trader.Sales.InputToReach(i, low, root));

@@ -123,8 +123,8 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
     /// <summary>Marginal price of each venue.</summary>
     public LaneList<UsdPerToken> VenueSpot { get; } = Lane.Inputs<UsdPerToken>("venues.spot");
 
-    /// <summary>1 for each venue that is trading.</summary>
-    public LaneList<Fraction> VenueIsUp { get; } = Lane.Inputs<Fraction>("venues.isUp");
+    /// <summary>True for each venue that is trading.</summary>
+    public FlagLaneList VenueIsUp { get; } = FlagLane.Inputs("venues.isUp");
 
     /// <summary>Quote that each venue paid to sell orders.</summary>
     public LaneList<Usd> VenueProceeds { get; } = Lane.Inputs<Usd>("venues.proceeds");
@@ -150,8 +150,8 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
     /// <summary>Value in transit, grouped by departure time.</summary>
     public RingBuffer<Usd> InTransit { get; } = new(Slots);
 
-    /// <summary>1 while liquidity is being moved.</summary>
-    public Lane<Fraction> IsMoving { get; } = Lane.State<Fraction>();
+    /// <summary>True while liquidity is being moved.</summary>
+    public FlagLane IsMoving { get; } = FlagLane.State();
 
     /// <summary>Value in transit or offered to a venue, averaged over time.</summary>
     [Balance("usd")] [Bounds(0)] public Lane<Usd> InFlight { get; } = Lane.Output<Usd>(0, Aggregation.Mean);
@@ -276,7 +276,7 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
         maxRelativeGap = Vec.Min(maxRelativeGap, 100);
         Imbalance[i] = maxRelativeGap;
         var starts = maxRelativeGap > p.Band;
-        IsMoving[i] = Vec.Where(starts | ((IsMoving[i] > 0) & (maxRelativeGap > StopBandShare * p.Band)), 1);
+        IsMoving[i] = starts | (IsMoving[i] & (maxRelativeGap > StopBandShare * p.Band));
     }
 
     private void SendFlows(
@@ -297,7 +297,7 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
         }
 
         var paysBack = saved * (p.Horizon / seconds) > p.Cost * surplus;
-        var moves = IsMoving[i] > 0;
+        var moves = IsMoving[i];
         moves = p.Horizon.IsNone ? moves : moves & paysBack;
         for (var v = 0; v < gap.Length; v++)
         {
@@ -309,5 +309,5 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
         }
     }
 
-    private Mask IsUp(int venue, int i) => VenueIsUp[venue][i] >= 0.5;
+    private Mask IsUp(int venue, int i) => VenueIsUp[venue][i];
 }

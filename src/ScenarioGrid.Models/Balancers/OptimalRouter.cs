@@ -108,8 +108,8 @@ public sealed class OptimalRouter : Component
     /// <summary>Buy legs sent to the venues.</summary>
     public VenueLegs<Usd> Purchases { get; } = new("venues");
 
-    /// <summary>1 while the chain is up. Always 1 without a chain.</summary>
-    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", fallback: 1);
+    /// <summary>True while the chain is up. Always true without a chain.</summary>
+    public FlagLane ChainIsUp { get; } = FlagLane.Input("chain.isUp", fallback: true);
 
     /// <summary>Base in the liquidation backlog, multiplied by the seconds that it has waited.</summary>
     public Lane<Number> BacklogWaitProduct { get; } = Lane.State<Number>();
@@ -138,8 +138,8 @@ public sealed class OptimalRouter : Component
     /// </summary>
     [Bounds(0, 1)] public Lane<Fraction> BuyFill { get; } = Lane.Output<Fraction>();
 
-    /// <summary>1 while the chain and at least one venue are up.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> IsUp { get; } = Lane.Output<Fraction>(1);
+    /// <summary>True while the chain and at least one venue are up.</summary>
+    public FlagLane IsUp { get; } = FlagLane.Output(true);
 
     /// <summary>Largest share of the output lost relative to the optimal split of the same amount.</summary>
     [Bounds(-1e-6, 1)] [DefinedWhen(nameof(Executed))]
@@ -272,7 +272,7 @@ public sealed class OptimalRouter : Component
 
     private void Route(in OptimalSplit split, in Tick tick, int i)
     {
-        var isUp = ChainIsUp[i] >= 0.5;
+        var isUp = ChainIsUp[i];
         Vec retry = _p.RetryChance < 1 ? Vec.Where(tick.Uniform(RetryDraw, i) < _p.RetryChance, _p.Retry) : _p.Retry;
         CancelUserOrders(tick, i);
         var (sell, buy) = RoutedOrders.AmountsToSend(i, isUp, retry);
@@ -426,7 +426,7 @@ public sealed class OptimalRouter : Component
     private void Publish(in Tick tick, int i, bool hasLadders)
     {
         var allDown = MergedVenues.Publish(i, hasLadders);
-        IsUp[i] = (!allDown & (ChainIsUp[i] >= 0.5)).ToIndicator();
+        IsUp[i] = !allDown & ChainIsUp[i];
         var price = MergedVenues.Spot[i];
         RoutedOrders.PublishBacklog(i, price);
         User.PublishBacklog(i, price);

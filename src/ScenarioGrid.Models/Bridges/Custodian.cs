@@ -98,9 +98,9 @@ public sealed class Custodian(Custodian.Parameters p) : Component
     [DisplayName("probability that a proof reveals the shortfall")]
     [Bounds(0, 1)] public Lane<Fraction> Odds { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
-    /// <summary>1 once the shortfall has been detected.</summary>
+    /// <summary>True once the shortfall has been detected.</summary>
     [DisplayName("a detected shortfall", IsEvent = true)]
-    [Bounds(0, 1)] public Lane<Fraction> IsFound { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
+    public FlagLane IsFound { get; } = FlagLane.Output(false, Aggregation.Final);
 
     /// <summary>Customers' loss once the shortfall has been detected.</summary>
     [Loss] [DisplayName("customers' money lost")]
@@ -134,7 +134,7 @@ public sealed class Custodian(Custodian.Parameters p) : Component
         Ventured[i] *= MarketPrice[i] / Vec.Max(PreviousPrice[i], 1e-300);
         PreviousPrice[i] = MarketPrice[i];
         var shortfall = Vec.Max(p.Owed - SafeFunds[i] - Ventured[i], 0);
-        var isHidden = (shortfall > 0) & (IsFound[i] <= 0);
+        var isHidden = (shortfall > 0) & !IsFound[i];
         var chased = Vec.Where(isHidden, Vec.Min(SafeFunds[i], shortfall * (p.Chase * tick.Years)));
         SafeFunds[i] -= chased;
         Ventured[i] += chased;
@@ -144,13 +144,13 @@ public sealed class Custodian(Custodian.Parameters p) : Component
         var isRevealedByProof = tick.Uniform(ProofDraw, i) < -LaneMath.Expm1(logUndetected * _proofs);
         var isLeaked = tick.Uniform(LeakDraw, i) < _leakProbability;
         var isDetected = isHidden & (isRevealedByProof | isLeaked);
-        IsFound[i] = Vec.Select(isDetected, 1, IsFound[i]);
+        IsFound[i] |= isDetected;
         SafeFunds[i] += Vec.Where(isDetected, Ventured[i]);
         Ventured[i] = Vec.Where(!isDetected, Ventured[i]);
         Missing[i] = Vec.Max(p.Owed - SafeFunds[i] - Ventured[i], 0);
-        Lost[i] = Vec.Where(IsFound[i] > 0, Missing[i]);
+        Lost[i] = Vec.Where(IsFound[i], Missing[i]);
         Backing[i] = 1 - Vec.Min(Missing[i] / p.Owed, 1);
         KnownBacking[i] = 1 - Vec.Min(Lost[i] / p.Owed, 1);
-        RunningCost[i] = Vec.Where(IsFound[i] <= 0, _proofs * p.ProofCost);
+        RunningCost[i] = Vec.Where(!IsFound[i], _proofs * p.ProofCost);
     }
 }

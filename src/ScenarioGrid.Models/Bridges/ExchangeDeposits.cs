@@ -115,13 +115,13 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
     /// <summary>Mean depth of an accidental reorg.</summary>
     public Lane<Block> AccidentBlocks { get; } = Lane.Input<Block>("chain.accidentBlocks");
 
-    /// <summary>1 in a tick in which a reorg is purely accidental.</summary>
-    public Lane<Fraction> IsAccident { get; } = Lane.Input<Fraction>("chain.isAccident");
+    /// <summary>True in a tick in which a reorg is purely accidental.</summary>
+    public FlagLane IsAccident { get; } = FlagLane.Input("chain.isAccident");
 
     /// <summary>Value of deposits that have been spent elsewhere on the branch that replaces them.</summary>
     public Lane<Usd> DoubleSpent { get; } = Lane.Inbox<Usd>();
 
-    /// <summary>External pause. No deposits are credited at values of 0.5 and above.</summary>
+    /// <summary>Switch that pauses the exchange. While it is on, no deposits are credited.</summary>
     public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Value that can be credited now.</summary>
@@ -166,12 +166,12 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
     [Loss] [DisplayName("value lost to double spends")] [Bounds(0)]
     public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
-    /// <summary>1 in the tick of a double spend.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> IsDraining { get; } = Lane.Output<Fraction>();
+    /// <summary>True in the tick of a double spend.</summary>
+    public FlagLane IsDraining { get; } = FlagLane.Output();
 
-    /// <summary>1 once a double spend has succeeded.</summary>
+    /// <summary>True once a double spend has succeeded.</summary>
     [DisplayName("a double spend", IsEvent = true)]
-    [Bounds(0, 1)] public Lane<Fraction> IsRobbed { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
+    public FlagLane IsRobbed { get; } = FlagLane.Output(false, Aggregation.Final);
 
     /// <summary>Value of deposits that were double spent during an accidental fork.</summary>
     [Loss] [DisplayName("deposits lost to accidental reorgs")] [Bounds(0)]
@@ -180,7 +180,7 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
     protected override void Step(in Tick tick, int i)
     {
         var scenarioLoss = ApplyReorg(tick, i);
-        var isOpen = (PauseRemaining[i] <= 0) & (Halted[i] < 0.5);
+        var isOpen = (PauseRemaining[i] <= 0) & !Halted.IsOn(i);
         PauseRemaining[i] = Vec.Max(PauseRemaining[i] - tick.Seconds, 0);
         Prize[i] = Vec.Where(isOpen, p.DepositLimit);
         EstimateRisk(tick, i, isOpen);
@@ -201,7 +201,7 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
     /// <returns>The part of the loss that the scenario's attacks and shocks caused.</returns>
     private Vec ApplyReorg(in Tick tick, int i)
     {
-        IsDraining[i] = 0;
+        IsDraining[i] = false;
         var isDeep = ReorgDepth[i] >= _depth;
         if (isDeep.None)
         {
@@ -209,8 +209,8 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
         }
 
         var stolen = Vec.Where(isDeep, Vec.Min(DoubleSpent[i], Prize[i]));
-        IsDraining[i] = (stolen > 0).ToIndicator();
-        IsRobbed[i] = Vec.Max(IsRobbed[i], IsDraining[i]);
+        IsDraining[i] = stolen > 0;
+        IsRobbed[i] |= IsDraining[i];
         Stolen[i] += stolen;
         PauseRemaining[i] = Vec.Select(stolen > 0, p.PauseTime, PauseRemaining[i]);
 
@@ -218,7 +218,7 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
         var isMissed = isDeep & (Prize[i] > 0) & (DoubleSpent[i] <= 0) & isUndetected;
         var reorgLoss = Vec.Where(isMissed, p.Respent * p.DepositLimit);
         Undone[i] += reorgLoss;
-        return stolen + Vec.Where(IsAccident[i] <= 0, reorgLoss);
+        return stolen + Vec.Where(!IsAccident[i], reorgLoss);
     }
 
     /// <summary>Returns the probability that a fork is still undetected when its deposits are credited.</summary>

@@ -54,8 +54,8 @@ public sealed class LightClientBridge(LightClientBridge.Parameters p) : Componen
     /// <summary>Gas price on the chain that verifies the headers.</summary>
     public GasCost Gas { get; } = new();
 
-    /// <summary>1 once the validators of the other chain have corrupted it.</summary>
-    public Lane<Fraction> IsCorrupted { get; } = Lane.Input<Fraction>("stake.isCorrupted");
+    /// <summary>True once the validators of the other chain have corrupted it.</summary>
+    public FlagLane IsCorrupted { get; } = FlagLane.Input("stake.isCorrupted");
 
     /// <summary>Current annual rate at which validators corrupt the source chain.</summary>
     public Lane<PerYear> CorruptionRate { get; } = Lane.Input<PerYear>("stake.corruptionRate");
@@ -63,8 +63,8 @@ public sealed class LightClientBridge(LightClientBridge.Parameters p) : Componen
     /// <summary>Gas used to verify headers, which adds to the chain's demand.</summary>
     public Lane<Gas> GasUsed { get; } = Lane.Push<Gas>("chain.protocolGas");
 
-    /// <summary>1 once corrupt validators have stolen from the bridge.</summary>
-    public Lane<Fraction> IsExploitedByValidators { get; } = Lane.State<Fraction>();
+    /// <summary>True once corrupt validators have stolen from the bridge.</summary>
+    public FlagLane IsExploitedByValidators { get; } = FlagLane.State();
 
     protected override void Start(in Tick tick, int i)
     {
@@ -80,13 +80,13 @@ public sealed class LightClientBridge(LightClientBridge.Parameters p) : Componen
 
     protected override void Step(in Tick tick, int i)
     {
-        var isOpen = Escrow.Open(tick, i) & (Escrow.ChainIsUp[i] >= 0.5);
+        var isOpen = Escrow.Open(tick, i) & Escrow.ChainIsUp[i];
         var work = Vec.Where(isOpen, p.HeaderGas * (tick.Seconds / p.HeaderInterval));
         var isProven = ForgedProofs.RollupTrustAssumptions.ProvingTime[i] > 0;
         GasUsed[i] = Vec.Where(!isProven, work);
 
-        var corrupted = isOpen & (IsCorrupted[i] > 0) & (IsExploitedByValidators[i] <= 0);
-        IsExploitedByValidators[i] = Vec.Select(corrupted, 1, IsExploitedByValidators[i]);
+        var corrupted = isOpen & IsCorrupted[i] & !IsExploitedByValidators[i];
+        IsExploitedByValidators[i] |= corrupted;
         var captured = ForgedProofs.RollupTrustAssumptions.Step(tick, i, Vec.Where(isProven, work));
         var running = Vec.Where(isOpen, tick.Seconds);
         var reach = Escrow.MaxTheft(tick, i);
@@ -97,7 +97,7 @@ public sealed class LightClientBridge(LightClientBridge.Parameters p) : Componen
         Escrow.ScenarioLoss[i] += Vec.Where(
             corrupted | ForgedProofs.RollupTrustAssumptions.IsCapturedByAttack(i), stolen);
 
-        Escrow.Transfer(tick, i, ArrivalDraw, !(ForgedProofs.IsFrozen[i] > 0) & Escrow.Hosting.IsUp(i));
+        Escrow.Transfer(tick, i, ArrivalDraw, !ForgedProofs.IsFrozen[i] & Escrow.Hosting.IsUp(i));
         var verificationTime = 0.5 * p.HeaderInterval + ForgedProofs.RollupTrustAssumptions.ProvingTime[i]
             + p.Forgeries.ExecutionDelay;
         Escrow.Publish(tick, i, verificationTime, StolenFunds.Stolen[i]);

@@ -73,10 +73,10 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
     /// <summary>Funds lost to settlement failures.</summary>
     public StolenFunds StolenFunds { get; } = new();
 
-    /// <summary>1 while the source chain produces blocks.</summary>
-    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", fallback: 1);
+    /// <summary>True while the source chain produces blocks.</summary>
+    public FlagLane ChainIsUp { get; } = FlagLane.Input("chain.isUp", fallback: true);
 
-    /// <summary>External pause of the bridge, active at values of 0.5 and above.</summary>
+    /// <summary>Switch with which a shock or a guardian pauses the bridge.</summary>
     public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Multiplier on transfer demand, used to model a run on the bridge.</summary>
@@ -128,8 +128,8 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
 
     protected override void Step(in Tick tick, int i)
     {
-        var isUp = ChainIsUp[i] >= 0.5;
-        var isOpen = (PauseRemaining[i] <= 0) & (Halted[i] < 0.5);
+        var isUp = ChainIsUp[i];
+        var isOpen = (PauseRemaining[i] <= 0) & !Halted.IsOn(i);
         var burst = LaneMath.Exp(p.Burst * tick.Normal(DemandDraw, i) - 0.5 * p.Burst * p.Burst);
         var demand = p.Outflow * tick.Seconds * Vec.Max(OutflowMultiple[i], 0) * burst;
         var due = Queue[i] + Vec.Where(isUp, demand);

@@ -69,7 +69,7 @@ public sealed class MultisigBridge(MultisigBridge.Parameters p) : Component
         Theft.StolenFunds.Add(i, Escrow.StealViaCompromisedNodes(tick, i, isOpen));
         Escrow.Transfer(tick, i, draw: 3, SignerAvailability.HasQuorum(i) & Escrow.Hosting.Agrees(i));
         Escrow.Publish(tick, i, SignerAvailability.TimeToQuorum[i], Theft.StolenFunds.Stolen[i],
-            isHidden: Theft.IsDraining[i] > 0);
+            isHidden: Theft.IsDraining[i]);
         Escrow.RunningCost[i] += KeyHolders.KeyCost[i];
         var rate = KeyHolders.KeyTheftRate[i] + Escrow.Hosting.DeceptionRate(i);
         Theft.Publish(tick, i, Escrow.OutflowLimit, Escrow.Locked[i], rate);
@@ -84,11 +84,11 @@ public sealed class MultisigBridge(MultisigBridge.Parameters p) : Component
             return;
         }
 
-        var takes = drains & isOpen & (Escrow.ChainIsUp[i] >= 0.5);
+        var takes = drains & isOpen & Escrow.ChainIsUp[i];
         var stolen = Theft.Take(tick, i, takes, Escrow.OutflowLimit, Escrow.Locked[i]);
         Escrow.RealiseLoss(i, stolen);
-        Escrow.ScenarioLoss[i] += Vec.Where(KeyHolders.IsAttacked[i] > 0, stolen);
-        var ends = Theft.AdvanceDetection(tick, i, drains, Escrow.Halted[i] >= 0.5);
+        Escrow.ScenarioLoss[i] += Vec.Where(KeyHolders.IsAttacked[i], stolen);
+        var ends = Theft.AdvanceDetection(tick, i, drains, Escrow.Halted.IsOn(i));
         Escrow.Pause(i, ends);
         KeyHolders.RenewAll(i, ends);
     }

@@ -72,17 +72,17 @@ public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
 
     protected override void Step(in Tick tick, int i)
     {
-        var isOpen = Escrow.Open(tick, i) & (Escrow.ChainIsUp[i] >= 0.5);
+        var isOpen = Escrow.Open(tick, i) & Escrow.ChainIsUp[i];
         var draws = tick.Words(ClaimDraw, i);
         var reach = Escrow.MaxTheft(tick, i);
         Disputes.Open(tick, i, draws.Uniform0, reach, forgeryCost: 0);
         Disputes.StepGriefing(i, draws.Uniform1, Vec.Where(isOpen, tick.Seconds));
         var stolen = Escrow.Steal(tick, i, Disputes.SimulateDispute(tick, i, isOpen), Disputes.Claim[i]);
         StolenFunds.Add(i, stolen);
-        Escrow.ScenarioLoss[i] += Vec.Where(Disputes.IsOutsideFraudProbability[i] > 0, stolen);
+        Escrow.ScenarioLoss[i] += Vec.Where(Disputes.IsOutsideFraudProbability[i], stolen);
         StolenFunds.Add(i, Escrow.StealViaCompromisedNodes(tick, i, isOpen));
 
-        Escrow.Transfer(tick, i, ArrivalDraw, !(Disputes.IsGriefed[i] > 0) & Escrow.Hosting.Agrees(i));
+        Escrow.Transfer(tick, i, ArrivalDraw, !Disputes.IsGriefed[i] & Escrow.Hosting.Agrees(i));
         Disputes.Publish(i);
         Escrow.Publish(tick, i, p.Disputes.Window, StolenFunds.Stolen[i]);
         Escrow.RunningCost[i] += p.Disputes.Watchers * p.WatcherCost * tick.Seconds;

@@ -196,8 +196,8 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
     /// </summary>
     public Lane<Fraction> StakeParticipation { get; } = Lane.Input<Fraction>("stake.participation", fallback: 1);
 
-    /// <summary>1 while the chain does not finalise. The staking component then runs its inactivity leak.</summary>
-    public Lane<Fraction> IsStalled { get; } = Lane.Push<Fraction>("stake.stalledChains");
+    /// <summary>True while the chain does not finalise. The staking component then runs its inactivity leak.</summary>
+    public FlagLane IsStalled { get; } = FlagLane.Push("stake.stalledChains");
 
     /// <summary>Share of demand that still bids at the base fee: (b/b0)^-e.</summary>
     public Lane<Number> Willingness { get; } = Lane.State<Number>(1);
@@ -272,7 +272,7 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
     {
         GasMarket.DemandFluctuations.Step(tick, i);
         var online = p.Participation * StakeParticipation[i];
-        var up = (ChainPorts.Halted[i] < 0.5) & (online > 0);
+        var up = !ChainPorts.Halted.IsOn(i) & (online > 0);
         var proposing = Vec.Where(up, online);
         ChainPorts.UpdateStatus(i, up, tick.Seconds);
         Reorgs.Step(tick, i, ChainPorts);
@@ -335,7 +335,7 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
         var late = Vec.Select(steady >= needed, 0, StallTime[i] + dt);
         QuorumTime[i] = steady;
         StallTime[i] = late;
-        IsStalled[i] = (late > 0).ToIndicator();
+        IsStalled[i] = late > 0;
         ChainPorts.FinalityDelay[i] = needed + 0.5 * EpochSeconds + late;
         Reorgs.Undoable[i] = ChainPorts.FinalityDelay[i] * (1 / p.Gas.Slot);
     }

@@ -157,7 +157,7 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
 
     protected override void Step(in Tick tick, int i)
     {
-        var up = ChainPorts.Halted[i] < 0.5;
+        var up = !ChainPorts.Halted.IsOn(i);
         ChainPorts.UpdateStatus(i, up, tick.Seconds);
         Reorgs.Step(tick, i, ChainPorts);
         ChainPorts.NativePrice[i] = MarketPrice[i];

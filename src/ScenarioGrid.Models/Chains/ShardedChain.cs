@@ -235,7 +235,7 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
     {
         GasMarket.DemandFluctuations.Step(tick, i);
         Hot.Step(tick, i);
-        var up = ChainPorts.Halted[i] < 0.5;
+        var up = !ChainPorts.Halted.IsOn(i);
         ChainPorts.UpdateStatus(i, up, tick.Seconds);
         ChainPorts.NativePrice[i] = GasMarket.MarketPrice[i];
         ChainPorts.FinalityDelay[i] = p.FinalityTime + ChainPorts.HaltTime[i];

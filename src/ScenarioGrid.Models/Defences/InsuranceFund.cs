@@ -129,9 +129,9 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
     [DisplayName("ratio of claims to the cost of cover")] [Bounds(0)]
     public Lane<Fraction> ClaimRatio { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
-    /// <summary>1 once the fund has been unable to pay a claim in full.</summary>
-    [DisplayName("ruin of the fund", IsEvent = true)] [Bounds(0, 1)]
-    public Lane<Fraction> IsRuined { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
+    /// <summary>True once the fund has been unable to pay a claim in full.</summary>
+    [DisplayName("ruin of the fund", IsEvent = true)]
+    public FlagLane IsRuined { get; } = FlagLane.Output(false, Aggregation.Final);
 
     /// <summary>
     /// Closed-form probability that the fund is ever ruined, assuming independent exponential claims.
@@ -203,7 +203,7 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
         }
 
         Unpaid[i] = Vec.Max(shortfall - paid, 0);
-        IsRuined[i] = Vec.Select(due > available, 1, IsRuined[i]);
+        IsRuined[i] |= due > available;
         CapitalCost[i] = Funds[i] * (_requiredReturn * tick.Years);
         CoverCost[i] = Premium[i] + CapitalCost[i];
         CumulativeCoverCost[i] += CoverCost[i];

@@ -68,8 +68,8 @@ public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component
     /// </summary>
     public Lane<Usd> BridgeStolen { get; } = Lane.Input<Usd>("watched.stolen");
 
-    /// <summary>1 while the bridge is paused.</summary>
-    public Lane<Fraction> BridgeIsPaused { get; } = Lane.Input<Fraction>("watched.isPaused");
+    /// <summary>True while the bridge is paused.</summary>
+    public FlagLane BridgeIsPaused { get; } = FlagLane.Input("watched.isPaused");
 
     /// <summary>Guardians.</summary>
     public Responders Responders { get; } = new(p.Responders);
@@ -107,7 +107,7 @@ public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component
     protected override void Step(in Tick tick, int i)
     {
         var isLearning = _warmUpFlag > 0;
-        var isMonitoring = (BridgeIsPaused[i] < 0.5) & (Outgoing[i] > 0);
+        var isMonitoring = !BridgeIsPaused[i] & (Outgoing[i] > 0);
         var stdDev = Vec.Max(Vec.Sqrt(Variance[i]), 1);
         var catchUp = Vec.Min(Backlog[i], Vec.Max(Outgoing[i] - MeanOutflow[i], 0));
         Backlog[i] = Vec.Select(isMonitoring, Backlog[i] - catchUp, Backlog[i] + MeanOutflow[i] + stdDev);

@@ -44,11 +44,11 @@ public sealed class PauseGuard(PauseGuard.Parameters p) : Component
     /// <summary>Log deviation of the oracle from the market price.</summary>
     public Lane<Number> OracleError { get; } = Lane.Input<Number>("oracle.error", fallback: 0);
 
-    /// <summary>1 while the oracle returns a price, and 0 while calls to it revert.</summary>
-    public Lane<Fraction> OracleIsValid { get; } = Lane.Input<Fraction>("oracle.isValid", fallback: 1);
+    /// <summary>True while the oracle returns a price, and false while calls to it revert.</summary>
+    public FlagLane OracleIsValid { get; } = FlagLane.Input("oracle.isValid", fallback: true);
 
-    /// <summary>1 while the oracle is halted.</summary>
-    public Lane<Fraction> OracleIsHalted { get; } = Lane.Input<Fraction>("oracle.isHalted", fallback: 0);
+    /// <summary>True while the oracle is halted.</summary>
+    public FlagLane OracleIsHalted { get; } = FlagLane.Input("oracle.isHalted", fallback: false);
 
     /// <summary>Guardians.</summary>
     public Responders Responders { get; } = new(p.Responders);
@@ -66,8 +66,8 @@ public sealed class PauseGuard(PauseGuard.Parameters p) : Component
 
     protected override void Step(in Tick tick, int i)
     {
-        var isOwnHalt = (OracleIsHalted[i] > 0.5) & (Responders.IsPaused[i] > 0.5);
-        var isDeviating = (OracleIsValid[i] > 0.5) & !isOwnHalt & (Vec.Abs(OracleError[i]) > p.Deviation);
+        var isOwnHalt = OracleIsHalted[i] & Responders.IsPaused[i];
+        var isDeviating = OracleIsValid[i] & !isOwnHalt & (Vec.Abs(OracleError[i]) > p.Deviation);
         var alarm = (Price[i] < (1 - p.Fall) * AveragePrice[i]) | isDeviating;
         AveragePrice[i] += _updateWeight * (Price[i] - AveragePrice[i]);
 

@@ -45,8 +45,8 @@ public sealed class RiskSteward(RiskSteward.Parameters p) : Component
     /// <summary>Token reserve of the monitored venue.</summary>
     public Lane<Token> Reserve { get; } = Lane.Input<Token>("venue.reserveBase");
 
-    /// <summary>1 if the venue reports its depth as a liquidity ladder instead of as reserves.</summary>
-    public Lane<Number> Curve { get; } = Lane.Input<Number>("venue.curve");
+    /// <summary>True if the venue reports its depth as a liquidity ladder instead of as reserves.</summary>
+    public FlagLane Curve { get; } = FlagLane.Input("venue.curve");
 
     /// <summary>Tokens that must be sold to lower the spot price to each point on the ladder.</summary>
     public Lane<Token> Depths { get; } = Lane.Input<Token>("venue.sellDepths", rows: LiquidityLadder.ExtendedBins);
@@ -109,5 +109,5 @@ public sealed class RiskSteward(RiskSteward.Parameters p) : Component
     private void ApplyDecision(int i) => Share[i] = Vec.Select(Pending[i] <= 0, Decided[i], Share[i]);
 
     private Vec Depth(int i) => Spot[i] * Vec.Select(
-        Curve[i] >= 0.5, Depths[DepthPoint, i], Reserve[i] * (LiquidityLadder.SellRoots[DepthPoint] - 1));
+        Curve[i], Depths[DepthPoint, i], Reserve[i] * (LiquidityLadder.SellRoots[DepthPoint] - 1));
 }

@@ -52,14 +52,14 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
         [Bounds(0, 1)] public Quantity<Fraction> Failure { get; init; } = new(0.5);
     }
 
-    /// <summary>1 while a chain produces blocks, a venue accepts orders, or a host responds.</summary>
-    public LaneList<Fraction> IsUp { get; } = Lane.Inputs<Fraction>("parts.isUp?", fallback: 1);
+    /// <summary>True while a chain produces blocks, a venue accepts orders, or a host responds.</summary>
+    public FlagLaneList IsUp { get; } = FlagLane.Inputs("parts.isUp?", fallback: true);
 
-    /// <summary>1 while the price of an oracle is up to date.</summary>
-    public LaneList<Fraction> IsFresh { get; } = Lane.Inputs<Fraction>("parts.isFresh?", fallback: 1);
+    /// <summary>True while the price of an oracle is up to date.</summary>
+    public FlagLaneList IsFresh { get; } = FlagLane.Inputs("parts.isFresh?", fallback: true);
 
-    /// <summary>0 while the price of an oracle stays further than its falseLimit from the market, else 1.</summary>
-    public LaneList<Fraction> IsAccurate { get; } = Lane.Inputs<Fraction>("parts.isAccurate?", fallback: 1);
+    /// <summary>False while the price of an oracle stays further than its falseLimit from the market.</summary>
+    public FlagLaneList IsAccurate { get; } = FlagLane.Inputs("parts.isAccurate?", fallback: true);
 
     /// <summary>Share of requests that are answered.</summary>
     public LaneList<Fraction> Availability { get; } = Lane.Inputs<Fraction>("parts.availability?", fallback: 1);
@@ -92,9 +92,9 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
     [DisplayName("service")] [Bounds(0, 1)]
     public LaneList<Fraction> PartLevel { get; } = Lane.Outputs<Fraction>("parts", Aggregation.Mean);
 
-    /// <summary>1 once a part has failed. Its mean is the probability of failure.</summary>
-    [DisplayName("a failure", IsEvent = true)] [Bounds(0, 1)]
-    public LaneList<Fraction> HasFailed { get; } = Lane.Outputs<Fraction>("parts", Aggregation.Final);
+    /// <summary>True once a part has failed. Its mean is the probability of failure.</summary>
+    [DisplayName("a failure", IsEvent = true)]
+    public FlagLaneList HasFailed { get; } = FlagLane.Outputs("parts", Aggregation.Final);
 
     /// <summary>
     /// Service level of the system, which is that of its weakest part. The measure is its minimum over time.
@@ -121,10 +121,10 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
     public Lane<Second> RecoveryTime { get; } = Lane.Output<Second>(0, Aggregation.Final);
 
     /// <summary>
-    /// 1 during an outage. Its mean at the end of the run is the probability that service has not recovered.
+    /// True during an outage. Its mean at the end of the run is the probability that service has not recovered.
     /// </summary>
-    [DisplayName("service that is not back", IsEvent = true)] [Bounds(0, 1)]
-    public Lane<Fraction> IsLow { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
+    [DisplayName("service that is not back", IsEvent = true)]
+    public FlagLane IsLow { get; } = FlagLane.Output(false, Aggregation.Final);
 
     /// <summary>Number of parts that have failed.</summary>
     [Bounds(0)] public Lane<Count> Failures { get; } = Lane.Output<Count>(0, Aggregation.Final);
@@ -150,8 +150,8 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
         {
             var level = PartLevel[part][i] = ComputePartLevel(tick, part, i);
             minLevel = Vec.Min(minLevel, level);
-            HasFailed[part][i] = Vec.Select(level < p.Failure, 1, HasFailed[part][i]);
-            failures += HasFailed[part][i];
+            HasFailed[part][i] |= level < p.Failure;
+            failures += HasFailed[part][i].ToIndicator();
         }
 
         Level[i] = minLevel;
@@ -167,7 +167,7 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
         LongestOutage[i] = Vec.Select(
             hasRecovered, Vec.Max(LongestOutage[i], OutageTime[i] - FullTime[i]), LongestOutage[i]);
         OutageTime[i] = Vec.Where(!hasRecovered, OutageTime[i]);
-        IsLow[i] = (OutageTime[i] > 0).ToIndicator();
+        IsLow[i] = OutageTime[i] > 0;
         RecoveryTime[i] = Vec.Max(LongestOutage[i], OutageTime[i]);
     }
 
@@ -182,8 +182,8 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
         }
 
         var needed = p.DepthNeeded * InitialDepth[part][i];
-        var hasGoodPrice = Vec.Min(IsFresh[part][i], IsAccurate[part][i]);
-        var isOpen = Vec.Min(IsUp[part][i], Vec.Min(hasGoodPrice, Availability[part][i]));
+        var hasGoodPrice = IsFresh[part][i] & IsAccurate[part][i];
+        var isOpen = Vec.Min((IsUp[part][i] & hasGoodPrice).ToIndicator(), Availability[part][i]);
         var isSolvent = Vec.Min(Backing[part][i], 1 - Haircut[part][i]);
         var isDeep = Vec.Select(depth < needed, depth / needed, 1);
         var isInTime = Vec.Min((InitialDelay[part][i] + p.Patience) / Vec.Max(wait, 1), 1);

@@ -62,7 +62,7 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
     /// <summary>Price of the asset, or 1 for a treasury held in dollars. Only its changes matter.</summary>
     public Lane<UsdPerToken> Price { get; } = Lane.Input<UsdPerToken>("market.price", fallback: 1);
 
-    /// <summary>External halt of the council, active at values of 0.5 and above.</summary>
+    /// <summary>Switch with which a shock or a guardian halts the council.</summary>
     public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Price in the previous tick.</summary>
@@ -77,9 +77,8 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
     /// <summary>Outflow during the tick.</summary>
     [Outflow("usd")] [Bounds(0)] public Lane<Usd> Outgoing { get; } = Lane.Output<Usd>();
 
-    /// <summary>1 while payments are paused.</summary>
-    [DisplayName("share of time paused")] [Bounds(0, 1)]
-    public Lane<Fraction> IsPaused { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
+    /// <summary>True while payments are paused.</summary>
+    [DisplayName("share of time paused")] public FlagLane IsPaused { get; } = FlagLane.Output(false, Aggregation.Mean);
 
     /// <summary>Remaining value of the treasury.</summary>
     [Balance("usd")] [Bounds(0)] public Lane<Usd> Funds { get; } = Lane.Output<Usd>(0, Aggregation.Final);
@@ -111,13 +110,13 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
         KeyHolders.Step(tick, i);
         SignerAvailability.Step(tick, i);
 
-        var isOpen = (PauseRemaining[i] <= 0) & (Halted[i] < 0.5);
-        IsPaused[i] = (!isOpen).ToIndicator();
+        var isOpen = (PauseRemaining[i] <= 0) & !Halted.IsOn(i);
+        IsPaused[i] = !isOpen;
         PauseRemaining[i] = Vec.Max(PauseRemaining[i] - tick.Seconds, 0);
         var drains = Theft.Launch(tick, i, KeyHolders.CanSign(i), isOpen, Funds[i]);
         Outgoing[i] = Theft.Take(tick, i, drains & isOpen, OutflowLimit, Funds[i]);
-        var stolenByAttack = Vec.Where(KeyHolders.IsAttacked[i] > 0, Outgoing[i]);
-        var ends = Theft.AdvanceDetection(tick, i, drains, Halted[i] >= 0.5);
+        var stolenByAttack = Vec.Where(KeyHolders.IsAttacked[i], Outgoing[i]);
+        var ends = Theft.AdvanceDetection(tick, i, drains, Halted.IsOn(i));
         PauseRemaining[i] = Vec.Select(ends, p.PauseTime, PauseRemaining[i]);
         KeyHolders.RenewAll(i, ends);
 

@@ -64,14 +64,14 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
     /// <summary>The pending hostile upgrade.</summary>
     public InterventionWindow HostileUpgrade { get; } = new();
 
-    /// <summary>1 when the latest hostile upgrade was made with keys that an attack of the scenario stole.</summary>
-    public Lane<Fraction> IsAttackUpgrade { get; } = Lane.State<Fraction>();
+    /// <summary>True when the latest hostile upgrade was made with keys that an attack of the scenario stole.</summary>
+    public FlagLane IsAttackUpgrade { get; } = FlagLane.State();
 
     /// <summary>
-    /// 1 in the tick in which a hostile upgrade by an attack of the scenario takes effect. Such upgrades are not part
-    /// of captureRate.
+    /// True in the tick in which a hostile upgrade by an attack of the scenario takes effect. Such upgrades are not
+    /// part of captureRate.
     /// </summary>
-    [Bounds(0, 1)] public Lane<Fraction> IsAttackCapture { get; } = Lane.Output<Fraction>();
+    public FlagLane IsAttackCapture { get; } = FlagLane.Output();
 
     /// <summary>Delay until an upgrade takes effect.</summary>
     public Lane<Second> UpgradeWait { get; } = Lane.Output<Second>(p.UpgradeDelay);
@@ -119,17 +119,17 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
     protected override void Step(in Tick tick, int i)
     {
         KeyHolders.Step(tick, i);
-        var starts = KeyHolders.CanSign(i) & (HostileUpgrade.IsPending[i] <= 0);
+        var starts = KeyHolders.CanSign(i) & !HostileUpgrade.IsPending[i];
         if (starts.Any)
         {
             HostileUpgrade.Begin(i, starts, p.UpgradeDelay, p.ReactionTime, p.Blindness, tick.Uniform(NoticeDraw, i));
-            IsAttackUpgrade[i] = Vec.Select(starts, KeyHolders.IsAttacked[i], IsAttackUpgrade[i]);
+            IsAttackUpgrade[i] = Mask.Select(starts, KeyHolders.IsAttacked[i], IsAttackUpgrade[i]);
         }
 
         var succeeds = HostileUpgrade.Step(i, tick.Seconds, tick.Seconds, out var stopped);
         Captures[i] = succeeds.ToIndicator();
         Stops[i] = stopped.ToIndicator();
-        IsAttackCapture[i] = Vec.Where(succeeds, IsAttackUpgrade[i]);
+        IsAttackCapture[i] = IsAttackUpgrade[i] & succeeds;
         KeyHolders.RenewAll(i, succeeds | stopped);
         Prize[i] = _successProbability * Secured[i];
         Stolen[i] += Vec.Where(succeeds, Secured[i]);

@@ -148,8 +148,8 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
     /// <summary>Votes counted for the proposal. It is negative before the snapshot.</summary>
     public Lane<Token> Counted { get; } = Lane.State<Token>(-1);
 
-    /// <summary>1 while a malicious proposal is being voted on or is awaiting execution.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> IsPending { get; } = Lane.Output<Fraction>();
+    /// <summary>True while a malicious proposal is being voted on or is awaiting execution.</summary>
+    public FlagLane IsPending { get; } = FlagLane.Output();
 
     /// <summary>
     /// Votes needed to pass a proposal at median turnout: the larger of the quorum and the 90th percentile of the
@@ -163,8 +163,8 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
     public Lane<Fraction> QuorumChance { get; } = Lane.Output<Fraction>(
         CreateDelegates(p).AtLeast(Math.Min(p.Quorum / Math.Max(p.HonestVotes, 1), 1)), Aggregation.Final);
 
-    /// <summary>1 if tokens held only at the moment of the proposal can vote.</summary>
-    public Lane<Fraction> CountsAtOnce { get; } = Lane.Output<Fraction>(p.VotingDelay > 0 ? 0 : 1);
+    /// <summary>True if tokens held only at the moment of the proposal can vote.</summary>
+    public FlagLane CountsAtOnce { get; } = FlagLane.Output(p.VotingDelay <= 0);
 
     /// <summary>
     /// Time from a proposal to its execution, for any decision. It is ten years if turnout cannot reach the quorum.
@@ -185,9 +185,9 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
     [DisplayName("value lost to a captured vote")] [Loss] [Bounds(0)]
     public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
-    /// <summary>1 once a malicious proposal has been executed.</summary>
-    [DisplayName("a captured vote", IsEvent = true)] [Bounds(0, 1)]
-    public Lane<Fraction> IsCaptured { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
+    /// <summary>True once a malicious proposal has been executed.</summary>
+    [DisplayName("a captured vote", IsEvent = true)]
+    public FlagLane IsCaptured { get; } = FlagLane.Output(false, Aggregation.Final);
 
     /// <summary>Number of malicious proposals vetoed by the guardians.</summary>
     [Bounds(0)] public Lane<Count> Vetoes { get; } = Lane.Output<Count>(0, Aggregation.Total);
@@ -214,8 +214,8 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
         SignerAvailability.Step(tick, i);
         PassChance[i] = PassProbabilityAt(tick.Start);
         Vetoes[i] = 0;
-        var begins = (AttackVotes[i] > 0) & (IsPending[i] <= 0) & (Prize[i] > 0);
-        var pending = begins | (IsPending[i] > 0);
+        var begins = (AttackVotes[i] > 0) & !IsPending[i] & (Prize[i] > 0);
+        var pending = begins | IsPending[i];
         if (pending.None)
         {
             return;
@@ -239,10 +239,10 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
         var fails = pending & !vetoed & !passes & (Age[i] >= p.VotingDelay + p.VotingPeriod);
         var captured = pending & !vetoed & passes & isDone;
         Vetoes[i] = vetoed.ToIndicator();
-        IsPending[i] = (pending & !vetoed & !fails & !captured).ToIndicator();
+        IsPending[i] = pending & !vetoed & !fails & !captured;
         Stolen[i] += Vec.Where(captured, Prize[i]);
         Prize[i] = Vec.Where(!captured, Prize[i]);
-        IsCaptured[i] = Vec.Select(captured, 1, IsCaptured[i]);
+        IsCaptured[i] |= captured;
     }
 
     /// <summary>Returns whether the guardians have a mandate, as a mask that is the same on all paths.</summary>

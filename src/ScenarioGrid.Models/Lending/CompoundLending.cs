@@ -176,7 +176,7 @@ public sealed class CompoundLending(CompoundLending.Parameters p) : Component
         var keepers = Loans.Liquidators;
         var pool = Loans.LoanPool;
         var reserves = pool.Waterfall.Fund[i] + pool.Reserve[i] - InventoryCost[i];
-        var open = (Inventory[i] > 0) & Loans.IsOpen(i) & (keepers.Sales.IsUp[i] > 0.5)
+        var open = (Inventory[i] > 0) & Loans.IsOpen(i) & keepers.Sales.IsUp[i]
             & (reserves * Loans.DebtUnitPrice(i) < p.TargetReserves);
         if (open.None)
         {

@@ -194,8 +194,8 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
     /// </summary>
     [Bounds(0)] public Lane<Usd> Redistributed { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
-    /// <summary>1 while the system is in recovery mode.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> RecoveryMode { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
+    /// <summary>True while the system is in recovery mode.</summary>
+    public FlagLane RecoveryMode { get; } = FlagLane.Output(false, Aggregation.Mean);
 
     protected override void Start(in Tick tick, int i)
     {
@@ -230,14 +230,14 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
             Vec.Max(p.PoolShare * supply - PoolCoins[i], 0) * _refillShare);
         PoolCoins[i] += deposited;
         Loans.LoanPool.UsdIn[i] += deposited;
-        RecoveryMode[i] = InRecovery(i).ToIndicator();
+        RecoveryMode[i] = InRecovery(i);
         Redeem(tick, supply, i);
         Loans.LoanFee[i] = LoanFee(i);
         Loans.End(tick, 0, i);
     }
 
     private Vec LoanFee(int i) =>
-        Vec.Where(RecoveryMode[i] < 0.5, FeeAt(BaseRate[i], p.FeeFloor, p.BorrowingFeeMax));
+        Vec.Where(!RecoveryMode[i], FeeAt(BaseRate[i], p.FeeFloor, p.BorrowingFeeMax));
 
     /// <summary>Returns the total debt and the value of all collateral at the oracle price.</summary>
     private (Vec Debt, Vec Value) GetSystemTotals(int i) =>

@@ -259,7 +259,7 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
         var price = Accounts.OraclePrice[i];
         Vec cap = p.FundingCap;
         var premium = (Sales.Spot[i] / price - 1) * EightHoursPerYear;
-        FundingRate[i] = Vec.Where(PriceCheck.IsAccepted(i) & (Sales.IsUp[i] > 0.5),
+        FundingRate[i] = Vec.Where(PriceCheck.IsAccepted(i) & Sales.IsUp[i],
             Vec.Clamp(premium + p.FundingInterest, -cap, cap));
         Accounts.Funding[i] += price * FundingRate[i] * tick.Years;
 
@@ -348,7 +348,7 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
     private void Liquidate(in Tick tick, int i)
     {
         var blocks = Keepers.Blocks[i];
-        var acts = PriceCheck.IsAccepted(i) & Keepers.IsOpen(i) & (Sales.IsUp[i] > 0.5)
+        var acts = PriceCheck.IsAccepted(i) & Keepers.IsOpen(i) & Sales.IsUp[i]
             & (Keepers.Cost(i) <= p.LiquidationFee * p.PositionSize)
             & (tick.Uniform(KeeperDraw, i) < Keepers.ReactionProbability(
                 tick.Seconds, i) * Keepers.InclusionProbability(blocks, i));

@@ -100,10 +100,10 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
 
     public ForcedClosures ForcedClosures { get; } = new();
 
-    /// <summary>1 while the chain produces blocks.</summary>
-    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", fallback: 1);
+    /// <summary>True while the chain produces blocks.</summary>
+    public FlagLane ChainIsUp { get; } = FlagLane.Input("chain.isUp", fallback: true);
 
-    /// <summary>Pause flag. At 0.5 or above, no position can be opened or closed.</summary>
+    /// <summary>Pause switch. While it is on, no position can be opened or closed.</summary>
     public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Multiplier applied to the open interest cap.</summary>
@@ -195,7 +195,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
         PreviousPrice[i] = marketPrice;
         PriceCheck.Update(tick, i);
         ForcedClosures.Reset(i);
-        var isOpen = PriceCheck.IsAccepted(i) & (ChainIsUp[i] > 0.5) & (Halted[i] < 0.5);
+        var isOpen = PriceCheck.IsAccepted(i) & ChainIsUp[i] & !Halted.IsOn(i);
         var wanted = _volume * tick.Seconds
             * LaneMath.Exp(p.Burst * tick.Normal(DemandDraw, i) - 0.5 * p.Burst * p.Burst);
         var longs = Vec.Clamp(0.5 + p.Momentum * Trend[i], 0, 1);

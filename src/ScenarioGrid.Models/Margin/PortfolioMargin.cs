@@ -116,10 +116,10 @@ public sealed class PortfolioMargin : Component
 
     public ForcedClosures ForcedClosures { get; } = new();
 
-    /// <summary>1 while the chain produces blocks.</summary>
-    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", fallback: 1);
+    /// <summary>True while the chain produces blocks.</summary>
+    public FlagLane ChainIsUp { get; } = FlagLane.Input("chain.isUp", fallback: true);
 
-    /// <summary>Pause flag. At 0.5 or above, liquidations stop and market makers cannot trade.</summary>
+    /// <summary>Pause switch. While it is on, liquidations stop and market makers cannot trade.</summary>
     public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Maintenance margin of each account at its full size, before any liquidation.</summary>
@@ -190,7 +190,7 @@ public sealed class PortfolioMargin : Component
             UpdateMargins(i, stackalloc Vec[Maintenance.Rows]);
         }
 
-        var isOpen = PriceCheck.IsAccepted(i) & (ChainIsUp[i] > 0.5) & (Halted[i] < 0.5) & (Sales.IsUp[i] > 0.5);
+        var isOpen = PriceCheck.IsAccepted(i) & ChainIsUp[i] & !Halted.IsOn(i) & Sales.IsUp[i];
         var flow = _isHedgeDue ? HedgeMakers(i, isOpen) : Vec.Zero;
         flow += Liquidate(i, isOpen, -LaneMath.Expm1(-tick.Seconds / _p.AuctionTime));
         Sales.Send(i, -flow);

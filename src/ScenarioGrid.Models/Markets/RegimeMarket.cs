@@ -153,11 +153,10 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Marke
     [Bounds(0, 2)] public Lane<Number> State { get; } = Lane.Output<Number>();
 
     /// <summary>
-    /// Indicator that is 1 in the turbulent regime. Its mean is the share of time spent in that regime.
+    /// True in the turbulent regime. Its mean is the share of time spent in that regime.
     /// </summary>
-    [Bounds(0, 1)]
     [DisplayName("share of time in the turbulent regime")]
-    public Lane<Fraction> IsWild { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
+    public FlagLane IsWild { get; } = FlagLane.Output(false, Aggregation.Mean);
 
     protected override void Start(in Tick tick, int i)
     {
@@ -195,7 +194,7 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Marke
     private void SetRegime(int i, Vec u, Vec first, Vec second)
     {
         State[i] = (u > first).ToIndicator() + (u > second).ToIndicator();
-        IsWild[i] = (State[i] >= 1.5).ToIndicator();
+        IsWild[i] = State[i] >= 1.5;
         MarketPrice.LiquidityScale[i] = ByRegime(i, p.CalmLiquidity, p.BusyLiquidity, p.WildLiquidity);
         MarketPrice.DemandScale[i] = ByRegime(i, p.CalmDemand, p.BusyDemand, p.WildDemand);
         var volatility = ByRegime(i, p.CalmVolatility, p.BusyVolatility, p.WildVolatility);

@@ -52,14 +52,14 @@ public sealed class OptionMarketMaker(OptionMarketMaker.Parameters p) : Componen
     /// <summary>Volatility multiplier applied by shocks.</summary>
     public Lane<Number> MarketStress { get; } = Lane.Input<Number>("market.volatilityStress");
 
-    /// <summary>Pause flag. At 0.5 or above, trading stops.</summary>
+    /// <summary>Pause switch. While it is on, trading stops.</summary>
     public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Amount of each contract bought by customers. A negative value is a sale.</summary>
     public Lane<Token> Orders { get; } = Lane.Inbox<Token>(p.Book.Contracts);
 
-    /// <summary>1 while the market makers trade.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> IsUp { get; } = Lane.Output<Fraction>(1);
+    /// <summary>True while the market makers trade.</summary>
+    public FlagLane IsUp { get; } = FlagLane.Output(true);
 
     /// <summary>Value of each contract.</summary>
     [Bounds(0)] public Lane<UsdPerToken> Mark { get; } = Lane.Output<UsdPerToken>(rows: p.Book.Contracts);
@@ -79,8 +79,8 @@ public sealed class OptionMarketMaker(OptionMarketMaker.Parameters p) : Componen
     /// <summary>Size currently quoted for each contract.</summary>
     [Bounds(0)] public Lane<Token> Offered { get; } = Lane.Output<Token>(rows: p.Book.Contracts);
 
-    /// <summary>1 for a contract that expired and was relisted in this tick.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> HasEnded { get; } = Lane.Output<Fraction>(rows: p.Book.Contracts);
+    /// <summary>True for a contract that expired and was relisted in this tick.</summary>
+    public FlagLane HasEnded { get; } = FlagLane.Output(rows: p.Book.Contracts);
 
     /// <summary>Settlement value of each contract at its latest expiry.</summary>
     [Bounds(0)] public Lane<UsdPerToken> Paid { get; } = Lane.Output<UsdPerToken>(rows: p.Book.Contracts);
@@ -107,7 +107,7 @@ public sealed class OptionMarketMaker(OptionMarketMaker.Parameters p) : Componen
 
     protected override void Step(in Tick tick, int i)
     {
-        IsUp[i] = (Halted[i] < 0.5).ToIndicator();
+        IsUp[i] = !Halted.IsOn(i);
         Traded[i] = 0;
         for (var e = 0; e < Book.Expiries; e++)
         {
@@ -123,7 +123,7 @@ public sealed class OptionMarketMaker(OptionMarketMaker.Parameters p) : Componen
 
         for (var c = 0; c < Book.Contracts; c++)
         {
-            HasEnded[c, i] = Book.Ends(Book.ExpiryOf(c)) ? 1 : 0;
+            HasEnded[c, i] = Book.Ends(Book.ExpiryOf(c));
             var taken = Vec.Abs(Orders[c, i]);
             Traded[i] += taken * MarketPrice[i];
             Offered[c, i] = Vec.Max(Offered[c, i] + (FullQuoteSize(i) - Offered[c, i]) * _refill - taken, 0);

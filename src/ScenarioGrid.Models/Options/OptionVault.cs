@@ -120,8 +120,8 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
 
     public Valuation Valuation { get; } = new("surface/market.price");
 
-    /// <summary>1 while the chain produces blocks.</summary>
-    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", fallback: 1);
+    /// <summary>True while the chain produces blocks.</summary>
+    public FlagLane ChainIsUp { get; } = FlagLane.Input("chain.isUp", fallback: true);
 
     /// <summary>Hedging profit in the previous tick.</summary>
     public Lane<Usd> HedgeProfit { get; } = Lane.Inbox<Usd>();
@@ -164,15 +164,15 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
     [DisplayName("auctions without a sale")]
     [Bounds(0)] public Lane<Count> Unsold { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
-    /// <summary>1 once the vault's equity has fallen below the maintenance margin.</summary>
+    /// <summary>True once the vault's equity has fallen below the maintenance margin.</summary>
     [DisplayName("ruin of the vault", IsEvent = true)]
-    [Bounds(0, 1)] public Lane<Fraction> IsRuined { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
+    public FlagLane IsRuined { get; } = FlagLane.Output(false, Aggregation.Final);
 
     protected override void Start(in Tick tick, int i)
     {
         Cash[i] = p.Capital;
         Size[i] = 0;
-        IsRuined[i] = 0;
+        IsRuined[i] = false;
         Premium[i] = GivenAway[i] = Unsold[i] = 0;
         Performance.Start(i);
         Book.Open(tick, i, MarketPrice(i));
@@ -192,7 +192,7 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
         }
 
         PriceCheck.Update(tick, i);
-        var isOpen = PriceCheck.IsAccepted(i) & (ChainIsUp[i] > 0.5);
+        var isOpen = PriceCheck.IsAccepted(i) & ChainIsUp[i];
         var marketPrice = MarketPrice(i);
         Cash[i] += HedgeProfit[i];
         if (Book.Ends(0))
@@ -210,7 +210,7 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
         Book.Value(i, 0, marketPrice);
         Publish(tick, i);
         var isRuined = tick.IsLast ? isMarginBreached | IsBelowMargin(i, marketPrice) : isMarginBreached;
-        IsRuined[i] = Vec.Max(IsRuined[i], isRuined.ToIndicator());
+        IsRuined[i] |= isRuined;
         var excessShare = Vec.Where(Gamma[i] > p.GammaLimit, 1 - p.GammaLimit / Gamma[i]);
         var bought = Vec.Where(isOpen, Size[i] * Vec.Select(isMarginBreached, 1, excessShare));
         if ((bought > 0).Any)
@@ -248,7 +248,7 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
     private void RunAuction(int i, Mask isOpen, Mask isCompetitive)
     {
         var bid = Vec.Select(isCompetitive, 1 - p.Spread, Math.Min(p.LowBid, 1 - p.Spread));
-        var offered = Vec.Where((IsRuined[i] < 0.5) & (Cash[i] > 0), p.Leverage * Cash[i] / MarketPrice(i));
+        var offered = Vec.Where(!IsRuined[i] & (Cash[i] > 0), p.Leverage * Cash[i] / MarketPrice(i));
         var isSold = isOpen & (bid >= p.ReservePrice);
         Size[i] = Vec.Where(isSold, offered);
         var marketValue = Size[i] * SumOverLegs(i, Book.Mark);

@@ -110,10 +110,10 @@ public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : 
     /// <summary>Volatility multiplier applied by shocks.</summary>
     public Lane<Number> MarketStress { get; } = Lane.Input<Number>("market.volatilityStress");
 
-    /// <summary>1 while the chain produces blocks.</summary>
-    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", fallback: 1);
+    /// <summary>True while the chain produces blocks.</summary>
+    public FlagLane ChainIsUp { get; } = FlagLane.Input("chain.isUp", fallback: true);
 
-    /// <summary>Pause flag. At 0.5 or above, the venue does not trade.</summary>
+    /// <summary>Pause switch. While it is on, the venue does not trade.</summary>
     public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Expected profit of the arbitrageur's trades in this tick, net of gas.</summary>
@@ -148,7 +148,7 @@ public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : 
             return;
         }
 
-        var isOpen = PriceCheck.IsAccepted(i) & (ChainIsUp[i] > 0.5) & (Halted[i] < 0.5);
+        var isOpen = PriceCheck.IsAccepted(i) & ChainIsUp[i] & !Halted.IsOn(i);
         Vec size = p.Depth * Math.Max(p.Interval, tick.Seconds);
         var gas = GasCost.Compute(i, p.TradeGas);
         for (var e = 0; e < Expiries; e++)

@@ -93,8 +93,8 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
     /// <summary>Prices of the sources.</summary>
     public LaneList<UsdPerToken> SourcePrice { get; } = Lane.Inputs<UsdPerToken>("sources.price");
 
-    /// <summary>1 while a source returns a price, 0 while a call to it reverts.</summary>
-    public LaneList<Fraction> SourceIsValid { get; } = Lane.Inputs<Fraction>("sources.isValid");
+    /// <summary>True while a source returns a price, and false while a call to it reverts.</summary>
+    public FlagLaneList SourceIsValid { get; } = FlagLane.Inputs("sources.isValid");
 
     /// <summary>Ages of the prices.</summary>
     public LaneList<Second> SourceAge { get; } = Lane.Inputs<Second>("sources.age");
@@ -107,14 +107,14 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
     /// </summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price", fallback: 0);
 
-    /// <summary>1 while the chain is up. Always 1 without a chain.</summary>
-    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", fallback: 1);
+    /// <summary>True while the chain is up. Always true without a chain.</summary>
+    public FlagLane ChainIsUp { get; } = FlagLane.Input("chain.isUp", fallback: true);
 
     /// <summary>State of Liquity's state machine, from 0 to 4. It is 0 under the other rules.</summary>
     [Bounds(0, 4)] public Lane<Count> Status { get; } = Lane.Output<Count>();
 
-    /// <summary>1 while the second source is in use. As a measure, the share of time.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> UsesFallback { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
+    /// <summary>True while the second source is in use. As a measure, the share of time.</summary>
+    public FlagLane UsesFallback { get; } = FlagLane.Output(false, Aggregation.Mean);
 
     /// <summary>Latest price of the first source.</summary>
     public Lane<UsdPerToken> LatestPrimaryPrice { get; } = Lane.State<UsdPerToken>(1);
@@ -134,7 +134,7 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
 
     protected override void Step(in Tick tick, int i)
     {
-        var up = (ChainIsUp[i] >= 0.5) & OracleAnswer.IsOpen(i);
+        var up = ChainIsUp[i] & OracleAnswer.IsOpen(i);
         TimeSinceOutage[i] = Vec.Where(up, TimeSinceOutage[i] + tick.Seconds);
         var selection = p.Rule switch
         {
@@ -144,7 +144,7 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
         };
         var updates = up & selection.IsUsable;
         var fresh = updates & (TimeSinceOutage[i] >= p.GracePeriod);
-        UsesFallback[i] = (updates & selection.IsSecond).ToIndicator();
+        UsesFallback[i] = updates & selection.IsSecond;
         var hasPrice = p.Rule == Rule.Liquity ? AllPaths : selection.IsUsable;
         var status = new OracleStatus
         {
@@ -172,9 +172,9 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
 
     private Mask IsFrozen(int source, int i) => SourceAge[source][i] > p.FreezeAge;
 
-    private Mask IsBroken(int source, int i) => SourceIsValid[source][i] < 0.5 & !IsFrozen(source, i);
+    private Mask IsBroken(int source, int i) => !SourceIsValid[source][i] & !IsFrozen(source, i);
 
-    private Mask IsLive(int source, int i) => SourceIsValid[source][i] >= 0.5 & !IsFrozen(source, i);
+    private Mask IsLive(int source, int i) => SourceIsValid[source][i] & !IsFrozen(source, i);
 
     /// <summary>Returns the median price of the live sources and the age of the oldest of them.</summary>
     private Selection Median(int i, bool all)

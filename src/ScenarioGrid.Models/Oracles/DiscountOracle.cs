@@ -70,14 +70,14 @@ public sealed class DiscountOracle(DiscountOracle.Parameters p) : Component
     /// <summary>Price reported by the feed.</summary>
     public Lane<UsdPerToken> FeedPrice { get; } = Lane.Input<UsdPerToken>("feed.price");
 
-    /// <summary>1 while the feed returns a price, 0 while a call to it reverts.</summary>
-    public Lane<Fraction> FeedIsValid { get; } = Lane.Input<Fraction>("feed.isValid", fallback: 1);
+    /// <summary>True while the feed returns a price, and false while a call to it reverts.</summary>
+    public FlagLane FeedIsValid { get; } = FlagLane.Input("feed.isValid", fallback: true);
 
     /// <summary>Age of the feed's price.</summary>
     public Lane<Second> FeedAge { get; } = Lane.Input<Second>("feed.age", fallback: 0);
 
-    /// <summary>1 while the feed's price is up to date.</summary>
-    public Lane<Fraction> FeedIsFresh { get; } = Lane.Input<Fraction>("feed.isFresh");
+    /// <summary>True while the feed's price is up to date.</summary>
+    public FlagLane FeedIsFresh { get; } = FlagLane.Input("feed.isFresh");
 
     /// <summary>Averaging window of the feed, or 0 if it does not average.</summary>
     public Lane<Second> FeedWindow { get; } = Lane.Input<Second>("feed.window", fallback: 0);
@@ -111,7 +111,7 @@ public sealed class DiscountOracle(DiscountOracle.Parameters p) : Component
 
     protected override void Step(in Tick tick, int i)
     {
-        var isFeedValid = FeedIsValid[i] > 0.5;
+        var isFeedValid = FeedIsValid[i];
         var updates = isFeedValid & ((Vec)(_isUpdate ? 1 : 0) > 0) & OracleAnswer.IsOpen(i);
         Yield[i] = Vec.Select(updates, ImpliedYield(i), Yield[i]);
         YieldAge[i] = Vec.Select(updates, FeedAge[i], YieldAge[i] + tick.Seconds);
@@ -120,7 +120,7 @@ public sealed class DiscountOracle(DiscountOracle.Parameters p) : Component
         var status = new OracleStatus
         {
             Updates = isValid,
-            IsFresh = isValid & (isLinear | (FeedIsFresh[i] > 0.5)),
+            IsFresh = isValid & (isLinear | FeedIsFresh[i]),
             Reverts = !isValid,
         };
         OracleAnswer.Publish(tick, i, Price(i), YieldAge[i], status, MarketPrice[i]);

@@ -73,8 +73,8 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
     /// <summary>Market price, which honest proposers assert.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price");
 
-    /// <summary>1 while the chain produces blocks.</summary>
-    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp");
+    /// <summary>True while the chain produces blocks.</summary>
+    public FlagLane ChainIsUp { get; } = FlagLane.Input("chain.isUp");
 
     /// <summary>Available liquidity of each lender that uses the price.</summary>
     public LaneList<Usd> Lendable { get; } = Lane.Inputs<Usd>("lenders.lendable", fallback: 0);
@@ -85,9 +85,9 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
     /// <summary>Time for which the current assertion has gone undisputed.</summary>
     public Lane<Second> AssertionAge { get; } = Lane.State<Second>();
 
-    /// <summary>1 once a false price has been accepted.</summary>
+    /// <summary>True once a false price has been accepted.</summary>
     [DisplayName("an undisputed false price", IsEvent = true)]
-    [Bounds(0, 1)] public Lane<Fraction> FalseAccepted { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
+    public FlagLane FalseAccepted { get; } = FlagLane.Output(false, Aggregation.Final);
 
     /// <summary>Value that a false price would let an attacker extract from the lenders.</summary>
     [DisplayName("value at stake")] [Bounds(0)]
@@ -115,7 +115,7 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
 
     protected override void Step(in Tick tick, int i)
     {
-        var up = ChainIsUp[i] >= 0.5;
+        var up = ChainIsUp[i];
         var running = Vec.Where(up, tick.Seconds);
         Tvl[i] = 0;
         for (var lender = 0; lender < Lendable.Count; lender++)
@@ -126,17 +126,17 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
         var draws = tick.Words(TickDraw, i);
         Disputes.Open(tick, i, draws.Uniform0, Tvl[i], 0);
         Asserted[i] = Vec.Select(Disputes.FalseClaims[i] > 0, MarketPrice[i] * p.FalseMultiple, Asserted[i]);
-        var isFalse = Disputes.ClaimIsLive[i] > 0;
+        var isFalse = Disputes.ClaimIsLive[i];
         Disputes.StepGriefing(i, draws.Uniform1, running);
         var falseClaimSettles = Disputes.SimulateDispute(tick, i, up);
         Disputes.Publish(i);
 
-        var disputed = (Disputes.IsGriefed[i] > 0) | (isFalse & !falseClaimSettles & (Disputes.ClaimIsLive[i] <= 0));
+        var disputed = Disputes.IsGriefed[i] | (isFalse & !falseClaimSettles & !Disputes.ClaimIsLive[i]);
         AssertionAge[i] += Vec.Where(!isFalse, running);
         var settles = falseClaimSettles | (!isFalse & !disputed & (AssertionAge[i] >= p.Disputes.Window));
         var status = new OracleStatus { Updates = settles, IsFresh = up & (OracleAnswer.Age[i] <= p.StaleAge) };
         OracleAnswer.Publish(tick, i, Asserted[i], p.Disputes.Window, status, MarketPrice[i]);
-        FalseAccepted[i] = Vec.Select(falseClaimSettles, 1, FalseAccepted[i]);
+        FalseAccepted[i] |= falseClaimSettles;
         Stolen[i] += Vec.Where(falseClaimSettles, Tvl[i]);
         Disputed[i] = disputed.ToIndicator();
         WatchingCost[i] = p.Disputes.Watchers * p.WatcherCost * tick.Seconds;

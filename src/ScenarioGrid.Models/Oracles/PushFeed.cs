@@ -168,8 +168,8 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     /// <summary>Market price.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price");
 
-    /// <summary>1 while the chain is up. Always 1 without a chain.</summary>
-    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", fallback: 1);
+    /// <summary>True while the chain is up. Always true without a chain.</summary>
+    public FlagLane ChainIsUp { get; } = FlagLane.Input("chain.isUp", fallback: true);
 
     /// <summary>Expected inclusion delay of a standard gas bid, or 0 without a chain.</summary>
     public Lane<Second> ChainDelay { get; } = Lane.Input<Second>("chain.delay", fallback: 0);
@@ -180,8 +180,8 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     /// <summary>Persistent bias of each node.</summary>
     public Lane<Number> Bias { get; } = Lane.State<Number>(rows: (int)p.Nodes);
 
-    /// <summary>1 while a node is up.</summary>
-    public Lane<Fraction> NodeIsUp { get; } = Lane.State<Fraction>(1, (int)p.Nodes);
+    /// <summary>True while a node is up.</summary>
+    public FlagLane NodeIsUp { get; } = FlagLane.State(true, (int)p.Nodes);
 
     /// <summary>Initial market price.</summary>
     public Lane<UsdPerToken> InitialPrice { get; } = Lane.State<UsdPerToken>(1);
@@ -192,8 +192,8 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     /// <summary>Time since the last report was sent.</summary>
     public Lane<Second> TimeSinceSent { get; } = Lane.State<Second>();
 
-    /// <summary>1 while a report is awaiting inclusion.</summary>
-    public Lane<Fraction> InFlight { get; } = Lane.State<Fraction>();
+    /// <summary>True while a report is awaiting inclusion.</summary>
+    public FlagLane InFlight { get; } = FlagLane.State();
 
     /// <summary>Time remaining until the pending report is included.</summary>
     public Lane<Second> TimeToInclusion { get; } = Lane.State<Second>();
@@ -216,8 +216,8 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     /// <summary>Age of the security module's next price.</summary>
     public Lane<Second> OsmNextAge { get; } = Lane.State<Second>();
 
-    /// <summary>1 while an update of the security module is due.</summary>
-    public Lane<Fraction> IsOsmUpdateDue { get; } = Lane.State<Fraction>();
+    /// <summary>True while an update of the security module is due.</summary>
+    public FlagLane IsOsmUpdateDue { get; } = FlagLane.State();
 
     /// <summary>Time since the last chain outage or halt ended.</summary>
     public Lane<Second> TimeSinceOutage { get; } = Lane.State<Second>();
@@ -228,8 +228,8 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     /// <summary>Gas paid for pushes.</summary>
     [Bounds(0)] public Lane<Usd> PushCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
-    /// <summary>1 while too few nodes are up to produce a report. As a measure, the share of time.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> WithoutQuorum { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
+    /// <summary>True while too few nodes are up to produce a report. As a measure, the share of time.</summary>
+    public FlagLane WithoutQuorum { get; } = FlagLane.Output(false, Aggregation.Mean);
 
     protected override void Start(in Tick tick, int i)
     {
@@ -239,7 +239,7 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         for (var j = 0; j < Bias.Rows; j++)
         {
             Bias[j, i] = p.NodeBias * Gaussian.Inverse(tick.PathUniform(BiasDraw + j, i));
-            NodeIsUp[j, i] = (tick.PathUniform(UpDraw + j, i) < p.NodeAvailability).ToIndicator();
+            NodeIsUp[j, i] = tick.PathUniform(UpDraw + j, i) < p.NodeAvailability;
         }
     }
 
@@ -263,9 +263,9 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         Hosting.Pay(i);
         report = Hosting.GetReportedPrice(i, report);
         var hasQuorum = Hosting.Agrees(i) & (voters >= Math.Ceiling(p.Quorum * p.Nodes - 1e-9)) & (voters > 0);
-        WithoutQuorum[i] = (!hasQuorum).ToIndicator();
+        WithoutQuorum[i] = !hasQuorum;
         var isOpen = OracleAnswer.IsOpen(i);
-        var isUp = isOpen & (ChainIsUp[i] >= 0.5);
+        var isUp = isOpen & ChainIsUp[i];
         Push(tick, i, report, hasQuorum & isOpen, isUp);
         PublishAnswer(tick, i, isUp);
     }
@@ -290,9 +290,9 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
             var words = tick.Words(j, i);
             var observed = Vec.Select(words.Coarse2 < _refreshProbability, fair, ObservedLogPrice[j, i]);
             ObservedLogPrice[j, i] = observed;
-            var upProbability = Vec.Select(NodeIsUp[j, i] > 0.5, 1.0 - _failureProbability, _recoveryProbability);
+            var upProbability = Vec.Select(NodeIsUp[j, i], 1.0 - _failureProbability, _recoveryProbability);
             var isUp = upProbability > words.Coarse3;
-            NodeIsUp[j, i] = isUp.ToIndicator();
+            NodeIsUp[j, i] = isUp;
             voters += isUp.ToIndicator();
             var noise = p.NodeNoise > 0
                 ? p.NodeNoise * Gaussian.Inverse(words.Uniform0)
@@ -321,7 +321,7 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         }
 
         var since = TimeSinceSent[i] + tick.Seconds;
-        var inFlight = InFlight[i] > 0.5;
+        var inFlight = InFlight[i];
         var moved = (report > Sent[i] * (1 + p.Deviation)) | (report < Sent[i] * (1 - p.Deviation));
         var sends = canSend & !inFlight & (moved | (since >= p.Heartbeat));
         var wait = p.Latency + p.CongestionShare * ChainDelay[i];
@@ -333,7 +333,7 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         Sent[i] = value;
         TimeSinceSent[i] = since;
         TimeToInclusion[i] = Vec.Max(remaining, 0);
-        InFlight[i] = (inFlight & !isIncluded).ToIndicator();
+        InFlight[i] = inFlight & !isIncluded;
         IncludedPrice[i] = Vec.Select(isIncluded, value, IncludedPrice[i]);
         IncludedAge[i] = Vec.Select(isIncluded, since, IncludedAge[i] + tick.Seconds);
         Pushes[i] = isIncluded.ToIndicator();
@@ -346,11 +346,11 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         var age = IncludedAge[i];
         if (p.OsmDelay > 0)
         {
-            var due = _isOsmUpdate ? new Vec(1.0) : IsOsmUpdateDue[i];
-            var osmUpdates = (due > 0.5) & up;
+            var due = IsOsmUpdateDue[i] | _isOsmUpdate;
+            var osmUpdates = due & up;
             OsmPrice[i] = Vec.Select(osmUpdates, OsmNextPrice[i], OsmPrice[i]);
             OsmNextPrice[i] = Vec.Select(osmUpdates, answer, OsmNextPrice[i]);
-            IsOsmUpdateDue[i] = Vec.Select(osmUpdates, 0, due);
+            IsOsmUpdateDue[i] = due & !osmUpdates;
             OsmAge[i] = Vec.Select(osmUpdates, OsmNextAge[i], OsmAge[i]) + tick.Seconds;
             OsmNextAge[i] = Vec.Select(osmUpdates, age, OsmNextAge[i] + tick.Seconds);
             answer = OsmPrice[i];

@@ -85,10 +85,10 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
     /// <summary>Gas cost of a publication.</summary>
     public GasCost GasCost { get; } = new();
 
-    /// <summary>1 while the chain produces blocks.</summary>
-    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", fallback: 1);
+    /// <summary>True while the chain produces blocks.</summary>
+    public FlagLane ChainIsUp { get; } = FlagLane.Input("chain.isUp", fallback: true);
 
-    /// <summary>Publication halt. The surface is not updated while it is 0.5 or above.</summary>
+    /// <summary>Switch that halts publication. While it is on, the surface is not updated.</summary>
     public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Annualised implied variance over the next few hours.</summary>
@@ -129,7 +129,7 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
 
     protected override void Step(in Tick tick, int i)
     {
-        var isOpen = (Halted[i] < 0.5) & (ChainIsUp[i] > 0.5);
+        var isOpen = !Halted.IsOn(i) & ChainIsUp[i];
         GasPaid[i] = 0;
         if (_isDue && isOpen.Any)
         {

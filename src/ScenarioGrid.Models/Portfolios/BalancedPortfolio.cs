@@ -103,8 +103,8 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
     /// <summary>Target weight of the token.</summary>
     public Lane<Number> Target { get; } = Lane.State<Number>();
 
-    /// <summary>1 while the portfolio has a positive value and has not been liquidated.</summary>
-    public Lane<Fraction> IsActive { get; } = Lane.State<Fraction>(1);
+    /// <summary>True while the portfolio has a positive value and has not been liquidated.</summary>
+    public FlagLane IsActive { get; } = FlagLane.State(true);
 
     /// <summary>Value of the tokens divided by the value of the portfolio, until the portfolio is liquidated.</summary>
     [DisplayName("token weight in the portfolio")] [MeanOver(nameof(IsActive))]
@@ -113,9 +113,9 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
     /// <summary>Annualised standard deviation of the portfolio's returns relative to the target's returns.</summary>
     [Bounds(0)] public Lane<Volatility> TrackingError { get; } = Lane.Output<Volatility>(0, Aggregation.Final);
 
-    /// <summary>1 once lenders have liquidated the portfolio.</summary>
+    /// <summary>True once lenders have liquidated the portfolio.</summary>
     [DisplayName("liquidation of the portfolio", IsEvent = true)]
-    [Bounds(0, 1)] public Lane<Fraction> IsLiquidated { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
+    public FlagLane IsLiquidated { get; } = FlagLane.Output(false, Aggregation.Final);
 
     /// <summary>Long-run annual variance of the market, used as the initial estimate.</summary>
     public Lane<PerYear> MarketVariance { get; } = Lane.Input<PerYear>("market.varianceLater", fallback: 0.64);
@@ -151,7 +151,7 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
         var before = Performance.Worth[i];
         var value = cash + tokens * price;
         Performance.Update(i, value);
-        IsActive[i] = ((value > 0) & (IsLiquidated[i] < 0.5)).ToIndicator();
+        IsActive[i] = (value > 0) & !IsLiquidated[i];
         Held[i] = Vec.Where(value > 0, Vec.Clamp(tokens * price / value, 0, 100));
         var activeReturn = value / before - 1 - Target[i] * LaneMath.Expm1(logReturn);
         SquaredTrackingError[i] += Vec.Where(value > 0, activeReturn * activeReturn);
@@ -181,8 +181,8 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
         var held = Rebalancer.TokensAfterOpenOrders(i, price);
         var equityAtOracle = Rebalancer.Cash[i] + Rebalancer.Tokens[i] * OraclePrice[i];
         var isBelowMargin = equityAtOracle < p.MaintenanceMargin * held * OraclePrice[i];
-        var mustLiquidate = (IsLiquidated[i] > 0.5) | (PriceCheck.IsAccepted(i) & isBelowMargin);
-        IsLiquidated[i] = mustLiquidate.ToIndicator();
+        var mustLiquidate = IsLiquidated[i] | (PriceCheck.IsAccepted(i) & isBelowMargin);
+        IsLiquidated[i] = mustLiquidate;
 
         var size = Vec.Max(value, 1e-9) / price;
         var due = Rebalancer.TradeSize(i, target * size - held, size, target * (1 - target));

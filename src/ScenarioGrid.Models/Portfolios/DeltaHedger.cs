@@ -48,8 +48,8 @@ public sealed class DeltaHedger(DeltaHedger.Parameters p) : Component
     /// <summary>Value of the hedger's cash and tokens in the previous tick.</summary>
     public Lane<Usd> PreviousValue { get; } = Lane.State<Usd>();
 
-    /// <summary>1 while the book has positions.</summary>
-    public Lane<Fraction> HasPositions { get; } = Lane.State<Fraction>();
+    /// <summary>True while the book has positions.</summary>
+    public FlagLane HasPositions { get; } = FlagLane.State();
 
     /// <summary>Unhedged delta as a share of the book's size, while the book has positions.</summary>
     [MeanOver(nameof(HasPositions))]
@@ -62,7 +62,7 @@ public sealed class DeltaHedger(DeltaHedger.Parameters p) : Component
         Rebalancer.Settle(i);
         var price = Rebalancer.Sales.Spot[i];
         var gap = BookDelta[i] - Rebalancer.TokensAfterOpenOrders(i, price);
-        HasPositions[i] = (BookSize[i] > 0).ToIndicator();
+        HasPositions[i] = BookSize[i] > 0;
         OpenShare[i] = Vec.Where(BookSize[i] > 0, Vec.Min(Vec.Abs(gap) / BookSize[i], 10));
         Rebalancer.Trade(i, Rebalancer.TradeSize(i, gap, BookSize[i], BookRelativeGamma[i]), price);
 

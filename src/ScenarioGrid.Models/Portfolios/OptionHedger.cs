@@ -84,8 +84,8 @@ public sealed class OptionHedger : Component
     /// <summary>Loss on the book per unit increase in volatility.</summary>
     public Lane<Usd> BookVega { get; } = Lane.Input<Usd>("book.vega");
 
-    /// <summary>1 while the option market maker trades.</summary>
-    public Lane<Fraction> DeskIsUp { get; } = Lane.Input<Fraction>("desk.isUp");
+    /// <summary>True while the option market maker trades.</summary>
+    public FlagLane DeskIsUp { get; } = FlagLane.Input("desk.isUp");
 
     /// <summary>Value of each contract.</summary>
     public Lane<UsdPerToken> Mark { get; } = Lane.InputTable<UsdPerToken>("desk.mark");
@@ -105,8 +105,8 @@ public sealed class OptionHedger : Component
     /// <summary>Size currently quoted for each contract.</summary>
     public Lane<Token> Offered { get; } = Lane.InputTable<Token>("desk.offered");
 
-    /// <summary>1 for a contract that has just expired.</summary>
-    public Lane<Fraction> HasExpired { get; } = Lane.InputTable<Fraction>("desk.hasEnded");
+    /// <summary>True for a contract that has just expired.</summary>
+    public FlagLane HasExpired { get; } = FlagLane.InputTable("desk.hasEnded");
 
     /// <summary>Settlement value of each contract at its latest expiry.</summary>
     public Lane<UsdPerToken> SettlementValue { get; } = Lane.InputTable<UsdPerToken>("desk.paid");
@@ -126,8 +126,8 @@ public sealed class OptionHedger : Component
     /// <summary>Value of the hedger's cash, tokens and options in the previous tick.</summary>
     public Lane<Usd> PreviousValue { get; } = Lane.State<Usd>();
 
-    /// <summary>1 while the book has gamma.</summary>
-    public Lane<Fraction> HasGamma { get; } = Lane.State<Fraction>();
+    /// <summary>True while the book has gamma.</summary>
+    public FlagLane HasGamma { get; } = FlagLane.State();
 
     /// <summary>Unhedged share of the book's gamma, while the book has gamma.</summary>
     [DisplayName("unhedged gamma")] [MeanOver(nameof(HasGamma))]
@@ -151,15 +151,15 @@ public sealed class OptionHedger : Component
         Vec vega = 0;
         for (var c = 0; c < Held.Rows; c++)
         {
-            Rebalancer.Cash[i] += HasExpired[c, i] * Held[c, i] * SettlementValue[c, i];
-            Held[c, i] *= 1 - HasExpired[c, i];
+            Rebalancer.Cash[i] += HasExpired[c, i].ToIndicator() * Held[c, i] * SettlementValue[c, i];
+            Held[c, i] *= (!HasExpired[c, i]).ToIndicator();
             Order[c, i] = 0;
             offset += Held[c, i] * ContractRelativeGamma[c, i];
             vega += Held[c, i] * ContractVega[c, i];
         }
 
         OptionCost[i] = 0;
-        var isOpen = (DeskIsUp[i] > 0.5) & (Rebalancer.ChainIsUp[i] > 0.5) & (Rebalancer.Halted[i] < 0.5);
+        var isOpen = DeskIsUp[i] & Rebalancer.ChainIsUp[i] & !Rebalancer.Halted.IsOn(i);
         if (_isDue && isOpen.Any)
         {
             Trade(i, isOpen, _p.Cover * gamma - offset, _p.Cover * BookVega[i] - vega);
@@ -179,7 +179,7 @@ public sealed class OptionHedger : Component
         var gap = delta - Rebalancer.TokensAfterOpenOrders(i, price);
         var gammaPerOption = Vec.Abs(netGamma) / Vec.Max(BookSize[i], 1e-9);
         Rebalancer.Trade(i, Rebalancer.TradeSize(i, gap, BookSize[i], gammaPerOption), price);
-        HasGamma[i] = (gamma > 0).ToIndicator();
+        HasGamma[i] = gamma > 0;
         OpenGamma[i] = Vec.Where(gamma > 0, Vec.Min(Vec.Abs(netGamma) / gamma, 10));
         value += Rebalancer.Cash[i] + Rebalancer.Tokens[i] * price;
         Profit[i] = value - PreviousValue[i];

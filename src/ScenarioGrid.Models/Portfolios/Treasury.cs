@@ -59,7 +59,7 @@ public sealed class Treasury(Treasury.Parameters p) : Component
     /// <summary>Time that sale proceeds need to cross the bridge.</summary>
     public Lane<Second> BridgeDelay { get; } = Lane.Input<Second>("bridge.delay", fallback: 0);
 
-    /// <summary>Pause flag. At 0.5 or above, the treasury sells nothing.</summary>
+    /// <summary>Pause switch. While it is on, the treasury sells nothing.</summary>
     public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Dollars held.</summary>
@@ -81,9 +81,9 @@ public sealed class Treasury(Treasury.Parameters p) : Component
     [Loss] [DisplayName("expenses not paid")]
     [Bounds(0)] public Lane<Usd> Unpaid { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
-    /// <summary>1 once dollars and ether were not enough to pay the expenses due.</summary>
+    /// <summary>True once dollars and ether were not enough to pay the expenses due.</summary>
     [DisplayName("treasury out of dollars and ether", IsEvent = true)]
-    [Bounds(0, 1)] public Lane<Fraction> IsBroke { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
+    public FlagLane IsBroke { get; } = FlagLane.Output(false, Aggregation.Final);
 
     /// <summary>Time until dollars and ether run out, or the length of the run if they do not.</summary>
     [DisplayName("time that dollars and ether last")]
@@ -126,7 +126,7 @@ public sealed class Treasury(Treasury.Parameters p) : Component
         Cash[i] += arrived;
 
         Pay(i);
-        Lasted[i] += (1 - IsBroke[i]) * tick.Seconds;
+        Lasted[i] += Vec.Where(!IsBroke[i], tick.Seconds);
         Sell(i);
         HardWorth[i] = Cash[i] + InTransit[i] + EtherHeld[i] * EtherSales.Spot[i];
         Worth[i] = HardWorth[i] + NativeHeld[i] * NativeSales.Spot[i];
@@ -140,12 +140,12 @@ public sealed class Treasury(Treasury.Parameters p) : Component
         Cash[i] -= paid;
         Unpaid[i] = owed - paid;
         var isShort = Unpaid[i] > InTransit[i] + EtherHeld[i] * EtherSales.Spot[i] + 1;
-        IsBroke[i] = Vec.Max(IsBroke[i], isShort.ToIndicator());
+        IsBroke[i] |= isShort;
     }
 
     private void Sell(int i)
     {
-        var isOpen = Halted[i] < 0.5;
+        var isOpen = !Halted.IsOn(i);
         var expectedCash = Cash[i] + InTransit[i] + EtherSales.Open[i] * EtherSales.Spot[i];
         var buffer = p.Expenses * p.Runway;
         var shortfall = Unpaid[i] + Vec.Where(expectedCash - Unpaid[i] < 0.5 * buffer, buffer) - expectedCash;
@@ -154,7 +154,7 @@ public sealed class Treasury(Treasury.Parameters p) : Component
 
         // In addition to the planned sale, native tokens are sold to pay expenses that nothing else covers.
         var left = NativeHeld[i] - NativeSales.Open[i];
-        var forced = Vec.Where(IsBroke[i] > 0.5, Unpaid[i] / Vec.Max(NativeSales.Spot[i], 1e-12) - NativeSales.Open[i]);
+        var forced = Vec.Where(IsBroke[i], Unpaid[i] / Vec.Max(NativeSales.Spot[i], 1e-12) - NativeSales.Open[i]);
         NativeSales.Send(i, Vec.Where(isOpen, Vec.Min(_share * InitialNativeTokens[i] + Vec.Max(forced, 0), left)));
         SaleCost[i] = EtherSales.Order[i] * EtherSales.Spot[i] * EtherSales.RelativeCost(i)
             + NativeSales.Order[i] * NativeSales.Spot[i] * NativeSales.RelativeCost(i);

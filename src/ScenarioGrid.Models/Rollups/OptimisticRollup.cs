@@ -89,17 +89,17 @@ public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
         var total = Withdrawals.Total(i);
         Disputes.Open(tick, i, draws.Uniform1, total, RollupTrustAssumptions.DeployedForgeryCost[i]);
         var upgradeLoss = Withdrawals.RealiseLoss(i, captured, total);
-        Disputes.StepGriefing(i, tick.Words(1, i).Uniform1, tick.Seconds * Sequencer.ChainIsUp[i]);
+        Disputes.StepGriefing(i, tick.Words(1, i).Uniform1, Vec.Where(Sequencer.ChainIsUp[i], tick.Seconds));
         var claimLoss = Withdrawals.RealiseLoss(
             i, EscapesFreeze(tick, i, Disputes.SimulateDispute(tick, i, chainUp)), Disputes.Claim[i]);
 
         var forced = Sequencer.ForcedWait(i);
         var interval = Vec.Max(p.PostInterval, RollupTrustAssumptions.ProvingTime[i]);
-        var held = (Disputes.IsDisputed[i] > 0) | (Disputes.IsGriefed[i] > 0);
+        var held = Disputes.IsDisputed[i] | Disputes.IsGriefed[i];
         Withdrawals.Step(tick, i, chainUp, forced <= 0, interval, held);
         Publish(tick, i, interval, forced);
         RollupTrustAssumptions.ExpectedLoss[i] += Vec.Where(RollupTrustAssumptions.IsCapturedByAttack(i), upgradeLoss)
-            + Vec.Where(Disputes.IsOutsideFraudProbability[i] > 0, claimLoss);
+            + Vec.Where(Disputes.IsOutsideFraudProbability[i], claimLoss);
     }
 
     private void Publish(in Tick tick, int i, Vec interval, Vec forced)

@@ -91,8 +91,8 @@ public sealed class ValidityRollup(ValidityRollup.Parameters p) : Component
 
         var forced = Sequencer.ForcedWait(i);
         var interval = Vec.Max(ForgedProofs.RollupTrustAssumptions.ProvingTime[i], 1);
-        Withdrawals.Step(tick, i, chainUp, forced <= 0, interval, ForgedProofs.IsFrozen[i] > 0);
-        var stopped = Vec.Where(!chainUp | (ForgedProofs.IsFrozen[i] > 0), Withdrawals.Paused[i]);
+        Withdrawals.Step(tick, i, chainUp, forced <= 0, interval, ForgedProofs.IsFrozen[i]);
+        var stopped = Vec.Where(!chainUp | ForgedProofs.IsFrozen[i], Withdrawals.Paused[i]);
         var finality = Sequencer.ChainFinality[i];
         Sequencer.ChainPorts.FinalityDelay[i] = SettlementMax[i] = interval + finality + stopped;
         Withdrawals.Publish(tick, i, forced + interval + finality + p.Forgeries.ExecutionDelay + Withdrawals.Paused[i]);

@@ -73,8 +73,8 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
     /// <summary>Market price of the base.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price");
 
-    /// <summary>1 while the settlement chain is up. Always 1 without a chain.</summary>
-    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", fallback: 1);
+    /// <summary>True while the settlement chain is up. Always true without a chain.</summary>
+    public FlagLane ChainIsUp { get; } = FlagLane.Input("chain.isUp", fallback: true);
 
     /// <summary>Base to sell in this tick.</summary>
     public Lane<Token> Sell { get; } = Lane.Inbox<Token>();
@@ -94,9 +94,9 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
     /// <summary>Fees of both venues and the solver's margin.</summary>
     [Bounds(0, 1)] public Lane<Fraction> Fee { get; } = Lane.Output<Fraction>();
 
-    /// <summary>1 while both venues trade.</summary>
+    /// <summary>True while both venues trade.</summary>
     [DisplayName("share of time open")]
-    [Bounds(0, 1)] public Lane<Fraction> IsUp { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
+    public FlagLane IsUp { get; } = FlagLane.Output(false, Aggregation.Mean);
 
     /// <summary>Always 1, because the route's depth is given by its ladder.</summary>
     public Lane<Number> Curve { get; } = Lane.Output<Number>(1);
@@ -247,13 +247,13 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
 
     /// <summary>Returns the paths on which the chain is up and both venues are trading.</summary>
     private Mask IsOpen(int i) =>
-        (FirstSales.IsUp[i] >= 0.5) & (SecondSales.IsUp[i] >= 0.5) & (ChainIsUp[i] >= 0.5);
+        FirstSales.IsUp[i] & SecondSales.IsUp[i] & ChainIsUp[i];
 
     private void PublishQuote(int i, Mask legsFilled)
     {
         Spot[i] = FirstSales.Spot[i] * SecondSales.Spot[i] / PreviousIntermediatePrice[i];
         Fee[i] = 1 - (1 - p.Margin) * (1 - FirstSales.Fee[i]) * (1 - SecondSales.Fee[i]);
-        IsUp[i] = (IsOpen(i) & legsFilled).ToIndicator();
+        IsUp[i] = IsOpen(i) & legsFilled;
         ReserveBase[i] = FirstSales.Reserve[i];
         ReserveQuote[i] = SecondPurchases.Reserve[i];
     }
@@ -261,7 +261,7 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
     private SaleLegs ExecuteSales(int i, in VenueLadders first, in VenueLadders second)
     {
         var isOpen = IsOpen(i);
-        Vec order = Vec.Where(IsUp[i] >= 0.5, Sell[i]);
+        Vec order = Vec.Where(IsUp[i], Sell[i]);
         var spot = Spot[i];
         var rate = 1 / PreviousIntermediatePrice[i];
         var firstGamma = 1 - FirstSales.Fee[i];
@@ -295,7 +295,7 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
     private void ExecutePurchases(int i, in VenueLadders first, in VenueLadders second, in SaleLegs sale)
     {
         var isOpen = IsOpen(i);
-        var order = Vec.Where(IsUp[i] >= 0.5, Buy[i]);
+        var order = Vec.Where(IsUp[i], Buy[i]);
         var spot = Spot[i];
         var rate = PreviousIntermediatePrice[i];
         var firstGamma = 1 - FirstSales.Fee[i];

@@ -76,8 +76,8 @@ public sealed class OnChainPricer(OnChainPricer.Parameters p) : Component
     /// <summary>Gas cost of one liquidation.</summary>
     [Bounds(0)] public Lane<Usd> LiquidationCost { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
-    /// <summary>1 if the liquidation of an account fits within the transaction gas limit, otherwise 0.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> Fits { get; } = Lane.Output<Fraction>(1, Aggregation.Final);
+    /// <summary>True if the liquidation of an account fits within the transaction gas limit.</summary>
+    public FlagLane Fits { get; } = FlagLane.Output(true, Aggregation.Final);
 
     /// <summary>Share of liquidations that are included on chain within a tick.</summary>
     [Reserve] [Bounds(0, 1)] public Lane<Fraction> Reach { get; } = Lane.Output<Fraction>(1, Aggregation.Min);
@@ -98,7 +98,7 @@ public sealed class OnChainPricer(OnChainPricer.Parameters p) : Component
         var headroom = 1 - _accountGas / p.GasLimit;
         AccountGas[i] = _accountGas;
         PriceError[i] = _error;
-        Fits[i] = headroom > 0 ? 1 : 0;
+        Fits[i] = headroom > 0;
         Reach[i] = Vec.Where(Keepers.IsOpen(i), Keepers.ReactionProbability(tick.Seconds, i)
             * Keepers.InclusionProbability(Keepers.Blocks[i] * Math.Max(headroom, 0), i));
         LiquidationCost[i] = Keepers.GasCost.Compute(i, _accountGas);

@@ -132,14 +132,14 @@ public sealed class ServicePool : Component
 
     public MeanFieldQueues MeanFieldQueues { get; }
 
-    /// <summary>1 while the chain that completes the requests is producing blocks.</summary>
-    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", 1);
+    /// <summary>True while the chain that completes the requests is producing blocks.</summary>
+    public FlagLane ChainIsUp { get; } = FlagLane.Input("chain.isUp", fallback: true);
 
-    /// <summary>
-    /// Recovery state. Row 0 is the time since the last shock, and is negative before the first. Row 1 is 1 once the
-    /// pool has recovered.
-    /// </summary>
-    public Lane<Number> RecoveryState { get; } = Lane.State<Number>(-1, 2);
+    /// <summary>Time since the last shock. It is negative before the first.</summary>
+    public Lane<Second> TimeSinceShock { get; } = Lane.State<Second>(-1);
+
+    /// <summary>True once the pool has recovered from the last shock.</summary>
+    public FlagLane IsRecovered { get; } = FlagLane.State();
 
     /// <summary>Number of servers that are in use and working.</summary>
     public Lane<Count> Capacity { get; } = Lane.State<Count>();
@@ -231,9 +231,9 @@ public sealed class ServicePool : Component
     [Bounds(0, MaxDelay)] [MeanOver(nameof(CriticalAttempts))]
     public Lane<Second> Delay { get; } = Lane.Output<Second>(0, Aggregation.Mean);
 
-    /// <summary>1 while at least one server in rotation is working and the chain is up.</summary>
-    [Bounds(0, 1)] [DisplayName("share of time open")]
-    public Lane<Fraction> IsUp { get; } = Lane.Output<Fraction>(1, Aggregation.Mean);
+    /// <summary>True while at least one server in rotation is working and the chain is up.</summary>
+    [DisplayName("share of time open")]
+    public FlagLane IsUp { get; } = FlagLane.Output(true, Aggregation.Mean);
 
     /// <summary>Share of attempts that are answered before the timeout.</summary>
     [Bounds(0, 1)] [MeanOver(nameof(Tries))]
@@ -263,10 +263,10 @@ public sealed class ServicePool : Component
     [Bounds(0)] public Lane<Number> RetryGain { get; } = Lane.Output<Number>(0, Aggregation.Max);
 
     /// <summary>
-    /// 1 during a metastable failure, in which retries still exceed 10 % of new requests ten minutes or more after the
-    /// last shock.
+    /// True during a metastable failure, in which retries still exceed 10 % of new requests ten minutes or more after
+    /// the last shock.
     /// </summary>
-    [Bounds(0, 1)] public Lane<Fraction> Metastable { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
+    public FlagLane Metastable { get; } = FlagLane.Output(false, Aggregation.Mean);
 
     /// <summary>
     /// Time needed to clear queued requests and pending retries at the current load. It is capped at one day.
@@ -316,7 +316,7 @@ public sealed class ServicePool : Component
         var flow = new ServiceFlow { Rate = Traffic.NextRate(tick, i, BurstDraw), Utilisation = Utilisation[i] };
         ApplyFailures(tick, i, ref flow);
         ServerFleet.Scale(tick, i, Utilisation[i]);
-        var isUp = ChainIsUp[i] > 0.5;
+        var isUp = ChainIsUp[i];
         if (_isExact)
         {
             Waiting[i] = RequestQueues.Simulate(tick, i, isUp, ref flow);
@@ -329,7 +329,7 @@ public sealed class ServicePool : Component
         RecordCounts(tick, i, flow);
         RecordLatencies(i, flow);
         TrackRecovery(tick, i, isUp, flow);
-        IsUp[i] = ((flow.Capacity > 0) & isUp).ToIndicator();
+        IsUp[i] = (flow.Capacity > 0) & isUp;
     }
 
     /// <summary>
@@ -416,18 +416,17 @@ public sealed class ServicePool : Component
     /// <summary>Updates the measures of recovery from the last shock and of self-sustaining retries.</summary>
     private void TrackRecovery(in Tick tick, int i, Mask isUp, in ServiceFlow flow)
     {
-        ref var since = ref RecoveryState[0, i];
-        ref var isRecovered = ref RecoveryState[1, i];
+        ref var since = ref TimeSinceShock[i];
         var isShocked = (Traffic.LoadMultiple[i] > 1.0 + 1e-9) | (ServerFleet.ServersDown[i] > 0)
-            | (ChainIsUp[i] < 0.5);
+            | !ChainIsUp[i];
         var wasShocked = isShocked | (since >= 0);
         var hasRetries = flow.Retries > flow.NewRequests * MaxRetryShare;
         since = Vec.Where(!isShocked, Vec.Select(wasShocked, since + tick.Seconds, since));
-        isRecovered = Vec.Where(!isShocked, isRecovered);
-        RecoveryTime[i] = Vec.Select(wasShocked & (isRecovered < 0.5), since, Vec.Where(wasShocked, RecoveryTime[i]));
+        IsRecovered[i] &= !isShocked;
+        RecoveryTime[i] = Vec.Select(wasShocked & !IsRecovered[i], since, Vec.Where(wasShocked, RecoveryTime[i]));
         var isHealthy = !hasRetries & (Availability[i] >= 1 - RecoveredFailureShare);
-        isRecovered = Vec.Select(wasShocked & !isShocked & isHealthy, 1, isRecovered);
-        Metastable[i] = (wasShocked & (since >= MetastableAfterSeconds) & hasRetries).ToIndicator();
+        IsRecovered[i] |= wasShocked & !isShocked & isHealthy;
+        Metastable[i] = wasShocked & (since >= MetastableAfterSeconds) & hasRetries;
         var backlog = RetryQueue.Backlog(i, Waiting[i]);
         var slack = Vec.Where(isUp, flow.Capacity * _p.Serving.EffectiveRate) - flow.Rate;
         DrainTime[i] = Vec.Where(backlog > 0,

@@ -64,31 +64,30 @@ public sealed class SharedHost(SharedHost.Parameters p) : Component
     /// <summary>Clock for the starts and ends of outages and compromises.</summary>
     public HazardClock Clock { get; } = new();
 
-    /// <summary>Stress input that takes the host down while it is at least 0.5.</summary>
+    /// <summary>Switch that takes the host down.</summary>
     public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
 
-    /// <summary>Stress input that compromises the host while it is at least 0.5.</summary>
+    /// <summary>Switch that hands the host to an attacker.</summary>
     public Lane<Fraction> Overtaken { get; } = Lane.StressInput<Fraction>(0);
 
-    /// <summary>1 during a random outage, as opposed to one caused by a shock.</summary>
-    public Lane<Fraction> IsInOutage { get; } = Lane.State<Fraction>();
+    /// <summary>True during a random outage, as opposed to one caused by a shock.</summary>
+    public FlagLane IsInOutage { get; } = FlagLane.State();
 
-    /// <summary>1 during a random compromise, as opposed to one caused by a shock.</summary>
-    public Lane<Fraction> IsRandomlyCompromised { get; } = Lane.State<Fraction>();
+    /// <summary>True during a random compromise, as opposed to one caused by a shock.</summary>
+    public FlagLane IsRandomlyCompromised { get; } = FlagLane.State();
 
     /// <summary>Random identifier that distinguishes this host from other hosts.</summary>
     public Lane<Number> Mark { get; } = Lane.Output<Number>();
 
-    /// <summary>1 while the host is up.</summary>
-    [DisplayName("share of time up")] [Bounds(0, 1)]
-    public Lane<Fraction> IsUp { get; } = Lane.Output<Fraction>(1, Aggregation.Mean);
+    /// <summary>True while the host is up.</summary>
+    [DisplayName("share of time up")] public FlagLane IsUp { get; } = FlagLane.Output(true, Aggregation.Mean);
 
-    /// <summary>1 while the host reports false data.</summary>
-    [DisplayName("share of time with false data")] [Bounds(0, 1)]
-    public Lane<Fraction> IsFalse { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
+    /// <summary>True while the host reports false data.</summary>
+    [DisplayName("share of time with false data")]
+    public FlagLane IsFalse { get; } = FlagLane.Output(false, Aggregation.Mean);
 
-    /// <summary>1 while the host is up and compromised by a shock of the scenario.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> IsAttacked { get; } = Lane.Output<Fraction>();
+    /// <summary>True while the host is up and compromised by a shock of the scenario.</summary>
+    public FlagLane IsAttacked { get; } = FlagLane.Output();
 
     /// <summary>Log error of the prices that the host reports.</summary>
     public Lane<Number> PriceError { get; } = Lane.Output<Number>();
@@ -115,8 +114,8 @@ public sealed class SharedHost(SharedHost.Parameters p) : Component
         for (var draw = 0; draw < MaxEvents; draw++)
         {
             // The host is in exactly one of three states: healthy, down or compromised.
-            var recoveryRate = IsInOutage[i] * (Tick.SecondsPerYear / p.OutageTime)
-                + IsRandomlyCompromised[i] * (Tick.SecondsPerYear / p.NoticeTime);
+            var recoveryRate = IsInOutage[i].ToIndicator() * (Tick.SecondsPerYear / p.OutageTime)
+                + IsRandomlyCompromised[i].ToIndicator() * (Tick.SecondsPerYear / p.NoticeTime);
             var isHealthy = recoveryRate <= 0;
             var hazard = Vec.Select(isHealthy, p.OutageRate + p.TakeoverRate, recoveryRate);
             var fires = Clock.NextEvent(tick, i, draw, hazard, ref remaining, out var selector);
@@ -126,15 +125,14 @@ public sealed class SharedHost(SharedHost.Parameters p) : Component
             }
 
             var isOutage = selector * hazard < p.OutageRate;
-            IsInOutage[i] = Vec.Select(fires, (isHealthy & isOutage).ToIndicator(), IsInOutage[i]);
-            IsRandomlyCompromised[i] = Vec.Select(
-                fires, (isHealthy & !isOutage).ToIndicator(), IsRandomlyCompromised[i]);
+            IsInOutage[i] = Mask.Select(fires, isHealthy & isOutage, IsInOutage[i]);
+            IsRandomlyCompromised[i] = Mask.Select(fires, isHealthy & !isOutage, IsRandomlyCompromised[i]);
         }
 
-        IsUp[i] = ((IsInOutage[i] <= 0) & (Halted[i] < 0.5)).ToIndicator();
-        IsFalse[i] = ((IsRandomlyCompromised[i] > 0) | (Overtaken[i] >= 0.5)).ToIndicator() * IsUp[i];
-        IsAttacked[i] = Vec.Where(Overtaken[i] >= 0.5, IsUp[i]);
-        PriceError[i] = IsFalse[i] * p.PriceError;
+        IsUp[i] = !IsInOutage[i] & !Halted.IsOn(i);
+        IsFalse[i] = (IsRandomlyCompromised[i] | Overtaken.IsOn(i)) & IsUp[i];
+        IsAttacked[i] = IsUp[i] & Overtaken.IsOn(i);
+        PriceError[i] = IsFalse[i].ToIndicator() * p.PriceError;
         Price[i] = p.Fee * tick.Seconds;
     }
 }

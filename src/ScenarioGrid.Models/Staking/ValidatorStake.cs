@@ -159,7 +159,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     /// <summary>Share of the stake that other services have slashed.</summary>
     public Lane<Fraction> Burned { get; } = Lane.Inbox<Fraction>();
 
-    /// <summary>1 where a third of the stake is bribed to make two histories final.</summary>
+    /// <summary>Switch that is on when a third of the stake is bribed to make two histories final.</summary>
     public Lane<Fraction> Bribed { get; } = Lane.Inbox<Fraction>();
 
     /// <summary>Above 0 while a chain that uses this stake does not finalise.</summary>
@@ -186,8 +186,8 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     /// <summary>Share of their stake that the offline validators still have.</summary>
     public Lane<Fraction> OfflineRemaining { get; } = Lane.State<Fraction>(1);
 
-    /// <summary>1 until the chain is corrupted.</summary>
-    public Lane<Fraction> IsIntact { get; } = Lane.State<Fraction>(1);
+    /// <summary>True until the chain is corrupted.</summary>
+    public FlagLane IsIntact { get; } = FlagLane.State(true);
 
     /// <summary>Staked tokens.</summary>
     [DisplayName("staked tokens")]
@@ -224,9 +224,9 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     [DisplayName("price below which stake is insufficient")]
     [Bounds(0)] public Lane<UsdPerToken> CoverPrice { get; } = Lane.Output<UsdPerToken>(0, Aggregation.Max);
 
-    /// <summary>1 while the cost of corruption is below the value at risk, and after a corruption.</summary>
+    /// <summary>True while the cost of corruption is below the value at risk, and after a corruption.</summary>
     [DisplayName("share of time uncovered")]
-    [Bounds(0, 1)] public Lane<Fraction> IsUncovered { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
+    public FlagLane IsUncovered { get; } = FlagLane.Output(false, Aggregation.Mean);
 
     /// <summary>Random attacks per year by a third of the stake, while the chain is intact.</summary>
     [DisplayName("expected attacks by validators a year")] [MeanOver(nameof(IsIntact))]
@@ -247,9 +247,9 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     [Loss] [DisplayName("value taken by corrupt validators")]
     [Bounds(0)] public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
-    /// <summary>1 once the chain has been corrupted. It secures no value after that.</summary>
+    /// <summary>True once the chain has been corrupted. It secures no value after that.</summary>
     [DisplayName("a corrupted chain", IsEvent = true)]
-    [Bounds(0, 1)] public Lane<Fraction> IsCorrupted { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
+    public FlagLane IsCorrupted { get; } = FlagLane.Output(false, Aggregation.Final);
 
     /// <summary>Yield that holders require at a stable price.</summary>
     private double HurdleYield => p.RequiredYield + p.DiscountRate * (p.UnbondingTime / Tick.SecondsPerYear)
@@ -292,11 +292,11 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     private Vec Slash(in Tick tick, int i)
     {
         var faulty = Vec.Where(tick.Uniform(FaultDraw, i) < _faultProbability, _faultLoss);
-        var corrupts = (Bribed[i] >= 0.5) & (IsCorrupted[i] <= 0);
+        var corrupts = Bribed.IsOn(i) & !IsCorrupted[i];
         var stolen = Vec.Where(corrupts, AtStake[i]);
         Stolen[i] += stolen;
-        IsCorrupted[i] = Vec.Max(IsCorrupted[i], corrupts.ToIndicator());
-        IsIntact[i] = 1 - IsCorrupted[i];
+        IsCorrupted[i] |= corrupts;
+        IsIntact[i] = !IsCorrupted[i];
         var lost = faulty + Burned[i] + Vec.Where(corrupts, Vec.Min(Cost[i] / (Staked[i] * MarketPrice[i]), 1));
         Slashed[i] = faulty * Staked[i] * MarketPrice[i];
         ExpectedFaults[i] = p.FaultRate * tick.Years * _faultLoss * Staked[i] * MarketPrice[i];
@@ -310,7 +310,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     /// </summary>
     private void Vote(in Tick tick, int i)
     {
-        var offline = Vec.Clamp(Vec.Max(Offline[i], IsCorrupted[i] * OfflineAfterCorruption), 0, 1);
+        var offline = Vec.Clamp(Vec.Max(Offline[i], IsCorrupted[i].ToIndicator() * OfflineAfterCorruption), 0, 1);
         var online = 1 - offline;
         var remainingBefore = Vec.Select(offline > 0, OfflineRemaining[i], 1);
         var totalBefore = online + offline * remainingBefore;
@@ -337,12 +337,12 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
         ExitDelay[i] = p.UnbondingTime + Leaving[i] / Staked[i] * (Tick.SecondsPerYear / p.ExitLimit);
         Discount[i] = -LaneMath.Expm1(ExitDelay[i] * (-p.DiscountRate / Tick.SecondsPerYear));
         var perDollar = Staked[i] * CostOfCorruption(CorruptingShare, _caught, p.SlashedShare);
-        var isIntact = IsCorrupted[i] <= 0;
+        var isIntact = !IsCorrupted[i];
         Cost[i] = Vec.Select(isIntact, perDollar * MarketPrice[i], Cost[i]);
         var secured = p.SecuredValue + RollupValue[i] + ServiceValue[i];
         AtStake[i] = Vec.Where(isIntact, secured);
         CoverPrice[i] = Vec.Select(isIntact, Vec.Min(secured / Vec.Max(perDollar, 1e-6), 1e12), CoverPrice[i]);
-        IsUncovered[i] = (!isIntact | (Cost[i] < secured)).ToIndicator();
+        IsUncovered[i] = !isIntact | (Cost[i] < secured);
         CorruptionRate[i] = Vec.Where(isIntact, p.AttackRate * LogitAttackChoice.Share(Cost[i], secured));
         ExpectedTheft.Accumulate(i, AtStake[i], CorruptionRate[i], years, stolen);
     }

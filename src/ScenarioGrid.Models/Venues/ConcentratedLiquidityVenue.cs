@@ -116,8 +116,11 @@ public sealed class ConcentratedLiquidityVenue : Venue
     /// <summary>Measures of depth, the providers' return and unfilled orders.</summary>
     public PoolReport PoolReport { get; } = new();
 
-    /// <summary>Share of time in which the price is at an end of the liquidity and one reserve is exhausted.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> Exhausted { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
+    /// <summary>
+    /// True while the price is at an end of the liquidity and one reserve is exhausted. Its mean is the share of time
+    /// in this state.
+    /// </summary>
+    public FlagLane Exhausted { get; } = FlagLane.Output(false, Aggregation.Mean);
 
     /// <summary>
     /// Liquidity at the current price divided by liquidity at the anchor, averaged over time. It is 0 at an end of the
@@ -348,7 +351,7 @@ public sealed class ConcentratedLiquidityVenue : Venue
             venue.Scale[i] = _scale;
             venue.HoldScale[i] = _hold;
             venue.LiquidityPool.Tvl[i] = Base * Spot + Quote;
-            venue.Exhausted[i] = (!IsInside).ToIndicator();
+            venue.Exhausted[i] = !IsInside;
             venue.InRange[i] = InRange();
             var held = _hold * (venue._baseAtAnchor * market / venue.InitialPrice[i] + venue._quoteAtAnchor);
             venue.LiquidityPool.ImpermanentLoss[i] = Vec.Clamp((Base * market + Quote) / held - 1, -1.0, 0);

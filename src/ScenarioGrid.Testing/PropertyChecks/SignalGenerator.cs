@@ -91,8 +91,7 @@ internal sealed class SignalGenerator
         (_, "sellDepths") => Depth(item) * (LadderPoints.SellRoots[row] - 1),
         (_, "buyDepths") => Depth(item) * _price * _premium[item] * (LadderPoints.BuyRoots[row] - 1),
         (_, "fee") => double.IsNaN(last) ? 0.02 * _random.NextDouble() * _random.NextDouble() : last,
-        _ when name.StartsWith("is", StringComparison.Ordinal) || name.Contains("Is", StringComparison.Ordinal) =>
-            Flag(last),
+        _ when port.IsFlag => Flag(last),
         _ when Totals.Contains(name) => (double.IsNaN(last) ? 0 : last) + (Bernoulli(0.95) ? 0 : LogUniform(1, 1e8)),
         _ when port.Unit == UsdPerToken.Info => _price * _premium[item] * Math.Exp(0.005 * Normal()),
         _ when port.Unit == Fraction.Info => Share(last),
@@ -157,7 +156,7 @@ internal sealed class SignalGenerator
 
     private double Flag(double last)
     {
-        if (last >= 0.5)
+        if (last == 1)
         {
             return Bernoulli(0.002 + 0.05 * (1 - _idle)) ? 0 : 1;
         }

@@ -13,7 +13,7 @@ public sealed class ChainPorts(Aggregation finality) : Part
     /// <summary>Upper limit on the reported delay, in seconds.</summary>
     public const double MaxDelay = 86_400;
 
-    /// <summary>Halt of the chain. No blocks are produced at values of 0.5 and above.</summary>
+    /// <summary>Switch that halts the chain. While it is on, no blocks are produced.</summary>
     public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Gas that protocols and traders used in the previous tick. It adds to the demand in this tick.</summary>
@@ -22,9 +22,9 @@ public sealed class ChainPorts(Aggregation finality) : Part
     /// <summary>Duration of the current halt.</summary>
     public Lane<Second> HaltTime { get; } = Lane.State<Second>();
 
-    /// <summary>1 while blocks are produced.</summary>
+    /// <summary>True while blocks are produced.</summary>
     [DisplayName("share of time open")]
-    [Bounds(0, 1)] public Lane<Fraction> IsUp { get; } = Lane.Output<Fraction>(1, Aggregation.Mean);
+    public FlagLane IsUp { get; } = FlagLane.Output(true, Aggregation.Mean);
 
     /// <summary>
     /// Expected number of blocks produced in this tick, allowing for missed slots. On a sharded chain, it is per shard.
@@ -94,7 +94,7 @@ public sealed class ChainPorts(Aggregation finality) : Part
     {
         ReorgDepth[i] = Vec.Where(up, Vec.Max(Reorg[i] - PreviousReorg[i], 0));
         PreviousReorg[i] = Reorg[i];
-        IsUp[i] = up.ToIndicator();
+        IsUp[i] = up;
         HaltTime[i] = Vec.Select(up, 0, HaltTime[i] + seconds);
     }
 

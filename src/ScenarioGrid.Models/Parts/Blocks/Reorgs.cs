@@ -49,8 +49,8 @@ public sealed class Reorgs(ReorgParameters p) : Part
     /// <summary>Mean depth of an accidental reorg.</summary>
     public Lane<Block> AccidentBlocks { get; } = Lane.Output<Block>(p.AccidentDepth);
 
-    /// <summary>1 in a tick in which a reorg is caused by an accident rather than by a shock or an attack.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> IsAccident { get; } = Lane.Output<Fraction>();
+    /// <summary>True in a tick in which a reorg is caused by an accident rather than by a shock or an attack.</summary>
+    public FlagLane IsAccident { get; } = FlagLane.Output();
 
     /// <summary>Draws accidental reorgs. Call it after <see cref="ChainPorts.UpdateStatus"/> for the same
     /// tick.</summary>
@@ -59,9 +59,9 @@ public sealed class Reorgs(ReorgParameters p) : Part
         if (p.AccidentRate > 0)
         {
             var words = tick.Words(AccidentDraw, i);
-            var occurs = (words.Uniform0 < -LaneMath.Expm1(-p.AccidentRate * tick.Years)) & (host.IsUp[i] > 0);
+            var occurs = (words.Uniform0 < -LaneMath.Expm1(-p.AccidentRate * tick.Years)) & host.IsUp[i];
             var depth = occurs.None ? 0 : -p.AccidentDepth * LaneMath.Log(words.Uniform1);
-            IsAccident[i] = (occurs & (host.ReorgDepth[i] <= 0)).ToIndicator();
+            IsAccident[i] = occurs & (host.ReorgDepth[i] <= 0);
             host.ReorgDepth[i] += Vec.Where(occurs, depth);
         }
 

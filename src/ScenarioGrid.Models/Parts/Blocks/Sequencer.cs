@@ -123,8 +123,8 @@ public sealed class Sequencer(SequencerParameters p) : Part
     /// <summary>Cost of gas on the parent chain.</summary>
     public GasCost Parent { get; } = new();
 
-    /// <summary>1 while the parent chain produces blocks.</summary>
-    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp");
+    /// <summary>True while the parent chain produces blocks.</summary>
+    public FlagLane ChainIsUp { get; } = FlagLane.Input("chain.isUp");
 
     /// <summary>Time until a block of the parent chain is final.</summary>
     public Lane<Second> ChainFinality { get; } = Lane.Input<Second>("chain.finalityDelay");
@@ -135,8 +135,8 @@ public sealed class Sequencer(SequencerParameters p) : Part
     /// <summary>Multiplier on the demand for gas on the rollup.</summary>
     public Lane<Number> DemandMultiple { get; } = Lane.StressInput<Number>(1);
 
-    /// <summary>1 while the sequencer is operational.</summary>
-    public Lane<Fraction> IsOperational { get; } = Lane.State<Fraction>(1);
+    /// <summary>True while the sequencer is operational.</summary>
+    public FlagLane IsOperational { get; } = FlagLane.State(true);
 
     /// <summary>Time since the rollup stopped, while the parent chain was up.</summary>
     public Lane<Second> DownFor { get; } = Lane.State<Second>();
@@ -188,11 +188,11 @@ public sealed class Sequencer(SequencerParameters p) : Part
     /// <returns>The paths on which the parent chain produces blocks.</returns>
     public Mask Step(in Tick tick, int i, Vec uniform)
     {
-        var works = uniform < Vec.Select(IsOperational[i] > 0, _staysUp, _recovers);
-        IsOperational[i] = works.ToIndicator();
+        var works = uniform < Vec.Select(IsOperational[i], _staysUp, _recovers);
+        IsOperational[i] = works;
         Hosting.Pay(i);
-        var chainUp = ChainIsUp[i] >= 0.5;
-        var up = works & chainUp & (ChainPorts.Halted[i] < 0.5) & Hosting.IsUp(i);
+        var chainUp = ChainIsUp[i];
+        var up = works & chainUp & !ChainPorts.Halted.IsOn(i) & Hosting.IsUp(i);
         var running = Vec.Where(chainUp, tick.Seconds);
         DownFor[i] = Vec.Where(!up, DownFor[i] + running);
         Buffer[i] = NextBuffer(Buffer[i], running, DownFor[i], p.BufferThreshold, p.BufferMost, p.BufferReplenish);
@@ -205,7 +205,7 @@ public sealed class Sequencer(SequencerParameters p) : Part
     /// Returns the time until users can force inclusion. It is 0 once they can, and while the sequencer is up.
     /// </summary>
     public Vec ForcedWait(int i) =>
-        Vec.Where(ChainPorts.IsUp[i] <= 0, Vec.Max(Vec.Min(Buffer[i], p.ForcedDelay) - DownFor[i], 0));
+        Vec.Where(!ChainPorts.IsUp[i], Vec.Max(Vec.Min(Buffer[i], p.ForcedDelay) - DownFor[i], 0));
 
     /// <summary>Returns the gas executed in the tick.</summary>
     public Vec Executed(int i, double seconds) => Utilisation[i] * (p.CapacityPerSecond * seconds);

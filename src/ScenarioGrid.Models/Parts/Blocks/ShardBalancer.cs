@@ -152,14 +152,14 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
     /// <summary>Shard of each app's account. The first row is the hot app.</summary>
     public Lane<Count> Placement { get; } = Lane.State<Count>(0, (int)p.Apps);
 
-    /// <summary>1 for each app that is split.</summary>
-    public Lane<Fraction> IsSplit { get; } = Lane.State<Fraction>(0, SplitRows(p));
+    /// <summary>True for each app that is split.</summary>
+    public FlagLane IsSplit { get; } = FlagLane.State(false, SplitRows(p));
 
     /// <summary>Share of normal traffic that is split across all shards, excluding the hot app.</summary>
     public Lane<Fraction> Spread { get; } = Lane.State<Fraction>();
 
-    /// <summary>1 while the balancer is active.</summary>
-    public Lane<Fraction> IsBalancing { get; } = Lane.State<Fraction>();
+    /// <summary>True while the balancer is active.</summary>
+    public FlagLane IsBalancing { get; } = FlagLane.State();
 
     /// <summary>The app that is being moved or split, or -1 if there is none.</summary>
     public Lane<Count> MovingApp { get; } = Lane.State<Count>(-1);
@@ -191,7 +191,8 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
     /// </summary>
     public void Start(in Tick tick, int i)
     {
-        Spread[i] = IsBalancing[i] = MovingTime[i] = MovingTo[i] = 0;
+        IsBalancing[i] = false;
+        Spread[i] = MovingTime[i] = MovingTo[i] = 0;
         MovingApp[i] = -1.0;
         for (var shard = 0; shard < _shards; shard++)
         {
@@ -203,7 +204,7 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
             var drawn = Vec.Min(Vec.Floor(tick.PathUniform(app, i) * _shards), _shards - 1);
             var shard = app == (int)p.HomeApp ? p.HomeShard : drawn;
             Placement[app, i] = app == 0 ? 0 : shard;
-            IsSplit[Math.Min(app, IsSplit.Rows - 1), i] = 0;
+            IsSplit[Math.Min(app, IsSplit.Rows - 1), i] = false;
             AddShare(i, Placement[app, i], app == 0 ? 0 : _shares[app]);
         }
 
@@ -221,7 +222,7 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
     public Traffic ComputeTraffic(int i, Vec demand, Vec hotMultiple)
     {
         var hot = _shares[0] * hotMultiple;
-        var split = p.Assignment == Assignment.Split ? IsSplit[0, i] * p.Divisible * hot : 0;
+        var split = p.Assignment == Assignment.Split ? IsSplit[0, i].ToIndicator() * p.Divisible * hot : 0;
         return new Traffic
         {
             Demand = demand,
@@ -306,8 +307,8 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
     /// <summary>Updates and returns the paths on which the balancer is active.</summary>
     private Mask UpdateActivity(int i, Vec imbalance)
     {
-        var isActive = (imbalance > p.Threshold) | ((imbalance > p.Release) & (IsBalancing[i] > 0));
-        IsBalancing[i] = isActive.ToIndicator();
+        var isActive = (imbalance > p.Threshold) | ((imbalance > p.Release) & IsBalancing[i]);
+        IsBalancing[i] = isActive;
         return isActive;
     }
 
@@ -336,7 +337,7 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
 
             var size = app == 0 ? traffic.Hot : _shares[app];
             var isEligible = starts & Vec.Equal(Placement[app, i], extremes.MaxShard) & (size > share);
-            isEligible &= isSplitting ? IsSplit[app, i] <= 0 : size < gap;
+            isEligible &= isSplitting ? !IsSplit[app, i] : size < gap;
             chosen = Vec.Select(isEligible, app, chosen);
             share = Vec.Select(isEligible, _shares[app], share);
         }
@@ -362,10 +363,16 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
                 continue;
             }
 
-            Lane state = isSplitting ? IsSplit : Placement;
             from = Vec.Select(isSelected, Placement[app, i], from);
             share = Vec.Select(isSelected, app == 0 ? 0 : _shares[app], share);
-            state[app, i] = Vec.Select(isSelected, isSplitting ? 1.0 : to, state[app, i]);
+            if (isSplitting)
+            {
+                IsSplit[app, i] |= isSelected;
+            }
+            else
+            {
+                Placement[app, i] = Vec.Select(isSelected, to, Placement[app, i]);
+            }
         }
 
         var leaves = isSplitting ? share * p.Divisible : share;

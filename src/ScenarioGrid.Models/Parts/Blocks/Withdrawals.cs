@@ -117,10 +117,10 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
     [Bounds(0, 1)] public Lane<Fraction> Haircut { get; } = Lane.Output<Fraction>();
 
     /// <summary>
-    /// 1 once a fraudulent state root has been accepted. Its mean over the paths is the probability of fraud.
+    /// True once a fraudulent state root has been accepted. Its mean over the paths is the probability of fraud.
     /// </summary>
-    [Bounds(0, 1)] [DisplayName("an accepted fraud", IsEvent = true)]
-    public Lane<Fraction> FraudAccepted { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
+    [DisplayName("an accepted fraud", IsEvent = true)]
+    public FlagLane FraudAccepted { get; } = FlagLane.Output(false, Aggregation.Final);
 
     /// <summary>Returns the total value in the rollup, including pending withdrawals.</summary>
     public Vec Total(int i) => Tvl[i] + ExitQueue[i];
@@ -195,7 +195,7 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
         Haircut[i] = 1 - (1 - Haircut[i]) * retainedShare;
         Stolen[i] += stolen;
         Exited[i] += stolen;
-        FraudAccepted[i] = Vec.Select(lost & (stolen > 0), 1, FraudAccepted[i]);
+        FraudAccepted[i] |= lost & (stolen > 0);
         return stolen;
     }
 

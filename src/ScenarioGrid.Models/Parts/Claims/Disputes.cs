@@ -184,23 +184,23 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
     /// <summary>Time until the claimant has made its move.</summary>
     public Lane<Second> TimeToReply { get; } = Lane.State<Second>();
 
-    /// <summary>1 while builders censor challenges to the open claim.</summary>
-    public Lane<Fraction> IsCensored { get; } = Lane.State<Fraction>();
+    /// <summary>True while builders censor challenges to the open claim.</summary>
+    public FlagLane IsCensored { get; } = FlagLane.State();
 
-    /// <summary>1 if the dispute game will reach the wrong verdict.</summary>
-    public Lane<Fraction> HasDisputeError { get; } = Lane.State<Fraction>();
+    /// <summary>True if the dispute game will reach the wrong verdict.</summary>
+    public FlagLane HasDisputeError { get; } = FlagLane.State();
 
     /// <summary>
-    /// 1 if a success of the latest claim is not covered by <see cref="FraudOdds"/>. This is the case if an attack in
-    /// the scenario made the claim, or if it can only succeed through censorship or congestion.
+    /// True if a success of the latest claim is not covered by <see cref="FraudOdds"/>. This is the case if an attack
+    /// in the scenario made the claim, or if it can only succeed through censorship or congestion.
     /// </summary>
-    public Lane<Fraction> IsOutsideFraudProbability { get; } = Lane.State<Fraction>();
+    public FlagLane IsOutsideFraudProbability { get; } = FlagLane.State();
 
-    /// <summary>1 if the open claim has been challenged.</summary>
-    public Lane<Fraction> IsDisputed { get; } = Lane.State<Fraction>();
+    /// <summary>True if the open claim has been challenged.</summary>
+    public FlagLane IsDisputed { get; } = FlagLane.State();
 
-    /// <summary>1 while a griefing challenge is open.</summary>
-    public Lane<Fraction> IsGriefed { get; } = Lane.State<Fraction>();
+    /// <summary>True while a griefing challenge is open.</summary>
+    public FlagLane IsGriefed { get; } = FlagLane.State();
 
     /// <summary>Time until the griefing challenge ends.</summary>
     public Lane<Second> GriefTimeRemaining { get; } = Lane.State<Second>();
@@ -208,8 +208,8 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
     /// <summary>Bonds of open claims and challenges.</summary>
     [Balance("usd")] [Bounds(0)] public Lane<Usd> BondsLocked { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
-    /// <summary>1 while a fraudulent claim is open.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> ClaimIsLive { get; } = Lane.Output<Fraction>();
+    /// <summary>True while a fraudulent claim is open.</summary>
+    public FlagLane ClaimIsLive { get; } = FlagLane.Output();
 
     /// <summary>
     /// Probability that a fraudulent claim made now succeeds without censorship, because the watchers are offline or
@@ -266,7 +266,7 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
     {
         BondsIn[i] = BondsOut[i] = 0;
         Claimable[i] = total;
-        var free = !(ClaimIsLive[i] > 0);
+        var free = !ClaimIsLive[i];
         var attacked = free & (FraudClaim[i] > forgeryCost);
         var spontaneous = free & !attacked & (uniform < _fraudProbability);
         if (spontaneous.Any)
@@ -281,9 +281,8 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
         if (starts.Any)
         {
             StartClaim(tick, i, starts, Vec.Min(total, Vec.Select(attacked, FraudClaim[i], p.ClaimShare * total)));
-            var isCoveredByProbability = spontaneous & ((HasDisputeError[i] > 0) | (TimeToDetection[i] >= p.Window));
-            IsOutsideFraudProbability[i] = Vec.Select(
-                starts, (!isCoveredByProbability).ToIndicator(), IsOutsideFraudProbability[i]);
+            var isCoveredByProbability = spontaneous & (HasDisputeError[i] | (TimeToDetection[i] >= p.Window));
+            IsOutsideFraudProbability[i] = Mask.Select(starts, !isCoveredByProbability, IsOutsideFraudProbability[i]);
         }
     }
 
@@ -297,14 +296,14 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
         var seen = -LaneMath.Log(second.Uniform0) * p.DetectionTime / Vec.Max(online, 1);
         var wait = Vec.Select(online > 0, Vec.Min(seen, Never), Never);
         var isCensored = third.Uniform0 < _censoredShare;
-        ClaimIsLive[i] = Vec.Select(starts, 1, ClaimIsLive[i]);
+        ClaimIsLive[i] |= starts;
         Claim[i] = Vec.Select(starts, value, Claim[i]);
         Clock[i] = Vec.Select(starts, p.Window, Clock[i]);
         TimeToDetection[i] = Vec.Select(starts, wait, TimeToDetection[i]);
         MovesLeft[i] = Vec.Select(starts, p.Moves, MovesLeft[i]);
         TimeToReply[i] = Vec.Where(!starts, TimeToReply[i]);
-        IsCensored[i] = Vec.Select(starts, isCensored.ToIndicator(), IsCensored[i]);
-        HasDisputeError[i] = Vec.Select(starts, (second.Uniform1 < p.Bug).ToIndicator(), HasDisputeError[i]);
+        IsCensored[i] = Mask.Select(starts, isCensored, IsCensored[i]);
+        HasDisputeError[i] = Mask.Select(starts, second.Uniform1 < p.Bug, HasDisputeError[i]);
         BondsIn[i] += Vec.Where(starts, p.Bond);
     }
 
@@ -313,9 +312,9 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
     /// </summary>
     public Mask SimulateDispute(in Tick tick, int i, Mask up)
     {
-        if ((ClaimIsLive[i] > 0).None)
+        if (ClaimIsLive[i].None)
         {
-            return ClaimIsLive[i] > 0;
+            return ClaimIsLive[i];
         }
 
         var time = Clock[i];
@@ -332,9 +331,9 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
         var openInclusion = ParentInclusion[i] * (1 - Vec.Clamp(Censorship[i], 0, 1));
         openInclusion = Vec.Where(blocks > 0, openInclusion);
         var censoredInclusion = openInclusion * p.CensoredInclusion;
-        var live = ClaimIsLive[i] > 0;
-        var refuted = live & !live;
-        var expired = refuted;
+        var live = ClaimIsLive[i];
+        Mask refuted = false;
+        Mask expired = false;
         for (var block = 0; ; block++)
         {
             var active = live & (rounds > block);
@@ -349,7 +348,7 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
             replying = Vec.Select(waits, Vec.Max(replying - slot, 0), replying);
             timeToDetection -= Vec.Where(isHonestTurn, slot);
             time -= Vec.Where(isHonestTurn, slot);
-            var inclusion = Vec.Select(censored > 0, censoredInclusion, openInclusion);
+            var inclusion = Vec.Select(censored, censoredInclusion, openInclusion);
             var included = isHonestTurn & (timeToDetection <= tolerance) & (draw.Uniform0 < inclusion);
             movesLeft -= included.ToIndicator();
             var won = included & (movesLeft <= 0);
@@ -357,8 +356,8 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
             replying = Vec.Select(continues, stall, replying);
             time = Vec.Select(continues, Vec.Max(time, extension), time);
             var lost = isHonestTurn & !won & (time <= tolerance);
-            var switches = Vec.Select(censored > 0, p.CensorshipEnd, p.CensorshipOnset);
-            censored = Vec.Select(active & (draw.Uniform1 < switches), 1 - censored, censored);
+            var switches = Vec.Select(censored, p.CensorshipEnd, p.CensorshipOnset);
+            censored ^= active & (draw.Uniform1 < switches);
             refuted |= won;
             expired |= lost;
             live &= !(won | lost);
@@ -374,20 +373,20 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
 
     private Mask Settle(int i, Mask refuted, Mask expired)
     {
-        var challenged = (ClaimIsLive[i] > 0) & (MovesLeft[i] < p.Moves) & !(IsDisputed[i] > 0);
+        var challenged = ClaimIsLive[i] & (MovesLeft[i] < p.Moves) & !IsDisputed[i];
         BondsIn[i] += Vec.Where(challenged, p.ChallengeBond);
-        IsDisputed[i] = Vec.Select(challenged, 1, IsDisputed[i]);
+        IsDisputed[i] |= challenged;
         var ends = refuted | expired;
         if (!ends.Any)
         {
             return ends;
         }
 
-        var accepted = expired | (refuted & (HasDisputeError[i] > 0));
+        var accepted = expired | (refuted & HasDisputeError[i]);
         Slashed[i] += Vec.Where(ends & !accepted, p.Bond);
-        BondsOut[i] += Vec.Where(ends, p.Bond + IsDisputed[i] * p.ChallengeBond);
-        ClaimIsLive[i] = Vec.Where(!ends, ClaimIsLive[i]);
-        IsDisputed[i] = Vec.Where(!ends, IsDisputed[i]);
+        BondsOut[i] += Vec.Where(ends, p.Bond + IsDisputed[i].ToIndicator() * p.ChallengeBond);
+        ClaimIsLive[i] &= !ends;
+        IsDisputed[i] &= !ends;
         return accepted;
     }
 
@@ -396,7 +395,7 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
     /// </summary>
     public void StepGriefing(int i, Vec uniform, Vec running)
     {
-        var open = IsGriefed[i] > 0;
+        var open = IsGriefed[i];
         var starts = !open & (uniform < _griefProbability) & (GriefBurn[i] + p.ChallengeBond <= p.GriefBudget);
         open |= starts;
         var rest = Vec.Select(starts, _griefTime, GriefTimeRemaining[i] - Vec.Where(open, running));
@@ -404,15 +403,15 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
         BondsIn[i] += Vec.Where(starts, p.ChallengeBond);
         BondsOut[i] += Vec.Where(ends, p.ChallengeBond);
         GriefBurn[i] += Vec.Where(ends, p.ChallengeBond);
-        IsGriefed[i] = (open & !ends).ToIndicator();
+        IsGriefed[i] = open & !ends;
         GriefTimeRemaining[i] = Vec.Where(open & !ends, rest);
     }
 
     /// <summary>Publishes the locked bonds and the number of open disputes.</summary>
     public void Publish(int i)
     {
-        BondsLocked[i] = ClaimIsLive[i] * p.Bond + (IsDisputed[i] + IsGriefed[i]) * p.ChallengeBond;
-        OpenDisputes[i] = IsDisputed[i] + IsGriefed[i];
+        OpenDisputes[i] = IsDisputed[i].ToIndicator() + IsGriefed[i].ToIndicator();
+        BondsLocked[i] = ClaimIsLive[i].ToIndicator() * p.Bond + OpenDisputes[i] * p.ChallengeBond;
     }
 
     private static double InitialCensorshipProbability(DisputesParameters p)

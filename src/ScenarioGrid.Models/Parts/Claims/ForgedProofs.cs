@@ -51,9 +51,9 @@ public sealed class ForgedProofs(ForgeryParameters p) : Part
     [DisplayName("probability that a fraudulent block succeeds")]
     [Bounds(0, 1)] public Lane<Fraction> FraudOdds { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
-    /// <summary>1 while withdrawals are frozen.</summary>
+    /// <summary>True while withdrawals are frozen.</summary>
     [DisplayName("share of time frozen")]
-    [Bounds(0, 1)] public Lane<Fraction> IsFrozen { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
+    public FlagLane IsFrozen { get; } = FlagLane.Output(false, Aggregation.Mean);
 
     /// <summary>Initialises the state from the current cost of forging a proof.</summary>
     public void Start(int i)
@@ -86,9 +86,9 @@ public sealed class ForgedProofs(ForgeryParameters p) : Part
             tick, i, value, p.FalseBlocks, attackerShare, FraudOdds[i] * p.ClaimShare, others);
 
         var succeeds = FraudulentBlock.Step(i, running, tick.Seconds, out var stopped);
-        var frozen = stopped | succeeds | ((IsFrozen[i] > 0) & (attackerShare >= 0.5));
-        IsFrozen[i] = frozen.ToIndicator();
-        var starts = !frozen & (FraudulentBlock.IsPending[i] <= 0) & (uniform < _attemptProbability * attackerShare);
+        var frozen = stopped | succeeds | (IsFrozen[i] & (attackerShare >= 0.5));
+        IsFrozen[i] = frozen;
+        var starts = !frozen & !FraudulentBlock.IsPending[i] & (uniform < _attemptProbability * attackerShare);
         if (starts.Any)
         {
             FraudulentBlock.Begin(

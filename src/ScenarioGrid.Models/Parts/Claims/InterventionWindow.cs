@@ -16,8 +16,8 @@ public sealed class InterventionWindow : Part
     /// <summary>Reaction time that stands for an action that is never detected.</summary>
     public const double Never = 1e18;
 
-    /// <summary>1 while an action is pending.</summary>
-    public Lane<Fraction> IsPending { get; } = Lane.State<Fraction>();
+    /// <summary>True while an action is pending.</summary>
+    public FlagLane IsPending { get; } = FlagLane.State();
 
     /// <summary>Time until the pending action takes effect.</summary>
     public Lane<Second> TimeRemaining { get; } = Lane.State<Second>();
@@ -32,7 +32,7 @@ public sealed class InterventionWindow : Part
     /// <summary>Starts an action on the given paths, which must have no other action pending.</summary>
     public void Begin(int i, Mask starts, Vec delay, Vec meanReactionTime, Vec missProbability, Vec uniform)
     {
-        IsPending[i] = Vec.Select(starts, 1, IsPending[i]);
+        IsPending[i] |= starts;
         TimeRemaining[i] = Vec.Select(starts, delay, TimeRemaining[i]);
         var tail = Vec.Max(uniform - missProbability, 1e-300) / Vec.Max(1 - missProbability, 1e-300);
         var time = -meanReactionTime * LaneMath.Log(tail);
@@ -46,12 +46,12 @@ public sealed class InterventionWindow : Part
     /// </summary>
     public Mask Step(int i, Vec running, Vec seconds, out Mask stopped)
     {
-        var pending = IsPending[i] > 0;
+        var pending = IsPending[i];
         TimeRemaining[i] -= Vec.Where(pending, running);
         TimeToIntervention[i] -= Vec.Where(pending, seconds);
         stopped = pending & (TimeToIntervention[i] <= 0) & (TimeToIntervention[i] <= TimeRemaining[i]);
         var expires = pending & !stopped & (TimeRemaining[i] <= 0);
-        IsPending[i] = Vec.Where(!(stopped | expires), IsPending[i]);
+        IsPending[i] &= !(stopped | expires);
         return expires;
     }
 }

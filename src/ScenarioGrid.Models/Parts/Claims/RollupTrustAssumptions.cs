@@ -55,8 +55,8 @@ public sealed class RollupTrustAssumptions : Part
     /// <summary>Hostile upgrades that took effect in the last tick.</summary>
     public Lane<Count> Captures { get; } = Lane.Input<Count>("council.captures", fallback: 0);
 
-    /// <summary>1 if the hostile upgrade used keys stolen by an attack in the scenario.</summary>
-    public Lane<Fraction> IsAttackCapture { get; } = Lane.Input<Fraction>("council.isAttackCapture", fallback: 0);
+    /// <summary>True if the hostile upgrade used keys stolen by an attack in the scenario.</summary>
+    public FlagLane IsAttackCapture { get; } = FlagLane.Input("council.isAttackCapture", fallback: false);
 
     /// <summary>Gas to be proven.</summary>
     public Lane<Gas> Work { get; } = Lane.Push<Gas>("prover.work");
@@ -97,7 +97,7 @@ public sealed class RollupTrustAssumptions : Part
     }
 
     /// <summary>Returns the paths on which an attack's hostile upgrade took effect, which no rate counts.</summary>
-    public Mask IsCapturedByAttack(int i) => IsAttackCapture[i] > 0;
+    public Mask IsCapturedByAttack(int i) => IsAttackCapture[i];
 
     /// <summary>Returns the probability that the council does not freeze a fraudulent claim within the delay.</summary>
     public Vec ProbabilityNotFrozen(int i, double delay) =>

@@ -55,9 +55,9 @@ public sealed class Accounts(int cohorts) : Part
     public Lane<UsdPerToken> OrderMarketPrice { get; } = Lane.State<UsdPerToken>(0, 2 * cohorts);
 
     /// <summary>
-    /// 1 if the cohort met its maintenance margin at the market price of its latest liquidation order.
+    /// True if the cohort met its maintenance margin at the market price of its latest liquidation order.
     /// </summary>
-    public Lane<Fraction> OrderIsFalseLiquidation { get; } = Lane.State<Fraction>(0, 2 * cohorts);
+    public FlagLane OrderIsFalseLiquidation { get; } = FlagLane.State(false, 2 * cohorts);
 
     /// <summary>Net signed size of the takers, which took over liquidated positions on the venue.</summary>
     public Lane<Token> TakerSize { get; } = Lane.State<Token>();
@@ -181,8 +181,7 @@ public sealed class Accounts(int cohorts) : Part
         var marketPrice = MarketPrice(i);
         var isHealthy = MarketEquity(row, i) >= Vec.Abs(CohortSize[row, i]) * marketPrice * maintenance;
         OrderMarketPrice[row, i] = Vec.Select(isOrdered, marketPrice, OrderMarketPrice[row, i]);
-        OrderIsFalseLiquidation[row, i] = Vec.Select(
-            isOrdered, isHealthy.ToIndicator(), OrderIsFalseLiquidation[row, i]);
+        OrderIsFalseLiquidation[row, i] = Mask.Select(isOrdered, isHealthy, OrderIsFalseLiquidation[row, i]);
     }
 
     /// <summary>Returns the price per token that a forced seller can expect on a venue.</summary>
@@ -193,7 +192,7 @@ public sealed class Accounts(int cohorts) : Part
     {
         var marketPrice = OrderMarketPrice[row, i];
         var equityLost = closed * (marketPrice - Funding[i]) - (quote - fee);
-        ForcedClosures.Record(Vec.Abs(closed) * marketPrice, equityLost, OrderIsFalseLiquidation[row, i] > 0.5, i);
+        ForcedClosures.Record(Vec.Abs(closed) * marketPrice, equityLost, OrderIsFalseLiquidation[row, i], i);
         CohortSize[row, i] -= closed;
 
         // Adding the change, instead of recomputing the balance, leaves paths that close nothing bit-for-bit unchanged.
@@ -290,7 +289,7 @@ public sealed class Accounts(int cohorts) : Part
         for (var k = 0; k < cohorts; k++)
         {
             var share = ShareOf(first + k, bankruptSizes[k], i) * matchedShare;
-            var isWrongful = OrderIsFalseLiquidation[first + k, i] > 0.5;
+            var isWrongful = OrderIsFalseLiquidation[first + k, i];
             var closedValue = bankruptSizes[k] * matchedShare * marketPrice;
             ForcedClosures.Record(closedValue, share * MarketEquity(first + k, i), isWrongful, i);
             CohortBalance[first + k, i] -= share * CohortBalance[first + k, i];

@@ -274,7 +274,7 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
         var (x, y) = loans.Liquidators.GetExpectedReserves(i);
         var sales = loans.Liquidators.Sales;
         var capital = loans.Liquidators.CapitalLeft(i);
-        var canAct = loans.Liquidators.Keepers.IsOpen(i) & (sales.IsUp[i] > 0.5);
+        var canAct = loans.Liquidators.Keepers.IsOpen(i) & sales.IsUp[i];
         sale = new Sale
         {
             X = x, Y = y, Gamma = 1 - sales.Fee[i], Capital = capital, Sold = sales.Order[i], CanAct = canAct,

@@ -29,11 +29,11 @@ public sealed class Keepers(Keepers.Parameters p, string gatewayDelay) : Part
     /// <summary>Probability per block that a standard bid is included.</summary>
     public Lane<Fraction> Inclusion { get; } = Lane.Input<Fraction>("chain.inclusion", fallback: 1);
 
-    /// <summary>1 while the chain or sequencer produces blocks.</summary>
-    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", fallback: 1);
+    /// <summary>True while the chain or sequencer produces blocks.</summary>
+    public FlagLane ChainIsUp { get; } = FlagLane.Input("chain.isUp", fallback: true);
 
     /// <summary>
-    /// Pause flag of the protocol. At 0.5 or above, liquidations, borrowing, deposits and withdrawals stop, but
+    /// Switch that pauses the protocol. While it is on, liquidations, borrowing, deposits and withdrawals stop, but
     /// interest and funding still accrue.
     /// </summary>
     public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
@@ -48,7 +48,7 @@ public sealed class Keepers(Keepers.Parameters p, string gatewayDelay) : Part
     public Lane<Gas> GasUsed { get; } = Lane.Push<Gas>("chain.protocolGas");
 
     /// <summary>Returns the paths on which the chain produces blocks and the protocol is not paused.</summary>
-    public Mask IsOpen(int i) => (ChainIsUp[i] > 0.5) & (Halted[i] < 0.5);
+    public Mask IsOpen(int i) => ChainIsUp[i] & !Halted.IsOn(i);
 
     /// <summary>Returns the gas cost of one liquidation in dollars.</summary>
     public Vec Cost(int i) => GasCost.Compute(i, p.LiquidationGas);

@@ -83,8 +83,8 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     /// <summary>Debt divided by the sum of debt and cash. At 1, depositors cannot withdraw.</summary>
     [Bounds(0, 1)] public Lane<Fraction> Utilisation { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
-    /// <summary>1 while withdrawals are queued or utilisation is too high to withdraw or borrow.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> WithdrawalsBlocked { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
+    /// <summary>True while withdrawals are queued or utilisation is too high to withdraw or borrow.</summary>
+    public FlagLane WithdrawalsBlocked { get; } = FlagLane.Output(false, Aggregation.Mean);
 
     /// <summary>Interest rate paid by borrowers.</summary>
     [Bounds(0)] public Lane<PerYear> BorrowRate { get; } = Lane.Output<PerYear>(0, Aggregation.Mean);
@@ -108,11 +108,11 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     [Bounds(0)] public Lane<Fraction> Haircut { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>
-    /// 1 until a loss falls on depositors or stablecoin holders. Its mean multiplied by the horizon is the time to
+    /// True until a loss falls on depositors or stablecoin holders. Its mean multiplied by the horizon is the time to
     /// insolvency.
     /// </summary>
     [DisplayName("share of time covered")]
-    [Bounds(0, 1)] public Lane<Fraction> IsCovered { get; } = Lane.Output<Fraction>(1, Aggregation.Mean);
+    public FlagLane IsCovered { get; } = FlagLane.Output(true, Aggregation.Mean);
 
     /// <summary>True if there is stake to slash or there are tokens to mint.</summary>
     public bool HasBackstopTokens { get; } = p.SafetyStake * p.SafetyShare + p.MintCapacity > 0;
@@ -211,7 +211,7 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     public void PublishUtilisation(Vec debt, int i)
     {
         Utilisation[i] = ComputeUtilisation(debt, i);
-        WithdrawalsBlocked[i] = ((Utilisation[i] >= BlockedUtilisation) | (QueuedWithdrawals[i] > 0)).ToIndicator();
+        WithdrawalsBlocked[i] = (Utilisation[i] >= BlockedUtilisation) | (QueuedWithdrawals[i] > 0);
         Deposits[i] = rules.Mints ? debt + Uncovered[i] : Deposits[i];
     }
 
@@ -220,7 +220,7 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     {
         Insurance[i] = Vec.Max(Waterfall.Fund[i] + Reserve[i], 0) * debtUnitPrice;
         InsuranceCover.Shortfall[i] = Uncovered[i] * debtUnitPrice;
-        IsCovered[i] = (Uncovered[i] <= 0).ToIndicator();
+        IsCovered[i] = Uncovered[i] <= 0;
         Haircut[i] = Vec.Where((Uncovered[i] > 0) & (Deposits[i] > 0), Uncovered[i] / Deposits[i]);
         if (HasBackstopTokens)
         {

@@ -300,7 +300,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         }
 
         var isIncluded = tick.Uniform(KeeperDraw, i) < Liquidators.ActionProbability(tick, i);
-        var canAct = IsOpen(i) & (Liquidators.Sales.IsUp[i] > 0.5) & isIncluded;
+        var canAct = IsOpen(i) & Liquidators.Sales.IsUp[i] & isIncluded;
         return new()
         {
             CanAct = canAct,

@@ -106,8 +106,8 @@ public sealed class Escrow(EscrowParameters p) : Part
     /// <summary>The claim holders' shortfall and the insurance that covers it.</summary>
     public InsuranceCover InsuranceCover { get; } = new();
 
-    /// <summary>1 while the source chain produces blocks.</summary>
-    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", 1);
+    /// <summary>True while the source chain produces blocks.</summary>
+    public FlagLane ChainIsUp { get; } = FlagLane.Input("chain.isUp", fallback: true);
 
     /// <summary>Price of the locked asset. Only its changes matter.</summary>
     public Lane<UsdPerToken> Price { get; } = Lane.Input<UsdPerToken>("market.price", 1);
@@ -115,7 +115,7 @@ public sealed class Escrow(EscrowParameters p) : Part
     /// <summary>Time to finality of the source rollup, if the source is a rollup.</summary>
     public Lane<Second> RollupFinality { get; } = Lane.Input<Second>("rollup.finalityDelay", 0);
 
-    /// <summary>External pause of the bridge, active at values of 0.5 and above.</summary>
+    /// <summary>Switch with which a shock or a guardian pauses the bridge.</summary>
     public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Multiplier on withdrawal demand, used to model a run on the bridge.</summary>
@@ -182,9 +182,9 @@ public sealed class Escrow(EscrowParameters p) : Part
     /// <summary>Seconds of the tick in which no transfer could leave.</summary>
     [Bounds(0)] public Lane<Second> Downtime { get; } = Lane.Output<Second>(0, Aggregation.Total);
 
-    /// <summary>1 while the bridge is paused.</summary>
+    /// <summary>True while the bridge is paused.</summary>
     [DisplayName("share of time paused")]
-    [Bounds(0, 1)] public Lane<Fraction> IsPaused { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
+    public FlagLane IsPaused { get; } = FlagLane.Output(false, Aggregation.Mean);
 
     /// <summary>Cumulative capital cost of waiting transfers.</summary>
     [DisplayName("cost of waiting capital")]
@@ -220,7 +220,7 @@ public sealed class Escrow(EscrowParameters p) : Part
         Ready[i] += Large.RemoveExpired(i);
         Revalue(i);
         OutflowLimit.Refill(i);
-        var isOpen = !(PauseRemaining[i] > 0) & (Halted[i] < 0.5);
+        var isOpen = !(PauseRemaining[i] > 0) & !Halted.IsOn(i);
         PauseRemaining[i] = Vec.Max(PauseRemaining[i] - tick.Seconds, 0);
         return isOpen;
     }
@@ -261,7 +261,7 @@ public sealed class Escrow(EscrowParameters p) : Part
     /// </summary>
     public Vec StealViaCompromisedNodes(in Tick tick, int i, Mask isOpen)
     {
-        var stolen = Steal(tick, i, isOpen & (ChainIsUp[i] >= 0.5) & Hosting.IsDeceived(i), Locked[i]);
+        var stolen = Steal(tick, i, isOpen & ChainIsUp[i] & Hosting.IsDeceived(i), Locked[i]);
         ScenarioLoss[i] += Vec.Where(Hosting.IsOutsideRate(i), stolen);
         return stolen;
     }
@@ -274,9 +274,9 @@ public sealed class Escrow(EscrowParameters p) : Part
     /// </summary>
     public void Transfer(in Tick tick, int i, int draw, Mask isServed)
     {
-        var isPaused = (PauseRemaining[i] > 0) | (Halted[i] >= 0.5);
-        var up = !isPaused & (ChainIsUp[i] >= 0.5) & isServed;
-        IsPaused[i] = isPaused.ToIndicator();
+        var isPaused = (PauseRemaining[i] > 0) | Halted.IsOn(i);
+        var up = !isPaused & ChainIsUp[i] & isServed;
+        IsPaused[i] = isPaused;
         Downtime[i] = Vec.Where(!up, tick.Seconds);
         var arrivals = tick.Words(draw, i);
         var mean = p.Inflow * tick.Seconds / p.TransferSize;

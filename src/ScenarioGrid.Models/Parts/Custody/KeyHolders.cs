@@ -115,17 +115,17 @@ public sealed class KeyHolders(KeyParameters p) : Part
     public Lane<Count> Breached { get; } = Lane.State<Count>();
 
     /// <summary>
-    /// 1 from a breach during an attack until no key is compromised. A theft in this period is attributed to the attack
-    /// and is not part of <see cref="KeyTheftRate"/>.
+    /// True from a breach during an attack until no key is compromised. A theft in this period is attributed to the
+    /// attack and is not part of <see cref="KeyTheftRate"/>.
     /// </summary>
-    public Lane<Fraction> IsAttacked { get; } = Lane.State<Fraction>();
+    public FlagLane IsAttacked { get; } = FlagLane.State();
 
     /// <summary>Number of compromised keys.</summary>
     [Bounds(0, 64)] public Lane<Count> KeysCompromised { get; } = Lane.Output<Count>(0, Aggregation.Max);
 
-    /// <summary>1 once the number of compromised keys has reached the signature threshold.</summary>
+    /// <summary>True once the number of compromised keys has reached the signature threshold.</summary>
     [DisplayName("a compromised signing quorum", IsEvent = true)]
-    [Bounds(0, 1)] public Lane<Fraction> IsCompromised { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
+    public FlagLane IsCompromised { get; } = FlagLane.Output(false, Aggregation.Final);
 
     /// <summary>
     /// Number of further breaches needed to reach the signature threshold, if each compromises the mean number of keys.
@@ -205,8 +205,8 @@ public sealed class KeyHolders(KeyParameters p) : Part
         int i, Mask breach, Mask renewal, Mask common, Vec intactIndex, Vec breachedIndex, Vec uniform)
     {
         var isBelowThreshold = !CanSign(i);
-        IsAttacked[i] = Vec.Select(breach & isBelowThreshold & (CompromiseRate[i] > 0), 1, IsAttacked[i]);
-        IsAttacked[i] = Vec.Where(!(common & isBelowThreshold), IsAttacked[i]);
+        IsAttacked[i] |= breach & isBelowThreshold & (CompromiseRate[i] > 0);
+        IsAttacked[i] &= !(common & isBelowThreshold);
 
         Vec intact = 0;
         Vec breached = 0;
@@ -244,8 +244,8 @@ public sealed class KeyHolders(KeyParameters p) : Part
             KeysCompromised[i] += lost;
         }
 
-        IsAttacked[i] = Vec.Where(KeysCompromised[i] > 0, IsAttacked[i]);
-        IsCompromised[i] = Vec.Select(CanSign(i), 1, IsCompromised[i]);
+        IsAttacked[i] &= KeysCompromised[i] > 0;
+        IsCompromised[i] |= CanSign(i);
         BreachesMissing[i] = -Vec.Floor(-Vec.Max(p.Threshold - KeysCompromised[i], 0) / p.KeysPerBreach);
     }
 }

@@ -44,8 +44,8 @@ public sealed class Theft(TheftParameters p) : Part
     /// <summary>Funds stolen so far.</summary>
     public StolenFunds StolenFunds { get; } = new();
 
-    /// <summary>1 while a theft is in progress.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> IsDraining { get; } = Lane.Output<Fraction>();
+    /// <summary>True while a theft is in progress.</summary>
+    public FlagLane IsDraining { get; } = FlagLane.Output();
 
     /// <summary>Time since the theft began.</summary>
     public Lane<Second> DrainAge { get; } = Lane.State<Second>();
@@ -69,7 +69,7 @@ public sealed class Theft(TheftParameters p) : Part
     /// </summary>
     public Mask Launch(in Tick tick, int i, Mask canSign, Mask isOpen, Vec value)
     {
-        var drains = (IsDraining[i] > 0) & canSign;
+        var drains = IsDraining[i] & canSign;
         if (canSign.Any)
         {
             var starts = canSign & isOpen & !drains
@@ -84,7 +84,7 @@ public sealed class Theft(TheftParameters p) : Part
             }
         }
 
-        IsDraining[i] = drains.ToIndicator();
+        IsDraining[i] = drains;
         return drains;
     }
 
@@ -111,7 +111,7 @@ public sealed class Theft(TheftParameters p) : Part
         DrainAge[i] += Vec.Where(drains, tick.Seconds);
         TimeToStop[i] -= Vec.Where(drains, tick.Seconds);
         var ends = drains & ((TimeToStop[i] <= 0) | isInvestigated);
-        IsDraining[i] = Vec.Where(!ends, IsDraining[i]);
+        IsDraining[i] &= !ends;
         return ends;
     }
 

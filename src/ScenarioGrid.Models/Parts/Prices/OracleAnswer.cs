@@ -40,30 +40,30 @@ public readonly record struct OracleStatus
 /// </remarks>
 public sealed class OracleAnswer(OracleAnswerParameters p) : Part
 {
-    /// <summary>Oracle halt. At 0.5 or above, the oracle stops updating and keeps returning its last price.</summary>
+    /// <summary>Switch that halts the oracle. While it is on, the oracle keeps returning its last price.</summary>
     public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Price that the oracle reports.</summary>
     [Bounds(0)] public Lane<UsdPerToken> Price { get; } = Lane.Output<UsdPerToken>(1, Aggregation.Final);
 
-    /// <summary>1 while the oracle returns a price of any age, 0 while a call to it reverts.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> IsValid { get; } = Lane.Output<Fraction>(1);
+    /// <summary>True while the oracle returns a price of any age, and false while a call to it reverts.</summary>
+    public FlagLane IsValid { get; } = FlagLane.Output(true);
 
     /// <summary>
-    /// 1 while the price is up to date, 0 while it is stale or frozen. It does not stop any contract.
+    /// True while the price is up to date, and false while it is stale or frozen. It does not stop any contract.
     /// </summary>
-    [Bounds(0, 1)] public Lane<Fraction> IsFresh { get; } = Lane.Output<Fraction>(1);
+    public FlagLane IsFresh { get; } = FlagLane.Output(true);
 
     /// <summary>Consecutive ticks in which the price has been further than falseLimit from the market.</summary>
     public Lane<Count> TicksOffMarket { get; } = Lane.State<Count>();
 
-    /// <summary>0 once the price has been further than falseLimit from the market for more than two ticks, else 1. A
+    /// <summary>False once the price has been further than falseLimit from the market for more than two ticks. A
     /// simulated update takes up to two ticks, so a shorter deviation may only reflect the length of the
     /// tick.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> IsAccurate { get; } = Lane.Output<Fraction>(1);
+    public FlagLane IsAccurate { get; } = FlagLane.Output(true);
 
-    /// <summary>1 while a shock or a guardian has halted the oracle.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> IsHalted { get; } = Lane.Output<Fraction>();
+    /// <summary>True while a shock or a guardian has halted the oracle.</summary>
+    public FlagLane IsHalted { get; } = FlagLane.Output();
 
     /// <summary>Age of the data on which the price is based.</summary>
     [Bounds(0)] public Lane<Second> Age { get; } = Lane.Output<Second>(0, Aggregation.Max);
@@ -92,7 +92,7 @@ public sealed class OracleAnswer(OracleAnswerParameters p) : Part
     [Bounds(0, 1)] public Lane<Fraction> FalseShare { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Returns the paths on which the oracle is not halted.</summary>
-    public Mask IsOpen(int i) => Halted[i] < 0.5;
+    public Mask IsOpen(int i) => !Halted.IsOn(i);
 
     /// <summary>Publishes the new price where the oracle updates, and keeps the previous one elsewhere.</summary>
     /// <param name="tick">The tick.</param>
@@ -106,16 +106,16 @@ public sealed class OracleAnswer(OracleAnswerParameters p) : Part
         var isActive = IsOpen(i);
         Price[i] = Vec.Select(status.Updates & isActive, price, Price[i]);
         Age[i] = Vec.Select(status.Updates & isActive, age, Age[i] + tick.Seconds);
-        IsValid[i] = (!status.Reverts).ToIndicator();
-        IsFresh[i] = (status.IsFresh & isActive).ToIndicator();
-        IsHalted[i] = (!isActive).ToIndicator();
+        IsValid[i] = !status.Reverts;
+        IsFresh[i] = status.IsFresh & isActive;
+        IsHalted[i] = !isActive;
         Error[i] = LaneMath.Log(Price[i] / fair);
         Lag[i] = LagMax[i] = Vec.Abs(Error[i]);
-        StaleTime[i] = (1 - IsFresh[i]) * tick.Seconds;
+        StaleTime[i] = Vec.Where(!IsFresh[i], tick.Seconds);
         FrozenTime[i] = Vec.Where(status.IsFrozen, tick.Seconds);
         var isOffMarket = Lag[i] > p.FalseLimit;
         TicksOffMarket[i] = Vec.Where(isOffMarket, TicksOffMarket[i] + 1);
-        IsAccurate[i] = (TicksOffMarket[i] <= PriceCheck.MinResolvedAgeInTicks).ToIndicator();
-        FalseShare[i] = Vec.Where(isOffMarket, IsValid[i]);
+        IsAccurate[i] = TicksOffMarket[i] <= PriceCheck.MinResolvedAgeInTicks;
+        FalseShare[i] = (isOffMarket & IsValid[i]).ToIndicator();
     }
 }

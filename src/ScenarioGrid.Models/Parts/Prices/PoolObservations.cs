@@ -79,8 +79,8 @@ public sealed class PoolObservations(PoolObservationParameters p) : Part
     /// <summary>Price of the venue's market, or 0 if it has none.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("venue/market.price", fallback: 0);
 
-    /// <summary>1 while the chain is up. Always 1 without a chain.</summary>
-    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", fallback: 1);
+    /// <summary>True while the chain is up. Always true without a chain.</summary>
+    public FlagLane ChainIsUp { get; } = FlagLane.Input("chain.isUp", fallback: true);
 
     /// <summary>Recorded price relative to the initial spot price, as a log ratio or in price ticks.</summary>
     public Lane<Number> Recorded { get; } = Lane.State<Number>();
@@ -144,7 +144,7 @@ public sealed class PoolObservations(PoolObservationParameters p) : Part
     /// <summary>Draws and returns the paths on which the pool is touched in this tick.</summary>
     public Mask Touch(in Tick tick, int i)
     {
-        var touched = ChainIsUp[i] >= 0.5;
+        var touched = ChainIsUp[i];
         if (_touchProbability < 1)
         {
             touched &= tick.Uniform(0, i) < _touchProbability;
@@ -164,7 +164,7 @@ public sealed class PoolObservations(PoolObservationParameters p) : Part
     }
 
     /// <summary>Returns the paths on which the chain is up.</summary>
-    public Mask IsOpen(int i) => ChainIsUp[i] >= 0.5;
+    public Mask IsOpen(int i) => ChainIsUp[i];
 
     /// <summary>Returns the paths on which the pool was touched within staleAge.</summary>
     public Mask IsRecent(int i) => TimeSinceTouch[i] <= p.StaleAge;

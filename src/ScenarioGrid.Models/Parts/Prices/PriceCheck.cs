@@ -32,25 +32,25 @@ public sealed class PriceCheck(PriceCheckParameters p, bool acceptsMarket = fals
     /// <summary>Age that the price of a healthy simulated feed can reach, in ticks.</summary>
     internal const double MinResolvedAgeInTicks = 2;
 
-    /// <summary>1 while the oracle returns a price, 0 while a call to it reverts.</summary>
-    public Lane<Fraction> OracleIsValid { get; } =
-        Lane.Input<Fraction>(acceptsMarket ? "oracle.isValid?" : "oracle.isValid", fallback: 1);
+    /// <summary>True while the oracle returns a price, and false while a call to it reverts.</summary>
+    public FlagLane OracleIsValid { get; } =
+        FlagLane.Input(acceptsMarket ? "oracle.isValid?" : "oracle.isValid", fallback: true);
 
     /// <summary>Age of the oracle price.</summary>
     public Lane<Second> OracleAge { get; } =
         Lane.Input<Second>(acceptsMarket ? "oracle.age?" : "oracle.age", fallback: 0);
 
-    /// <summary>1 while the contract accepts the oracle price. As a measure, the share of time.</summary>
+    /// <summary>True while the contract accepts the oracle price. As a measure, the share of time.</summary>
     [DisplayName("share of time with an accepted price")]
-    [Bounds(0, 1)] public Lane<Fraction> PriceAccepted { get; } = Lane.Output<Fraction>(1, Aggregation.Mean);
+    public FlagLane PriceAccepted { get; } = FlagLane.Output(true, Aggregation.Mean);
 
     /// <summary>Checks the price of this tick. Call it once per tick, before <see cref="IsAccepted"/>.</summary>
     public void Update(in Tick tick, int i)
     {
         var maxAge = Math.Max(p.MaxPriceAge, MinResolvedAgeInTicks * tick.Seconds);
-        PriceAccepted[i] = ((OracleIsValid[i] > 0.5) & (OracleAge[i] <= maxAge)).ToIndicator();
+        PriceAccepted[i] = OracleIsValid[i] & (OracleAge[i] <= maxAge);
     }
 
     /// <summary>Returns the paths on which the contract accepts the price of this tick.</summary>
-    public Mask IsAccepted(int i) => PriceAccepted[i] > 0.5;
+    public Mask IsAccepted(int i) => PriceAccepted[i];
 }

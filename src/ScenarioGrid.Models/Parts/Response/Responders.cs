@@ -50,17 +50,16 @@ public sealed class Responders(ResponderParameters p) : Part
     /// <summary>Time until the pause ends.</summary>
     public Lane<Second> PauseRemaining { get; } = Lane.State<Second>();
 
-    /// <summary>Pause signal for each target: 1 while it is paused.</summary>
-    public LaneList<Fraction> Halted { get; } = Lane.Pushes<Fraction>("targets.halted");
+    /// <summary>Pause signal for each target. It is true while the target is paused.</summary>
+    public FlagLaneList Halted { get; } = FlagLane.Pushes("targets.halted");
 
-    /// <summary>1 while all of the guard's targets are paused.</summary>
-    [DisplayName("share of time paused")] [Bounds(0, 1)]
-    public Lane<Fraction> IsPaused { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
+    /// <summary>True while all of the guard's targets are paused.</summary>
+    [DisplayName("share of time paused")] public FlagLane IsPaused { get; } = FlagLane.Output(false, Aggregation.Mean);
 
     /// <summary>
-    /// 1 if the scenario ends during a pause. The effects of resuming are then not simulated on that path.
+    /// True if the scenario ends during a pause. The effects of resuming are then not simulated on that path.
     /// </summary>
-    [Bounds(0, 1)] public Lane<Fraction> StillPaused { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
+    public FlagLane StillPaused { get; } = FlagLane.Output(false, Aggregation.Final);
 
     /// <summary>Number of pauses started.</summary>
     [Bounds(0)] public Lane<Count> Pauses { get; } = Lane.Output<Count>(0, Aggregation.Total);
@@ -88,12 +87,12 @@ public sealed class Responders(ResponderParameters p) : Part
         PauseRemaining[i] = Vec.Select(decides, p.Hold, Vec.Max(PauseRemaining[i] - tick.Seconds, 0));
 
         var isPaused = PauseRemaining[i] > 0;
-        IsPaused[i] = StillPaused[i] = isPaused.ToIndicator();
+        IsPaused[i] = StillPaused[i] = isPaused;
         Pauses[i] = (isPaused & !wasPaused).ToIndicator();
-        GuardCost[i] = (p.Regions * p.RegionCost + IsPaused[i] * p.PauseCost) * tick.Seconds;
+        GuardCost[i] = (p.Regions * p.RegionCost + IsPaused[i].ToIndicator() * p.PauseCost) * tick.Seconds;
         for (var target = 0; target < Halted.Count; target++)
         {
-            Halted[target][i] = IsPaused[i];
+            Halted[target][i] = isPaused;
         }
     }
 

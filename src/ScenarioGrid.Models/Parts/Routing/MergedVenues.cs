@@ -31,9 +31,9 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
     [Bounds(0, 1)] public Lane<Fraction> Fee { get; } = Lane.Output<Fraction>();
 
     /// <summary>
-    /// 1 if any venue has a depth ladder, in which case the merged ladder describes the router's liquidity.
+    /// True if any venue has a depth ladder, in which case the merged ladder describes the router's liquidity.
     /// </summary>
-    [Bounds(0, 1)] public Lane<Number> Curve { get; } = Lane.Output<Number>();
+    public FlagLane Curve { get; } = FlagLane.Output();
 
     /// <summary>
     /// Base, net of the fee, that lowers the spot price of all venues by 10, 50, 100, 200 and 1000 bps, and to 1/1.25,
@@ -67,13 +67,12 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
     /// <summary>Publishes the aggregate values. Returns the paths on which no venue is up.</summary>
     public Mask Publish(int i, bool hasLadders)
     {
-        var anyUp = Vec.Zero;
+        Mask allDown = true;
         for (var v = 0; v < venues.Count; v++)
         {
-            anyUp = Vec.Max(anyUp, venues.IsUp[v][i]);
+            allDown &= !venues.IsUp[v][i];
         }
 
-        var allDown = anyUp < 0.5;
         Vec x = 0;
         Vec y = 0;
         Vec fees = 0;
@@ -92,7 +91,7 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
         ReserveQuote[i] = y;
         Fee[i] = Vec.Where(y > 0, fees / y);
         Spot[i] = price;
-        if (hasLadders || (Curve[i] > 0).Any)
+        if (hasLadders || Curve[i].Any)
         {
             PublishLadder(i, allDown);
         }
@@ -112,7 +111,7 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
             var spotValue = venues.Quote[v][i];
             if (hasLadders)
             {
-                var isLadder = venues.Curve[v][i] >= 0.5;
+                var isLadder = venues.Curve[v][i];
                 referenceValue = Vec.Select(isLadder, reference, referenceValue);
                 spotValue = Vec.Select(isLadder, venues.Spot[v][i], spotValue);
             }
@@ -130,7 +129,7 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
     /// </summary>
     private Mask IsEligible(int venue, int i, Mask allDown)
     {
-        var up = venues.IsUp[venue][i] >= 0.5;
+        var up = venues.IsUp[venue][i];
         if (!policy.IgnoresPrices)
         {
             return allDown | up;
@@ -140,7 +139,7 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
         Vec all = 0;
         for (var v = 0; v < venues.Count; v++)
         {
-            var one = (venues.IsUp[v][i] >= 0.5).ToIndicator();
+            var one = venues.IsUp[v][i].ToIndicator();
             before += v < venue ? one : 0;
             all += one;
         }
@@ -153,14 +152,14 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
     /// <summary>Merges the ladders and constant-product pools around their mean spot price.</summary>
     private void PublishLadder(int i, Mask allDown)
     {
-        Vec any = 0;
+        Mask anyLadder = false;
         Vec weights = 0;
         Vec sum = 0;
         for (var v = 0; v < venues.Count; v++)
         {
             var isEligible = IsEligible(v, i, allDown);
-            var isLadder = venues.Curve[v][i] >= 0.5;
-            any = Vec.Max(any, Vec.Where(isEligible, isLadder.ToIndicator()));
+            var isLadder = venues.Curve[v][i];
+            anyLadder |= isEligible & isLadder;
             var pool = venues.Quote[v][i] * ConstantProduct.SellDepth(1);
             var spot = venues.Spot[v][i];
             var depth = venues.SellDepths[v][LiquidityLadder.OnePercentIndex, i] * spot;
@@ -169,10 +168,9 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
             sum += weight * spot;
         }
 
-        var anyLadder = any > 0;
         var price = Vec.Select(anyLadder & (weights > 0), sum / weights, Spot[i]);
         Spot[i] = price;
-        Curve[i] = any;
+        Curve[i] = anyLadder;
         Span<Vec> depths = stackalloc Vec[2 * Points];
         depths.Clear();
         for (var v = 0; v < venues.Count; v++)
@@ -194,7 +192,7 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
     private void AddDepths(Span<Vec> depths, int v, int i, Mask isEligible, Vec price, bool isSell)
     {
         Span<Vec> memory = stackalloc Vec[LiquidityLadder.MemorySize];
-        var isLadder = venues.Curve[v][i] >= 0.5;
+        var isLadder = venues.Curve[v][i];
         var ladder = venues.Ladder(memory, v, i, isSell);
         var start = isSell ? 1 / Vec.Sqrt(price) : Vec.Sqrt(price);
         var x = venues.Base[v][i];

@@ -22,14 +22,14 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
     /// <summary>Fee of each venue.</summary>
     public LaneList<Fraction> Fee { get; } = Lane.Inputs<Fraction>("venues.fee");
 
-    /// <summary>1 for each venue that is trading.</summary>
-    public LaneList<Fraction> IsUp { get; } = Lane.Inputs<Fraction>("venues.isUp");
+    /// <summary>True for each venue that is trading.</summary>
+    public FlagLaneList IsUp { get; } = FlagLane.Inputs("venues.isUp");
 
     /// <summary>Marginal price of each venue.</summary>
     public LaneList<UsdPerToken> Spot { get; } = Lane.Inputs<UsdPerToken>("venues.spot");
 
-    /// <summary>1 for each venue whose depth is given by a ladder, 0 for a constant-product pool.</summary>
-    public LaneList<Number> Curve { get; } = Lane.Inputs<Number>("venues.curve");
+    /// <summary>True for each venue whose depth is given by a ladder, false for a constant-product pool.</summary>
+    public FlagLaneList Curve { get; } = FlagLane.Inputs("venues.curve");
 
     /// <summary>Base, net of the fee, that lowers each venue's price to each point of its depth ladder.</summary>
     public LaneList<Token> SellDepths { get; } = Lane.Inputs<Token>(
@@ -67,16 +67,16 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
     {
         IsFresh = p.QuoteInterval <= tick.Seconds;
         _refreshes = p.QuoteInterval > 0 && (IsFresh || tick.Index == 0 || tick.CompletesInterval(p.QuoteInterval));
-        var largest = Vec.Zero;
+        Mask hasLadder = false;
         for (var v = 0; v < Count; v++)
         {
             for (var i = 0; i < tick.Vectors; i++)
             {
-                largest = Vec.Max(largest, Curve[v][i]);
+                hasLadder |= Curve[v][i];
             }
         }
 
-        HasLadders = (largest >= 0.5).Any;
+        HasLadders = hasLadder.Any;
     }
 
     /// <summary>Refreshes the quotes if a refresh is due.</summary>
@@ -86,7 +86,7 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
         {
             QuotedBase[v, i] = Base[v][i];
             QuotedQuote[v, i] = Quote[v][i];
-            var isLadder = Curve[v][i] >= 0.5;
+            var isLadder = Curve[v][i];
             if (HasLadders && isLadder.Any)
             {
                 RefreshLadder(v, i, isLadder);
@@ -104,9 +104,9 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
         {
             var x = isLatest ? Base[v][i] : QuotedBase[v, i];
             var y = isLatest ? Quote[v][i] : QuotedQuote[v, i];
-            var usable = IsUp[v][i] >= 0.5;
+            var usable = IsUp[v][i];
             split.Set(v, isSell ? x : y, isSell ? y : x, 1 - Fee[v][i], usable);
-            var isLadder = Curve[v][i] >= 0.5;
+            var isLadder = Curve[v][i];
             if (HasLadders && isLadder.Any)
             {
                 LoadLadder(split, v, i, isSell, isLatest, isLadder & usable);

@@ -15,32 +15,35 @@ namespace ScenarioGrid.Models.Parts.Services;
 public sealed class Hosting : Part
 {
     /// <summary>Primary host.</summary>
-    public HostPorts First { get; } = new("host", isUp: 1, falseShare: 0, hostId: 0);
+    public HostPorts First { get; } = new("host", isUp: true, falseShare: 0, hostId: 0);
 
     /// <summary>Optional second host. Without it, the system trusts all data from the primary host.</summary>
-    public HostPorts Second { get; } = new("secondHost", isUp: 0, falseShare: 1, hostId: -1);
+    public HostPorts Second { get; } = new("secondHost", isUp: false, falseShare: 1, hostId: -1);
 
     /// <summary>Fees paid to the hosts. A host that is named twice is paid once.</summary>
     [Bounds(0)] public Lane<Usd> HostingCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Returns the paths on which at least one host is up.</summary>
-    public Mask IsUp(int i) => First.IsUp[i] + Second.IsUp[i] > 0;
+    public Mask IsUp(int i) => First.IsUp[i] | Second.IsUp[i];
 
     /// <summary>Returns the paths on which at least one host is up and the hosts do not disagree.</summary>
     public Mask Agrees(int i) =>
-        IsUp(i) & !(Vec.Equal(First.IsUp[i], Second.IsUp[i])
-            & (Vec.Abs(First.IsReportingFalseData[i] - Second.IsReportingFalseData[i]) > 0.5));
+        IsUp(i) & !(AreBothUp(i) & (First.IsReportingFalseData[i] ^ Second.IsReportingFalseData[i]));
 
     /// <summary>Returns the paths on which all hosts that are up report false data.</summary>
-    public Mask IsDeceived(int i) => Agrees(i) & (First.IsReportingFalseData[i] + Second.IsReportingFalseData[i] > 0);
+    public Mask IsDeceived(int i) => Agrees(i) & (First.IsReportingFalseData[i] | Second.IsReportingFalseData[i]);
 
     /// <summary>Returns a price as the hosts report it, including any error from a compromise.</summary>
     public Vec GetReportedPrice(int i, Vec price)
     {
         var isDeceived = IsDeceived(i);
-        return isDeceived.None ? price : price * LaneMath.Exp(
-            Vec.Where(
-                isDeceived, Vec.Select(First.IsReportingFalseData[i] > 0, First.PriceError[i], Second.PriceError[i])));
+        if (isDeceived.None)
+        {
+            return price;
+        }
+
+        var logError = Vec.Select(First.IsReportingFalseData[i], First.PriceError[i], Second.PriceError[i]);
+        return price * LaneMath.Exp(Vec.Where(isDeceived, logError));
     }
 
     /// <summary>Returns the expected number of times per year that all hosts are compromised at once.</summary>
@@ -56,13 +59,15 @@ public sealed class Hosting : Part
     /// </summary>
     public Mask IsOutsideRate(int i)
     {
-        var isAttacked = First.IsAttacked[i] + Second.IsAttacked[i] > 0;
+        var isAttacked = First.IsAttacked[i] | Second.IsAttacked[i];
         var hasTwoHosts = (Second.HostId[i] >= 0) & !IsSameHost(i);
-        return isAttacked | (hasTwoHosts & (First.IsUp[i] + Second.IsUp[i] < 2));
+        return isAttacked | (hasTwoHosts & !AreBothUp(i));
     }
 
     /// <summary>Records and returns the hosting fees of the tick.</summary>
     public Vec Pay(int i) => HostingCost[i] = First.Price[i] + Vec.Where(!IsSameHost(i), Second.Price[i]);
+
+    private Mask AreBothUp(int i) => First.IsUp[i] & Second.IsUp[i];
 
     private Mask IsSameHost(int i) => Vec.Equal(First.HostId[i], Second.HostId[i]);
 }
@@ -72,16 +77,16 @@ public sealed class Hosting : Part
 /// <param name="isUp">Value of <see cref="IsUp"/> if the slot is not set.</param>
 /// <param name="falseShare">Value of <see cref="FalseDataShare"/> if the slot is not set.</param>
 /// <param name="hostId">Value of <see cref="HostId"/> if the slot is not set.</param>
-public sealed class HostPorts(string slot, double isUp, double falseShare, double hostId) : Part
+public sealed class HostPorts(string slot, bool isUp, double falseShare, double hostId) : Part
 {
-    /// <summary>1 while the host is up.</summary>
-    public Lane<Fraction> IsUp { get; } = Lane.Input<Fraction>(slot + ".isUp", fallback: isUp);
+    /// <summary>True while the host is up.</summary>
+    public FlagLane IsUp { get; } = FlagLane.Input(slot + ".isUp", fallback: isUp);
 
-    /// <summary>1 while the host reports false data.</summary>
-    public Lane<Fraction> IsReportingFalseData { get; } = Lane.Input<Fraction>(slot + ".isFalse", fallback: 0);
+    /// <summary>True while the host reports false data.</summary>
+    public FlagLane IsReportingFalseData { get; } = FlagLane.Input(slot + ".isFalse", fallback: false);
 
-    /// <summary>1 while the host is compromised by a shock of the scenario.</summary>
-    public Lane<Fraction> IsAttacked { get; } = Lane.Input<Fraction>(slot + ".isAttacked", fallback: 0);
+    /// <summary>True while the host is compromised by a shock of the scenario.</summary>
+    public FlagLane IsAttacked { get; } = FlagLane.Input(slot + ".isAttacked", fallback: false);
 
     /// <summary>Log error of the prices that the host reports.</summary>
     public Lane<Number> PriceError { get; } = Lane.Input<Number>(slot + ".priceError", fallback: 0);

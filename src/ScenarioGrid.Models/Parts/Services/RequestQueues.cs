@@ -292,7 +292,7 @@ public sealed class RequestQueues(
             Phases[at] = Vec.Select(done, Vec.Where(jobs > 0, phases), rest);
             served += done.ToIndicator();
             refilled += refills.ToIndicator();
-            compromised += Vec.Where(done, fleet.IsCompromised[at]);
+            compromised += (done & fleet.IsCompromised[at]).ToIndicator();
         }
 
         CentralQueue[0, i] -= refilled;

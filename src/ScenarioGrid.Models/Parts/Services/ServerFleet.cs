@@ -141,11 +141,11 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
     /// </summary>
     public Lane<Number> Status { get; } = Lane.State<Number>(0, RowCount(p));
 
-    /// <summary>1 while the server is compromised.</summary>
-    public Lane<Fraction> IsCompromised { get; } = Lane.State<Fraction>(0, RowCount(p));
+    /// <summary>True while the server is compromised.</summary>
+    public FlagLane IsCompromised { get; } = FlagLane.State(false, RowCount(p));
 
-    /// <summary>1 while the server is in the load balancer's rotation.</summary>
-    public Lane<Fraction> InRotation { get; } = Lane.State<Fraction>(1, RowCount(p));
+    /// <summary>True while the server is in the load balancer's rotation.</summary>
+    public FlagLane InRotation { get; } = FlagLane.State(true, RowCount(p));
 
     /// <summary>Time until the health checks detect that the server has failed or recovered.</summary>
     public Lane<Second> TimeToDetection { get; } = Lane.State<Second>(0, RowCount(p));
@@ -191,10 +191,9 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
     {
         var words = tick.Words(FirstServerDraw + row, i);
         var state = Status[row, i];
-        var compromised = IsCompromised[row, i];
         var isUp = Vec.Equal(state, 0);
         var isFailingOver = Vec.Equal(state, FailingOver);
-        var isClean = compromised < 0.5;
+        var isClean = !IsCompromised[row, i];
         var isShocked = ServersDown[i] * Scaling[0, i] >= row + 0.5;
         var repair = Vec.Select(Vec.Equal(state, Cleaning), _clean, Vec.Select(isFailingOver, _failover, _repair));
         repaired = !isUp & !isShocked & (Vec.Equal(state, Shocked) | (words.Uniform0 < repair));
@@ -202,9 +201,9 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
         var detected = toggles & !isClean;
         var goesDown = detected | (isUp & (isShocked | (words.Uniform0 < _fail)));
         var next = Vec.Select(isShocked, Shocked, Vec.Select(detected, Cleaning, Failed));
-        IsCompromised[row, i] = Vec.Select(toggles, 1 - compromised, compromised);
+        IsCompromised[row, i] ^= toggles;
         Status[row, i] = Vec.Select(goesDown | isShocked, next, Vec.Where(!repaired, state));
-        InRotation[row, i] = Vec.Where(!detected, Vec.Select(repaired & isFailingOver, 1, InRotation[row, i]));
+        InRotation[row, i] = (InRotation[row, i] | (repaired & isFailingOver)) & !detected;
         return goesDown;
     }
 
@@ -213,7 +212,7 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
     public Mask RunHealthChecks(in Tick tick, int i, int row)
     {
         var isDown = Status[row, i] > 0;
-        var differs = Vec.Equal(isDown.ToIndicator(), InRotation[row, i]);
+        var differs = !isDown ^ InRotation[row, i];
         if (!differs.Any && !(TimeToDetection[row, i] > 0).Any)
         {
             return differs;
@@ -226,7 +225,7 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
             differs, Vec.Select(TimeToDetection[row, i] > 0, TimeToDetection[row, i], needed) - tick.Seconds);
         var flips = differs & (rest <= 0);
         TimeToDetection[row, i] = Vec.Max(rest, 0);
-        InRotation[row, i] = Vec.Select(flips, 1 - InRotation[row, i], InRotation[row, i]);
+        InRotation[row, i] ^= flips;
         if (p.Standby && flips.Any)
         {
             var needsFailover = flips & Vec.Equal(Status[row, i], Failed);
@@ -239,7 +238,7 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
     }
 
     /// <summary>Returns the paths on which a server is in use and in rotation.</summary>
-    public Mask IsInRotation(int i, int row) => (InRotation[row, i] > 0.5) & (Scaling[0, i] > row);
+    public Mask IsInRotation(int i, int row) => InRotation[row, i] & (Scaling[0, i] > row);
 
     /// <summary>Returns the number of racks that are in rotation and up.</summary>
     /// <param name="i">Index of the vector of paths.</param>
@@ -260,7 +259,7 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
             var isUp = Status[row, i] <= 0;
             up += (isListed & isUp).ToIndicator();
             undetected += Vec.Where(isListed & !isUp, Vec.Min(TimeToDetection[row, i] * (1 / seconds) + 1e-3, 1));
-            compromised += Vec.Where(isUp, IsCompromised[row, i]);
+            compromised += (isUp & IsCompromised[row, i]).ToIndicator();
             all += isUp.ToIndicator();
         }
 

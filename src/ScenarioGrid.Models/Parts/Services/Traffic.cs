@@ -48,8 +48,8 @@ public sealed class Traffic(TrafficParameters p) : Part
     /// <summary>Multiplier on the rate of new requests.</summary>
     public Lane<Number> LoadMultiple { get; } = Lane.StressInput<Number>(1);
 
-    /// <summary>1 during a burst.</summary>
-    public Lane<Fraction> IsBurst { get; } = Lane.State<Fraction>();
+    /// <summary>True during a burst.</summary>
+    public FlagLane IsBurst { get; } = FlagLane.State();
 
     /// <summary>
     /// Computes the probabilities that a burst starts or ends. They are the exact transition probabilities of the
@@ -67,10 +67,10 @@ public sealed class Traffic(TrafficParameters p) : Part
     /// <summary>Advances the burst state and returns the rate of new requests per second.</summary>
     public Vec NextRate(in Tick tick, int i, int draw)
     {
-        var switches = tick.Uniform(draw, i) < Vec.Select(IsBurst[i] > 0.5, _endProbability, _startProbability);
-        IsBurst[i] = Vec.Select(switches, 1 - IsBurst[i], IsBurst[i]);
+        var switches = tick.Uniform(draw, i) < Vec.Select(IsBurst[i], _endProbability, _startProbability);
+        IsBurst[i] ^= switches;
         var ratio = Vec.Select(MarketVolatility[i] > 0, MarketVolatility[i] * (1 / p.CalmVolatility), 1);
         return p.BaseLoad * Vec.Min(LaneMath.Pow(ratio, p.VolatilityElasticity), MaxVolatilityMultiple)
-            * Vec.Max(LoadMultiple[i], 0) * Vec.Select(IsBurst[i] > 0.5, p.BurstMultiple, 1);
+            * Vec.Max(LoadMultiple[i], 0) * Vec.Select(IsBurst[i], p.BurstMultiple, 1);
     }
 }

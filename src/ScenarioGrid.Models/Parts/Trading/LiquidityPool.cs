@@ -179,7 +179,7 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts exchange, PoolRep
         curve.Gamma = 1 - Fee[i];
         var isUp = exchange.IsOpen(i);
         var up = isUp & CircuitBreaker.AllowsTrading(i);
-        exchange.IsUp[i] = up.ToIndicator();
+        exchange.IsUp[i] = up;
         _flows = default;
         _loss = 0;
         MoveLiquidity(tick, i, ref curve, up);

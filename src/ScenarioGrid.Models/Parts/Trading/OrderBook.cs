@@ -94,8 +94,8 @@ public sealed class OrderBook : Part
     /// <summary>On-chain settlement of the matches.</summary>
     public BookSettlement BookSettlement { get; }
 
-    /// <summary>1 while the sequencer that runs the book is up. Always 1 without a sequencer.</summary>
-    public Lane<Fraction> SequencerIsUp { get; } = Lane.Input<Fraction>("sequencer.isUp", fallback: 1);
+    /// <summary>True while the sequencer that runs the book is up. Always true without a sequencer.</summary>
+    public FlagLane SequencerIsUp { get; } = FlagLane.Input("sequencer.isUp", fallback: true);
 
     /// <summary>Fee that the venue charges on a taker's input.</summary>
     [Bounds(0, 0.01)] public Lane<Fraction> Fee { get; } = Lane.Output<Fraction>();
@@ -179,7 +179,7 @@ public sealed class OrderBook : Part
     {
         _fair = _exchange.MarketPrice[i];
         _chainUp = _exchange.IsOpen(i);
-        var sequencer = SequencerIsUp[i] >= 0.5;
+        var sequencer = SequencerIsUp[i];
         _bookUp = _chainUp & sequencer;
         Clear(i);
         var sigma = _exchange.MarketVolatility[i];
@@ -245,7 +245,7 @@ public sealed class OrderBook : Part
         var (bid, ask) = BestPrices(i);
         var spot = MidPrice(bid, ask);
         _exchange.Spot[i] = spot;
-        _exchange.IsUp[i] = IsUp.ToIndicator();
+        _exchange.IsUp[i] = IsUp;
         Fee[i] = _p.TakerFee;
         TimeWithoutQuotes[i] = Vec.Select((bid > 0) & (ask < double.PositiveInfinity), 0, tick.Seconds);
         BidValue[i] = Bids.Publish(i, _bookUp, spot, Pool, _exchange.SellDepths);

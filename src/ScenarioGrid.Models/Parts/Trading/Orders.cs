@@ -21,8 +21,8 @@ public sealed class Orders<TInput>(string slot) : Part
     /// <summary>Reserve of the input asset at the venue.</summary>
     public Lane<TInput> Reserve { get; } = Lane.Input<TInput>(slot + (IsSale ? ".reserveBase" : ".reserveQuote"));
 
-    /// <summary>1 if the venue's depth is given by its ladder, 0 if it is given by its reserves.</summary>
-    public Lane<Number> Curve { get; } = Lane.Input<Number>(slot + ".curve");
+    /// <summary>True if the venue's depth is given by its ladder, false if it is given by its reserves.</summary>
+    public FlagLane Curve { get; } = FlagLane.Input(slot + ".curve");
 
     /// <summary>Input, net of the fee, that moves the spot price to each point of the depth ladder.</summary>
     public Lane<TInput> Depths { get; } =
@@ -34,8 +34,8 @@ public sealed class Orders<TInput>(string slot) : Part
     /// <summary>Spot price of the venue.</summary>
     public Lane<UsdPerToken> Spot { get; } = Lane.Input<UsdPerToken>(slot + ".spot");
 
-    /// <summary>1 while the venue trades.</summary>
-    public Lane<Fraction> IsUp { get; } = Lane.Input<Fraction>(slot + ".isUp");
+    /// <summary>True while the venue trades.</summary>
+    public FlagLane IsUp { get; } = FlagLane.Input(slot + ".isUp");
 
     /// <summary>Ticks until the venue shows the result of an order.</summary>
     public Lane<Count> Latency { get; } = Lane.Input<Count>(slot + ".latency");
@@ -57,7 +57,7 @@ public sealed class Orders<TInput>(string slot) : Part
     /// Returns the paths on which the spot price is stale, because the venue is down or has no liquidity at any price.
     /// </summary>
     public Mask IsSpotStale(int i) =>
-        (IsUp[i] < 0.5) | ((Curve[i] >= 0.5) & (Depths[LiquidityLadder.ExtendedBins - 1, i] <= 0));
+        !IsUp[i] | (Curve[i] & (Depths[LiquidityLadder.ExtendedBins - 1, i] <= 0));
 
     /// <summary>
     /// Returns the price at which to value a token. This is the spot price or, while that is stale, the market price if
@@ -83,7 +83,7 @@ public sealed class Orders<TInput>(string slot) : Part
     /// <summary>Sends an order on the paths where the venue is up.</summary>
     public Vec Send(int i, Vec order)
     {
-        Order[i] = Vec.Where(IsUp[i] >= 0.5, Vec.Max(order, 0));
+        Order[i] = Vec.Where(IsUp[i], Vec.Max(order, 0));
         Open[i] += Order[i];
         return Order[i];
     }
@@ -95,7 +95,7 @@ public sealed class Orders<TInput>(string slot) : Part
     public Vec InputToReach(int i, Vec price, Vec root)
     {
         var pool = Reserve[i] * (root - 1);
-        var isLadder = Curve[i] >= 0.5;
+        var isLadder = Curve[i];
         return (isLadder.None ? pool : Vec.Select(isLadder, InputToReachOnLadder(i, price), pool)) / (1 - Fee[i]);
     }
 
@@ -105,7 +105,7 @@ public sealed class Orders<TInput>(string slot) : Part
     /// </summary>
     public Vec EquivalentReserve(int i, int point)
     {
-        var hasLadder = Curve[i] >= 0.5;
+        var hasLadder = Curve[i];
         if (hasLadder.None)
         {
             return Reserve[i];
@@ -125,7 +125,7 @@ public sealed class Orders<TInput>(string slot) : Part
     {
         var amountIn = Order[i] * (1 - Fee[i]);
         var root = IsSale ? Reserve[i] / (Reserve[i] + amountIn) : (Reserve[i] + amountIn) / Reserve[i];
-        var isLadder = Curve[i] >= 0.5;
+        var isLadder = Curve[i];
         return isLadder.None ? root * root : Vec.Select(isLadder, PriceOnLadder(i, amountIn) / Spot[i], root * root);
     }
 
@@ -136,7 +136,7 @@ public sealed class Orders<TInput>(string slot) : Part
     {
         Span<Vec> depths = stackalloc Vec[LiquidityLadder.ExtendedBins];
         var roots = IsSale ? LiquidityLadder.SellRoots : LiquidityLadder.BuyRoots;
-        var isLadder = Curve[i] >= 0.5;
+        var isLadder = Curve[i];
         for (var point = 0; point < depths.Length; point++)
         {
             depths[point] = Vec.Select(isLadder, Depths[point, i], Reserve[i] * (roots[point] - 1));

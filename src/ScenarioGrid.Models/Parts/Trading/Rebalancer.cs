@@ -65,10 +65,10 @@ public sealed class Rebalancer(RebalancerParameters p) : Part
     /// <summary>Gas cost of the trades.</summary>
     public GasCost GasCost { get; } = new();
 
-    /// <summary>1 while the chain produces blocks.</summary>
-    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", fallback: 1);
+    /// <summary>True while the chain produces blocks.</summary>
+    public FlagLane ChainIsUp { get; } = FlagLane.Input("chain.isUp", fallback: true);
 
-    /// <summary>Trading halt. No trades are made while it is 0.5 or above.</summary>
+    /// <summary>Switch that halts trading. While it is on, no trades are made.</summary>
     public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Tokens held. A negative value is a short position.</summary>
@@ -141,7 +141,7 @@ public sealed class Rebalancer(RebalancerParameters p) : Part
     /// <summary>Buys the given number of tokens, or sells if the number is negative.</summary>
     public void Trade(int i, Vec tokens, Vec price)
     {
-        var tradeSize = Vec.Where((ChainIsUp[i] > 0.5) & (Halted[i] < 0.5), tokens);
+        var tradeSize = Vec.Where(ChainIsUp[i] & !Halted.IsOn(i), tokens);
         Sales.Send(i, -tradeSize);
         Purchases.Send(i, tradeSize * price);
         Sold[i] = Sales.Order[i] * price;

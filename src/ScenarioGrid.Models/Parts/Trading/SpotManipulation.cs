@@ -192,7 +192,7 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUp, st
     /// <summary>Performs this tick's arbitrage with the attacker's own funds.</summary>
     private void Reverse(int i, Vec price, Mask reverses, in VenueDepth venue, in Tick tick)
     {
-        var selfReverses = reverses & (Trader.Sales.IsUp[i] >= 0.5) & !HasNoArbitrage(i);
+        var selfReverses = reverses & Trader.Sales.IsUp[i] & !HasNoArbitrage(i);
         if (p.Regime == ArbitrageRegime.SingleBlock)
         {
             selfReverses &= tick.Uniform(ReverseDraw, i) < p.ProposerShare;
@@ -243,7 +243,7 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUp, st
     /// <summary>Pushes the spot price during the holding period and unwinds the position afterwards.</summary>
     public void Trade(int i, Vec price, Mask begun, Mask holds, in VenueDepth venue, in Tick tick)
     {
-        var acts = begun & (Trader.Sales.IsUp[i] >= 0.5);
+        var acts = begun & Trader.Sales.IsUp[i];
         Vec spent = 0;
         Vec sold = 0;
         if ((acts & holds).Any)

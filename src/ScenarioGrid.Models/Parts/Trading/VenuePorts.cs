@@ -33,11 +33,11 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
     /// <summary>Liquidity multiplier of the current market regime.</summary>
     public Lane<Number> MarketLiquidity { get; } = Lane.Input<Number>("market.liquidityScale", fallback: 1);
 
-    /// <summary>1 while the settlement chain is up. Always 1 without a chain.</summary>
-    public Lane<Fraction> ChainIsUp { get; } = Lane.Input<Fraction>("chain.isUp", fallback: 1);
+    /// <summary>True while the settlement chain is up. Always true without a chain.</summary>
+    public FlagLane ChainIsUp { get; } = FlagLane.Input("chain.isUp", fallback: true);
 
     /// <summary>
-    /// Trading halt, active at 0.5 or above. During a halt, no order is filled or settled and no liquidity enters or
+    /// Switch that halts trading. During a halt, no order is filled or settled and no liquidity enters or
     /// leaves a pool. The market makers of an order book still update their quotes.
     /// </summary>
     public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
@@ -94,11 +94,11 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
     [Bounds(0)] public Lane<Token> BoughtBase { get; } = Lane.Output<Token>();
 
     /// <summary>
-    /// 1 while the venue accepts orders. It is 0 while trading is halted, the chain is down or a pool's circuit breaker
-    /// has tripped. For an order book without a pool, it is also 0 while the sequencer is down.
+    /// True while the venue accepts orders. It is false while trading is halted, the chain is down or a pool's circuit
+    /// breaker has tripped. For an order book without a pool, it is also false while the sequencer is down.
     /// </summary>
     [DisplayName("share of time open")]
-    [Bounds(0, 1)] public Lane<Fraction> IsUp { get; } = Lane.Output<Fraction>(1, Aggregation.Mean);
+    public FlagLane IsUp { get; } = FlagLane.Output(true, Aggregation.Mean);
 
     /// <summary>Ticks until a sender in an earlier stage can read the result of its order.</summary>
     public Lane<Count> Latency { get; } = Lane.Output<Count>(1);
@@ -109,8 +109,9 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
     /// </summary>
     public Lane<Count> ArbitrageLag { get; } = Lane.Output<Count>(arbitrageLag);
 
-    /// <summary>Source of the depth: 0 for the reserves of a constant-product pool, 1 for the depth ladder.</summary>
-    public Lane<Number> Curve { get; } = Lane.Output<Number>(isLadder ? 1 : 0);
+    /// <summary>True if the depth is given by the ladder, false if by the reserves of a constant-product
+    /// pool.</summary>
+    public FlagLane Curve { get; } = FlagLane.Output(isLadder);
 
     /// <summary>
     /// Base that can be sold, net of the fee, before the best price falls 10, 50, 100, 200 and 1000 bps below the spot
@@ -155,7 +156,7 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
     public Lane<Fraction> Slippage { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>Returns the paths on which the chain is up and trading is not halted.</summary>
-    public Mask IsOpen(int i) => (ChainIsUp[i] >= 0.5) & (Halted[i] < 0.5);
+    public Mask IsOpen(int i) => ChainIsUp[i] & !Halted.IsOn(i);
 
     /// <summary>Publishes the tick's inflows, outflows, volume and fees.</summary>
     public void Publish(int i, in Flows flows)

@@ -83,7 +83,7 @@ public class TheftTests
         {
             var isOpen = Value[i] >= 0;
             Limit.Refill(i);
-            var drains = Theft.Launch(tick, i, tick.Index == 0 ? isOpen : Theft.IsDraining[i] > 0, isOpen, Value[i]);
+            var drains = Theft.Launch(tick, i, tick.Index == 0 ? isOpen : Theft.IsDraining[i], isOpen, Value[i]);
             Value[i] -= Theft.Take(tick, i, drains, Limit, Value[i]);
             Theft.AdvanceDetection(tick, i, drains, !isOpen);
             Limit.Take(i, 0);
