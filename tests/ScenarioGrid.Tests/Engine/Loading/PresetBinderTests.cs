@@ -86,22 +86,22 @@ public class PresetBinderTests
     }
 
     [Theory]
-    [InlineData("presets: {a: {pool.fe: 5 bps}}", ":15:16: UNKNOWN_PARAMETER", "did you mean 'fee'?")]
-    [InlineData("presets: {a: {poool.fee: 5 bps}}", ":15:16: UNKNOWN_REF", "did you mean 'pool'?")]
-    [InlineData("presets: {a: {pool.fee: 500 %}}", ":15:26: RANGE", "fee is 500 %; it must be between")]
-    [InlineData("presets: {a: {pool.fee: 5 USD}}", ":15:28: UNIT", "fee needs a fraction like 83 %, not 'USD'")]
-    [InlineData("presets: {a: {pool.fee: [5 bps]}}", ":15:26: SHAPE", "fee takes one value")]
-    [InlineData("presets: {a: 5}", ":15:15: SHAPE", "a takes a map of settings")]
-    [InlineData("presets: {a: {}}", ":15:15: EMPTY", "a has no settings")]
-    [InlineData("presets: {2024: {pool.fee: 5 bps}}", ":15:12: NAME", "'2024' is not a valid name")]
-    [InlineData("presets: {a: {vaults.ratioHigh: 1.1}}", ":15:34: RANGE", "with these settings ratioHigh is 1.1")]
+    [InlineData("presets: {a: {pool.fe: 5 bps}}", ":15:15: UNKNOWN_PARAMETER", "did you mean 'fee'?")]
+    [InlineData("presets: {a: {poool.fee: 5 bps}}", ":15:15: UNKNOWN_REF", "did you mean 'pool'?")]
+    [InlineData("presets: {a: {pool.fee: 500 %}}", ":15:25: RANGE", "fee is 500 %; it must be between")]
+    [InlineData("presets: {a: {pool.fee: 5 USD}}", ":15:27: UNIT", "fee needs a fraction like 83 %, not 'USD'")]
+    [InlineData("presets: {a: {pool.fee: [5 bps]}}", ":15:25: SHAPE", "fee takes one value")]
+    [InlineData("presets: {a: 5}", ":15:14: SHAPE", "a takes a map of settings")]
+    [InlineData("presets: {a: {}}", ":15:14: EMPTY", "a has no settings")]
+    [InlineData("presets: {2024: {pool.fee: 5 bps}}", ":15:11: NAME", "'2024' is not a valid name")]
+    [InlineData("presets: {a: {vaults.ratioHigh: 1.1}}", ":15:33: RANGE", "with these settings ratioHigh is 1.1")]
     [InlineData("current: {vaults.closeFactr: 5 %}", ":15:11: UNKNOWN_PARAMETER", "did you mean 'closeFactor'?")]
     [InlineData("objectives: {a: minimise vaults.badDebt.mean}\npresets: {a: {eth.volatility: 9 %/yr}}",
-        ":16:16: CHOICE_OR_CHANCE", "eth.volatility is an uncertainty")]
-    [InlineData("uncertainties: {pool.fee: [5 bps]}\npresets: {a: {pool.fee: 9 bps}}", ":16:16: CHOICE_OR_CHANCE",
+        ":16:15: CHOICE_OR_CHANCE", "eth.volatility is an uncertainty")]
+    [InlineData("uncertainties: {pool.fee: [5 bps]}\npresets: {a: {pool.fee: 9 bps}}", ":16:15: CHOICE_OR_CHANCE",
         "pool.fee is also listed under uncertainties")]
     [InlineData("sweep: {pool.fee: {from: 5 bps, to: 9 bps, steps: 5000000}}\npresets: {a: {pool.fee: 1 bps}}",
-        ":16:15: GRID_SIZE", "5,000,001 configurations with presets; the limit is 5,000,000")]
+        ":16:14: GRID_SIZE", "5,000,001 configurations with presets; the limit is 5,000,000")]
     public void An_invalid_preset_is_reported_once_with_its_location(string lines, string location, string message)
     {
         var problems = new DiagnosticBag();

@@ -188,7 +188,7 @@ public class UncertaintyBinderTests
             vaults: {"{"}kind: cdp-lending, oracle: twap, router: pool, debt: 10M USD{"}"}{instance}{scenario}
           stress:
             - {"{"}at: 1h, shock: price-jump, market: eth, size: -30 %{"}"}
-        {(lines.Contains("thresholds", StringComparison.Ordinal) ? "" : "limits: [vaults.badDebt.mean < 1M USD]")}
+        {(lines.Contains("limits", StringComparison.Ordinal) ? "" : "limits: [vaults.badDebt.mean < 1M USD]")}
         {lines}
         """;
 }
