@@ -76,8 +76,8 @@ public sealed class ConstantProductVenue : Venue
         {
             var fee = (1 - Gamma) * sold * Spot;
             var amountOut = ConstantProduct.AmountOut(sold, Base, Quote, Gamma);
-            _reserves.Base = Base + sold;
             _reserves.Quote = RemainingReserve(Quote, amountOut, Base, sold);
+            _reserves.Base = Base + sold;
             return (amountOut, fee);
         }
 
