@@ -5,42 +5,57 @@ using ScenarioGrid.Cli.Commands.Runs;
 
 namespace ScenarioGrid.Cli;
 
-/// <summary>Every verb of the console.</summary>
-public static class CommandList
+/// <summary>All commands, grouped and ordered as in the help.</summary>
+internal static class CommandList
 {
-    public static IEnumerable<Command> All() =>
+    /// <summary>Creates the commands.</summary>
+    public static IReadOnlyList<CommandGroup> CreateGroups() =>
     [
-        BalanceCommand.Create(),
-        BreakCommand.Create(),
-        CancelCommand.Create(),
-        CheckCommand.Create(),
-        ClusterCommand.Create(),
-        CompareCommand.Create(),
-        CompletionCommand.Create(),
-        ExplainCommand.Create(),
-        ExportCommand.Create(),
-        InitCommand.Create(),
-        ListCommand.Create(),
-        LogsCommand.Create(),
-        PlanCommand.Create(),
-        QueryCommand.Create(),
-        RemoveCommand.Create(),
-        ReportCommand.Create(),
-        ResumeCommand.Create(),
-        RetryCommand.Create(),
-        RunCommand.Create(),
-        SchemaCommand.Create(),
-        SeriesCommand.Create(),
-        ShowCommand.Create(),
-        SiloCommand.Create(),
-        SubmitCommand.Create(),
-        TokenCommand.Create(),
-        TraceCommand.Create(),
-        UiCommand.Create(),
-        ValidateCommand.Create(),
-        VerifyCommand.Create(),
-        VersionCommand.Create(),
-        WaitCommand.Create(),
-        WatchCommand.Create(),
+        new("Write a campaign",
+        [
+            InitCommand.Create(),
+            ExplainCommand.Create(),
+            ValidateCommand.Create(),
+            PlanCommand.Create(),
+            SeriesCommand.Create(),
+            SchemaCommand.Create(),
+        ]),
+        new("Run an analysis",
+        [
+            RunCommand.Create(),
+            ResumeCommand.Create(),
+            BalanceCommand.Create(),
+            BreakCommand.Create(),
+            CheckCommand.Create(),
+        ]),
+        new("Work with results",
+        [
+            ListCommand.Create(),
+            ShowCommand.Create(),
+            UiCommand.Create(),
+            ReportCommand.Create(),
+            CompareCommand.Create(),
+            TraceCommand.Create(),
+            QueryCommand.Create(),
+            ExportCommand.Create(),
+            VerifyCommand.Create(),
+            RemoveCommand.Create(),
+        ]),
+        new("Use a cluster",
+        [
+            ClusterCommand.Create(),
+            SubmitCommand.Create(),
+            WatchCommand.Create(),
+            WaitCommand.Create(),
+            LogsCommand.Create(),
+            CancelCommand.Create(),
+            RetryCommand.Create(),
+            SiloCommand.Create(),
+            TokenCommand.Create(),
+        ]),
+        new("Other", [CompletionCommand.Create(), VersionCommand.Create()]),
     ];
 }
+
+/// <summary>Related commands and their heading in the help.</summary>
+internal sealed record CommandGroup(string Title, IReadOnlyList<Command> Commands);

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.CommandLine.Help;
 using System.CommandLine.Invocation;
 using System.CommandLine.Parsing;
 using System.Runtime.InteropServices;
@@ -14,15 +15,9 @@ using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli;
 
-/// <summary>The console: finds the verb, and turns every fault into one line and an exit code.</summary>
+/// <summary>The entry point of the CLI. It runs a command and maps exceptions to a message and an exit code.</summary>
 public static class ConsoleApp
 {
-    private const string ExitCodes =
-        "Exit codes: 0 pass or no limits; 1 incomplete or disputed; 2 usage or invalid file; "
-        + "3 cluster not reached; 4 not found or damaged; 5 not allowed; 74 output cannot be written; 75 cluster busy; "
-        + "98 undecided or not tested; 99 fail; "
-        + "124 timed out; 130 interrupted.";
-
     /// <summary>Runs one command line.</summary>
     public static async Task<int> RunAsync(string[] args)
     {
@@ -31,9 +26,9 @@ public static class ConsoleApp
             return await SiloCommand.RunAsync(args);
         }
 
-        var root = new RootCommand("Stress campaigns over coupled DeFi systems: which security settings are efficient, "
-            + "which one to choose and why, and what would break it.\n\n" + ExitCodes);
-        foreach (var command in CommandList.All())
+        var root = new RootCommand { HelpName = "scenariogrid" };
+        var groups = CommandList.CreateGroups();
+        foreach (var command in groups.SelectMany(group => group.Commands))
         {
             root.Subcommands.Add(command);
         }
@@ -41,13 +36,19 @@ public static class ConsoleApp
         var parsed = root.Parse(args);
         if (parsed.Action is ParseErrorAction)
         {
-            return Usage(root, parsed, args);
+            return ReportUsageError(root, parsed, args);
         }
 
+        if (parsed.Action is HelpAction && parsed.CommandResult.Command == root)
+        {
+            HelpOverview.Print(root, groups, new Terminal(noColor: false));
+            return ExitCode.Ok;
+        }
         using var stop = new CancellationTokenSource();
         void Stop(PosixSignalContext signal)
         {
-            // The first Ctrl-C lets the run keep what it has; the second ends the process at once.
+            // The first Ctrl-C lets the run save its results. The second ends the process immediately.
+            Terminal.CloseProgress();
             signal.Cancel = !stop.IsCancellationRequested;
             stop.Cancel();
         }
@@ -66,18 +67,22 @@ public static class ConsoleApp
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {
-            var (exit, line) = Told(e, stop.IsCancellationRequested);
+            var (exit, line) = DescribeError(e, stop.IsCancellationRequested);
             if (line is not null)
             {
-                Console.Error.WriteLine(line);
+                Terminal.WriteError(line);
             }
 
             return exit;
         }
+    finally
+    {
+        Terminal.CloseProgress();
+    }
     }
 
-    /// <summary>The exit code of a fault, and its one line.</summary>
-    private static (int Exit, string? Line) Told(Exception fault, bool isStopped) => fault switch
+    /// <summary>Returns the exit code and the message for an exception.</summary>
+    private static (int Exit, string? Line) DescribeError(Exception error, bool isStopped) => error switch
     {
         CommandException e => (e.Code, e.Message),
         ClusterConnectionException e => (ExitCode.FromFailure(e.Failure), e.Message),
@@ -85,13 +90,13 @@ public static class ConsoleApp
         ScenarioFaultException e => (ExitCode.Failed, e.Message),
         GridException e => (ExitCode.Of(e.Code), $"{e.CodeText}: {e.Message}"),
         OperationCanceledException when isStopped => (ExitCode.Interrupted, null),
-        IOException or UnauthorizedAccessException => (ExitCode.CannotWrite, $"cannot read or write: {fault.Message}"),
-        _ => (ExitCode.Internal, $"internal error: {fault.GetType().Name}: {fault.Message.ReplaceLineEndings(" ")}; "
+        IOException or UnauthorizedAccessException => (ExitCode.CannotWrite, $"cannot read or write: {error.Message}"),
+        _ => (ExitCode.Internal, $"internal error: {error.GetType().Name}: {error.Message.ReplaceLineEndings(" ")}; "
             + "please report it"),
     };
 
-    /// <summary>The verb as it is typed: "cluster up ".</summary>
-    private static string Words(ParseResult parsed)
+    /// <summary>Returns the selected command as it is typed, with a trailing space: "cluster up ".</summary>
+    private static string GetCommandPath(ParseResult parsed)
     {
         var words = "";
         for (var at = parsed.CommandResult; at.Parent is CommandResult above; at = above)
@@ -102,24 +107,24 @@ public static class ConsoleApp
         return words;
     }
 
-    private static int Usage(RootCommand root, ParseResult parsed, string[] args)
+    private static int ReportUsageError(RootCommand root, ParseResult parsed, string[] args)
     {
-        var verbs = root.Subcommands.Select(c => c.Name).ToList();
+        var commands = root.Subcommands.Select(c => c.Name).ToList();
         var command = parsed.CommandResult.Command;
         if (command == root && args.Length > 0 && !args[0].StartsWith('-'))
         {
-            Console.Error.WriteLine($"there is no command '{args[0]}'{Suggestion.Text(args[0], verbs)}");
+            Terminal.WriteError($"there is no command '{args[0]}'{Suggestion.Text(args[0], commands)}");
         }
         else
         {
             var known = command.Options.SelectMany(o => o.Aliases.Prepend(o.Name)).ToList();
             var typed = args.FirstOrDefault(a => a.StartsWith('-') && !known.Contains(a.Split('=')[0]));
-            Console.Error.WriteLine(typed is null
+            Terminal.WriteError(typed is null
                 ? parsed.Errors[0].Message
                 : $"there is no option '{typed}'{Suggestion.Text(typed, known)}");
         }
 
-        Console.Error.WriteLine($"try: scenariogrid {Words(parsed)}--help");
+        Terminal.WriteError($"try: scenariogrid {GetCommandPath(parsed)}--help");
         return ExitCode.Usage;
     }
 }

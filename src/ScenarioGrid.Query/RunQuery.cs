@@ -3,19 +3,19 @@ using DuckDB.NET.Data;
 
 namespace ScenarioGrid.Query;
 
-/// <summary>SQL over the tables of a run: one SELECT, which can read those tables and nothing else.</summary>
+/// <summary>Runs one SQL SELECT statement that can read only the tables of a run.</summary>
 /// <remarks>
-/// The database is in memory. Files outside the folders named, extensions, ATTACH and settings are locked before the
-/// query is looked at, and only SELECT statements are let through, so a query can neither write nor read elsewhere.
+/// The database is in memory. Access to other folders, extensions, ATTACH and settings is locked before the query is
+/// parsed, and only SELECT statements are accepted. A query therefore cannot write, or read other files.
 /// </remarks>
 public sealed class RunQuery : IDisposable
 {
     private readonly DuckDBConnection _connection;
 
     /// <summary>Opens the tables.</summary>
-    /// <param name="tables">Name of each table with its Parquet files.</param>
-    /// <param name="memoryBytes">Most memory a query may take.</param>
-    /// <param name="names">Columns of the table <c>cells</c> whose numbers stand for names, with these.</param>
+    /// <param name="tables">The Parquet files of each table, by table name.</param>
+    /// <param name="memoryBytes">The memory limit of a query.</param>
+    /// <param name="names">The categorical columns of the table <c>cells</c>, with the label of each number.</param>
     public RunQuery(
         IReadOnlyDictionary<string, IReadOnlyList<string>> tables, long memoryBytes,
         IEnumerable<(string Column, IEnumerable<(double Number, string Name)> Names)>? names = null)
@@ -24,17 +24,17 @@ public sealed class RunQuery : IDisposable
         _connection = new DuckDBConnection("DataSource=:memory:");
         _connection.Open();
         var named = string.Join(", ", (names ?? []).Select(c => $"case \"{c.Column}\" " + string.Concat(c.Names
-            .Select(n => FormattableString.Invariant($"when {n.Number:R} then {Text(n.Name)} ")))
+            .Select(n => FormattableString.Invariant($"when {n.Number:R} then {QuoteLiteral(n.Name)} ")))
             + $"else \"{c.Column}\"::varchar end as \"{c.Column}\""));
         foreach (var (name, files) in tables)
         {
             Execute($"create view {name} as select *{(name == "cells" && named != "" ? $" replace ({named})" : "")} "
-                + $"from read_parquet([{string.Join(", ", files.Select(Text))}])");
+                + $"from read_parquet([{string.Join(", ", files.Select(QuoteLiteral))}])");
         }
 
         var folders = tables.Values.SelectMany(f => f).Select(f => Path.GetDirectoryName(Path.GetFullPath(f))!)
             .Distinct();
-        Execute($"set allowed_directories=[{string.Join(", ", folders.Select(f => Text(f + "/")))}]");
+        Execute($"set allowed_directories=[{string.Join(", ", folders.Select(f => QuoteLiteral(f + "/")))}]");
         Execute(string.Create(CultureInfo.InvariantCulture, $"set memory_limit='{memoryBytes / 1_048_576}MiB'"));
         Execute("set temp_directory=''");
         Execute("set enable_external_access=false");
@@ -49,7 +49,7 @@ public sealed class RunQuery : IDisposable
         using var connection = new DuckDBConnection("DataSource=:memory:");
         connection.Open();
         using var command = connection.CreateCommand();
-        command.CommandText = $"select json_serialize_sql({Text(sql)})::varchar";
+        command.CommandText = $"select json_serialize_sql({QuoteLiteral(sql)})::varchar";
         var syntaxTree = (string)command.ExecuteScalar()!;
         string[] nodes = ["\"type\":\"STAR\"", "\"type\":\"POSITIONAL_REFERENCE\"", "\"type\":\"PIVOT\""];
         return nodes.Any(node => syntaxTree.Contains(node, StringComparison.Ordinal));
@@ -57,27 +57,28 @@ public sealed class RunQuery : IDisposable
 
     /// <summary>Runs a query.</summary>
     /// <param name="sql">One SELECT statement.</param>
-    /// <param name="head">Receives the names of the columns once.</param>
-    /// <param name="row">Receives row after row.</param>
-    /// <param name="stop">Ends the query.</param>
-    /// <exception cref="QueryException">The statement is wrong, is no SELECT, or needs something that is
-    /// locked.</exception>
-    public void Run(string sql, Action<IReadOnlyList<string>> head, Action<object?[]> row, CancellationToken stop)
+    /// <param name="onColumns">Receives the column names once.</param>
+    /// <param name="onRow">Receives each row.</param>
+    /// <param name="stop">Cancels the query.</param>
+    /// <exception cref="QueryException">
+    /// The statement is invalid, is not a SELECT, or needs a locked feature.
+    /// </exception>
+    public void Run(string sql, Action<IReadOnlyList<string>> onColumns, Action<object?[]> onRow, CancellationToken stop)
     {
-        ArgumentNullException.ThrowIfNull(head);
-        ArgumentNullException.ThrowIfNull(row);
+        ArgumentNullException.ThrowIfNull(onColumns);
+        ArgumentNullException.ThrowIfNull(onRow);
         try
         {
             CheckSelect(sql);
             using var command = _connection.CreateCommand();
             command.CommandText = sql;
-            using var interrupts = new Interrupts(command, stop);
+            using var interrupts = new InterruptTimer(command, stop);
             using var reader = command.ExecuteReader();
-            head([.. Enumerable.Range(0, reader.FieldCount).Select(reader.GetName)]);
+            onColumns([.. Enumerable.Range(0, reader.FieldCount).Select(reader.GetName)]);
             while (reader.Read())
             {
                 stop.ThrowIfCancellationRequested();
-                row([.. Enumerable.Range(0, reader.FieldCount)
+                onRow([.. Enumerable.Range(0, reader.FieldCount)
                     .Select(i => reader.IsDBNull(i) ? null : reader.GetValue(i))]);
             }
         }
@@ -90,12 +91,12 @@ public sealed class RunQuery : IDisposable
 
     public void Dispose() => _connection.Dispose();
 
-    /// <summary>Only a SELECT can be written as JSON: DuckDB itself tells what a statement is.</summary>
+    /// <summary>Checks that the text is one SELECT. DuckDB can serialise only SELECT statements to JSON.</summary>
     private void CheckSelect(string sql)
     {
         using var command = _connection.CreateCommand();
         command.CommandText = "select json_extract_string(j, '$.error'), json_extract_string(j, '$.error_message'), "
-            + "json_array_length(j, '$.statements') from (select json_serialize_sql(" + Text(sql) + ") as j)";
+            + "json_array_length(j, '$.statements') from (select json_serialize_sql(" + QuoteLiteral(sql) + ") as j)";
         using var reader = command.ExecuteReader();
         reader.Read();
         if (reader.GetString(0) == "true")
@@ -116,21 +117,23 @@ public sealed class RunQuery : IDisposable
         command.ExecuteNonQuery();
     }
 
-    /// <summary>Interrupts a command from when it shall stop until it has ended: DuckDB forgets an interrupt that comes
-    /// before the statement has begun.</summary>
-    private sealed class Interrupts : IDisposable
+    /// <summary>
+    /// Interrupts a command repeatedly after a cancellation, because DuckDB ignores an interrupt that arrives before
+    /// the statement has started.
+    /// </summary>
+    private sealed class InterruptTimer : IDisposable
     {
         private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(50);
 
         private readonly Lock _gate = new();
         private readonly Timer _timer;
-        private bool _isOver;
+        private bool _isDisposed;
 
-        public Interrupts(DuckDBCommand command, CancellationToken stop) => _timer = new Timer(_ =>
+        public InterruptTimer(DuckDBCommand command, CancellationToken stop) => _timer = new Timer(_ =>
         {
             lock (_gate)
             {
-                if (!_isOver && stop.IsCancellationRequested)
+                if (!_isDisposed && stop.IsCancellationRequested)
                 {
                     command.Cancel();
                 }
@@ -141,15 +144,12 @@ public sealed class RunQuery : IDisposable
         {
             lock (_gate)
             {
-                _isOver = true;
+                _isDisposed = true;
             }
 
             _timer.Dispose();
         }
     }
 
-    private static string Text(string text) => "'" + text.Replace("'", "''", StringComparison.Ordinal) + "'";
+    private static string QuoteLiteral(string text) => "'" + text.Replace("'", "''", StringComparison.Ordinal) + "'";
 }
-
-/// <summary>A query that cannot be run, with one clear line.</summary>
-public sealed class QueryException(string message) : Exception(message);

@@ -1,22 +1,22 @@
 using System.Runtime.InteropServices;
 using Garnet;
 
-// A store for a machine without redis-server: Garnet on a loopback port, with its files in one folder. It is 90 MB and
-// hence a program of its own; silo and console only start it.
+// A job store for machines without redis-server: Garnet on a loopback port, with its files in one folder. Garnet adds
+// 90 MB, so it is a separate program that 'cluster up' starts.
 if (args is not ["--port", var port, "--folder", var folder] || !ushort.TryParse(port, out var number) || number == 0)
 {
     Console.Error.WriteLine("usage: ScenarioGrid.Store --port PORT --folder FOLDER");
     return 2;
 }
 
-using var ended = new ManualResetEventSlim();
-using var terminated = PosixSignalRegistration.Create(PosixSignal.SIGTERM, End);
-using var interrupted = PosixSignalRegistration.Create(PosixSignal.SIGINT, End);
+using var stopRequested = new ManualResetEventSlim();
+using var terminated = PosixSignalRegistration.Create(PosixSignal.SIGTERM, RequestStop);
+using var interrupted = PosixSignalRegistration.Create(PosixSignal.SIGINT, RequestStop);
 Directory.CreateDirectory(folder);
 
-// A script locks its keys (lua-transaction-mode), which Redis always does. A write is answered after it is on disk
-// (aof-commit-wait, freq 0), as with appendfsync always; the thread that waits
-// for the disk is held meanwhile, hence threads for as many connections as a small cluster has.
+// lua-transaction-mode makes scripts atomic, as they are in Redis. aof-commit-wait with a frequency of 0 flushes each
+// write to disk before the reply, like 'appendfsync always'. A thread blocks during the flush, so there are enough
+// threads for all connections of a small cluster.
 string[] options =
 [
     "--bind", "127.0.0.1", "--port", port, "--device-type", "RandomAccess", "--memory", "512m", "--index", "16m",
@@ -27,11 +27,11 @@ string[] options =
 using var server = new GarnetServer(options);
 server.Start();
 Console.WriteLine($"ready on 127.0.0.1:{port}");
-ended.Wait();
+stopRequested.Wait();
 return 0;
 
-void End(PosixSignalContext signal)
+void RequestStop(PosixSignalContext signal)
 {
     signal.Cancel = true;
-    ended.Set();
+    stopRequested.Set();
 }

@@ -7,20 +7,20 @@ using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Arguments;
 
-/// <summary>Options that several verbs share.</summary>
+/// <summary>Options, arguments and checks that several commands share.</summary>
 public static class CommonOptions
 {
-    /// <summary>Formats of output for people and programs.</summary>
+    /// <summary>The output formats.</summary>
     public static readonly string[] Outputs = ["table", "json", "jsonl", "csv"];
 
     public static Option<string> Runs() => new("--runs")
     {
-        Description = "folder of runs",
+        Description = "Folder that contains the runs",
         HelpName = "folder",
         DefaultValueFactory = _ => DefaultRuns,
     };
 
-    /// <summary>Folder of runs when nothing is said: SCENARIOGRID_RUNS, or runs.</summary>
+    /// <summary>The default folder of runs: SCENARIOGRID_RUNS if it is set, otherwise <c>runs</c>.</summary>
     public static string DefaultRuns =>
         Environment.GetEnvironmentVariable("SCENARIOGRID_RUNS") is { Length: > 0 } set ? set : "runs";
 
@@ -29,8 +29,7 @@ public static class CommonOptions
         var allowed = formats.Length > 0 ? formats : Outputs;
         var option = new Option<string>("--output", "-o")
         {
-            Description = string.Join(", ", allowed[..^1]) + " or " + allowed[^1],
-            HelpName = "format",
+            Description = "Output format",
             DefaultValueFactory = _ => "table",
         };
         option.AcceptOnlyFromAmong(allowed);
@@ -39,33 +38,33 @@ public static class CommonOptions
 
     public static Option<int> Workers() => new("--workers")
     {
-        Description = "compute threads (default: one per core)",
+        Description = "Number of compute threads, by default one per core",
         HelpName = "n",
         DefaultValueFactory = _ => Environment.ProcessorCount,
     };
 
     public static Option<int> Block() => new("--block")
     {
-        Description = "paths stepped together",
+        Description = "Number of paths that are simulated together as one block",
         HelpName = "n",
         DefaultValueFactory = _ => ScenarioPlan.DefaultBlockPaths,
     };
 
-    /// <summary>The paths of a block, or exit code 2.</summary>
+    /// <summary>Returns the block size if it is valid, and throws a usage error otherwise.</summary>
     public static int CheckBlock(int paths)
     {
         Check(ScenarioPlan.IsValidBlockSize(paths), $"--block must be {ScenarioPlan.BlockSizeRule}");
         return paths;
     }
 
-    /// <summary>The number of workers, or exit code 2.</summary>
+    /// <summary>Returns the number of workers if it is valid, and throws a usage error otherwise.</summary>
     public static int CheckWorkers(int workers)
     {
         Check(workers is >= 1 and <= 1024, "--workers must be between 1 and 1024");
         return workers;
     }
 
-    /// <summary>Ends the command with exit code 2 when the workers would need more memory than there is.</summary>
+    /// <summary>Throws a usage error if the workers need more memory than is available.</summary>
     public static void CheckMemory(ScenarioPlan plan, int workers)
     {
         var problem = WorkerMemory.CheckBudget(plan, WorkerMemory.GetBudget(workers));
@@ -80,32 +79,33 @@ public static class CommonOptions
         }
     }
 
-    public static Option<bool> NoColor() => new("--no-color") { Description = "no colour (also: NO_COLOR)" };
+    public static Option<bool> NoColor() =>
+        new("--no-color") { Description = "Turn colours off, as the variable NO_COLOR does" };
 
     public static Argument<string> Run()
     {
         var run = new Argument<string>("run")
         {
-            Description = "run id, or the beginning of one, or the path of a run folder",
+            Description = "Run id, a unique prefix of it, or the path of a run folder",
             HelpName = "run",
         };
         run.CompletionSources.Add(_ => RunFolder.ListIds(DefaultRuns));
         return run;
     }
 
-    /// <summary>Opens the run that an id, the beginning of one, or a path names.</summary>
-    /// <exception cref="CommandException">There is none, or several.</exception>
+    /// <summary>Opens a run, given its id, a unique prefix of the id, or its path.</summary>
+    /// <exception cref="CommandException">No run matches, or several do.</exception>
     public static async Task<RunFolder> OpenAsync(
         string root, string id, ComponentCatalog catalog, bool isMended = false) =>
         await RunFolder.OpenAsync(Need(root, id), catalog, isMended);
 
-    /// <summary>The folder of the run that an id, the beginning of one, or a path names.</summary>
-    /// <exception cref="CommandException">There is none, or several.</exception>
+    /// <summary>Returns the folder of a run, given its id, a unique prefix of the id, or its path.</summary>
+    /// <exception cref="CommandException">No run matches, or several do.</exception>
     public static string Need(string root, string id) => Locate(root, id) ?? throw new CommandException(
         ExitCode.NotFound, $"there is no run '{id}' in {root}{Suggestion.Text(id, RunFolder.ListIds(root))}");
 
-    /// <summary>The folder of the run that an id, the beginning of one, or a path names, or null.</summary>
-    /// <exception cref="CommandException">There are several.</exception>
+    /// <summary>Returns the folder of a run like <see cref="Need"/>, or null if no run matches.</summary>
+    /// <exception cref="CommandException">Several runs match.</exception>
     public static string? Locate(string root, string id)
     {
         var isPath = id.Contains('/', StringComparison.Ordinal);
@@ -124,11 +124,11 @@ public static class CommonOptions
         {
             1 => Path.Combine(root, found[0]),
             0 => null,
-            _ => throw new CommandException(ExitCode.NotFound, $"'{id}' may be {string.Join(" or ", found)}"),
+            _ => throw new CommandException(ExitCode.NotFound, $"'{id}' is ambiguous; use {string.Join(" or ", found)}"),
         };
     }
 
-    /// <summary>Ends the command with exit code 2 unless the condition holds.</summary>
+    /// <summary>Throws a usage error (exit code 2) unless the condition holds.</summary>
     public static void Check(bool isOk, string message)
     {
         if (!isOk)
@@ -137,10 +137,12 @@ public static class CommonOptions
         }
     }
 
-    /// <summary>A campaign's id on a cluster is a plain file name, perhaps with its owner behind an @.</summary>
+    /// <summary>
+    /// Checks the id of a campaign on a cluster: a safe file name, optionally followed by @ and the owner.
+    /// </summary>
     public static void CheckCampaign(string id) => Array.ForEach(id.Split('@', 2), CheckName);
 
-    /// <summary>A run id is a plain file name.</summary>
+    /// <summary>Checks that an id is safe to use as a file name.</summary>
     public static void CheckName(string? id) =>
-        Check(id is null || SafeName.IsValid(id), $"OUTPUT_NAME: '{id}' is no plain name; {SafeName.Rule}");
+        Check(id is null || SafeName.IsValid(id), $"OUTPUT_NAME: '{id}' is not a valid name; {SafeName.Rule}");
 }

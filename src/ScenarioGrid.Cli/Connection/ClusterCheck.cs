@@ -14,17 +14,17 @@ public sealed class ClusterCheck(ClusterLink link, ComponentCatalog catalog, Ter
 {
     /// <summary>Runs the check on the cluster, then decides here any leads-to property that was too large for a
     /// silo.</summary>
-    /// <param name="model">The model, compiled from the question.</param>
-    /// <param name="question">The model's text and constants.</param>
+    /// <param name="model">The model, compiled from the request.</param>
+    /// <param name="request">The model's text and constants.</param>
     /// <param name="progress">Receives the counts after each poll.</param>
     /// <param name="stop">Stops waiting and cancels the check.</param>
     /// <returns>The outcome, and the time that the cluster needed.</returns>
     /// <exception cref="GridException">The check was rejected, failed or was cancelled.</exception>
     public async Task<(CheckOutcome Outcome, TimeSpan Time)> RunAsync(
-        CheckModel model, CheckRequest question, Action<ExplorationProgress> progress, CancellationToken stop)
+        CheckModel model, CheckRequest request, Action<ExplorationProgress> progress, CancellationToken stop)
     {
         var client = link.Client;
-        var job = await client.SubmitCheckAsync(question);
+        var job = await client.SubmitCheckAsync(request);
         terminal.Note($"{job.Id} is running at {link.Address}");
         try
         {

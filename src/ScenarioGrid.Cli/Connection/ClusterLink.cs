@@ -10,29 +10,29 @@ namespace ScenarioGrid.Cli.Connection;
 /// <summary>A connection to a cluster.</summary>
 public sealed class ClusterLink : IAsyncDisposable
 {
-    /// <summary>How long a silent cluster is asked again.</summary>
+    /// <summary>The time for which calls to an unresponsive cluster are retried.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
 
-    /// <summary>How long a cleanup call waits for a silent cluster or a rate limit.</summary>
-    private static readonly TimeSpan CleanupPatience = TimeSpan.FromSeconds(5);
+    /// <summary>The time that a cleanup call waits for an unresponsive cluster or a rate limit.</summary>
+    private static readonly TimeSpan s_cleanupTimeout = TimeSpan.FromSeconds(5);
 
     private readonly ICampaignService _inner;
 
-    private ClusterLink(ICampaignService front, ICampaignService inner, string address)
+    private ClusterLink(ICampaignService service, ICampaignService inner, string address)
     {
-        Front = front;
+        Front = service;
         _inner = inner;
         Address = address;
     }
 
-    /// <summary>The way to the campaigns.</summary>
+    /// <summary>The campaign service, with retries.</summary>
     public ICampaignService Front { get; }
 
     /// <summary>The address, without secrets.</summary>
     public string Address { get; }
 
-    /// <summary>Who asks, where no token says it: inside the trust zone the user of this machine.</summary>
-    public static Caller Caller { get; } = new(NameOf(Environment.UserName), Role.Operator);
+    /// <summary>The identity used when no token provides one: the local user, as an operator.</summary>
+    public static Caller Caller { get; } = new(ToCallerName(Environment.UserName), Role.Operator);
 
     /// <summary>A client that submits and follows work as <see cref="Caller"/>.</summary>
     public CampaignClient Client => new(Front, Caller);
@@ -40,38 +40,38 @@ public sealed class ClusterLink : IAsyncDisposable
     /// <summary>A client for cancelling and removing work. It still works after Ctrl-C and gives up quickly.</summary>
     public CampaignClient CleanupClient => new(
         new RetryingCampaignService(
-            _inner, Address, CleanupPatience, TimeProvider.System, _ => { }, CancellationToken.None)
+            _inner, Address, s_cleanupTimeout, TimeProvider.System, _ => { }, CancellationToken.None)
         {
-            MaxRateLimitWait = CleanupPatience,
+            MaxRateLimitWait = s_cleanupTimeout,
         },
         Caller);
 
     /// <summary>Connects to a cluster.</summary>
-    /// <param name="address">Where it is.</param>
-    /// <param name="terminal">Hears of trouble.</param>
-    /// <param name="stop">Stops.</param>
-    /// <param name="patience">How long a silent cluster is asked again; <see cref="Patience"/> when null.</param>
-    /// <exception cref="ClusterConnectionException">It does not answer.</exception>
+    /// <param name="address">The address of the cluster.</param>
+    /// <param name="terminal">Receives warnings.</param>
+    /// <param name="stop">Cancels the connection and all later calls.</param>
+    /// <param name="retryTimeout">The time for which calls are retried, or null for <see cref="Patience"/>.</param>
+    /// <exception cref="ClusterConnectionException">The cluster does not respond.</exception>
     public static async Task<ClusterLink> OpenAsync(
-        ClusterAddress address, Terminal terminal, CancellationToken stop, TimeSpan? patience = null)
+        ClusterAddress address, Terminal terminal, CancellationToken stop, TimeSpan? retryTimeout = null)
     {
-        var time = patience ?? Patience;
-        ICampaignService front = address switch
+        var time = retryTimeout ?? Patience;
+        ICampaignService service = address switch
         {
             HttpAddress http => new HttpCampaignService(http.Fronts, Token(http, terminal)),
             RedisAddress redis => await ConnectAsync(redis, time, stop),
-            _ => throw new InvalidOperationException($"no way to {address}"),
+            _ => throw new InvalidOperationException($"unsupported cluster address {address}"),
         };
         return new ClusterLink(
             new RetryingCampaignService(
-                front, address.Text, time, TimeProvider.System, terminal.Note, stop), front, address.Text);
+                service, address.Text, time, TimeProvider.System, terminal.Note, stop), service, address.Text);
     }
 
     /// <summary>Returns the cluster as a source of results, whose campaigns are read with a catalog.</summary>
     public RemoteCluster ToRemoteCluster(ComponentCatalog catalog) => new(Front, Caller, Address, catalog);
 
-    /// <summary>The campaign that an id or the beginning of one names.</summary>
-    /// <exception cref="CommandException">There is none, or several.</exception>
+    /// <summary>Returns the status of a campaign, given its id or a unique prefix of the id.</summary>
+    /// <exception cref="CommandException">No campaign matches, or several do.</exception>
     public async Task<CampaignStatus> FindAsync(string id)
     {
         CommonOptions.CheckCampaign(id);
@@ -90,16 +90,16 @@ public sealed class ClusterLink : IAsyncDisposable
                 0 => throw new CommandException(ExitCode.NotFound,
                     $"there is no campaign '{id}' at {Address}{Suggestion.Text(id, all.Select(c => c.Campaign))}"),
                 _ => throw new CommandException(
-                    ExitCode.NotFound, $"'{id}' may be {string.Join(" or ", found.Select(c => c.Campaign))}"),
+                    ExitCode.NotFound, $"'{id}' is ambiguous; use {string.Join(" or ", found.Select(c => c.Campaign))}"),
             };
         }
     }
 
     public async ValueTask DisposeAsync()
     {
-        if (_inner is IAsyncDisposable slow)
+        if (_inner is IAsyncDisposable disposable)
         {
-            await slow.DisposeAsync();
+            await disposable.DisposeAsync();
         }
         else
         {
@@ -108,17 +108,17 @@ public sealed class ClusterLink : IAsyncDisposable
     }
 
     private static async Task<OrleansCampaignService> ConnectAsync(
-        RedisAddress redis, TimeSpan patience, CancellationToken stop)
+        RedisAddress redis, TimeSpan retryTimeout, CancellationToken stop)
     {
         try
         {
-            return await OrleansCampaignService.ConnectAsync(redis, Secrets.RedisPasswordFile(), patience, stop);
+            return await OrleansCampaignService.ConnectAsync(redis, Secrets.RedisPasswordFile(), retryTimeout, stop);
         }
         catch (LostConnectionException e)
         {
             throw new ClusterConnectionException(ConnectionFailure.Unreachable,
                 FormattableString.Invariant(
-                    $"no answer from {redis.Text} for {patience.TotalSeconds:0} s: {e.Message}"));
+                    $"no answer from {redis.Text} for {retryTimeout.TotalSeconds:0} s: {e.Message}"));
         }
     }
 
@@ -127,13 +127,13 @@ public sealed class ClusterLink : IAsyncDisposable
         var token = Secrets.Token();
         if (token is not null && http.Fronts.FirstOrDefault(f => f.Scheme == "http" && !f.IsLoopback) is { } open)
         {
-            terminal.Note($"the token goes to {open.Authority} unencrypted; use https outside of a protected network");
+            terminal.Note($"warning: the token is sent to {open.Authority} unencrypted; use https on public networks");
         }
 
         return token;
     }
 
-    private static string NameOf(string user)
+    private static string ToCallerName(string user)
     {
         var name = string.Concat(user.Select(c => char.IsAsciiLetterOrDigit(c) || c is '.' or '_' or '-' ? c : '_'));
         return name.Length == 0 ? "user" : name[..Math.Min(64, name.Length)];

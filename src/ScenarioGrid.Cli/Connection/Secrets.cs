@@ -4,21 +4,32 @@ using ScenarioGrid.Silo.Settings;
 
 namespace ScenarioGrid.Cli.Connection;
 
-/// <summary>Secrets come from a file or the environment, never from flags, which every process can see.</summary>
+/// <summary>
+/// Reads secrets from files or environment variables. Arguments are visible to every process, so they never carry
+/// secrets.
+/// </summary>
 public static class Secrets
 {
-    /// <summary>The token for HTTP, or null.</summary>
-    /// <exception cref="CommandException">Its file is missing, empty, or others can read it.</exception>
-    public static string? Token() => File("SCENARIOGRID_TOKEN_FILE") is { } file ? SecretFile.Read(file)!.Trim()
-        : Environment.GetEnvironmentVariable("SCENARIOGRID_TOKEN") is { Length: > 0 } text ? text.Trim()
-        : null;
+    /// <summary>Returns the token for the HTTP API, or null if none is set.</summary>
+    /// <exception cref="CommandException">The token file is missing, empty or readable by other users.</exception>
+    public static string? Token()
+    {
+        if (GetSecretPath("SCENARIOGRID_TOKEN_FILE") is { } file)
+        {
+            return SecretFile.Read(file)!.Trim();
+        }
 
-    /// <summary>The file with the password of Redis, or null.</summary>
-    /// <exception cref="CommandException">It is missing, empty, or others can read it.</exception>
-    public static string? RedisPasswordFile() => File(Setting.RedisPasswordFile.Environment);
+        return Environment.GetEnvironmentVariable("SCENARIOGRID_TOKEN") is { Length: > 0 } text ? text.Trim() : null;
+    }
 
-    /// <summary>The file that a variable names, which its owner alone may read.</summary>
-    private static string? File(string variable)
+    /// <summary>Returns the path of the Redis password file, or null if none is set.</summary>
+    /// <exception cref="CommandException">The file is missing, empty or readable by other users.</exception>
+    public static string? RedisPasswordFile() => GetSecretPath(Setting.RedisPasswordFile.Environment);
+
+    /// <summary>
+    /// Returns the path in an environment variable after checking that only the file's owner can read it.
+    /// </summary>
+    private static string? GetSecretPath(string variable)
     {
         if (Environment.GetEnvironmentVariable(variable) is not { Length: > 0 } file)
         {

@@ -3,20 +3,22 @@ using ScenarioGrid.Client.Contracts;
 
 namespace ScenarioGrid.Cli.Connection;
 
-/// <summary>How many silos work, looked up now and then; unknown to those who may not see the cluster.</summary>
+/// <summary>
+/// A cached count of the working silos. It is unknown to callers who may not read the cluster status.
+/// </summary>
 /// <param name="link">The cluster.</param>
 public sealed class SiloCount(ClusterLink link)
 {
-    private static readonly TimeSpan Every = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_refreshInterval = TimeSpan.FromSeconds(2);
 
     private readonly Stopwatch _clock = new();
     private int? _count;
-    private bool _isRefused;
+    private bool _isForbidden;
 
-    /// <summary>The silos that speak, or null.</summary>
+    /// <summary>Returns the number of working or draining silos, or null if it is unknown.</summary>
     public async Task<int?> NowAsync()
     {
-        if (_isRefused || (_clock.IsRunning && _clock.Elapsed < Every))
+        if (_isForbidden || (_clock.IsRunning && _clock.Elapsed < s_refreshInterval))
         {
             return _count;
         }
@@ -28,7 +30,7 @@ public sealed class SiloCount(ClusterLink link)
         }
         catch (GridException e) when (e.Code == GridErrorCode.Forbidden)
         {
-            _isRefused = true;
+            _isForbidden = true;
         }
 
         _clock.Restart();

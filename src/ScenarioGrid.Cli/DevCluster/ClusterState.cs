@@ -7,40 +7,42 @@ using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.DevCluster;
 
-/// <summary>What <c>cluster up</c> started: written before anything else uses it, so that no process is forgotten.
+/// <summary>
+/// The processes that <c>cluster up</c> started. The state is saved after each start, so that <c>cluster down</c> finds
+/// every process.
 /// </summary>
 public sealed record ClusterState
 {
-    /// <summary>Layout of state files.</summary>
+    /// <summary>The version of the state file format.</summary>
     public const int CurrentSchema = 1;
 
-    /// <summary>Folder of a laptop cluster unless another is named.</summary>
+    /// <summary>The default folder of a development cluster.</summary>
     public const string DefaultFolder = ".scenariogrid";
 
     private const string FileName = "cluster.json";
 
     public int Schema { get; init; } = CurrentSchema;
 
-    /// <summary>Cluster id: none other on this machine has it.</summary>
+    /// <summary>The Orleans cluster id.</summary>
     public required string ClusterId { get; init; }
 
     public required LocalStore Store { get; init; }
 
     public IReadOnlyList<LocalSilo> Silos { get; init; } = [];
 
-    /// <summary>Where the console reaches the silos that live, or null when none does.</summary>
+    /// <summary>The HTTP addresses of the running silos, or null if none is running.</summary>
     [JsonIgnore]
     public HttpAddress? Address
     {
         get
         {
-            var fronts = Silos.Where(s => s.Process.IsAlive).Select(s => s.Http).ToList();
-            return fronts.Count == 0 ? null : new HttpAddress(fronts);
+            var urls = Silos.Where(s => s.Process.IsAlive).Select(s => s.Http).ToList();
+            return urls.Count == 0 ? null : new HttpAddress(urls);
         }
     }
 
-    /// <summary>The state in a folder, or null when there is none.</summary>
-    /// <exception cref="CommandException">The file is damaged or of a newer version.</exception>
+    /// <summary>Reads the state from a folder. Returns null if there is no state file.</summary>
+    /// <exception cref="CommandException">The file is damaged or was written by a newer version.</exception>
     public static ClusterState? Read(string folder)
     {
         var path = Path.Combine(folder, FileName);
@@ -50,7 +52,7 @@ public sealed record ClusterState
             return state.Schema <= CurrentSchema
                 ? state
                 : throw new CommandException(ExitCode.Usage,
-                    $"{path} was written by a newer version; use that one to end its cluster");
+                    $"{path} was written by a newer version; use that version to stop the cluster");
         }
         catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)
         {
@@ -59,31 +61,31 @@ public sealed record ClusterState
         catch (JsonException)
         {
             throw new CommandException(ExitCode.Usage,
-                $"{path} is damaged; end its processes by hand (ps -C dotnet, redis-server), then delete it");
+                $"{path} is damaged; stop the cluster's processes manually (ps -C dotnet, redis-server), then delete it");
         }
     }
 
-    /// <summary>Writes the state whole.</summary>
+    /// <summary>Writes the state atomically.</summary>
     public void Save(string folder) => AtomicFile.Write(Path.Combine(folder, FileName),
         s => s.Write(JsonSerializer.SerializeToUtf8Bytes(this, StateJson.Default.ClusterState)));
 
-    /// <summary>Forgets the cluster of a folder; its data stay.</summary>
+    /// <summary>Deletes the state file and keeps the cluster's data.</summary>
     public static void Delete(string folder) => File.Delete(Path.Combine(folder, FileName));
 }
 
-/// <summary>The store of a laptop cluster.</summary>
+/// <summary>The job store of a development cluster.</summary>
 /// <param name="Process">Its process.</param>
 /// <param name="Port">Its port on loopback.</param>
-/// <param name="Program">redis-server, or the store program of ScenarioGrid.</param>
+/// <param name="Program">The name of the program: redis-server or ScenarioGrid.Store.</param>
 public sealed record LocalStore(ProcessStamp Process, int Port, string Program);
 
-/// <summary>A silo of a laptop cluster.</summary>
-/// <param name="Number">From 1 on.</param>
+/// <summary>A silo of a development cluster.</summary>
+/// <param name="Number">Its number, starting at 1.</param>
 /// <param name="Process">Its process.</param>
 /// <param name="SiloPort">Port for other silos.</param>
-/// <param name="GatewayPort">Port for clients by Orleans' protocol.</param>
-/// <param name="Http">Where its HTTP front listens.</param>
-/// <param name="Log">File with what it said.</param>
+/// <param name="GatewayPort">Port for Orleans clients.</param>
+/// <param name="Http">The URL of its HTTP API.</param>
+/// <param name="Log">The path of its log file.</param>
 public sealed record LocalSilo(int Number, ProcessStamp Process, int SiloPort, int GatewayPort, Uri Http, string Log);
 
 [JsonSourceGenerationOptions(WriteIndented = true, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]

@@ -4,11 +4,13 @@ using ScenarioGrid.Cli.Output;
 
 namespace ScenarioGrid.Cli.DevCluster;
 
-/// <summary>Starts processes that outlive the console and its terminal.</summary>
+/// <summary>Starts and stops background processes that outlive the CLI and its terminal.</summary>
 public static class Daemon
 {
-    /// <summary>A session of its own: no Ctrl-C and no closed terminal reaches it. The shell becomes the program, so
-    /// the process id is the program's.</summary>
+    /// <summary>
+    /// Starts the program in a new session, so that Ctrl-C and closing the terminal do not affect it. <c>exec</c>
+    /// replaces the shell, so the program keeps the shell's process id.
+    /// </summary>
     private const string Script = """
         log=$1; shift
         exec </dev/null >>"$log" 2>&1
@@ -16,60 +18,60 @@ public static class Daemon
         """;
 
     /// <summary>Starts a program.</summary>
-    /// <param name="log">File that gets what it says.</param>
+    /// <param name="log">The file that receives its output.</param>
     /// <param name="command">Program and arguments.</param>
     /// <exception cref="CommandException">It cannot be started here.</exception>
     public static ProcessStamp Start(string log, IReadOnlyList<string> command)
     {
-        CommonOptions.Check(!OperatingSystem.IsWindows(), "cluster up needs Linux or macOS; here use 'run', or WSL");
+        CommonOptions.Check(!OperatingSystem.IsWindows(), "cluster up needs Linux or macOS; use 'run' or WSL");
         var start = new ProcessStartInfo("/bin/sh", ["-c", Script, "sh", log, .. command]);
         using var process = Process.Start(start)
             ?? throw new CommandException(ExitCode.Failed, $"cannot start {command[0]}");
         return ProcessStamp.Of(process.Id)
-            ?? throw new CommandException(ExitCode.Failed, $"{command[0]} ended at once: {LastLines(log)}");
+            ?? throw new CommandException(ExitCode.Failed, $"{command[0]} exited immediately: {LastLines(log)}");
     }
 
-    /// <summary>The last lines of a log, to say why something did not start.</summary>
+    /// <summary>Returns the last lines of a log, to explain a failed start.</summary>
     public static string LastLines(string log)
     {
-        const int most = 5;
+        const int maxLines = 5;
         try
         {
-            return string.Join('\n', File.ReadLines(log).TakeLast(most).Select(l => $"  {l}"));
+            return string.Join('\n', File.ReadLines(log).TakeLast(maxLines).Select(l => $"  {l}"));
         }
         catch (IOException)
         {
-            return "  (it said nothing)";
+            return "  (no log output)";
         }
     }
 
-    /// <summary>Ends processes in order, and those that do not go after a while at once.</summary>
+    /// <summary>Sends SIGTERM to processes, and SIGKILL to those that have not exited after a grace period.</summary>
     /// <param name="processes">The processes.</param>
-    /// <param name="patience">Time to go by themselves.</param>
-    /// <returns>Those that had to be killed.</returns>
+    /// <param name="gracePeriod">The grace period.</param>
+    /// <returns>The processes that had to be killed.</returns>
     public static async Task<IReadOnlyList<ProcessStamp>> EndAsync(
-        IReadOnlyList<ProcessStamp> processes, TimeSpan patience)
+        IReadOnlyList<ProcessStamp> processes, TimeSpan gracePeriod)
     {
         foreach (var process in processes)
         {
             process.Signal(ProcessStamp.Terminate);
         }
 
-        await GoneAsync(processes, patience);
-        var stubborn = processes.Where(p => p.IsAlive).ToList();
-        foreach (var process in stubborn)
+        await WaitForExitAsync(processes, gracePeriod);
+        var remaining = processes.Where(p => p.IsAlive).ToList();
+        foreach (var process in remaining)
         {
             process.Signal(ProcessStamp.Kill);
         }
 
-        await GoneAsync(stubborn, patience);
-        return stubborn;
+        await WaitForExitAsync(remaining, gracePeriod);
+        return remaining;
     }
 
-    private static async Task GoneAsync(IReadOnlyList<ProcessStamp> processes, TimeSpan patience)
+    private static async Task WaitForExitAsync(IReadOnlyList<ProcessStamp> processes, TimeSpan gracePeriod)
     {
         var clock = Stopwatch.StartNew();
-        while (clock.Elapsed < patience && processes.Any(p => p.IsAlive))
+        while (clock.Elapsed < gracePeriod && processes.Any(p => p.IsAlive))
         {
             await Task.Delay(TimeSpan.FromMilliseconds(50));
         }

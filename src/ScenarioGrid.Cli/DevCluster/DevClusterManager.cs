@@ -4,23 +4,25 @@ using ScenarioGrid.Cli.Output;
 
 namespace ScenarioGrid.Cli.DevCluster;
 
-/// <summary>A cluster on this machine: a store and silos on loopback, as processes of their own.</summary>
+/// <summary>Manages a development cluster: a job store and silos that run as local processes on loopback.</summary>
 /// <param name="folder">Folder of its state, logs and data.</param>
-/// <param name="terminal">Hears what happens.</param>
+/// <param name="terminal">Receives progress messages.</param>
 public sealed class DevClusterManager(string folder, Terminal terminal)
 {
-    private static readonly TimeSpan ReadyMost = TimeSpan.FromSeconds(120);
-    private static readonly TimeSpan EndMost = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan s_startTimeout = TimeSpan.FromSeconds(120);
+    private static readonly TimeSpan s_stopTimeout = TimeSpan.FromSeconds(15);
 
-    /// <summary>Brings the cluster to a number of silos: what lives is kept, what is missing is started.</summary>
-    /// <param name="silos">Silos.</param>
-    /// <param name="port">Port of the first HTTP front, the next ones follow; null for free ports.</param>
-    /// <param name="stop">Stops; what was started is ended again.</param>
-    /// <exception cref="CommandException">Something does not start.</exception>
+    /// <summary>Starts processes until the store and the given number of silos are running.</summary>
+    /// <param name="silos">The number of silos.</param>
+    /// <param name="port">
+    /// The HTTP port of the first silo, or null for free ports. Further silos use the next ports.
+    /// </param>
+    /// <param name="stop">Cancels the start and stops the processes that this call started.</param>
+    /// <exception cref="CommandException">A process failed to start.</exception>
     public async Task<ClusterState> UpAsync(int silos, int? port, CancellationToken stop)
     {
         Directory.CreateDirectory(folder);
-        using var one = Lock();
+        using var folderLock = Lock();
         var before = ClusterState.Read(folder);
         var started = new List<ProcessStamp>();
         try
@@ -31,14 +33,14 @@ public sealed class DevClusterManager(string folder, Terminal terminal)
         }
         catch
         {
-            await Daemon.EndAsync(started, EndMost);
+            await Daemon.EndAsync(started, s_stopTimeout);
             Restore(before);
             throw;
         }
     }
 
-    /// <summary>Ends every process of the cluster, the store last. Its data stay.</summary>
-    /// <returns>False when there was none.</returns>
+    /// <summary>Stops all processes of the cluster, the store last, and keeps its data.</summary>
+    /// <returns>False if there is no cluster in the folder.</returns>
     public async Task<bool> DownAsync()
     {
         if (ClusterState.Read(folder) is null)
@@ -46,28 +48,28 @@ public sealed class DevClusterManager(string folder, Terminal terminal)
             return false;
         }
 
-        using var one = Lock();
+        using var folderLock = Lock();
         if (ClusterState.Read(folder) is not { } state)
         {
             return false;
         }
 
         var silos = state.Silos.Where(s => s.Process.IsAlive).ToList();
-        var killed = await Daemon.EndAsync([.. silos.Select(s => s.Process)], EndMost);
+        var killed = await Daemon.EndAsync([.. silos.Select(s => s.Process)], s_stopTimeout);
         foreach (var silo in silos)
         {
-            terminal.Note($"silo {silo.Number} (pid {silo.Process.Pid}) ended"
+            terminal.Note($"silo {silo.Number} (pid {silo.Process.Pid}) stopped"
                 + (killed.Contains(silo.Process) ? ", killed after 15 s" : ""));
         }
 
         foreach (var silo in state.Silos.Except(silos))
         {
-            terminal.Note($"silo {silo.Number} (pid {silo.Process.Pid}) was gone already");
+            terminal.Note($"silo {silo.Number} (pid {silo.Process.Pid}) had already exited");
         }
 
         var wasAlive = state.Store.Process.IsAlive;
-        await Daemon.EndAsync([state.Store.Process], EndMost);
-        terminal.Note($"store (pid {state.Store.Process.Pid}) {(wasAlive ? "ended" : "was gone already")}");
+        await Daemon.EndAsync([state.Store.Process], s_stopTimeout);
+        terminal.Note($"store (pid {state.Store.Process.Pid}) {(wasAlive ? "stopped" : "had already exited")}");
         ClusterState.Delete(folder);
         return true;
     }
@@ -99,7 +101,8 @@ public sealed class DevClusterManager(string folder, Terminal terminal)
             }
 
             var at = (number - 1) % count * 3;
-            var silo = StartSilo(state, number, (free[at], free[at + 1], port + number - 1 ?? free[at + 2]), count);
+            var ports = new SiloPorts(free[at], free[at + 1], port + number - 1 ?? free[at + 2]);
+            var silo = StartSilo(state, number, ports, count);
             started.Add(silo.Process);
             state = state with { Silos = [.. state.Silos.Append(silo).OrderBy(s => s.Number)] };
             state.Save(folder);
@@ -108,7 +111,7 @@ public sealed class DevClusterManager(string folder, Terminal terminal)
         return state;
     }
 
-    private LocalSilo StartSilo(ClusterState state, int number, (int Silo, int Gateway, int Http) ports, int count)
+    private LocalSilo StartSilo(ClusterState state, int number, SiloPorts ports, int count)
     {
         var log = Path.Combine(folder, string.Create(CultureInfo.InvariantCulture, $"silo-{number}.log"));
         var http = new Uri(FormattableString.Invariant($"http://127.0.0.1:{ports.Http}"));
@@ -126,12 +129,12 @@ public sealed class DevClusterManager(string folder, Terminal terminal)
     private static async Task ReadyAsync(LocalSilo silo, CancellationToken stop)
     {
         using var http = new HttpClient { Timeout = TimeSpan.FromSeconds(5) };
-        for (var clock = Stopwatch.StartNew(); clock.Elapsed < ReadyMost;)
+        for (var clock = Stopwatch.StartNew(); clock.Elapsed < s_startTimeout;)
         {
             try
             {
-                using var answer = await http.GetAsync(new Uri(silo.Http, "/health/ready"), stop);
-                if (answer.IsSuccessStatusCode)
+                using var response = await http.GetAsync(new Uri(silo.Http, "/health/ready"), stop);
+                if (response.IsSuccessStatusCode)
                 {
                     return;
                 }
@@ -151,10 +154,10 @@ public sealed class DevClusterManager(string folder, Terminal terminal)
         }
 
         throw new CommandException(ExitCode.Failed, $"silo {silo.Number} is not ready after "
-            + $"{ReadyMost.TotalSeconds:0} s ({silo.Log}):\n{Daemon.LastLines(silo.Log)}");
+            + $"{s_startTimeout.TotalSeconds:0} s ({silo.Log}):\n{Daemon.LastLines(silo.Log)}");
     }
 
-    /// <summary>After a start that failed: the cluster is what it was.</summary>
+    /// <summary>Restores the previous state file after a failed start.</summary>
     private void Restore(ClusterState? before)
     {
         if (before is null)
@@ -177,7 +180,9 @@ public sealed class DevClusterManager(string folder, Terminal terminal)
         catch (IOException e)
         {
             throw new CommandException(
-                ExitCode.Usage, $"another command works on the cluster in {folder} ({e.Message})");
+                ExitCode.Usage, $"another command is using the cluster in {folder} ({e.Message})");
         }
     }
+
+    private sealed record SiloPorts(int Silo, int Gateway, int Http);
 }

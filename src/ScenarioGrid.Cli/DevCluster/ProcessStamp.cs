@@ -5,25 +5,24 @@ using System.Runtime.InteropServices;
 namespace ScenarioGrid.Cli.DevCluster;
 
 /// <summary>
-/// A process by its id and when it started: an id alone may have gone to another process meanwhile, which nobody wants
-/// to end.
+/// Identifies a process by its id and start time. The id alone is unsafe, because the operating system reuses it.
 /// </summary>
 /// <param name="Pid">Process id.</param>
-/// <param name="Started">When it started, in words that only ever are compared for equality.</param>
+/// <param name="Started">The start time, as an opaque string that is only compared for equality.</param>
 public sealed record ProcessStamp(int Pid, string Started)
 {
     private const string BootFile = "/proc/sys/kernel/random/boot_id";
 
-    /// <summary>A signal that asks a process to end in order.</summary>
+    /// <summary>SIGTERM, which asks a process to shut down.</summary>
     public const int Terminate = 15;
 
-    /// <summary>A signal that ends a process at once.</summary>
+    /// <summary>SIGKILL, which ends a process immediately.</summary>
     public const int Kill = 9;
 
-    /// <summary>True while that very process lives.</summary>
+    /// <summary>Whether this process is still running.</summary>
     public bool IsAlive => Of(Pid) == this;
 
-    /// <summary>The process that has an id now, or null when none lives.</summary>
+    /// <summary>Returns the running process with the given id, or null if there is none.</summary>
     public static ProcessStamp? Of(int pid)
     {
         if (pid <= 0)
@@ -31,10 +30,10 @@ public sealed record ProcessStamp(int Pid, string Started)
             return null;
         }
 
-        return OperatingSystem.IsLinux() ? OfLinux(pid) : OfOther(pid);
+        return OperatingSystem.IsLinux() ? FindOnLinux(pid) : FindOnOtherSystems(pid);
     }
 
-    /// <summary>Sends a signal, unless the process is gone or its id belongs to another one.</summary>
+    /// <summary>Sends a signal, unless the process has exited.</summary>
     public void Signal(int signal)
     {
         if (IsAlive)
@@ -43,15 +42,16 @@ public sealed record ProcessStamp(int Pid, string Started)
         }
     }
 
-    private static ProcessStamp? OfLinux(int pid)
+    private static ProcessStamp? FindOnLinux(int pid)
     {
         try
         {
-            // After the name in brackets, which may hold anything: the state first, the start in clock ticks 20th.
+            // The name in parentheses can contain any character. The first field after it is the state, and the 20th is
+            // the start time in clock ticks.
             var text = File.ReadAllText(string.Create(CultureInfo.InvariantCulture, $"/proc/{pid}/stat"));
-            var words = text[(text.LastIndexOf(')') + 2)..].Split(' ');
-            var isDead = words[0] is "Z" or "X";
-            return isDead ? null : new ProcessStamp(pid, $"{File.ReadAllText(BootFile).Trim()}/{words[19]}");
+            var fields = text[(text.LastIndexOf(')') + 2)..].Split(' ');
+            var isDead = fields[0] is "Z" or "X";
+            return isDead ? null : new ProcessStamp(pid, $"{File.ReadAllText(BootFile).Trim()}/{fields[19]}");
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
@@ -59,7 +59,7 @@ public sealed record ProcessStamp(int Pid, string Started)
         }
     }
 
-    private static ProcessStamp? OfOther(int pid)
+    private static ProcessStamp? FindOnOtherSystems(int pid)
     {
         try
         {

@@ -4,22 +4,25 @@ using System.Net.Sockets;
 
 namespace ScenarioGrid.Cli.DevCluster;
 
-/// <summary>How programs of this build are started, and on which ports.</summary>
+/// <summary>Command lines and ports for starting the programs of this build.</summary>
 public static class Programs
 {
-    /// <summary>The console itself as a command.</summary>
-    public static IReadOnlyList<string> Console() => Dotnet(typeof(ConsoleApp).Assembly.Location);
+    /// <summary>Returns the command line that starts this CLI.</summary>
+    public static IReadOnlyList<string> Console() => Dotnet(typeof(Programs).Assembly.Location);
 
-    /// <summary>A program of .NET as a command, on the runtime that runs this one.</summary>
+    /// <summary>Returns the command line that starts a .NET program on the current runtime.</summary>
     public static IReadOnlyList<string> Dotnet(string dll)
     {
-        var host = Environment.ProcessPath is { } path && Path.GetFileNameWithoutExtension(path) == "dotnet"
-            ? path
-            : Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") is { Length: > 0 } set ? set : "dotnet";
-        return [host, "exec", dll];
+        if (Environment.ProcessPath is { } path && Path.GetFileNameWithoutExtension(path) == "dotnet")
+        {
+            return [path, "exec", dll];
+        }
+
+        var host = Environment.GetEnvironmentVariable("DOTNET_HOST_PATH");
+        return [string.IsNullOrEmpty(host) ? "dotnet" : host, "exec", dll];
     }
 
-    /// <summary>Ports on loopback that nobody has right now, all different.</summary>
+    /// <summary>Returns distinct loopback ports that are currently free.</summary>
     public static IReadOnlyList<int> FreePorts(int count)
     {
         var listeners = Enumerable.Range(0, count).Select(_ => new TcpListener(IPAddress.Loopback, 0)).ToList();

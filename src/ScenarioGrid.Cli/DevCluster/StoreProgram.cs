@@ -6,40 +6,40 @@ using ScenarioGrid.Engine.Diagnostics;
 
 namespace ScenarioGrid.Cli.DevCluster;
 
-/// <summary>The store of a laptop cluster: redis-server if it is installed, else the store program of
-/// ScenarioGrid.</summary>
+/// <summary>
+/// Runs the job store of a development cluster: redis-server if it is installed, otherwise ScenarioGrid.Store.
+/// </summary>
 public static class StoreProgram
 {
     private const string Redis = "redis-server";
     private const string PasswordFile = "store.password";
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-    private static readonly TimeSpan ReadyMost = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_startTimeout = TimeSpan.FromSeconds(30);
 
-    /// <summary>Starts the store on loopback, with its data in a folder: what an earlier one accepted is there
-    /// again.</summary>
-    /// <param name="folder">Folder of the laptop cluster.</param>
-    /// <param name="port">Port.</param>
-    /// <exception cref="CommandException">There is no program for it, or it does not start.</exception>
+    /// <summary>Starts the store on loopback. It reloads any data that an earlier store left in the folder.</summary>
+    /// <param name="folder">The folder of the development cluster.</param>
+    /// <param name="port">The port to listen on.</param>
+    /// <exception cref="CommandException">No store program is available, or it failed to start.</exception>
     public static LocalStore Start(string folder, int port)
     {
         var log = Path.Combine(folder, "store.log");
         var data = Path.Combine(folder, "store");
         Directory.CreateDirectory(data);
-        if (Installed(Redis) is { } redis)
+        if (FindOnPath(Redis) is { } redis)
         {
             return new LocalStore(
-                Daemon.Start(log, [redis, Configuration(folder, data, port)]), port, Redis);
+                Daemon.Start(log, [redis, WriteConfiguration(folder, data, port)]), port, Redis);
         }
 
-        var program = OwnStore() ?? throw new CommandException(ExitCode.Usage,
+        var program = FindBundledStore() ?? throw new CommandException(ExitCode.Usage,
             "the cluster needs a store: install redis-server (apt-get install redis-server), "
-            + "or build the small one: dotnet build -c Release src/ScenarioGrid.Store");
+            + "or build the bundled one: dotnet build -c Release src/ScenarioGrid.Store");
         return new LocalStore(
             Daemon.Start(log, [.. Programs.Dotnet(program), "--port", Programs.Text(port), "--folder", data]), port,
             Path.GetFileNameWithoutExtension(program));
     }
 
-    /// <summary>The flags by which a silo finds the store.</summary>
+    /// <summary>Returns the arguments that connect a silo to the store.</summary>
     public static IReadOnlyList<string> SiloFlags(string folder, LocalStore store) =>
     [
         "--redis", $"127.0.0.1:{Programs.Text(store.Port)}",
@@ -48,12 +48,12 @@ public static class StoreProgram
             : [],
     ];
 
-    /// <summary>Waits until the store takes connections.</summary>
-    /// <exception cref="CommandException">It ends, or stays silent.</exception>
+    /// <summary>Waits until the store accepts connections.</summary>
+    /// <exception cref="CommandException">The store exited or did not respond in time.</exception>
     public static async Task ReadyAsync(string folder, LocalStore store, CancellationToken stop)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        limit.CancelAfter(ReadyMost);
+        limit.CancelAfter(s_startTimeout);
         while (true)
         {
             try
@@ -76,9 +76,11 @@ public static class StoreProgram
         }
     }
 
-    /// <summary>Writes the configuration of Redis: every write is on disk before it is answered, and other users of
-    /// this machine need the password.</summary>
-    private static string Configuration(string folder, string data, int port)
+    /// <summary>
+    /// Writes the Redis configuration and returns its path. Redis flushes every write to disk before it replies, and
+    /// requires a password so that other local users cannot connect.
+    /// </summary>
+    private static string WriteConfiguration(string folder, string data, int port)
     {
         var password = Path.Combine(folder, PasswordFile);
         if (!File.Exists(password))
@@ -114,13 +116,14 @@ public static class StoreProgram
         file.Write(Encoding.UTF8.GetBytes(text));
     }
 
-    private static string? Installed(string program) => (Environment.GetEnvironmentVariable("PATH") ?? "")
+    private static string? FindOnPath(string program) => (Environment.GetEnvironmentVariable("PATH") ?? "")
         .Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries)
         .Select(f => Path.Combine(f, program)).FirstOrDefault(File.Exists);
 
-    /// <summary>The store program: named by the environment, beside the console, or in the checkout it was built
-    /// from.</summary>
-    private static string? OwnStore()
+    /// <summary>
+    /// Looks for ScenarioGrid.Store in SCENARIOGRID_STORE, next to the CLI, and in the source checkout.
+    /// </summary>
+    private static string? FindBundledStore()
     {
         const string dll = "ScenarioGrid.Store.dll";
         var here = new DirectoryInfo(AppContext.BaseDirectory);

@@ -5,22 +5,22 @@ using ScenarioGrid.ModelChecking;
 
 namespace ScenarioGrid.Cli.Output;
 
-/// <summary>Prints what models came to: one with its counterexamples, several as a table of what is safe.</summary>
+/// <summary>Prints the results of a model check: one model with its counterexamples, or a sweep as a table.</summary>
 public sealed class CheckPrinter(Terminal terminal, bool isJson)
 {
-    private readonly List<Entry> _all = [];
+    private readonly List<Entry> _entries = [];
 
     /// <summary>The exit code for the verdict over all models.</summary>
     public int ExitCode => Output.ExitCode.FromStatus(Verdict);
 
-    private RunStatus Verdict => CheckOutcome.VerdictOf([.. _all.SelectMany(entry => entry.Outcome.Rules)]);
+    private RunStatus Verdict => CheckOutcome.VerdictOf([.. _entries.SelectMany(entry => entry.Outcome.Rules)]);
 
     /// <summary>Adds the result for one combination of constants.</summary>
     public void Add(
         CheckModel model, CheckOutcome outcome, List<(string Constant, BigInteger Value)> point, TimeSpan time) =>
-        _all.Add(new Entry(model, outcome, point, time));
+        _entries.Add(new Entry(model, outcome, point, time));
 
-    /// <summary>Prints everything.</summary>
+    /// <summary>Prints all results and the verdict.</summary>
     public void End()
     {
         if (isJson)
@@ -29,18 +29,18 @@ public sealed class CheckPrinter(Terminal terminal, bool isJson)
             {
                 json.WriteString("verdict", Verdict.ToCode());
                 json.WriteStartArray("models");
-                _all.ForEach(one => Write(json, one.Model, one.Outcome));
+                _entries.ForEach(one => Write(json, one.Model, one.Outcome));
                 json.WriteEndArray();
             });
         }
-        else if (_all is [var one])
+        else if (_entries is [var one])
         {
             Print(one.Model, one.Outcome, one.Time);
         }
         else
         {
             Table();
-            Chart();
+            PrintMatrix();
         }
 
         if (!isJson)
@@ -50,7 +50,7 @@ public sealed class CheckPrinter(Terminal terminal, bool isJson)
         }
     }
 
-    private static string Words(RuleOutcome rule) => rule.Holds switch
+    private static string FormatOutcome(RuleOutcome rule) => rule.Holds switch
     {
         null => $"? {rule.Label}",
         _ when rule.Kind == RuleKind.Goal => rule.Label,
@@ -62,80 +62,82 @@ public sealed class CheckPrinter(Terminal terminal, bool isJson)
     {
         foreach (var rule in outcome.Rules)
         {
-            Terminal.Line($"{Words(rule)}  {rule.Name}: {rule.NotTested ?? rule.Text}");
+            terminal.WriteParagraph($"{FormatOutcome(rule)}  {rule.Name}: {rule.NotTested ?? rule.Text}");
         }
 
         var counts = outcome.Progress;
         var bytesPerState = outcome.Bytes / (double)Math.Max(1, counts.Distinct);
-        Terminal.Line(FormattableString.Invariant(
-            $"{(outcome.IsExhaustive ? "Exhaustive" : "Not exhaustive")}: {counts.Distinct:N0} states, ")
-            + FormattableString.Invariant($"{counts.Generated:N0} steps, depth {counts.Depth}; ")
-            + FormattableString.Invariant($"{counts.Distinct / time.TotalSeconds:N0} states/s, ")
-            + FormattableString.Invariant($"{bytesPerState:0} bytes a state"));
+        var coverage = outcome.IsExhaustive ? "Exhaustive" : "Not exhaustive";
+        var statesPerSecond = counts.Distinct / time.TotalSeconds;
+        terminal.WriteParagraph(string.Create(CultureInfo.InvariantCulture,
+            $"{coverage}: {counts.Distinct:N0} states, {counts.Generated:N0} steps, depth {counts.Depth}; "
+            + $"{statesPerSecond:N0} states/s, {bytesPerState:0} bytes per state"));
         foreach (var rule in outcome.Rules.Where(r => r.Trace.Count > 0))
         {
             Terminal.Line();
-            Terminal.Line(rule.Kind == RuleKind.LeadsTo ? $"{rule.Name}: from the last state on it never follows"
-                : FormattableString.Invariant($"{rule.Name}: the shortest way there, {rule.Trace.Count} states"));
-            Trace(model, rule);
+            terminal.WriteParagraph(rule.Kind == RuleKind.LeadsTo
+                ? $"{rule.Name}: after the last state below, the required condition is never reached"
+                : FormattableString.Invariant($"{rule.Name}: shortest trace, {rule.Trace.Count} states"));
+            PrintTrace(model, rule);
         }
     }
 
-    private void Trace(CheckModel model, RuleOutcome rule)
+    private void PrintTrace(CheckModel model, RuleOutcome rule)
     {
         string[] names = [.. model.Layout.Variables.SelectMany(v =>
             v.Count == 0 ? [v.Name] : Enumerable.Range(1, v.Count).Select(i => $"{v.Name}[{i}]"))];
-        terminal.Table(["step", "action", .. names], [.. rule.Trace.Select((step, i) => (IReadOnlyList<string>)
-        [
-            FormattableString.Invariant($"{i + 1}"), step.Action ?? "begin",
-            .. model.Layout.Variables.SelectMany(v => Enumerable.Range(1, Math.Max(1, v.Count))
-                .Select(e => v.Format(model.Layout.GetValue(step.State, v.Name, e)))),
-        ])]);
+        IEnumerable<string> FormatValues(int step) => model.Layout.Variables.SelectMany(variable =>
+            Enumerable.Range(1, Math.Max(1, variable.Count))
+                .Select(i => variable.Format(model.Layout.GetValue(rule.Trace[step].State, variable.Name, i))));
+
+        var rows = rule.Trace.Select((step, i) => (IReadOnlyList<StyledText>)
+            [FormattableString.Invariant($"{i + 1}"), step.Action ?? "begin", .. FormatValues(i)]);
+        terminal.Table(["step", "action", .. names], rows, keyColumns: 2);
     }
 
     /// <summary>Prints one row for each combination. All have the same properties, but their findings differ.</summary>
     private void Table()
     {
-        var constants = _all[0].Point.Select(p => p.Constant);
-        var properties = _all[0].Outcome.Rules.Where(rule => rule.IsProperty).Select(rule => rule.Name);
-        terminal.Table([.. constants, .. properties, "states", "depth", "findings"], [.. _all.Select(Row)]);
+        var constants = _entries[0].Point.Select(p => p.Constant);
+        var properties = _entries[0].Outcome.Rules.Where(rule => rule.IsProperty).Select(rule => rule.Name);
+        terminal.Table([.. constants, .. properties, "states", "depth", "findings"], [.. _entries.Select(CreateRow)]);
     }
 
-    private static IReadOnlyList<string> Row(Entry entry)
+    private static IReadOnlyList<StyledText> CreateRow(Entry entry)
     {
         var rules = entry.Outcome.Rules;
         var findings = rules.Where(rule => !rule.IsProperty && rule.Holds != true);
         return
         [
             .. entry.Point.Select(p => p.Value.ToString(CultureInfo.InvariantCulture)),
-            .. rules.Where(rule => rule.IsProperty).Select(Cell),
+            .. rules.Where(rule => rule.IsProperty).Select(FormatCell),
             FormattableString.Invariant($"{entry.Outcome.Progress.Distinct}"),
             FormattableString.Invariant($"{entry.Outcome.Progress.Depth}"),
-            string.Join("; ", findings.Select(rule => $"{rule.KindName} {rule.Name}: {Cell(rule)}")),
+            string.Join("; ", findings.Select(rule => $"{rule.KindName} {rule.Name}: {FormatCell(rule)}")),
         ];
     }
 
-    private static string Cell(RuleOutcome rule) => rule.Trace.Count == 0
-        ? Words(rule)
-        : FormattableString.Invariant($"{Words(rule)} in {rule.Trace.Count} states");
+    private static string FormatCell(RuleOutcome rule) => rule.Trace.Count == 0
+        ? FormatOutcome(rule)
+        : FormattableString.Invariant($"{FormatOutcome(rule)} in {rule.Trace.Count} states");
 
-    /// <summary>Where two constants are swept: which of their values are safe together.</summary>
-    private void Chart()
+    /// <summary>Prints a matrix of verdicts if exactly two constants are swept.</summary>
+    private void PrintMatrix()
     {
-        if (_all[0].Point.Count != 2)
+        if (_entries[0].Point.Count != 2)
         {
             return;
         }
 
-        var rows = _all.Select(a => a.Point[0].Value).Distinct();
-        var columns = _all.Select(a => a.Point[1].Value).Distinct().ToArray();
+        var rows = _entries.Select(a => a.Point[0].Value).Distinct();
+        var columns = _entries.Select(a => a.Point[1].Value).Distinct().ToArray();
         Terminal.Line();
         terminal.Table(
-            [$"{_all[0].Point[0].Constant} \\ {_all[0].Point[1].Constant}", .. columns.Select(c => $"{c}")],
-            [.. rows.Select(r => (IReadOnlyList<string>)[$"{r}", .. columns.Select(c => Sign(r, c))])]);
+            [$"{_entries[0].Point[0].Constant} \\ {_entries[0].Point[1].Constant}", .. columns.Select(c => $"{c}")],
+            [.. rows.Select(r => (IReadOnlyList<StyledText>)[$"{r}", .. columns.Select(c => GetSymbol(r, c))])]);
 
-        string Sign(BigInteger row, BigInteger column) =>
-            _all.First(a => a.Point[0].Value == row && a.Point[1].Value == column).Outcome.Verdict switch
+        string GetSymbol(BigInteger row, BigInteger column) =>
+            _entries.First(a => a.Point[0].Value == row && a.Point[1].Value == column).Outcome.Verdict switch
             {
                 RunStatus.Pass => "\u2713",
                 RunStatus.Fail => "\u2717",

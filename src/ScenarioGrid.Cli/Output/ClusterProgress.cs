@@ -5,95 +5,94 @@ using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Cli.Output;
 
-/// <summary>How far a campaign on a cluster is: one line redrawn on a terminal, a plain line per tenth when piped.
+/// <summary>
+/// Shows the progress of a campaign on a cluster: as a bar on a terminal, otherwise as a line every 10 %.
 /// </summary>
-/// <param name="terminal">Where the line is drawn.</param>
 public sealed class ClusterProgress(Terminal terminal)
 {
-    private static readonly TimeSpan Window = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan QuietMost = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_rateWindow = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_maxLineInterval = TimeSpan.FromSeconds(30);
 
     private readonly Stopwatch _clock = Stopwatch.StartNew();
-    private readonly Queue<(TimeSpan At, long Done, long PathTicks)> _seen = new();
-    private readonly HashSet<string> _troubles = new(StringComparer.Ordinal);
-    private (long Tenth, CampaignState State, TimeSpan At)? _said;
+    private readonly Queue<Sample> _samples = new();
+    private readonly HashSet<string> _reportedProblems = new(StringComparer.Ordinal);
+    private PrintedLine? _lastLine;
 
-    /// <summary>Shows a state.</summary>
-    /// <param name="status">The state.</param>
-    /// <param name="silos">Silos that work, or null when unknown.</param>
+    /// <summary>Shows the latest status.</summary>
+    /// <param name="status">The status of the campaign.</param>
+    /// <param name="silos">The number of working silos, or null if it is unknown.</param>
     public void Show(CampaignStatus status, int? silos)
     {
         var now = _clock.Elapsed;
-        _seen.Enqueue((now, status.Done, status.PathTicks));
-        while (_seen.Count > 2 && now - _seen.Peek().At > Window)
+        _samples.Enqueue(new Sample(now, status.Done, status.PathTicks));
+        while (_samples.Count > 2 && now - _samples.Peek().At > s_rateWindow)
         {
-            _seen.Dequeue();
+            _samples.Dequeue();
         }
 
         NoteTrouble(status);
         if (terminal.IsLive)
         {
-            var bar = new string('#', (int)(Share(status) * 24)).PadRight(24, '.');
-            terminal.Live($"cells [{bar}] {Text(status, silos)}");
+            terminal.Live($"cells {FormatProgress(status, silos)}", GetCompletedFraction(status));
             return;
         }
 
-        var tenth = (long)(Share(status) * 10);
-        if (_said is null || _said.Value.Tenth != tenth || _said.Value.State != status.State
-            || now - _said.Value.At > QuietMost)
+        var tenth = (long)(GetCompletedFraction(status) * 10);
+        if (_lastLine is null || _lastLine.Tenth != tenth || _lastLine.State != status.State
+            || now - _lastLine.At > s_maxLineInterval)
         {
-            _said = (tenth, status.State, now);
-            terminal.Note($"cells {Text(status, silos)}");
+            _lastLine = new PrintedLine(tenth, status.State, now);
+            terminal.Note($"cells {FormatProgress(status, silos)}");
         }
     }
 
-    /// <summary>Says, once, why a campaign that has not ended is not computed, or what is in doubt of one that
-    /// has.</summary>
+    /// <summary>Reports once why a campaign is stalled or, after it has ended, that results are disputed.</summary>
     public void NoteTrouble(CampaignStatus status)
     {
-        var trouble = !status.HasEnded ? status.Reason
-            : status.Doubtful > 0 ? Doubt(status.Campaign, status.Doubtful) : null;
-        if (trouble is { Length: > 0 } && _troubles.Add($"{status.Campaign}: {trouble}"))
+        var dispute = status.Doubtful > 0 ? Doubt(status.Campaign, status.Doubtful) : null;
+        var problem = status.HasEnded ? dispute : status.Reason;
+        if (problem is { Length: > 0 } && _reportedProblems.Add($"{status.Campaign}: {problem}"))
         {
-            terminal.Note($"{status.Campaign}: {trouble}");
+            terminal.Note($"{status.Campaign}: {problem}");
         }
     }
 
-    /// <summary>What to do when silos disagree.</summary>
-    /// <param name="campaign">The campaign.</param>
-    /// <param name="cells">Cells on which they do.</param>
-    public static string Doubt(string campaign, long cells) => Invariant($"IN DOUBT: silos disagree on {cells} cells, ")
-        + $"named by: scenariogrid logs {campaign}; have a third silo decide with: scenariogrid retry {campaign}";
+    /// <summary>Returns the message for disputed results, with the commands that resolve the dispute.</summary>
+    /// <param name="campaign">The id of the campaign.</param>
+    /// <param name="cells">The number of cells on which silos disagree.</param>
+    public static string Doubt(string campaign, long cells) =>
+        Invariant($"DISPUTED: silos disagree on {cells} cells; list them with: scenariogrid logs {campaign}; ")
+        + $"recompute them on a third silo with: scenariogrid retry {campaign}";
 
-    /// <summary>How a campaign ended, or stands, in one line.</summary>
+    /// <summary>Returns the state, cell counts and verdict of a campaign in one line.</summary>
     public static string Summary(CampaignStatus status)
     {
         var took = status.EndedMs > 0
             ? $" in {Terminal.Duration((status.EndedMs - status.SubmittedMs) / 1000.0)}"
             : "";
         var hash = status.ResultHash is { } full ? $", sha256 {full[..16]}" : "";
-        var repeated = status.Repeated > 0 ? Invariant($", {status.Repeated} computed again") : "";
+        var repeated = status.Repeated > 0 ? Invariant($", {status.Repeated} recomputed") : "";
         var reason = status is { State: CampaignState.Cancelled, Reason: { Length: > 0 } why } ? $": {why}" : "";
-        var doubtful = status.Doubtful > 0 ? Invariant($", {status.Doubtful} in doubt") : "";
-        var passing = status.Passing is { } count ? Invariant($", {count} pass every threshold") : "";
+        var disputed = status.Doubtful > 0 ? Invariant($", {status.Doubtful} disputed") : "";
+        var passing = status.Passing is { } count ? Invariant($", {count} meet every limit") : "";
         var undecided = status.Undecided > 0 ? Invariant($", {status.Undecided} undecided") : "";
         return Invariant($"{status.Campaign} {StateText(status.State)}{took}: {status.Done}/{status.Cells} cells, ")
-            + Invariant($"{status.Failed} failed{doubtful}{passing}{undecided}{repeated}{hash}{reason}")
+            + Invariant($"{status.Failed} failed{disputed}{passing}{undecided}{repeated}{hash}{reason}")
             + $"; status: {status.Status.ToCode()}";
     }
 
-    /// <summary>A state in the words of the API.</summary>
+    /// <summary>Returns a state as the HTTP API spells it.</summary>
     public static string StateText(CampaignState state) => state.ToString().ToLowerInvariant();
 
     private static string Invariant(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 
-    private static double Share(CampaignStatus status) =>
+    private static double GetCompletedFraction(CampaignStatus status) =>
         status.Cells == 0 ? 1 : (double)status.Done / status.Cells;
 
-    private string Text(CampaignStatus status, int? silos)
+    private string FormatProgress(CampaignStatus status, int? silos)
     {
-        var first = _seen.Peek();
-        var last = _seen.Last();
+        var first = _samples.Peek();
+        var last = _samples.Last();
         var seconds = (last.At - first.At).TotalSeconds;
         var rate = "";
         var eta = "";
@@ -107,9 +106,14 @@ public sealed class ClusterProgress(Terminal terminal)
             eta = $"  ETA {Terminal.Duration((status.Cells - last.Done) * seconds / (last.Done - first.Done))}";
         }
 
-        var count = silos is { } n ? Invariant($"  {n} silo{(n == 1 ? "" : "s")}") : "";
+        var noun = silos == 1 ? "silo" : "silos";
+        var count = silos is null ? "" : Invariant($"  {silos} {noun}");
         var failed = status.Failed > 0 ? Invariant($"  failed {status.Failed}") : "";
         var state = status.State == CampaignState.Running ? "" : $"  {StateText(status.State)}";
-        return Invariant($"{status.Done}/{status.Cells}: {Share(status):0 %}") + rate + eta + count + failed + state;
+        return Invariant($"{status.Done}/{status.Cells}: {GetCompletedFraction(status):0 %}") + rate + eta + count + failed + state;
     }
+
+    private sealed record Sample(TimeSpan At, long Done, long PathTicks);
+
+    private sealed record PrintedLine(long Tenth, CampaignState State, TimeSpan At);
 }

@@ -1,6 +1,5 @@
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Cli.Output;
@@ -13,25 +12,25 @@ public static class ExitCode
     /// <summary>The run is incomplete or disputed, or the command failed.</summary>
     public const int Failed = 1;
 
-    /// <summary>Wrong usage or an invalid campaign file.</summary>
+    /// <summary>The arguments or the input file are invalid.</summary>
     public const int Usage = 2;
 
-    /// <summary>The cluster does not answer; trying later makes sense.</summary>
+    /// <summary>The cluster did not respond. A later attempt may succeed.</summary>
     public const int Unreachable = 3;
 
-    /// <summary>No such run, cell or kind.</summary>
+    /// <summary>The run, cell or kind does not exist, or the run is damaged.</summary>
     public const int NotFound = 4;
 
-    /// <summary>The cluster wants a token, or the token's role does not suffice.</summary>
+    /// <summary>The cluster requires a token, or the token's role lacks the permission.</summary>
     public const int NotAllowed = 5;
 
-    /// <summary>A fault of the program itself.</summary>
+    /// <summary>A bug in ScenarioGrid.</summary>
     public const int Internal = 70;
 
     /// <summary>Output could not be written.</summary>
     public const int CannotWrite = 74;
 
-    /// <summary>The cluster takes no more work right now.</summary>
+    /// <summary>The cluster accepts no more work at the moment.</summary>
     public const int Busy = 75;
 
     /// <summary>The result is undecided or not tested.</summary>
@@ -40,7 +39,7 @@ public static class ExitCode
     /// <summary>A limit is exceeded.</summary>
     public const int Threshold = 99;
 
-    /// <summary>What was waited for did not happen in time.</summary>
+    /// <summary>The timeout expired.</summary>
     public const int TimedOut = 124;
 
     public const int Interrupted = 130;
@@ -69,7 +68,7 @@ public static class ExitCode
         _ => Unreachable,
     };
 
-    /// <summary>The exit code of a grid's refusal.</summary>
+    /// <summary>Returns the exit code for an error code of the cluster.</summary>
     public static int Of(GridErrorCode gridCode) => gridCode switch
     {
         GridErrorCode.Invalid or GridErrorCode.Conflict or GridErrorCode.NotEnded or GridErrorCode.TooLarge => Usage,
@@ -81,17 +80,4 @@ public static class ExitCode
         GridErrorCode.Busy or GridErrorCode.RateLimited => Busy,
         _ => Failed,
     };
-}
-
-/// <summary>Ends a command with one line and a code.</summary>
-public sealed class CommandException(int exit, string message) : Exception(message)
-{
-    /// <summary>Ends a command because of what is wrong with a campaign file.</summary>
-    public CommandException(DiagnosticBag problems)
-        : this(ExitCode.Usage, problems.ToString()) => Problems = problems;
-
-    public int Code { get; } = exit;
-
-    /// <summary>What is wrong with the campaign file, where that is the reason.</summary>
-    public DiagnosticBag? Problems { get; }
 }

@@ -3,10 +3,10 @@ using ScenarioGrid.Reporting.Reference;
 
 namespace ScenarioGrid.Cli.Output;
 
-/// <summary>Prints an explanation for people or as JSON.</summary>
+/// <summary>Prints the output of <c>explain</c>.</summary>
 public static class ExplanationPrinter
 {
-    /// <summary>Prints it.</summary>
+    /// <summary>Prints an explanation as text or as JSON.</summary>
     public static void Print(this Explanation page, string output, Terminal terminal)
     {
         if (output == "json")
@@ -15,29 +15,29 @@ public static class ExplanationPrinter
             return;
         }
 
-        Terminal.Line(terminal.Bold(page.Subject) + $"  ({page.What})");
+        terminal.WriteParagraph(StyledText.Bold(page.Subject) + $"  ({page.What})");
         if (page.Summary.Length > 0)
         {
-            Terminal.Line(page.Summary);
+            terminal.WriteParagraph(page.Summary);
         }
 
         foreach (var fact in page.Facts)
         {
-            Terminal.Line($"  {fact.Name,-12}{fact.Value.Text}");
+            terminal.WriteItem($"  {fact.Name,-12}", fact.Value.Text);
         }
 
         if (page.Remarks.Count > 0)
         {
             Terminal.Line();
-            Terminal.Line(DocParagraph.Join(page.Remarks));
+            terminal.WriteParagraph(DocParagraph.Join(page.Remarks));
         }
 
         foreach (var table in page.Tables.Where(t => t.Rows.Count > 0))
         {
             Terminal.Line();
-            Terminal.Line(terminal.Bold(table.Name));
+            terminal.WriteParagraph(StyledText.Bold(table.Name));
             terminal.Table([.. table.Columns.Select(c => c.ToUpperInvariant())],
-                [.. table.Rows.Select(r => (IReadOnlyList<string>)[.. r.Select(v => v.Text)])]);
+                [.. table.Rows.Select(r => (IReadOnlyList<StyledText>)[.. r.Select(v => v.Text)])]);
         }
     }
 

@@ -15,7 +15,7 @@ public static class Interruption
     private static readonly TimeSpan s_defaultGrace = TimeSpan.FromSeconds(3);
 
     private static readonly string[] s_commandsWithCleanup =
-        ["run", "resume", "balance", "break", "check", "submit", "watch", "ui", "up", "down"];
+        ["run", "resume", "balance", "reverse-stress", "model-check", "submit", "watch", "ui", "up", "down"];
 
     private static volatile bool s_hasAbandonedWork;
 

@@ -4,7 +4,7 @@ using System.Text.Json;
 
 namespace ScenarioGrid.Cli.Output;
 
-/// <summary>One JSON object as output.</summary>
+/// <summary>Helpers that write one JSON object to standard output.</summary>
 public static class JsonOut
 {
     private static readonly JsonWriterOptions Options = new()
@@ -14,10 +14,10 @@ public static class JsonOut
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
-    /// <summary>Prints an object whose members the action writes.</summary>
-    public static void Print(Action<Utf8JsonWriter> members) => Terminal.Line(Text(members));
+    /// <summary>Prints an object whose members are written by the action.</summary>
+    public static void Print(Action<Utf8JsonWriter> members) => Console.Out.WriteLine(Text(members));
 
-    /// <summary>The text of an object whose members the action writes.</summary>
+    /// <summary>Returns the text of an object whose members are written by the action.</summary>
     public static string Text(Action<Utf8JsonWriter> members)
     {
         using var stream = new MemoryStream();
@@ -31,7 +31,7 @@ public static class JsonOut
         return Encoding.UTF8.GetString(stream.GetBuffer(), 0, (int)stream.Length);
     }
 
-    /// <summary>Writes a list of texts.</summary>
+    /// <summary>Writes an array of strings.</summary>
     public static void Strings(this Utf8JsonWriter json, string name, IEnumerable<string> items)
     {
         json.WriteStartArray(name);

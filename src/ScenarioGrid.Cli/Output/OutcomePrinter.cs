@@ -13,14 +13,14 @@ using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Cli.Output;
 
-/// <summary>Prints what a run came to: thresholds, frontier, recommendation.</summary>
+/// <summary>Prints the results of a run: verdict, limits, Pareto frontier and recommendation.</summary>
 public static class OutcomePrinter
 {
-    private const int FrontierRowsMax = 15;
-    private const int FailedMax = 5;
-    private const int MeasuredMax = 3;
+    private const int MaxFrontierRows = 15;
+    private const int MaxFailedCells = 5;
+    private const int MaxMeasureTables = 3;
 
-    /// <summary>Prints for people (table) or programs (json, jsonl, csv).</summary>
+    /// <summary>Prints the results as tables, or in the format json, jsonl or csv.</summary>
     public static void Print(RunOutcome outcome, string output, Terminal terminal)
     {
         switch (output)
@@ -42,35 +42,35 @@ public static class OutcomePrinter
         }
     }
 
-    /// <summary>An estimate in its unit.</summary>
+    /// <summary>Formats a value with its unit.</summary>
     public static string Value(double value, UnitInfo? unit) => DisplayUnit.Text(value, unit);
 
-    /// <summary>A verdict with a sign and a colour.</summary>
-    public static string Told(Verdict verdict, Terminal terminal) => verdict switch
+    /// <summary>Formats a verdict with a symbol and a colour.</summary>
+    public static StyledText FormatVerdict(Verdict verdict) => verdict switch
     {
-        Verdict.Pass => terminal.Green("✓ pass"),
-        Verdict.Fail => terminal.Red("✗ FAIL"),
-        _ => terminal.Yellow("? undecided"),
+        Verdict.Pass => StyledText.Green("✓ pass"),
+        Verdict.Fail => StyledText.Red("✗ FAIL"),
+        _ => StyledText.Yellow("? undecided"),
     };
 
     private static void PrintTables(RunOutcome outcome, Terminal terminal)
     {
         var campaign = outcome.Campaign;
         var frontier = outcome.Frontier;
-        Terminal.Line(terminal.Bold(outcome.Provenance.Run) + string.Create(CultureInfo.InvariantCulture,
+        terminal.WriteParagraph(StyledText.Bold(outcome.Provenance.Run) + string.Create(CultureInfo.InvariantCulture,
             $"  {frontier.Cells.Count}/{outcome.Grid.Count} cells  {campaign.PathsText} paths  seed {campaign.Seed}  "
             + $"sha256 {outcome.Provenance.ResultHash[..16]}"));
         var data = new ReportData(outcome);
         Terminal.Line();
-        Terminal.Line(VerdictText.Line(data));
+        terminal.WriteParagraph(StyledText.Bold(VerdictText.Line(data)));
         foreach (var sentence in ExecutiveSummary.Of(data).Concat(FeedbackText.Sentences(data)))
         {
-            Terminal.Line(sentence);
+            terminal.WriteParagraph(sentence);
         }
 
         foreach (var cell in data.CellsWithLimitTables)
         {
-            PrintThresholds(data, cell, terminal);
+            PrintLimits(data, cell, terminal);
         }
 
         if (frontier.Recommendation is { } chosen)
@@ -83,26 +83,26 @@ public static class OutcomePrinter
             PrintMeasures(outcome, terminal);
         }
 
-        PrintFailed(outcome.Provenance.Run, outcome.Grid, frontier.Failed.Take(FailedMax), terminal);
-        PrintRest("Failed cells", frontier.Failed.Count - FailedMax);
+        PrintFailed(outcome.Provenance.Run, outcome.Grid, frontier.Failed.Take(MaxFailedCells), terminal);
+        PrintOmittedCount("Failed cells", frontier.Failed.Count - MaxFailedCells);
     }
 
-    /// <summary>Cells that broke: why, with which settings, and the command that looks into one of them.</summary>
+    /// <summary>Prints the error and the settings of each failed cell, and the command that replays it.</summary>
     public static void PrintFailed(string run, CellGrid grid, IEnumerable<CellResult> cells, Terminal terminal)
     {
         foreach (var failed in cells)
         {
-            Terminal.Line(terminal.Red($"cell {failed.Cell} failed: ") + failed.Error);
+            terminal.WriteParagraph(StyledText.Red($"cell {failed.Cell} failed: ") + failed.Error);
             Terminal.Line($"  {Settings(grid, grid.Settings(failed.Cell))}; replay: "
                 + $"scenariogrid trace {run} --cell {failed.Cell}");
         }
     }
 
-    /// <summary>"twap.window = 30m, vaults.liquidationThreshold = 83 %".</summary>
+    /// <summary>Formats the settings of a cell: "twap.window = 30m, vaults.liquidationThreshold = 83 %".</summary>
     public static string Settings(CellGrid grid, double[] settings) => grid.Axes.Count == 0
         ? "nothing is swept" : string.Join(", ", grid.Axes.Select((a, i) => $"{a.Name} = {a.Label(settings[i])}"));
 
-    private static void PrintThresholds(ReportData data, EvaluatedCell cell, Terminal terminal)
+    private static void PrintLimits(ReportData data, EvaluatedCell cell, Terminal terminal)
     {
         var outcome = data.Outcome;
         if (cell.Limits.Length == 0)
@@ -114,18 +114,18 @@ public static class OutcomePrinter
         var result = outcome.Results.First(r => r.Cell == cell.Index);
         var rows = outcome.Campaign.Limits.Select((t, i) =>
         {
-            var estimate = EstimateOf(outcome.Campaign, result, t.Measure, t.Statistic);
+            var estimate = GetEstimate(outcome.Campaign, result, t.Measure, t.Statistic);
             var unit = outcome.Campaign.GetUnit(t.Measure, t.Statistic);
-            return (IReadOnlyList<string>)
+            return (IReadOnlyList<StyledText>)
             [
                 t.Text, Value(estimate.Value, unit),
                 (estimate.HasData ? ReportData.Interval(estimate, unit) : "")
                     + ReportData.Behind(estimate, result) + data.DescribeEffectiveSampleSize(t.Statistic, estimate),
-                Told(cell.Limits[i].Verdict, terminal),
+                FormatVerdict(cell.Limits[i].Verdict),
             ];
         }).ToList();
         var name = data.Recommendation?.Cell.Index == cell.Index ? "recommended cell" : cell.Title;
-        terminal.Table([$"THRESHOLD ({name})", "VALUE", "95 % INTERVAL", "VERDICT"], rows);
+        terminal.Table([$"LIMIT ({name})", "VALUE", "95 % INTERVAL", "VERDICT"], rows);
     }
 
     private static void PrintFrontier(RunOutcome outcome, Recommendation chosen, Terminal terminal)
@@ -133,12 +133,13 @@ public static class OutcomePrinter
         var frontier = outcome.Frontier;
         var members = frontier.Cells.Where((_, i) => frontier.IsOnFrontier[i]).ToList();
 
-        // The chosen cell is shown although a cell that does not pass may beat it.
+        // The recommended cell is always shown, even if a cell that violates a limit dominates it.
         var others = members.Where(m => m.Index != chosen.Cell.Index).ToList();
-        var shown = others.Take(FrontierRowsMax - 1).Append(chosen.Cell).OrderBy(m => m.Index).ToList();
-        var hidden = others.Count - (FrontierRowsMax - 1);
+        var shown = others.Take(MaxFrontierRows - 1).Append(chosen.Cell).OrderBy(m => m.Index).ToList();
+        var hidden = others.Count - (MaxFrontierRows - 1);
         Terminal.Line();
-        Terminal.Line("Pareto frontier" + (outcome.Campaign.Limits.Count > 0 ? " of all, passing or not" : "")
+        var scope = outcome.Campaign.Limits.Count > 0 ? " (ignoring limits)" : "";
+        terminal.WriteParagraph("Pareto frontier" + scope
             + $": {members.Count} of {frontier.Cells.Count} cells"
             + (hidden > 0 ? $", {hidden} of them not shown" : ""));
         var isNamed = shown.Exists(m => m.Name is not null);
@@ -146,15 +147,16 @@ public static class OutcomePrinter
         head.AddRange(isNamed ? ["NAME"] : []);
         head.AddRange(outcome.Grid.Axes.Select(a => a.Name));
         head.AddRange(outcome.Campaign.Objectives.Select(o => o.Text(outcome.Campaign)));
-        terminal.Table(head, shown.Select(m => (IReadOnlyList<string>)
+        var rows = shown.Select(m => (IReadOnlyList<StyledText>)
         [
-            m.Index == chosen.Cell.Index ? terminal.Green("◆") : " ",
+            m.Index == chosen.Cell.Index ? StyledText.Green("◆") : " ",
             m.Index.ToString(CultureInfo.InvariantCulture),
             .. isNamed ? [m.Name ?? ""] : Array.Empty<string>(),
             .. outcome.Grid.Axes.Select((a, i) => a.Label(m.Settings[i])),
             .. outcome.Campaign.Objectives.Select((o, i) =>
                 Value(m.Objectives[i].Value, outcome.Campaign.GetUnit(o.Measure, o.Statistic))),
-        ]).ToList());
+        ]);
+        terminal.Table(head, rows, keyColumns: 2);
     }
 
     private static void PrintRecommendation(ReportData data, Recommendation chosen, Terminal terminal)
@@ -162,54 +164,56 @@ public static class OutcomePrinter
         var outcome = data.Outcome;
         var settings = Settings(outcome.Grid, chosen.Cell.Settings);
         Terminal.Line();
-        Terminal.Line(chosen.Passes
-            ? terminal.Bold($"Recommended: {chosen.Cell.Title}") + $" ({settings})"
-            : data.Assessment.Counts.Undecided > 0
-            ? terminal.Yellow($"Undecided; nearest to passing: {chosen.Cell.Title}") + $" ({settings})"
-            : terminal.Red($"No cell passes every threshold; nearest: {chosen.Cell.Title}") + $" ({settings})");
+        var heading = (chosen.Passes, HasUndecided: data.Assessment.Counts.Undecided > 0) switch
+        {
+            (Passes: true, _) => StyledText.Bold($"Recommended: {chosen.Cell.Title}"),
+            (_, HasUndecided: true) => StyledText.Yellow($"Undecided; closest to passing: {chosen.Cell.Title}"),
+            _ => StyledText.Red($"No cell meets every limit; closest: {chosen.Cell.Title}"),
+        };
+        terminal.WriteParagraph(heading + $" ({settings})");
         foreach (var reason in data.Reasons)
         {
-            Terminal.Line("  - " + reason);
+            terminal.WriteItem("  - ", reason);
         }
 
         foreach (var runner in chosen.RunnersUp)
         {
-            Terminal.Line(terminal.Faint("  runner-up: ") + data.Describe(runner));
+            terminal.WriteItem(StyledText.Faint("  runner-up: "), data.Describe(runner));
         }
 
         foreach (var other in data.Others.Where(o => chosen.RunnersUp.All(r => r.Cell.Index != o.Cell.Index)))
         {
-            Terminal.Line(terminal.Faint("  compared: ") + data.Describe(other));
+            terminal.WriteItem(StyledText.Faint("  compared: "), data.Describe(other));
         }
     }
 
     private static void PrintMeasures(RunOutcome outcome, Terminal terminal)
     {
-        foreach (var result in outcome.Results.Where(r => r.Error is null).Take(MeasuredMax))
+        foreach (var result in outcome.Results.Where(r => r.Error is null).Take(MaxMeasureTables))
         {
             Terminal.Line();
             Terminal.Line($"cell {result.Cell}");
-            terminal.Table(["MEASURE", .. outcome.Campaign.Statistics],
-                outcome.Campaign.Measures.Select((m, i) => (IReadOnlyList<string>)
-            [
-                m.Name, .. outcome.Campaign.Statistics.Select(s =>
-                    Value(EstimateOf(outcome.Campaign, result, i, s).Value, outcome.Campaign.GetUnit(i, s))),
-            ]).ToList());
+            var campaign = outcome.Campaign;
+            IEnumerable<string> FormatStatistics(int measure) => campaign.Statistics.Select(statistic =>
+                Value(GetEstimate(campaign, result, measure, statistic).Value, campaign.GetUnit(measure, statistic)));
+
+            var rows = campaign.Measures.Select((m, i) => (IReadOnlyList<StyledText>)[m.Name, .. FormatStatistics(i)]);
+            terminal.Table(["MEASURE", .. campaign.Statistics], rows);
         }
 
-        PrintRest("Cells", outcome.Frontier.Cells.Count - MeasuredMax);
+        PrintOmittedCount("Cells", outcome.Frontier.Cells.Count - MaxMeasureTables);
     }
 
-    private static void PrintRest(string what, int count)
+    private static void PrintOmittedCount(string what, int count)
     {
         if (count > 0)
         {
             Terminal.Line(string.Create(CultureInfo.InvariantCulture,
-                $"{what} not shown: {count:N0}; --output csv has all."));
+                $"{what} not shown: {count:N0}; use --output csv to list all."));
         }
     }
 
-    private static Estimate EstimateOf(Campaign campaign, CellResult result, int measure, string statistic) =>
+    private static Estimate GetEstimate(Campaign campaign, CellResult result, int measure, string statistic) =>
         result.At(measure, campaign.Statistics.ToList().IndexOf(statistic), campaign.Statistics.Count);
 
     private static string JsonLine(ReportData data, EvaluatedCell cell)

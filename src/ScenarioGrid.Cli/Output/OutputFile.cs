@@ -6,8 +6,8 @@ namespace ScenarioGrid.Cli.Output;
 /// <summary>A file that a command writes, or standard output for "-".</summary>
 public static class OutputFile
 {
-    /// <summary>Writes a file whole or not at all, and prints its path; "-" prints the content instead.</summary>
-    /// <exception cref="IOException">It cannot be written; nothing is left under its name.</exception>
+    /// <summary>Writes a file atomically and prints its path. For "-", prints the content instead.</summary>
+    /// <exception cref="IOException">The file cannot be written. No partial file is left.</exception>
     public static void Write(string path, Action<Stream> write)
     {
         if (path == "-")

@@ -7,11 +7,10 @@ using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Cli.Output;
 
-/// <summary>Writes rows as table, json, jsonl or csv; all but the table row by row, so that any number of rows
-/// fits.</summary>
+/// <summary>Writes rows in the format table, json, jsonl or csv. All formats except table are streamed.</summary>
 /// <remarks>
-/// Numbers for programs are written in full and in base units. A number that is not finite is null in JSON and empty
-/// in CSV. The end of the data is written by <see cref="Dispose"/>.
+/// The machine-readable formats use full precision and base units. A number that is not finite is null in JSON and
+/// empty in CSV. <see cref="Dispose"/> writes the end of the output.
 /// </remarks>
 public sealed class RowWriter : IDisposable
 {
@@ -19,22 +18,22 @@ public sealed class RowWriter : IDisposable
 
     private static readonly JsonWriterOptions Json = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
-    private readonly TextWriter _to;
+    private readonly TextWriter _writer;
     private readonly string _format;
     private readonly IReadOnlyList<string> _columns;
     private readonly Terminal _terminal;
-    private readonly List<IReadOnlyList<string>> _table = [];
+    private readonly List<IReadOnlyList<StyledText>> _table = [];
     private readonly StringBuilder _chunk = new();
     private long _rows;
 
-    /// <summary>Begins the output.</summary>
-    /// <param name="to">Standard output, or a file.</param>
+    /// <summary>Starts the output.</summary>
+    /// <param name="writer">Standard output, or a file.</param>
     /// <param name="format">table, json, jsonl or csv.</param>
-    /// <param name="columns">Names of the columns, the keys of JSON.</param>
-    /// <param name="terminal">Draws tables.</param>
-    public RowWriter(TextWriter to, string format, IReadOnlyList<string> columns, Terminal terminal)
+    /// <param name="columns">The column names, which are also the JSON keys.</param>
+    /// <param name="terminal">The output for the format table.</param>
+    public RowWriter(TextWriter writer, string format, IReadOnlyList<string> columns, Terminal terminal)
     {
-        _to = to;
+        _writer = writer;
         _format = format;
         _columns = columns;
         _terminal = terminal;
@@ -55,7 +54,7 @@ public sealed class RowWriter : IDisposable
         {
             case "csv":
                 AddLine(string.Join(
-                    ',', row.Select(v => CsvReport.Quoted(Plain(v is FormattedValue shown ? shown.Value : v)))));
+                    ',', row.Select(v => CsvReport.Quoted(Plain(v is FormattedValue formatted ? formatted.Value : v)))));
                 break;
             case "jsonl":
                 AddLine(JsonText(row));
@@ -65,7 +64,7 @@ public sealed class RowWriter : IDisposable
                 Flush(ChunkLength);
                 break;
             default:
-                _table.Add([.. row.Select(v => v is FormattedValue shown ? shown.Text : Plain(v))]);
+                _table.Add([.. row.Select(v => v is FormattedValue formatted ? formatted.Text : Plain(v))]);
                 break;
         }
 
@@ -86,7 +85,7 @@ public sealed class RowWriter : IDisposable
         Flush(0);
     }
 
-    /// <summary>A value as programs read it: invariant, shortest text that gives the same number.</summary>
+    /// <summary>Formats a value in the invariant culture. Numbers get the shortest text that round-trips.</summary>
     public static string Plain(object? value) => value switch
     {
         null => "",
@@ -96,13 +95,13 @@ public sealed class RowWriter : IDisposable
         _ => value.ToString() ?? "",
     };
 
-    /// <summary>Writes a value of any kind that rows have.</summary>
+    /// <summary>Writes a cell value as JSON.</summary>
     public static void WriteValue(Utf8JsonWriter json, object? value)
     {
         switch (value)
         {
-            case FormattedValue shown:
-                WriteValue(json, shown.Value);
+            case FormattedValue formatted:
+                WriteValue(json, formatted.Value);
                 break;
             case null:
                 json.WriteNullValue();
@@ -167,12 +166,12 @@ public sealed class RowWriter : IDisposable
         Flush(ChunkLength);
     }
 
-    private void Flush(int from)
+    private void Flush(int minLength)
     {
-        if (_chunk.Length > from)
+        if (_chunk.Length > minLength)
         {
-            _to.Write(_chunk.ToString());
-            _to.Flush();
+            _writer.Write(_chunk.ToString());
+            _writer.Flush();
             _chunk.Clear();
         }
     }

@@ -5,29 +5,29 @@ using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Output;
 
-/// <summary>Prints what a large run came to, and says what is left out.</summary>
+/// <summary>Prints the summary of a run that is too large for a report.</summary>
 public static class TallyPrinter
 {
-    /// <summary>Prints for people (table) or programs (json); rows of cells are for export.</summary>
-    public static void Print(RunFolder folder, LargeRunSummary tally, string output, Terminal terminal)
+    /// <summary>Prints the summary as text or JSON, and explains how to get the results of individual cells.</summary>
+    public static void Print(RunFolder folder, LargeRunSummary summary, string output, Terminal terminal)
     {
-        var counts = tally.Assessment.Counts;
+        var counts = summary.Assessment.Counts;
         if (output == "json")
         {
             JsonOut.Print(json =>
             {
                 json.WriteString("run", folder.Id);
-                AssessmentJson.WriteProperties(json, tally.Assessment);
+                AssessmentJson.WriteProperties(json, summary.Assessment);
                 json.WriteNumber("cells", counts.Total);
                 json.WriteNumber("done", counts.Done);
                 json.WriteNumber("failed", counts.Errors);
                 json.WriteNumber("passing", counts.Passing);
                 json.WriteNumber("undecided", counts.Undecided);
-                json.WriteString("resultHash", tally.ResultHash);
+                json.WriteString("resultHash", summary.ResultHash);
                 json.WriteStartObject("best");
-                for (var o = 0; o < tally.Best.Count; o++)
+                for (var o = 0; o < summary.Best.Count; o++)
                 {
-                    if (tally.Best[o] is { } cell)
+                    if (summary.Best[o] is { } cell)
                     {
                         json.WriteNumber(folder.Campaign.Objectives[o].Text(folder.Campaign), cell.Index);
                     }
@@ -38,28 +38,28 @@ public static class TallyPrinter
         }
         else if (output == "table")
         {
-            PrintTable(folder, tally, terminal);
+            PrintTable(folder, summary, terminal);
         }
 
         terminal.Note(string.Create(CultureInfo.InvariantCulture,
-            $"above {RunFolder.KeptCellsMost:N0} cells frontier, recommendation, intervals and report are left out; ")
-            + $"ask with: scenariogrid query {folder.Id} \"select ...\" | scenariogrid export {folder.Id} "
+            $"runs with more than {RunFolder.KeptCellsMost:N0} cells have no frontier, recommendation or report; ")
+            + $"read the results with: scenariogrid query {folder.Id} \"select ...\" | scenariogrid export {folder.Id} "
             + "--format csv --out cells.csv");
     }
 
-    private static void PrintTable(RunFolder folder, LargeRunSummary tally, Terminal terminal)
+    private static void PrintTable(RunFolder folder, LargeRunSummary summary, Terminal terminal)
     {
         var campaign = folder.Campaign;
-        var counts = tally.Assessment.Counts;
-        Terminal.Line(terminal.Bold(folder.Id) + string.Create(CultureInfo.InvariantCulture,
+        var counts = summary.Assessment.Counts;
+        terminal.WriteParagraph(StyledText.Bold(folder.Id) + string.Create(CultureInfo.InvariantCulture,
             $"  {counts.Done}/{counts.Total} cells  {campaign.PathsText} paths  seed {campaign.Seed}  "
-            + $"sha256 {tally.ResultHash[..16]}"));
-        Terminal.Line(VerdictText.Line(tally.Assessment, campaign.Limits.Count));
+            + $"sha256 {summary.ResultHash[..16]}"));
+        Terminal.Line(VerdictText.Line(summary.Assessment, campaign.Limits.Count));
         Terminal.Line(string.Create(CultureInfo.InvariantCulture,
-            $"{counts.Passing} cells pass every threshold, {counts.Undecided} are undecided, {counts.Errors} failed"));
-        for (var o = 0; o < tally.Best.Count; o++)
+            $"{counts.Passing} cells meet every limit, {counts.Undecided} are undecided, {counts.Errors} failed"));
+        for (var o = 0; o < summary.Best.Count; o++)
         {
-            if (tally.Best[o] is not { } cell)
+            if (summary.Best[o] is not { } cell)
             {
                 continue;
             }
@@ -72,6 +72,6 @@ public static class TallyPrinter
                 + $"({OutcomePrinter.Settings(folder.Grid, cell.Settings)})");
         }
 
-        OutcomePrinter.PrintFailed(folder.Id, folder.Grid, tally.FirstFailed, terminal);
+        OutcomePrinter.PrintFailed(folder.Id, folder.Grid, summary.FirstFailed, terminal);
     }
 }

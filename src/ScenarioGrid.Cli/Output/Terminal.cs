@@ -1,85 +1,68 @@
 using System.Globalization;
-using System.Text.RegularExpressions;
+using Spectre.Console;
 
 namespace ScenarioGrid.Cli.Output;
 
-/// <summary>Where a command writes: data to standard output, everything else to standard error; colour only where it
-/// is wanted.</summary>
-public sealed partial class Terminal
+/// <summary>The output of a command. Results go to standard output; progress and messages go to standard error.
+/// </summary>
+/// <remarks>On a terminal, text and tables are coloured and wrapped to its width. Redirected output is plain, with
+/// one line per paragraph or row, so that scripts can search it. Control characters are always replaced.</remarks>
+public sealed class Terminal
 {
-    private const string Escape = "\u001b[";
-    private readonly bool _isColoured;
-    private readonly bool _isLive;
-    private int _liveLength;
+    private static readonly Lock s_progressLock = new();
 
+    // A process has one standard error, so all instances share one progress bar.
+    private static ProgressDisplay? s_progress;
+
+    private readonly bool _useStyles;
+    private readonly IAnsiConsole? _screen;
+
+    /// <summary>Creates the output for the standard streams of this process.</summary>
+    /// <param name="noColor">Turns colours and emphasis off, as the variable NO_COLOR does.</param>
     public Terminal(bool noColor)
     {
         var isDumb = Environment.GetEnvironmentVariable("TERM") == "dumb";
-        var isRefused = !string.IsNullOrEmpty(Environment.GetEnvironmentVariable("NO_COLOR"));
-        _isColoured = !noColor && !isRefused && !isDumb && !Console.IsOutputRedirected;
-        _isLive = !Console.IsErrorRedirected && !isDumb;
+        _useStyles = !noColor && string.IsNullOrEmpty(Environment.GetEnvironmentVariable("NO_COLOR"));
+        _screen = isDumb || Console.IsOutputRedirected ? null : CreateConsole(Console.Out);
+        IsLive = !isDumb && !Console.IsErrorRedirected;
     }
 
-    /// <summary>True when standard error is a terminal that can be redrawn.</summary>
-    public bool IsLive => _isLive;
-
-    public string Green(string text) => Coloured(text, "32");
-
-    public string Red(string text) => Coloured(text, "31");
-
-    public string Yellow(string text) => Coloured(text, "33");
-
-    public string Bold(string text) => Coloured(text, "1");
-
-    public string Faint(string text) => Coloured(text, "2");
-
-    /// <summary>A line of data.</summary>
-    public static void Line(string text = "") => Console.Out.WriteLine(Harmless(text));
-
-    /// <summary>A line for the person.</summary>
-    public void Note(string text)
+    /// <summary>Creates an output that draws paragraphs and tables on the given screen.</summary>
+    public Terminal(IAnsiConsole screen)
     {
-        ClearLive();
-        Console.Error.WriteLine(Harmless(text));
+        _useStyles = true;
+        _screen = screen;
     }
 
-    /// <summary>Draws the one line that changes.</summary>
-    public void Live(string text)
-    {
-        text = Harmless(text);
-        Console.Error.Write("\r" + text.PadRight(_liveLength));
-        _liveLength = text.Length;
-    }
+    /// <summary>Whether standard error is a terminal that can show a progress bar.</summary>
+    public bool IsLive { get; }
 
-    /// <summary>Removes the line that changes.</summary>
-    public void ClearLive()
+    /// <summary>Writes a line to standard output without wrapping, for a path, a URL or other text to copy.</summary>
+    public static void Line(string text = "") => Console.Out.WriteLine(StyledText.Sanitise(text));
+
+    /// <summary>Removes the progress bar and writes a line to standard error.</summary>
+    /// <remarks>The line is not wrapped, because messages often end in a command to copy.</remarks>
+    public static void WriteError(string text)
     {
-        if (_liveLength > 0)
+        lock (s_progressLock)
         {
-            Console.Error.Write("\r" + new string(' ', _liveLength) + "\r");
-            _liveLength = 0;
+            CloseProgress();
+            Console.Error.WriteLine(StyledText.Sanitise(text));
         }
     }
 
-    /// <summary>A table with aligned columns: numbers to the right.</summary>
-    /// <param name="head">Column titles.</param>
-    /// <param name="rows">Cells as text; colour codes do not count for the width.</param>
-    public void Table(IReadOnlyList<string> head, IReadOnlyList<IReadOnlyList<string>> rows)
+    /// <summary>Removes the progress bar, if any, and restores the cursor.</summary>
+    public static void CloseProgress()
     {
-        // Before anything is measured: the width of a command for the terminal is not known.
-        rows = [.. rows.Select(row => (IReadOnlyList<string>)[.. row.Select(Harmless)])];
-        var widths = head.Select((h, c) => Math.Max(h.Length, rows.Count == 0 ? 0 : rows.Max(r => Width(r[c]))))
-            .ToArray();
-        var isNumber = head.Select((_, c) => rows.Count > 0 && rows.All(r => r[c].Length == 0 || StartsAsNumber(r[c])))
-            .ToArray();
-        Line(Faint(string.Join("  ", head.Select((h, c) => Pad(h, widths[c], isNumber[c]))).TrimEnd()));
-        foreach (var row in rows)
+        lock (s_progressLock)
         {
-            Line(string.Join("  ", row.Select((cell, c) => Pad(cell, widths[c], isNumber[c]))).TrimEnd());
+            var progress = s_progress;
+            s_progress = null;
+            progress?.Dispose();
         }
     }
 
-    /// <summary>A duration as people say it.</summary>
+    /// <summary>Formats a duration in the most readable of seconds, minutes, hours and days.</summary>
     public static string Duration(double seconds) => seconds switch
     {
         < 10 => seconds.ToString("0.0", CultureInfo.InvariantCulture) + " s",
@@ -89,7 +72,7 @@ public sealed partial class Terminal
         _ => (seconds / 86_400).ToString("0.0", CultureInfo.InvariantCulture) + " d",
     };
 
-    /// <summary>A rate or count with k, M or B.</summary>
+    /// <summary>Formats a rate or a count with the suffix k, M or B.</summary>
     public static string Short(double value) => value switch
     {
         >= 1e9 => (value / 1e9).ToString("0.0", CultureInfo.InvariantCulture) + "B",
@@ -98,38 +81,91 @@ public sealed partial class Terminal
         _ => value.ToString("0", CultureInfo.InvariantCulture),
     };
 
-    /// <summary>Text of others, such as the reason of a cancelled campaign, must not command the terminal: of control
-    /// characters only new lines, tabs and colours pass.</summary>
-    private static string Harmless(string text) => Commands().Replace(text, " ");
+    /// <summary>Writes a message for the user to standard error.</summary>
+    public void Note(string text) => WriteError(text);
 
-    [GeneratedRegex(@"\x1b(?!\[[0-9;]*m)|[\x00-\x08\x0b-\x1a\x1c-\x1f\x7f-\x9f]")]
-    private static partial Regex Commands();
-
-    private static bool StartsAsNumber(string text) =>
-        char.IsAsciiDigit(text.TrimStart('-', '+', '<', '>', '~', ' ').FirstOrDefault());
-
-    private static string Pad(string text, int width, bool right)
+    /// <summary>Shows or updates the progress bar. Does nothing unless standard error is a terminal.</summary>
+    /// <param name="text">The text next to the bar.</param>
+    /// <param name="fraction">The completed fraction, or null if the total is unknown.</param>
+    public void Live(string text, double? fraction = null)
     {
-        var space = new string(' ', Math.Max(0, width - Width(text)));
-        return right ? space + text : text + space;
-    }
-
-    private static int Width(string text)
-    {
-        var width = 0;
-        for (var i = 0; i < text.Length; i++)
+        if (!IsLive)
         {
-            if (text[i] == '\u001b')
-            {
-                i = text.IndexOf('m', i);
-                continue;
-            }
-
-            width++;
+            return;
         }
 
-        return width;
+        lock (s_progressLock)
+        {
+            s_progress ??= new ProgressDisplay(CreateConsole(Console.Error));
+            s_progress.Update(text, fraction);
+        }
     }
 
-    private string Coloured(string text, string code) => _isColoured ? $"{Escape}{code}m{text}{Escape}0m" : text;
+    /// <summary>Removes the progress bar. Call this before writing results.</summary>
+    public void ClearLive() => CloseProgress();
+
+    /// <summary>Writes a paragraph to standard output.</summary>
+    public void WriteParagraph(StyledText text)
+    {
+        if (_screen is null)
+        {
+            Console.Out.WriteLine(text.ToString());
+            return;
+        }
+
+        _screen.Write(text.ToRenderable(_useStyles));
+        _screen.WriteLine();
+    }
+
+    /// <summary>Writes a label and a text, whose wrapped lines are indented by the width of the label.</summary>
+    public void WriteItem(StyledText label, StyledText text)
+    {
+        if (_screen is null)
+        {
+            WriteParagraph(label + text);
+            return;
+        }
+
+        var grid = new Grid()
+            .AddColumn(new GridColumn { Width = label.ToString().Length, Padding = new Padding(0), NoWrap = true })
+            .AddColumn(new GridColumn { Padding = new Padding(0) });
+        _screen.Write(grid.AddRow(label.ToRenderable(_useStyles), text.ToRenderable(_useStyles)));
+    }
+
+    /// <summary>Writes a table to standard output.</summary>
+    /// <param name="headings">The column headings.</param>
+    /// <param name="rows">The rows, each with one cell per heading.</param>
+    /// <param name="keyColumns">The number of leading columns to repeat if the table is too wide and is split.</param>
+    public void Table(IReadOnlyList<string> headings, IEnumerable<IReadOnlyList<StyledText>> rows, int keyColumns = 1)
+    {
+        var table = new TextTable(headings, rows);
+        if (_screen is null)
+        {
+            foreach (var line in table.ToPlainLines())
+            {
+                Console.Out.WriteLine(line);
+            }
+
+            return;
+        }
+
+        foreach (var (index, grid) in table.ToGrids(_screen.Profile.Width, keyColumns, _useStyles).Index())
+        {
+            if (index > 0)
+            {
+                _screen.WriteLine();
+            }
+
+            _screen.Write(grid);
+        }
+    }
+
+    private IAnsiConsole CreateConsole(TextWriter writer) => AnsiConsole.Create(new AnsiConsoleSettings
+    {
+        Out = new AnsiConsoleOutput(writer),
+        Ansi = OperatingSystem.IsWindows() ? AnsiSupport.Detect : AnsiSupport.Yes,
+        ColorSystem = _useStyles ? ColorSystemSupport.Standard : ColorSystemSupport.NoColors,
+        Interactive = InteractionSupport.Yes,
+        Enrichment = new ProfileEnrichment { UseDefaultEnrichers = false },
+    });
 }

@@ -29,7 +29,7 @@ public sealed class BrokenOffRunTests(SmallRun unbroken) : IDisposable
         var listed = (await ConsoleRun.Of("list", "--runs", _folder.Path)).Expect(ExitCode.Ok);
         Assert.Contains("killed", listed.Out, StringComparison.Ordinal);
         var resumed = (await ConsoleRun.Of("resume", Id, "--runs", _folder.Path)).Expect(ExitCode.Ok);
-        Assert.Matches(@"done: 12 cells x 64 paths x 240 ticks, \d+ workers, \d+ cells known", resumed.ErrorLines[0]);
+        Assert.Matches(@"done: 12 cells x 64 paths x 240 ticks, \d+ workers, \d+ cells already done", resumed.ErrorLines[0]);
         Assert.Equal(ResumeCommandTests.Files(unbroken.Run), ResumeCommandTests.Files(_folder[Id]));
     }
 
@@ -39,7 +39,7 @@ public sealed class BrokenOffRunTests(SmallRun unbroken) : IDisposable
         var ended = (await RunUntilSignalAsync("INT")).Expect(ExitCode.Interrupted);
 
         Assert.Matches(
-            @"^interrupted with [1-9]\d* of 12 cells; go on with: scenariogrid resume done$", ended.ErrorLines[^1]);
+            @"^interrupted with [1-9]\d* of 12 cells; continue with: scenariogrid resume done$", ended.ErrorLines[^1]);
         Assert.Equal("interrupted", State);
         var shown = (await ConsoleRun.Of("show", Id, "--runs", _folder.Path)).Expect(ExitCode.Ok);
 

@@ -43,7 +43,7 @@ public class OutcomePrinterTests(SmallRun run)
     {
         var outcome = await Outcome();
         var text = await Printed(outcome with { Frontier = outcome.Frontier with { Recommendation = null } });
-        Assert.Contains("Cells not shown: 9; --output csv has all.", text);
+        Assert.Contains("Cells not shown: 9; use --output csv to list all.", text);
     }
 
     private async Task<RunOutcome> Outcome()

@@ -113,7 +113,7 @@ public class QueryCommandTests(SmallRun run)
             "select sum(a.range * b.range * c.range) from range(1000000) a, range(1000000) b, range(1000000) c",
             "--timeout", time);
         Assert.StartsWith(
-            $"QUERY: not ended within {time}; ", Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
+            $"QUERY: timed out after {time}; ", Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
     }
 
     private async Task<Ended> Of(int exit, params string[] args) =>

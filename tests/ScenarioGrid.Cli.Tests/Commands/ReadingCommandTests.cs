@@ -43,7 +43,7 @@ public class ReadingCommandTests(SmallRun run)
     {
         var ended = (await ConsoleRun.Of("list", "--runs", "no-such-folder", "-o", "json")).Expect(ExitCode.Ok);
         Assert.Equal("[]", ended.Out.Trim());
-        Assert.Contains("begin one with", ended.Error, StringComparison.Ordinal);
+        Assert.Contains("start one with", ended.Error, StringComparison.Ordinal);
     }
 
     [Theory]

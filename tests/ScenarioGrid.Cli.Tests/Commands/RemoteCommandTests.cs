@@ -52,7 +52,7 @@ public class RemoteCommandTests(SmallRun run)
         using var child = Child.Start("watch", "small-01", "--cluster", cluster.Address);
         await child.Says("cells 0/12");
         child.Signal("INT");
-        Assert.Contains("small-01 goes on; see it with: scenariogrid watch small-01",
+        Assert.Contains("small-01 is still running; follow it with: scenariogrid watch small-01",
             (await child.End()).Expect(ExitCode.Interrupted).Error, StringComparison.Ordinal);
     }
 
@@ -82,7 +82,7 @@ public class RemoteCommandTests(SmallRun run)
         foreach (var verb in new[] { "wait", "watch" })
         {
             var ended = (await Ask(cluster, verb, "small-01")).Expect(exit);
-            Assert.Contains($"0 failed, {passing} pass every threshold, ", ended.Out, StringComparison.Ordinal);
+            Assert.Contains($"0 failed, {passing} meet every limit, ", ended.Out, StringComparison.Ordinal);
         }
 
         Assert.DoesNotContain("Results", cluster.Front.Calls);
@@ -95,7 +95,7 @@ public class RemoteCommandTests(SmallRun run)
         await using var cluster = await FakeCluster.Start();
         cluster.Front.Campaigns["small-01"] = FakeCampaign.Running(small.Submission);
         var ended = (await Ask(cluster, "wait", "small-01", "--timeout", "0.2s")).Expect(ExitCode.TimedOut);
-        Assert.Equal("not ended within 0.2s; waiting changed nothing", Assert.Single(ended.ErrorLines));
+        Assert.Equal("timed out after 0.2s; the campaigns keep running", Assert.Single(ended.ErrorLines));
         (await Ask(cluster, "wait", "small-01", "--timeout", "soon")).Expect(ExitCode.Usage);
     }
 
@@ -152,7 +152,7 @@ public class RemoteCommandTests(SmallRun run)
         string[] show = ["show", "small-01", "--runs", folder.Path];
         Assert.Contains("cell 8 failed", (await Ask(cluster, show)).Expect(ExitCode.Ok).Out, StringComparison.Ordinal);
 
-        Assert.Equal("small-01: 2 cells are computed again",
+        Assert.Equal("small-01: 2 cells will be recomputed",
             Assert.Single((await Ask(cluster, "retry", "small-01")).Expect(ExitCode.Ok).OutLines));
         campaign.Bring(small.Results.Where(r => r.Cell is 3 or 8));
         campaign.Complete(small.Results);
@@ -231,7 +231,7 @@ public class RemoteCommandTests(SmallRun run)
     {
         await using var cluster = await Finished();
         var table = (await Ask(cluster, "cluster", "status")).Expect(ExitCode.Ok);
-        Assert.Equal("1 of 2 silos work, 1 campaigns run, 42 cells wait; busiest over mean silo 1.00",
+        Assert.Equal("working silos: 1 of 2; running campaigns: 1; queued cells: 42; load imbalance (max/mean): 1.00",
             table.OutLines[0]);
         Assert.Contains("2.0M", table.OutLines[2], StringComparison.Ordinal);
         var document = (await Ask(cluster, "cluster", "status", "-o", "json")).Expect(ExitCode.Ok);
@@ -247,10 +247,10 @@ public class RemoteCommandTests(SmallRun run)
     {
         await using var cluster = await Finished();
         (await Ask(cluster, "cluster", "drain", "c")).Expect(ExitCode.NotFound);
-        Assert.Equal("'host' may be a or b",
+        Assert.Equal("'host' is ambiguous; use a or b",
             Assert.Single((await Ask(cluster, "cluster", "drain", "host")).Expect(ExitCode.NotFound).ErrorLines));
         Assert.DoesNotContain("Drain", cluster.Front.Calls);
-        Assert.Equal("b has left; 1 silos work",
+        Assert.Equal("b has left; working silos: 1",
             Assert.Single((await Ask(cluster, "cluster", "drain", "host/b")).Expect(ExitCode.Ok).OutLines));
     }
 

@@ -45,7 +45,7 @@ public class RemoteTroubleTests(SmallRun run)
         (await Ask(cluster, "show", "small-01", "--runs", folder.Path)).Expect(ExitCode.Ok);
         var resumed = (await ConsoleRun.Of("resume", "small-01", "--runs", folder.Path)).Expect(ExitCode.Ok);
         Assert.StartsWith(
-            $"small-01 was fetched from {cluster.Address}: what is missing is computed on this machine; ",
+            $"small-01 was fetched from {cluster.Address}; the missing cells are computed on this machine; ",
             resumed.ErrorLines[0], StringComparison.Ordinal);
     }
 
@@ -77,12 +77,12 @@ public class RemoteTroubleTests(SmallRun run)
         var campaign = FakeCampaign.Completed(small.Submission, small.Results);
         campaign.Status = campaign.Status with { Counts = new() { [CounterNames.Disputed] = 2 } };
         cluster.Front.Campaigns["small-01"] = campaign;
-        const string Told = "small-01: IN DOUBT: silos disagree on 2 cells, named by: scenariogrid logs small-01; "
-            + "have a third silo decide with: scenariogrid retry small-01";
+        const string Told = "small-01: DISPUTED: silos disagree on 2 cells; list them with: scenariogrid logs small-01; "
+            + "recompute them on a third silo with: scenariogrid retry small-01";
         foreach (var verb in new[] { "wait", "watch" })
         {
             var ended = (await Ask(cluster, verb, "small-01")).Expect(ExitCode.Failed);
-            Assert.Contains(", 2 in doubt", Assert.Single(ended.OutLines), StringComparison.Ordinal);
+            Assert.Contains(", 2 disputed", Assert.Single(ended.OutLines), StringComparison.Ordinal);
             Assert.Equal(Told, Assert.Single(ended.ErrorLines));
         }
 

@@ -34,7 +34,7 @@ public class ResumeCommandTests(SmallRun run)
 
         var line = Assert.Single((await ConsoleRun.Of("resume", "done", "--paths", "64", "--runs", copy.Path))
             .Expect(ExitCode.Usage).ErrorLines);
-        Assert.Equal("--paths 64: done has 64 already; ask for more", line);
+        Assert.Equal("--paths 64: done has 64 already; specify more", line);
     }
 
     [Fact]

@@ -26,7 +26,7 @@ public class SeriesCommandTests
         Assert.Equal((4, 2), (Of("returns", 1).GetInt32(), Of("returns", 2).GetInt32()));
         Assert.Equal((0, 1), (Of("missing bars", 1).GetInt32(), Of("missing bars", 2).GetInt32()));
         Assert.Equal(
-            Math.Sqrt(19.0 / 16) * Math.Log(2) * Math.Sqrt(8760), Of("volatility a year", 1).GetDouble(), 1e-12);
+            Math.Sqrt(19.0 / 16) * Math.Log(2) * Math.Sqrt(8760), Of("annual volatility", 1).GetDouble(), 1e-12);
         Assert.Equal(2, Of("returns in common", 2).GetInt32());
         Assert.Equal(1, Of("correlation", 2).GetDouble(), 1e-15);
     }

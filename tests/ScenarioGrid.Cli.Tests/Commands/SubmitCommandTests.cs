@@ -106,7 +106,7 @@ public class SubmitCommandTests(SmallRun run)
         child.Signal("INT");
         var ended = (await child.End()).Expect(ExitCode.Interrupted);
         Assert.Equal(["small-01"], ended.OutLines);
-        Assert.Contains("small-01 goes on without being watched; see it with: scenariogrid watch small-01",
+        Assert.Contains("small-01 is still running; follow it with: scenariogrid watch small-01",
             ended.Error, StringComparison.Ordinal);
         Assert.DoesNotContain("Cancel", cluster.Front.Calls);
     }
@@ -147,7 +147,7 @@ public class SubmitCommandTests(SmallRun run)
             + $"$SG submit {SmallRun.File} --cluster {cluster.Address} --runs {folder.Path}"))
         {
             var ended = (await child.End()).Expect(ExitCode.CannotWrite);
-            Assert.Contains("small-01 goes on; free space, then: scenariogrid show small-01", ended.Error,
+            Assert.Contains("small-01 is unaffected; free some disk space, then: scenariogrid show small-01", ended.Error,
                 StringComparison.Ordinal);
         }
 

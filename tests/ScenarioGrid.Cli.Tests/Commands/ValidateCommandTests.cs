@@ -48,7 +48,7 @@ public class ValidateCommandTests
     }
 
     [Fact]
-    public async Task A_device_without_end_is_refused() => Assert.Contains("no regular file",
+    public async Task A_device_without_end_is_refused() => Assert.Contains("not a regular file",
         (await ConsoleRun.Of("validate", "/dev/zero")).Expect(ExitCode.Usage).Error, StringComparison.Ordinal);
 
     [Fact]

@@ -29,7 +29,7 @@ public class DevClusterManagerTests(SmallRun run)
         (await ConsoleRun.Of("cluster", "status", "--dir", folder.Path)).Expect(ExitCode.Unreachable);
 
         var down = (await ConsoleRun.Of("cluster", "down", "--dir", folder.Path)).Expect(ExitCode.Ok);
-        Assert.Contains("was gone already", down.Error, StringComparison.Ordinal);
+        Assert.Contains("had already exited", down.Error, StringComparison.Ordinal);
         Assert.Null(ClusterState.Read(folder.Path));
     }
 

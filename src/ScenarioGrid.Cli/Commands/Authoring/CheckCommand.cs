@@ -13,53 +13,55 @@ using ScenarioGrid.ModelChecking;
 
 namespace ScenarioGrid.Cli.Commands.Authoring;
 
-/// <summary>scenariogrid check: every reachable state of a small model.</summary>
+/// <summary>The <c>model-check</c> command: explores every reachable state of a small model.</summary>
 public static class CheckCommand
 {
-    private const string Description = "Visit every reachable state of a model, and find the shortest way to one that "
-        + "breaks a rule. Ends with 99 where a rule is broken, with 98 where that is not proven or not tested.\n\n"
-        + "Example: scenariogrid check models/lending.yaml --set G=1";
+    private const string Description = "Check every reachable state of a protocol model.\n\n"
+        + "Prints the shortest counterexample to each violated property. The exit code is 99 if a property is "
+        + "violated, and 98 if one is not proven or not tested.\n\n"
+        + "Example: scenariogrid model-check models/lending.yaml --set G=1";
 
     public static Command Create()
     {
         var file = new Argument<string>("file")
         {
-            Description = "model file (YAML), or - for standard input", HelpName = "file",
+            Description = "Model file (YAML), or - for standard input", HelpName = "file",
         };
         var set = new Option<string[]>("--set")
         {
-            Description = "another value of a constant: --set W=7 (repeatable)", HelpName = "constant=n",
+            Description = "Override a constant, as in --set W=7 (repeatable)", HelpName = "constant=n",
         };
         var threads = CommonOptions.Workers();
-        var states = new Option<long>("--states")
+        var states = new Option<long>("--max-states")
         {
-            Description = "states after which it gives up", HelpName = "n", DefaultValueFactory = _ => 500_000_000,
+            Description = "Stop after this many states", HelpName = "n", DefaultValueFactory = _ => 500_000_000,
         };
         var memory = new Option<int>("--memory")
         {
-            Description = "MiB for states in memory; older ones go to a file", HelpName = "MiB",
+            Description = "Memory for states; older states are moved to disk", HelpName = "MiB",
             DefaultValueFactory = _ => 2048,
         };
         var replay = new Option<string?>("--replay")
         {
-            Description = "write a campaign in which the first counterexample happens", HelpName = "file",
+            Description = "Write a campaign that reproduces the first counterexample", HelpName = "file",
         };
-        var cluster = ClusterOption.Create("cluster whose silos share the states, such as local (default: none)");
+        var cluster = ClusterOption.Create("Run the check on this cluster instead of this machine");
         var output = CommonOptions.Output("table", "json");
         var noColor = CommonOptions.NoColor();
-        var command = new Command("check", Description) { file };
+        var command = new Command("model-check", Description) { file };
+        command.Aliases.Add("check");
         CommonOptions.AddTo(command, set, threads, states, memory, cluster, replay, output, noColor);
         command.SetAction(async (parsed, stop) =>
         {
             var path = parsed.GetValue(file)!;
             var bytes = CampaignInput.ReadBounded(path);
             var terminal = new Terminal(parsed.GetValue(noColor));
-            var constants = Constants(parsed.GetValue(set) ?? []);
+            var constants = ParseConstants(parsed.GetValue(set) ?? []);
             var problems = new DiagnosticBag();
             var printer = new CheckPrinter(terminal, parsed.GetValue(output) == "json");
             await using var link = parsed.GetValue(cluster) is { } address
                 ? await ClusterLink.OpenAsync(ClusterOption.Need(address), terminal, stop) : null;
-            foreach (var point in Points(path, bytes, constants))
+            foreach (var point in GetSweepPoints(path, bytes, constants))
             {
                 var values = new Dictionary<string, BigInteger>(constants, StringComparer.Ordinal);
                 point.ForEach(p => values[p.Constant] = p.Value);
@@ -70,19 +72,21 @@ public static class CheckCommand
                 }
 
                 var clock = Stopwatch.StartNew();
-                void Show(ExplorationProgress now) => Progress(terminal, now, clock);
+                void Show(ExplorationProgress now) => ShowProgress(terminal, now, clock);
+                var maxStates = parsed.GetValue(states);
+                CheckOutcome Explore() => Exploration.Run(
+                    model, CommonOptions.CheckWorkers(parsed.GetValue(threads)), maxStates,
+                    parsed.GetValue(memory) * 1024L * 1024, Show, stop);
+                var request = CreateRequest(bytes, values, maxStates);
                 var (outcome, time) = link is not null
-                    ? await new ClusterCheck(link, parsed.GetCatalog(), terminal).RunAsync(
-                        model, Question(bytes, values, parsed.GetValue(states)), Show, stop)
-                    : (await RunCompletion.PromptlyAsync(() => Exploration.Run(
-                        model, CommonOptions.CheckWorkers(parsed.GetValue(threads)), parsed.GetValue(states),
-                        parsed.GetValue(memory) * 1024L * 1024, Show, stop), stop), clock.Elapsed);
+                    ? await new ClusterCheck(link, parsed.GetCatalog(), terminal).RunAsync(model, request, Show, stop)
+                    : (await RunCompletion.PromptlyAsync(Explore, stop), clock.Elapsed);
                 terminal.ClearLive();
                 printer.Add(model, outcome, point, time);
                 if (parsed.GetValue(replay) is { } to
-                    && outcome.Rules.FirstOrDefault(r => r.Holds == false) is { } broken)
+                    && outcome.Rules.FirstOrDefault(r => r.Holds == false) is { } violated)
                 {
-                    Write(model, broken, parsed.GetCatalog(), to, terminal);
+                    WriteReplay(model, violated, parsed.GetCatalog(), to, terminal);
                 }
             }
 
@@ -92,7 +96,7 @@ public static class CheckCommand
         return command;
     }
 
-    private static CheckRequest Question(byte[] text, Dictionary<string, BigInteger> constants, long states) => new(
+    private static CheckRequest CreateRequest(byte[] text, Dictionary<string, BigInteger> constants, long states) => new(
         Encoding.UTF8.GetString(text),
         [.. constants.Select(c => FormattableString.Invariant($"{c.Key}={c.Value}"))], states);
 
@@ -111,24 +115,24 @@ public static class CheckCommand
 
     /// <summary>Writes a counterexample as a campaign. A failure is only noted, so that the verdict is still shown.
     /// </summary>
-    private static void Write(
-        CheckModel model, RuleOutcome broken, ComponentCatalog catalog, string to, Terminal terminal)
+    private static void WriteReplay(
+        CheckModel model, RuleOutcome violated, ComponentCatalog catalog, string to, Terminal terminal)
     {
         var problems = new DiagnosticBag();
-        if (Replay.CreateCampaign(model, broken.Trace, catalog, problems) is not { } campaign)
+        if (Replay.CreateCampaign(model, violated.Trace, catalog, problems) is not { } campaign)
         {
             var reason = problems.HasErrors
                 ? problems.ToString()
-                : $"no action of the counterexample to {broken.Name} is listed under replay.actions";
+                : $"no action of the counterexample to {violated.Name} is listed under replay.actions";
             terminal.Note($"{to} was not written: {reason}");
             return;
         }
 
         File.WriteAllText(to, campaign.Text);
-        terminal.Note($"{broken.Name} as a campaign: scenariogrid run {to}");
+        terminal.Note($"simulate the counterexample to {violated.Name} with: scenariogrid run {to}");
     }
 
-    private static void Progress(Terminal terminal, ExplorationProgress now, Stopwatch clock)
+    private static void ShowProgress(Terminal terminal, ExplorationProgress now, Stopwatch clock)
     {
         if (terminal.IsLive)
         {
@@ -138,28 +142,37 @@ public static class CheckCommand
         }
     }
 
-    private static Dictionary<string, BigInteger> Constants(string[] set)
+    private static Dictionary<string, BigInteger> ParseConstants(string[] set)
     {
         var constants = new Dictionary<string, BigInteger>(StringComparer.Ordinal);
         foreach (var text in set)
         {
             var (name, value) = CheckConstants.ParseOverride(text)
-                ?? throw new CommandException(ExitCode.Usage, $"'{text}' is no constant; write name=number");
+                ?? throw new CommandException(ExitCode.Usage, $"'{text}' is not a valid constant; write name=number");
             CommonOptions.Check(constants.TryAdd(name, value), $"--set gives {name} twice; remove one");
         }
 
         return constants;
     }
 
-    /// <summary>Every combination of the swept constants that are not set.</summary>
-    private static IEnumerable<List<(string Constant, BigInteger Value)>> Points(
+    /// <summary>Returns every combination of the swept constants that are not overridden.</summary>
+    private static IEnumerable<List<(string Constant, BigInteger Value)>> GetSweepPoints(
         string path, byte[] bytes, Dictionary<string, BigInteger> set)
     {
         var problems = new DiagnosticBag();
         var sweep = CheckConstants.ReadSweep(path, bytes, problems);
-        return problems.HasErrors ? throw new CommandException(problems)
-            : sweep.Where(s => !set.ContainsKey(s.Constant)).Aggregate(
-                (IEnumerable<List<(string, BigInteger)>>)[[]], (points, axis) => points.SelectMany(
-                    p => axis.Values.Select(v => new List<(string, BigInteger)>(p) { (axis.Constant, v) })));
+        if (problems.HasErrors)
+        {
+            throw new CommandException(problems);
+        }
+
+        IEnumerable<List<(string Constant, BigInteger Value)>> points = [[]];
+        foreach (var axis in sweep.Where(axis => !set.ContainsKey(axis.Constant)))
+        {
+            points = points.SelectMany(
+                point => axis.Values.Select(value => point.Append((axis.Constant, value)).ToList()));
+        }
+
+        return points;
     }
 }

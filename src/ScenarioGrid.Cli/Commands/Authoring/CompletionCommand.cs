@@ -3,7 +3,9 @@ using ScenarioGrid.Cli.Output;
 
 namespace ScenarioGrid.Cli.Commands.Authoring;
 
-/// <summary>scenariogrid completion: a script that lets a shell complete verbs, options and run ids.</summary>
+/// <summary>
+/// The <c>completion</c> command: prints a shell script that completes commands, options and run ids.
+/// </summary>
 public static class CompletionCommand
 {
     private const string Bash = """
@@ -44,7 +46,7 @@ public static class CompletionCommand
 
     public static Command Create()
     {
-        var shell = new Argument<string>("shell") { Description = "bash, zsh, fish or pwsh", HelpName = "shell" };
+        var shell = new Argument<string>("shell") { Description = "Your shell" };
         shell.AcceptOnlyFromAmong("bash", "zsh", "fish", "pwsh");
         var command = new Command("completion", "Print a completion script for a shell.\n\n"
             + "Example: source <(scenariogrid completion bash)")

@@ -6,14 +6,14 @@ using ScenarioGrid.Reporting.Reference;
 
 namespace ScenarioGrid.Cli.Commands.Authoring;
 
-/// <summary>scenariogrid explain: what a kind, parameter, port, statistic, shock, crisis or unit is.</summary>
+/// <summary>The <c>explain</c> command: documents a kind, parameter, port, statistic, shock, crisis or unit.</summary>
 public static class ExplainCommand
 {
     public static Command Create()
     {
         var name = new Argument<string?>("name")
         {
-            Description = "kind, kind.parameter, kind.port, statistic, shock, crisis or unit; nothing lists all",
+            Description = "Kind, kind.parameter, kind.port, statistic, shock, crisis or unit; omit it for a list",
             HelpName = "name",
             Arity = ArgumentArity.ZeroOrOne,
         };
@@ -22,11 +22,13 @@ public static class ExplainCommand
         var noColor = CommonOptions.NoColor();
         var pages = new Option<DirectoryInfo?>("--pages")
         {
-            Description = "write a Markdown page of every kind into this folder",
+            Description = "Write a Markdown page for every kind to this folder",
             HelpName = "folder",
         };
-        var command = new Command("explain", "Explain a kind, parameter, port, statistic, shock, crisis or unit.\n\n"
-            + "Examples: scenariogrid explain twap-oracle | scenariogrid explain twap-oracle.window | ... es99")
+        var command = new Command("explain", "Describe a component, parameter, statistic, shock or unit.\n\n"
+            + "Example: scenariogrid explain twap-oracle\n"
+            + "         scenariogrid explain twap-oracle.window\n"
+            + "         scenariogrid explain es99")
         {
             name, output, noColor, pages,
         };

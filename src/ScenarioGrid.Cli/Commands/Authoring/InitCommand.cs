@@ -9,25 +9,25 @@ using ScenarioGrid.Web.Endpoints;
 
 namespace ScenarioGrid.Cli.Commands.Authoring;
 
-/// <summary>scenariogrid init: a first campaign file with its schema; never overwrites.</summary>
+/// <summary>The <c>init</c> command: writes a campaign file and its schema. It never overwrites a file.</summary>
 public static class InitCommand
 {
     public static Command Create()
     {
         var template = new Argument<string>("template")
         {
-            Description = string.Join(", ", ExampleCampaigns.Names),
+            Description = "Template to start from: " + string.Join(", ", ExampleCampaigns.Names),
             HelpName = "template",
             DefaultValueFactory = _ => ExampleCampaigns.First,
         };
         template.CompletionSources.Add(_ => ExampleCampaigns.Names);
         var folder = new Option<string>("--dir")
         {
-            Description = "folder to write to",
+            Description = "Folder to write to",
             HelpName = "folder",
             DefaultValueFactory = _ => ".",
         };
-        var command = new Command("init", "Write campaign.yaml and scenariogrid.schema.json to begin with.\n\n"
+        var command = new Command("init", "Create campaign.yaml and its schema from a template.\n\n"
             + "Example: scenariogrid init oracle-window --dir my-campaign")
         {
             template, folder,

@@ -11,11 +11,12 @@ using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Cli.Commands.Authoring;
 
-/// <summary>scenariogrid plan: what a campaign would run, and how long it would take here. Runs two blocks and nothing
-/// else.</summary>
+/// <summary>
+/// The <c>plan</c> command: estimates the size and duration of a campaign by timing two blocks of paths.
+/// </summary>
 public static class PlanCommand
 {
-    private const int CellsShown = 5;
+    private const int MaxCellsShown = 5;
 
     public static Command Create()
     {
@@ -24,7 +25,7 @@ public static class PlanCommand
         var output = CommonOptions.Output();
         var noColor = CommonOptions.NoColor();
         var command = new Command("plan",
-            "Show cells, paths, memory and a time estimate without running the campaign.\n\n"
+            "Estimate the size, memory and duration of a campaign.\n\n"
             + "Example: scenariogrid plan examples/oracle-window.yaml");
         input.AddTo(command);
         CommonOptions.AddTo(command, workers, output, noColor);
@@ -71,17 +72,17 @@ public static class PlanCommand
             Design.LatinHypercube => $"Latin hypercube over {names}",
             _ when names.Length == 0 => "nothing is swept",
             _ => string.Join(" x ", plan.Cells.SweptAxes.Select(a => Text($"{a.Name} {a.Levels}"))),
-        } + string.Concat(named.Take(CellsShown)) + (named.Count > CellsShown ? ", ..." : "");
+        } + string.Concat(named.Take(MaxCellsShown)) + (named.Count > MaxCellsShown ? ", ..." : "");
         var tick = QuantityFormat.Text(campaign.TickSeconds, Second.Info);
         var work = Text($"{Terminal.Short(PathTicks(plan))} path-ticks of {cost.SecondsPerPathTick * 1e9:0} ns");
         var cores = Text($"{parallel} of {Environment.ProcessorCount} cores");
-        Terminal.Line(terminal.Bold(campaign.Name));
-        Terminal.Line(Text($"cells      {plan.Cells.Count:N0}  ({design})"));
+        terminal.WriteParagraph(StyledText.Bold(campaign.Name));
+        terminal.WriteItem("cells      ", Text($"{plan.Cells.Count:N0}  ({design})"));
         Terminal.Line(Text($"paths      {campaign.PathsText} per cell, in blocks of {plan.BlockPaths}"));
         Terminal.Line(Text($"ticks      {campaign.Ticks:N0} of {tick}"));
         Terminal.Line(Text($"instances  {campaign.Instances.Count}, and {campaign.Shocks.Count} shocks"));
-        Terminal.Line($"memory     {Bytes(cost.Bytes)} per worker");
-        Terminal.Line($"time       {Terminal.Duration(seconds)} on {cores} ({work})");
+        Terminal.Line($"memory     {FormatBytes(cost.Bytes)} per worker");
+        terminal.WriteItem("time       ", $"{Terminal.Duration(seconds)} on {cores} ({work})");
         Terminal.Line();
     }
 
@@ -116,20 +117,20 @@ public static class PlanCommand
         var axes = plan.Cells.Axes;
         using (var rows = new RowWriter(Console.Out, output, ["cell", .. axes.Select(a => a.Name)], terminal))
         {
-            for (var cell = 0L; cell < Math.Min(CellsShown, plan.Cells.Count); cell++)
+            for (var cell = 0L; cell < Math.Min(MaxCellsShown, plan.Cells.Count); cell++)
             {
                 rows.Add([cell, .. plan.Cells.Settings(cell)
                     .Select((v, a) => (object?)CellValues.Setting(axes[a], v))]);
             }
         }
 
-        if (plan.Cells.Count > CellsShown)
+        if (plan.Cells.Count > MaxCellsShown)
         {
-            terminal.Note(Text($"showing {CellsShown} of {plan.Cells.Count:N0} cells"));
+            terminal.Note(Text($"showing {MaxCellsShown} of {plan.Cells.Count:N0} cells"));
         }
     }
 
-    private static string Bytes(long bytes) => bytes < 1 << 20
+    private static string FormatBytes(long bytes) => bytes < 1 << 20
         ? Text($"{bytes / 1024.0:0} KiB")
         : Text($"{bytes / 1048576.0:0.0} MiB");
 

@@ -5,13 +5,13 @@ using ScenarioGrid.Reporting.Reference;
 
 namespace ScenarioGrid.Cli.Commands.Authoring;
 
-/// <summary>scenariogrid schema: the JSON Schema of campaign files, for editors.</summary>
+/// <summary>The <c>schema</c> command: prints the JSON Schema of campaign files.</summary>
 public static class SchemaCommand
 {
     public static Command Create()
     {
         var command = new Command("schema",
-            "Print the JSON Schema (draft-07) of campaign files, for completion in editors.\n\n"
+            "Print the JSON Schema of campaign files, for editors.\n\n"
             + "Example: scenariogrid schema > scenariogrid.schema.json");
         command.SetAction(parsed => Terminal.Line(XmlDocs.CreateSchema(parsed.GetCatalog())));
         return command;

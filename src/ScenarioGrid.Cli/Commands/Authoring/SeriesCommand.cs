@@ -9,14 +9,14 @@ using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Cli.Commands.Authoring;
 
-/// <summary>scenariogrid series: what the returns of recorded prices look like.</summary>
+/// <summary>The <c>series</c> command: prints statistics of the returns in price files.</summary>
 public static class SeriesCommand
 {
     public static Command Create()
     {
         var files = new Argument<string[]>("files")
         {
-            Description = "price files (CSV or Parquet), as exchanges and data vendors export them",
+            Description = "Price files (CSV or Parquet), as exported by exchanges and data vendors",
             HelpName = "file",
             Arity = ArgumentArity.OneOrMore,
         };
@@ -24,7 +24,8 @@ public static class SeriesCommand
         var output = CommonOptions.Output();
         var noColor = CommonOptions.NoColor();
         var command = new Command("series",
-            "Describe price files: the volatility, extremes and tails of their log-returns, and their correlation "
+            "Print statistics of historical price files.\n\n"
+            + "Shows the volatility, extremes and kurtosis of the log returns, and their correlation "
             + "with the first file. Several files are cut to their common period, as in a campaign. Give each "
             + "option once for all files, or once per file with 'auto' for its default.\n\n"
             + "Example: scenariogrid series eth.csv btc.csv --from 2020-01-01");
@@ -79,7 +80,7 @@ public static class SeriesCommand
             .Concat(join.FindTimeShifts().Select(shift => shift.Message));
         foreach (var warning in warnings.Distinct())
         {
-            Console.Error.WriteLine($"warning: {warning}");
+            Terminal.WriteError($"warning: {warning}");
         }
     }
 
@@ -106,7 +107,7 @@ public static class SeriesCommand
         yield return ("missing bars", b => Number(b.MissingBarCount));
         yield return ("returns", b => Number(returns[b].Paths));
         yield return ("mean", b => Number(returns[b].Mean));
-        yield return ("volatility a year",
+        yield return ("annual volatility",
             b => Number(Math.Sqrt(returns[b].Variance * (Tick.SecondsPerYear / b.Step))));
         yield return ("lowest", b => Number(returns[b].Min));
         yield return ("highest", b => Number(returns[b].Max));

@@ -8,7 +8,7 @@ using ScenarioGrid.Engine.Diagnostics;
 
 namespace ScenarioGrid.Cli.Commands.Authoring;
 
-/// <summary>scenariogrid validate: every problem of a campaign file at once.</summary>
+/// <summary>The <c>validate</c> command: reports all errors in a campaign file.</summary>
 public static class ValidateCommand
 {
     public static Command Create()
@@ -16,7 +16,8 @@ public static class ValidateCommand
         var input = new CampaignInput();
         var output = CommonOptions.Output("table", "json");
         var command = new Command("validate",
-            "Check a campaign file; all problems with line and column, exit code 2 if there are any.");
+            "Check a campaign file for errors.\n\n"
+            + "Reports every error with its line and column. The exit code is 2 if there are any.");
         input.AddTo(command);
         CommonOptions.AddTo(command, output);
         command.SetAction(async (parsed, _) =>

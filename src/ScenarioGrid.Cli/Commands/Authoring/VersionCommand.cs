@@ -7,13 +7,15 @@ using ScenarioGrid.Engine.Campaigns;
 
 namespace ScenarioGrid.Cli.Commands.Authoring;
 
-/// <summary>scenariogrid version: what runs here, for bug reports and for comparing speeds.</summary>
+/// <summary>
+/// The <c>version</c> command: prints the engine version and the platform, for bug reports and benchmarks.
+/// </summary>
 public static class VersionCommand
 {
     public static Command Create()
     {
         var output = CommonOptions.Output("table", "json");
-        var command = new Command("version", "Show version, runtime, system, SIMD width and cores.") { output };
+        var command = new Command("version", "Show the version, runtime and hardware.") { output };
         command.SetAction(parsed =>
         {
             (string Name, string Text)[] facts =

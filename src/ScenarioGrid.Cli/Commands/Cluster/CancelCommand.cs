@@ -5,7 +5,7 @@ using ScenarioGrid.Client.Contracts;
 
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
-/// <summary>scenariogrid cancel: cancels a campaign or a model check on a cluster.</summary>
+/// <summary>The <c>cancel</c> command: cancels a campaign or a model check on a cluster.</summary>
 public static class CancelCommand
 {
     public static Command Create()
@@ -13,12 +13,12 @@ public static class CancelCommand
         var verb = new ClusterVerb();
         var reason = new Option<string>("--reason")
         {
-            Description = "why, for the log",
+            Description = "Reason to record in the log",
             HelpName = "text",
             DefaultValueFactory = _ => "",
         };
-        return verb.Create("cancel", "Cancel a campaign or a model check on a cluster. Finished cells of a campaign "
-            + "stay readable with show.\n\n"
+        return verb.Create("cancel", "Cancel a campaign or a model check.\n\n"
+            + "The finished cells of a campaign remain available to 'show'.\n\n"
             + "Example: scenariogrid cancel coupled-crisis-01 --reason \"wrong seed\"", async (link, parsed, _, _) =>
         {
             var name = parsed.GetValue(verb.Campaign)!;

@@ -6,22 +6,22 @@ using ScenarioGrid.Cli.Output;
 
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
-/// <summary>scenariogrid cluster: a cluster on this machine, and how any cluster is.</summary>
+/// <summary>The <c>cluster</c> command: manages a development cluster and inspects any cluster.</summary>
 public static class ClusterCommand
 {
-    private const int SilosMost = 64;
+    private const int MaxSilos = 64;
 
     public static Command Create() => new(
-        "cluster", "Start and end a cluster on this machine, and see how a cluster is.\n\n"
+        "cluster", "Start, stop or inspect a cluster.\n\n"
         + "Example: scenariogrid cluster up --silos 3")
     {
         Up(), Down(), ClusterStatusCommand.Create(), ClusterDrainCommand.Create(),
     };
 
-    /// <summary>Where the state of a laptop cluster is.</summary>
+    /// <summary>Creates the option for the folder of a development cluster.</summary>
     public static Option<string> Folder() => new("--dir")
     {
-        Description = "folder of its state, logs and data",
+        Description = "Folder for the state, logs and data of the local cluster",
         HelpName = "folder",
         DefaultValueFactory = _ => ClusterState.DefaultFolder,
     };
@@ -30,18 +30,18 @@ public static class ClusterCommand
     {
         var silos = new Option<int>("--silos")
         {
-            Description = "silo processes",
+            Description = "Number of silo processes",
             HelpName = "n",
             DefaultValueFactory = _ => 3,
         };
         var port = new Option<int?>("--port")
         {
-            Description = "port of the first HTTP front, the next ones follow (default: free ports)",
+            Description = "HTTP port of the first silo; further silos use the next ports (default: free ports)",
             HelpName = "n",
         };
         var folder = Folder();
-        var command = new Command("up", "Start a store and silos on loopback, and wait until they are ready. What was "
-            + "accepted before is there again; silos that are gone are started anew.\n\n"
+        var command = new Command("up", "Start a job store and silos on this machine, and wait until they are ready. "
+            + "Earlier campaigns are kept, and silos that have stopped are restarted.\n\n"
             + "Example: scenariogrid cluster up --silos 3")
         {
             silos, port, folder,
@@ -50,7 +50,7 @@ public static class ClusterCommand
         {
             var count = parsed.GetValue(silos);
             var first = parsed.GetValue(port);
-            CommonOptions.Check(count is >= 1 and <= SilosMost, $"--silos must be between 1 and {SilosMost}");
+            CommonOptions.Check(count is >= 1 and <= MaxSilos, $"--silos must be between 1 and {MaxSilos}");
             CommonOptions.Check(first is null or (>= 1024 and <= 65_000), "--port must be between 1024 and 65000");
             var path = parsed.GetValue(folder)!;
             var terminal = new Terminal(noColor: true);
@@ -68,8 +68,8 @@ public static class ClusterCommand
     private static Command Down()
     {
         var folder = Folder();
-        var command = new Command("down", "End exactly the processes that 'cluster up' started, the store last. Its "
-            + "data stay in the folder.\n\nExample: scenariogrid cluster down")
+        var command = new Command("down", "Stop the processes that 'cluster up' started. The data remains in the "
+            + "folder.\n\nExample: scenariogrid cluster down")
         {
             folder,
         };

@@ -8,24 +8,24 @@ using ScenarioGrid.Grains.Liveness;
 
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
-/// <summary>scenariogrid cluster drain: ends one silo in order, from anywhere.</summary>
+/// <summary>The <c>cluster drain</c> command: shuts one silo down gracefully.</summary>
 public static class ClusterDrainCommand
 {
-    private static readonly TimeSpan Every = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>A silo ends within half a minute, whatever it computes.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    /// <summary>The time to wait for the silo to leave. A silo normally shuts down within 30 seconds.</summary>
+    private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(60);
 
     public static Command Create()
     {
         var silo = new Argument<string>("silo")
         {
-            Description = "silo or host as 'cluster status' shows them, or the beginning of one",
+            Description = "Silo or host as shown by 'cluster status', or a unique prefix of it",
             HelpName = "silo",
         };
         var cluster = ClusterOption.Create();
-        var command = new Command("drain", "End one silo in order: it finishes what it computes, takes no more, and "
-            + "leaves; its campaigns go on elsewhere.\n\nExample: scenariogrid cluster drain 10.0.0.7"
+        var command = new Command("drain", "Shut one silo down gracefully. It finishes its current work, and its "
+            + "campaigns continue on other silos.\n\nExample: scenariogrid cluster drain 10.0.0.7"
             + ClusterOption.Help)
         {
             silo, cluster,
@@ -37,8 +37,8 @@ public static class ClusterDrainCommand
             var status = await link.Front.GetClusterStatusAsync(ClusterLink.Caller);
             var found = Find(status.Silos, parsed.GetValue(silo)!);
             await link.Front.DrainAsync(found.Silo, ClusterLink.Caller);
-            var left = await GoneAsync(link, found.Silo, stop);
-            Terminal.Line(FormattableString.Invariant($"{found.Silo} has left; {left} silos work"));
+            var left = await WaitUntilLeftAsync(link, found.Silo, stop);
+            Terminal.Line(FormattableString.Invariant($"{found.Silo} has left; working silos: {left}"));
             return ExitCode.Ok;
         });
         return command;
@@ -54,15 +54,15 @@ public static class ClusterDrainCommand
             0 => throw new CommandException(ExitCode.NotFound,
                 $"there is no silo '{name}'{Suggestion.Text(name, silos.Select(s => s.Silo))}"),
             _ => throw new CommandException(
-                ExitCode.NotFound, $"'{name}' may be {string.Join(" or ", found.Select(s => s.Silo))}"),
+                ExitCode.NotFound, $"'{name}' is ambiguous; use {string.Join(" or ", found.Select(s => s.Silo))}"),
         };
     }
 
-    /// <summary>Waits until a silo has said goodbye; the number of silos that work then.</summary>
-    private static async Task<int> GoneAsync(ClusterLink link, string silo, CancellationToken stop)
+    /// <summary>Waits until the silo has left the cluster, and returns the number of silos still working.</summary>
+    private static async Task<int> WaitUntilLeftAsync(ClusterLink link, string silo, CancellationToken stop)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        limit.CancelAfter(Patience);
+        limit.CancelAfter(s_timeout);
         try
         {
             while (true)
@@ -73,13 +73,13 @@ public static class ClusterDrainCommand
                     return silos.Count(s => s.State == HeartbeatService.Working);
                 }
 
-                await Task.Delay(Every, limit.Token);
+                await Task.Delay(s_pollInterval, limit.Token);
             }
         }
         catch (OperationCanceledException) when (!stop.IsCancellationRequested)
         {
             throw new CommandException(ExitCode.TimedOut, FormattableString.Invariant(
-                $"{silo} has not left within {Patience.TotalSeconds:0} s; see it with: scenariogrid cluster status"));
+                $"{silo} has not left within {s_timeout.TotalSeconds:0} s; run: scenariogrid cluster status"));
         }
     }
 }

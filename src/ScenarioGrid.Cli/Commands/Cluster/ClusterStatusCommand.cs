@@ -11,14 +11,14 @@ using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
-/// <summary>scenariogrid cluster status: silos, their work and what waits.</summary>
+/// <summary>The <c>cluster status</c> command: shows the silos and the queued work.</summary>
 public static class ClusterStatusCommand
 {
     private static readonly string[] Columns =
         ["silo", "host", "state", "busy", "slots", "cells", "pathTicksPerSecond", "silentMs", "engine", "started"];
 
     private static readonly string[] Titles =
-        ["silo", "host", "state", "busy", "slots", "cells", "path-ticks/s", "silent ms", "engine", "started"];
+        ["silo", "host", "state", "busy", "slots", "cells", "path-ticks/s", "heartbeat age ms", "engine", "started"];
 
     public static Command Create()
     {
@@ -26,7 +26,7 @@ public static class ClusterStatusCommand
         var folder = ClusterCommand.Folder();
         var output = CommonOptions.Output();
         var noColor = CommonOptions.NoColor();
-        var command = new Command("status", "Show the silos of a cluster, their speed and what waits.\n\n"
+        var command = new Command("status", "Show the silos of a cluster, their throughput and the queued work.\n\n"
             + "Example: scenariogrid cluster status -o json" + ClusterOption.Help)
         {
             cluster, folder, output, noColor,
@@ -40,7 +40,7 @@ public static class ClusterStatusCommand
                 NoteProcesses(state, terminal);
                 address = ClusterOption.Local(state)
                     ?? throw new CommandException(
-                        ExitCode.Unreachable, "no silo lives; start: scenariogrid cluster up");
+                        ExitCode.Unreachable, "no silo is running; start one with: scenariogrid cluster up");
             }
 
             await using var link = await ClusterLink.OpenAsync(
@@ -51,18 +51,19 @@ public static class ClusterStatusCommand
         return command;
     }
 
-    /// <summary>Processes of a laptop cluster that are gone are worth a line each.</summary>
+    /// <summary>Reports each process of a development cluster that has exited.</summary>
     private static void NoteProcesses(ClusterState state, Terminal terminal)
     {
         foreach (var silo in state.Silos.Where(s => !s.Process.IsAlive))
         {
-            terminal.Note($"silo {silo.Number} (pid {silo.Process.Pid}) is gone; start it anew: "
+            terminal.Note($"silo {silo.Number} (pid {silo.Process.Pid}) has exited; restart it with: "
                 + FormattableString.Invariant($"scenariogrid cluster up --silos {state.Silos.Count}"));
         }
 
         if (!state.Store.Process.IsAlive)
         {
-            terminal.Note($"the store (pid {state.Store.Process.Pid}) is gone; start it anew: scenariogrid cluster up");
+            terminal.Note(
+                $"the store (pid {state.Store.Process.Pid}) has exited; restart it with: scenariogrid cluster up");
         }
     }
 
@@ -76,10 +77,10 @@ public static class ClusterStatusCommand
 
         if (output == "table")
         {
-            Terminal.Line(string.Create(CultureInfo.InvariantCulture,
-                $"{status.Silos.Count(s => s.State == "working")} of {status.Silos.Length} silos work, "
-                + $"{status.Running} campaigns run, {status.CellsWaiting} cells wait; "
-                + $"busiest over mean silo {status.Imbalance:0.00}"));
+            terminal.WriteParagraph(string.Create(CultureInfo.InvariantCulture,
+                $"working silos: {status.Silos.Count(s => s.State == "working")} of {status.Silos.Length}; "
+                + $"running campaigns: {status.Running}; queued cells: {status.CellsWaiting}; "
+                + $"load imbalance (max/mean): {status.Imbalance:0.00}"));
         }
 
         using var rows = new RowWriter(Console.Out, output, output == "table" ? Titles : Columns, terminal);

@@ -6,24 +6,24 @@ using ScenarioGrid.Cli.Output;
 
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
-/// <summary>What verbs on one campaign of a cluster share.</summary>
+/// <summary>Builds commands that act on one campaign of a cluster.</summary>
 public sealed class ClusterVerb
 {
     public Argument<string> Campaign { get; } = new("id")
     {
-        Description = "campaign id, or the beginning of one",
+        Description = "Campaign id, or a unique prefix of it",
         HelpName = "id",
     };
 
     public Option<string?> Cluster { get; } = ClusterOption.Create();
 
-    /// <summary>A verb on one campaign.</summary>
-    /// <param name="name">The verb.</param>
-    /// <param name="help">What it does, and an example.</param>
-    /// <param name="act">Does it.</param>
+    /// <summary>Creates a command that connects to the cluster and then runs an action.</summary>
+    /// <param name="name">The name of the command.</param>
+    /// <param name="help">Its description, with an example.</param>
+    /// <param name="action">The action, which returns the exit code.</param>
     /// <param name="options">Further options.</param>
     public Command Create(
-        string name, string help, Func<ClusterLink, ParseResult, Terminal, CancellationToken, Task<int>> act,
+        string name, string help, Func<ClusterLink, ParseResult, Terminal, CancellationToken, Task<int>> action,
         params Option[] options)
     {
         var noColor = CommonOptions.NoColor();
@@ -34,7 +34,7 @@ public sealed class ClusterVerb
             var terminal = new Terminal(parsed.GetValue(noColor));
             await using var link = await ClusterLink.OpenAsync(
                 ClusterOption.Need(parsed.GetValue(Cluster)), terminal, stop);
-            return await act(link, parsed, terminal, stop);
+            return await action(link, parsed, terminal, stop);
         });
         return command;
     }

@@ -6,22 +6,22 @@ using ScenarioGrid.Client.Contracts;
 
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
-/// <summary>scenariogrid logs: what happened to a campaign on a cluster.</summary>
+/// <summary>The <c>logs</c> command: prints the event log of a campaign on a cluster.</summary>
 public static class LogsCommand
 {
-    private static readonly TimeSpan Every = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
 
     public static Command Create()
     {
         var verb = new ClusterVerb();
-        var follow = new Option<bool>("--follow", "-f") { Description = "go on until the campaign ends" };
-        return verb.Create("logs", "Print what happened to a campaign: accepted, repeated, failed, ended.\n\n"
+        var follow = new Option<bool>("--follow", "-f") { Description = "Keep printing until the campaign ends" };
+        return verb.Create("logs", "Print the event log of a campaign.\n\n"
             + "Example: scenariogrid logs coupled-crisis-01 --follow", async (link, parsed, _, stop) =>
         {
             var id = (await link.FindAsync(parsed.GetValue(verb.Campaign)!)).Campaign;
-            for (var next = 0L; ; await Task.Delay(Every, stop))
+            for (var next = 0L; ; await Task.Delay(s_pollInterval, stop))
             {
-                // The state first: what it calls ended has all its lines in the log.
+                // Read the status first. If the campaign has ended by then, the log is complete.
                 var hasEnded = !parsed.GetValue(follow)
                     || (await link.Front.GetStatusAsync(id, ClusterLink.Caller)).HasEnded;
                 next = await PrintAsync(link, id, next);

@@ -8,14 +8,14 @@ using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
-/// <summary>scenariogrid rm: removes run folders, or with --cluster campaigns from a cluster.</summary>
+/// <summary>The <c>rm</c> command: deletes local runs, or campaigns on a cluster.</summary>
 public static class RemoveCommand
 {
     public static Command Create()
     {
         var names = new Argument<string[]>("run")
         {
-            Description = "run ids, or the beginnings of some, or paths of run folders",
+            Description = "Run ids, unique prefixes of them, or paths of run folders",
             HelpName = "run",
             Arity = ArgumentArity.OneOrMore,
         };
@@ -23,12 +23,12 @@ public static class RemoveCommand
         var runs = CommonOptions.Runs();
         var cluster = new Option<string?>("--cluster", "-c")
         {
-            Description = "remove the campaign from this cluster instead; only this flag does, no variable",
+            Description = "Delete from this cluster instead (SCENARIOGRID_CLUSTER is ignored)",
             HelpName = "address",
         };
-        var yes = new Option<bool>("--yes", "-y") { Description = "do not ask" };
-        var command = new Command("rm", "Remove run folders of this machine; with --cluster campaigns and their "
-            + "results from a cluster. Asks on a terminal.\n\nExample: scenariogrid rm oracle-window-01\n"
+        var yes = new Option<bool>("--yes", "-y") { Description = "Do not ask for confirmation" };
+        var command = new Command("rm", "Delete local runs, or campaigns on a cluster.\n\n"
+            + "Example: scenariogrid rm oracle-window-01\n"
             + "         scenariogrid rm oracle-window-01 --cluster local --yes")
         {
             names, runs, cluster, yes,
@@ -36,37 +36,37 @@ public static class RemoveCommand
         command.SetAction(async (parsed, stop) =>
         {
             var named = parsed.GetValue(names)!;
-            var isSure = parsed.GetValue(yes);
+            var isConfirmed = parsed.GetValue(yes);
             if (parsed.GetValue(cluster) is null or ClusterAddress.None)
             {
-                // A wrong name is told before anything is removed.
+                // Resolve all names first, so that a wrong one is reported before anything is deleted.
                 var paths = named.Select(name => CommonOptions.Need(parsed.GetValue(runs)!, name)).Distinct().ToList();
-                return paths.Select(path => Here(path, isSure)).FirstOrDefault(
+                return paths.Select(path => RemoveLocal(path, isConfirmed)).FirstOrDefault(
                     exit => exit != ExitCode.Ok, ExitCode.Ok);
             }
 
-            var ended = ExitCode.Ok;
-            for (var i = 0; i < named.Length && ended == ExitCode.Ok; i++)
+            var exitCode = ExitCode.Ok;
+            for (var i = 0; i < named.Length && exitCode == ExitCode.Ok; i++)
             {
-                ended = await ThereAsync(ClusterOption.Need(parsed.GetValue(cluster)), named[i], isSure, stop);
+                exitCode = await RemoveRemoteAsync(ClusterOption.Need(parsed.GetValue(cluster)), named[i], isConfirmed, stop);
             }
 
-            return ended;
+            return exitCode;
         });
         return command;
     }
 
-    private static int Here(string path, bool isSure)
+    private static int RemoveLocal(string path, bool isConfirmed)
     {
         if (RunFolder.IsHeld(path))
         {
             throw new CommandException(ExitCode.Usage, $"{path} is being written by another process right now");
         }
 
-        // A folder that holds something else than a run is somebody's who mistook a path.
+        // A mistyped path must not delete an unrelated folder.
         CommonOptions.Check(File.Exists(Path.Combine(path, "manifest.json")),
-            $"{path} is no run folder: it has no manifest.json");
-        if (!isSure && !Confirms($"remove {path}?"))
+            $"{path} is not a run folder: it has no manifest.json");
+        if (!isConfirmed && !Confirm($"remove {path}?"))
         {
             return ExitCode.Interrupted;
         }
@@ -76,11 +76,11 @@ public static class RemoveCommand
         return ExitCode.Ok;
     }
 
-    private static async Task<int> ThereAsync(ClusterAddress address, string name, bool isSure, CancellationToken stop)
+    private static async Task<int> RemoveRemoteAsync(ClusterAddress address, string name, bool isConfirmed, CancellationToken stop)
     {
         await using var link = await ClusterLink.OpenAsync(address, new Terminal(noColor: true), stop);
         var id = (await link.FindAsync(name)).Campaign;
-        if (!isSure && !Confirms($"remove {id} and its results from {link.Address}?"))
+        if (!isConfirmed && !Confirm($"remove {id} and its results from {link.Address}?"))
         {
             return ExitCode.Interrupted;
         }
@@ -90,11 +90,11 @@ public static class RemoveCommand
         return ExitCode.Ok;
     }
 
-    /// <summary>Asks on a terminal; where nobody can answer, --yes must have said it.</summary>
-    private static bool Confirms(string question)
+    /// <summary>Asks for confirmation. Throws a usage error if standard input is not a terminal.</summary>
+    private static bool Confirm(string question)
     {
-        CommonOptions.Check(!Console.IsInputRedirected, $"{question} add --yes, as nobody can be asked here");
-        Console.Error.Write($"{question} [y/N] ");
+        CommonOptions.Check(!Console.IsInputRedirected, $"{question} The input is not a terminal; add --yes");
+        Console.Error.Write($"{StyledText.Sanitise(question)} [y/N] ");
         return Console.In.ReadLine()?.Trim() is "y" or "Y" or "yes";
     }
 }

@@ -4,14 +4,14 @@ using ScenarioGrid.Cli.Output;
 
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
-/// <summary>scenariogrid retry: has the failed cells of a campaign computed again.</summary>
+/// <summary>The <c>retry</c> command: recomputes the failed, damaged and disputed cells of a campaign.</summary>
 public static class RetryCommand
 {
     public static Command Create()
     {
         var verb = new ClusterVerb();
-        return verb.Create("retry", "Compute the failed cells of a completed campaign again, and those whose stored "
-            + "results are damaged; their new results replace the old ones, in the run folder with the next show.\n\n"
+        return verb.Create("retry", "Recompute the failed, damaged or disputed cells.\n\n"
+            + "The campaign must have completed. The next 'show' updates the local run folder.\n\n"
             + "Example: scenariogrid retry coupled-crisis-01",
             async (link, parsed, terminal, _) =>
         {
@@ -19,8 +19,8 @@ public static class RetryCommand
             var id = before.Campaign;
             await link.Front.RetryAsync(id, ClusterLink.Caller);
             Terminal.Line(before.Failed > 0
-                ? FormattableString.Invariant($"{id}: {before.Failed} cells are computed again")
-                : $"{id}: no cell failed; all results are checked, and damaged ones are computed again");
+                ? FormattableString.Invariant($"{id}: {before.Failed} cells will be recomputed")
+                : $"{id}: no cell failed; checking all results and recomputing any that are damaged");
             terminal.Note($"next: scenariogrid watch {id} | scenariogrid show {id}");
             return ExitCode.Ok;
         });

@@ -5,7 +5,7 @@ using ScenarioGrid.Silo.Hosting;
 
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
-/// <summary>scenariogrid silo: one silo of a cluster in this process.</summary>
+/// <summary>The <c>silo</c> command: runs one silo of a cluster in this process.</summary>
 public static class SiloCommand
 {
     private const string Name = "silo";
@@ -14,15 +14,17 @@ public static class SiloCommand
     {
         var settings = new Argument<string[]>("settings")
         {
-            Description = "--name value, see: scenariogrid silo --help",
+            Description = "Settings as --name value; see: scenariogrid silo --help",
             HelpName = "settings",
             Arity = ArgumentArity.ZeroOrMore,
         };
-        return new Command(Name, "Run one silo of a cluster in this process, until SIGTERM.\n\n"
+        return new Command(Name, "Run one silo (a cluster node) in this process.\n\n"
             + "Example: scenariogrid silo --redis 10.0.0.5:6379 --address 10.0.0.7 --http none") { settings };
     }
 
-    /// <summary>True for a command line that runs a silo, which has settings and signals of its own.</summary>
+    /// <summary>
+    /// Returns whether the arguments start a silo, which parses its own settings and handles signals itself.
+    /// </summary>
     public static bool IsMeant(string[] args) => args is [Name, ..];
 
     /// <summary>Runs the silo.</summary>

@@ -11,7 +11,7 @@ using ScenarioGrid.Reporting;
 
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
-/// <summary>scenariogrid submit: a campaign on a cluster; watched and collected unless it is left alone.</summary>
+/// <summary>The <c>submit</c> command: runs a campaign on a cluster and, by default, downloads its results.</summary>
 public static class SubmitCommand
 {
     public static Command Create()
@@ -21,27 +21,27 @@ public static class SubmitCommand
         var runs = CommonOptions.Runs();
         var id = new Option<string?>("--id")
         {
-            Description = "id of the campaign (default: its name with a number, or with a hash if local runs have "
+            Description = "Id of the campaign (default: its name with a number, or with a hash if local runs have "
                 + "that name)",
             HelpName = "name",
         };
         var block = CommonOptions.Block();
         var priority = new Option<string>("--priority")
         {
-            Description = "low, normal or high: share of the workers beside other campaigns",
+            Description = "Priority (low, normal or high), which sets the campaign's share of the workers",
             HelpName = "level",
             DefaultValueFactory = _ => "normal",
         };
         priority.AcceptOnlyFromAmong("low", "normal", "high");
-        var spread = new Option<bool>("--spread") { Description = "step each scenario by parts on several silos" };
-        var noWait = new Option<bool>("--no-wait") { Description = "return once the campaign is stored; print its id" };
+        var partitioned = new Option<bool>("--partitioned") { Description = "Split each scenario across several silos" };
+        var noWait = new Option<bool>("--no-wait") { Description = "Print the id and return without waiting" };
         var output = CommonOptions.Output();
         var noColor = CommonOptions.NoColor();
-        var command = new Command("submit", "Run a campaign on a cluster. The same file submitted twice is the same "
-            + "campaign. Ctrl-C stops watching only.\n\n"
+        var command = new Command("submit", "Run a campaign on a cluster.\n\n"
+            + "Submitting the same file twice gives the same campaign. After Ctrl-C the campaign keeps running.\n\n"
             + "Example: scenariogrid submit examples/coupled-crisis.yaml --no-wait" + ClusterOption.Help);
         input.AddTo(command);
-        CommonOptions.AddTo(command, cluster, runs, id, block, priority, spread, noWait, output, noColor);
+        CommonOptions.AddTo(command, cluster, runs, id, block, priority, partitioned, noWait, output, noColor);
         command.SetAction(async (parsed, stop) =>
         {
             var paths = CommonOptions.CheckBlock(parsed.GetValue(block));
@@ -49,55 +49,57 @@ public static class SubmitCommand
             var campaign = await input.ReadAsync(parsed);
             var terminal = new Terminal(parsed.GetValue(noColor));
             var address = ClusterOption.Need(parsed.GetValue(cluster));
-            var submission = new CampaignSubmission(campaign.Text, paths, parsed.GetValue(spread),
+            var submission = new CampaignSubmission(campaign.Text, paths, parsed.GetValue(partitioned),
                 Enum.Parse<Priority>(parsed.GetValue(priority)!, ignoreCase: true), parsed.GetValue(id));
             var chosenId = SubmissionId.Choose(submission, campaign, parsed.GetValue(runs)!);
             submission = submission with { Id = chosenId };
             await using var link = await ClusterLink.OpenAsync(address, terminal, stop);
-            var answer = await link.Client.SubmitAsync(submission, campaign.Tables);
-            CommonOptions.CheckCampaign(answer.Campaign);
-            var isAlone = parsed.GetValue(noWait);
-            Say(campaign, answer, parsed.GetValue(output)!, isAlone, terminal);
-            return isAlone ? ExitCode.Ok : await CollectAsync(
-                link, campaign.Catalog, answer.Campaign,
+            var response = await link.Client.SubmitAsync(submission, campaign.Tables);
+            CommonOptions.CheckCampaign(response.Campaign);
+            var isDetached = parsed.GetValue(noWait);
+            PrintResponse(campaign, response, parsed.GetValue(output)!, isDetached, terminal);
+            return isDetached ? ExitCode.Ok : await CollectAsync(
+                link, campaign.Catalog, response.Campaign,
                 parsed.GetValue(runs)!, parsed.GetValue(output)!, terminal, stop);
         });
         return command;
     }
 
-    /// <summary>The id goes to standard output, unless data for programs follow there.</summary>
-    private static void Say(
-        Campaign campaign, SubmitResponse answer, string output, bool isAlone, Terminal terminal)
+    /// <summary>
+    /// Prints the id. It is omitted from standard output if machine-readable results will follow there.
+    /// </summary>
+    private static void PrintResponse(
+        Campaign campaign, SubmitResponse response, string output, bool isDetached, Terminal terminal)
     {
-        var known = answer.IsNew ? "" : ", accepted before";
-        terminal.Note(FormattableString.Invariant($"{answer.Campaign}: {answer.Cells} cells ")
+        var known = response.IsNew ? "" : ", already submitted";
+        terminal.Note(FormattableString.Invariant($"{response.Campaign}: {response.Cells} cells ")
             + FormattableString.Invariant($"x {campaign.PathsText} paths x {campaign.Ticks} ticks{known}"));
-        if (isAlone && output == "json")
+        if (isDetached && output == "json")
         {
             JsonOut.Print(json =>
             {
-                json.WriteString("campaign", answer.Campaign);
-                json.WriteBoolean("isNew", answer.IsNew);
-                json.WriteNumber("cells", answer.Cells);
+                json.WriteString("campaign", response.Campaign);
+                json.WriteBoolean("isNew", response.IsNew);
+                json.WriteNumber("cells", response.Cells);
             });
         }
-        else if (isAlone && output != "table")
+        else if (isDetached && output != "table")
         {
             using var rows = new RowWriter(Console.Out, output, ["campaign", "isNew", "cells"], terminal);
-            rows.Add(answer.Campaign, answer.IsNew, answer.Cells);
+            rows.Add(response.Campaign, response.IsNew, response.Cells);
         }
         else if (output == "table")
         {
-            Terminal.Line(answer.Campaign);
+            Terminal.Line(response.Campaign);
         }
 
-        if (isAlone)
+        if (isDetached)
         {
-            terminal.Note($"next: scenariogrid watch {answer.Campaign} | scenariogrid show {answer.Campaign}");
+            terminal.Note($"next: scenariogrid watch {response.Campaign} | scenariogrid show {response.Campaign}");
         }
     }
 
-    /// <summary>Takes results into a run folder until the campaign ends, and shows what it came to.</summary>
+    /// <summary>Downloads results into a run folder until the campaign ends, and prints them.</summary>
     private static async Task<int> CollectAsync(
         ClusterLink link, ComponentCatalog catalog, string id, string runs, string output, Terminal terminal,
         CancellationToken stop)
@@ -106,10 +108,10 @@ public static class SubmitCommand
         {
             using var folder = await RemoteRun.OpenAsync(link.ToRemoteCluster(catalog), id, runs);
             folder.Go(DateTime.UtcNow);
-            var line = new ClusterProgress(terminal);
+            var progress = new ClusterProgress(terminal);
             var silos = new SiloCount(link);
             var run = new RemoteRun(link.Client, folder);
-            var status = await run.FollowAsync(Pipeline.Finish, async s => line.Show(s, await silos.NowAsync()), stop);
+            var status = await run.FollowAsync(Pipeline.Finish, async s => progress.Show(s, await silos.NowAsync()), stop);
             terminal.ClearLive();
             var exit = await RunCompletion.ShowAsync(folder, run.Outcome, output, terminal, stop);
             RunCompletion.NoteNext(folder, ClusterProgress.Summary(status), terminal);
@@ -117,13 +119,14 @@ public static class SubmitCommand
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
-            terminal.Note($"{id} goes on without being watched; see it with: scenariogrid watch {id} | "
-                + $"scenariogrid show {id} | end it with: scenariogrid cancel {id}");
+            terminal.Note($"{id} is still running; follow it with: scenariogrid watch {id} | "
+                + $"scenariogrid show {id} | stop it with: scenariogrid cancel {id}");
             return ExitCode.Interrupted;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            terminal.Note($"cannot write: {e.Message}; {id} goes on; free space, then: scenariogrid show {id}");
+            terminal.Note(
+                $"cannot write: {e.Message}; {id} is unaffected; free some disk space, then: scenariogrid show {id}");
             return ExitCode.CannotWrite;
         }
     }

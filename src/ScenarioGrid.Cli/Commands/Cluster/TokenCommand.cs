@@ -7,51 +7,51 @@ using ScenarioGrid.Web.Security;
 
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
-/// <summary>scenariogrid token new: a token for the HTTP front, and the line of the tokens file that accepts
-/// it.</summary>
+/// <summary>The <c>token new</c> command: creates an API token and its entry for the tokens file.</summary>
 public static class TokenCommand
 {
-    private const int DaysMost = 366;
+    private const int MaxDays = 366;
 
     public static Command Create()
     {
         var name = new Option<string>("--name")
         {
-            Description = "owner of what the token submits", HelpName = "name", Required = true,
+            Description = "Name of the token's owner", HelpName = "name", Required = true,
         };
         var role = new Option<string>("--role")
         {
-            Description = "viewer, submitter or operator", HelpName = "role", Required = true,
+            Description = "Role: viewer, submitter or operator", HelpName = "role", Required = true,
         };
         role.AcceptOnlyFromAmong("viewer", "submitter", "operator");
         var expires = new Option<string>("--expires")
         {
-            Description = "last day (2027-01-31), or days from now (90d; at most 366)", HelpName = "when",
+            Description = "Last valid day (2027-01-31), or days from now (90d, at most 366d)", HelpName = "when",
             DefaultValueFactory = _ => "90d",
         };
-        var make = new Command("new", "Make a token: it goes to standard output once and is kept nowhere; the line for "
-            + "the tokens file of the silos goes to standard error.\n\n"
+        var create = new Command("new", "Create a token. It is written to standard output and not stored. The entry for "
+            + "the silos' tokens file is written to standard error.\n\n"
             + "Example: scenariogrid token new --name ada --role submitter --expires 90d > ada.token 2>> tokens.txt")
         {
             name, role, expires,
         };
-        make.SetAction(parsed =>
+        create.SetAction(parsed =>
         {
             CommonOptions.CheckName(parsed.GetValue(name));
-            var until = Until(parsed.GetValue(expires)!, DateTimeOffset.UtcNow);
+            var until = ParseExpiry(parsed.GetValue(expires)!, DateTimeOffset.UtcNow);
             var (token, line) = TokenFile.NewLine(
                 parsed.GetValue(name)!, Enum.Parse<Role>(parsed.GetValue(role)!, ignoreCase: true), until);
-            KeepToOwner();
+            RestrictOutputToOwner();
             Terminal.Line(token);
-            Console.Error.WriteLine(line);
+            Terminal.WriteError(line);
             return ExitCode.Ok;
         });
-        return new Command("token", "Tokens for the HTTP front of a cluster.") { make };
+        return new Command("token", "Create access tokens for the HTTP API.") { create };
     }
 
-    /// <summary>Takes from others the file that standard output goes to: a token that others can read is refused where
-    /// it is used.</summary>
-    private static void KeepToOwner()
+    /// <summary>
+    /// Makes the file behind standard output private, because the CLI rejects a token file that other users can read.
+    /// </summary>
+    private static void RestrictOutputToOwner()
     {
         const string Output = "/proc/self/fd/1";
         if (OperatingSystem.IsLinux() && File.Exists(Output)
@@ -62,19 +62,19 @@ public static class TokenCommand
         }
     }
 
-    private static DateTimeOffset Until(string text, DateTimeOffset now)
+    private static DateTimeOffset ParseExpiry(string text, DateTimeOffset now)
     {
         var isDays = text.EndsWith('d')
             & int.TryParse(text.AsSpan().TrimEnd('d'), NumberStyles.None, CultureInfo.InvariantCulture, out var days);
-        if (isDays && days is > 0 and <= DaysMost)
+        if (isDays && days is > 0 and <= MaxDays)
         {
             return now.AddDays(days);
         }
 
         var isDate = DateTimeOffset.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture,
             DateTimeStyles.AssumeUniversal, out var day);
-        CommonOptions.Check(isDate && day.AddDays(1) > now && day <= now.AddDays(DaysMost),
-            $"--expires is '{text}'; write a day such as 2027-01-31, or 90d, at most {DaysMost} days from now");
+        CommonOptions.Check(isDate && day.AddDays(1) > now && day <= now.AddDays(MaxDays),
+            $"--expires is '{text}'; write a day such as 2027-01-31, or 90d, at most {MaxDays} days from now");
         return day.AddDays(1).AddSeconds(-1);
     }
 }

@@ -6,22 +6,22 @@ using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
-/// <summary>scenariogrid wait: returns when campaigns on a cluster have ended.</summary>
+/// <summary>The <c>wait</c> command: blocks until campaigns on a cluster have ended.</summary>
 public static class WaitCommand
 {
-    private static readonly TimeSpan Every = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(500);
 
     public static Command Create()
     {
         var ids = new Argument<string[]>("id")
         {
-            Description = "campaign ids, or beginnings of them",
+            Description = "Campaign ids, or unique prefixes of them",
             HelpName = "id",
             Arity = ArgumentArity.OneOrMore,
         };
-        var timeout = TimeLimit.Create(usual: null);
+        var timeout = TimeLimit.Create(defaultValue: null);
         var cluster = ClusterOption.Create();
-        var command = new Command("wait", "Wait until campaigns on a cluster have ended; a line for each as it ends. "
+        var command = new Command("wait", "Wait until campaigns have ended.\n\nPrints one line per campaign. "
             + "The exit code is 1 if one is incomplete or disputed, otherwise 99 if one fails, "
             + "otherwise 98 if one is undecided or not tested.\n\n"
             + "Example: scenariogrid wait coupled-crisis-01 --timeout 10m" + ClusterOption.Help)
@@ -41,48 +41,48 @@ public static class WaitCommand
             {
                 await using var link = await ClusterLink.OpenAsync(
                     ClusterOption.Need(parsed.GetValue(cluster)), terminal, limit.Token);
-                return await AllAsync(link, parsed.GetValue(ids)!, terminal, limit.Token);
+                return await WaitForAllAsync(link, parsed.GetValue(ids)!, terminal, limit.Token);
             }
             catch (OperationCanceledException) when (limit.IsCancellationRequested && !stop.IsCancellationRequested)
             {
-                terminal.Note($"not ended within {parsed.GetValue(timeout)}; waiting changed nothing");
+                terminal.Note($"timed out after {parsed.GetValue(timeout)}; the campaigns keep running");
                 return ExitCode.TimedOut;
             }
         });
         return command;
     }
 
-    private static async Task<int> AllAsync(
+    private static async Task<int> WaitForAllAsync(
         ClusterLink link, string[] names, Terminal terminal, CancellationToken stop)
     {
-        var open = new List<string>();
+        var pending = new List<string>();
         foreach (var name in names)
         {
-            open.Add((await link.FindAsync(name)).Campaign);
+            pending.Add((await link.FindAsync(name)).Campaign);
         }
 
-        var line = new ClusterProgress(terminal);
+        var progress = new ClusterProgress(terminal);
         var statuses = new List<RunStatus>();
         while (true)
         {
-            foreach (var id in open.ToList())
+            foreach (var id in pending.ToList())
             {
                 var status = await link.Front.GetStatusAsync(id, ClusterLink.Caller);
-                line.NoteTrouble(status);
+                progress.NoteTrouble(status);
                 if (status.HasEnded)
                 {
-                    open.Remove(id);
+                    pending.Remove(id);
                     Terminal.Line(ClusterProgress.Summary(status));
                     statuses.Add(status.Status);
                 }
             }
 
-            if (open.Count == 0)
+            if (pending.Count == 0)
             {
                 return ExitCode.FromStatuses(statuses);
             }
 
-            await Task.Delay(Every, stop);
+            await Task.Delay(s_pollInterval, stop);
         }
     }
 }

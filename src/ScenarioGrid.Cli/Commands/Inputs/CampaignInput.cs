@@ -9,36 +9,36 @@ using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Cli.Commands.Inputs;
 
-/// <summary>The options of every verb that reads a campaign file.</summary>
+/// <summary>The argument and options of commands that read a campaign file.</summary>
 public sealed class CampaignInput
 {
     public Argument<string> File { get; } = new("file")
     {
-        Description = "campaign file (YAML), or - for standard input", HelpName = "file",
+        Description = "Campaign file (YAML), or - for standard input", HelpName = "file",
     };
 
     public Option<string[]> Set { get; } = new("--set")
     {
-        Description = "override a setting: --set vaults.debt='200M USD' (repeatable)",
+        Description = "Override a setting, as in --set vaults.debt='200M USD' (repeatable)",
         HelpName = "name=value",
         AllowMultipleArgumentsPerToken = false,
     };
 
     public Option<int?> Paths { get; } = new("--paths") { Description = "Monte Carlo paths per cell", HelpName = "n" };
 
-    public Option<long?> Seed { get; } = new("--seed") { Description = "seed of the random numbers", HelpName = "n" };
+    public Option<long?> Seed { get; } = new("--seed") { Description = "Random seed", HelpName = "n" };
 
     public Option<string[]> Cells { get; } = new("--cells")
     {
-        Description = "only the current configuration and cells with these settings: --cells twap.window=30m,1h "
-            + "(repeatable)",
+        Description = "Run only the current configuration and the cells with these settings, as in "
+            + "--cells twap.window=30m,1h (repeatable)",
         HelpName = "setting=level",
         AllowMultipleArgumentsPerToken = false,
     };
 
     public Option<string?> Prices { get; } = new("--prices")
     {
-        Description = "another folder whose price files the campaign may read", HelpName = "folder",
+        Description = "Additional folder from which the campaign may read price files", HelpName = "folder",
     };
 
     /// <summary>Adds argument and options to a command.</summary>
@@ -52,7 +52,7 @@ public sealed class CampaignInput
         command.Options.Add(Prices);
     }
 
-    /// <summary>The campaign, or all problems on standard error and exit code 2.</summary>
+    /// <summary>Reads the campaign and prints its warnings. Throws a usage error that lists all errors.</summary>
     public async Task<Campaign> ReadAsync(ParseResult parsed)
     {
         var source = Open(parsed.GetValue(File)!, parsed.GetCatalog(), parsed.GetValue(Prices));
@@ -78,13 +78,13 @@ public sealed class CampaignInput
 
         foreach (var warning in campaign.Warnings)
         {
-            Console.Error.WriteLine($"warning: {warning}");
+            Terminal.WriteError($"warning: {warning}");
         }
 
         var overridden = (parsed.GetValue(Set) ?? []).Select(setting => setting.Split('=')[0]).ToHashSet();
         foreach (var axis in campaign.Sweep.Axes.Where(axis => axis.IsSwept && overridden.Contains(axis.Name)))
         {
-            Console.Error.WriteLine($"warning: --set {axis.Name}: SWEPT: the sweep replaces this value in its cells; "
+            Terminal.WriteError($"warning: --set {axis.Name}: SWEPT: the sweep replaces this value in its cells; "
                 + $"select levels with --cells {axis.Name}=VALUE, "
                 + $"or replace them with --set sweep.{axis.Name}=[VALUE]");
         }
@@ -92,7 +92,7 @@ public sealed class CampaignInput
         return campaign;
     }
 
-    /// <summary>The campaign of a file as it stands, but for some settings.</summary>
+    /// <summary>Reads a campaign file with the given overrides.</summary>
     public static Task<Campaign> ReadAsync(string path, ComponentCatalog catalog, params string[] overrides) =>
         BindAsync(Open(path, catalog, null), overrides);
 
@@ -110,7 +110,7 @@ public sealed class CampaignInput
         return await Task.Run(() => source.Bind(overrides, problems)) ?? throw new CommandException(problems);
     }
 
-    /// <summary>The bytes of a file, or more than are allowed, but not much more.</summary>
+    /// <summary>Reads a file, up to four times the size limit, so that the parser can report the excess.</summary>
     internal static byte[] ReadBounded(string path)
     {
         var isInput = path == "-";
@@ -121,9 +121,9 @@ public sealed class CampaignInput
 
         if (!isInput && new FileInfo(path).Length == 0)
         {
-            // Pipes and devices have no length either, and whoever writes into them would be waited for.
+            // Pipes and devices also report a length of 0, and reading them could block forever.
             return !path.StartsWith("/dev/", StringComparison.Ordinal) ? [] : throw new CommandException(
-                ExitCode.Usage, $"{path} is no regular file; write - to read from standard input");
+                ExitCode.Usage, $"{path} is not a regular file; write - to read from standard input");
         }
 
         using var file = isInput ? Console.OpenStandardInput() : System.IO.File.OpenRead(path);

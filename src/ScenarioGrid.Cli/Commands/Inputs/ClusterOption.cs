@@ -5,52 +5,51 @@ using ScenarioGrid.Client;
 
 namespace ScenarioGrid.Cli.Commands.Inputs;
 
-/// <summary>--cluster: which cluster a verb talks to.</summary>
+/// <summary>The <c>--cluster</c> option, which selects the cluster that a command connects to.</summary>
 public static class ClusterOption
 {
-    /// <summary>Variable for the cluster when no flag says it.</summary>
+    /// <summary>The environment variable that provides the default cluster.</summary>
     public const string Variable = "SCENARIOGRID_CLUSTER";
 
-    /// <summary>What the help of every verb says of addresses and secrets.</summary>
-    public const string Help = "\n\nA cluster is http(s)://host:port (token: SCENARIOGRID_TOKEN_FILE), "
-        + "redis://host:port[/clusterId] inside the trust zone (password: SCENARIOGRID_REDIS_PASSWORD_FILE), "
-        + "or local: the one that 'cluster up' started in this folder. Default: SCENARIOGRID_CLUSTER, else local.";
+    /// <summary>Help text on cluster addresses and secrets.</summary>
+    public const string Help = "\n\nCluster addresses:\n"
+        + "- http(s)://host:port, with a token in SCENARIOGRID_TOKEN_FILE\n"
+        + "- redis://host:port[/clusterId], on a trusted network, with a password in SCENARIOGRID_REDIS_PASSWORD_FILE\n"
+        + "- local, the cluster that 'cluster up' started in this folder";
 
-    /// <summary>What the help of verbs on runs says beside it.</summary>
-    public const string RunHelp = "\n\nA run that is not here, or was fetched from a cluster, is looked for in the "
-        + "cluster: --cluster, else SCENARIOGRID_CLUSTER, else the one that 'cluster up' started in this folder. Only "
-        + "results that are missing are fetched. --cluster none looks here only.";
+    /// <summary>Help text for commands that read a run.</summary>
+    public const string RunHelp = "\n\nIf the run is not on this machine, or was fetched from a cluster, its missing "
+        + "results are fetched from the cluster first. Use --cluster none to read only local files.";
 
-    /// <summary>The option.</summary>
-    /// <param name="what">What it names, where it is not a cluster to ask with the usual default.</param>
-    public static Option<string?> Create(string? what = null) => new("--cluster", "-c")
+    /// <summary>Creates the option.</summary>
+    /// <param name="description">A description that replaces the default one.</param>
+    public static Option<string?> Create(string? description = null) => new("--cluster", "-c")
     {
-        Description = what ?? "cluster to ask (default: SCENARIOGRID_CLUSTER, else the one of 'cluster up')",
+        Description = description ?? "Cluster address (default: SCENARIOGRID_CLUSTER, otherwise local)",
         HelpName = "address",
     };
 
-    /// <summary>The cluster of a verb that needs one.</summary>
-    /// <exception cref="CommandException">There is none.</exception>
+    /// <summary>Returns the cluster for a command that requires one.</summary>
+    /// <exception cref="CommandException">No cluster is specified and no local cluster is running.</exception>
     public static ClusterAddress Need(string? flag) => Find(flag) ?? throw new CommandException(ExitCode.Usage,
-        "no cluster is named and none is up here; use --cluster, or start one: scenariogrid cluster up");
+        "no cluster is specified or running here; use --cluster, or start one with: scenariogrid cluster up");
 
-    /// <summary>The cluster that the flag, the environment or the state of 'cluster up' names, or null.</summary>
-    public static ClusterAddress? Find(string? flag) => Named(flag) is { Length: > 0 } text
-        ? text == ClusterAddress.None ? null : Parse(text)
-        : Local(ClusterState.DefaultFolder);
+    /// <summary>Returns the specified cluster, otherwise the running local cluster, otherwise null.</summary>
+    public static ClusterAddress? Find(string? flag) =>
+        string.IsNullOrEmpty(GetSpecified(flag)) ? Local(ClusterState.DefaultFolder) : FindNamed(flag);
 
-    /// <summary>The cluster that the flag or the environment names, or null: no other is meant.</summary>
+    /// <summary>Returns the cluster specified by the option or the environment variable, or null.</summary>
     public static ClusterAddress? FindNamed(string? flag) =>
-        Named(flag) is { Length: > 0 } text && text != ClusterAddress.None ? Parse(text) : null;
+        GetSpecified(flag) is { Length: > 0 } text && text != ClusterAddress.None ? Parse(text) : null;
 
-    private static string? Named(string? flag) => flag ?? Environment.GetEnvironmentVariable(Variable);
+    private static string? GetSpecified(string? flag) => flag ?? Environment.GetEnvironmentVariable(Variable);
 
     private static ClusterAddress Parse(string text) => text == ClusterAddress.Local
         ? Local(ClusterState.DefaultFolder) ?? throw new CommandException(ExitCode.NotFound,
-            $"no silo of a local cluster is up in {ClusterState.DefaultFolder}; start one: scenariogrid cluster up")
+            $"no local cluster is running in {ClusterState.DefaultFolder}; start one with: scenariogrid cluster up")
         : ClusterAddress.Parse(text);
 
-    /// <summary>The silos that live of a cluster that 'cluster up' started, or null when none does.</summary>
+    /// <summary>Returns the address of the running silos of a local cluster, or null if none is running.</summary>
     public static HttpAddress? Local(ClusterState? state) => state?.Address is { } address
         ? address with { Name = ClusterAddress.Local }
         : null;

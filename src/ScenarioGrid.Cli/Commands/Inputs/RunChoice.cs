@@ -9,11 +9,11 @@ using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Commands.Inputs;
 
-/// <summary>The run that a verb reads: here, or fetched from a cluster first.</summary>
+/// <summary>The argument and options that select a run, which is fetched from a cluster if necessary.</summary>
 public sealed class RunChoice
 {
-    /// <summary>Patience with a cluster that was not asked for, when there is a run folder to go on with.</summary>
-    private static readonly TimeSpan ShortPatience = TimeSpan.FromSeconds(3);
+    /// <summary>The retry timeout when --cluster was not given and a local copy of the run exists.</summary>
+    private static readonly TimeSpan s_shortTimeout = TimeSpan.FromSeconds(3);
 
     public RunChoice(Argument<string>? run = null) => Run = run ?? CommonOptions.Run();
 
@@ -30,30 +30,30 @@ public sealed class RunChoice
         CommonOptions.AddTo(command, Runs, Cluster);
     }
 
-    /// <summary>Opens the run, with all results that the cluster has of it.</summary>
-    /// <exception cref="CommandException">There is none, or several; the cluster does not answer.</exception>
+    /// <summary>Opens the run after fetching any missing results from the cluster.</summary>
+    /// <exception cref="CommandException">No run matches, or several do.</exception>
     public Task<RunFolder> OpenAsync(ParseResult parsed, Terminal terminal, CancellationToken stop) =>
         OpenAsync(parsed, parsed.GetValue(Run)!, terminal, stop);
 
-    /// <summary>Opens another run from the same place.</summary>
+    /// <summary>Opens a run with another id, using the same options.</summary>
     public async Task<RunFolder> OpenAsync(ParseResult parsed, string id, Terminal terminal, CancellationToken stop)
     {
         var root = parsed.GetValue(Runs)!;
         var catalog = parsed.GetCatalog();
         var flag = parsed.GetValue(Cluster);
-        var here = CommonOptions.Locate(root, id);
-        var isHere = here is not null;
+        var localPath = CommonOptions.Locate(root, id);
+        var hasLocalCopy = localPath is not null;
         if (id.Contains('/', StringComparison.Ordinal) || ClusterOption.Find(flag) is not { } address)
         {
             return await CommonOptions.OpenAsync(root, id, catalog);
         }
 
-        // A run of this machine is not asked for elsewhere, unless somebody says so.
-        var isOwn = isHere && RunManifest.Read(Path.Combine(here!, "manifest.json")).Cluster is null;
-        var isWanted = flag is not null;
-        if (isOwn && !isWanted)
+        // A run computed on this machine takes precedence unless --cluster is given.
+        var isLocalRun = hasLocalCopy && RunManifest.Read(Path.Combine(localPath!, "manifest.json")).Cluster is null;
+        var isExplicit = flag is not null;
+        if (isLocalRun && !isExplicit)
         {
-            terminal.Note($"{id} is a run of this machine; for a campaign of that id on the cluster, add --cluster "
+            terminal.Note($"{id} is a local run; for the campaign with this id on the cluster, add --cluster "
                 + $"{address}");
             return await CommonOptions.OpenAsync(root, id, catalog);
         }
@@ -61,19 +61,19 @@ public sealed class RunChoice
         try
         {
             await using var link = await ClusterLink.OpenAsync(
-                address, terminal, stop, isHere && !isWanted ? ShortPatience : null);
+                address, terminal, stop, hasLocalCopy && !isExplicit ? s_shortTimeout : null);
             return await FetchAsync(link.ToRemoteCluster(catalog), await link.FindAsync(id), root, terminal, stop);
         }
-        catch (Exception e) when (isHere && !isWanted && e is CommandException { Code: ExitCode.NotFound }
+        catch (Exception e) when (hasLocalCopy && !isExplicit && e is CommandException { Code: ExitCode.NotFound }
             or ClusterConnectionException { Failure: ConnectionFailure.Unreachable })
         {
-            terminal.Note($"{e.Message}; this is what was fetched before");
+            terminal.Note($"{e.Message}; using the results fetched earlier");
             return await CommonOptions.OpenAsync(root, id, catalog);
         }
-        catch (GridException e) when (isHere && !isWanted
+        catch (GridException e) when (hasLocalCopy && !isExplicit
             && e.Code is GridErrorCode.Unauthenticated or GridErrorCode.Forbidden)
         {
-            terminal.Note($"{e.CodeText}: {e.Message}; this is what was fetched before");
+            terminal.Note($"{e.CodeText}: {e.Message}; using the results fetched earlier");
             return await CommonOptions.OpenAsync(root, id, catalog);
         }
     }

@@ -12,7 +12,7 @@ using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
 
-/// <summary>scenariogrid balance: the recommendation of a large sweep from a small part of its cells.</summary>
+/// <summary>The <c>balance</c> command: an adaptive search that evaluates only part of a large sweep.</summary>
 public static class BalanceCommand
 {
     /// <summary>Worlds that a search adds at most.</summary>
@@ -24,12 +24,14 @@ public static class BalanceCommand
         var search = new SearchOptions();
         var id = new Option<string?>("--id")
         {
-            Description = "name of the run folder (default: campaign name and a number)", HelpName = "name",
+            Description = "Name of the run folder (default: campaign name and a number)", HelpName = "name",
         };
         var output = CommonOptions.Output();
-        var command = new Command("balance", "Search the sweep of a campaign for the setting to choose: first a coarse "
-            + "design, then round what looks promising. The run that is left has the cells it looked at.\n\n"
+        var command = new Command("balance", "Find the best configuration by adaptive search.\n\n"
+            + "Evaluates a coarse sample of the sweep, then refines around the most promising cells. The resulting "
+            + "run contains the cells that were evaluated.\n\n"
             + "Example: scenariogrid balance examples/bridge-design.yaml" + ClusterOption.Help);
+        command.Aliases.Add("search");
         input.AddTo(command);
         search.AddTo(command);
         CommonOptions.AddTo(command, id, output);

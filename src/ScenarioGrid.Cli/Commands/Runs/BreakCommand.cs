@@ -9,7 +9,7 @@ using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
 
-/// <summary>scenariogrid break: the smallest shock that breaks a setting.</summary>
+/// <summary>The <c>reverse-stress</c> command: finds the smallest stress that makes a configuration fail.</summary>
 public static class BreakCommand
 {
     public static Command Create()
@@ -18,13 +18,15 @@ public static class BreakCommand
         var search = new SearchOptions();
         var cell = new Option<long?>("--cell")
         {
-            Description = "number of the cell to break (default: the settings of today, else the scenario as written)",
+            Description = "Cell to test (default: the current configuration, otherwise the scenario's settings)",
             HelpName = "n",
         };
         var output = CommonOptions.Output("table", "json");
-        var command = new Command("break", "Find the smallest shock that breaks a threshold of a campaign: everything "
-            + "under 'uncertainties' grows, alone and together, until one does. 1 is as hard as the campaign names it.\n\n"
-            + "Example: scenariogrid break examples/oracle-window.yaml --cell 17" + ClusterOption.Help);
+        var command = new Command("reverse-stress", "Find the smallest stress that violates a limit.\n\n"
+            + "Scales the stresses under 'uncertainties', individually and combined, until a limit is violated. A "
+            + "severity of 1 is the stress that the campaign declares.\n\n"
+            + "Example: scenariogrid reverse-stress examples/oracle-window.yaml --cell 17" + ClusterOption.Help);
+        command.Aliases.Add("break");
         input.AddTo(command);
         search.AddTo(command);
         CommonOptions.AddTo(command, cell, output);
@@ -111,7 +113,7 @@ public static class BreakCommand
             Terminal.Line();
             terminal.Table(
                 ["alone", "as written", "named", "surely holds", "breaks at", "surely broken", "what breaks"],
-                [.. hardships.Select((h, i) => (IReadOnlyList<string>)
+                [.. hardships.Select((h, i) => (IReadOnlyList<StyledText>)
                 [
                     h.Name, words.Value(i, 0), words.Value(i, 1),
                     words.Value(

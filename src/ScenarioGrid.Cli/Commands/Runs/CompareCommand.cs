@@ -12,7 +12,7 @@ using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
 
-/// <summary>scenariogrid compare: what is set differently in two cells, and what that changes.</summary>
+/// <summary>The <c>compare</c> command: shows how the settings and results of two cells differ.</summary>
 public static class CompareCommand
 {
     private static readonly string[] Columns =
@@ -21,18 +21,18 @@ public static class CompareCommand
     public static Command Create()
     {
         var from = new RunChoice(Cell(
-            "from", "what is known: a run, or run:cell; a cell is its number, a package, current or recommended"));
-        var to = Cell("to", "what is held against it, likewise");
+            "from", "Baseline: a run, or run:cell, where cell is a number, a preset, current or recommended"));
+        var to = Cell("to", "Run or cell to compare with the baseline");
         var limits = new Option<string[]>("--fail-if")
         {
-            Description = "a change that is too much: 'vaults.badDebt.p99 > +5 %'; may be repeated",
+            Description = "Fail on a change such as 'vaults.badDebt.p99 > +5 %' (repeatable)",
             HelpName = "change",
         };
         var output = CommonOptions.Output();
         var noColor = CommonOptions.NoColor();
         var command = new Command("compare", "Compare two runs, or two cells of one.\n\n"
-            + "Of a run without a cell the settings of today are compared, else the recommended ones. Ends with 99 "
-            + "when a change is\nsurely too much, with 98 when it may be.\n\n"
+            + "If no cell is given, the current configuration is used, otherwise the recommended one. The exit code "
+            + "is 99 if a --fail-if condition holds at 95 % confidence, and 98 if it is undecided.\n\n"
             + "Example: scenariogrid compare oracle-window-01:current oracle-window-01:recommended"
             + ClusterOption.RunHelp);
         from.AddTo(command);
@@ -41,20 +41,20 @@ public static class CompareCommand
         command.SetAction(async (parsed, stop) =>
         {
             var terminal = new Terminal(parsed.GetValue(noColor));
-            var known = Split(parsed.GetValue(from.Run)!);
+            var baseline = Split(parsed.GetValue(from.Run)!);
             var other = Split(parsed.GetValue(to)!);
-            using var first = await from.OpenAsync(parsed, known.Run, terminal, stop);
-            using var second = known.Run == other.Run ? null : await from.OpenAsync(parsed, other.Run, terminal, stop);
-            var a = Read(first, known.Cell);
+            using var first = await from.OpenAsync(parsed, baseline.Run, terminal, stop);
+            using var second = baseline.Run == other.Run ? null : await from.OpenAsync(parsed, other.Run, terminal, stop);
+            var a = Read(first, baseline.Cell);
             var b = Read(second ?? first, other.Cell);
             var problems = new DiagnosticBag();
-            var wanted = (parsed.GetValue(limits) ?? [])
+            var changeLimits = (parsed.GetValue(limits) ?? [])
                 .Select(l => ChangeLimit.Read(l, b.Campaign, problems)).ToList();
-            foreach (var limit in wanted.OfType<ChangeLimit>().Where(l => a.Find(l.Measure, l.Statistic) is null))
+            foreach (var limit in changeLimits.OfType<ChangeLimit>().Where(l => a.Find(l.Measure, l.Statistic) is null))
             {
                 var name = Diagnostic.Quote($"{limit.Measure}.{limit.Statistic}");
                 problems.Add("--fail-if", 1, 1, "UNKNOWN_MEASURE",
-                    $"the run {known.Run} has no {name}; name a measure that both runs have");
+                    $"the run {baseline.Run} has no {name}; name a measure that both runs have");
             }
 
             if (problems.HasErrors)
@@ -62,10 +62,10 @@ public static class CompareCommand
                 throw new CommandException(problems);
             }
 
-            var comparison = CellComparison.Of(a, b, [.. wanted.Select(w => w!)]);
+            var comparison = CellComparison.Of(a, b, [.. changeLimits.Select(w => w!)]);
             if (parsed.GetValue(output) == "table")
             {
-                Print(comparison, Title(known.Run, a), Title(other.Run, b), terminal);
+                Print(comparison, Title(baseline.Run, a), Title(other.Run, b), terminal);
             }
             else
             {
@@ -89,7 +89,7 @@ public static class CompareCommand
         return argument;
     }
 
-    /// <summary>"run:12" and "run:current" name a cell, "run" the one that matters most.</summary>
+    /// <summary>Splits "run:12" or "run:current" into run and cell. The cell is empty if there is no colon.</summary>
     private static (string Run, string Cell) Split(string name)
     {
         var colon = name.LastIndexOf(':');
@@ -106,7 +106,7 @@ public static class CompareCommand
 
         var number = long.TryParse(cell, NumberStyles.None, CultureInfo.InvariantCulture, out var given)
             ? given
-            : Named(folder, cell);
+            : FindNamedCell(folder, cell);
         CommonOptions.Check(number < folder.Grid.Count, string.Create(CultureInfo.InvariantCulture,
             $"{folder.Id} has no cell {number}; its cells are 0 to {folder.Grid.Count - 1}"));
         var result = folder.Read().FirstOrDefault(r => r.Cell == number) ?? throw new CommandException(
@@ -116,22 +116,22 @@ public static class CompareCommand
                 ExitCode.Failed, FormattableString.Invariant($"cell {number} of {folder.Id} failed: {result.Error}"));
     }
 
-    private static long Named(RunFolder folder, string cell)
+    private static long FindNamedCell(RunFolder folder, string cell)
     {
-        if (folder.Campaign.Sweep.Presets.FirstOrDefault(p => p.Name == cell) is { } package)
+        if (folder.Campaign.Sweep.Presets.FirstOrDefault(p => p.Name == cell) is { } preset)
         {
-            return package.Cell;
+            return preset.Cell;
         }
 
         CommonOptions.Check(cell is "" or "current" or "recommended",
-            $"'{cell}' is no cell; write its number, current or recommended, or the name of a package");
+            $"'{cell}' is not a cell; write its number, current or recommended, or the name of a preset");
         if (cell != "recommended" && folder.Campaign.Current is { } current)
         {
             return current;
         }
 
         CommonOptions.Check(
-            cell != "current", $"{folder.Id} does not say what is set today; add current: to its campaign");
+            cell != "current", $"{folder.Id} has no current configuration; add current: to its campaign");
         CommonOptions.Check(
             !folder.IsLarge, $"{folder.Id} is too large for a recommendation; name a cell by its number");
         return ComparedCell.FindDefault(folder.Campaign, folder.Grid, folder.Results) ?? throw new CommandException(
@@ -150,29 +150,29 @@ public static class CompareCommand
         else
         {
             terminal.Table(["SETTING", from, to],
-                [.. comparison.Settings.Select(s => (IReadOnlyList<string>)[s.Name, s.From ?? "-", s.To ?? "-"])]);
+                [.. comparison.Settings.Select(s => (IReadOnlyList<StyledText>)[s.Name, s.From ?? "-", s.To ?? "-"])]);
         }
 
         Terminal.Line();
         terminal.Table(["MEASURE", from, to, "DIFFERENCE", "95 % INTERVAL", ""], [.. comparison.Measures.Select(m =>
-            (IReadOnlyList<string>)
+            (IReadOnlyList<StyledText>)
             [
                 m.Words, OutcomePrinter.Value(m.From.Value, m.Unit), OutcomePrinter.Value(m.To.Value, m.Unit),
-                m.DifferenceText, m.IntervalText, Coloured(m, terminal),
+                m.DifferenceText, m.IntervalText, FormatChange(m),
             ])]);
         if (comparison.Limits.Count > 0)
         {
             Terminal.Line();
-            terminal.Table(["TOO MUCH WOULD BE", "VERDICT"],
+            terminal.Table(["FAIL IF", "VERDICT"],
                 [.. comparison.Limits.Select(l =>
-                    (IReadOnlyList<string>)[l.Text, OutcomePrinter.Told(l.Verdict, terminal)])]);
+                    (IReadOnlyList<StyledText>)[l.Text, OutcomePrinter.FormatVerdict(l.Verdict)])]);
         }
     }
 
-    private static string Coloured(ComparedMeasure measure, Terminal terminal) => measure.Change switch
+    private static StyledText FormatChange(ComparedMeasure measure) => measure.Change switch
     {
-        Change.Better => terminal.Green(measure.ChangeText),
-        Change.Worse => terminal.Red(measure.ChangeText),
+        Change.Better => StyledText.Green(measure.ChangeText),
+        Change.Worse => StyledText.Red(measure.ChangeText),
         _ => measure.ChangeText,
     };
 

@@ -9,7 +9,9 @@ using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
 
-/// <summary>scenariogrid export: every statistic of every cell with its interval, as one table.</summary>
+/// <summary>
+/// The <c>export</c> command: writes all statistics of all cells, with confidence intervals, as one table.
+/// </summary>
 public static class ExportCommand
 {
     private static readonly string[] Formats = ["csv", "json", "jsonl", "parquet"];
@@ -19,17 +21,17 @@ public static class ExportCommand
         var run = new RunChoice();
         var format = new Option<string>("--format")
         {
-            Description = "csv, json, jsonl or parquet",
-            HelpName = "format",
+            Description = "File format",
             DefaultValueFactory = _ => "csv",
         };
         format.AcceptOnlyFromAmong(Formats);
         var to = new Option<string?>("--out")
         {
-            Description = "file to write (default: standard output)",
+            Description = "File to write (default: standard output)",
             HelpName = "file",
         };
-        var command = new Command("export", "Export the table of cells: settings and all statistics, in base units.\n\n"
+        var command = new Command("export", "Export all results as CSV, JSON or Parquet.\n\n"
+            + "Writes one row per cell, with its settings and statistics in base units.\n\n"
             + "Example: scenariogrid export oracle-window-01 --format parquet --out cells.parquet"
             + ClusterOption.RunHelp);
         run.AddTo(command);
@@ -37,13 +39,13 @@ public static class ExportCommand
         command.SetAction(async (parsed, stop) =>
         {
             using var folder = await run.OpenAsync(parsed, new Terminal(noColor: true), stop);
-            var results = Stoppable(folder.Read(), stop);
+            var results = WithCancellation(folder.Read(), stop);
             var file = parsed.GetValue(to) ?? "-";
             if (parsed.GetValue(format) == "parquet")
             {
                 CommonOptions.Check(file != "-" || Console.IsOutputRedirected,
-                    "parquet is no text; name a file with --out");
-                CommonOptions.Check(!folder.IsLarge, $"{folder.Id} is too large for one parquet file; read the parts: "
+                    "Parquet is a binary format; specify a file with --out");
+                CommonOptions.Check(!folder.IsLarge, $"{folder.Id} is too large for one Parquet file; use its files: "
                     + Path.Combine(folder.FullPath, "cells", "part-*.parquet"));
                 WriteParquet(folder, [.. results], file);
             }
@@ -66,7 +68,7 @@ public static class ExportCommand
         return command;
     }
 
-    private static IEnumerable<CellResult> Stoppable(IEnumerable<CellResult> results, CancellationToken stop)
+    private static IEnumerable<CellResult> WithCancellation(IEnumerable<CellResult> results, CancellationToken stop)
     {
         foreach (var result in results)
         {

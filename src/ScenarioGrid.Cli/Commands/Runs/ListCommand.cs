@@ -11,7 +11,7 @@ using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
 
-/// <summary>scenariogrid list: every run of a folder, broken ones with their reason.</summary>
+/// <summary>The <c>list</c> command: lists local runs, including damaged ones, or the campaigns on a cluster.</summary>
 public static class ListCommand
 {
     private static readonly string[] Columns =
@@ -24,11 +24,12 @@ public static class ListCommand
     {
         var runs = CommonOptions.Runs();
         var cluster = ClusterOption.Create();
-        var checks = new Option<bool>("--checks") { Description = "list the model checks of the cluster instead" };
+        var checks = new Option<bool>("--checks") { Description = "List the model checks on the cluster instead" };
         var output = CommonOptions.Output();
         var noColor = CommonOptions.NoColor();
         var command = new Command("list",
-            "List runs: state, cells, age and verdict. With --cluster or SCENARIOGRID_CLUSTER: the campaigns there.\n\n"
+            "List runs with their state and verdict.\n\n"
+            + "With --cluster or SCENARIOGRID_CLUSTER, lists the campaigns on that cluster.\n\n"
             + "Example: scenariogrid list -o json\n         scenariogrid list --cluster local")
         {
             runs, cluster, checks, output, noColor,
@@ -48,7 +49,7 @@ public static class ListCommand
             if (ClusterOption.FindNamed(parsed.GetValue(cluster)) is { } address)
             {
                 await using var link = await ClusterLink.OpenAsync(address, terminal, stop);
-                await CampaignRowsAsync(link, parsed.GetValue(output)!, terminal);
+                await ListCampaignsAsync(link, parsed.GetValue(output)!, terminal);
                 return ExitCode.Ok;
             }
 
@@ -65,12 +66,12 @@ public static class ListCommand
 
             if (ids.Count == 0)
             {
-                terminal.Note($"no runs in {root}; begin one with: scenariogrid run <file>");
+                terminal.Note($"no runs in {root}; start one with: scenariogrid run <file>");
             }
 
             if (ClusterOption.Find(parsed.GetValue(cluster)) is not null)
             {
-                terminal.Note("a cluster is up here; its campaigns: scenariogrid list --cluster local");
+                terminal.Note("a local cluster is running; list its campaigns with: scenariogrid list --cluster local");
             }
 
             return ExitCode.Ok;
@@ -91,7 +92,7 @@ public static class ListCommand
         }
     }
 
-    private static async Task CampaignRowsAsync(ClusterLink link, string output, Terminal terminal)
+    private static async Task ListCampaignsAsync(ClusterLink link, string output, Terminal terminal)
     {
         var campaigns = await link.Front.ListAsync(ClusterLink.Caller);
         var now = DateTime.UtcNow;
@@ -107,11 +108,11 @@ public static class ListCommand
             }
         }
 
-        var line = new ClusterProgress(terminal);
-        Array.ForEach(campaigns, line.NoteTrouble);
+        var progress = new ClusterProgress(terminal);
+        Array.ForEach(campaigns, progress.NoteTrouble);
         if (campaigns.Length == 0)
         {
-            terminal.Note($"no campaigns at {link.Address}; begin one with: scenariogrid submit <file>");
+            terminal.Note($"no campaigns at {link.Address}; start one with: scenariogrid submit <file>");
         }
     }
 

@@ -10,7 +10,7 @@ using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
 
-/// <summary>scenariogrid query: SQL over the cells, series and loops of a run.</summary>
+/// <summary>The <c>query</c> command: runs SQL on the tables of a run.</summary>
 public static partial class QueryCommand
 {
     private const long MemoryBytes = 1L << 30;
@@ -23,15 +23,16 @@ public static partial class QueryCommand
         var run = new RunChoice();
         var sql = new Argument<string>("sql")
         {
-            Description = "a SELECT over the views cells (one row per cell), paths (one row per path of a cell), "
-                + "worlds (the same in other worlds), series (quantiles over time) and loops (what forced sales add)",
+            Description = "A SELECT over the tables cells (one row per cell), paths (one row per path in the base "
+                + "case), stress_cases (the same in stress cases), series (quantiles over time) and loops (losses "
+                + "caused by liquidation feedback)",
             HelpName = "sql",
         };
         var output = CommonOptions.Output();
         var timeout = TimeLimit.Create("1m");
         var noColor = CommonOptions.NoColor();
         var command = new Command("query",
-            "Ask a run with SQL (DuckDB). Nothing but the run's own tables can be read.\n\n"
+            "Query the results of a run with SQL.\n\nThe dialect is DuckDB. Only the run's tables can be read.\n\n"
             + "Example: scenariogrid query oracle-window-01 \"select cell, twap_window, twap_lag_p95 from cells\""
             + ClusterOption.RunHelp);
         run.AddTo(command);
@@ -51,7 +52,7 @@ public static partial class QueryCommand
                 {
                     using var folder = await run.OpenAsync(parsed, terminal, stopOrTimeout);
                     var tables = await GetTablesAsync(folder, scratch, statement, terminal, stopOrTimeout);
-                    using var query = new RunQuery(tables, MemoryBytes, Names(folder));
+                    using var query = new RunQuery(tables, MemoryBytes, GetLabels(folder));
                     Query(query, statement, parsed.GetValue(output)!, terminal, stopOrTimeout);
                     ShowCommand.NoteUnreliable(folder, terminal);
                     return ExitCode.Ok;
@@ -59,8 +60,8 @@ public static partial class QueryCommand
             }
             catch (OperationCanceledException) when (!stop.IsCancellationRequested)
             {
-                throw new CommandException(ExitCode.TimedOut, $"QUERY: not ended within {parsed.GetValue(timeout)}; "
-                    + "ask for less, or allow more time with --timeout");
+                throw new CommandException(ExitCode.TimedOut, $"QUERY: timed out after {parsed.GetValue(timeout)}; "
+                    + "simplify the query, or increase --timeout");
             }
             catch (QueryException e)
             {
@@ -74,8 +75,8 @@ public static partial class QueryCommand
         return command;
     }
 
-    /// <summary>Choices, switches and slots are asked for by name, as an export has them.</summary>
-    private static IEnumerable<(string, IEnumerable<(double, string)>)> Names(RunFolder folder) =>
+    /// <summary>Returns the labels of categorical axes, so that queries use the same names as exports.</summary>
+    private static IEnumerable<(string, IEnumerable<(double, string)>)> GetLabels(RunFolder folder) =>
         folder.Grid.Axes.Where(a => a.Unit is null).Select(a => (ResultTable.Column(a.Name, null),
             (a.ListedLevels ?? []).Concat(a.ExtraLabels.Keys).Select(v => (v, ReportData.Label(a, v)))));
 
@@ -106,11 +107,11 @@ public static partial class QueryCommand
             ["cells"] = await GetCellFilesAsync(folder, scratch, sql, stop),
         };
 
-        // Every byte of a table is checked first, so only those are opened that the query speaks of: all where it
-        // speaks of none, as "show tables" does.
-        string[] more = ["series", "loops", PathTable.Expected, PathTable.Others];
-        bool Speaks(string name) => sql.Contains(name, StringComparison.OrdinalIgnoreCase);
-        foreach (var name in more.Append("cells").Any(Speaks) ? more.Where(Speaks) : more)
+        // Opening a table verifies its checksum, so only the tables that the query mentions are opened. A query that
+        // mentions none, such as "show tables", gets all of them.
+        string[] optionalTables = ["series", "loops", PathTable.Expected, PathTable.Others];
+        bool IsMentioned(string name) => sql.Contains(name, StringComparison.OrdinalIgnoreCase);
+        foreach (var name in optionalTables.Append("cells").Any(IsMentioned) ? optionalTables.Where(IsMentioned) : optionalTables)
         {
             try
             {
@@ -121,8 +122,8 @@ public static partial class QueryCommand
             }
             catch (RunFolderException e) when (name is PathTable.Expected or PathTable.Others)
             {
-                // No result is made of these, so the others can still be asked.
-                terminal.Note($"the table {name} is left out: {e.Message.Split(';')[0]}");
+                // No result depends on the path tables, so the other tables remain usable.
+                terminal.Note($"the table {name} is unavailable: {e.Message.Split(';')[0]}");
             }
         }
 
@@ -167,7 +168,7 @@ public static partial class QueryCommand
     [GeneratedRegex(@"\w+")]
     private static partial Regex Word();
 
-    /// <summary>Column names, made distinct: JSON keys must be.</summary>
+    /// <summary>Adds suffixes to repeated column names, because JSON keys must be unique.</summary>
     private static List<string> Distinct(IReadOnlyList<string> names)
     {
         var distinct = new List<string>();

@@ -8,7 +8,7 @@ using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
 
-/// <summary>scenariogrid report: writes the report of a run anew.</summary>
+/// <summary>The <c>report</c> command: regenerates the report of a run.</summary>
 public static class ReportCommand
 {
     public static Command Create()
@@ -17,17 +17,16 @@ public static class ReportCommand
         var formats = ReportFormats.All.Keys.ToArray();
         var format = new Option<string>("--format")
         {
-            Description = string.Join(", ", formats),
-            HelpName = "format",
+            Description = "Report format",
             DefaultValueFactory = _ => "html",
         };
         format.AcceptOnlyFromAmong(formats);
         var to = new Option<string?>("--out")
         {
-            Description = "file to write, - for standard output (default: in the run folder)",
+            Description = "File to write, or - for standard output (default: in the run folder)",
             HelpName = "file",
         };
-        var command = new Command("report", "Write the report of a run again.\n\n"
+        var command = new Command("report", "Regenerate the report of a run.\n\n"
             + "Example: scenariogrid report oracle-window-01 --format md --out -" + ClusterOption.RunHelp);
         run.AddTo(command);
         CommonOptions.AddTo(command, format, to);
@@ -35,8 +34,8 @@ public static class ReportCommand
         {
             using var folder = await run.OpenAsync(parsed, new Terminal(noColor: true), stop);
             CommonOptions.Check(!folder.IsLarge, FormattableString.Invariant(
-                $"{folder.Id} has {folder.Grid.Count} cells; reports are made of up to {RunFolder.KeptCellsMost}: ")
-                + $"ask with: scenariogrid query {folder.Id} \"select ...\"");
+                $"{folder.Id} has {folder.Grid.Count} cells, but reports are limited to {RunFolder.KeptCellsMost}; ")
+                + $"read the results with: scenariogrid query {folder.Id} \"select ...\"");
             var writer = ReportFormats.Find(parsed.GetValue(format)!);
             var outcome = await RunCompletion.PromptlyAsync(() => Pipeline.Outcome(folder, withSeries: true), stop);
             var file = parsed.GetValue(to) ?? Path.Combine(folder.FullPath, writer.FileName);

@@ -8,7 +8,7 @@ using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
 
-/// <summary>scenariogrid resume: computes only what is missing of a run.</summary>
+/// <summary>The <c>resume</c> command: computes the missing cells of a run.</summary>
 public static class ResumeCommand
 {
     public static Command Create()
@@ -20,11 +20,11 @@ public static class ResumeCommand
         var noColor = CommonOptions.NoColor();
         var paths = new Option<int?>("--paths")
         {
-            Description = "take so many paths, into a run of its own; those that are there are not run again",
+            Description = "Create a new run with this many paths, reusing the paths already computed",
             HelpName = "n",
         };
         var command = new Command("resume",
-            "Go on with a run that was interrupted or killed; only missing and damaged cells are computed.\n\n"
+            "Continue an interrupted run, or add paths to a run.\n\nOnly missing and damaged cells are computed.\n\n"
             + "Example: scenariogrid resume oracle-window-01 --paths 4096")
         {
             run, paths, runs, workers, output, noColor,
@@ -38,22 +38,22 @@ public static class ResumeCommand
             if (!EngineVersion.Matches(folder.Manifest.Engine, folder.Campaign.Catalog))
             {
                 throw new CommandException(ExitCode.Usage,
-                    $"{folder.Id} was begun by version {folder.Manifest.Engine}, this is {engine}: "
+                    $"{folder.Id} was started by version {folder.Manifest.Engine}, this is {engine}: "
                     + "mixing would break reproducibility; start a new run");
             }
 
             var terminal = new Terminal(parsed.GetValue(noColor));
-            if (parsed.GetValue(paths) is { } most)
+            if (parsed.GetValue(paths) is { } pathCount)
             {
-                using var more = await MoreAsync(folder, most, count, parsed.GetValue(runs)!, terminal);
-                return await RunCommand.ExecuteAsync(more, count, parsed.GetValue(output)!, terminal, stop, folder);
+                using var extended = await CreateExtendedRunAsync(folder, pathCount, count, parsed.GetValue(runs)!, terminal);
+                return await RunCommand.ExecuteAsync(extended, count, parsed.GetValue(output)!, terminal, stop, folder);
             }
 
             CommonOptions.CheckMemory(new ScenarioPlan(folder.Campaign, folder.Manifest.BlockPaths), count);
             if (folder.Manifest.Cluster is { } cluster && folder.Count < folder.Grid.Count)
             {
-                terminal.Note($"{folder.Id} was fetched from {cluster}: what is missing is computed on this machine; "
-                    + $"to fetch it instead: scenariogrid show {folder.Id} --cluster {cluster}");
+                terminal.Note($"{folder.Id} was fetched from {cluster}; the missing cells are computed on this machine; "
+                    + $"to fetch them instead: scenariogrid show {folder.Id} --cluster {cluster}");
             }
 
             folder.Resume(DateTime.UtcNow);
@@ -62,20 +62,20 @@ public static class ResumeCommand
         return command;
     }
 
-    /// <summary>A new run of the same campaign with more paths.</summary>
-    private static async Task<RunFolder> MoreAsync(
+    /// <summary>Creates a new run of the same campaign with more paths.</summary>
+    private static async Task<RunFolder> CreateExtendedRunAsync(
         RunFolder folder, int paths, int workers, string runs, Terminal terminal)
     {
         if (paths <= folder.Campaign.Paths)
         {
             throw new CommandException(ExitCode.Usage, FormattableString.Invariant(
-                $"--paths {paths}: {folder.Id} has {folder.Campaign.PathsText} already; ask for more"));
+                $"--paths {paths}: {folder.Id} has {folder.Campaign.PathsText} already; specify more"));
         }
 
         if (!Directory.Exists(Path.Combine(folder.FullPath, PathTable.Expected)))
         {
-            terminal.Note($"{folder.Id} did not keep its paths (too many, led to a rare event, or of an "
-                + "earlier version): all are run");
+            terminal.Note($"all paths will be recomputed: {folder.Id} did not store them, because it has too many, "
+                + "uses importance splitting or was made by an earlier version");
         }
 
         var campaign = await CampaignInput.ReadAsync(

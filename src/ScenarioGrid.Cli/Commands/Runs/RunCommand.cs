@@ -11,7 +11,7 @@ using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
 
-/// <summary>scenariogrid run: a campaign on a silo inside this process, with a run folder as it goes.</summary>
+/// <summary>The <c>run</c> command: runs a campaign in this process and saves the results as they arrive.</summary>
 public static class RunCommand
 {
     public static Command Create()
@@ -20,7 +20,7 @@ public static class RunCommand
         var runs = CommonOptions.Runs();
         var id = new Option<string?>("--id")
         {
-            Description = "name of the run folder (default: campaign name and a number)",
+            Description = "Name of the run folder (default: campaign name and a number)",
             HelpName = "name",
         };
         var block = CommonOptions.Block();
@@ -46,13 +46,13 @@ public static class RunCommand
         return command;
     }
 
-    /// <summary>Runs what is missing in a folder, and shows the outcome.</summary>
+    /// <summary>Computes the missing cells of a run and prints the results.</summary>
     /// <param name="folder">The run.</param>
     /// <param name="workers">Compute threads.</param>
-    /// <param name="output">Format.</param>
-    /// <param name="terminal">For people.</param>
-    /// <param name="stop">Stops.</param>
-    /// <param name="earlier">A run of the same campaign whose paths are not run again, or null.</param>
+    /// <param name="output">The output format.</param>
+    /// <param name="terminal">The output.</param>
+    /// <param name="stop">Interrupts the run.</param>
+    /// <param name="earlier">A run of the same campaign whose paths are reused, or null.</param>
     public static async Task<int> ExecuteAsync(
         RunFolder folder, int workers, string output, Terminal terminal, CancellationToken stop,
         RunFolder? earlier = null)
@@ -60,7 +60,7 @@ public static class RunCommand
         var clock = Stopwatch.StartNew();
         var known = folder.Count;
         var progress = new ProgressLine(terminal, known, folder.Campaign.Ticks);
-        var knownText = known > 0 ? FormattableString.Invariant($", {known} cells known") : "";
+        var knownText = known > 0 ? FormattableString.Invariant($", {known} cells already done") : "";
         terminal.Note(FormattableString.Invariant(
             $"{folder.Id}: {folder.Grid.Count} cells x {folder.Campaign.PathsText} paths x ")
             + FormattableString.Invariant($"{folder.Campaign.Ticks} ticks, {workers} workers{knownText}"));
@@ -78,17 +78,17 @@ public static class RunCommand
         {
             terminal.Note(FormattableString.Invariant(
                 $"interrupted with {folder.Count} of {folder.Grid.Count} cells; ")
-                + $"go on with: scenariogrid resume {folder.Id}");
+                + $"continue with: scenariogrid resume {folder.Id}");
             return ExitCode.Interrupted;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            terminal.Note($"cannot write: {e.Message}; free space, then: scenariogrid resume {folder.Id}");
+            terminal.Note($"cannot write: {e.Message}; free some disk space, then: scenariogrid resume {folder.Id}");
             return ExitCode.CannotWrite;
         }
         catch (Exception)
         {
-            terminal.Note($"broken off; what is there is kept, go on with: scenariogrid resume {folder.Id}");
+            terminal.Note($"aborted; the finished cells are saved; continue with: scenariogrid resume {folder.Id}");
             throw;
         }
     }

@@ -10,7 +10,7 @@ using ScenarioGrid.Grains.Hosting;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
 
-/// <summary>Where the rounds of a search are run: in this process, or on a cluster.</summary>
+/// <summary>The options that determine where a search runs: in this process or on a cluster.</summary>
 public sealed class SearchOptions
 {
     private readonly Option<string?> _cluster = ClusterOption.Create();
@@ -26,9 +26,9 @@ public sealed class SearchOptions
 
     /// <summary>Runs a search.</summary>
     /// <param name="parsed">The command line.</param>
-    /// <param name="campaign">What is searched.</param>
+    /// <param name="campaign">The campaign to search.</param>
     /// <param name="search">The search.</param>
-    /// <param name="stop">Stops it; the same command goes on.</param>
+    /// <param name="stop">Interrupts the search. Repeating the command continues it.</param>
     public async Task<int> RunAsync(
         ParseResult parsed, Campaign campaign, Func<SearchRounds, Terminal, Task<int>> search, CancellationToken stop)
     {
@@ -55,7 +55,7 @@ public sealed class SearchOptions
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
-            terminal.Note("interrupted; the same command goes on");
+            terminal.Note("interrupted; run the same command again to continue");
             return ExitCode.Interrupted;
         }
     }

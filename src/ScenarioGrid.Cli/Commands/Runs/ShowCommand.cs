@@ -7,7 +7,7 @@ using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
 
-/// <summary>scenariogrid show: what a run came to, as at its end; of an unfinished run, what there is.</summary>
+/// <summary>The <c>show</c> command: prints the results of a run, which may be unfinished.</summary>
 public static class ShowCommand
 {
     public static Command Create()
@@ -15,7 +15,7 @@ public static class ShowCommand
         var run = new RunChoice();
         var output = CommonOptions.Output();
         var noColor = CommonOptions.NoColor();
-        var command = new Command("show", "Show thresholds, frontier and recommendation of a run.\n\n"
+        var command = new Command("show", "Show the verdict, frontier and recommendation of a run.\n\n"
             + "Example: scenariogrid show oracle-window-01" + ClusterOption.RunHelp);
         run.AddTo(command);
         CommonOptions.AddTo(command, output, noColor);
@@ -41,8 +41,9 @@ public static class ShowCommand
         }
     }
 
-    /// <summary>Says how to go on when cells are missing or in doubt, so that nobody takes a part for the
-    /// whole.</summary>
+    /// <summary>
+    /// Warns about missing or disputed cells, so that partial results are not mistaken for final ones.
+    /// </summary>
     public static void NoteUnfinished(RunFolder folder, Terminal terminal)
     {
         if (folder.Manifest.Doubtful > 0)
@@ -52,18 +53,29 @@ public static class ShowCommand
 
         if (folder.Count < folder.Grid.Count)
         {
-            var count = FormattableString.Invariant($"{folder.Count} of {folder.Grid.Count} cells");
-            terminal.Note(!folder.IsHolding && RunFolder.IsHeld(folder.FullPath)
-                ? $"{folder.Id} is running: {count} so far"
-                : folder.Manifest.State == "cancelled" ? $"{folder.Id} was cancelled with {count}"
-                : folder.Manifest.Cluster is { } cluster
-                ? $"{folder.Id} is not finished: {count} are here; fetch more with: "
-                    + $"scenariogrid show {folder.Id} --cluster {cluster}"
-                : $"{folder.Id} is not finished: {count}; go on with: scenariogrid resume {folder.Id}");
+            terminal.Note(DescribeMissingCells(folder));
         }
         else if (folder.Manifest.State != "completed")
         {
             terminal.Note($"{folder.Id} has every cell but no report; write it with: scenariogrid resume {folder.Id}");
         }
+    }
+
+    private static string DescribeMissingCells(RunFolder folder)
+    {
+        var id = folder.Id;
+        var count = FormattableString.Invariant($"{folder.Count} of {folder.Grid.Count} cells");
+        if (!folder.IsHolding && RunFolder.IsHeld(folder.FullPath))
+        {
+            return $"{id} is running: {count} so far";
+        }
+
+        return folder.Manifest switch
+        {
+            { State: "cancelled" } => $"{id} was cancelled with {count}",
+            { Cluster: { } cluster } =>
+                $"{id} is not finished: {count} fetched; fetch more with: scenariogrid show {id} --cluster {cluster}",
+            _ => $"{id} is not finished: {count}; continue with: scenariogrid resume {id}",
+        };
     }
 }

@@ -15,35 +15,36 @@ using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
 
-/// <summary>scenariogrid trace: replays one path of one cell and tells what happened, or prints its ticks.</summary>
+/// <summary>The <c>trace</c> command: replays one path and prints its event timeline or its values per tick.</summary>
 public static class TraceCommand
 {
     public static Command Create()
     {
-        var what = new Argument<string>("run|file") { Description = "run id, or campaign file", HelpName = "run|file" };
-        what.CompletionSources.Add(_ => RunFolder.ListIds(CommonOptions.DefaultRuns));
-        var run = new RunChoice(what);
-        var cell = new Option<long>("--cell") { Description = "number of the cell", HelpName = "n", Required = true };
+        var source = new Argument<string>("run|file") { Description = "Run id or campaign file", HelpName = "run|file" };
+        source.CompletionSources.Add(_ => RunFolder.ListIds(CommonOptions.DefaultRuns));
+        var run = new RunChoice(source);
+        var cell = new Option<long>("--cell") { Description = "Cell number", HelpName = "n", Required = true };
         var path = new Option<string>("--path")
         {
-            Description = "number of the path, or worst or median by the first objective",
+            Description = "Path number, or worst or median according to the first objective",
             HelpName = "n",
             DefaultValueFactory = _ => PathChoice.Worst,
         };
         var ticks = new Option<string?>("--ticks")
         {
-            Description = "print these ticks, first..last (all where another option asks for ticks)",
+            Description = "Range of ticks to print, as first..last (default: all)",
             HelpName = "a..b",
         };
         var instance = new Option<string?>("--instance")
         {
-            Description = "print the ticks of this instance only",
+            Description = "Print the values of this instance only",
             HelpName = "name",
         };
-        var state = new Option<bool>("--state") { Description = "print ticks with inner state and inputs" };
+        var state = new Option<bool>("--state") { Description = "Include internal state and inputs" };
         var output = CommonOptions.Output();
         var noColor = CommonOptions.NoColor();
-        var command = new Command("trace", "Replay one path, bit for bit as in the run, and tell what happened on it.\n"
+        var command = new Command("trace", "Replay one simulated path and list its events.\n\n"
+            + "The replay is bit-for-bit identical to the run. "
             + "With --ticks, --instance, --state or --output it prints the path tick by tick instead.\n\n"
             + "Example: scenariogrid trace oracle-window-01 --cell 12\n"
             + "         scenariogrid trace oracle-window-01 --cell 12 --path 377 --instance twap --ticks 1435..1500"
@@ -53,21 +54,21 @@ public static class TraceCommand
         command.SetAction(async (parsed, stop) =>
         {
             var terminal = new Terminal(parsed.GetValue(noColor));
-            var (plan, known) = await PlanAsync(run, parsed, parsed.GetValue(cell), terminal, stop);
+            var (plan, ranking) = await PlanAsync(run, parsed, parsed.GetValue(cell), terminal, stop);
             var number = CheckCell(plan, parsed.GetValue(cell));
             if (plan.Campaign.RareEvent is not null)
             {
                 terminal.Note(PathChoice.NotLed);
             }
 
-            var window = Window(parsed.GetValue(ticks), plan.Campaign.Ticks);
+            var window = ParseTickRange(parsed.GetValue(ticks), plan.Campaign.Ticks);
             var columns = Columns(plan, number, parsed.GetValue(instance), parsed.GetValue(state));
             var traced = await RunCompletion.PromptlyAsync(
-                () => PathOf(plan, number, parsed.GetValue(path)!, known), stop);
-            Option[] ofTicks = [ticks, instance, state, output];
-            if (!ofTicks.Any(o => parsed.GetResult(o) is { Implicit: false }))
+                () => ChoosePath(plan, number, parsed.GetValue(path)!, ranking), stop);
+            Option[] tickOptions = [ticks, instance, state, output];
+            if (!tickOptions.Any(o => parsed.GetResult(o) is { Implicit: false }))
             {
-                return Tell(plan, number, traced, terminal, stop);
+                return PrintTimeline(plan, number, traced, terminal, stop);
             }
 
             if (traced.Note is { } note)
@@ -80,36 +81,38 @@ public static class TraceCommand
         return command;
     }
 
-    /// <summary>The campaign, and what the run has kept of the paths of the cell to rank them by.</summary>
+    /// <summary>
+    /// Returns the plan and, if the run stored them, the values by which the cell's paths are ranked.
+    /// </summary>
     private static async Task<(ScenarioPlan Plan, double[]? Known)> PlanAsync(
         RunChoice run, ParseResult parsed, long cell, Terminal terminal, CancellationToken stop)
     {
-        if (parsed.GetValue(run.Run) is { } what && File.Exists(what))
+        if (parsed.GetValue(run.Run) is { } source && File.Exists(source))
         {
-            return (new ScenarioPlan(await CampaignInput.ReadAsync(what, parsed.GetCatalog())), null);
+            return (new ScenarioPlan(await CampaignInput.ReadAsync(source, parsed.GetCatalog())), null);
         }
 
         using var folder = await run.OpenAsync(parsed, terminal, stop);
         return (new ScenarioPlan(folder.Campaign, folder.Manifest.BlockPaths), PathTable.Ranking(folder, cell));
     }
 
-    private static int Tell(ScenarioPlan plan, long cell, PathChoice traced, Terminal terminal, CancellationToken stop)
+    private static int PrintTimeline(ScenarioPlan plan, long cell, PathChoice traced, Terminal terminal, CancellationToken stop)
     {
         var settings = OutcomePrinter.Settings(plan.Cells, plan.Cells.Settings(cell));
-        Terminal.Line(terminal.Bold(string.Create(CultureInfo.InvariantCulture, $"cell {cell}"))
+        terminal.WriteParagraph(StyledText.Bold(string.Create(CultureInfo.InvariantCulture, $"cell {cell}"))
             + string.Create(CultureInfo.InvariantCulture, $" ({settings}), path {traced.Path}{traced.Why}"));
-        var story = PathTimeline.Of(plan, cell, traced.Path, stop);
-        foreach (var line in story.Lines)
+        var timeline = PathTimeline.Of(plan, cell, traced.Path, stop);
+        foreach (var line in timeline.Lines)
         {
-            Terminal.Line(line);
+            terminal.WriteParagraph(line);
         }
 
-        if (story.Fault is null)
+        if (timeline.Fault is null)
         {
             return ExitCode.Ok;
         }
 
-        terminal.Note(story.Fault.Message);
+        terminal.Note(timeline.Fault.Message);
         return ExitCode.Failed;
     }
 
@@ -149,7 +152,7 @@ public static class TraceCommand
         return exit;
     }
 
-    /// <summary>What the path came to: for people beside the data, so that piped data stay one table.</summary>
+    /// <summary>Prints the measures of the path to standard error, so that standard output remains one table.</summary>
     private static void NoteMeasures(Campaign campaign, long cell, int path, double[] measures, Terminal terminal)
     {
         terminal.Note(string.Create(
@@ -168,7 +171,7 @@ public static class TraceCommand
         : throw new CommandException(ExitCode.NotFound,
             FormattableString.Invariant($"there is no cell {cell}; cells are 0 to {plan.Cells.Count - 1}"));
 
-    private static (int First, int Last) Window(string? text, int ticks)
+    private static (int First, int Last) ParseTickRange(string? text, int ticks)
     {
         if (text is null)
         {
@@ -187,11 +190,11 @@ public static class TraceCommand
         return (first, last);
     }
 
-    private static PathChoice PathOf(ScenarioPlan plan, long cell, string text, double[]? known)
+    private static PathChoice ChoosePath(ScenarioPlan plan, long cell, string text, double[]? ranking)
     {
         CommonOptions.Check(text is not (PathChoice.Worst or PathChoice.Median) || PathChoice.IsRanked(plan.Campaign),
-            $"the campaign has no objective to find the {text} path by; give its number");
-        return PathChoice.Of(plan, cell, text, known) ?? throw new CommandException(ExitCode.NotFound,
+            $"the campaign has no objective by which to choose the {text} path; specify a path number");
+        return PathChoice.Of(plan, cell, text, ranking) ?? throw new CommandException(ExitCode.NotFound,
             FormattableString.Invariant(
                 $"there is no path '{text}'; paths are 0 to {plan.Campaign.Paths - 1}, worst or median"));
     }
@@ -218,7 +221,7 @@ public static class TraceCommand
                 if ((instance is null || spec.Name == instance)
                     && (withState || ports[port].Kind is LaneKind.Output or LaneKind.Push))
                 {
-                    columns.AddRange(ColumnsOf(spec, ports[port], new LaneAddress(i, port, 0), bound[i].Lanes[port]));
+                    columns.AddRange(GetPortColumns(spec, ports[port], new LaneAddress(i, port, 0), bound[i].Lanes[port]));
                 }
             }
         }
@@ -226,16 +229,20 @@ public static class TraceCommand
         return columns;
     }
 
-    /// <summary>One column per row of each lane; of a state with many rows (cohorts, buckets) the first.</summary>
-    private static IEnumerable<Column> ColumnsOf(InstanceSpec spec, PortInfo port, LaneAddress at, Lane[] lanes)
+    /// <summary>Returns one column per row of each lane. For internal state, only the first row is included.</summary>
+    private static IEnumerable<Column> GetPortColumns(InstanceSpec spec, PortInfo port, LaneAddress at, Lane[] lanes)
     {
         var rows = port.Kind == LaneKind.State ? 1 : lanes.Select(l => l.Rows).FirstOrDefault();
-        return
-            from item in Enumerable.Range(0, lanes.Length)
-            from row in Enumerable.Range(0, rows)
-            let ofList = port.IsList ? $"[{spec.DeclaredSlots[port.Route!.Slots[0]][item]}]" : ""
-            let ofRow = rows > 1 ? $"[{row}]" : ""
-            select new Column($"{spec.Name}.{port.Name}{ofList}{ofRow}", at with { Item = item }, row, port.Unit);
+        foreach (var item in Enumerable.Range(0, lanes.Length))
+        {
+            var itemSuffix = port.IsList ? $"[{spec.DeclaredSlots[port.Route!.Slots[0]][item]}]" : "";
+            for (var row = 0; row < rows; row++)
+            {
+                var rowSuffix = rows > 1 ? $"[{row}]" : "";
+                var name = $"{spec.Name}.{port.Name}{itemSuffix}{rowSuffix}";
+                yield return new Column(name, at with { Item = item }, row, port.Unit);
+            }
+        }
     }
 
     private sealed record Column(string Name, LaneAddress At, int Row, UnitInfo Unit)

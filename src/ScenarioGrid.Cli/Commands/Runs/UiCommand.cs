@@ -10,7 +10,7 @@ using ScenarioGrid.Web.Hosting;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
 
-/// <summary>scenariogrid ui: the runs of this machine in a browser, live.</summary>
+/// <summary>The <c>ui</c> command: serves web pages for browsing and starting runs.</summary>
 public static class UiCommand
 {
     private const int DefaultPort = 5090;
@@ -20,32 +20,32 @@ public static class UiCommand
         var runs = CommonOptions.Runs();
         var port = new Option<int>("--port")
         {
-            Description = "port on this machine; 0 for a free one",
+            Description = "Local port, or 0 for any free port",
             HelpName = "n",
             DefaultValueFactory = _ => DefaultPort,
         };
-        var cluster = ClusterOption.Create("show the campaigns of this cluster instead of a folder");
-        var command = new Command("ui", "See runs in a browser as they go, begin new ones, and ask what they found. It "
-            + "prints a URL that admits one browser on this machine, and runs until Ctrl-C.\n\n"
+        var cluster = ClusterOption.Create("Show the campaigns on this cluster instead of local runs");
+        var command = new Command("ui", "Explore, edit and start runs in a browser.\n\n"
+            + "Prints a URL that logs in one browser on this machine, and runs until Ctrl-C.\n\n"
             + "Example: scenariogrid ui")
         {
             runs, port, cluster,
         };
         command.SetAction(async (parsed, stop) =>
         {
-            var wanted = parsed.GetValue(port);
-            CommonOptions.Check(wanted is >= 0 and <= ushort.MaxValue, "--port must be between 0 and 65535");
+            var portNumber = parsed.GetValue(port);
+            CommonOptions.Check(portNumber is >= 0 and <= ushort.MaxValue, "--port must be between 0 and 65535");
             if (parsed.GetValue(cluster) is { } address)
             {
                 await using var link = await ClusterLink.OpenAsync(
                     ClusterOption.Need(address), new Terminal(noColor: true), stop);
                 var campaigns = new ClusterRuns(
                     link.Front, parsed.GetCatalog(), link.Address, TimeProvider.System);
-                return await ServeAsync(campaigns, wanted, stop);
+                return await ServeAsync(campaigns, portNumber, stop);
             }
 
             await using var folder = OpenFolder(parsed.GetValue(runs)!, parsed.GetCatalog());
-            return await ServeAsync(folder, wanted, stop);
+            return await ServeAsync(folder, portNumber, stop);
         });
         return command;
     }
@@ -55,14 +55,14 @@ public static class UiCommand
         root, catalog,
         (folder, stop) => RunCommand.ComputeAsync(folder, Environment.ProcessorCount, _ => { }, stop));
 
-    private static async Task<int> ServeAsync(IRunSource source, int wanted, CancellationToken stop)
+    private static async Task<int> ServeAsync(IRunSource source, int portNumber, CancellationToken stop)
     {
-        using var board = new RunCache(source, TimeProvider.System);
+        using var cache = new RunCache(source, TimeProvider.System);
         var terminal = new Terminal(noColor: true);
         var address = "";
         string GetUrl(string secret) => $"{address}/?{PageAccess.Parameter}={secret}";
         var access = new PageAccess(next => terminal.Note($"A browser logged in. For another one: {GetUrl(next)}"));
-        await using var app = PageServer.Build(board, wanted, access);
+        await using var app = PageServer.Build(cache, portNumber, access);
         try
         {
             await app.StartAsync(stop);
@@ -70,7 +70,7 @@ public static class UiCommand
         catch (IOException e) when (e.InnerException is AddressInUseException)
         {
             throw new CommandException(ExitCode.Usage, FormattableString.Invariant(
-                $"port {wanted} is taken; choose another one with --port, or 0 for a free one"));
+                $"port {portNumber} is in use; choose another with --port, or use --port 0 for any free port"));
         }
 
         address = HttpApi.Address(app)!;

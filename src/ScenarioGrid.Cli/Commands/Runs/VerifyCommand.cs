@@ -9,25 +9,26 @@ using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
 
-/// <summary>scenariogrid verify: runs sampled cells again in another way, and compares every bit.</summary>
+/// <summary>The <c>verify</c> command: recomputes a sample of cells and compares the results bit for bit.</summary>
 public static class VerifyCommand
 {
-    private const int CellsMost = 50;
-    private const int CellsLeast = 3;
+    private const int MaxSampleSize = 50;
+    private const int MinSampleSize = 3;
 
     public static Command Create()
     {
         var run = new RunChoice();
         var cells = new Option<string?>("--cells")
         {
-            Description = "how many cells, or all (default: 5 % of them, 3 to 50)",
+            Description = "Number of cells to check, or all (default: 5 % of the cells, between 3 and 50)",
             HelpName = "n",
         };
-        var cell = new Option<long?>("--cell") { Description = "check this cell only", HelpName = "n" };
+        var cell = new Option<long?>("--cell") { Description = "Check this cell only", HelpName = "n" };
         var output = CommonOptions.Output("table", "json");
         var command = new Command("verify",
-            "Run cells of a run again, without the grid and in other blocks, and compare all bits; "
-            + "exit code 1 when one differs.\n\nExample: scenariogrid verify oracle-window-01 --cells 10"
+            "Check that a run is reproducible bit for bit.\n\n"
+            + "Recomputes a sample of cells locally with another block size. The exit code is 1 if any result "
+            + "differs.\n\nExample: scenariogrid verify oracle-window-01 --cells 10"
             + ClusterOption.RunHelp);
         run.AddTo(command);
         CommonOptions.AddTo(command, cells, cell, output);
@@ -58,14 +59,14 @@ public static class VerifyCommand
         return command;
     }
 
-    /// <summary>Another build of the same version is worth comparing: the result tells whether bits differ.</summary>
+    /// <summary>Rejects a run of another version. Another build of the same version only causes a warning.</summary>
     private static void CheckEngine(RunFolder folder, Terminal terminal)
     {
-        var then = folder.Manifest.Engine;
-        var now = EngineVersion.Compute(folder.Campaign.Catalog);
-        var text = $"{folder.Id} was computed by version {then}, this is {now}: bits may differ";
-        CommonOptions.Check(then.Split('+')[0] == now.Split('+')[0], text);
-        if (!EngineVersion.Matches(then, folder.Campaign.Catalog))
+        var runVersion = folder.Manifest.Engine;
+        var currentVersion = EngineVersion.Compute(folder.Campaign.Catalog);
+        var text = $"{folder.Id} was computed by version {runVersion}, this is {currentVersion}; results may differ";
+        CommonOptions.Check(runVersion.Split('+')[0] == currentVersion.Split('+')[0], text);
+        if (!EngineVersion.Matches(runVersion, folder.Campaign.Catalog))
         {
             terminal.Note(text);
         }
@@ -80,24 +81,16 @@ public static class VerifyCommand
 
         if (text is null)
         {
-            return Math.Clamp((int)Math.Ceiling(known * 0.05), CellsLeast, CellsMost);
+            return Math.Clamp((int)Math.Ceiling(known * 0.05), MinSampleSize, MaxSampleSize);
         }
 
         var isNumber = int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var count);
-        CommonOptions.Check(isNumber && count > 0, $"--cells is '{text}'; write a number from 1 on, or all");
+        CommonOptions.Check(isNumber && count > 0, $"--cells is '{text}'; write a positive integer, or all");
         return count;
     }
 
-    private static void ShowProgress(Terminal terminal, int done, int cells)
-    {
-        if (terminal.IsLive)
-        {
-            lock (terminal)
-            {
-                terminal.Live(FormattableString.Invariant($"checked {done}/{cells}"));
-            }
-        }
-    }
+    private static void ShowProgress(Terminal terminal, int done, int cells) =>
+        terminal.Live(FormattableString.Invariant($"checked {done}/{cells}"), (double)done / cells);
 
     private static void Print(RunFolder folder, int count, IReadOnlyList<long> different, string output)
     {
