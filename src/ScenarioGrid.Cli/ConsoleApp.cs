@@ -33,6 +33,7 @@ public static class ConsoleApp
             root.Subcommands.Add(command);
         }
 
+        args = RenamedOptions.Upgrade(root.Parse(args).CommandResult.Command.Name, args);
         var parsed = root.Parse(args);
         if (parsed.Action is ParseErrorAction)
         {
@@ -44,6 +45,7 @@ public static class ConsoleApp
             HelpOverview.Print(root, groups, new Terminal(noColor: false));
             return ExitCode.Ok;
         }
+
         using var stop = new CancellationTokenSource();
         void Stop(PosixSignalContext signal)
         {
@@ -75,10 +77,10 @@ public static class ConsoleApp
 
             return exit;
         }
-    finally
-    {
-        Terminal.CloseProgress();
-    }
+        finally
+        {
+            Terminal.CloseProgress();
+        }
     }
 
     /// <summary>Returns the exit code and the message for an exception.</summary>

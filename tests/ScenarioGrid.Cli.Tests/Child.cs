@@ -3,7 +3,7 @@ using System.Text;
 
 namespace ScenarioGrid.Cli.Tests;
 
-/// <summary>The console as a process of its own, with a time limit and nobody at its input; ended by its id.</summary>
+/// <summary>The CLI running as a child process with closed standard input. Disposal kills it.</summary>
 internal sealed class Child : IDisposable
 {
     /// <summary>The time after which a process counts as hung. No test may need a noticeable part of it.</summary>
@@ -20,26 +20,26 @@ internal sealed class Child : IDisposable
         _process = Process.Start(start)!;
         _process.StandardInput.Close();
         _out = _process.StandardOutput.ReadToEndAsync();
-        _reading = ReadError();
+        _reading = ReadErrorAsync();
     }
 
     public int Id => _process.Id;
 
-    /// <summary>Starts the console.</summary>
+    /// <summary>Starts the CLI.</summary>
     public static Child Start(params string[] args) => With(new Dictionary<string, string>(), args);
 
-    /// <summary>Starts the console with environment variables.</summary>
+    /// <summary>Starts the CLI with additional environment variables.</summary>
     public static Child With(Dictionary<string, string> environment, params string[] args) =>
         // A shell may have started the tests in the background with SIGINT ignored, which children would inherit.
         OperatingSystem.IsLinux()
             ? Launch("env", environment, ["--default-signal=INT", "dotnet", "exec", Dll, .. args])
             : Launch("dotnet", environment, ["exec", Dll, .. args]);
 
-    /// <summary>Starts the console in a folder.</summary>
+    /// <summary>Starts the CLI in a working directory.</summary>
     public static Child In(string folder, params string[] args) =>
         Launch("dotnet", [], ["exec", Dll, .. args], folder);
 
-    /// <summary>Starts a shell line in which "$SG" is the console.</summary>
+    /// <summary>Runs a shell command in which "$SG" starts the CLI.</summary>
     public static Child Shell(string line) =>
         Launch("bash", new Dictionary<string, string> { ["SG"] = $"dotnet exec {Dll}", ["SG_DLL"] = Dll },
             ["-c", line]);
@@ -59,10 +59,10 @@ internal sealed class Child : IDisposable
         }
 
         var first = await Task.WhenAny(seen.Task, _reading).WaitAsync(HangLimit);
-        Assert.True(first == seen.Task || seen.Task.IsCompleted, $"'{text}' was never said, but:\n{_error}");
+        Assert.True(first == seen.Task || seen.Task.IsCompleted, $"'{text}' was not printed. Output:\n{_error}");
     }
 
-    /// <summary>Sends a signal: INT, KILL.</summary>
+    /// <summary>Sends a signal such as INT or KILL.</summary>
     public void Signal(string name)
     {
         using var kill = Process.Start(
@@ -70,11 +70,11 @@ internal sealed class Child : IDisposable
         kill.WaitForExit();
     }
 
-    /// <summary>Waits for the end.</summary>
-    /// <param name="most">Longest time; <see cref="HangLimit"/> when left out.</param>
-    public async Task<Ended> End(TimeSpan? most = null)
+    /// <summary>Waits for the process to exit.</summary>
+    /// <param name="timeout">The timeout, or null for <see cref="HangLimit"/>.</param>
+    public async Task<Ended> End(TimeSpan? timeout = null)
     {
-        using var limit = new CancellationTokenSource(most ?? HangLimit);
+        using var limit = new CancellationTokenSource(timeout ?? HangLimit);
         await _process.WaitForExitAsync(limit.Token);
         await _reading.WaitAsync(limit.Token);
         return new Ended(_process.ExitCode, await _out.WaitAsync(limit.Token), _error.ToString());
@@ -110,7 +110,7 @@ internal sealed class Child : IDisposable
         return new Child(start);
     }
 
-    private async Task ReadError()
+    private async Task ReadErrorAsync()
     {
         while (await _process.StandardError.ReadLineAsync() is { } line)
         {

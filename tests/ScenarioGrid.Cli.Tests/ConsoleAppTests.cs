@@ -9,7 +9,7 @@ public class ConsoleAppTests
     [InlineData("there is no command 'shw' (did you mean 'show'?)", "shw")]
     [InlineData("there is no command 'vrify' (did you mean 'verify'?)", "vrify", "x")]
     [InlineData("there is no option '--pths' (did you mean '--paths'?)", "validate", "a.yaml", "--pths", "3")]
-    public async Task A_mistyped_word_is_answered_with_the_nearest(string line, params string[] args)
+    public async Task A_mistyped_command_or_option_gets_a_suggestion(string line, params string[] args)
     {
         var ended = (await ConsoleRun.Of(args)).Expect(ExitCode.Usage);
         Assert.Equal(line, ended.ErrorLines[0]);
@@ -25,7 +25,7 @@ public class ConsoleAppTests
     [InlineData("run", "x.yaml", "--paths", "many")]
     [InlineData("list", "-o", "xml")]
     [InlineData("export", "done", "--format", "arrow")]
-    public async Task Wrong_usage_ends_with_2_and_prints_no_data(params string[] args)
+    public async Task A_usage_error_exits_with_2_and_prints_no_results(params string[] args)
     {
         var ended = (await ConsoleRun.Of(args)).Expect(ExitCode.Usage);
         Assert.Empty(ended.Out);
@@ -36,8 +36,40 @@ public class ConsoleAppTests
     [InlineData("show", "nothing")]
     [InlineData("explain", "nothing-of-that-name-at-all")]
     [InlineData("init", "nothing")]
-    public async Task What_is_not_there_ends_with_4(params string[] args) =>
+    public async Task An_unknown_run_name_or_template_exits_with_4(params string[] args) =>
         Assert.Single((await ConsoleRun.Of(args)).Expect(ExitCode.NotFound).ErrorLines);
+
+    [Theory]
+    [InlineData("break", "reverse-stress")]
+    [InlineData("check", "model-check")]
+    [InlineData("search", "balance")]
+    public async Task An_alias_selects_its_command(string alias, string command)
+    {
+        var help = (await ConsoleRun.Of(alias, "--help")).Expect(ExitCode.Ok);
+
+        Assert.Contains($"scenariogrid {command} <file>", help.Out, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("--states", "5")]
+    [InlineData("--states=5")]
+    public async Task An_old_option_takes_effect_and_warns_with_its_new_name(params string[] option)
+    {
+        var model = Repository.Path("models", "bridge.yaml");
+
+        var ended = await ConsoleRun.Of(["check", model, "--set", "C=2", .. option]);
+
+        var warning = Assert.Single(ended.Expect(ExitCode.Undecided).ErrorLines);
+        Assert.Matches("RENAMED.*'--max-states'", warning);
+    }
+
+    [Fact]
+    public async Task Every_line_of_the_overview_fits_a_terminal_of_80_columns()
+    {
+        var help = (await ConsoleRun.Of("--help")).Expect(ExitCode.Ok);
+
+        Assert.All(help.OutLines.Skip(1), line => Assert.True(line.Length <= 80, line));
+    }
 
     [Fact]
     public async Task Help_goes_to_standard_output_and_names_the_exit_codes()
@@ -49,7 +81,7 @@ public class ConsoleAppTests
     }
 
     [Fact]
-    public async Task Data_goes_to_standard_output_and_talk_to_standard_error()
+    public async Task Results_go_to_standard_output_and_messages_to_standard_error()
     {
         using var folder = new TempFolder();
         using var child = Child.Start(
@@ -76,7 +108,7 @@ public class ConsoleAppTests
     [InlineData("TERM=xterm", true)]
     [InlineData("TERM=xterm NO_COLOR=1", false)]
     [InlineData("TERM=dumb", false)]
-    public async Task Colour_is_for_terminals_that_want_it(string environment, bool isColoured)
+    public async Task Colour_is_used_on_a_terminal_unless_it_is_turned_off(string environment, bool isColoured)
     {
         using var child = Child.Shell($"{environment} script -qec \"$SG explain es99\" /dev/null");
         var ended = (await child.End()).Expect(ExitCode.Ok);
@@ -84,7 +116,7 @@ public class ConsoleAppTests
     }
 
     [Fact]
-    public async Task A_full_standard_output_ends_with_74()
+    public async Task A_full_standard_output_exits_with_74()
     {
         using var child = Child.Shell("$SG schema > /dev/full");
         var ended = (await child.End()).Expect(ExitCode.CannotWrite);
@@ -92,7 +124,7 @@ public class ConsoleAppTests
     }
 
     [Fact]
-    public async Task A_reader_that_goes_away_is_no_fault()
+    public async Task A_closed_pipe_is_not_an_error()
     {
         using var child = Child.Shell("$SG schema | head -1");
         Assert.Equal(["{"], (await child.End()).Expect(ExitCode.Ok).OutLines);

@@ -4,89 +4,91 @@ using System.Text.RegularExpressions;
 
 namespace ScenarioGrid.Cli.Tests;
 
-/// <summary>As much of JSON Schema draft-07 as the schema of campaigns uses; an unknown keyword is a fault.</summary>
+/// <summary>
+/// A validator for the subset of JSON Schema draft-07 that the campaign schema uses. An unknown keyword is an error.
+/// </summary>
 internal static class MiniSchema
 {
-    private static readonly string[] s_words =
+    private static readonly string[] s_ignoredKeywords =
         ["$schema", "$ref", "title", "description", "default", "examples", "definitions", "then", "required",
             "additionalProperties"];
 
     public static IReadOnlyList<string> Faults(JsonObject root, JsonNode? value)
     {
-        var faults = new List<string>();
-        Check(root, root, value, "", faults);
-        return faults;
+        var errors = new List<string>();
+        Check(root, root, value, "", errors);
+        return errors;
     }
 
-    private static void Check(JsonObject root, JsonNode schema, JsonNode? value, string at, List<string> faults)
+    private static void Check(JsonObject root, JsonNode schema, JsonNode? value, string at, List<string> errors)
     {
         if (schema is JsonValue allowed)
         {
-            Need(allowed.GetValue<bool>(), $"{at}: not allowed", faults);
+            Require(allowed.GetValue<bool>(), $"{at}: not allowed", errors);
             return;
         }
 
         var rules = schema.AsObject();
         if (rules["$ref"] is { } reference)
         {
-            Check(root, root["definitions"]![((string)reference!)["#/definitions/".Length..]]!, value, at, faults);
+            Check(root, root["definitions"]![((string)reference!)["#/definitions/".Length..]]!, value, at, errors);
             return;
         }
 
-        foreach (var (word, rule) in rules)
+        foreach (var (keyword, rule) in rules)
         {
-            CheckWord(root, rules, word, rule!, value, at, faults);
+            CheckKeyword(root, rules, keyword, rule!, value, at, errors);
         }
 
         if (value is JsonObject map)
         {
-            CheckMap(root, rules, map, at, faults);
+            CheckMap(root, rules, map, at, errors);
         }
     }
 
-    private static void CheckWord(
-        JsonObject root, JsonObject rules, string word, JsonNode rule, JsonNode? value, string at, List<string> faults)
+    private static void CheckKeyword(
+        JsonObject root, JsonObject rules, string keyword, JsonNode rule, JsonNode? value, string at, List<string> errors)
     {
         var text = value?.GetValueKind() == JsonValueKind.String ? (string?)value : null;
         var number = value?.GetValueKind() == JsonValueKind.Number ? (double?)value : null;
-        switch (word)
+        switch (keyword)
         {
             case "type":
                 var types = rule is JsonArray many ? many.Select(t => (string)t!) : [(string)rule!];
-                Need(types.Any(t => IsOf(t, value)), $"{at}: is no {string.Join('|', types)}", faults);
+                Require(types.Any(t => HasType(t, value)), $"{at}: is no {string.Join('|', types)}", errors);
                 break;
             case "const":
-                Need(JsonNode.DeepEquals(JsonNode.Parse(rule.ToJsonString()), value)
-                    || (number is { } n && IsOf("integer", rule) && n == (double)rule!),
-                    $"{at}: is not {rule}", faults);
+                Require(JsonNode.DeepEquals(JsonNode.Parse(rule.ToJsonString()), value)
+                    || (number is { } n && HasType("integer", rule) && n == (double)rule!),
+                    $"{at}: is not {rule}", errors);
                 break;
             case "enum":
-                Need(rule.AsArray().Any(r => (string?)r == text), $"{at}: {value} is no choice", faults);
+                Require(rule.AsArray().Any(r => (string?)r == text), $"{at}: {value} is no choice", errors);
                 break;
             case "pattern":
-                Need(text is null || Regex.IsMatch(text, (string)rule!), $"{at}: '{text}' has the wrong form", faults);
+                Require(text is null || Regex.IsMatch(text, (string)rule!), $"{at}: '{text}' has the wrong form", errors);
                 break;
             case "minimum":
-                Need(!(number < (double)rule!), $"{at}: {number} is too small", faults);
+                Require(!(number < (double)rule!), $"{at}: {number} is too small", errors);
                 break;
             case "maximum":
-                Need(!(number > (double)rule!), $"{at}: {number} is too large", faults);
+                Require(!(number > (double)rule!), $"{at}: {number} is too large", errors);
                 break;
             case "minItems":
-                Need(value is not JsonArray list || list.Count >= (int)rule!, $"{at}: too few", faults);
+                Require(value is not JsonArray list || list.Count >= (int)rule!, $"{at}: too few", errors);
                 break;
             case "minProperties":
-                Need(value is not JsonObject map || map.Count >= (int)rule!, $"{at}: too few", faults);
+                Require(value is not JsonObject map || map.Count >= (int)rule!, $"{at}: too few", errors);
                 break;
             default:
-                CheckParts(root, rules, word, rule, value, at, faults);
+                CheckSubschemas(root, rules, keyword, rule, value, at, errors);
                 break;
         }
     }
 
-    /// <summary>The words whose rules are schemas themselves.</summary>
-    private static void CheckParts(
-        JsonObject root, JsonObject rules, string word, JsonNode rule, JsonNode? value, string at, List<string> faults)
+    /// <summary>Checks the keywords whose values are schemas.</summary>
+    private static void CheckSubschemas(
+        JsonObject root, JsonObject rules, string keyword, JsonNode rule, JsonNode? value, string at, List<string> errors)
     {
         bool Fits(JsonNode? s)
         {
@@ -95,52 +97,52 @@ internal static class MiniSchema
             return own.Count == 0;
         }
 
-        switch (word)
+        switch (keyword)
         {
             case "items":
                 foreach (var (item, i) in (value as JsonArray ?? []).Select((item, i) => (item, i)))
                 {
-                    Check(root, rule, item, $"{at}[{i}]", faults);
+                    Check(root, rule, item, $"{at}[{i}]", errors);
                 }
 
                 break;
             case "allOf":
                 foreach (var part in rule.AsArray())
                 {
-                    Check(root, part!, value, at, faults);
+                    Check(root, part!, value, at, errors);
                 }
 
                 break;
             case "anyOf":
-                Need(rule.AsArray().Any(Fits), $"{at}: fits no alternative", faults);
+                Require(rule.AsArray().Any(Fits), $"{at}: fits no alternative", errors);
                 break;
             case "if":
                 if (Fits(rule))
                 {
-                    Check(root, rules["then"]!, value, at, faults);
+                    Check(root, rules["then"]!, value, at, errors);
                 }
 
                 break;
             case "propertyNames":
                 foreach (var (key, _) in value as JsonObject ?? [])
                 {
-                    Check(root, rule, JsonValue.Create(key), $"{at}.{key}", faults);
+                    Check(root, rule, JsonValue.Create(key), $"{at}.{key}", errors);
                 }
 
                 break;
             case "properties" or "patternProperties":
                 break;
             default:
-                Need(s_words.Contains(word), $"the test does not know '{word}'", faults);
+                Require(s_ignoredKeywords.Contains(keyword), $"the validator does not support '{keyword}'", errors);
                 break;
         }
     }
 
-    private static void CheckMap(JsonObject root, JsonObject rules, JsonObject map, string at, List<string> faults)
+    private static void CheckMap(JsonObject root, JsonObject rules, JsonObject map, string at, List<string> errors)
     {
         foreach (var key in rules["required"]?.AsArray() ?? [])
         {
-            Need(map.ContainsKey((string)key!), $"{at}: {key} is missing", faults);
+            Require(map.ContainsKey((string)key!), $"{at}: {key} is missing", errors);
         }
 
         foreach (var (key, value) in map)
@@ -150,12 +152,12 @@ internal static class MiniSchema
                 ?? rules["additionalProperties"];
             if (own is not null)
             {
-                Check(root, own, value, $"{at}.{key}", faults);
+                Check(root, own, value, $"{at}.{key}", errors);
             }
         }
     }
 
-    private static bool IsOf(string type, JsonNode? value) => (type, value?.GetValueKind()) switch
+    private static bool HasType(string type, JsonNode? value) => (type, value?.GetValueKind()) switch
     {
         ("object", JsonValueKind.Object) or ("array", JsonValueKind.Array) or ("string", JsonValueKind.String) => true,
         ("number", JsonValueKind.Number) or ("boolean", JsonValueKind.True or JsonValueKind.False) => true,
@@ -163,11 +165,11 @@ internal static class MiniSchema
         _ => false,
     };
 
-    private static void Need(bool holds, string fault, List<string> faults)
+    private static void Require(bool condition, string error, List<string> errors)
     {
-        if (!holds)
+        if (!condition)
         {
-            faults.Add(fault);
+            errors.Add(error);
         }
     }
 }

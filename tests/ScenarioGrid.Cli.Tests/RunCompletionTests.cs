@@ -5,17 +5,17 @@ namespace ScenarioGrid.Cli.Tests;
 public class RunCompletionTests
 {
     [Fact]
-    public async Task The_first_Ctrl_C_ends_the_wait_for_a_computation_that_knows_no_stop()
+    public async Task Cancellation_stops_the_wait_for_a_computation_that_ignores_it()
     {
         using var stop = new CancellationTokenSource();
         using var never = new ManualResetEventSlim();
-        var begun = new TaskCompletionSource();
+        var started = new TaskCompletionSource();
         var computing = RunCompletion.PromptlyAsync(() =>
         {
-            begun.SetResult();
+            started.SetResult();
             return never.Wait(TimeSpan.FromSeconds(60));
         }, stop.Token);
-        await begun.Task;
+        await started.Task;
         await stop.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => computing);
         Assert.False(never.IsSet);
@@ -23,6 +23,7 @@ public class RunCompletionTests
     }
 
     [Fact]
-    public async Task What_a_computation_throws_arrives() => await Assert.ThrowsAsync<CommandException>(() =>
+    public async Task An_exception_of_the_computation_reaches_the_caller() =>
+        await Assert.ThrowsAsync<CommandException>(() =>
         RunCompletion.PromptlyAsync<int>(() => throw new CommandException(ExitCode.Usage, "no"), default));
 }

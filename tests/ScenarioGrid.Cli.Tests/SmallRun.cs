@@ -2,7 +2,7 @@ using ScenarioGrid.Cli.Output;
 
 namespace ScenarioGrid.Cli.Tests;
 
-/// <summary>One finished run of the small campaign that tests read and none changes.</summary>
+/// <summary>A finished run of the small campaign, shared by tests that only read it.</summary>
 public sealed class SmallRun : IAsyncLifetime
 {
     public const string Collection = "console";
@@ -12,7 +12,7 @@ public sealed class SmallRun : IAsyncLifetime
     /// <summary>The small campaign file.</summary>
     public static string File { get; } = Path.Combine(AppContext.BaseDirectory, "Campaigns", "small.yaml");
 
-    /// <summary>Folder of runs; the run is called done.</summary>
+    /// <summary>The folder of runs. The id of the run is "done".</summary>
     public string Root => _folder["runs"];
 
     public string Run => Path.Combine(Root, "done");
@@ -29,6 +29,6 @@ public sealed class SmallRun : IAsyncLifetime
     }
 }
 
-/// <summary>Tests on the one console of this process run one after another.</summary>
+/// <summary>The tests that capture the console of this process. They run sequentially.</summary>
 [CollectionDefinition(SmallRun.Collection)]
 public sealed class ConsoleCollection : ICollectionFixture<SmallRun>;

@@ -44,7 +44,7 @@ public static class ExplanationPrinter
     private static void Write(Explanation page, Utf8JsonWriter json)
     {
         json.WriteString("subject", page.Subject);
-        json.WriteString("what", page.What);
+        json.WriteString("type", page.What);
         json.WriteString("summary", page.Summary);
         json.WriteString("remarks", DocParagraph.Join(page.Remarks));
         foreach (var fact in page.Facts)

@@ -6,6 +6,9 @@ public enum RenameScope
     /// <summary>A key of a file. Its owner is <c>campaign</c>, <c>uncertainties</c> or <c>model</c>.</summary>
     Key,
 
+    /// <summary>A command-line option. Its owner is a command.</summary>
+    Option,
+
     /// <summary>A component kind. Its owner is <c>campaign</c>.</summary>
     Kind,
 

@@ -41,7 +41,7 @@ public sealed class CampaignService(
         {
             var plan = await GuardAsync(() => plans.CreateAsync(submission, caller.Name));
             Require(!submission.Spread || plan.Campaign.RareEvent is null,
-                "RARE: a rare-event campaign cannot be partitioned across silos; submit it without --spread");
+                "RARE: a rare-event campaign cannot be partitioned across silos; submit it without --partitioned");
             var problem = WorkerMemory.CheckBudget(plan, heartbeat.WorkerBytes);
             Require(problem is null, problem!);
             response = await GuardAsync(

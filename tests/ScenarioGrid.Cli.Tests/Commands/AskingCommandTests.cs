@@ -7,7 +7,7 @@ using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
 
-/// <summary>Verbs that need no run: plan, explain, init, completion, version.</summary>
+/// <summary>Commands that need no run: plan, explain, init, completion and version.</summary>
 [Collection(SmallRun.Collection)]
 public class AskingCommandTests(SmallRun run)
 {
@@ -39,7 +39,7 @@ public class AskingCommandTests(SmallRun run)
         Assert.Equal(6, ended.OutLines.Length);
         Assert.Contains("showing 5 of 5,000,000 cells", ended.Error, StringComparison.Ordinal);
 
-        // The calibrated block allocates by the clock; the plan itself must not.
+        // The command allocates an amount that depends on timing, so only the plan itself is measured.
         var problems = new DiagnosticBag();
         var bytes = await File.ReadAllBytesAsync(SmallRun.File);
         var source = CampaignSource.Open(SmallRun.File, bytes, BuiltInComponents.Catalog, problems)!;
@@ -123,7 +123,7 @@ public class AskingCommandTests(SmallRun run)
     [InlineData("scenariogrid va", "validate")]
     [InlineData("scenariogrid resume ", "done")]
     [InlineData("scenariogrid run --blo", "--block")]
-    public async Task Verbs_options_and_run_ids_are_completed(string line, string completed)
+    public async Task Commands_options_and_run_ids_are_completed(string line, string completed)
     {
         var length = line.Length.ToString(System.Globalization.CultureInfo.InvariantCulture);
         using var child = Child.With(new() { ["SCENARIOGRID_RUNS"] = run.Root }, $"[suggest:{length}]", line);
@@ -131,7 +131,7 @@ public class AskingCommandTests(SmallRun run)
     }
 
     [Fact]
-    public async Task The_bash_script_completes_a_verb()
+    public async Task The_bash_script_completes_a_command()
     {
         using var child = Child.Shell(
             "scenariogrid() { dotnet exec \"$SG_DLL\" \"$@\"; }; source <($SG completion bash); "

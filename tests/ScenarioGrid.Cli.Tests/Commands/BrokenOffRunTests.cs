@@ -8,7 +8,7 @@ namespace ScenarioGrid.Cli.Tests.Commands;
 /// <remarks>A named pipe in place of a file that the report reads keeps the run from completing. The signal therefore
 /// always arrives in time, and the campaign can be small.</remarks>
 [Collection(SmallRun.Collection)]
-public sealed class BrokenOffRunTests(SmallRun unbroken) : IDisposable
+public sealed class BrokenOffRunTests(SmallRun reference) : IDisposable
 {
     private const string Id = "done";
 
@@ -21,7 +21,7 @@ public sealed class BrokenOffRunTests(SmallRun unbroken) : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    public async Task A_killed_run_resumes_to_the_bytes_of_an_unbroken_one()
+    public async Task A_killed_run_resumes_to_the_same_files_as_an_uninterrupted_one()
     {
         Assert.Equal(137, (await RunUntilSignalAsync("KILL")).Exit);
 
@@ -30,7 +30,7 @@ public sealed class BrokenOffRunTests(SmallRun unbroken) : IDisposable
         Assert.Contains("killed", listed.Out, StringComparison.Ordinal);
         var resumed = (await ConsoleRun.Of("resume", Id, "--runs", _folder.Path)).Expect(ExitCode.Ok);
         Assert.Matches(@"done: 12 cells x 64 paths x 240 ticks, \d+ workers, \d+ cells already done", resumed.ErrorLines[0]);
-        Assert.Equal(ResumeCommandTests.Files(unbroken.Run), ResumeCommandTests.Files(_folder[Id]));
+        Assert.Equal(ResumeCommandTests.Files(reference.Run), ResumeCommandTests.Files(_folder[Id]));
     }
 
     [Fact]
@@ -49,7 +49,7 @@ public sealed class BrokenOffRunTests(SmallRun unbroken) : IDisposable
 
     private async Task<Ended> RunUntilSignalAsync(string signal)
     {
-        using (var model = await RunFolder.OpenAsync(unbroken.Run, BuiltInComponents.Catalog))
+        using (var model = await RunFolder.OpenAsync(reference.Run, BuiltInComponents.Catalog))
         {
             RunFolder.Create(_folder.Path, Id, model.Campaign, model.Manifest.BlockPaths, DateTime.UtcNow).Dispose();
         }

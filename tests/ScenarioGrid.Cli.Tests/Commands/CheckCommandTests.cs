@@ -27,7 +27,7 @@ public class CheckCommandTests
             {replay}
             """);
 
-        var ended = (await ConsoleRun.Of("check", folder["model.yaml"], "--replay", folder["out.yaml"])).Expect(exit);
+        var ended = (await ConsoleRun.Of("model-check", folder["model.yaml"], "--replay", folder["out.yaml"])).Expect(exit);
 
         Assert.Contains(message, ended.Error, StringComparison.Ordinal);
         Assert.Equal(exit == ExitCode.Usage ? null : "Verdict: fail", ended.OutLines.LastOrDefault());
@@ -37,16 +37,16 @@ public class CheckCommandTests
     [Theory]
     [InlineData("lending", "G=1", ExitCode.Threshold)]
     [InlineData("bridge", "C=2", ExitCode.Ok)]
-    public async Task A_cluster_is_asked_until_it_has_looked_and_the_answer_is_the_same(
+    public async Task A_check_on_a_cluster_is_polled_until_it_ends_and_matches_the_local_result(
         string model, string constant, int exit)
     {
         await using var cluster = await FakeCluster.Start();
-        string[] command = ["check", Repository.Path("models", $"{model}.yaml"), "--set", constant, "-o", "json"];
+        string[] command = ["model-check", Repository.Path("models", $"{model}.yaml"), "--set", constant, "-o", "json"];
 
-        var there = (await ConsoleRun.Of([.. command, "--cluster", cluster.Address])).Expect(exit);
+        var remote = (await ConsoleRun.Of([.. command, "--cluster", cluster.Address])).Expect(exit);
 
         Assert.Equal(["SubmitCheck", "PollCheck", "PollCheck"], cluster.Front.Calls);
-        Assert.Equal((await ConsoleRun.Of(command)).Expect(exit).Out, there.Out);
+        Assert.Equal((await ConsoleRun.Of(command)).Expect(exit).Out, remote.Out);
     }
 
     [Theory]
@@ -60,7 +60,7 @@ public class CheckCommandTests
     public async Task A_case_has_the_same_result_locally_and_over_HTTP_in_both_formats(
         string name, string constant, int exit, string verdict, string rules)
     {
-        string[] command = ["check", CasePath(name), .. constant.Length == 0 ? [] : new[] { "--set", constant }];
+        string[] command = ["model-check", CasePath(name), .. constant.Length == 0 ? [] : new[] { "--set", constant }];
         await using var cluster = await FakeCluster.Start();
         string[] remote = [.. command, "--cluster", cluster.Address];
 
@@ -84,14 +84,14 @@ public class CheckCommandTests
     [InlineData("index-read", "debt[3] does not exist")]
     public async Task An_invalid_case_is_rejected_with_one_message(string name, string reason)
     {
-        var ended = (await ConsoleRun.Of("check", CasePath(name))).Expect(ExitCode.Usage);
+        var ended = (await ConsoleRun.Of("model-check", CasePath(name))).Expect(ExitCode.Usage);
 
         Assert.Contains(reason, Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task An_endless_device_is_rejected() =>
-        (await ConsoleRun.Of("check", "/dev/zero")).Expect(ExitCode.Usage);
+        (await ConsoleRun.Of("model-check", "/dev/zero")).Expect(ExitCode.Usage);
 
     [Fact]
     public async Task A_sweep_shows_the_findings_of_each_combination_and_exits_with_the_worst_verdict()
@@ -105,7 +105,7 @@ public class CheckCommandTests
             invariants: {small: x <= 1}
             """);
 
-        var rows = (await ConsoleRun.Of("check", folder["sweep.yaml"])).Expect(ExitCode.Threshold).OutLines[^4..^1];
+        var rows = (await ConsoleRun.Of("model-check", folder["sweep.yaml"])).Expect(ExitCode.Threshold).OutLines[^4..^1];
 
         Assert.Contains("error range", rows[0], StringComparison.Ordinal);
         Assert.Contains("holds", rows[1], StringComparison.Ordinal);

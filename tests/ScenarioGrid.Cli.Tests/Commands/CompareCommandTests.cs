@@ -6,9 +6,9 @@ namespace ScenarioGrid.Cli.Tests.Commands;
 public class CompareCommandTests(SmallRun run)
 {
     [Fact]
-    public async Task It_shows_only_what_is_set_differently_and_what_that_changes()
+    public async Task Compare_lists_only_the_settings_that_differ_and_their_effects()
     {
-        var lines = (await Of("done:0", "done:3", "-o", "csv")).Expect(ExitCode.Ok).OutLines;
+        var lines = (await CompareAsync("done:0", "done:3", "-o", "csv")).Expect(ExitCode.Ok).OutLines;
         Assert.Equal("setting,pool.fee,5 bps,60 bps,,,,", lines[1]);
         Assert.StartsWith("measure,twap.lag.p95,", lines[2], StringComparison.Ordinal);
         Assert.EndsWith(",too few paths", lines[2], StringComparison.Ordinal);
@@ -23,16 +23,16 @@ public class CompareCommandTests(SmallRun run)
     [InlineData("done:0", "done:8", "twap.lag.p95 > +5 %", ExitCode.Undecided)]
     [InlineData("done", "done", "twap.lag.p95 > +0 %", ExitCode.Ok)]
     [InlineData("done:0", "done:8", "pool.volume.mean > +0 USD", ExitCode.Ok)]
-    public async Task A_change_that_is_too_much_ends_with_99(string from, string to, string limit, int exit) =>
-        Assert.Contains(limit, (await Of(from, to, "--fail-if", limit)).Expect(exit).Out, StringComparison.Ordinal);
+    public async Task A_fail_if_condition_determines_the_exit_code(string from, string to, string limit, int exit) =>
+        Assert.Contains(limit, (await CompareAsync(from, to, "--fail-if", limit)).Expect(exit).Out, StringComparison.Ordinal);
 
     [Fact]
-    public async Task Another_run_of_the_same_file_is_the_same()
+    public async Task Two_runs_of_the_same_file_do_not_differ()
     {
         using var folder = new TempFolder();
         (await ConsoleRun.Of("run", SmallRun.File, "--runs", folder.Path, "--id", "again", "--workers", "1"))
             .Expect(ExitCode.Ok);
-        var ended = (await Of("done:3", Path.Combine(folder.Path, "again") + ":3")).Expect(ExitCode.Ok);
+        var ended = (await CompareAsync("done:3", Path.Combine(folder.Path, "again") + ":3")).Expect(ExitCode.Ok);
         Assert.StartsWith("Both have the same settings.", ended.Out, StringComparison.Ordinal);
         Assert.Equal(2, ended.OutLines.Count(l => l.EndsWith("same", StringComparison.Ordinal)));
     }
@@ -41,16 +41,16 @@ public class CompareCommandTests(SmallRun run)
     [InlineData("done:12", "done", "its cells are 0 to 11")]
     [InlineData("done:best", "done", "write its number, current or recommended")]
     [InlineData("done:current", "done", "add current: to its campaign")]
-    public async Task A_cell_that_is_none_is_told(string from, string to, string text) =>
-        Assert.Contains(text, Assert.Single((await Of(from, to)).Expect(ExitCode.Usage).ErrorLines),
+    public async Task An_invalid_cell_is_a_usage_error(string from, string to, string text) =>
+        Assert.Contains(text, Assert.Single((await CompareAsync(from, to)).Expect(ExitCode.Usage).ErrorLines),
             StringComparison.Ordinal);
 
     [Theory]
     [InlineData("twap.lag.p95 > 5", "'instance.measure.statistic > +5 %'")]
     [InlineData("twap.lga.p95 > +5 %", "(did you mean 'twap.lag.p95'?)")]
     [InlineData("twap.lag.p95 > +5 USD", "the change needs")]
-    public async Task A_limit_that_cannot_be_read_says_how_to_write_it(string limit, string text) =>
-        Assert.Contains(text, (await Of("done", "done", "--fail-if", limit)).Expect(ExitCode.Usage).Error,
+    public async Task An_invalid_fail_if_condition_explains_the_syntax(string limit, string text) =>
+        Assert.Contains(text, (await CompareAsync("done", "done", "--fail-if", limit)).Expect(ExitCode.Usage).Error,
             StringComparison.Ordinal);
 
     [Fact]
@@ -68,10 +68,10 @@ public class CompareCommandTests(SmallRun run)
 
         foreach (var (from, to) in new[] { ("done:0", other), (other, "done:0") })
         {
-            var ended = (await Of(from, to, "--fail-if", "btc.price.mean > +5 %")).Expect(ExitCode.Usage);
+            var ended = (await CompareAsync(from, to, "--fail-if", "btc.price.mean > +5 %")).Expect(ExitCode.Usage);
             Assert.Contains("UNKNOWN_MEASURE", Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
         }
     }
 
-    private Task<Ended> Of(params string[] args) => ConsoleRun.Of(["compare", .. args, "--runs", run.Root]);
+    private Task<Ended> CompareAsync(params string[] args) => ConsoleRun.Of(["compare", .. args, "--runs", run.Root]);
 }

@@ -4,41 +4,49 @@ using ScenarioGrid.Client.Contracts;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
 
-/// <summary>What others wrote is text on the terminal of whoever reads it, and no command to it.</summary>
+/// <summary>Text written by other users cannot send escape sequences to the reader's terminal.</summary>
 [Collection(SmallRun.Collection)]
 public class HostileTextTests(SmallRun run)
 {
     private const string Clipboard = "\u001b]52;c;eA==\u0007";
     private const string Title = "\u009d0;x\u009c";
-    private const string Back = "\r";
+    private const string CarriageReturn = "\r";
 
     [Fact]
-    public async Task The_reason_of_a_cancelled_campaign_cannot_command_the_terminal()
+    public async Task Control_characters_in_a_cancellation_reason_are_replaced()
     {
         var small = await SmallCampaign.Of(run);
         await using var cluster = await FakeCluster.Start();
         var campaign = FakeCampaign.Running(small.Submission);
-        var reason = $"cancelled: {Clipboard}{Title}{Back}\u001b[31mred\tüber 1 €";
+        var reason = $"cancelled: {Clipboard}{Title}{CarriageReturn}\u001b[31mred\tüber 1 €";
         campaign.Log.Add(new LogLine(62_000, reason));
         campaign.Status = campaign.Status with { State = CampaignState.Cancelled, Reason = reason };
         cluster.Front.Campaigns["small-01"] = campaign;
-        foreach (var verb in new[] { "logs", "watch", "wait", "list" })
+        foreach (var command in new[] { "logs", "watch", "wait", "list" })
         {
-            var ended = verb == "list"
-                ? await ConsoleRun.Of(verb, "--cluster", cluster.Address)
-                : await ConsoleRun.Of(verb, "small-01", "--cluster", cluster.Address);
-            var said = string.Concat(ended.OutLines) + string.Concat(ended.ErrorLines);
-            Assert.Contains("small-01", said + (verb == "logs" ? "small-01" : ""), StringComparison.Ordinal);
-            Assert.DoesNotContain(said, c => c is '\u0007' or '\u009d' or '\u009c' or '\r');
-            Assert.DoesNotContain("\u001b]", said, StringComparison.Ordinal);
+            var ended = command == "list"
+                ? await ConsoleRun.Of(command, "--cluster", cluster.Address)
+                : await ConsoleRun.Of(command, "small-01", "--cluster", cluster.Address);
+            var output = string.Concat(ended.OutLines) + string.Concat(ended.ErrorLines);
+            Assert.Contains("small-01", output + (command == "logs" ? "small-01" : ""), StringComparison.Ordinal);
+            Assert.DoesNotContain(output, c => c is '\u0007' or '\u009d' or '\u009c' or '\r');
+            Assert.DoesNotContain('\u001b', output);
         }
 
         var log = (await ConsoleRun.Of("logs", "small-01", "--cluster", cluster.Address)).OutLines[^1];
-        Assert.EndsWith("\u001b[31mred\tüber 1 €", log, StringComparison.Ordinal);
+        Assert.EndsWith(" [31mred\tüber 1 €", log, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task A_command_in_a_table_is_a_space_in_its_column()
+    public async Task Control_characters_in_an_error_message_are_replaced()
+    {
+        var ended = (await ConsoleRun.Of("validate", $"no{Clipboard}file")).Expect(ExitCode.Usage);
+
+        Assert.DoesNotContain(Assert.Single(ended.ErrorLines), char.IsControl);
+    }
+
+    [Fact]
+    public async Task A_control_character_in_a_table_becomes_a_space_and_keeps_the_alignment()
     {
         var ended = await ConsoleRun.Of(() =>
         {

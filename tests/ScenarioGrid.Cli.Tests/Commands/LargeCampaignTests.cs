@@ -13,13 +13,13 @@ using ScenarioGrid.Storage;
 namespace ScenarioGrid.Cli.Tests.Commands;
 
 /// <summary>
-/// A campaign with more cells than the console keeps in memory. SCENARIOGRID_TEST_CELLS asks for more than the least
-/// that is large: 1000000 takes some minutes.
+/// A campaign with more cells than the CLI keeps in memory. By default it is just above that limit.
+/// SCENARIOGRID_TEST_CELLS sets another size; 1000000 takes a few minutes.
 /// </summary>
 public class LargeCampaignTests
 {
-    private const int MemoryMegabytesMost = 300;
-    private static readonly TimeSpan s_sampleEvery = TimeSpan.FromMilliseconds(50);
+    private const int MaxMemoryMegabytes = 300;
+    private static readonly TimeSpan s_sampleInterval = TimeSpan.FromMilliseconds(50);
 
     private static int Levels => Environment.GetEnvironmentVariable("SCENARIOGRID_TEST_CELLS") is { Length: > 0 } cells
         ? (int)Math.Sqrt(int.Parse(cells, CultureInfo.InvariantCulture))
@@ -39,14 +39,14 @@ public class LargeCampaignTests
         using var hash = new ResultHash();
         for (var cell = 0L; cell < grid.Count; cell++)
         {
-            hash.Add(ResultOf(cell, estimates));
+            hash.Add(CreateResult(cell, estimates));
         }
 
         cluster.Front.Accepts = s =>
         {
             var made = FakeCampaign.Running(s);
             made.Entries = shard => [PackedResults.Pack([.. Enumerable.Range(0, Shard.CountCells(shard, grid.Count))
-                .Select(i => ResultOf(Shard.FirstCell(shard) + i, estimates).ToBytes())])];
+                .Select(i => CreateResult(Shard.FirstCell(shard) + i, estimates).ToBytes())])];
             made.Status = made.Status with
             {
                 State = CampaignState.Completed, Done = grid.Count, EndedMs = 61_000, ResultHash = hash.ToString(),
@@ -55,7 +55,7 @@ public class LargeCampaignTests
         };
         using var child = Child.Start("submit", folder["big.yaml"], "--cluster", cluster.Address, "--runs",
             folder["runs"], "--id", "big");
-        var peak = Peak(child);
+        var peak = MeasurePeakMemoryAsync(child);
         var ended = (await child.End(TimeSpan.FromMinutes(30))).Expect(ExitCode.Ok);
 
         Assert.Contains($"big  {grid.Count}/{grid.Count} cells", ended.Out, StringComparison.Ordinal);
@@ -69,21 +69,21 @@ public class LargeCampaignTests
             "csv");
         Assert.Equal(
             FormattableString.Invariant($"{grid.Count},{grid.Count - 1}"), query.Expect(ExitCode.Ok).OutLines[1]);
-        Assert.InRange(await peak, 1, MemoryMegabytesMost);
+        Assert.InRange(await peak, 1, MaxMemoryMegabytes);
     }
 
-    private static CellResult ResultOf(long cell, int estimates)
+    private static CellResult CreateResult(long cell, int estimates)
     {
         var made = new Estimate[estimates];
         Array.Fill(made, new Estimate(cell, cell - 1, cell + 1, 0.5, 8));
         return new CellResult(cell, made, null);
     }
 
-    /// <summary>Most memory that a process ever had, in megabytes, looked up until it ends.</summary>
-    private static async Task<long> Peak(Child child)
+    /// <summary>Polls a process until it exits, and returns its peak memory in megabytes.</summary>
+    private static async Task<long> MeasurePeakMemoryAsync(Child child)
     {
-        var most = 0L;
-        using var timer = new PeriodicTimer(s_sampleEvery);
+        var peak = 0L;
+        using var timer = new PeriodicTimer(s_sampleInterval);
         while (await timer.WaitForNextTickAsync())
         {
             try
@@ -92,19 +92,19 @@ public class LargeCampaignTests
                     .FirstOrDefault(l => l.StartsWith("VmHWM:", StringComparison.Ordinal));
                 if (line is null)
                 {
-                    return most;
+                    return peak;
                 }
 
-                most = long.Parse(line.Split((char[])[' ', '\t'], StringSplitOptions.RemoveEmptyEntries)[1],
+                peak = long.Parse(line.Split((char[])[' ', '\t'], StringSplitOptions.RemoveEmptyEntries)[1],
                     CultureInfo.InvariantCulture) / 1024;
             }
             catch (IOException)
             {
-                return most;
+                return peak;
             }
         }
 
-        return most;
+        return peak;
     }
 
     private static string Text(int levels) => string.Create(CultureInfo.InvariantCulture, $$"""

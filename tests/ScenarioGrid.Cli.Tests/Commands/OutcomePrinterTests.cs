@@ -6,7 +6,7 @@ using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
 
-/// <summary>A table that leaves something out says so.</summary>
+/// <summary>A truncated table reports the number of omitted rows.</summary>
 [Collection(SmallRun.Collection)]
 public class OutcomePrinterTests(SmallRun run)
 {
@@ -15,19 +15,19 @@ public class OutcomePrinterTests(SmallRun run)
     [InlineData(15, false, "15 of 41 cells, 1 of them not shown", 15)]
     [InlineData(15, true, "15 of 41 cells", 15)]
     [InlineData(20, true, "20 of 41 cells, 5 of them not shown", 15)]
-    public async Task The_chosen_cell_is_listed_on_the_frontier_or_not(
+    public async Task The_recommended_cell_is_listed_even_if_it_is_not_on_the_frontier(
         int members, bool isChosenOn, string line, int rows)
     {
         var outcome = await Outcome();
         var choice = outcome.Frontier.Recommendation!.Cell;
         var others = Enumerable.Range(100, 40).Select(i => choice with { Index = i });
-        var least = isChosenOn ? 0 : 1;
-        var text = await Printed(outcome with
+        var firstMember = isChosenOn ? 0 : 1;
+        var text = await PrintAsync(outcome with
         {
             Frontier = outcome.Frontier with
             {
                 Cells = [choice, .. others],
-                IsOnFrontier = [.. Enumerable.Range(0, 41).Select(i => i >= least && i < least + members)],
+                IsOnFrontier = [.. Enumerable.Range(0, 41).Select(i => i >= firstMember && i < firstMember + members)],
                 MembershipProbability = new double[41],
             },
         });
@@ -42,7 +42,7 @@ public class OutcomePrinterTests(SmallRun run)
     public async Task Without_objectives_the_first_cells_are_listed_and_the_others_counted()
     {
         var outcome = await Outcome();
-        var text = await Printed(outcome with { Frontier = outcome.Frontier with { Recommendation = null } });
+        var text = await PrintAsync(outcome with { Frontier = outcome.Frontier with { Recommendation = null } });
         Assert.Contains("Cells not shown: 9; use --output csv to list all.", text);
     }
 
@@ -52,7 +52,7 @@ public class OutcomePrinterTests(SmallRun run)
         return Pipeline.Outcome(folder, withSeries: false);
     }
 
-    private static async Task<string[]> Printed(RunOutcome outcome) => (await ConsoleRun.Of(() =>
+    private static async Task<string[]> PrintAsync(RunOutcome outcome) => (await ConsoleRun.Of(() =>
     {
         OutcomePrinter.Print(outcome, "table", new Terminal(noColor: true));
         return Task.FromResult(0);

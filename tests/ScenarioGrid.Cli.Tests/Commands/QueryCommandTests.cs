@@ -23,13 +23,14 @@ public class QueryCommandTests(SmallRun run)
     }
 
     [Fact]
-    public async Task What_a_cell_came_to_is_made_of_its_paths() => Assert.Equal("12,64,True", (await Of(ExitCode.Ok,
+    public async Task The_mean_of_a_cell_equals_the_mean_of_its_paths() =>
+        Assert.Equal("12,64,True", (await Of(ExitCode.Ok,
         "select count(*), min(n), max(abs(volume / pool_volume_mean - 1)) < 1e-12 from cells join (select cell, "
         + "count(*) as n, avg(pool_volume) as volume from paths group by 1) using (cell)", "-o", "csv")).OutLines[1],
         ignoreCase: true);
 
     [Fact]
-    public async Task Slots_and_choices_are_asked_for_by_name()
+    public async Task Slots_and_categorical_parameters_are_queried_by_name()
     {
         using var folder = new TempFolder();
         var file = Path.Combine(folder.Path, "named.yaml");
@@ -49,9 +50,9 @@ public class QueryCommandTests(SmallRun run)
             objectives: {speed: minimise twap.lag.mean}
             """);
         (await ConsoleRun.Of("run", file, "--runs", folder.Path)).Expect(ExitCode.Ok);
-        var asked = await ConsoleRun.Of("query", "named-01", "--runs", folder.Path, "-o", "csv",
+        var result = await ConsoleRun.Of("query", "named-01", "--runs", folder.Path, "-o", "csv",
             "select twap_mean from cells where twap_venue = 'thin' order by cell");
-        Assert.Equal(["twap_mean", "geometric", "arithmetic"], asked.Expect(ExitCode.Ok).OutLines);
+        Assert.Equal(["twap_mean", "geometric", "arithmetic"], result.Expect(ExitCode.Ok).OutLines);
     }
 
     [Theory]
@@ -65,7 +66,7 @@ public class QueryCommandTests(SmallRun run)
     }
 
     [Fact]
-    public async Task Numbers_are_those_of_the_export()
+    public async Task Query_and_export_print_the_same_numbers()
     {
         var export = (await ConsoleRun.Of("export", "done", "--runs", run.Root)).Expect(ExitCode.Ok).OutLines;
         var column = Array.IndexOf(export[0].Split(','), "pool_volume_mean");
@@ -88,7 +89,7 @@ public class QueryCommandTests(SmallRun run)
     [InlineData("select nothing from cells")]
     [InlineData("selct 1")]
     [InlineData("")]
-    public async Task What_is_no_select_over_the_run_is_refused(string sql)
+    public async Task Anything_but_one_select_over_the_run_is_rejected(string sql)
     {
         var ended = await Of(ExitCode.Usage, sql);
         Assert.StartsWith("QUERY: ", Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
@@ -96,7 +97,7 @@ public class QueryCommandTests(SmallRun run)
     }
 
     [Fact]
-    public async Task The_files_of_the_run_cannot_be_written_over()
+    public async Task A_query_cannot_overwrite_the_files_of_the_run()
     {
         var part = Path.Combine(run.Run, "cells", "part-0.parquet");
         var before = await File.ReadAllBytesAsync(part);
@@ -104,10 +105,10 @@ public class QueryCommandTests(SmallRun run)
         Assert.Equal(before, await File.ReadAllBytesAsync(part));
     }
 
-    /// <summary>Also when the time is over before the query has begun.</summary>
+    /// <summary>The shorter timeout expires before the query starts.</summary>
     [Theory]
     [InlineData("0.2s"), InlineData("0.001s")]
-    public async Task A_query_without_an_end_is_ended_after_its_time(string time)
+    public async Task An_endless_query_times_out(string time)
     {
         var ended = await Of(ExitCode.TimedOut,
             "select sum(a.range * b.range * c.range) from range(1000000) a, range(1000000) b, range(1000000) c",

@@ -6,7 +6,7 @@ using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
 
-/// <summary>Verbs that read a finished run: show, list, report, export, verify.</summary>
+/// <summary>Commands that read a finished run: show, list, report, export and verify.</summary>
 [Collection(SmallRun.Collection)]
 public class ReadingCommandTests(SmallRun run)
 {
@@ -14,10 +14,10 @@ public class ReadingCommandTests(SmallRun run)
     public async Task Show_prints_what_the_run_printed() => Assert.Equal(run.Ended.Out, (await Of("show", "done")).Out);
 
     [Fact]
-    public async Task The_beginning_of_an_id_is_enough() => Assert.Equal(run.Ended.Out, (await Of("show", "do")).Out);
+    public async Task A_unique_prefix_selects_a_run() => Assert.Equal(run.Ended.Out, (await Of("show", "do")).Out);
 
     [Fact]
-    public async Task The_path_of_a_run_folder_is_an_id_too() =>
+    public async Task A_folder_path_selects_a_run() =>
         Assert.Equal(run.Ended.Out, (await ConsoleRun.Of("show", run.Run)).Expect(ExitCode.Ok).Out);
 
     [Fact]
@@ -39,7 +39,7 @@ public class ReadingCommandTests(SmallRun run)
     }
 
     [Fact]
-    public async Task List_of_nothing_says_how_to_begin()
+    public async Task An_empty_list_explains_how_to_start_a_run()
     {
         var ended = (await ConsoleRun.Of("list", "--runs", "no-such-folder", "-o", "json")).Expect(ExitCode.Ok);
         Assert.Equal("[]", ended.Out.Trim());
@@ -51,7 +51,7 @@ public class ReadingCommandTests(SmallRun run)
     [InlineData("md", "summary.md")]
     [InlineData("json", "report.json")]
     [InlineData("csv", "cells.csv")]
-    public async Task A_report_written_again_has_the_same_bytes(string format, string file)
+    public async Task A_regenerated_report_is_identical(string format, string file)
     {
         using var folder = new TempFolder();
         var to = folder[file];
@@ -65,7 +65,7 @@ public class ReadingCommandTests(SmallRun run)
             (await Of("report", "done", "--format", "md", "--out", "-")).Out);
 
     [Fact]
-    public async Task All_export_formats_hold_the_same_numbers()
+    public async Task All_export_formats_contain_the_same_numbers()
     {
         using var folder = new TempFolder();
         var csv = (await Of("export", "done")).OutLines;
@@ -88,7 +88,7 @@ public class ReadingCommandTests(SmallRun run)
     }
 
     [Fact]
-    public async Task An_export_to_a_folder_that_is_not_there_ends_with_74() => Assert.Single(
+    public async Task An_export_to_a_missing_folder_exits_with_74() => Assert.Single(
         (await ConsoleRun.Of("export", "done", "--runs", run.Root, "--out", "/no/such/folder/x.csv"))
             .Expect(ExitCode.CannotWrite).ErrorLines);
 
@@ -97,11 +97,11 @@ public class ReadingCommandTests(SmallRun run)
     [InlineData("12 of 12 cells checked, 12 equal, 0 different", "--cells", "all")]
     [InlineData("5 of 12 cells checked, 5 equal, 0 different", "--cells", "5")]
     [InlineData("1 of 12 cells checked, 1 equal, 0 different", "--cell", "7")]
-    public async Task Verify_finds_the_bits_of_the_run(string found, params string[] args) =>
+    public async Task Verify_reproduces_the_results_of_a_run(string found, params string[] args) =>
         Assert.Equal($"done: {found}\n", (await Of(["verify", "done", .. args])).Out);
 
     [Fact]
-    public async Task Verify_says_when_a_cell_is_not_there() => Assert.Equal("done has no result of cell 12",
+    public async Task Verify_reports_a_missing_cell() => Assert.Equal("done has no result of cell 12",
         Assert.Single((await ConsoleRun.Of("verify", "done", "--runs", run.Root, "--cell", "12"))
             .Expect(ExitCode.NotFound).ErrorLines));
 

@@ -4,37 +4,37 @@ using ScenarioGrid.Client.Contracts;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
 
-/// <summary>What verbs on campaigns of a cluster say when something is not as hoped.</summary>
+/// <summary>The output of commands for stalled, damaged and disputed campaigns on a cluster.</summary>
 [Collection(SmallRun.Collection)]
 public class RemoteTroubleTests(SmallRun run)
 {
     [Fact]
-    public async Task A_campaign_that_nobody_computes_is_told_of_once_with_what_to_do()
+    public async Task A_stalled_campaign_is_reported_once_with_the_remedy()
     {
         var small = await SmallCampaign.Of(run);
         await using var cluster = await FakeCluster.Start();
         var campaign = FakeCampaign.Running(small.Submission);
         campaign.Status = campaign.Status with { Reason = "no silo of engine 0 is up: cancel it" };
         cluster.Front.Campaigns["small-01"] = campaign;
-        const string Told = "small-01: no silo of engine 0 is up: cancel it";
-        Assert.Single((await Ask(cluster, "list")).Expect(ExitCode.Ok).ErrorLines, Told);
+        const string Warning = "small-01: no silo of engine 0 is up: cancel it";
+        Assert.Single((await RunOnAsync(cluster, "list")).Expect(ExitCode.Ok).ErrorLines, Warning);
         using var folder = new TempFolder();
-        Assert.Single((await Ask(cluster, "show", "small-01", "--runs", folder.Path)).ErrorLines, Told);
-        var looks = 0;
+        Assert.Single((await RunOnAsync(cluster, "show", "small-01", "--runs", folder.Path)).ErrorLines, Warning);
+        var polls = 0;
         cluster.Front.Before = call =>
         {
-            if (call == "Status" && ++looks == 4)
+            if (call == "Status" && ++polls == 4)
             {
                 campaign.Status = campaign.Status with { State = CampaignState.Cancelled, Reason = "" };
             }
 
             return Task.CompletedTask;
         };
-        Assert.Single((await Ask(cluster, "wait", "small-01")).Expect(ExitCode.Failed).ErrorLines, Told);
+        Assert.Single((await RunOnAsync(cluster, "wait", "small-01")).Expect(ExitCode.Failed).ErrorLines, Warning);
     }
 
     [Fact]
-    public async Task A_fetched_run_that_goes_on_here_says_so()
+    public async Task Resuming_a_fetched_run_warns_that_it_computes_locally()
     {
         var small = await SmallCampaign.Of(run);
         await using var cluster = await FakeCluster.Start();
@@ -42,7 +42,7 @@ public class RemoteTroubleTests(SmallRun run)
         campaign.Bring(small.Results.Take(6));
         cluster.Front.Campaigns["small-01"] = campaign;
         using var folder = new TempFolder();
-        (await Ask(cluster, "show", "small-01", "--runs", folder.Path)).Expect(ExitCode.Ok);
+        (await RunOnAsync(cluster, "show", "small-01", "--runs", folder.Path)).Expect(ExitCode.Ok);
         var resumed = (await ConsoleRun.Of("resume", "small-01", "--runs", folder.Path)).Expect(ExitCode.Ok);
         Assert.StartsWith(
             $"small-01 was fetched from {cluster.Address}; the missing cells are computed on this machine; ",
@@ -50,50 +50,50 @@ public class RemoteTroubleTests(SmallRun run)
     }
 
     [Fact]
-    public async Task Results_that_come_damaged_are_said_and_never_shown()
+    public async Task Results_that_arrive_damaged_are_reported_and_not_shown()
     {
         var small = await SmallCampaign.Of(run);
         await using var cluster = await FakeCluster.Start();
         var campaign = FakeCampaign.Completed(small.Submission, small.Results);
         cluster.Front.Campaigns["small-01"] = campaign;
-        var sound = campaign.Entries;
-        campaign.Entries = shard => [.. sound(shard).Select(e => e.Select((b, i) => i == 99 ? (byte)(b ^ 1) : b)
+        var intact = campaign.Entries;
+        campaign.Entries = shard => [.. intact(shard).Select(e => e.Select((b, i) => i == 99 ? (byte)(b ^ 1) : b)
             .ToArray())];
         using var folder = new TempFolder();
         string[] show = ["show", "small-01", "--runs", folder.Path];
-        var ended = (await Ask(cluster, show)).Expect(ExitCode.Failed);
+        var ended = (await RunOnAsync(cluster, show)).Expect(ExitCode.Failed);
         Assert.Equal("", ended.Out);
         Assert.EndsWith($"recompute them with: scenariogrid retry small-01 --cluster {cluster.Address}",
             Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
-        campaign.Entries = sound;
-        (await Ask(cluster, show)).Expect(ExitCode.Ok);
+        campaign.Entries = intact;
+        (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok);
     }
 
     [Fact]
-    public async Task A_campaign_in_doubt_is_never_reported_as_clean()
+    public async Task A_disputed_campaign_is_always_reported_as_disputed()
     {
         var small = await SmallCampaign.Of(run);
         await using var cluster = await FakeCluster.Start();
         var campaign = FakeCampaign.Completed(small.Submission, small.Results);
         campaign.Status = campaign.Status with { Counts = new() { [CounterNames.Disputed] = 2 } };
         cluster.Front.Campaigns["small-01"] = campaign;
-        const string Told = "small-01: DISPUTED: silos disagree on 2 cells; list them with: scenariogrid logs small-01; "
+        const string Warning = "small-01: DISPUTED: silos disagree on 2 cells; list them with: scenariogrid logs small-01; "
             + "recompute them on a third silo with: scenariogrid retry small-01";
-        foreach (var verb in new[] { "wait", "watch" })
+        foreach (var command in new[] { "wait", "watch" })
         {
-            var ended = (await Ask(cluster, verb, "small-01")).Expect(ExitCode.Failed);
+            var ended = (await RunOnAsync(cluster, command, "small-01")).Expect(ExitCode.Failed);
             Assert.Contains(", 2 disputed", Assert.Single(ended.OutLines), StringComparison.Ordinal);
-            Assert.Equal(Told, Assert.Single(ended.ErrorLines));
+            Assert.Equal(Warning, Assert.Single(ended.ErrorLines));
         }
 
         using var folder = new TempFolder();
         string[] show = ["show", "small-01", "--runs", folder.Path];
-        Assert.Contains(Told, (await Ask(cluster, show)).Expect(ExitCode.Ok).ErrorLines);
-        Assert.Contains(Told, (await ConsoleRun.Of(show)).Expect(ExitCode.Ok).ErrorLines);
+        Assert.Contains(Warning, (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok).ErrorLines);
+        Assert.Contains(Warning, (await ConsoleRun.Of(show)).Expect(ExitCode.Ok).ErrorLines);
         string Report() => File.ReadAllText(Path.Combine(folder.Path, "small-01", "report.html"));
         Assert.Contains("Set nothing by this run", Report(), StringComparison.Ordinal);
         campaign.Status = campaign.Status with { Counts = [] };
-        Assert.DoesNotContain(Told, (await Ask(cluster, show)).Expect(ExitCode.Ok).ErrorLines);
+        Assert.DoesNotContain(Warning, (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok).ErrorLines);
         Assert.DoesNotContain("Set nothing by this run", Report(), StringComparison.Ordinal);
     }
 
@@ -108,30 +108,30 @@ public class RemoteTroubleTests(SmallRun run)
         cluster.Front.Campaigns["small-01"] = campaign;
         using var folder = new TempFolder();
         string[] show = ["show", "small-01", "--runs", folder.Path];
-        (await Ask(cluster, show)).Expect(ExitCode.Ok);
+        (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok);
         campaign.Bring(small.Results);
         campaign.Complete(small.Results);
-        Assert.Equal(run.Ended.OutLines[1..], (await Ask(cluster, show)).Expect(ExitCode.Ok).OutLines[1..]);
+        Assert.Equal(run.Ended.OutLines[1..], (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok).OutLines[1..]);
     }
 
     [Fact]
-    public async Task A_fetched_result_that_is_damaged_here_is_fetched_again()
+    public async Task A_damaged_local_copy_is_fetched_again()
     {
         var small = await SmallCampaign.Of(run);
         await using var cluster = await FakeCluster.Start();
         cluster.Front.Campaigns["small-01"] = FakeCampaign.Completed(small.Submission, small.Results);
         using var folder = new TempFolder();
         string[] show = ["show", "small-01", "--runs", folder.Path];
-        var before = (await Ask(cluster, show)).Expect(ExitCode.Ok).Out;
+        var before = (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok).Out;
         var part = Path.Combine(folder["small-01"], "cells", "part-0.parquet");
         var bytes = await File.ReadAllBytesAsync(part);
         bytes[bytes.Length / 2] ^= 1;
         await File.WriteAllBytesAsync(part, bytes);
         Assert.EndsWith($"fetch it again with: scenariogrid show small-01 --cluster {cluster.Address}",
             Assert.Single((await ConsoleRun.Of(show)).Expect(ExitCode.NotFound).ErrorLines), StringComparison.Ordinal);
-        Assert.Equal(before, (await Ask(cluster, show)).Expect(ExitCode.Ok).Out);
+        Assert.Equal(before, (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok).Out);
     }
 
-    private static Task<Ended> Ask(FakeCluster cluster, params string[] args) =>
+    private static Task<Ended> RunOnAsync(FakeCluster cluster, params string[] args) =>
         ConsoleRun.Of([.. args, "--cluster", cluster.Address]);
 }

@@ -12,7 +12,7 @@ namespace ScenarioGrid.Cli.Tests.Commands;
 public class ResumeCommandTests(SmallRun run)
 {
     [Fact]
-    public async Task A_finished_run_computes_nothing_again()
+    public async Task Resuming_a_finished_run_computes_nothing()
     {
         using var copy = Copy();
         var before = Files(copy["done"]);
@@ -22,10 +22,11 @@ public class ResumeCommandTests(SmallRun run)
     }
 
     [Fact]
-    public async Task A_finished_run_takes_more_paths_to_the_bytes_of_one_that_began_with_them()
+    public async Task Adding_paths_gives_the_same_files_as_a_new_run_with_that_many_paths()
     {
         using var copy = Copy();
-        File.Delete(Path.Combine(copy["done"], "paths", "part-3.parquet")); // what is lost or damaged is run again
+        // Missing and damaged path files are recomputed.
+        File.Delete(Path.Combine(copy["done"], "paths", "part-3.parquet"));
         Flip(Path.Combine(copy["done"], "paths", "part-5.parquet"), 0.5);
         (await ConsoleRun.Of("query", "done", "select cell from cells", "--runs", copy.Path)).Expect(ExitCode.Ok);
         (await ConsoleRun.Of("resume", "done", "--paths", "100", "--runs", copy.Path)).Expect(ExitCode.Ok);
@@ -38,7 +39,7 @@ public class ResumeCommandTests(SmallRun run)
     }
 
     [Fact]
-    public async Task A_run_that_is_being_computed_is_left_alone()
+    public async Task A_run_that_another_process_has_locked_is_not_resumed()
     {
         using var copy = Copy();
         using var held = await RunFolder.OpenAsync(copy["done"], BuiltInComponents.Catalog);
@@ -51,7 +52,7 @@ public class ResumeCommandTests(SmallRun run)
     [InlineData("manifest.json", "the manifest is cut short or damaged")]
     [InlineData("campaign.yaml", "was changed after the run began")]
     [InlineData("cells/part-0.parquet", "is cut short or damaged")]
-    public async Task A_file_that_is_cut_short_is_named_in_one_line(string file, string why)
+    public async Task A_truncated_file_is_named_in_the_error(string file, string message)
     {
         using var copy = Copy();
         var path = Path.Combine(copy["done"], file);
@@ -63,7 +64,7 @@ public class ResumeCommandTests(SmallRun run)
         var line = Assert.Single(
             (await ConsoleRun.Of("show", "done", "--runs", copy.Path)).Expect(ExitCode.NotFound).ErrorLines);
         Assert.Contains(path, line, StringComparison.Ordinal);
-        Assert.Contains(why, line, StringComparison.Ordinal);
+        Assert.Contains(message, line, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -95,7 +96,7 @@ public class ResumeCommandTests(SmallRun run)
     }
 
     [Fact]
-    public async Task A_part_that_was_deleted_is_computed_again_to_the_same_bytes()
+    public async Task A_deleted_segment_is_recomputed_identically()
     {
         using var copy = Copy();
         var before = Files(copy["done"]);
@@ -111,11 +112,11 @@ public class ResumeCommandTests(SmallRun run)
     [InlineData("export")]
     [InlineData("verify")]
     [InlineData("trace", "--cell", "0")]
-    public async Task A_result_with_one_bit_flipped_is_never_shown(string verb, params string[] rest)
+    public async Task A_result_with_one_bit_flipped_is_never_shown(string command, params string[] rest)
     {
         using var copy = Copy();
         Flip(Path.Combine(copy["done"], "cells", "part-0.parquet"), 0.4);
-        var ended = (await ConsoleRun.Of([verb, "done", .. rest, "--runs", copy.Path])).Expect(ExitCode.NotFound);
+        var ended = (await ConsoleRun.Of([command, "done", .. rest, "--runs", copy.Path])).Expect(ExitCode.NotFound);
         Assert.Equal("", ended.Out);
         Assert.EndsWith("compute it again with: scenariogrid resume done", Assert.Single(ended.ErrorLines),
             StringComparison.Ordinal);
@@ -137,7 +138,7 @@ public class ResumeCommandTests(SmallRun run)
     [InlineData(0.5)]
     [InlineData(0.7)]
     [InlineData(0.99)]
-    public async Task Damaged_cells_are_computed_again_to_the_same_bytes(double where)
+    public async Task Damaged_cells_are_recomputed_identically(double where)
     {
         using var copy = Copy();
         var before = Files(copy["done"]);
@@ -147,7 +148,7 @@ public class ResumeCommandTests(SmallRun run)
     }
 
     [Fact]
-    public async Task Results_that_do_not_have_the_hash_of_their_run_are_computed_again()
+    public async Task Results_that_do_not_match_the_manifest_hash_are_recomputed()
     {
         using var copy = Copy();
         var before = Files(copy["done"]);
@@ -163,7 +164,7 @@ public class ResumeCommandTests(SmallRun run)
         Assert.Equal((hash, before), (RunManifest.Read(manifest).ResultHash, Files(copy["done"])));
     }
 
-    /// <summary>Flips one bit of a file, so far from its beginning.</summary>
+    /// <summary>Flips one bit at the given fraction of a file's length.</summary>
     private static void Flip(string path, double where)
     {
         var bytes = File.ReadAllBytes(path);
@@ -174,22 +175,22 @@ public class ResumeCommandTests(SmallRun run)
     [Theory]
     [InlineData("\"schema\": 1", "\"schema\": 2", ExitCode.NotFound, "schema 2 is newer than this version reads (1)")]
     [InlineData("\"engine\": \"", "\"engine\": \"9.", ExitCode.Usage, "mixing would break reproducibility")]
-    public async Task A_run_of_a_newer_version_is_refused(string from, string to, int exit, string why)
+    public async Task A_run_of_a_newer_version_is_rejected(string from, string to, int exit, string message)
     {
         using var copy = Copy();
         var path = Path.Combine(copy["done"], "manifest.json");
         await File.WriteAllTextAsync(
             path, (await File.ReadAllTextAsync(path)).Replace(from, to, StringComparison.Ordinal));
         var line = Assert.Single((await ConsoleRun.Of("resume", "done", "--runs", copy.Path)).Expect(exit).ErrorLines);
-        Assert.Contains(why, line, StringComparison.Ordinal);
+        Assert.Contains(message, line, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task A_full_disk_leaves_no_half_file_and_the_run_can_go_on()
+    public async Task A_full_disk_leaves_no_partial_file_and_the_run_can_be_resumed()
     {
         using var folder = new TempFolder();
-        // A limit on the size of files acts as a full disk does, without a disk to fill. The runtime itself would map
-        // larger files for its code pages unless told not to.
+        // A file size limit simulates a full disk. W^X is turned off because the runtime would otherwise map a file for
+        // its code pages that exceeds the limit.
         using var child = Child.Shell("trap '' XFSZ; ulimit -f 100; export DOTNET_EnableWriteXorExecute=0; "
             + $"exec $SG run {SmallRun.File} --runs {folder.Path} --id full");
         var ended = (await child.End()).Expect(ExitCode.CannotWrite);
@@ -206,7 +207,7 @@ public class ResumeCommandTests(SmallRun run)
             RunManifest.Read(Path.Combine(folder["full"], "manifest.json")).ResultHash);
     }
 
-    /// <summary>What must be equal however a run went: name and hash of results, checks and report.</summary>
+    /// <summary>Returns the names and hashes of the files that must not depend on interruptions.</summary>
     internal static string Files(string folder)
     {
         var text = new StringBuilder();

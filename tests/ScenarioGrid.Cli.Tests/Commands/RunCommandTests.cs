@@ -25,12 +25,12 @@ public class RunCommandTests(SmallRun run)
     [InlineData("/etc/x")]
     [InlineData("-x y")]
     [InlineData(".")]
-    public async Task A_run_id_that_is_no_plain_name_is_refused(string id) => Assert.StartsWith("OUTPUT_NAME",
+    public async Task An_unsafe_run_id_is_rejected(string id) => Assert.StartsWith("OUTPUT_NAME",
         (await ConsoleRun.Of("run", SmallRun.File, "--runs", run.Root, $"--id={id}")).Expect(ExitCode.Usage).Error,
             StringComparison.Ordinal);
 
     [Fact]
-    public async Task A_filter_runs_only_matching_cells_and_says_so_in_the_campaign()
+    public async Task A_filter_runs_only_matching_cells_and_is_recorded_in_the_campaign_file()
     {
         using var folder = new TempFolder();
         string[] filters = ["--cells", "twap.window=1m,30m", "--cells", "pool.fee=60 bps"];
@@ -50,12 +50,12 @@ public class RunCommandTests(SmallRun run)
     [InlineData("twap.window=7m", "twap.window has no level '7m' (levels: 1m, 5m, 30m)")]
     [InlineData("twap.windw=5m", "'twap.windw' is not swept (did you mean 'twap.window'?)")]
     [InlineData("twap.window", "'twap.window' is invalid; write setting=level")]
-    public async Task A_filter_that_fits_no_cell_is_refused(string filter, string why) => Assert.Contains(why,
+    public async Task A_filter_that_matches_no_cell_is_rejected(string filter, string message) => Assert.Contains(message,
         (await ConsoleRun.Of("run", SmallRun.File, "--runs", run.Root, "--cells", filter)).Expect(ExitCode.Usage).Error,
             StringComparison.Ordinal);
 
     [Fact]
-    public async Task What_never_happened_has_no_data_and_decides_nothing()
+    public async Task A_limit_on_a_measure_without_data_is_undecided()
     {
         using var folder = new TempFolder();
         var file = Repository.Path("tests", "cases", "no-data.yaml");
@@ -72,7 +72,7 @@ public class RunCommandTests(SmallRun run)
     }
 
     [Fact]
-    public async Task Too_few_paths_are_told_before_the_run()
+    public async Task Plan_warns_about_too_few_paths()
     {
         var ended = (await ConsoleRun.Of("plan", SmallRun.File, "--paths", "64",
             "--set", "limits=[eth.drawdown.prob < 1 %]")).Expect(ExitCode.Ok);
@@ -80,7 +80,7 @@ public class RunCommandTests(SmallRun run)
     }
 
     [Fact]
-    public async Task A_threshold_that_no_cell_keeps_ends_with_99()
+    public async Task A_limit_that_no_cell_meets_exits_with_99()
     {
         using var folder = new TempFolder();
         (await ConsoleRun.Of("run", SmallRun.File, "--runs", folder.Path, "--cells", "twap.window=5m",
@@ -88,7 +88,7 @@ public class RunCommandTests(SmallRun run)
     }
 
     [Fact]
-    public async Task A_broken_threshold_is_shown_and_ends_with_99_without_objectives_too()
+    public async Task A_violated_limit_is_shown_and_exits_with_99_without_objectives()
     {
         using var folder = new TempFolder();
         var ended = (await ConsoleRun.Of("run", SmallRun.File, "--runs", folder.Path, "--cells", "twap.window=5m",
@@ -100,7 +100,7 @@ public class RunCommandTests(SmallRun run)
     [Theory]
     [InlineData("1m", ExitCode.Ok)]
     [InlineData("30m", ExitCode.Threshold)]
-    public async Task The_settings_of_today_decide_the_exit_code_where_they_are_named(string window, int exit)
+    public async Task The_current_configuration_determines_the_exit_code(string window, int exit)
     {
         using var folder = new TempFolder();
         (await ConsoleRun.Of("run", SmallRun.File, "--runs", folder.Path,

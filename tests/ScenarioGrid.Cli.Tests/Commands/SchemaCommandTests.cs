@@ -13,10 +13,10 @@ public class SchemaCommandTests
     private static readonly JsonObject s_schema = (JsonObject)JsonNode.Parse(
         XmlDocs.CreateSchema(BuiltInComponents.Catalog))!;
 
-    public static TheoryData<string> Good => [.. ExampleCampaigns.Names];
+    public static TheoryData<string> Templates => [.. ExampleCampaigns.Names];
 
     [Theory]
-    [MemberData(nameof(Good))]
+    [MemberData(nameof(Templates))]
     public void Every_example_satisfies_the_schema(string template) =>
         Assert.Empty(Faults(ExampleCampaigns.Read(template)));
 
@@ -30,10 +30,10 @@ public class SchemaCommandTests
     [InlineData("B18-unit", "rollup")]
     [InlineData("B23-version", "version")]
     [InlineData("B23-no-version", "version")]
-    public void What_a_schema_can_know_is_refused(string name, string key)
+    public void The_schema_rejects_structural_errors(string name, string key)
     {
-        var faults = Faults(File.ReadAllBytes(Repository.Path("tests", "corpus", "bad", name + ".yaml")));
-        Assert.Contains(faults, f => f.Contains(key, StringComparison.Ordinal));
+        var errors = Faults(File.ReadAllBytes(Repository.Path("tests", "corpus", "bad", name + ".yaml")));
+        Assert.Contains(errors, f => f.Contains(key, StringComparison.Ordinal));
     }
 
     [Fact]
@@ -51,18 +51,21 @@ public class SchemaCommandTests
     }
 
     [Fact]
-    public async Task The_schema_beside_the_examples_is_the_one_of_this_version()
+    public async Task The_schema_in_the_examples_folder_is_up_to_date()
     {
-        var kept = await File.ReadAllTextAsync(Repository.Path("examples", "scenariogrid.schema.json"));
-        var made = (await ConsoleRun.Of("schema")).Expect(ExitCode.Ok).Out;
-        Assert.True(kept.ReplaceLineEndings() == made.ReplaceLineEndings(),
-            "write it anew: scenariogrid schema > examples/scenariogrid.schema.json");
+        var committed = await File.ReadAllTextAsync(Repository.Path("examples", "scenariogrid.schema.json"));
+        var generated = (await ConsoleRun.Of("schema")).Expect(ExitCode.Ok).Out;
+        Assert.True(committed.ReplaceLineEndings() == generated.ReplaceLineEndings(),
+            "regenerate it with: scenariogrid schema > examples/scenariogrid.schema.json");
     }
 
     private static IReadOnlyList<string> Faults(byte[] yaml) =>
         MiniSchema.Faults(s_schema, Json(SpecReader.Read("f", yaml, new DiagnosticBag())!));
 
-    /// <summary>The tree as an editor sees it: plain numbers and truth values are such, all else is text.</summary>
+    /// <summary>
+    /// Converts YAML to JSON as an editor does. Unquoted numbers and booleans keep their type; all other scalars are
+    /// strings.
+    /// </summary>
     private static JsonNode? Json(SpecNode node) => node switch
     {
         SpecMap map => new JsonObject(map.Entries.Select(e => KeyValuePair.Create(e.Key, Json(e.Value)))),

@@ -10,7 +10,7 @@ namespace ScenarioGrid.Cli.Tests.Commands;
 public class SearchCommandTests(SmallRun run)
 {
     [Fact]
-    public async Task A_search_leaves_a_run_like_any_other_and_nothing_else()
+    public async Task A_search_leaves_one_ordinary_run_and_no_temporary_files()
     {
         using var folder = new TempFolder();
 
@@ -23,21 +23,21 @@ public class SearchCommandTests(SmallRun run)
             StringComparison.Ordinal);
         (await ConsoleRun.Of("verify", "found", "--runs", folder.Path)).Expect(ExitCode.Ok);
 
-        // A grid so small is searched whole, and every cell has the bits that it has in a run.
+        // A grid this small is searched completely, so each cell is bit-for-bit the same as in a normal run.
         var found = await Choice(folder.Path, "found");
         var all = await Choice(run.Root, "done");
         Assert.Equal(all, found);
     }
 
     [Fact]
-    public async Task The_smallest_shock_that_breaks_a_setting_is_told()
+    public async Task A_reverse_stress_test_reports_the_smallest_stress_that_violates_a_limit()
     {
         using var folder = new TempFolder();
         var file = folder["small.yaml"];
         await File.WriteAllTextAsync(file, await File.ReadAllTextAsync(SmallRun.File)
             + "uncertainties: {eth.volatility: [150 %/yr]}\nlimits: [twap.lag.mean < 1 %]\n");
 
-        var ended = (await ConsoleRun.Of("break", file, "--cell", "11", "--runs", folder.Path, "-o", "json"))
+        var ended = (await ConsoleRun.Of("reverse-stress", file, "--cell", "11", "--runs", folder.Path, "-o", "json"))
             .Expect(ExitCode.Ok);
 
         using var json = JsonDocument.Parse(ended.Out);
@@ -49,15 +49,15 @@ public class SearchCommandTests(SmallRun run)
 
     [Theory]
     [InlineData("--cell must be 0 to", "--cell", "999")]
-    [InlineData("there is nothing to break")]
-    public async Task What_cannot_be_broken_is_one_line(string why, params string[] options)
+    [InlineData("there is nothing to test")]
+    public async Task An_impossible_reverse_stress_test_is_a_usage_error(string message, params string[] options)
     {
         using var folder = new TempFolder();
 
-        var ended = (await ConsoleRun.Of(["break", SmallRun.File, "--runs", folder.Path, .. options]))
+        var ended = (await ConsoleRun.Of(["reverse-stress", SmallRun.File, "--runs", folder.Path, .. options]))
             .Expect(ExitCode.Usage);
 
-        Assert.StartsWith(why, Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
+        Assert.StartsWith(message, Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
     }
 
     private static async Task<string> Choice(string runs, string id)

@@ -12,7 +12,7 @@ public class SeriesCommandTests
         + "1970-01-01 04:00,80\n1970-01-01 05:00,40\n";
 
     [Fact]
-    public async Task Statistics_of_files_stand_side_by_side()
+    public async Task Each_file_gets_one_column_of_statistics()
     {
         using var folder = new TempFolder();
         var (eth, btc) = Files(folder);
@@ -32,7 +32,7 @@ public class SeriesCommandTests
     }
 
     [Fact]
-    public async Task One_file_of_a_window_is_a_table_without_correlations()
+    public async Task A_single_file_in_a_date_range_has_no_correlations()
     {
         using var folder = new TempFolder();
         var (eth, _) = Files(folder);
@@ -43,7 +43,7 @@ public class SeriesCommandTests
     }
 
     [Fact]
-    public async Task What_is_wrong_is_one_line_and_exit_code_2()
+    public async Task An_invalid_file_or_date_prints_one_line_and_exits_with_2()
     {
         using var folder = new TempFolder();
         var none = (await ConsoleRun.Of("series", folder["none.csv"])).Expect(ExitCode.Usage);

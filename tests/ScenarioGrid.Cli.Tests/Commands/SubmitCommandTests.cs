@@ -11,7 +11,7 @@ namespace ScenarioGrid.Cli.Tests.Commands;
 public class SubmitCommandTests(SmallRun run)
 {
     [Fact]
-    public async Task Submit_without_waiting_prints_the_id_alone()
+    public async Task Submit_without_waiting_prints_only_the_id()
     {
         await using var cluster = await FakeCluster.Start();
         var ended = (await Submit(cluster, "--no-wait", "--priority", "high", "--block", "128")).Expect(ExitCode.Ok);
@@ -23,7 +23,7 @@ public class SubmitCommandTests(SmallRun run)
     }
 
     [Fact]
-    public async Task Programs_read_the_answer_as_one_document()
+    public async Task The_JSON_response_is_one_document()
     {
         await using var cluster = await FakeCluster.Start();
         await Submit(cluster, "--no-wait", "--id", "mine");
@@ -56,19 +56,19 @@ public class SubmitCommandTests(SmallRun run)
     }
 
     [Fact]
-    public async Task Failed_cells_end_with_1()
+    public async Task Failed_cells_exit_with_1()
     {
         var small = await SmallCampaign.Of(run);
         await using var cluster = await FakeCluster.Start();
         cluster.Front.Accepts = s => FakeCampaign.Completed(s, small.WithFailed(3));
         using var folder = new TempFolder();
         var ended = (await Submit(cluster, "--runs", folder.Path)).Expect(ExitCode.Failed);
-        Assert.Contains("cell 3 failed: NOT_FINITE: a test says so", ended.Out, StringComparison.Ordinal);
+        Assert.Contains("cell 3 failed: NOT_FINITE: injected by the test", ended.Out, StringComparison.Ordinal);
         Assert.Contains("; replay: scenariogrid trace small-01 --cell 3", ended.Out, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task A_broken_threshold_ends_with_99()
+    public async Task A_violated_limit_exits_with_99()
     {
         var small = await SmallCampaign.Of(run);
         await using var cluster = await FakeCluster.Start();
@@ -79,7 +79,7 @@ public class SubmitCommandTests(SmallRun run)
     }
 
     [Fact]
-    public async Task A_cancelled_campaign_ends_with_1_and_shows_what_there_is()
+    public async Task A_cancelled_campaign_exits_with_1_and_shows_its_partial_results()
     {
         var small = await SmallCampaign.Of(run);
         await using var cluster = await FakeCluster.Start();
@@ -97,7 +97,7 @@ public class SubmitCommandTests(SmallRun run)
     }
 
     [Fact]
-    public async Task Ctrl_C_stops_watching_only()
+    public async Task Ctrl_C_does_not_cancel_the_campaign()
     {
         await using var cluster = await FakeCluster.Start();
         using var folder = new TempFolder();
@@ -112,7 +112,7 @@ public class SubmitCommandTests(SmallRun run)
     }
 
     [Fact]
-    public async Task A_killed_console_leaves_a_folder_that_show_completes_to_the_same_bytes()
+    public async Task Show_completes_the_folder_of_a_killed_submit_with_identical_results()
     {
         var small = await SmallCampaign.Of(run);
         await using var cluster = await FakeCluster.Start();
@@ -136,7 +136,7 @@ public class SubmitCommandTests(SmallRun run)
     }
 
     [Fact]
-    public async Task A_full_disk_ends_with_74_and_show_goes_on_when_there_is_room()
+    public async Task A_full_disk_exits_with_74_and_show_completes_the_download_later()
     {
         var small = await SmallCampaign.Of(run);
         await using var cluster = await FakeCluster.Start();
@@ -156,7 +156,7 @@ public class SubmitCommandTests(SmallRun run)
     }
 
     [Fact]
-    public async Task A_folder_of_another_campaign_is_not_mixed_up()
+    public async Task A_run_folder_of_another_campaign_is_rejected()
     {
         var small = await SmallCampaign.Of(run);
         await using var cluster = await FakeCluster.Start();
@@ -169,7 +169,7 @@ public class SubmitCommandTests(SmallRun run)
     }
 
     [Fact]
-    public async Task A_folder_of_another_engine_is_not_mixed_up()
+    public async Task A_run_folder_of_another_engine_is_rejected()
     {
         var small = await SmallCampaign.Of(run);
         await using var cluster = await FakeCluster.Start();

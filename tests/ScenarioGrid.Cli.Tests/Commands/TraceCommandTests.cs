@@ -14,7 +14,7 @@ namespace ScenarioGrid.Cli.Tests.Commands;
 public class TraceCommandTests(SmallRun run)
 {
     [Fact]
-    public async Task A_trace_tells_what_happened_on_the_worst_path()
+    public async Task A_trace_prints_the_timeline_of_the_worst_path_by_default()
     {
         var plan = Plan();
         var values = PathTrace.ComputeValues(plan, 8)[plan.Campaign.Objectives[0].Measure];
@@ -34,9 +34,9 @@ public class TraceCommandTests(SmallRun run)
     [InlineData("--instance", "eth")]
     [InlineData("--state")]
     [InlineData("-o", "table")]
-    public async Task Who_says_how_to_print_ticks_gets_them(params string[] asked)
+    public async Task Any_tick_option_prints_a_table_of_ticks(params string[] options)
     {
-        var ended = (await ConsoleRun.Of(["trace", SmallRun.File, "--cell", "0", "--path", "0", .. asked]))
+        var ended = (await ConsoleRun.Of(["trace", SmallRun.File, "--cell", "0", "--path", "0", .. options]))
             .Expect(ExitCode.Ok);
         Assert.StartsWith("TICK  SECONDS  eth.", ended.Out, StringComparison.OrdinalIgnoreCase);
     }
@@ -53,14 +53,14 @@ public class TraceCommandTests(SmallRun run)
         Assert.StartsWith("tick,seconds,eth.", ended.Out, StringComparison.Ordinal);
         for (var m = 0; m < values.Length; m++)
         {
-            var said = ended.ErrorLines[m + 1].Split(' ', StringSplitOptions.RemoveEmptyEntries);
-            Assert.Equal(plan.Campaign.Measures[m].Name, said[0]);
-            Assert.Equal(values[m][61], double.Parse(said[1], CultureInfo.InvariantCulture));
+            var fields = ended.ErrorLines[m + 1].Split(' ', StringSplitOptions.RemoveEmptyEntries);
+            Assert.Equal(plan.Campaign.Measures[m].Name, fields[0]);
+            Assert.Equal(values[m][61], double.Parse(fields[1], CultureInfo.InvariantCulture));
         }
     }
 
     [Fact]
-    public async Task The_paths_that_are_traced_are_those_that_the_run_was_made_of()
+    public async Task Traced_paths_reproduce_the_results_of_the_run()
     {
         var plan = Plan();
         using var folder = await RunFolder.OpenAsync(run.Run, BuiltInComponents.Catalog);
@@ -77,7 +77,7 @@ public class TraceCommandTests(SmallRun run)
     }
 
     [Fact]
-    public async Task The_worst_path_is_that_with_the_worst_value_of_the_first_objective()
+    public async Task The_worst_path_has_the_worst_value_of_the_first_objective()
     {
         var plan = Plan();
         var values = PathTrace.ComputeValues(plan, 8)[plan.Campaign.Objectives[0].Measure];
@@ -90,15 +90,15 @@ public class TraceCommandTests(SmallRun run)
     }
 
     [Fact]
-    public async Task As_many_paths_are_better_than_the_median_as_are_worse()
+    public async Task The_median_path_splits_the_paths_into_equal_halves()
     {
         var values = PathTrace.ComputeValues(Plan(), 8)[Plan().Campaign.Objectives[0].Measure];
         var ended = (await ConsoleRun.Of("trace", "done", "--runs", run.Root, "--cell", "8", "--path", "median"))
             .Expect(ExitCode.Ok);
-        var told = ended.OutLines[0].Split("path ")[1].Split(':');
-        var median = values[int.Parse(told[0], CultureInfo.InvariantCulture)];
+        var heading = ended.OutLines[0].Split("path ")[1].Split(':');
+        var median = values[int.Parse(heading[0], CultureInfo.InvariantCulture)];
 
-        Assert.Equal(" the median of 64 by oracle lag", told[1]);
+        Assert.Equal(" the median of 64 by oracle lag", heading[1]);
         Assert.Equal((31, 32), (values.Count(v => v > median), values.Count(v => v < median)));
     }
 
@@ -124,7 +124,8 @@ public class TraceCommandTests(SmallRun run)
         "5..999")]
     [InlineData("there is no instance 'twp' (did you mean 'twap'?)", ExitCode.NotFound, "--cell", "0", "--instance",
         "twp")]
-    public async Task What_is_not_there_is_named(string line, int exit, params string[] args) => Assert.Equal(line,
+    public async Task An_unknown_cell_path_tick_or_instance_is_named_in_the_error(
+        string line, int exit, params string[] args) => Assert.Equal(line,
         Assert.Single((await ConsoleRun.Of(["trace", SmallRun.File, .. args])).Expect(exit).ErrorLines));
 
     private static ScenarioPlan Plan() => new(CampaignFile.Read(

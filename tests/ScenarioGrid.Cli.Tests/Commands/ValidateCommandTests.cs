@@ -11,7 +11,7 @@ namespace ScenarioGrid.Cli.Tests.Commands;
 [Collection(SmallRun.Collection)]
 public class ValidateCommandTests
 {
-    private static readonly TimeSpan s_most = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan s_maxWork = TimeSpan.FromMilliseconds(500);
 
     public static TheoryData<string> BadNames =>
         [.. Directory.GetFiles(BadFolder, "*.yaml").Select(f => Path.GetFileNameWithoutExtension(f)!)
@@ -31,14 +31,14 @@ public class ValidateCommandTests
         var work = WorkClock.Measure(
             () => CampaignFile.Read(file, bytes, BuiltInComponents.Catalog, new DiagnosticBag()));
 
-        Assert.InRange(work, TimeSpan.Zero, s_most);
+        Assert.InRange(work, TimeSpan.Zero, s_maxWork);
         Assert.Equal(File.ReadAllLines(Path.Combine(BadFolder, name + ".expected")).Select(l => $"{file}:{l}"),
             ended.ErrorLines);
         Assert.Empty(ended.Out);
     }
 
     [Fact]
-    public async Task A_file_of_300_KiB_is_refused_by_its_size()
+    public async Task A_file_of_300_KiB_is_rejected_for_its_size()
     {
         using var folder = new TempFolder();
         await File.WriteAllBytesAsync(folder["big.yaml"], new byte[300 * 1024]);
@@ -48,11 +48,11 @@ public class ValidateCommandTests
     }
 
     [Fact]
-    public async Task A_device_without_end_is_refused() => Assert.Contains("not a regular file",
+    public async Task An_endless_device_is_rejected() => Assert.Contains("not a regular file",
         (await ConsoleRun.Of("validate", "/dev/zero")).Expect(ExitCode.Usage).Error, StringComparison.Ordinal);
 
     [Fact]
-    public async Task A_pipe_that_nobody_writes_into_is_not_waited_for()
+    public async Task A_pipe_without_a_writer_does_not_block()
     {
         using var folder = new TempFolder();
         using var made = Process.Start("mkfifo", [folder["pipe"]]);
@@ -62,7 +62,7 @@ public class ValidateCommandTests
     }
 
     [Fact]
-    public async Task Problems_keep_their_place_when_settings_are_overridden()
+    public async Task Errors_keep_their_positions_when_settings_are_overridden()
     {
         using var folder = new TempFolder();
         var text = await File.ReadAllTextAsync(SmallRun.File);
@@ -74,35 +74,35 @@ public class ValidateCommandTests
     }
 
     [Fact]
-    public async Task A_wrong_override_is_named_as_such()
+    public async Task An_error_in_an_override_names_the_override()
     {
         var ended = (await ConsoleRun.Of("validate", SmallRun.File, "--paths", "0")).Expect(ExitCode.Usage);
         Assert.StartsWith("--set paths:1:1: INT_RANGE", Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Programs_get_problems_and_warnings_as_a_document()
+    public async Task JSON_output_lists_errors_and_warnings()
     {
         var good = (await ConsoleRun.Of("validate", SmallRun.File, "-o", "json")).Expect(ExitCode.Ok);
-        using var sound = JsonDocument.Parse(good.Out);
-        Assert.True(sound.RootElement.GetProperty("valid").GetBoolean());
-        Assert.Equal(12, sound.RootElement.GetProperty("cells").GetInt32());
+        using var valid = JsonDocument.Parse(good.Out);
+        Assert.True(valid.RootElement.GetProperty("valid").GetBoolean());
+        Assert.Equal(12, valid.RootElement.GetProperty("cells").GetInt32());
 
         var bad = (await ConsoleRun.Of(
             "validate", Path.Combine(BadFolder, "B13-cycle.yaml"), "-o", "json")).Expect(ExitCode.Usage);
-        using var broken = JsonDocument.Parse(bad.Out);
-        var problem = Assert.Single(broken.RootElement.GetProperty("problems").EnumerateArray());
+        using var invalid = JsonDocument.Parse(bad.Out);
+        var problem = Assert.Single(invalid.RootElement.GetProperty("problems").EnumerateArray());
         Assert.Equal(("CYCLE", 12), (problem.GetProperty("code").GetString(), problem.GetProperty("line").GetInt32()));
         Assert.Empty(bad.Error);
     }
 
     [Fact]
-    public async Task A_file_that_is_not_there_is_named_in_one_line() =>
+    public async Task A_missing_file_is_reported_in_one_line() =>
         Assert.Equal(["there is no file nowhere.yaml"], (await ConsoleRun.Of("validate", "nowhere.yaml"))
             .Expect(ExitCode.Usage).ErrorLines);
 
     [Fact]
-    public async Task A_good_file_is_described_on_standard_output()
+    public async Task A_valid_file_is_summarised_on_standard_output()
     {
         var ended = (await ConsoleRun.Of("validate", SmallRun.File)).Expect(ExitCode.Ok);
         Assert.Equal($"{SmallRun.File}: valid: 4 instances, 0 shocks, 12 cells x 64 paths x 240 ticks\n", ended.Out);
@@ -112,9 +112,9 @@ public class ValidateCommandTests
     [Theory]
     [InlineData("paths", "write name=value")]
     [InlineData("pol.fee=1 bps", "does not match any key, instance or stress entry")]
-    public async Task An_override_that_fits_nothing_is_refused(string set, string why)
+    public async Task An_invalid_override_is_rejected(string set, string message)
     {
         var ended = (await ConsoleRun.Of("validate", SmallRun.File, "--set", set)).Expect(ExitCode.Usage);
-        Assert.Contains(why, Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
+        Assert.Contains(message, Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
     }
 }

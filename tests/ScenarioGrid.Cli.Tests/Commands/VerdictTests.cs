@@ -82,7 +82,7 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
         var file = Repository.Path("tests", "cases", "attack-too-late.yaml");
 
         var ended = await ConsoleRun.Of(
-            "break", file, "--set", setting, "--set", "uncertainties={pump.budget: [6M USD]}", "--runs", Runs, "-o", "json");
+            "reverse-stress", file, "--set", setting, "--set", "uncertainties={pump.budget: [6M USD]}", "--runs", Runs, "-o", "json");
 
         Assert.Equal(status, GetStatus(Parse(ended.Expect(ExitCode.Undecided).Out)));
     }
@@ -91,7 +91,7 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
     public async Task A_reverse_stress_test_fails_if_a_required_stress_case_fails()
     {
         var ended = await ConsoleRun.Of(
-            "break", VerdictFile, "--cell", "1", "--runs", Runs, "-o", "json",
+            "reverse-stress", VerdictFile, "--cell", "1", "--runs", Runs, "-o", "json",
             "--set", "uncertainties={b.outflow: [310 USD/s, 30000 USD/s]}");
 
         Assert.Equal("fail", GetStatus(Parse(ended.Expect(ExitCode.Threshold).Out)));

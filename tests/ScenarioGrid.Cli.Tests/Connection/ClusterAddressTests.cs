@@ -11,7 +11,8 @@ public class ClusterAddressTests
     [InlineData("http://a:1, http://b:2", "http://a:1,http://b:2")]
     [InlineData("redis://store", "redis://store:6379/scenariogrid")]
     [InlineData("rediss://store:7000/prod", "rediss://store:7000/prod")]
-    public void Addresses_are_read(string text, string shown) => Assert.Equal(shown, ClusterAddress.Parse(text).Text);
+    public void Valid_addresses_are_parsed(
+        string text, string shown) => Assert.Equal(shown, ClusterAddress.Parse(text).Text);
 
     [Theory]
     [InlineData("grid.example.org")]
@@ -21,15 +22,15 @@ public class ClusterAddressTests
     [InlineData("redis://a/b/c")]
     [InlineData("http://a/path")]
     [InlineData("")]
-    public void What_is_no_address_is_answered_with_the_forms_there_are(string text)
+    public void The_error_for_an_invalid_address_lists_the_valid_forms(string text)
     {
-        var fault = Assert.Throws<CommandException>(() => ClusterAddress.Parse(text));
-        Assert.Equal(ExitCode.Usage, fault.Code);
-        Assert.Contains("http(s)://host:port, redis://host:port[/clusterId]", fault.Message, StringComparison.Ordinal);
+        var error = Assert.Throws<CommandException>(() => ClusterAddress.Parse(text));
+        Assert.Equal(ExitCode.Usage, error.Code);
+        Assert.Contains("http(s)://host:port, redis://host:port[/clusterId]", error.Message, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void A_password_in_an_address_is_refused_and_not_repeated() => Assert.DoesNotContain("hush",
+    public void A_password_in_an_address_is_rejected_and_not_printed() => Assert.DoesNotContain("hush",
         Assert.Throws<CommandException>(() => ClusterAddress.Parse("redis://user:hush@store")).Message,
         StringComparison.Ordinal);
 }

@@ -16,11 +16,11 @@ public class ClusterCheckTests
         using var stop = new CancellationTokenSource();
         var terminal = new Terminal(noColor: true);
         await using var link = await ClusterLink.OpenAsync(ClusterAddress.Parse(cluster.Address), terminal, stop.Token);
-        var question = new CheckRequest(await File.ReadAllTextAsync(Repository.Path("models", "bridge.yaml")), [], 10);
+        var request = new CheckRequest(await File.ReadAllTextAsync(Repository.Path("models", "bridge.yaml")), [], 10);
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(
             () => new ClusterCheck(link, BuiltInComponents.Catalog, terminal).RunAsync(
-                question.ParseModel(), question, _ => stop.Cancel(), stop.Token));
+                request.ParseModel(), request, _ => stop.Cancel(), stop.Token));
 
         Assert.Equal(CheckState.Cancelled, cluster.Front.Check!.State);
     }

@@ -11,23 +11,23 @@ using ScenarioGrid.Web.Security;
 
 namespace ScenarioGrid.Cli.Tests.Connection;
 
-/// <summary>The HTTP front of a silo on loopback, before a fake grid.</summary>
+/// <summary>The HTTP API of a silo on loopback, backed by a fake or real campaign service.</summary>
 internal sealed class FakeCluster : IAsyncDisposable
 {
-    private readonly ICampaignService _front;
+    private readonly ICampaignService _service;
     private WebApplication? _app;
 
-    private FakeCluster(ICampaignService front) => _front = front;
+    private FakeCluster(ICampaignService service) => _service = service;
 
-    public FakeFront Front => (FakeFront)_front;
+    public FakeFront Front => (FakeFront)_service;
 
     public string Address { get; private set; } = "";
 
-    /// <summary>Starts the front on a free port.</summary>
-    public static async Task<FakeCluster> Start(FakeFront? front = null, string? tokensFile = null)
+    /// <summary>Starts the API on a free port.</summary>
+    public static async Task<FakeCluster> Start(FakeFront? service = null, string? tokensFile = null)
     {
-        var cluster = new FakeCluster(front ?? new FakeFront());
-        await cluster.Listen(0, tokensFile);
+        var cluster = new FakeCluster(service ?? new FakeFront());
+        await cluster.ListenAsync(0, tokensFile);
         return cluster;
     }
 
@@ -35,19 +35,19 @@ internal sealed class FakeCluster : IAsyncDisposable
     public static async Task<FakeCluster> StartForAsync(ICampaignService grid)
     {
         var cluster = new FakeCluster(grid);
-        await cluster.Listen(0, tokensFile: null);
+        await cluster.ListenAsync(0, tokensFile: null);
         return cluster;
     }
 
-    /// <summary>Ends the front, as if its silo died.</summary>
+    /// <summary>Stops the API, as if its silo had crashed.</summary>
     public async Task Die()
     {
         await _app!.DisposeAsync();
         _app = null;
     }
 
-    /// <summary>Starts it again where it was.</summary>
-    public Task Rise() => Listen(new Uri(Address).Port, null);
+    /// <summary>Restarts the API on the same port.</summary>
+    public Task Rise() => ListenAsync(new Uri(Address).Port, null);
 
     public async ValueTask DisposeAsync()
     {
@@ -57,11 +57,11 @@ internal sealed class FakeCluster : IAsyncDisposable
         }
     }
 
-    private async Task Listen(int port, string? tokensFile)
+    private async Task ListenAsync(int port, string? tokensFile)
     {
         var builder = WebApplication.CreateEmptyBuilder(new());
-        builder.Services.AddSingleton(_front);
-        builder.Services.AddSingleton<ISiloHealth, Well>();
+        builder.Services.AddSingleton(_service);
+        builder.Services.AddSingleton<ISiloHealth, HealthySilo>();
         builder.Services.AddSingleton<SiloFence>();
         builder.Services.AddSingleton<IJobStore, MemoryStore>();
         builder.Services.AddSingleton(TimeProvider.System);
@@ -72,7 +72,7 @@ internal sealed class FakeCluster : IAsyncDisposable
         Address = HttpApi.Address(_app)!;
     }
 
-    private sealed class Well : ISiloHealth
+    private sealed class HealthySilo : ISiloHealth
     {
         public TimeSpan SinceHeartbeatAttempt => TimeSpan.Zero;
 

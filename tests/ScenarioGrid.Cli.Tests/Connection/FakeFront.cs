@@ -10,21 +10,21 @@ using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Cli.Tests.Connection;
 
-/// <summary>A grid that computes nothing: campaigns whose states and results a test sets.</summary>
+/// <summary>A campaign service that computes nothing. Tests set the states and results of its campaigns.</summary>
 internal sealed class FakeFront : ICampaignService
 {
     private readonly ConcurrentDictionary<string, bool> _drained = new(StringComparer.Ordinal);
-    private CheckRequest? _question;
+    private CheckRequest? _checkRequest;
 
     public ConcurrentDictionary<string, FakeCampaign> Campaigns { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>Calls by name, in order.</summary>
+    /// <summary>The names of the methods that were called, in order.</summary>
     public ConcurrentQueue<string> Calls { get; } = new();
 
     /// <summary>Runs before each call; may throw or wait.</summary>
     public Func<string, Task> Before { get; set; } = _ => Task.CompletedTask;
 
-    /// <summary>What a campaign becomes when it is submitted.</summary>
+    /// <summary>Creates the campaign for a submission.</summary>
     public Func<CampaignSubmission, FakeCampaign> Accepts { get; set; } = s => FakeCampaign.Running(s);
 
     /// <summary>Runs after a campaign was retried; may complete it again.</summary>
@@ -40,7 +40,7 @@ internal sealed class FakeFront : ICampaignService
 
     public async Task<SubmitResponse> SubmitAsync(CampaignSubmission submission, Caller caller)
     {
-        await Called(nameof(SubmitAsync));
+        await RecordCallAsync(nameof(SubmitAsync));
         var id = submission.Id ?? "small-01";
         var isNew = Campaigns.TryAdd(id, Accepts(submission));
         Campaigns[id].Status = Campaigns[id].Status with { Campaign = id, Owner = caller.Name };
@@ -54,47 +54,47 @@ internal sealed class FakeFront : ICampaignService
 
     public async Task<CampaignStatus[]> ListAsync(Caller caller)
     {
-        await Called(nameof(ListAsync));
+        await RecordCallAsync(nameof(ListAsync));
         return [.. Campaigns.Values.Select(c => c.Status).OrderBy(s => s.Campaign, StringComparer.Ordinal)];
     }
 
     public async Task<CampaignStatus> GetStatusAsync(string campaign, Caller caller)
     {
-        await Called(nameof(GetStatusAsync));
-        return Known(campaign).Status;
+        await RecordCallAsync(nameof(GetStatusAsync));
+        return GetCampaign(campaign).Status;
     }
 
     public async Task<CampaignSubmission> GetSubmissionAsync(string campaign, Caller caller)
     {
-        await Called(nameof(GetSubmissionAsync));
-        return Known(campaign).Submission;
+        await RecordCallAsync(nameof(GetSubmissionAsync));
+        return GetCampaign(campaign).Submission;
     }
 
     public async Task<ShardPage> GetResultsAsync(string campaign, int shard, long from, Caller caller)
     {
-        await Called(nameof(GetResultsAsync));
-        var known = Known(campaign);
+        await RecordCallAsync(nameof(GetResultsAsync));
+        var known = GetCampaign(campaign);
         var entries = known.Entries(shard);
         return new ShardPage([.. entries.Skip((int)from)], entries.Count, known.Status.HasEnded);
     }
 
     public async Task<LogPage> GetLogAsync(string campaign, long from, Caller caller)
     {
-        await Called(nameof(GetLogAsync));
-        return new LogPage([.. Known(campaign).Log.Skip((int)from)], Known(campaign).Log.Count);
+        await RecordCallAsync(nameof(GetLogAsync));
+        return new LogPage([.. GetCampaign(campaign).Log.Skip((int)from)], GetCampaign(campaign).Log.Count);
     }
 
     public async Task<CampaignStatus> CancelAsync(string campaign, string reason, Caller caller)
     {
-        await Called(nameof(CancelAsync));
-        var known = Known(campaign);
+        await RecordCallAsync(nameof(CancelAsync));
+        var known = GetCampaign(campaign);
         return known.Status = known.Status with { State = CampaignState.Cancelled, Reason = reason };
     }
 
     public async Task<CampaignStatus> RetryAsync(string campaign, Caller caller)
     {
-        await Called(nameof(RetryAsync));
-        var known = Known(campaign);
+        await RecordCallAsync(nameof(RetryAsync));
+        var known = GetCampaign(campaign);
         known.Status = known.Status with
         {
             State = CampaignState.Running, Done = known.Status.Done - known.Status.Failed, Failed = 0,
@@ -106,8 +106,8 @@ internal sealed class FakeFront : ICampaignService
 
     public async Task RemoveAsync(string campaign, Caller caller)
     {
-        await Called(nameof(RemoveAsync));
-        if (!Known(campaign).Status.HasEnded)
+        await RecordCallAsync(nameof(RemoveAsync));
+        if (!GetCampaign(campaign).Status.HasEnded)
         {
             throw new GridException(GridErrorCode.NotEnded, $"campaign '{campaign}' is running; cancel it first");
         }
@@ -117,7 +117,7 @@ internal sealed class FakeFront : ICampaignService
 
     public async Task<ClusterStatus> GetClusterStatusAsync(Caller caller)
     {
-        await Called(nameof(GetClusterStatusAsync));
+        await RecordCallAsync(nameof(GetClusterStatusAsync));
         SiloSummary Silo(string name, string state) => new(
             name, ClusterVersion.Compute(
                 BuiltInComponents.Catalog), 0, 40, state, 17, 2e6, ["idle", "small-01 cell 3"], $"host/{name}");
@@ -128,14 +128,14 @@ internal sealed class FakeFront : ICampaignService
 
     public async Task DrainAsync(string silo, Caller caller)
     {
-        await Called(nameof(DrainAsync));
+        await RecordCallAsync(nameof(DrainAsync));
         _drained[silo] = true;
     }
 
     public async Task<CheckJob> SubmitCheckAsync(CheckRequest request, Caller caller)
     {
-        await Called(nameof(SubmitCheckAsync));
-        _question = request;
+        await RecordCallAsync(nameof(SubmitCheckAsync));
+        _checkRequest = request;
         Check = new CheckJob(
             "check:1", caller.Name, CheckState.Running, 1_000, ClusterVersion.Compute(BuiltInComponents.Catalog));
         return Check;
@@ -144,36 +144,36 @@ internal sealed class FakeFront : ICampaignService
     /// <summary>Reports progress on the first poll, and explores the model on one thread on the second.</summary>
     public async Task<CheckJob> PollCheckAsync(string check, Caller caller)
     {
-        await Called(nameof(PollCheckAsync));
+        await RecordCallAsync(nameof(PollCheckAsync));
         if (AreChecksEndless || Calls.Count(call => call == nameof(PollCheckAsync)) == 1)
         {
             return Check! with { Status = CheckStatus.From(new ExplorationProgress(1, 1, 1, 1)) };
         }
 
-        var outcome = Exploration.Run(_question!.ParseModel(), 1, _question.StatesMost, 1 << 24, _ => { }, default);
+        var outcome = Exploration.Run(_checkRequest!.ParseModel(), 1, _checkRequest.StatesMost, 1 << 24, _ => { }, default);
         return Check! with { State = CheckState.Completed,
             Status = CheckStatus.From(outcome, TimeSpan.FromSeconds(1)) };
     }
 
     public async Task<CheckJob[]> ListChecksAsync(Caller caller)
     {
-        await Called(nameof(ListChecksAsync));
+        await RecordCallAsync(nameof(ListChecksAsync));
         return Check is null ? [] : [Check];
     }
 
     public async Task<CheckJob> CancelCheckAsync(string check, string reason, Caller caller)
     {
-        await Called(nameof(CancelCheckAsync));
+        await RecordCallAsync(nameof(CancelCheckAsync));
         Assert.Equal(Check!.Id, check);
         Check = Check with { State = CheckState.Cancelled, Reason = reason };
         return Check;
     }
 
-    private FakeCampaign Known(string id) => Campaigns.TryGetValue(id, out var known)
+    private FakeCampaign GetCampaign(string id) => Campaigns.TryGetValue(id, out var known)
         ? known
         : throw new GridException(GridErrorCode.UnknownCampaign, $"there is no campaign '{id}'");
 
-    private async Task Called(string name)
+    private async Task RecordCallAsync(string name)
     {
         Calls.Enqueue(name);
         await Before(name);
@@ -191,34 +191,34 @@ internal sealed class FakeCampaign
 
     public List<LogLine> Log { get; } = [new LogLine(1_000, "accepted"), new LogLine(61_500, "completed")];
 
-    /// <summary>Results of a shard, as packed batches in the order they came.</summary>
+    /// <summary>Returns the results of a shard as packed batches, in order of arrival.</summary>
     public Func<int, IReadOnlyList<byte[]>> Entries { get; set; } = _ => [];
 
     /// <summary>A campaign that was just accepted.</summary>
     public static FakeCampaign Running(CampaignSubmission submission)
     {
         var campaign = Read(submission);
-        var made = new FakeCampaign
+        var fake = new FakeCampaign
         {
             Submission = submission,
             Status = new CampaignStatus(submission.Id ?? "small-01", "ada", CampaignState.Running,
                 new CellGrid(campaign.Sweep, campaign.Seed).Count, 0, 0, new() { ["pathTicks"] = 0 }, null, null,
                 1_000, 0, ClusterVersion.Compute(BuiltInComponents.Catalog), Priority.Normal),
         };
-        made.Entries = shard => made._entries.TryGetValue(shard, out var list) ? list : [];
-        return made;
+        fake.Entries = shard => fake._entries.TryGetValue(shard, out var list) ? list : [];
+        return fake;
     }
 
     /// <summary>A campaign with all its results.</summary>
     public static FakeCampaign Completed(CampaignSubmission submission, IReadOnlyList<CellResult> results)
     {
-        var made = Running(submission);
-        made.Bring(results);
-        made.Complete(results);
-        return made;
+        var fake = Running(submission);
+        fake.Bring(results);
+        fake.Complete(results);
+        return fake;
     }
 
-    /// <summary>Results come in, one batch for each shard.</summary>
+    /// <summary>Adds results, as one batch per shard.</summary>
     public void Bring(IEnumerable<CellResult> results)
     {
         foreach (var shard in results.GroupBy(r => (int)(r.Cell / Shard.Capacity)))

@@ -13,21 +13,21 @@ public class RetryingCampaignServiceTests
     private static readonly TimeSpan s_short = TimeSpan.FromMilliseconds(300);
 
     [Fact]
-    public async Task A_cluster_that_stays_silent_is_unreachable_in_one_line_with_its_address()
+    public async Task An_unresponsive_cluster_is_reported_as_unreachable_with_its_address()
     {
-        var fault = await Assert.ThrowsAsync<CommandException>(() => Front(_ =>
+        var error = await Assert.ThrowsAsync<CommandException>(() => Front(_ =>
             throw new LostConnectionException("connection refused")).ListAsync(Caller.Local));
-        Assert.Equal(ExitCode.Unreachable, fault.Code);
-        Assert.Equal("no answer from here for 0 s: connection refused", fault.Message);
+        Assert.Equal(ExitCode.Unreachable, error.Code);
+        Assert.Equal("no answer from here for 0 s: connection refused", error.Message);
     }
 
     [Fact]
-    public async Task A_cluster_that_is_too_busy_all_the_time_says_so() =>
+    public async Task A_permanent_rate_limit_is_reported_as_busy() =>
         Assert.Equal(ExitCode.Busy, (await Assert.ThrowsAsync<CommandException>(() => Front(_ =>
             throw new LostConnectionException("slower", isBusy: true)).ListAsync(Caller.Local))).Code);
 
     [Fact]
-    public async Task A_rate_limit_of_a_whole_minute_is_waited_for_and_leaves_the_patience_with_silence_intact()
+    public async Task Waiting_for_a_rate_limit_does_not_count_towards_the_retry_timeout()
     {
         var time = new JumpingTime();
         var fake = new FakeFront
@@ -39,49 +39,51 @@ public class RetryingCampaignServiceTests
                 _ => Task.CompletedTask,
             },
         };
-        var front = new RetryingCampaignService(fake, "here", ClusterLink.Patience, time, _ => { }, default);
+        var service = new RetryingCampaignService(fake, "here", ClusterLink.Patience, time, _ => { }, default);
 
-        Assert.Empty(await front.ListAsync(Caller.Local));
+        Assert.Empty(await service.ListAsync(Caller.Local));
     }
 
     [Fact]
-    public async Task A_refusal_is_not_asked_again()
+    public async Task A_rejected_call_is_not_retried()
     {
-        var asked = 0;
-        var fault = await Assert.ThrowsAsync<GridException>(() => Front(_ =>
+        var calls = 0;
+        var error = await Assert.ThrowsAsync<GridException>(() => Front(_ =>
         {
-            asked++;
+            calls++;
             throw new GridException(GridErrorCode.Forbidden, "no");
         }).ListAsync(Caller.Local));
-        Assert.Equal((GridErrorCode.Forbidden, 1), (fault.Code, asked));
+        Assert.Equal((GridErrorCode.Forbidden, 1), (error.Code, calls));
     }
 
-    /// <summary>Without its answer a call is repeated, and then there is nothing left to do.</summary>
+    /// <summary>
+    /// A call whose response is lost is repeated, and the repeat is rejected because the work is done.
+    /// </summary>
     [Theory]
     [InlineData(GridErrorCode.UnknownCampaign)]
     [InlineData(GridErrorCode.NotEnded)]
-    public async Task What_was_done_though_its_answer_was_lost_has_succeeded(GridErrorCode refusal)
+    public async Task A_call_whose_response_was_lost_still_succeeds(GridErrorCode rejection)
     {
-        var asked = 0;
+        var calls = 0;
         var fake = new FakeFront
         {
-            Before = _ => asked++ switch
+            Before = _ => calls++ switch
             {
                 0 => throw new LostConnectionException("no answer in time"),
-                1 => throw new GridException(refusal, "done before"),
+                1 => throw new GridException(rejection, "done before"),
                 _ => Task.CompletedTask,
             },
         };
         fake.Campaigns["a"] = FakeCampaign.Running(new(await File.ReadAllTextAsync(SmallRun.File), 64));
-        var front = new RetryingCampaignService(fake, "here", Child.HangLimit, TimeProvider.System, _ => { }, default);
-        await (refusal == GridErrorCode.NotEnded
-            ? front.RetryAsync("a", Caller.Local)
-            : front.RemoveAsync("a", Caller.Local));
+        var service = new RetryingCampaignService(fake, "here", Child.HangLimit, TimeProvider.System, _ => { }, default);
+        await (rejection == GridErrorCode.NotEnded
+            ? service.RetryAsync("a", Caller.Local)
+            : service.RemoveAsync("a", Caller.Local));
 
-        asked = 1;
-        Assert.Equal(refusal, (await Assert.ThrowsAsync<GridException>(() => refusal == GridErrorCode.NotEnded
-            ? front.RetryAsync("a", Caller.Local)
-            : front.RemoveAsync("a", Caller.Local))).Code);
+        calls = 1;
+        Assert.Equal(rejection, (await Assert.ThrowsAsync<GridException>(() => rejection == GridErrorCode.NotEnded
+            ? service.RetryAsync("a", Caller.Local)
+            : service.RemoveAsync("a", Caller.Local))).Code);
     }
 
     [Fact]
@@ -97,37 +99,37 @@ public class RetryingCampaignServiceTests
     }
 
     [Fact]
-    public async Task A_port_that_nobody_listens_on_is_a_lost_connection()
+    public async Task A_closed_port_is_a_lost_connection()
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
         var port = ((IPEndPoint)listener.LocalEndpoint).Port;
         listener.Stop();
-        using var front = new HttpCampaignService([new Uri($"http://127.0.0.1:{port}")], null);
-        await Assert.ThrowsAsync<LostConnectionException>(() => front.ListAsync(Caller.Local));
+        using var service = new HttpCampaignService([new Uri($"http://127.0.0.1:{port}")], null);
+        await Assert.ThrowsAsync<LostConnectionException>(() => service.ListAsync(Caller.Local));
     }
 
     [Fact]
-    public async Task A_front_that_comes_back_is_asked_again()
+    public async Task A_call_succeeds_once_the_API_restarts()
     {
         await using var cluster = await FakeCluster.Start();
         await cluster.Die();
         using var http = new HttpCampaignService([new Uri(cluster.Address)], null);
-        var front = new RetryingCampaignService(
+        var service = new RetryingCampaignService(
             http, cluster.Address, TimeSpan.FromSeconds(30), TimeProvider.System, _ => { }, default);
-        var listing = front.ListAsync(Caller.Local);
+        var listing = service.ListAsync(Caller.Local);
         await cluster.Rise();
         Assert.Empty(await listing);
     }
 
     [Fact]
-    public async Task Something_else_than_a_cluster_is_told_apart()
+    public async Task An_unexpected_server_exception_is_an_internal_error()
     {
         await using var cluster = await FakeCluster.Start();
-        using var front = new HttpCampaignService([new Uri(cluster.Address)], null);
+        using var service = new HttpCampaignService([new Uri(cluster.Address)], null);
         cluster.Front.Before = _ => throw new InvalidOperationException("a bug");
         Assert.Equal(GridErrorCode.Internal,
-            (await Assert.ThrowsAsync<GridException>(() => front.ListAsync(Caller.Local))).Code);
+            (await Assert.ThrowsAsync<GridException>(() => service.ListAsync(Caller.Local))).Code);
     }
 
     private static RetryingCampaignService Front(Func<string, Task> before, CancellationToken stop = default) => new(

@@ -5,10 +5,10 @@ using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Tests.Connection;
 
-/// <summary>The small campaign as a cluster has it: what was submitted, and the results of a run of it.</summary>
+/// <summary>The submission and the results of the small campaign, for use in a fake cluster.</summary>
 internal sealed record SmallCampaign(CampaignSubmission Submission, IReadOnlyList<CellResult> Results)
 {
-    /// <summary>From a finished run.</summary>
+    /// <summary>Reads both from a finished run.</summary>
     public static async Task<SmallCampaign> Of(SmallRun run)
     {
         using var folder = await RunFolder.OpenAsync(run.Run, BuiltInComponents.Catalog);
@@ -16,7 +16,7 @@ internal sealed record SmallCampaign(CampaignSubmission Submission, IReadOnlyLis
             new CampaignSubmission(folder.Campaign.Text, folder.Manifest.BlockPaths), folder.Results);
     }
 
-    /// <summary>The results, of which some cells failed.</summary>
+    /// <summary>Returns the results with the given cells replaced by failures.</summary>
     public IReadOnlyList<CellResult> WithFailed(params long[] cells) =>
-        [.. Results.Select(r => cells.Contains(r.Cell) ? new CellResult(r.Cell, [], "NOT_FINITE: a test says so") : r)];
+        [.. Results.Select(r => cells.Contains(r.Cell) ? new CellResult(r.Cell, [], "NOT_FINITE: injected by the test") : r)];
 }

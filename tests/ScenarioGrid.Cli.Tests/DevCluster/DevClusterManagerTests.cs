@@ -3,19 +3,19 @@ using ScenarioGrid.Cli.Output;
 
 namespace ScenarioGrid.Cli.Tests.DevCluster;
 
-/// <summary>A cluster on this machine that is not there, or not whole.</summary>
+/// <summary>Commands on a development cluster that is missing or damaged.</summary>
 [Collection(SmallRun.Collection)]
 public class DevClusterManagerTests(SmallRun run)
 {
     [Fact]
-    public async Task Down_without_a_cluster_ends_with_4()
+    public async Task Down_without_a_cluster_exits_with_4()
     {
         using var folder = new TempFolder();
         (await ConsoleRun.Of("cluster", "down", "--dir", folder["none"])).Expect(ExitCode.NotFound);
     }
 
     [Fact]
-    public async Task A_state_of_dead_processes_ends_no_other_and_is_forgotten()
+    public async Task Down_deletes_a_stale_state_without_signalling_processes_that_reuse_its_ids()
     {
         using var folder = new TempFolder();
         var mine = ProcessStamp.Of(Environment.ProcessId)! with { Started = "before" };
@@ -34,7 +34,7 @@ public class DevClusterManagerTests(SmallRun run)
     }
 
     [Fact]
-    public async Task A_damaged_state_is_said_and_not_guessed()
+    public async Task A_damaged_state_file_is_reported()
     {
         using var folder = new TempFolder();
         await File.WriteAllTextAsync(folder["cluster.json"], "{\"schema\": 1, \"sto");
@@ -43,7 +43,7 @@ public class DevClusterManagerTests(SmallRun run)
     }
 
     [Fact]
-    public async Task A_verb_that_needs_a_cluster_says_how_to_get_one()
+    public async Task A_command_that_needs_a_cluster_explains_how_to_start_one()
     {
         using var folder = new TempFolder();
         using var child = Child.In(folder.Path, "watch", "small-01");

@@ -6,7 +6,7 @@ namespace ScenarioGrid.Cli.Tests.DevCluster;
 public class ProcessStampTests
 {
     [Fact]
-    public async Task A_process_that_got_the_id_of_another_is_left_alone()
+    public async Task A_process_with_a_reused_id_is_not_signalled()
     {
         using var sleeper = Process.Start("sleep", "60")!;
         try
@@ -27,7 +27,7 @@ public class ProcessStampTests
     }
 
     [Fact]
-    public async Task A_process_ends_by_its_stamp_and_is_gone()
+    public async Task A_process_is_stopped_through_its_stamp()
     {
         using var sleeper = Process.Start("sleep", "60")!;
         var stamp = ProcessStamp.Of(sleeper.Id)!;
@@ -38,7 +38,7 @@ public class ProcessStampTests
     }
 
     [Fact]
-    public async Task A_process_that_ignores_the_request_is_killed()
+    public async Task A_process_that_ignores_SIGTERM_is_killed()
     {
         using var stubborn = Process.Start(new ProcessStartInfo(
             "bash", ["-c", "trap '' TERM; echo up; while true; do read -t 60 < /dev/zero || true; done"])

@@ -4,13 +4,13 @@ using ScenarioGrid.Cli.Output;
 
 namespace ScenarioGrid.Cli.Tests.DevCluster;
 
-/// <summary>A cluster on this machine, with real processes; other tests go on beside them.</summary>
+/// <summary>The README's cluster walkthrough, with real processes.</summary>
 public class ReadmeWalkTests
 {
     private static readonly string[] s_work = ["--paths", "256"];
 
     [SkippableFact]
-    public async Task The_walk_of_the_readme_survives_the_death_of_a_silo()
+    public async Task The_readme_walkthrough_completes_although_a_silo_is_killed()
     {
         Skip.IfNot(HasRedis, "redis-server is not installed");
         using var folder = new TempFolder();
@@ -20,22 +20,22 @@ public class ReadmeWalkTests
             var up = await Run(folder, "cluster", "up", "--silos", "2", "--dir", state);
             Assert.Equal(3, up.Expect(ExitCode.Ok).OutLines.Length);
             var address = ClusterState.Read(state)!.Address!.Text;
-            string[] there = ["--cluster", address, "--runs", folder["there"]];
-            (await Run(folder, ["submit", SmallRun.File, "--no-wait", .. there, .. s_work])).Expect(ExitCode.Ok);
+            string[] remote = ["--cluster", address, "--runs", folder["there"]];
+            (await Run(folder, ["submit", SmallRun.File, "--no-wait", .. remote, .. s_work])).Expect(ExitCode.Ok);
 
             ClusterState.Read(state)!.Silos[0].Process.Signal(ProcessStamp.Kill);
             (await Run(folder, "wait", "small-01", "--timeout", "80s", "--cluster", address)).Expect(ExitCode.Ok);
-            var shown = (await Run(folder, ["show", "small-01", .. there])).Expect(ExitCode.Ok);
-            var here = (await Run(folder, ["run", SmallRun.File, "--runs", folder["here"], .. s_work])).Expect(
+            var shown = (await Run(folder, ["show", "small-01", .. remote])).Expect(ExitCode.Ok);
+            var local = (await Run(folder, ["run", SmallRun.File, "--runs", folder["here"], .. s_work])).Expect(
                 ExitCode.Ok);
-            Assert.Equal(here.OutLines, shown.OutLines);
+            Assert.Equal(local.OutLines, shown.OutLines);
 
-            // The way inside the trust zone sees the same campaign, and survives on the silo that is left.
-            var inside = (await Inside(folder, state, "watch", "small-01")).Expect(ExitCode.Ok);
-            Assert.StartsWith("small-01 completed", inside.Out, StringComparison.Ordinal);
-            (await Inside(folder, state, "watch", "nothing")).Expect(ExitCode.NotFound);
+            // An Orleans client sees the same campaign through the remaining silo.
+            var direct = (await RunWithOrleansAsync(folder, state, "watch", "small-01")).Expect(ExitCode.Ok);
+            Assert.StartsWith("small-01 completed", direct.Out, StringComparison.Ordinal);
+            (await RunWithOrleansAsync(folder, state, "watch", "nothing")).Expect(ExitCode.NotFound);
 
-            // What is gone is started anew, and the campaign is still known.
+            // The killed silo is restarted, and the campaign is still listed.
             (await Run(folder, "cluster", "up", "--silos", "2", "--dir", state)).Expect(ExitCode.Ok);
             var status = (await Run(folder, "cluster", "status", "--dir", state, "-o", "json")).Expect(ExitCode.Ok);
             using var json = JsonDocument.Parse(status.Out);
@@ -59,8 +59,8 @@ public class ReadmeWalkTests
         return await child.End();
     }
 
-    /// <summary>Asks by Orleans' own protocol.</summary>
-    private static async Task<Ended> Inside(TempFolder folder, string state, params string[] args)
+    /// <summary>Runs a command that connects as an Orleans client instead of through HTTP.</summary>
+    private static async Task<Ended> RunWithOrleansAsync(TempFolder folder, string state, params string[] args)
     {
         var store = ClusterState.Read(state)!.Store;
         var variables = new Dictionary<string, string>
@@ -72,7 +72,7 @@ public class ReadmeWalkTests
         return await child.End();
     }
 
-    /// <summary>Ends what was started, by its id, and shows what the silos said when something was left.</summary>
+    /// <summary>Stops the cluster and asserts that none of its processes remains.</summary>
     private static async Task End(TempFolder folder, string state)
     {
         var started = ClusterState.Read(state);

@@ -41,7 +41,7 @@ public static class BreakCommand
             {
                 var found = await rounds.SearchAsync(() => SearchAsync(rounds, campaign, number, stop), stop);
                 CommonOptions.Check(found is not null,
-                    "there is nothing to break: set thresholds, and name under 'uncertainties' what may get worse");
+                    "there is nothing to test: set thresholds, and name under 'uncertainties' what may get worse");
                 rounds.MarkSucceeded();
                 if (campaign.StressCases.Axes.Where((_, a) => found!.Hardships.All(h => h.Steps[a] == 0)).Select(
                     a => a.Name)
@@ -92,9 +92,9 @@ public static class BreakCommand
                     }
 
                     json.NumberOrNull("distance", point.Evaluation.Distance);
-                    json.NumberOrNull("holds", point.LastPassDistance);
-                    json.NumberOrNull("fails", point.FirstFailureDistance);
-                    json.WriteString("breaks", words.Missed(point.Evaluation));
+                    json.NumberOrNull("lastPass", point.LastPassDistance);
+                    json.NumberOrNull("firstFailure", point.FirstFailureDistance);
+                    json.WriteString("violation", words.Missed(point.Evaluation));
                     json.WriteEndObject();
                 }
 
@@ -105,14 +105,14 @@ public static class BreakCommand
 
         foreach (var sentence in sentences)
         {
-            Terminal.Line(sentence);
+            terminal.WriteParagraph(sentence);
         }
 
         if (alone.Length > 0)
         {
             Terminal.Line();
             terminal.Table(
-                ["alone", "as written", "named", "surely holds", "breaks at", "surely broken", "what breaks"],
+                ["STRESS", "BASE", "DECLARED", "LAST PASS", "BREAKING POINT", "FIRST FAILURE", "VIOLATION"],
                 [.. hardships.Select((h, i) => (IReadOnlyList<StyledText>)
                 [
                     h.Name, words.Value(i, 0), words.Value(i, 1),

@@ -16,7 +16,7 @@ namespace ScenarioGrid.Cli.Commands.Runs;
 public static class CompareCommand
 {
     private static readonly string[] Columns =
-        ["what", "name", "from", "to", "difference", "differenceLow", "differenceHigh", "verdict"];
+        ["type", "name", "from", "to", "difference", "differenceLow", "differenceHigh", "verdict"];
 
     public static Command Create()
     {

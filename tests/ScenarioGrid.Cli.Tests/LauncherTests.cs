@@ -1,0 +1,81 @@
+using System.Runtime.Versioning;
+
+namespace ScenarioGrid.Cli.Tests;
+
+/// <summary>The <c>scenariogrid</c> script, in a small checkout and with a fake <c>dotnet</c>.</summary>
+[UnsupportedOSPlatform("windows")]
+public sealed class LauncherTests : IDisposable
+{
+    private const string FakeDotnet = """
+        #!/bin/sh
+        echo "$1 pgo=${DOTNET_TieredPGO:-default}" >&2
+        [ ! -e broken ] && touch src/ScenarioGrid.Cli/bin/Release/net10.0/ScenarioGrid.Cli.dll
+        """;
+
+    private static readonly string[] s_buildAndRun = ["build pgo=0", "exec pgo=default"];
+
+    private readonly TempFolder _root = new();
+
+    public LauncherTests()
+    {
+        File.Copy(Repository.Path("scenariogrid"), _root["scenariogrid"]);
+        File.WriteAllText(_root["dotnet"], FakeDotnet);
+        File.SetUnixFileMode(_root["dotnet"], UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        Write("src/A/A.cs");
+        Write("examples/a.yaml");
+    }
+
+    public void Dispose() => _root.Dispose();
+
+    [Theory]
+    [InlineData("src/A/A.cs")]
+    [InlineData("src/A/Page.razor")]
+    [InlineData("src/A/wwwroot/site.css")]
+    [InlineData("src/A/A.csproj")]
+    [InlineData("Directory.Packages.props")]
+    [InlineData("examples/a.yaml")]
+    public async Task A_changed_or_deleted_input_causes_a_build(string file)
+    {
+        Write(file);
+        Assert.Equal(s_buildAndRun, await LaunchAsync());
+
+        File.SetLastWriteTimeUtc(_root[file], DateTime.UtcNow.AddHours(1));
+        Assert.Equal(s_buildAndRun, await LaunchAsync());
+
+        File.Delete(_root[file]);
+        Assert.Equal(s_buildAndRun, await LaunchAsync());
+    }
+
+    [Fact]
+    public async Task Build_outputs_do_not_cause_a_build()
+    {
+        await LaunchAsync();
+        Write("src/A/obj/Generated.cs");
+
+        Assert.Equal(["exec pgo=default"], await LaunchAsync());
+    }
+
+    [Fact]
+    public async Task A_failed_build_does_not_run_the_old_program_and_is_repeated()
+    {
+        await LaunchAsync();
+        Write("src/A/B.cs");
+        Write("broken");
+
+        Assert.Equal(["build pgo=0"], await LaunchAsync());
+        Assert.Equal(["build pgo=0"], await LaunchAsync());
+    }
+
+    private void Write(string file)
+    {
+        Directory.CreateDirectory(Path.GetDirectoryName(_root[file])!);
+        File.WriteAllText(_root[file], "");
+    }
+
+    /// <summary>Runs the script and returns its calls of <c>dotnet</c>.</summary>
+    private async Task<string[]> LaunchAsync()
+    {
+        using var child = Child.Shell($"cd {_root.Path}; unset DOTNET_TieredPGO; PATH=$PWD:$PATH bash ./scenariogrid");
+        return [.. (await child.End()).ErrorLines.Where(line => line.Contains("pgo=", StringComparison.Ordinal))];
+    }
+}
