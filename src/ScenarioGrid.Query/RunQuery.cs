@@ -63,7 +63,8 @@ public sealed class RunQuery : IDisposable
     /// <exception cref="QueryException">
     /// The statement is invalid, is not a SELECT, or needs a locked feature.
     /// </exception>
-    public void Run(string sql, Action<IReadOnlyList<string>> onColumns, Action<object?[]> onRow, CancellationToken stop)
+    public void Run(
+        string sql, Action<IReadOnlyList<string>> onColumns, Action<object?[]> onRow, CancellationToken stop)
     {
         ArgumentNullException.ThrowIfNull(onColumns);
         ArgumentNullException.ThrowIfNull(onRow);

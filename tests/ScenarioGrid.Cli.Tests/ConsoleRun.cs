@@ -26,7 +26,8 @@ internal static class ConsoleRun
         {
             Console.SetOut(capturedOutput);
             Console.SetError(capturedError);
-            return new Ended(await Task.Run(run).WaitAsync(s_limit), capturedOutput.ToString(), capturedError.ToString());
+            return new Ended(
+                await Task.Run(run).WaitAsync(s_limit), capturedOutput.ToString(), capturedError.ToString());
         }
         catch (TimeoutException)
         {

@@ -47,7 +47,8 @@ internal static class MiniSchema
     }
 
     private static void CheckKeyword(
-        JsonObject root, JsonObject rules, string keyword, JsonNode rule, JsonNode? value, string at, List<string> errors)
+        JsonObject root, JsonObject rules, string keyword, JsonNode rule, JsonNode? value, string at,
+        List<string> errors)
     {
         var text = value?.GetValueKind() == JsonValueKind.String ? (string?)value : null;
         var number = value?.GetValueKind() == JsonValueKind.Number ? (double?)value : null;
@@ -66,7 +67,8 @@ internal static class MiniSchema
                 Require(rule.AsArray().Any(r => (string?)r == text), $"{at}: {value} is no choice", errors);
                 break;
             case "pattern":
-                Require(text is null || Regex.IsMatch(text, (string)rule!), $"{at}: '{text}' has the wrong form", errors);
+                Require(text is null || Regex.IsMatch(text, (string)rule!), $"{at}: '{text}' has the wrong form",
+                    errors);
                 break;
             case "minimum":
                 Require(!(number < (double)rule!), $"{at}: {number} is too small", errors);
@@ -88,7 +90,8 @@ internal static class MiniSchema
 
     /// <summary>Checks the keywords whose values are schemas.</summary>
     private static void CheckSubschemas(
-        JsonObject root, JsonObject rules, string keyword, JsonNode rule, JsonNode? value, string at, List<string> errors)
+        JsonObject root, JsonObject rules, string keyword, JsonNode rule, JsonNode? value, string at,
+        List<string> errors)
     {
         bool Fits(JsonNode? s)
         {

@@ -124,7 +124,8 @@ public static class CommonOptions
         {
             1 => Path.Combine(root, found[0]),
             0 => null,
-            _ => throw new CommandException(ExitCode.NotFound, $"'{id}' is ambiguous; use {string.Join(" or ", found)}"),
+            _ => throw new CommandException(
+                ExitCode.NotFound, $"'{id}' is ambiguous; use {string.Join(" or ", found)}"),
         };
     }
 

@@ -90,7 +90,8 @@ public sealed class ClusterLink : IAsyncDisposable
                 0 => throw new CommandException(ExitCode.NotFound,
                     $"there is no campaign '{id}' at {Address}{Suggestion.Text(id, all.Select(c => c.Campaign))}"),
                 _ => throw new CommandException(
-                    ExitCode.NotFound, $"'{id}' is ambiguous; use {string.Join(" or ", found.Select(c => c.Campaign))}"),
+                    ExitCode.NotFound,
+                    $"'{id}' is ambiguous; use {string.Join(" or ", found.Select(c => c.Campaign))}"),
             };
         }
     }

@@ -110,7 +110,8 @@ public sealed class ClusterProgress(Terminal terminal)
         var count = silos is null ? "" : Invariant($"  {silos} {noun}");
         var failed = status.Failed > 0 ? Invariant($"  failed {status.Failed}") : "";
         var state = status.State == CampaignState.Running ? "" : $"  {StateText(status.State)}";
-        return Invariant($"{status.Done}/{status.Cells}: {GetCompletedFraction(status):0 %}") + rate + eta + count + failed + state;
+        return Invariant($"{status.Done}/{status.Cells}: {GetCompletedFraction(status):0 %}") + rate + eta + count
+            + failed + state;
     }
 
     private sealed record Sample(TimeSpan At, long Done, long PathTicks);

@@ -54,7 +54,8 @@ public sealed class RowWriter : IDisposable
         {
             case "csv":
                 AddLine(string.Join(
-                    ',', row.Select(v => CsvReport.Quoted(Plain(v is FormattedValue formatted ? formatted.Value : v)))));
+                    ',', row.Select(
+                        v => CsvReport.Quoted(Plain(v is FormattedValue formatted ? formatted.Value : v)))));
                 break;
             case "jsonl":
                 AddLine(JsonText(row));

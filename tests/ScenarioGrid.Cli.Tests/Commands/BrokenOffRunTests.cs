@@ -29,7 +29,8 @@ public sealed class BrokenOffRunTests(SmallRun reference) : IDisposable
         var listed = (await ConsoleRun.Of("list", "--runs", _folder.Path)).Expect(ExitCode.Ok);
         Assert.Contains("killed", listed.Out, StringComparison.Ordinal);
         var resumed = (await ConsoleRun.Of("resume", Id, "--runs", _folder.Path)).Expect(ExitCode.Ok);
-        Assert.Matches(@"done: 12 cells x 64 paths x 240 ticks, \d+ workers, \d+ cells already done", resumed.ErrorLines[0]);
+        Assert.Matches(
+            @"done: 12 cells x 64 paths x 240 ticks, \d+ workers, \d+ cells already done", resumed.ErrorLines[0]);
         Assert.Equal(ResumeCommandTests.Files(reference.Run), ResumeCommandTests.Files(_folder[Id]));
     }
 

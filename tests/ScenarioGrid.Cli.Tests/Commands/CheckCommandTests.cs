@@ -27,7 +27,8 @@ public class CheckCommandTests
             {replay}
             """);
 
-        var ended = (await ConsoleRun.Of("model-check", folder["model.yaml"], "--replay", folder["out.yaml"])).Expect(exit);
+        var ended = (await ConsoleRun.Of("model-check", folder["model.yaml"], "--replay", folder["out.yaml"])).Expect(
+            exit);
 
         Assert.Contains(message, ended.Error, StringComparison.Ordinal);
         Assert.Equal(exit == ExitCode.Usage ? null : "Verdict: fail", ended.OutLines.LastOrDefault());
@@ -105,7 +106,8 @@ public class CheckCommandTests
             invariants: {small: x <= 1}
             """);
 
-        var rows = (await ConsoleRun.Of("model-check", folder["sweep.yaml"])).Expect(ExitCode.Threshold).OutLines[^4..^1];
+        var rows = (await ConsoleRun.Of("model-check", folder["sweep.yaml"])).Expect(ExitCode.Threshold)
+            .OutLines[^4..^1];
 
         Assert.Contains("error range", rows[0], StringComparison.Ordinal);
         Assert.Contains("holds", rows[1], StringComparison.Ordinal);

@@ -243,6 +243,7 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
         ConsoleRun.Of("balance", SmallRun.File, "--cluster", _cluster.Address, "--runs", _runs.Path, "--id", "found");
 
     private Task<Ended> BreakAsync() => ConsoleRun.Of(
-        "reverse-stress", SmallRun.File, "--cell", "11", "--cluster", _cluster.Address, "--runs", _runs.Path, "-o", "json",
+        "reverse-stress", SmallRun.File, "--cell", "11", "--cluster", _cluster.Address, "--runs", _runs.Path, "-o",
+        "json",
         "--set", "uncertainties={eth.volatility: [150 %/yr]}", "--set", "limits=[twap.lag.mean < 1 %]");
 }

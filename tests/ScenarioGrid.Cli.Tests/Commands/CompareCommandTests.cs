@@ -24,7 +24,8 @@ public class CompareCommandTests(SmallRun run)
     [InlineData("done", "done", "twap.lag.p95 > +0 %", ExitCode.Ok)]
     [InlineData("done:0", "done:8", "pool.volume.mean > +0 USD", ExitCode.Ok)]
     public async Task A_fail_if_condition_determines_the_exit_code(string from, string to, string limit, int exit) =>
-        Assert.Contains(limit, (await CompareAsync(from, to, "--fail-if", limit)).Expect(exit).Out, StringComparison.Ordinal);
+        Assert.Contains(
+            limit, (await CompareAsync(from, to, "--fail-if", limit)).Expect(exit).Out, StringComparison.Ordinal);
 
     [Fact]
     public async Task Two_runs_of_the_same_file_do_not_differ()

@@ -61,7 +61,8 @@ public class LargeCampaignTests
         Assert.Contains($"big  {grid.Count}/{grid.Count} cells", ended.Out, StringComparison.Ordinal);
         Assert.Contains("best maximise eth.price.mean: ", ended.Out, StringComparison.Ordinal);
         Assert.Contains($" in cell {grid.Count - 1} (", ended.Out, StringComparison.Ordinal);
-        Assert.Contains("or report; read the results with: scenariogrid query big", ended.Error, StringComparison.Ordinal);
+        Assert.Contains(
+            "or report; read the results with: scenariogrid query big", ended.Error, StringComparison.Ordinal);
         var manifest = RunManifest.Read(Path.Combine(folder["runs"], "big", "manifest.json"));
         Assert.Equal(hash.ToString(), manifest.ResultHash);
         var query = await ConsoleRun.Of(

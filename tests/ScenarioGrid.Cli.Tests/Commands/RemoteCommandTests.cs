@@ -136,7 +136,8 @@ public class RemoteCommandTests(SmallRun run)
         var small = await SmallCampaign.Of(run);
         await using var cluster = await FakeCluster.Start();
         cluster.Front.Campaigns["small-01"] = FakeCampaign.Running(small.Submission);
-        var ended = (await RunOnAsync(cluster, "cancel", "small-01", "--reason", "wrong seed & more")).Expect(ExitCode.Ok);
+        var ended = (await RunOnAsync(cluster, "cancel", "small-01", "--reason", "wrong seed & more")).Expect(
+            ExitCode.Ok);
         Assert.Equal("small-01 cancelled: 0/12 cells, 0 failed: wrong seed & more; status: incomplete",
             Assert.Single(ended.OutLines));
     }
@@ -150,7 +151,8 @@ public class RemoteCommandTests(SmallRun run)
         cluster.Front.Campaigns["small-01"] = campaign;
         using var folder = new TempFolder();
         string[] show = ["show", "small-01", "--runs", folder.Path];
-        Assert.Contains("cell 8 failed", (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok).Out, StringComparison.Ordinal);
+        Assert.Contains(
+            "cell 8 failed", (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok).Out, StringComparison.Ordinal);
 
         Assert.Equal("small-01: 2 cells will be recomputed",
             Assert.Single((await RunOnAsync(cluster, "retry", "small-01")).Expect(ExitCode.Ok).OutLines));
@@ -249,7 +251,8 @@ public class RemoteCommandTests(SmallRun run)
         await using var cluster = await StartFinishedAsync();
         (await RunOnAsync(cluster, "cluster", "drain", "c")).Expect(ExitCode.NotFound);
         Assert.Equal("'host' is ambiguous; use a or b",
-            Assert.Single((await RunOnAsync(cluster, "cluster", "drain", "host")).Expect(ExitCode.NotFound).ErrorLines));
+            Assert.Single(
+                (await RunOnAsync(cluster, "cluster", "drain", "host")).Expect(ExitCode.NotFound).ErrorLines));
         Assert.DoesNotContain("Drain", cluster.Front.Calls);
         Assert.Equal("b has left; working silos: 1",
             Assert.Single((await RunOnAsync(cluster, "cluster", "drain", "host/b")).Expect(ExitCode.Ok).OutLines));

@@ -77,7 +77,8 @@ public class RemoteTroubleTests(SmallRun run)
         var campaign = FakeCampaign.Completed(small.Submission, small.Results);
         campaign.Status = campaign.Status with { Counts = new() { [CounterNames.Disputed] = 2 } };
         cluster.Front.Campaigns["small-01"] = campaign;
-        const string Warning = "small-01: DISPUTED: silos disagree on 2 cells; list them with: scenariogrid logs small-01; "
+        const string Warning =
+            "small-01: DISPUTED: silos disagree on 2 cells; list them with: scenariogrid logs small-01; "
             + "recompute them on a third silo with: scenariogrid retry small-01";
         foreach (var command in new[] { "wait", "watch" })
         {

@@ -50,7 +50,8 @@ public class RunCommandTests(SmallRun run)
     [InlineData("twap.window=7m", "twap.window has no level '7m' (levels: 1m, 5m, 30m)")]
     [InlineData("twap.windw=5m", "'twap.windw' is not swept (did you mean 'twap.window'?)")]
     [InlineData("twap.window", "'twap.window' is invalid; write setting=level")]
-    public async Task A_filter_that_matches_no_cell_is_rejected(string filter, string message) => Assert.Contains(message,
+    public async Task A_filter_that_matches_no_cell_is_rejected(string filter, string message) =>
+        Assert.Contains(message,
         (await ConsoleRun.Of("run", SmallRun.File, "--runs", run.Root, "--cells", filter)).Expect(ExitCode.Usage).Error,
             StringComparison.Ordinal);
 

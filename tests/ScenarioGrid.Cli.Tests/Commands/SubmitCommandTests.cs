@@ -147,7 +147,8 @@ public class SubmitCommandTests(SmallRun run)
             + $"$SG submit {SmallRun.File} --cluster {cluster.Address} --runs {folder.Path}"))
         {
             var ended = (await child.End()).Expect(ExitCode.CannotWrite);
-            Assert.Contains("small-01 is unaffected; free some disk space, then: scenariogrid show small-01", ended.Error,
+            Assert.Contains("small-01 is unaffected; free some disk space, then: scenariogrid show small-01",
+                ended.Error,
                 StringComparison.Ordinal);
         }
 

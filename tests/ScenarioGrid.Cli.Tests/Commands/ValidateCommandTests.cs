@@ -69,7 +69,8 @@ public class ValidateCommandTests
         await File.WriteAllTextAsync(folder["bad.yaml"], text.Replace("tick:", "tikc:", StringComparison.Ordinal));
         var plain = (await ConsoleRun.Of("validate", folder["bad.yaml"])).Expect(ExitCode.Usage).ErrorLines;
         var overridden = (await ConsoleRun.Of(
-            "validate", folder["bad.yaml"], "--paths", "16", "--set", "description=x")).Expect(ExitCode.Usage).ErrorLines;
+            "validate", folder["bad.yaml"], "--paths", "16", "--set", "description=x")).Expect(ExitCode.Usage)
+                .ErrorLines;
         Assert.Equal(plain, overridden);
     }
 

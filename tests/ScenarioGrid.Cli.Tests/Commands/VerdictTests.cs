@@ -82,7 +82,8 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
         var file = Repository.Path("tests", "cases", "attack-too-late.yaml");
 
         var ended = await ConsoleRun.Of(
-            "reverse-stress", file, "--set", setting, "--set", "uncertainties={pump.budget: [6M USD]}", "--runs", Runs, "-o", "json");
+            "reverse-stress", file, "--set", setting, "--set", "uncertainties={pump.budget: [6M USD]}", "--runs", Runs,
+            "-o", "json");
 
         Assert.Equal(status, GetStatus(Parse(ended.Expect(ExitCode.Undecided).Out)));
     }

@@ -150,7 +150,8 @@ internal sealed class FakeFront : ICampaignService
             return Check! with { Status = CheckStatus.From(new ExplorationProgress(1, 1, 1, 1)) };
         }
 
-        var outcome = Exploration.Run(_checkRequest!.ParseModel(), 1, _checkRequest.StatesMost, 1 << 24, _ => { }, default);
+        var outcome = Exploration.Run(
+            _checkRequest!.ParseModel(), 1, _checkRequest.StatesMost, 1 << 24, _ => { }, default);
         return Check! with { State = CheckState.Completed,
             Status = CheckStatus.From(outcome, TimeSpan.FromSeconds(1)) };
     }

@@ -75,7 +75,8 @@ public class RetryingCampaignServiceTests
             },
         };
         fake.Campaigns["a"] = FakeCampaign.Running(new(await File.ReadAllTextAsync(SmallRun.File), 64));
-        var service = new RetryingCampaignService(fake, "here", Child.HangLimit, TimeProvider.System, _ => { }, default);
+        var service = new RetryingCampaignService(
+            fake, "here", Child.HangLimit, TimeProvider.System, _ => { }, default);
         await (rejection == GridErrorCode.NotEnded
             ? service.RetryAsync("a", Caller.Local)
             : service.RemoveAsync("a", Caller.Local));

@@ -18,5 +18,6 @@ internal sealed record SmallCampaign(CampaignSubmission Submission, IReadOnlyLis
 
     /// <summary>Returns the results with the given cells replaced by failures.</summary>
     public IReadOnlyList<CellResult> WithFailed(params long[] cells) =>
-        [.. Results.Select(r => cells.Contains(r.Cell) ? new CellResult(r.Cell, [], "NOT_FINITE: injected by the test") : r)];
+        [.. Results.Select(
+            r => cells.Contains(r.Cell) ? new CellResult(r.Cell, [], "NOT_FINITE: injected by the test") : r)];
 }

@@ -96,7 +96,8 @@ public static class CheckCommand
         return command;
     }
 
-    private static CheckRequest CreateRequest(byte[] text, Dictionary<string, BigInteger> constants, long states) => new(
+    private static CheckRequest CreateRequest(byte[] text, Dictionary<string, BigInteger> constants, long states) =>
+        new(
         Encoding.UTF8.GetString(text),
         [.. constants.Select(c => FormattableString.Invariant($"{c.Key}={c.Value}"))], states);
 

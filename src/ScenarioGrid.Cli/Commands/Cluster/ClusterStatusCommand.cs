@@ -15,7 +15,8 @@ namespace ScenarioGrid.Cli.Commands.Cluster;
 public static class ClusterStatusCommand
 {
     private static readonly string[] Columns =
-        ["silo", "host", "state", "busy", "slots", "cells", "pathTicksPerSecond", "heartbeatAgeMs", "engine", "started"];
+        ["silo", "host", "state", "busy", "slots", "cells", "pathTicksPerSecond", "heartbeatAgeMs", "engine",
+            "started"];
 
     private static readonly string[] Titles =
         ["silo", "host", "state", "busy", "slots", "cells", "path-ticks/s", "heartbeat age ms", "engine", "started"];

@@ -48,7 +48,8 @@ public static class RemoveCommand
             var exitCode = ExitCode.Ok;
             for (var i = 0; i < named.Length && exitCode == ExitCode.Ok; i++)
             {
-                exitCode = await RemoveRemoteAsync(ClusterOption.Need(parsed.GetValue(cluster)), named[i], isConfirmed, stop);
+                exitCode = await RemoveRemoteAsync(
+                    ClusterOption.Need(parsed.GetValue(cluster)), named[i], isConfirmed, stop);
             }
 
             return exitCode;
@@ -76,7 +77,8 @@ public static class RemoveCommand
         return ExitCode.Ok;
     }
 
-    private static async Task<int> RemoveRemoteAsync(ClusterAddress address, string name, bool isConfirmed, CancellationToken stop)
+    private static async Task<int> RemoveRemoteAsync(
+        ClusterAddress address, string name, bool isConfirmed, CancellationToken stop)
     {
         await using var link = await ClusterLink.OpenAsync(address, new Terminal(noColor: true), stop);
         var id = (await link.FindAsync(name)).Campaign;

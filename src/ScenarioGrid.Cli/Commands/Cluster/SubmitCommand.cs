@@ -33,7 +33,8 @@ public static class SubmitCommand
             DefaultValueFactory = _ => "normal",
         };
         priority.AcceptOnlyFromAmong("low", "normal", "high");
-        var partitioned = new Option<bool>("--partitioned") { Description = "Split each scenario across several silos" };
+        var partitioned = new Option<bool>(
+            "--partitioned") { Description = "Split each scenario across several silos" };
         var noWait = new Option<bool>("--no-wait") { Description = "Print the id and return without waiting" };
         var output = CommonOptions.Output();
         var noColor = CommonOptions.NoColor();
@@ -111,7 +112,8 @@ public static class SubmitCommand
             var progress = new ClusterProgress(terminal);
             var silos = new SiloCount(link);
             var run = new RemoteRun(link.Client, folder);
-            var status = await run.FollowAsync(Pipeline.Finish, async s => progress.Show(s, await silos.NowAsync()), stop);
+            var status = await run.FollowAsync(
+                Pipeline.Finish, async s => progress.Show(s, await silos.NowAsync()), stop);
             terminal.ClearLive();
             var exit = await RunCompletion.ShowAsync(folder, run.Outcome, output, terminal, stop);
             RunCompletion.NoteNext(folder, ClusterProgress.Summary(status), terminal);

@@ -28,7 +28,8 @@ public static class TokenCommand
             Description = "Last valid day (2027-01-31), or days from now (90d, at most 366d)", HelpName = "when",
             DefaultValueFactory = _ => "90d",
         };
-        var create = new Command("new", "Create a token. It is written to standard output and not stored. The entry for "
+        var create = new Command(
+            "new", "Create a token. It is written to standard output and not stored. The entry for "
             + "the silos' tokens file is written to standard error.\n\n"
             + "Example: scenariogrid token new --name ada --role submitter --expires 90d > ada.token 2>> tokens.txt")
         {

@@ -44,7 +44,8 @@ public static class CompareCommand
             var baseline = Split(parsed.GetValue(from.Run)!);
             var other = Split(parsed.GetValue(to)!);
             using var first = await from.OpenAsync(parsed, baseline.Run, terminal, stop);
-            using var second = baseline.Run == other.Run ? null : await from.OpenAsync(parsed, other.Run, terminal, stop);
+            using var second = baseline.Run == other.Run
+                ? null : await from.OpenAsync(parsed, other.Run, terminal, stop);
             var a = Read(first, baseline.Cell);
             var b = Read(second ?? first, other.Cell);
             var problems = new DiagnosticBag();

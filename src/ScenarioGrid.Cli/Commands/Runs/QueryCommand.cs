@@ -111,7 +111,8 @@ public static partial class QueryCommand
         // mentions none, such as "show tables", gets all of them.
         string[] optionalTables = ["series", "loops", PathTable.Expected, PathTable.Others];
         bool IsMentioned(string name) => sql.Contains(name, StringComparison.OrdinalIgnoreCase);
-        foreach (var name in optionalTables.Append("cells").Any(IsMentioned) ? optionalTables.Where(IsMentioned) : optionalTables)
+        foreach (var name in optionalTables.Append("cells").Any(IsMentioned)
+            ? optionalTables.Where(IsMentioned) : optionalTables)
         {
             try
             {

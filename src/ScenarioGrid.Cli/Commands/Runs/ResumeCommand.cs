@@ -45,14 +45,16 @@ public static class ResumeCommand
             var terminal = new Terminal(parsed.GetValue(noColor));
             if (parsed.GetValue(paths) is { } pathCount)
             {
-                using var extended = await CreateExtendedRunAsync(folder, pathCount, count, parsed.GetValue(runs)!, terminal);
+                using var extended = await CreateExtendedRunAsync(
+                    folder, pathCount, count, parsed.GetValue(runs)!, terminal);
                 return await RunCommand.ExecuteAsync(extended, count, parsed.GetValue(output)!, terminal, stop, folder);
             }
 
             CommonOptions.CheckMemory(new ScenarioPlan(folder.Campaign, folder.Manifest.BlockPaths), count);
             if (folder.Manifest.Cluster is { } cluster && folder.Count < folder.Grid.Count)
             {
-                terminal.Note($"{folder.Id} was fetched from {cluster}; the missing cells are computed on this machine; "
+                terminal.Note(
+                    $"{folder.Id} was fetched from {cluster}; the missing cells are computed on this machine; "
                     + $"to fetch them instead: scenariogrid show {folder.Id} --cluster {cluster}");
             }
 

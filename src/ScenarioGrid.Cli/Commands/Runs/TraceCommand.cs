@@ -20,7 +20,8 @@ public static class TraceCommand
 {
     public static Command Create()
     {
-        var source = new Argument<string>("run|file") { Description = "Run id or campaign file", HelpName = "run|file" };
+        var source = new Argument<string>(
+            "run|file") { Description = "Run id or campaign file", HelpName = "run|file" };
         source.CompletionSources.Add(_ => RunFolder.ListIds(CommonOptions.DefaultRuns));
         var run = new RunChoice(source);
         var cell = new Option<long>("--cell") { Description = "Cell number", HelpName = "n", Required = true };
@@ -96,7 +97,8 @@ public static class TraceCommand
         return (new ScenarioPlan(folder.Campaign, folder.Manifest.BlockPaths), PathTable.Ranking(folder, cell));
     }
 
-    private static int PrintTimeline(ScenarioPlan plan, long cell, PathChoice traced, Terminal terminal, CancellationToken stop)
+    private static int PrintTimeline(
+        ScenarioPlan plan, long cell, PathChoice traced, Terminal terminal, CancellationToken stop)
     {
         var settings = OutcomePrinter.Settings(plan.Cells, plan.Cells.Settings(cell));
         terminal.WriteParagraph(StyledText.Bold(string.Create(CultureInfo.InvariantCulture, $"cell {cell}"))
@@ -221,7 +223,8 @@ public static class TraceCommand
                 if ((instance is null || spec.Name == instance)
                     && (withState || ports[port].Kind is LaneKind.Output or LaneKind.Push))
                 {
-                    columns.AddRange(GetPortColumns(spec, ports[port], new LaneAddress(i, port, 0), bound[i].Lanes[port]));
+                    columns.AddRange(
+                        GetPortColumns(spec, ports[port], new LaneAddress(i, port, 0), bound[i].Lanes[port]));
                 }
             }
         }
