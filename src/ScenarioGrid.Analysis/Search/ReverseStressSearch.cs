@@ -49,12 +49,16 @@ public sealed record BreakingPoint(StressEvaluation Evaluation, double LastPassD
 /// <param name="run">Runs the stress cases.</param>
 public sealed class ReverseStressSearch(IReadOnlyList<double> maxSeverities, StressCaseRun run)
 {
-    /// <summary>Initial and minimum step sizes for rotating the direction.</summary>
+    /// <summary>Initial step size for rotating the direction.</summary>
     private const double InitialRotation = 0.5;
+
+    /// <summary>Smallest step size for rotating the direction.</summary>
     private const double MinRotation = 0.1;
 
-    /// <summary>Number of points inserted into a bracket per round, and number of rounds per direction.</summary>
+    /// <summary>Number of points inserted into a bracket in each round.</summary>
     private const int PointsPerBracket = 4;
+
+    /// <summary>Number of rounds per direction.</summary>
     private const int Rounds = 3;
 
     private static readonly double[] ScanDistances = [0.25, 0.5, 0.75, 1, 1.5, 2, 3, 4, 6, 8, 12, 16];

@@ -176,8 +176,9 @@ public sealed record Axis
         if (IsInteger)
         {
             // Every integer between the ends gets an equal share of [0, 1].
-            (from, to) = (Math.Min(from, to), Math.Max(from, to));
-            return from + Math.Min(Math.Floor(position * (to - from + 1)), to - from);
+            var lowest = Math.Min(from, to);
+            var range = Math.Max(from, to) - lowest;
+            return lowest + Math.Min(Math.Floor(position * (range + 1)), range);
         }
 
         return Scale == AxisScale.Log

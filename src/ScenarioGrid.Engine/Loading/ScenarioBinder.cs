@@ -7,55 +7,6 @@ using ScenarioGrid.Kernel.MarketData;
 
 namespace ScenarioGrid.Engine.Loading;
 
-/// <summary>The bound instances, stresses and correlations of a scenario.</summary>
-/// <param name="Instances">The instances in tick order.</param>
-/// <param name="Shocks">The shocks in the order of the file.</param>
-/// <param name="Crises">The crises in the order of the file.</param>
-/// <param name="Correlations">The correlations between markets.</param>
-/// <param name="Locations">The node that declares each instance and attack, by name.</param>
-/// <param name="StressLocations">The node that declares each shock and attack, by name.</param>
-internal sealed record BoundScenario(
-    IReadOnlyList<InstanceSpec> Instances, IReadOnlyList<ShockSpec> Shocks, IReadOnlyList<CrisisSpec> Crises,
-    IReadOnlyList<CorrelationSpec> Correlations, IReadOnlyDictionary<string, SpecMap> Locations,
-    IReadOnlyDictionary<string, SpecMap> StressLocations)
-{
-    /// <summary>True if the scenario has no errors, so that references to it can be checked.</summary>
-    public bool IsValid { get; init; } = true;
-
-    /// <summary>Returns the unit, range and choices of the setting that an axis varies.</summary>
-    public ParameterInfo GetParameter(Axis axis) => axis.Target switch
-    {
-        AxisTarget.Instance => Instances.First(i => i.Name == axis.Owner).Kind.Parameters[axis.Parameter],
-        AxisTarget.Shock => Shocks.First(s => s.Name == axis.Owner).Kind.Parameters[axis.Parameter],
-        AxisTarget.Correlation => CorrelationBinder.Parameter,
-        AxisTarget.Slot => GetSlotParameter(axis.Field),
-        AxisTarget.SlotParameter => axis.Setting!,
-        _ => StressBinder.GetFieldParameter(axis.Parameter),
-    };
-
-    /// <summary>Describes a slot as a parameter whose choices are the instances in tick order.</summary>
-    public ParameterInfo GetSlotParameter(string slot) => new(
-        slot, null, 0, Instances.Count - 1, true, [.. Instances.Select(i => i.Name)], 0, null!);
-
-    /// <summary>Returns the base-case value of the setting that an axis varies.</summary>
-    public double GetBaseValue(Axis axis) => axis.Target switch
-    {
-        AxisTarget.Instance => Instances.First(i => i.Name == axis.Owner).Values[axis.Parameter],
-        AxisTarget.Shock => Shocks.First(s => s.Name == axis.Owner).Values[axis.Parameter],
-        AxisTarget.Correlation => Correlations[axis.Parameter].Value,
-        AxisTarget.Substitute => axis.Parameter,
-        AxisTarget.SlotParameter => SlotNames.Find(Instances, axis.Owner)!.Values[axis.Parameter],
-        AxisTarget.Slot => Instances.Index()
-            .First(i => i.Item.Name == Instances.First(o => o.Name == axis.Owner).Slots[axis.Field][0]).Index,
-        _ => GetTime(axis.Owner).Field(axis.Parameter),
-    };
-
-    private StressTime GetTime(string name) =>
-        Shocks.FirstOrDefault(s => s.Name == name)?.Time
-        ?? Crises.FirstOrDefault(c => c.Name == name)?.Time
-        ?? Instances.First(i => i.Name == name).Time!;
-}
-
 /// <summary>The binder of instances, stresses and correlations. It also checks the wiring.</summary>
 internal sealed class ScenarioBinder(ComponentCatalog catalog, KeyReader keys, ValueReader values, TableSet tables)
 {

@@ -36,11 +36,11 @@ public sealed class ValueReader(DiagnosticBag problems)
             return isValid ? Convert.ToDouble(isOn) : null;
         }
 
-        if (parameter.Unit is { } unit && scalar.Text == Kernel.Units.Quantity.NoneText)
+        if (parameter.Unit is { } unit && scalar.Text == Quantity.NoneText)
         {
             if (parameter.AllowsNone)
             {
-                return Kernel.Units.Quantity.None;
+                return Quantity.None;
             }
 
             problems.Add(scalar, "RANGE", $"{parameter.Name} cannot be none; it needs {unit.Name} like {unit.Example}");

@@ -88,16 +88,19 @@ internal sealed class WiringChecks(
     /// <summary>Reports an instance that is listed twice, such as by name and through a slot reference.</summary>
     private void CheckDuplicates(IReadOnlyList<InstanceSpec> instances)
     {
-        var declarations =
-            from instance in instances
-            from slot in instance.Slots
-            let names = instance.DeclaredSlots[slot.Key].Zip(slot.Value, (Written, Name) => (Written, Name))
-            from same in names.DistinctBy(n => n.Written).GroupBy(n => n.Name)
-            select (instance.Name, slot.Key, Names: same.ToArray());
-        foreach (var (instance, slot, twice) in declarations.Where(d => d.Names.Length > 1))
+        foreach (var instance in instances)
         {
-            problems.Add(FindLocation(instance, slot, twice[1].Written), "DUPLICATE", $"{instance}.{slot} names "
-                + $"{twice[0].Name} twice, as {string.Join(" and ", twice.Select(t => t.Written))}; remove one");
+            foreach (var (slot, targets) in instance.Slots)
+            {
+                var entries = instance.DeclaredSlots[slot].Zip(targets, (Written, Target) => (Written, Target));
+                var spellingsByTarget = entries.DistinctBy(e => e.Written).GroupBy(e => e.Target, e => e.Written);
+                foreach (var spellings in spellingsByTarget.Where(group => group.Count() > 1))
+                {
+                    var message = $"{instance.Name}.{slot} names {spellings.Key} twice, "
+                        + $"as {string.Join(" and ", spellings)}; remove one";
+                    problems.Add(FindLocation(instance.Name, slot, spellings.ElementAt(1)), "DUPLICATE", message);
+                }
+            }
         }
     }
 

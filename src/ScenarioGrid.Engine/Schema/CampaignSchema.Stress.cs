@@ -71,13 +71,13 @@ public sealed partial class CampaignSchema
                     Second.Info, "Onset, measured from the start of the scenario or from the onset of the entry that "
                     + "this entry follows."),
                 "severity" => Quantity(
-                    Kernel.Units.Number.Info, "Severity multiplier. 1 is the stress as defined and 0 disables it."),
+                    Number.Info, "Severity multiplier. 1 is the stress as defined and 0 disables it."),
                 "wait" => Quantity(
                     Second.Info, "Mean of an exponentially distributed delay of the onset, drawn for each path. For "
                     + "example, 20yr is a rate of 5 % per year, so most paths of a short scenario are unaffected."),
                 "jitter" => Quantity(
                     Second.Info, "Maximum of a uniformly distributed delay of the onset, drawn for each path."),
-                _ => Quantity(Kernel.Units.Number.Info, "Time scale. 2 makes the stress unfold at half the speed."),
+                _ => Quantity(Number.Info, "Time scale. 2 makes the stress unfold at half the speed."),
             };
         }
     }

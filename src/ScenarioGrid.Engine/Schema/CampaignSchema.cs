@@ -19,7 +19,7 @@ namespace ScenarioGrid.Engine.Schema;
 public sealed partial class CampaignSchema
 {
     private const string Name = "[A-Za-z][A-Za-z0-9_-]*";
-    private const string Number = @"-?(0|[1-9][0-9]*)(\.[0-9]+)?([eE][+-]?[0-9]+)?[kMB]?";
+    private const string NumberPattern = @"-?(0|[1-9][0-9]*)(\.[0-9]+)?([eE][+-]?[0-9]+)?[kMB]?";
     private const string NameOrSlot = Name + @"(\.[A-Za-z0-9_-]+)*";
     private const string Sum = @$"([^*+]+\* *)?{NameOrSlot}( *\+ *([^*+]+\* *)?{NameOrSlot})*";
     private const string Measure = NameOrSlot + @"\.[a-z]+[0-9.]*";
@@ -202,7 +202,7 @@ public sealed partial class CampaignSchema
         return new JsonObject
         {
             ["type"] = unit.AllowsNoSuffix ? StringArray(["number", "string"]) : "string",
-            ["pattern"] = $"^{Number}{suffix}$",
+            ["pattern"] = $"^{NumberPattern}{suffix}$",
             ["description"] = description.Length > 0 ? description : $"{unit.Name}, such as {unit.Example}",
             ["examples"] = StringArray([unit.Example]),
         };

@@ -115,10 +115,12 @@ internal sealed class WeightedEnsembleResampler
 
         Array.Sort(_scores, _order);
         var tailWeight = 0.0;
-        for (var (first, next) = (0, 0); first < _order.Length; first = next)
+        var next = 0;
+        for (var first = 0; first < _order.Length; first = next)
         {
-            for (; next < _order.Length && _scores[next].Equals(_scores[first]); next++)
+            while (next < _order.Length && _scores[next].Equals(_scores[first]))
             {
+                next++;
             }
 
             // Ties are ordered by path index, because Array.Sort is not stable.

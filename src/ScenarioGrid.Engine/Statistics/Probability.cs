@@ -24,12 +24,21 @@ public sealed class Probability() : Statistic("prob"), IWeightedStatistic
     protected override Estimate Compute(Sample sample)
     {
         var paths = sample.Sorted;
-        var first = paths.Length;
-        for (var (low, high) = (0, paths.Length); low < high;)
+
+        // Find the first positive value by bisection.
+        var first = 0;
+        var end = paths.Length;
+        while (first < end)
         {
-            var middle = low + (high - low) / 2;
-            (low, high) = paths[middle] > 0 ? (low, middle) : (middle + 1, high);
-            first = low;
+            var middle = first + (end - first) / 2;
+            if (paths[middle] > 0)
+            {
+                end = middle;
+            }
+            else
+            {
+                first = middle + 1;
+            }
         }
 
         var hits = paths.Length - first;

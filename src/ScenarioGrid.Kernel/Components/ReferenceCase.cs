@@ -6,8 +6,8 @@ namespace ScenarioGrid.Kernel.Components;
 /// A set of published or independently computed values that a model must reproduce, with the error that it achieves.
 /// </summary>
 /// <remarks>
-/// Each case is one line of the text files in this folder. Tests verify the cases, and <c>explain</c> and the model
-/// pages print them.
+/// Each case is one line of a text file that the assembly of its kinds embeds under <c>References/</c>. Tests verify
+/// the cases, and <c>explain</c> and the model pages print them.
 /// </remarks>
 /// <param name="Id">Identifier of the case, such as "A1".</param>
 /// <param name="Kinds">

@@ -151,7 +151,9 @@ public static class CorrelationMatrix
         var s = t * c;
         for (var k = 0; k < a.Length; k++)
         {
-            (a[k][p], a[k][q]) = (c * a[k][p] - s * a[k][q], s * a[k][p] + c * a[k][q]);
+            var inColumnP = a[k][p];
+            a[k][p] = c * inColumnP - s * a[k][q];
+            a[k][q] = s * inColumnP + c * a[k][q];
             var atP = vectors[k][p];
             var atQ = vectors[k][q];
             vectors[k][p] = c * atP - s * atQ;
@@ -160,7 +162,9 @@ public static class CorrelationMatrix
 
         for (var k = 0; k < a.Length; k++)
         {
-            (a[p][k], a[q][k]) = (c * a[p][k] - s * a[q][k], s * a[p][k] + c * a[q][k]);
+            var inRowP = a[p][k];
+            a[p][k] = c * inRowP - s * a[q][k];
+            a[q][k] = s * inRowP + c * a[q][k];
         }
     }
 }

@@ -14,10 +14,10 @@ public static class Gaussian
     /// </summary>
     private const double TailProbability = 0.0016873338452767833;
 
-    /// <summary>
-    /// Constant term 6 R(5) of the polynomial in <see cref="Cdf(Vec)"/>, split into a rounded value and its remainder.
-    /// </summary>
+    /// <summary>Constant term 6 R(5) of the polynomial in <see cref="Cdf(Vec)"/>, rounded to a double.</summary>
     private const double MillsConstant = 0.46151582985003775;
+
+    /// <summary>Remainder after rounding <see cref="MillsConstant"/>.</summary>
     private const double MillsConstantRest = 2.4845887367862178e-17;
 
     /// <summary>

@@ -38,22 +38,23 @@ public static class LaneMath
     private const double Log2E = 1.4426950408889634;
 
     /// <summary>
-    /// Rounded ln 2 and its remainder, for argument reductions in which a fused multiply-add makes the first step
-    /// exact.
+    /// Rounded ln 2, for argument reductions in which a fused multiply-add makes the first step exact.
     /// </summary>
     private const double Ln2 = 0.6931471805599453;
+
+    /// <summary>Difference between ln 2 and <see cref="Ln2"/>.</summary>
     private const double Ln2Rest = 2.3190468138462996e-17;
 
-    /// <summary>
-    /// ln 2 with 32 trailing zero bits, and its remainder. The product of an exponent and the first constant is exact.
-    /// </summary>
+    /// <summary>ln 2 with 32 trailing zero bits, so that its product with an exponent is exact.</summary>
     private const double Ln2Short = 6.93147180369123816490e-01;
+
+    /// <summary>Difference between ln 2 and <see cref="Ln2Short"/>.</summary>
     private const double Ln2ShortRest = 1.9082149292705877e-10;
 
-    /// <summary>
-    /// Range of arguments for the fast branch of the exponential. Other arguments use slower, exact scaling.
-    /// </summary>
+    /// <summary>Smallest argument for the fast branch of the exponential. Smaller ones use exact scaling.</summary>
     private const double MinFastExp = -708;
+
+    /// <summary>Largest argument for the fast branch of the exponential. Larger ones use exact scaling.</summary>
     private const double MaxFastExp = 709;
 
     /// <summary>

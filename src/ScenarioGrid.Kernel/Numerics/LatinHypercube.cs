@@ -77,7 +77,8 @@ public sealed class LatinHypercube
         for (var round = 0u; round < Rounds; round++)
         {
             var words = Philox.Generate((right, round, (uint)dimension, PermutationDraws), (_key.K0, _key.K1));
-            (left, right) = (right, left ^ (words.W0 & mask));
+            left ^= words.W0 & mask;
+            (left, right) = (right, left);
         }
 
         return ((long)left << _halfBits) | right;

@@ -1,12 +1,5 @@
 namespace ScenarioGrid.Kernel.Units;
 
-/// <summary>A unit of measurement, carried by the type of every parameter and port.</summary>
-public interface IUnit
-{
-    /// <summary>Name and notation of the unit.</summary>
-    static abstract UnitInfo Info { get; }
-}
-
 /// <summary>The name and notation of a unit in campaign files and reports.</summary>
 /// <param name="Name">Description of the quantity for error messages, such as "a duration".</param>
 /// <param name="Symbol">Symbol of the base unit. It is empty for dimensionless numbers.</param>

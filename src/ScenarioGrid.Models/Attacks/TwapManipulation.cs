@@ -364,7 +364,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     {
         var wins = gain > 0;
         var ratio = Vec.Min(cost / Vec.Select(wins, gain, 1), MaxSecurityMargin);
-        var perSide = blocks * Models.Formulas.Security.TwapManipulation.Loss(1, q);
+        var perSide = blocks * ManipulationLoss.PerBlock(1, q);
         ExpectedCost[i] = Vec.Select(waits, cost, ExpectedCost[i]);
         Winnable[i] = Vec.Select(waits, gain, Winnable[i]);
         var margin = Vec.Select(wins & reachable, ratio, MaxSecurityMargin);

@@ -51,21 +51,31 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
     /// <summary>Totals over the shards after the blocks of a tick.</summary>
     private struct Sums
     {
-        /// <summary>Gas used and gas dropped, in gas targets, and the highest fee.</summary>
+        /// <summary>Gas used, in gas targets.</summary>
         public Vec Used;
+
+        /// <summary>Gas dropped, in gas targets.</summary>
         public Vec Dropped;
+
+        /// <summary>Highest fee of any shard.</summary>
         public Vec Fee;
 
-        /// <summary>
-        /// Total load, and the load-weighted sums of slots until inclusion and of the timeout probability.
-        /// </summary>
+        /// <summary>Total load.</summary>
         public Vec Load;
+
+        /// <summary>Load-weighted sum of the slots until inclusion.</summary>
         public Vec Waits;
+
+        /// <summary>Load-weighted sum of the timeout probabilities.</summary>
         public Vec Late;
 
-        /// <summary>Gas used, gas demanded and the fee on the home app's shard.</summary>
+        /// <summary>Gas used on the home app's shard.</summary>
         public Vec HomeUsed;
+
+        /// <summary>Gas demanded on the home app's shard.</summary>
         public Vec HomeDemand;
+
+        /// <summary>Fee on the home app's shard.</summary>
         public Vec HomeFee;
     }
 

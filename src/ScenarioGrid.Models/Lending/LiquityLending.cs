@@ -138,19 +138,28 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
     /// <summary>The stability pool's remaining capacity and running totals for the liquidations of one tick.</summary>
     private struct StabilityPoolTotals
     {
-        /// <summary>Coins in the pool, total debt before liquidations, and the debt of one ordinary position.</summary>
+        /// <summary>Coins in the pool.</summary>
         public Vec Coins;
+
+        /// <summary>Total debt before liquidations.</summary>
         public Vec Debt;
+
+        /// <summary>Debt of one ordinary position.</summary>
         public Vec PositionSize;
 
-        /// <summary>
-        /// Coins burned, collateral received by the pool, the pool's loss, debt to redistribute, and collateral left to
-        /// owners.
-        /// </summary>
+        /// <summary>Coins burned.</summary>
         public Vec Burned;
+
+        /// <summary>Collateral received by the pool.</summary>
         public Vec Tokens;
+
+        /// <summary>Coins burned in excess of the market value of the collateral received.</summary>
         public Vec Lost;
+
+        /// <summary>Debt to redistribute to the remaining positions.</summary>
         public Vec Redistributed;
+
+        /// <summary>Collateral left to the owners of liquidated positions.</summary>
         public Vec Claimed;
     }
 

@@ -83,7 +83,11 @@ public sealed class BootstrapMarket(BootstrapMarket.Parameters p) : Market(new(p
     public PriceSeries Series
     {
         get => RecordedBars.Series;
-        set => (RecordedBars.Series, _growth) = (value, null);
+        set
+        {
+            RecordedBars.Series = value;
+            _growth = null;
+        }
     }
 
     protected override void Start(in Tick tick, int i) => MarketPrice.Start(i, RecordedBars.Risk);

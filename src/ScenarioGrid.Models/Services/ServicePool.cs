@@ -44,11 +44,10 @@ public sealed class ServicePool : Component
     private const double ServicesPerStep = 20;
     private const double StepsPerTimeout = 5;
 
-    /// <summary>
-    /// Ratio of retries to new requests above which retries count as self-sustaining, and the time allowed for them to
-    /// subside.
-    /// </summary>
+    /// <summary>Ratio of retries to new requests above which retries count as self-sustaining.</summary>
     private const double MaxRetryShare = 0.1;
+
+    /// <summary>Time allowed after a shock for retries to subside.</summary>
     private const double MetastableAfterSeconds = 600;
 
     /// <summary>Share of failed attempts below which the pool counts as recovered.</summary>

@@ -55,10 +55,10 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     private const double AveragingTime = 30 * 86_400;
     private const double OfflineAfterCorruption = 0.34;
 
-    /// <summary>
-    /// Share of votes needed for finality, and share of stake that can finalise two conflicting histories.
-    /// </summary>
+    /// <summary>Share of votes needed for finality.</summary>
     private const double MinVotes = 2.0 / 3;
+
+    /// <summary>Share of stake that can finalise two conflicting histories.</summary>
     private const double CorruptingShare = 1.0 / 3;
 
     /// <summary>Twice Ethereum's inactivity penalty quotient of 2^24, in squared epochs.</summary>

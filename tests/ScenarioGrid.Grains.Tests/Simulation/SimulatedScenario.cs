@@ -27,47 +27,6 @@ public enum CellBehaviour
     Crashes,
 }
 
-/// <summary>The results of simulated cells.</summary>
-public static class SimulatedCells
-{
-    /// <summary>Number of cells in 10,000 that fail, throw, hang and crash the process, in that order.</summary>
-    private static readonly int[] s_failureRates = [100, 60, 25, 25];
-
-    public static CellBehaviour GetBehaviour(ulong seed, long cell, bool mayKill)
-    {
-        var draw = (int)(Mix(seed, cell) % 10_000);
-        for (var behaviour = 0; behaviour < s_failureRates.Length; behaviour++)
-        {
-            draw -= s_failureRates[behaviour];
-            if (draw < 0)
-            {
-                var drawn = (CellBehaviour)(behaviour + 1);
-                return drawn is CellBehaviour.Crashes or CellBehaviour.Hangs && !mayKill
-                    ? CellBehaviour.Succeeds : drawn;
-            }
-        }
-
-        return CellBehaviour.Succeeds;
-    }
-
-    public static CellResult GetResult(ulong seed, long cell, bool mayKill) =>
-        GetBehaviour(seed, cell, mayKill) == CellBehaviour.Succeeds
-            ? new CellResult(cell, [new Estimate(Mix(seed, cell) >> 12, 0, 1, 0.5, 16)], null)
-            : new CellResult(cell, [], "failed");
-
-    /// <summary>Returns true if a faulty silo gets this cell wrong. The outcome is deterministic.</summary>
-    public static bool IsWrong(Node node, ulong seed, long cell) =>
-        Mix(seed + node.Name[1], cell) < node.WrongShare * ulong.MaxValue;
-
-    private static ulong Mix(ulong seed, long cell)
-    {
-        var x = seed * 0x9E3779B97F4A7C15 + (ulong)cell * 0xBF58476D1CE4E5B9;
-        x = (x ^ (x >> 30)) * 0xBF58476D1CE4E5B9;
-        x = (x ^ (x >> 27)) * 0x94D049BB133111EB;
-        return x ^ (x >> 31);
-    }
-}
-
 /// <summary>A scenario grain that takes virtual time and computes a pure function.</summary>
 public sealed class SimulatedScenario(
     SimulatedSilo silo, PlanCache plans, SimulationOptions options, Action end) : IScenarioGrain

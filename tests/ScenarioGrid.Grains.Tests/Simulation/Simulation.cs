@@ -114,8 +114,10 @@ public sealed class Simulation
                 Temporarily(5, 30, () => node.Slowness = Loop.Between(2, 20).TotalSeconds, () => node.Slowness = 1);
                 break;
             case FaultKind.Disconnect:
-                Temporarily(1, 25, () => (node.DropsRequests, node.DropsResponses) = (true, true),
-                    () => (node.DropsRequests, node.DropsResponses) = (false, false));
+                Temporarily(
+                    1, 25,
+                    () => node.DropsRequests = node.DropsResponses = true,
+                    () => node.DropsRequests = node.DropsResponses = false);
                 break;
             case FaultKind.DisconnectOneWay when Loop.Chance(0.5):
                 Temporarily(1, 25, () => node.DropsRequests = true, () => node.DropsRequests = false);

@@ -96,8 +96,8 @@ internal static class LendingCases
         {
             var values = kind.Parameters.Select(x => random.NextDouble() < 0.2 ? Draw(x) : x.Default).ToArray();
             double[] other = [.. values];
-            (values[kind.IndexOf(parameter.Name)], other[kind.IndexOf(parameter.Name)]) = (Draw(parameter),
-                Draw(parameter));
+            values[kind.IndexOf(parameter.Name)] = Draw(parameter);
+            other[kind.IndexOf(parameter.Name)] = Draw(parameter);
             var wave = new LendingCase(new(), 0.2 + random.NextDouble(), 0.1 + 0.4 * random.NextDouble(),
                 300 * random.NextDouble());
             if (!kind.Check(values).Concat(kind.Check(other)).Any() && Run(values, wave) != Run(other, wave))

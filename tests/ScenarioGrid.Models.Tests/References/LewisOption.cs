@@ -17,8 +17,10 @@ public static class LewisOption
 {
     private const double Step = 1.0 / 16;
 
-    /// <summary>Number of consecutive negligible terms that ends the sum, and the maximum number of terms.</summary>
+    /// <summary>Number of consecutive negligible terms that ends the sum.</summary>
     private const int NegligibleTerms = 64;
+
+    /// <summary>Maximum number of terms.</summary>
     private const int MaxTerms = 400_000;
 
     /// <summary>Returns the price of a call.</summary>

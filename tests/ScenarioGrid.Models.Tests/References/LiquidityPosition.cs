@@ -14,8 +14,10 @@ namespace ScenarioGrid.Models.Tests.References;
 /// </remarks>
 public static class LiquidityPosition
 {
-    /// <summary>Lowest and highest tick of Uniswap v3.</summary>
+    /// <summary>Lowest tick of Uniswap v3.</summary>
     public const int MinTick = -887_272;
+
+    /// <summary>Highest tick of Uniswap v3.</summary>
     public const int MaxTick = 887_272;
 
     /// <summary>ln 1.0001.</summary>

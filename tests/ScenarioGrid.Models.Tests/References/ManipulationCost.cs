@@ -61,7 +61,7 @@ public static class ManipulationCost
     public static double Received(double side, double spot) => side * (1 - 1 / Math.Sqrt(spot));
 
     /// <inheritdoc cref="Loss(Vec, Vec)"/>
-    public static double Loss(double side, double spot) => TwapManipulation.Loss(new Vec(side), spot)[0];
+    public static double Loss(double side, double spot) => ManipulationLoss.PerBlock(new Vec(side), spot)[0];
 
     /// <summary>
     /// Returns the shift e of an arithmetic TWAP above which one block at m e costs less than m blocks at e.

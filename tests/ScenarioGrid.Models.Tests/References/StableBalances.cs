@@ -67,7 +67,8 @@ public static class StableBalances
     {
         var d = Invariant(balances, ann);
         Span<double> others = stackalloc double[balances.Length - 1];
-        for (int k = 0, at = 0; k < balances.Length; k++)
+        var at = 0;
+        for (var k = 0; k < balances.Length; k++)
         {
             if (k != j)
             {

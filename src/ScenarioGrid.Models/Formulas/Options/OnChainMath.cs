@@ -20,10 +20,10 @@ namespace ScenarioGrid.Models.Formulas.Options;
 /// </remarks>
 public static class OnChainMath
 {
-    /// <summary>
-    /// Number of fractional bits used inside exp and ln (Bits) and inside the normal distribution (NormalBits).
-    /// </summary>
+    /// <summary>Number of fractional bits used inside exp and ln.</summary>
     private const int Bits = 96;
+
+    /// <summary>Number of fractional bits used inside the normal distribution.</summary>
     private const int NormalBits = 64;
 
     private static readonly BigInteger FiveTo18 = BigInteger.Pow(5, 18);

@@ -125,15 +125,19 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
         /// <summary>Demand per unit of traffic share, in gas targets per slot.</summary>
         public Vec Demand;
 
-        /// <summary>
-        /// The hot app's total traffic, the part that stays with its account, and the shard of that account.
-        /// </summary>
+        /// <summary>Total traffic of the hot app.</summary>
         public Vec Hot;
+
+        /// <summary>Part of the hot app's traffic that stays with its account.</summary>
         public Vec HotAccount;
+
+        /// <summary>Shard of the hot app's account.</summary>
         public Vec HotShard;
 
-        /// <summary>The split traffic on each shard, and the total traffic.</summary>
+        /// <summary>Traffic of split apps on each shard.</summary>
         public Vec Even;
+
+        /// <summary>Total traffic.</summary>
         public Vec Sum;
     }
 

@@ -29,21 +29,34 @@ public struct BorrowerActions
     /// <summary>Market price of the collateral, at which borrowers trade.</summary>
     public Vec MarketPrice;
 
-    /// <summary>
-    /// Dollar price of a unit of debt, origination fee rate, cash available to borrow, and remaining capacity under the
-    /// supply cap valued at the oracle price.
-    /// </summary>
+    /// <summary>Dollar price of a unit of debt.</summary>
     public Vec DebtUnitPrice;
+
+    /// <summary>Origination fee rate.</summary>
     public Vec LoanFee;
+
+    /// <summary>Cash available to borrow.</summary>
     public Vec Cash;
+
+    /// <summary>Remaining capacity under the supply cap, valued at the oracle price.</summary>
     public Vec SupplyCapacity;
 
-    /// <summary>Tokens pledged and withdrawn, debt repaid and borrowed, loan fees, and the cost of swaps.</summary>
+    /// <summary>Tokens pledged as collateral.</summary>
     public Vec Pledged;
+
+    /// <summary>Tokens withdrawn from collateral.</summary>
     public Vec Withdrawn;
+
+    /// <summary>Debt repaid.</summary>
     public Vec Repaid;
+
+    /// <summary>Debt borrowed.</summary>
     public Vec Borrowed;
+
+    /// <summary>Origination fees paid.</summary>
     public Vec Fees;
+
+    /// <summary>Cost of swaps.</summary>
     public Vec SwapCost;
 
     /// <summary>Oracle price divided by market price.</summary>

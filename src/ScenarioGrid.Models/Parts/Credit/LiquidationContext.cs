@@ -1,24 +1,5 @@
 namespace ScenarioGrid.Models.Parts.Credit;
 
-/// <summary>A group of identical positions that may be liquidated: a cohort, or an attacker's loan.</summary>
-public struct Position
-{
-    /// <summary>
-    /// Position in the liquidation order: 1 for the attacker's loan, 2 for the first cohort, and so on.
-    /// </summary>
-    public int Number;
-
-    /// <summary>Total collateral in tokens, total debt, and the debt of a single position.</summary>
-    public Vec Collateral;
-    public Vec Debt;
-    public Vec Size;
-
-    /// <summary>
-    /// Paths on which the positions are liquidatable. If there are none, healthier cohorts are skipped.
-    /// </summary>
-    public Mask IsLiquidatable;
-}
-
 /// <summary>
 /// Keepers' remaining capacity and running totals for the liquidations of one tick. Money is in units of debt.
 /// </summary>
@@ -35,34 +16,49 @@ public struct LiquidationContext
     /// <summary>The value that <see cref="RecoveryRatio"/> would have if the oracle showed the market price.</summary>
     public Vec RecoveryRatioAtMarket;
 
-    /// <summary>
-    /// Oracle price, market price, gas cost per liquidation, and the number of liquidations that still fit into this
-    /// tick's blocks.
-    /// </summary>
+    /// <summary>Oracle price of the collateral.</summary>
     public Vec Price;
+
+    /// <summary>Market price of the collateral.</summary>
     public Vec MarketPrice;
+
+    /// <summary>Gas cost of one liquidation.</summary>
     public Vec GasCost;
+
+    /// <summary>Number of liquidations that still fit into this tick's blocks.</summary>
     public Vec RemainingBlockCapacity;
 
-    /// <summary>Tokens paid to keepers, tokens seized, number of positions liquidated, and total gas cost.</summary>
+    /// <summary>Tokens paid to keepers.</summary>
     public Vec Sold;
+
+    /// <summary>Tokens seized from borrowers.</summary>
     public Vec Seized;
+
+    /// <summary>Number of positions liquidated.</summary>
     public Vec Positions;
+
+    /// <summary>Total gas cost.</summary>
     public Vec Gas;
 
-    /// <summary>
-    /// Debt repaid by keepers, debt taken over by other parties, debt written off, and liquidatable debt left open.
-    /// </summary>
+    /// <summary>Debt repaid by keepers.</summary>
     public Vec Repaid;
+
+    /// <summary>Debt taken over by other parties.</summary>
     public Vec Absorbed;
+
+    /// <summary>Debt written off.</summary>
     public Vec BadDebt;
+
+    /// <summary>Liquidatable debt left open.</summary>
     public Vec Late;
 
     /// <summary>Debt of seized positions in excess of the market value of their collateral.</summary>
     public Vec Uncovered;
 
-    /// <summary>Seized collateral and closed debt that belong to attackers' loans.</summary>
+    /// <summary>Part of <see cref="Seized"/> that belongs to attackers' loans.</summary>
     public Vec SeizedFromAttackers;
+
+    /// <summary>Part of <see cref="ClosedDebt"/> that belongs to attackers' loans.</summary>
     public Vec ClosedAttackerDebt;
 
     /// <summary>Total debt closed.</summary>

@@ -323,7 +323,8 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
             AttackerCollateral[i] = position.Collateral;
             AttackerDebt[i] = position.Debt;
             BadDebtOfAttacks[i] += Vec.Max(context.BadDebt, context.Uncovered) * DebtUnitPrice(i);
-            (context.SeizedFromAttackers, context.ClosedAttackerDebt) = (context.Seized, context.ClosedDebt);
+            context.SeizedFromAttackers = context.Seized;
+            context.ClosedAttackerDebt = context.ClosedDebt;
         }
         else if (position.Number > 1)
         {

@@ -79,7 +79,11 @@ public sealed class AdmissionGate(AdmissionParameters p, double exempt) : Part
     public Lane<Number> BreakerState { get; } = Lane.State<Number>(0, 2);
 
     /// <summary>Sets the length of a step.</summary>
-    public void Begin(double seconds) => (_seconds, _decay) = (seconds, DecayFactor(seconds));
+    public void Begin(double seconds)
+    {
+        _decay = DecayFactor(seconds);
+        _seconds = seconds;
+    }
 
     /// <summary>Returns the factor by which the window counts decay over the given time.</summary>
     public double DecayFactor(double seconds) => LaneMath.Exp(-seconds / p.Window);

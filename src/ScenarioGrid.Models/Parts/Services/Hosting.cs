@@ -71,35 +71,3 @@ public sealed class Hosting : Part
 
     private Mask IsSameHost(int i) => Vec.Equal(First.HostId[i], Second.HostId[i]);
 }
-
-/// <summary>The inputs that a system reads from the shared host in one of its slots.</summary>
-/// <param name="slot">Name of the slot.</param>
-/// <param name="isUp">Value of <see cref="IsUp"/> if the slot is not set.</param>
-/// <param name="falseShare">Value of <see cref="FalseDataShare"/> if the slot is not set.</param>
-/// <param name="hostId">Value of <see cref="HostId"/> if the slot is not set.</param>
-public sealed class HostPorts(string slot, bool isUp, double falseShare, double hostId) : Part
-{
-    /// <summary>True while the host is up.</summary>
-    public FlagLane IsUp { get; } = FlagLane.Input(slot + ".isUp", fallback: isUp);
-
-    /// <summary>True while the host reports false data.</summary>
-    public FlagLane IsReportingFalseData { get; } = FlagLane.Input(slot + ".isFalse", fallback: false);
-
-    /// <summary>True while the host is compromised by a shock of the scenario.</summary>
-    public FlagLane IsAttacked { get; } = FlagLane.Input(slot + ".isAttacked", fallback: false);
-
-    /// <summary>Log error of the prices that the host reports.</summary>
-    public Lane<Number> PriceError { get; } = Lane.Input<Number>(slot + ".priceError", fallback: 0);
-
-    /// <summary>Expected number of compromises of the host per year.</summary>
-    public Lane<PerYear> Takeovers { get; } = Lane.Input<PerYear>(slot + ".takeovers", fallback: 0);
-
-    /// <summary>Expected share of time in which the host reports false data.</summary>
-    public Lane<Fraction> FalseDataShare { get; } = Lane.Input<Fraction>(slot + ".falseShare", fallback: falseShare);
-
-    /// <summary>Identifier that distinguishes the host from other hosts.</summary>
-    public Lane<Number> HostId { get; } = Lane.Input<Number>(slot + ".mark", fallback: hostId);
-
-    /// <summary>Fee of the host for one tick.</summary>
-    public Lane<Usd> Price { get; } = Lane.Input<Usd>(slot + ".price", fallback: 0);
-}

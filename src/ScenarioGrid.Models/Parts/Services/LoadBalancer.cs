@@ -225,7 +225,8 @@ public sealed class LoadBalancer(LoadBalancerParameters p, ServerFleet fleet) : 
 
             Vec row = -1.0;
             Vec key = 1e299;
-            for (int r = 0, at = i; r < ranks.Length; r++, at += load.Vectors)
+            var at = i;
+        for (var r = 0; r < ranks.Length; r++, at += load.Vectors)
             {
                 var hit = Vec.Equal(ranks[r], n);
                 row = Vec.Select(hit, r, row);

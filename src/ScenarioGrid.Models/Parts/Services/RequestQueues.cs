@@ -278,7 +278,8 @@ public sealed class RequestQueues(
         Vec served = 0;
         Vec refilled = 0;
         Vec compromised = 0;
-        for (int row = 0, at = i; row < _rows; row++, at += _jobs.Vectors)
+        var at = i;
+        for (var row = 0; row < _rows; row++, at += _jobs.Vectors)
         {
             var jobs = _jobs[at];
             var urgent = Urgent[at];
@@ -350,10 +351,12 @@ public sealed class RequestQueues(
     /// </summary>
     private Mask Enqueue(int i, Mask admitted, Vec target, Mask isUrgent, Vec phases, out Mask dead, out Vec ahead)
     {
-        var joined = dead = admitted & !admitted;
+        Mask joined = false;
+        dead = false;
         ahead = 0;
         Vec limit = p.QueueLimit;
-        for (int row = 0, at = i; row < _rows; row++, at += _jobs.Vectors)
+        var at = i;
+        for (var row = 0; row < _rows; row++, at += _jobs.Vectors)
         {
             var jobs = _jobs[at];
             var urgent = Urgent[at];

@@ -109,12 +109,22 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
     private const double Shocked = 3;
     private const double FailingOver = 4;
 
-    /// <summary>Probabilities of each event for one server in one tick.</summary>
+    /// <summary>Probability that a server fails in one tick.</summary>
     private double _fail;
+
+    /// <summary>Probability that a failed server is repaired in one tick.</summary>
     private double _repair;
+
+    /// <summary>Probability that the cleaning of a compromised server ends in one tick.</summary>
     private double _clean;
+
+    /// <summary>Probability that a failover completes in one tick.</summary>
     private double _failover;
+
+    /// <summary>Probability that a server is compromised in one tick.</summary>
     private double _compromise;
+
+    /// <summary>Probability that a compromise is detected in one tick.</summary>
     private double _detect;
 
     /// <summary>Weight of the current tick in the moving average of utilisation that drives autoscaling.</summary>
@@ -178,8 +188,11 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
     {
         var seconds = tick.Seconds;
         double Probability(double mean) => -LaneMath.Expm1(-seconds / mean);
-        (_fail, _repair, _clean) = (Probability(p.Mtbf), Probability(p.Mttr), Probability(p.CleanTime));
-        (_failover, _detect) = (Probability(p.FailoverTime), Probability(p.CompromiseDetection));
+        _fail = Probability(p.Mtbf);
+        _repair = Probability(p.Mttr);
+        _clean = Probability(p.CleanTime);
+        _failover = Probability(p.FailoverTime);
+        _detect = Probability(p.CompromiseDetection);
         _averageWeight = Probability(60);
         _compromise = -LaneMath.Expm1(-p.CompromiseRate * seconds / Tick.SecondsPerYear);
         FailoversFailed.Span.Clear();

@@ -3,42 +3,70 @@ namespace ScenarioGrid.Models.Parts.Services;
 /// <summary>Request statistics of one tick for a vector of paths.</summary>
 public struct ServiceFlow
 {
-    /// <summary>Rate of new requests per second, and the utilisation in the previous tick.</summary>
+    /// <summary>Rate of new requests per second.</summary>
     public Vec Rate;
+
+    /// <summary>Utilisation in the previous tick.</summary>
     public Vec Utilisation;
 
-    /// <summary>Numbers of attempts by origin and by outcome. An attempt can count as both late and served.</summary>
+    /// <summary>Number of first attempts.</summary>
     public Vec NewRequests;
+
+    /// <summary>Number of repeated attempts.</summary>
     public Vec Retries;
+
+    /// <summary>Number of all attempts.</summary>
     public Vec Attempts;
+
+    /// <summary>Number of attempts that were served.</summary>
     public Vec Served;
+
+    /// <summary>Number of attempts that a compromised server answered.</summary>
     public Vec Compromised;
+
+    /// <summary>Number of attempts that were rejected.</summary>
     public Vec Rejected;
+
+    /// <summary>Number of attempts that were lost.</summary>
     public Vec Lost;
+
+    /// <summary>Number of attempts that timed out. An attempt can count as both late and served.</summary>
     public Vec Late;
+
+    /// <summary>Number of attempts that failed for any reason.</summary>
     public Vec Failed;
 
-    /// <summary>
-    /// Numbers of all critical attempts, of those that were rejected or lost, and of those that failed for any reason.
-    /// </summary>
+    /// <summary>Number of all critical attempts.</summary>
     public Vec CriticalAttempts;
+
+    /// <summary>Number of critical attempts that were rejected or lost.</summary>
     public Vec CriticalUnanswered;
+
+    /// <summary>Number of critical attempts that failed for any reason.</summary>
     public Vec CriticalFailed;
 
-    /// <summary>Numbers of attempts that were admitted, and of those that used a rate-limit token.</summary>
+    /// <summary>Number of attempts that were admitted.</summary>
     public Vec Admitted;
+
+    /// <summary>Number of attempts that used a rate-limit token.</summary>
     public Vec Tokens;
 
-    /// <summary>
-    /// Number of working servers, their busy share, and the imbalance of their queue lengths and loads.
-    /// </summary>
+    /// <summary>Number of working servers.</summary>
     public Vec Capacity;
+
+    /// <summary>Share of the working servers that are busy.</summary>
     public Vec Busy;
+
+    /// <summary>Imbalance of the servers' queue lengths. See <see cref="ComputeHerdIndex"/>.</summary>
     public Vec HerdIndex;
+
+    /// <summary>Imbalance of the servers' loads.</summary>
     public Vec LoadImbalance;
 
-    /// <summary>Latency moments of all answered attempts, and of the critical ones.</summary>
+    /// <summary>Latency moments of all answered attempts.</summary>
     public LatencyMoments Latency;
+
+    /// <summary>Latency moments of the answered critical attempts.</summary>
     public LatencyMoments CriticalLatency;
 
     /// <summary>

@@ -12,17 +12,28 @@ public struct BookPool
     private const double CancellationTolerance = 1e-6;
     private const double EmptyTolerance = 1e-12;
 
+    /// <summary>Real reserve of the base token.</summary>
     public Vec Base;
+
+    /// <summary>Real reserve of the quote token.</summary>
     public Vec Quote;
 
-    /// <summary>Virtual reserves, which concentrated liquidity adds to the real ones.</summary>
+    /// <summary>Virtual base reserve, which concentrated liquidity adds to the real one.</summary>
     public Vec VirtualBase;
+
+    /// <summary>Virtual quote reserve, which concentrated liquidity adds to the real one.</summary>
     public Vec VirtualQuote;
+
+    /// <summary>Share of an input that remains after the fee.</summary>
     public Vec Gamma;
+
+    /// <summary>Reciprocal of <see cref="Gamma"/>.</summary>
     public Vec InverseGamma;
 
-    /// <summary>Total reserves (real and virtual) when the orders were last placed.</summary>
+    /// <summary>Total base reserve (real and virtual) when the orders were last placed.</summary>
     public Vec PlacedBase;
+
+    /// <summary>Total quote reserve (real and virtual) when the orders were last placed.</summary>
     public Vec PlacedQuote;
 
     /// <summary>Base reserve implied by the fills of the posted bids alone.</summary>
@@ -40,13 +51,16 @@ public struct BookPool
     /// <summary>True if the pool refreshes its orders after every trade.</summary>
     public bool RefreshesAfterEveryTrade;
 
-    /// <summary>
-    /// Totals for the tick: taker volume, fees earned, loss to arbitrage at the market price, and profit from
-    /// uncrossing against the book.
-    /// </summary>
+    /// <summary>Taker volume in this tick.</summary>
     public Vec Volume;
+
+    /// <summary>Fees earned in this tick.</summary>
     public Vec Fees;
+
+    /// <summary>Loss to arbitrage in this tick, at the market price.</summary>
     public Vec Loss;
+
+    /// <summary>Profit from uncrossing against the book in this tick.</summary>
     public Vec UncrossProfit;
 
     /// <summary>False if the venue has no pool.</summary>

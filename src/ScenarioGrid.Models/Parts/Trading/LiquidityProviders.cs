@@ -36,11 +36,10 @@ public sealed record ProviderParameters : PartParameters
 /// </remarks>
 public sealed class LiquidityProviders(ProviderParameters p) : Part
 {
-    /// <summary>
-    /// Largest share of the pool that can be withdrawn in one tick, and the share of its initial value that always
-    /// remains.
-    /// </summary>
+    /// <summary>Largest share of the pool that can be withdrawn in one tick.</summary>
     private const double MaxWithdrawalShare = 0.95;
+
+    /// <summary>Share of the pool's initial value that always remains.</summary>
     private const double MinRemainingShare = 1e-6;
 
     private double _weight;

@@ -146,12 +146,13 @@ public sealed class OrderBook : Part
     /// <summary>Paths on which the venue accepts orders. A pool keeps trading while the sequencer is down.</summary>
     internal Mask IsUp => Pool.Exists ? _chainUp : _bookUp;
 
-    /// <summary>
-    /// Working state of the current tick: the pool, the flows of the book and the pool together, and the value that
-    /// takers matched in the book.
-    /// </summary>
+    /// <summary>Working state of the pool in the current tick.</summary>
     internal BookPool Pool = BookPool.None;
+
+    /// <summary>Combined flows of the book and the pool in the current tick.</summary>
     internal Flows Flows;
+
+    /// <summary>Value that takers matched in the book in the current tick.</summary>
     internal Vec Matched;
 
     /// <summary>Fills the book with quotes around the market price.</summary>

@@ -53,7 +53,7 @@ public readonly ref struct VenueDepth
         var y = Vec.Sqrt(_x * _y * price);
         var quote = y * Vec.Abs(root - 1);
         var tokenValue = y * Vec.Abs(1 - 1 / root);
-        var loss = TwapManipulation.Loss(y, multiple);
+        var loss = ManipulationLoss.PerBlock(y, multiple);
         if (_isLadder.Any)
         {
             var target = price * multiple;

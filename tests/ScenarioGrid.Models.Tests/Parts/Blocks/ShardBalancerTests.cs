@@ -161,9 +161,11 @@ public class ShardBalancerTests
         for (var code = 0; code < Math.Pow(shards, sizes.Length); code++)
         {
             var loads = new double[shards];
-            for (var (app, rest) = (0, code); app < sizes.Length; app++, rest /= shards)
+            var rest = code;
+            foreach (var size in sizes)
             {
-                loads[rest % shards] += sizes[app];
+                loads[rest % shards] += size;
+                rest /= shards;
             }
 
             best = Math.Min(best, loads.Max());

@@ -4,9 +4,13 @@ namespace ScenarioGrid.Models.Tests.Parts.Credit;
 
 public class RateCurveTests
 {
-    /// <summary>Aave v3 rateStrategyStableOne, rateStrategyStableTwo and rateStrategyVolatileOne.</summary>
+    /// <summary>Aave v3 rateStrategyStableOne.</summary>
     private static readonly RateCurve StableOne = new(0, 0.9, 0.04, 0.6);
+
+    /// <summary>Aave v3 rateStrategyStableTwo.</summary>
     private static readonly RateCurve StableTwo = new(0, 0.8, 0.04, 0.75);
+
+    /// <summary>Aave v3 rateStrategyVolatileOne.</summary>
     private static readonly RateCurve VolatileOne = new(0, 0.45, 0.07, 3);
 
     // C1: reserve factor 10 %.

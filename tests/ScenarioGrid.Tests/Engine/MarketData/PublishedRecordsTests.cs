@@ -12,7 +12,7 @@ namespace ScenarioGrid.Tests.Engine.MarketData;
 public class PublishedRecordsTests
 {
     private static readonly Dictionary<string, ReferenceCase> Rows = ReferenceCase
-        .Parse(File.ReadLines(Path.Combine(Corpus.Root, "src", "ScenarioGrid.Models", "References", "E.txt")))
+        .Parse(File.ReadLines(Path.Combine(Corpus.Root, "src", "ScenarioGrid.Models", "References", "markets.txt")))
         .ToDictionary(r => r.Id, StringComparer.Ordinal);
 
     [SkippableFact]

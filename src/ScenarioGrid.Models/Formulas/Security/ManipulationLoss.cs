@@ -8,10 +8,10 @@ namespace ScenarioGrid.Models.Formulas.Security;
 /// </code>
 /// <para>Source: Mackinga, Nadahalli and Wattenhofer, "TWAP oracle attacks: easier done than said?" (2022).</para>
 /// </remarks>
-public static class TwapManipulation
+public static class ManipulationLoss
 {
     /// <summary>Returns the attacker's loss in one block when arbitrage restores the price, ignoring fees.</summary>
-    public static Vec Loss(Vec valuePerSide, Vec spotMultiple)
+    public static Vec PerBlock(Vec valuePerSide, Vec spotMultiple)
     {
         var root = Vec.Sqrt(spotMultiple);
         return valuePerSide * (root - 1) * (root - 1) / root;

@@ -1,0 +1,42 @@
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.MarketData;
+using ScenarioGrid.Kernel.Units;
+
+namespace ScenarioGrid.Engine.Campaigns;
+
+/// <summary>A measure of the scenario: a port aggregated over time into one number per path.</summary>
+/// <param name="Name">The name, in the form "instance.port".</param>
+/// <param name="Instance">Position of the instance in tick order.</param>
+/// <param name="Port">The measured port.</param>
+public sealed record MeasureSpec(string Name, int Instance, PortInfo Port)
+{
+    /// <summary>Index of the measured lane, for a port that has one lane per instance of a list slot.</summary>
+    public int Item { get; init; }
+
+    /// <summary>The declared name of that list item. A substitute instance may list it at another index.</summary>
+    public string? ListItemName { get; init; }
+
+    /// <summary>The slot reference whose instance is measured. The instance may vary by configuration.</summary>
+    public string? Slot { get; init; }
+
+    /// <summary>
+    /// Indices of the measures that a sum adds up on each path. None of them is itself a sum. Empty for a measure that
+    /// is read directly from a port.
+    /// </summary>
+    public IReadOnlyList<int> Terms { get; init; } = [];
+
+    /// <summary>The coefficient of each term.</summary>
+    public IReadOnlyList<double> Factors { get; init; } = [];
+
+    /// <summary>Parameters that a sum also adds, each times its price, such as the capital of a fund.</summary>
+    public IReadOnlyList<PricedParameter> PricedParameters { get; init; } = [];
+
+    /// <summary>True for a sum, which has no lane of its own.</summary>
+    public bool IsSum => Terms.Count + PricedParameters.Count > 0;
+
+    /// <summary>Returns the directly measured terms of a sum, or the measure itself if it is not a sum.</summary>
+    /// <param name="ownIndex">The index of this measure.</param>
+    public IReadOnlyList<int> GetMeasuredTerms(int ownIndex) => IsSum ? Terms : [ownIndex];
+}

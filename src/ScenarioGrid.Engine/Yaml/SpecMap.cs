@@ -1,0 +1,40 @@
+using System.Diagnostics.CodeAnalysis;
+using ScenarioGrid.Engine.Diagnostics;
+
+namespace ScenarioGrid.Engine.Yaml;
+
+/// <summary>A map from distinct keys to values in the order of the file.</summary>
+public sealed class SpecMap : SpecNode
+{
+    private readonly List<SpecEntry> _entries = [];
+    private readonly Dictionary<string, SpecEntry> _byKey = new(StringComparer.Ordinal);
+
+    internal SpecMap(SpecNode? parent, string segment, string file, int line, int column)
+        : base(parent, segment, file, line, column)
+    {
+    }
+
+    /// <summary>The entries in the order of the file. Each key occurs once.</summary>
+    public IReadOnlyList<SpecEntry> Entries => _entries;
+
+    /// <inheritdoc/>
+    public override string Shape => "a map";
+
+    /// <summary>Gets the value of a key, using ordinal comparison.</summary>
+    public bool TryGet(string key, [NotNullWhen(true)] out SpecNode? value)
+    {
+        value = _byKey.GetValueOrDefault(key)?.Value;
+        return value is not null;
+    }
+
+    /// <summary>Gets the entry of a key, which includes the key's location.</summary>
+    public bool TryGetEntry(string key, [NotNullWhen(true)] out SpecEntry? entry) => _byKey.TryGetValue(key, out entry);
+
+    internal void Append(SpecEntry entry)
+    {
+        _entries.Add(entry);
+        _byKey.Add(entry.Key, entry);
+    }
+
+    internal override SpecMap CopyUnder(SpecNode? parent, string segment) => new(parent, segment, File, Line, Column);
+}

@@ -1,0 +1,38 @@
+using System.Diagnostics.CodeAnalysis;
+using ScenarioGrid.Engine.Diagnostics;
+
+namespace ScenarioGrid.Engine.Yaml;
+
+/// <summary>A scalar: a string, number or Boolean value whose type is determined during binding.</summary>
+public sealed class SpecScalar : SpecNode
+{
+    private readonly int _textColumn;
+
+    public SpecScalar(
+        SpecNode? parent, string segment, string file, int line, int column, string text, bool isPlain, int textColumn)
+        : base(parent, segment, file, line, column)
+    {
+        Text = text;
+        IsPlain = isPlain;
+        _textColumn = textColumn;
+    }
+
+    /// <summary>The text without quotes and escapes. Empty for <c>key:</c> without a value.</summary>
+    public string Text { get; }
+
+    /// <summary>True when the text was written without quotes and not as a block.</summary>
+    public bool IsPlain { get; }
+
+    /// <inheritdoc/>
+    public override string Shape => "a value";
+
+    /// <summary>
+    /// Returns the column of a character of <see cref="Text"/>. If escapes or line breaks make the text differ from the
+    /// source, returns the column of the whole value.
+    /// </summary>
+    /// <param name="offset">Index into <see cref="Text"/>.</param>
+    public int ColumnOf(int offset) => _textColumn > 0 ? _textColumn + offset : Column;
+
+    internal override SpecScalar CopyUnder(SpecNode? parent, string segment) =>
+        new(parent, segment, File, Line, Column, Text, IsPlain, _textColumn);
+}

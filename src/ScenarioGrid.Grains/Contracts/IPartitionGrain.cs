@@ -1,0 +1,43 @@
+using Orleans.Concurrency;
+using ScenarioGrid.Client.Contracts;
+
+namespace ScenarioGrid.Grains.Contracts;
+
+/// <summary>One partition of a scenario that runs on several silos. It steps the instances that it owns.</summary>
+/// <remarks>
+/// Key: campaign / worker slot / attempt / lease token and placement number / partition. The state exists only in the
+/// memory of one silo, so a reactivated grain throws LOST_PART. Only SCENARIO_FAULT indicates an error in the cell. All
+/// other errors are infrastructure failures.
+/// </remarks>
+[Alias("ScenarioGrid.IPartGrain")]
+public interface IPartitionGrain : IGrainWithStringKey
+{
+    /// <summary>
+    /// Initialises the partition for one block of paths, using the settings of a cell in one stress case.
+    /// </summary>
+    [Alias("Start")]
+    Task Start(
+        string campaign, string contentHash, double[] settings, int paths, int block, int partition,
+        int partitionCount);
+
+    /// <summary>
+    /// Receives lanes from other partitions, steps this partition's instances of one stage, and returns the lanes that
+    /// other partitions read.
+    /// </summary>
+    /// <exception cref="GridException">LOST_PART: this activation was not started.</exception>
+    [Alias("Step")]
+    Task<LaneBlock[]> Step(int tick, int stage, LaneBlock[] received);
+
+    /// <summary>
+    /// Returns the measures of this partition's instances. Each block contains the index of a measure and one value per
+    /// path.
+    /// </summary>
+    /// <exception cref="GridException">LOST_PART: this activation was not started.</exception>
+    [Alias("Measures")]
+    Task<LaneBlock[]> GetMeasures();
+
+    /// <summary>Releases the partition.</summary>
+    [OneWay]
+    [Alias("End")]
+    Task End();
+}

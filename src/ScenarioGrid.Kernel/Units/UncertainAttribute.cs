@@ -1,0 +1,20 @@
+using ScenarioGrid.Kernel.Numerics;
+
+namespace ScenarioGrid.Kernel.Units;
+
+/// <summary>
+/// Marks a parameter as an uncertainty that the operator of the market does not control. If a campaign declares no
+/// uncertainties, its configurations are evaluated in default stress cases that move such parameters in the adverse
+/// direction.
+/// </summary>
+/// <param name="stressCase">Name of the stress case. Parameters with the same name are stressed together.</param>
+/// <param name="direction">Adverse direction of the parameter.</param>
+[AttributeUsage(AttributeTargets.Property)]
+public sealed class UncertainAttribute(string stressCase, AdverseDirection direction) : Attribute
+{
+    /// <summary>Name of the stress case.</summary>
+    public string StressCase => stressCase;
+
+    /// <summary>Adverse direction of the parameter.</summary>
+    public AdverseDirection Direction => direction;
+}

@@ -1,0 +1,34 @@
+namespace ScenarioGrid.Models.Parts.Trading;
+
+/// <summary>
+/// Extra measures for pools that publish a depth ladder: depth, the liquidity providers' return and unfilled orders.
+/// </summary>
+public sealed class PoolReport : Part
+{
+    /// <summary>Quote that sellers can receive before the spot price falls by 100 bps, minimum over time.</summary>
+    [DisplayName("depth within 1 %")]
+    [Reserve] [Bounds(0)] public Lane<Usd> Depth100 { get; } = Lane.Output<Usd>(0, Aggregation.Min);
+
+    /// <summary>
+    /// Return of the liquidity providers in excess of holding the same assets and trading them at the market price. It
+    /// is their gain from noise traders, orders and arbitrageurs, divided by the pool's value.
+    /// </summary>
+    [DisplayName("return of liquidity providers")]
+    public Lane<Fraction> LpReturn { get; } = Lane.Output<Fraction>(0, Aggregation.Total);
+
+    /// <summary>Largest value of orders that the pool left unfilled in one tick.</summary>
+    [Bounds(0)] public Lane<Usd> Unfilled { get; } = Lane.Output<Usd>(0, Aggregation.Max);
+
+    /// <summary>
+    /// Publishes the tick's measures. <paramref name="before"/> holds the reserves after liquidity changes and before
+    /// any trades.
+    /// </summary>
+    public void Publish(VenuePorts exchange, int i, (Vec Base, Vec Quote) before, Vec feesPaid)
+    {
+        var market = exchange.MarketPrice[i];
+        var gain = (exchange.ReserveBase[i] - before.Base) * market + (exchange.ReserveQuote[i] - before.Quote)
+            + feesPaid;
+        LpReturn[i] = gain / (before.Base * market + before.Quote);
+        Unfilled[i] = (exchange.Sell[i] - exchange.SoldBase[i]) * market + (exchange.Buy[i] - exchange.SpentQuote[i]);
+    }
+}
