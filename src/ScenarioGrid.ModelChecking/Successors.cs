@@ -1,6 +1,3 @@
-using System.Numerics;
-using ScenarioGrid.Engine.Yaml;
-
 namespace ScenarioGrid.ModelChecking;
 
 /// <summary>A reusable list of the successors of a state, with one entry per enabled action instance.</summary>

@@ -45,7 +45,7 @@ public partial class ReferenceCaseTests
         select $"{row.Id}: {listing.Key} does not reproduce it by '{row.ComputedBy}'");
 
     [Theory]
-    [InlineData("A1", "service-pool", "ConstantProduct.Out")]
+    [InlineData("A1", "service-pool", "ConstantProduct.AmountOut")]
     [InlineData("Q6", "service-pool", "oracle Erlang.WaitQuantile")]
     [InlineData("Q1", "service-pool", "Erlang.MeanWait")]
     public void A_case_that_its_kind_does_not_reproduce_is_detected(string id, string kind, string computedBy) =>

@@ -1,8 +1,4 @@
-using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Kernel.Components;
-using ScenarioGrid.Kernel.MarketData;
-using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Engine.Campaigns;
 

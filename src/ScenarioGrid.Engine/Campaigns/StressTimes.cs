@@ -1,5 +1,3 @@
-using ScenarioGrid.Kernel.Components;
-
 namespace ScenarioGrid.Engine.Campaigns;
 
 /// <summary>The effective timing and severity of an entry, including the effect of the entries it follows.</summary>

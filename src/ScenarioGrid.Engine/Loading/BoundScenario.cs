@@ -1,9 +1,6 @@
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
-using ScenarioGrid.Kernel.MarketData;
 
 namespace ScenarioGrid.Engine.Loading;
 

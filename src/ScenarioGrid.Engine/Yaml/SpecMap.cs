@@ -1,5 +1,4 @@
 using System.Diagnostics.CodeAnalysis;
-using ScenarioGrid.Engine.Diagnostics;
 
 namespace ScenarioGrid.Engine.Yaml;
 

@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using ScenarioGrid.Engine.Diagnostics;
 
 namespace ScenarioGrid.Engine.Yaml;

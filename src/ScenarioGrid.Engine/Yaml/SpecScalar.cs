@@ -1,6 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
-using ScenarioGrid.Engine.Diagnostics;
-
 namespace ScenarioGrid.Engine.Yaml;
 
 /// <summary>A scalar: a string, number or Boolean value whose type is determined during binding.</summary>

@@ -1,6 +1,5 @@
 using Orleans.Concurrency;
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.ModelChecking;
 
 namespace ScenarioGrid.Grains.Contracts;

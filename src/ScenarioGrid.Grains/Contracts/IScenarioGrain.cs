@@ -1,6 +1,3 @@
-using Orleans.Concurrency;
-using ScenarioGrid.Client.Contracts;
-
 namespace ScenarioGrid.Grains.Contracts;
 
 /// <summary>

@@ -1,7 +1,3 @@
-using System.Numerics;
-using System.Runtime.Intrinsics;
-using System.Runtime.Intrinsics.X86;
-
 namespace ScenarioGrid.Kernel.Numerics;
 
 /// <summary>The key of one stream of random numbers.</summary>

@@ -1,5 +1,3 @@
-using ScenarioGrid.Kernel.Numerics;
-
 namespace ScenarioGrid.Kernel.Units;
 
 /// <summary>The direction in which a change of a parameter harms the operator of the market.</summary>

@@ -1,5 +1,3 @@
-using ScenarioGrid.Kernel.Numerics;
-
 namespace ScenarioGrid.Kernel.Units;
 
 /// <summary>

@@ -1,8 +1,4 @@
-using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Grains.Contracts;
-using ScenarioGrid.Grains.Execution;
 
 namespace ScenarioGrid.Grains.Tests.Simulation;
 

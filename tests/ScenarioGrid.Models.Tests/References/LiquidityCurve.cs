@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Formulas.OrderBooks;
-
 namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>

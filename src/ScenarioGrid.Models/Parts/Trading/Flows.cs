@@ -1,6 +1,3 @@
-using ScenarioGrid.Models.Formulas.OrderBooks;
-using ScenarioGrid.Models.Formulas.Routing;
-
 namespace ScenarioGrid.Models.Parts.Trading;
 
 /// <summary>Accumulators for a venue's inflows, outflows, volume and fees during a tick.</summary>

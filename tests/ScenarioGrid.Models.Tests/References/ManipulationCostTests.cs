@@ -1,6 +1,6 @@
-namespace ScenarioGrid.Models.Tests.Formulas.Security;
+namespace ScenarioGrid.Models.Tests.References;
 
-public class TwapManipulationTests
+public class ManipulationCostTests
 {
     // Bentley's example has a window of 144 blocks, an oracle multiple of 1.35 and 50,000 on each side of the pool.
     [Fact]
