@@ -99,7 +99,7 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
     public FlagLane IsUp { get; } = FlagLane.Output(false, Aggregation.Mean);
 
     /// <summary>Always 1, because the route's depth is given by its ladder.</summary>
-    public Lane<Number> Curve { get; } = Lane.Output<Number>(1);
+    public FlagLane Curve { get; } = FlagLane.Output(true);
 
     /// <summary>Ticks until a sender in an earlier stage can read the result of its order.</summary>
     public Lane<Count> Latency { get; } = Lane.Output<Count>(1);

@@ -133,7 +133,7 @@ public sealed class AdmissionGate(AdmissionParameters p, double exempt) : Part
         var requested = WindowCounts[0, i] * decay + Vec.Select(trips > 0, admitted, attempts);
         var succeeded = WindowCounts[1, i] * decay + Vec.Max(attempts - failed, 0);
         var serverFailures = WindowCounts[2, i] * decay + Vec.Max(failed - (attempts - admitted), 0);
-        var resets = isOpen & !isOpen;
+        Mask resets = false;
         if (p.Breaker)
         {
             // Rejections by the gate carry no information about the servers, so the breaker ignores them.
