@@ -7,18 +7,30 @@ WORKDIR /source
 
 # Copy the project and lock files first, so that packages are restored again only when these files change.
 COPY global.json Directory.Build.props Directory.Packages.props .editorconfig ./
+COPY src/ScenarioGrid.Kernel/ScenarioGrid.Kernel.csproj src/ScenarioGrid.Kernel/packages.lock.json src/ScenarioGrid.Kernel/
 COPY src/ScenarioGrid.Models/ScenarioGrid.Models.csproj src/ScenarioGrid.Models/packages.lock.json src/ScenarioGrid.Models/
-COPY src/ScenarioGrid/ScenarioGrid.csproj src/ScenarioGrid/packages.lock.json src/ScenarioGrid/
+COPY src/ScenarioGrid.Engine/ScenarioGrid.Engine.csproj src/ScenarioGrid.Engine/packages.lock.json src/ScenarioGrid.Engine/
+COPY src/ScenarioGrid.Analysis/ScenarioGrid.Analysis.csproj src/ScenarioGrid.Analysis/packages.lock.json src/ScenarioGrid.Analysis/
+COPY src/ScenarioGrid.ModelChecking/ScenarioGrid.ModelChecking.csproj src/ScenarioGrid.ModelChecking/packages.lock.json src/ScenarioGrid.ModelChecking/
+COPY src/ScenarioGrid.Storage/ScenarioGrid.Storage.csproj src/ScenarioGrid.Storage/packages.lock.json src/ScenarioGrid.Storage/
+COPY src/ScenarioGrid.Reporting/ScenarioGrid.Reporting.csproj src/ScenarioGrid.Reporting/packages.lock.json src/ScenarioGrid.Reporting/
+COPY src/ScenarioGrid.Client/ScenarioGrid.Client.csproj src/ScenarioGrid.Client/packages.lock.json src/ScenarioGrid.Client/
 COPY src/ScenarioGrid.Grains/ScenarioGrid.Grains.csproj src/ScenarioGrid.Grains/packages.lock.json src/ScenarioGrid.Grains/
+COPY src/ScenarioGrid.Web/ScenarioGrid.Web.csproj src/ScenarioGrid.Web/packages.lock.json src/ScenarioGrid.Web/
 COPY src/ScenarioGrid.Silo/ScenarioGrid.Silo.csproj src/ScenarioGrid.Silo/packages.lock.json src/ScenarioGrid.Silo/
-RUN dotnet restore --locked-mode -p:PublishReadyToRun=true src/ScenarioGrid.Silo
+
+# The lock files name no runtime identifier, so that an ordinary restore downloads no runtime packs. Locked mode needs a
+# section for the target runtime. An empty one is enough, because no package has runtime-specific dependencies.
+RUN case "${TARGETARCH:-amd64}" in amd64) rid=linux-x64 ;; arm64) rid=linux-arm64 ;; *) exit 1 ;; esac \
+    && echo "$rid" >rid \
+    && sed -i 's|^  "dependencies": {|& "net10.0/'"$rid"'": {},|' src/*/packages.lock.json \
+    && dotnet restore --locked-mode -r "$rid" -p:SelfContained=false -p:PublishReadyToRun=true src/ScenarioGrid.Silo
 
 COPY src/ src/
 # The editor and the reference pages embed the example campaigns.
 COPY examples/ examples/
-RUN case "${TARGETARCH:-amd64}" in amd64) rid=linux-x64 ;; arm64) rid=linux-arm64 ;; *) exit 1 ;; esac \
-    && dotnet publish --no-restore -c Release -r "$rid" --self-contained false -p:PublishReadyToRun=true \
-       -o /app src/ScenarioGrid.Silo
+RUN dotnet publish --no-restore -c Release -r "$(cat rid)" --self-contained false -p:PublishReadyToRun=true \
+    -o /app src/ScenarioGrid.Silo
 
 # The chiseled base image has no shell and no package manager, and runs as a non-root user.
 FROM mcr.microsoft.com/dotnet/aspnet:10.0-noble-chiseled AS final

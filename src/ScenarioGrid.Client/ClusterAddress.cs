@@ -1,19 +1,19 @@
 namespace ScenarioGrid.Client;
 
-/// <summary>Where a cluster is.</summary>
+/// <summary>The address of a cluster.</summary>
 public abstract record ClusterAddress
 {
-    /// <summary>The word for the cluster that <c>cluster up</c> started here.</summary>
+    /// <summary>The keyword for the development cluster that <c>cluster up</c> started on this machine.</summary>
     public const string Local = "local";
 
-    /// <summary>The word for no cluster, whatever the environment says.</summary>
+    /// <summary>The keyword for using no cluster, even if the environment names one.</summary>
     public const string None = "none";
 
-    /// <summary>The address without any secret, as messages show it.</summary>
+    /// <summary>The address as shown in messages. It contains no secret.</summary>
     public abstract string Text { get; }
 
-    /// <summary>Reads an address.</summary>
-    /// <exception cref="ClusterConnectionException">It is none.</exception>
+    /// <summary>Parses a Redis URL or a comma-separated list of HTTP URLs.</summary>
+    /// <exception cref="ClusterConnectionException">The text is not a valid cluster address.</exception>
     public static ClusterAddress Parse(string text)
     {
         var uris = new List<Uri>();
@@ -21,15 +21,15 @@ public abstract record ClusterAddress
         {
             if (!Uri.TryCreate(part, UriKind.Absolute, out var uri) || uri.Host.Length == 0 || uri.Query.Length > 0)
             {
-                throw Wrong(text);
+                throw CreateInvalidAddressError(text);
             }
 
             if (uri.UserInfo.Length > 0)
             {
                 throw new ClusterConnectionException(
                     ConnectionFailure.InvalidAddress,
-                    "a cluster address has no user or password; "
-                    + "see SCENARIOGRID_TOKEN_FILE and SCENARIOGRID_REDIS_PASSWORD_FILE");
+                    "a cluster address must not contain a user name or password; "
+                    + "use SCENARIOGRID_TOKEN_FILE or SCENARIOGRID_REDIS_PASSWORD_FILE");
             }
 
             uris.Add(uri);
@@ -39,37 +39,26 @@ public abstract record ClusterAddress
         {
             "http" or "https" when uris.All(u => u.Scheme is "http" or "https" && u.AbsolutePath == "/") =>
                 new HttpAddress(uris),
-            "redis" or "rediss" when uris.Count == 1 => Redis(uris[0], text),
-            _ => throw Wrong(text),
+            "redis" or "rediss" when uris.Count == 1 => ParseRedis(uris[0], text),
+            _ => throw CreateInvalidAddressError(text),
         };
     }
 
-    private static RedisAddress Redis(Uri uri, string text)
+    private static RedisAddress ParseRedis(Uri uri, string text)
     {
-        const int port = 6379;
+        const int defaultPort = 6379;
         var id = uri.AbsolutePath.Trim('/');
-        return id.Contains('/', StringComparison.Ordinal)
-            ? throw Wrong(text)
-            : new RedisAddress(
-                uri.Host, uri.Port < 0 ? port : uri.Port, id.Length > 0 ? id : "scenariogrid", uri.Scheme == "rediss");
+        if (id.Contains('/', StringComparison.Ordinal))
+        {
+            throw CreateInvalidAddressError(text);
+        }
+
+        var port = uri.Port < 0 ? defaultPort : uri.Port;
+        return new RedisAddress(uri.Host, port, id.Length > 0 ? id : "scenariogrid", uri.Scheme == "rediss");
     }
 
-    private static ClusterConnectionException Wrong(string text) => new(ConnectionFailure.InvalidAddress,
-        $"'{text}' is no cluster; write http(s)://host:port, redis://host:port[/clusterId], "
-        + $"or {Local} for the cluster that 'cluster up' started here");
-}
-
-/// <summary>The way in from outside: HTTP fronts of one cluster, any of which may answer.</summary>
-/// <param name="Fronts">The fronts.</param>
-/// <param name="Name">A word for them where their ports change from start to start, or null.</param>
-public sealed record HttpAddress(IReadOnlyList<Uri> Fronts, string? Name = null) : ClusterAddress
-{
-    public override string Text => Name ?? string.Join(',', Fronts.Select(f => f.ToString().TrimEnd('/')));
-}
-
-/// <summary>The way in inside the trust zone: the silos that Redis lists.</summary>
-public sealed record RedisAddress(string Host, int Port, string ClusterId, bool IsTls) : ClusterAddress
-{
-    public override string Text =>
-        FormattableString.Invariant($"{(IsTls ? "rediss" : "redis")}://{Host}:{Port}/{ClusterId}");
+    private static ClusterConnectionException CreateInvalidAddressError(string text) =>
+        new(ConnectionFailure.InvalidAddress,
+        $"'{text}' is not a cluster address; write http(s)://host:port, redis://host:port[/clusterId], "
+        + $"or {Local} for the cluster that 'cluster up' started on this machine");
 }

@@ -6,7 +6,7 @@ public enum ConnectionFailure
     /// <summary>The cluster's address is malformed.</summary>
     InvalidAddress,
 
-    /// <summary>The cluster did not answer before the client stopped retrying.</summary>
+    /// <summary>The cluster did not respond before the client stopped retrying.</summary>
     Unreachable,
 
     /// <summary>The cluster kept rejecting requests because of a rate limit or a full queue.</summary>

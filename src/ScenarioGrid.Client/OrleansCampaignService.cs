@@ -8,37 +8,39 @@ using StackExchange.Redis;
 
 namespace ScenarioGrid.Client;
 
-/// <summary>A cluster by its own protocol, inside the trust zone: Redis lists the silos, and any answers.</summary>
+/// <summary>
+/// An Orleans client for a cluster, for use on the trusted network. It finds the silos through Redis.
+/// </summary>
 public sealed class OrleansCampaignService : ICampaignService, IAsyncDisposable
 {
     private static readonly TimeSpan GatewayRefresh = TimeSpan.FromSeconds(3);
-    private static readonly TimeSpan CallTime = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan RetryPause = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(1);
 
     private readonly IHost _host;
-    private readonly ICampaignServiceGrain _front;
+    private readonly ICampaignServiceGrain _grain;
 
     private OrleansCampaignService(IHost host)
     {
         _host = host;
-        _front = host.Services.GetRequiredService<IGrainFactory>().GetGrain<ICampaignServiceGrain>(0);
+        _grain = host.Services.GetRequiredService<IGrainFactory>().GetGrain<ICampaignServiceGrain>(0);
     }
 
-    /// <summary>Connects.</summary>
-    /// <param name="address">Where Redis is, and which cluster.</param>
-    /// <param name="passwordFile">File with the password of Redis, or null.</param>
-    /// <param name="patience">How long to try.</param>
-    /// <param name="stop">Stops.</param>
-    /// <exception cref="LostConnectionException">Redis or every silo was silent all the time.</exception>
+    /// <summary>Connects to a cluster.</summary>
+    /// <param name="address">The Redis server and the cluster id.</param>
+    /// <param name="passwordFile">The file with the Redis password, or null.</param>
+    /// <param name="timeout">The time for which connecting is retried.</param>
+    /// <param name="cancellationToken">Cancels the attempt.</param>
+    /// <exception cref="LostConnectionException">Redis or all silos were unreachable until the timeout.</exception>
     public static async Task<OrleansCampaignService> ConnectAsync(
-        RedisAddress address, string? passwordFile, TimeSpan patience, CancellationToken stop)
+        RedisAddress address, string? passwordFile, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        limit.CancelAfter(patience);
-        var options = Options(address, passwordFile);
-        var host = Build(address, options, async ended =>
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        limit.CancelAfter(timeout);
+        var options = CreateRedisOptions(address, passwordFile);
+        var host = BuildHost(address, options, async token =>
         {
-            await Task.Delay(RetryPause, ended).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.Delay(RetryDelay, token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             return !limit.IsCancellationRequested;
         });
         try
@@ -49,69 +51,69 @@ public sealed class OrleansCampaignService : ICampaignService, IAsyncDisposable
         catch (Exception e) when (e is not OutOfMemoryException)
         {
             host.Dispose();
-            stop.ThrowIfCancellationRequested();
-            throw new LostConnectionException(await TroubleAsync(address, options));
+            cancellationToken.ThrowIfCancellationRequested();
+            throw new LostConnectionException(await DiagnoseAsync(address, options));
         }
     }
 
     public Task<SubmitResponse> SubmitAsync(CampaignSubmission submission, Caller caller) =>
-        AskAsync(() => _front.SubmitAsync(submission, caller));
+        CallAsync(() => _grain.SubmitAsync(submission, caller));
 
     public Task<int> WriteTableAsync(TableChunk chunk, Caller caller) =>
-        AskAsync(() => _front.WriteTableAsync(chunk, caller));
+        CallAsync(() => _grain.WriteTableAsync(chunk, caller));
 
     public Task<TableChunk> ReadTableAsync(string hash, int offset, string? campaign, Caller caller) =>
-        AskAsync(() => _front.ReadTableAsync(hash, offset, campaign, caller));
+        CallAsync(() => _grain.ReadTableAsync(hash, offset, campaign, caller));
 
-    public Task<CampaignStatus[]> ListAsync(Caller caller) => AskAsync(() => _front.ListAsync(caller));
+    public Task<CampaignStatus[]> ListAsync(Caller caller) => CallAsync(() => _grain.ListAsync(caller));
 
     public Task<CampaignStatus> GetStatusAsync(string campaign, Caller caller) =>
-        AskAsync(() => _front.GetStatusAsync(campaign, caller));
+        CallAsync(() => _grain.GetStatusAsync(campaign, caller));
 
     public Task<CampaignSubmission> GetSubmissionAsync(string campaign, Caller caller) =>
-        AskAsync(() => _front.GetSubmissionAsync(campaign, caller));
+        CallAsync(() => _grain.GetSubmissionAsync(campaign, caller));
 
     public Task<ShardPage> GetResultsAsync(string campaign, int shard, long from, Caller caller) =>
-        AskAsync(() => _front.GetResultsAsync(campaign, shard, from, caller));
+        CallAsync(() => _grain.GetResultsAsync(campaign, shard, from, caller));
 
     public Task<LogPage> GetLogAsync(string campaign, long from, Caller caller) =>
-        AskAsync(() => _front.GetLogAsync(campaign, from, caller));
+        CallAsync(() => _grain.GetLogAsync(campaign, from, caller));
 
     public Task<CampaignStatus> CancelAsync(string campaign, string reason, Caller caller) =>
-        AskAsync(() => _front.CancelAsync(campaign, reason, caller));
+        CallAsync(() => _grain.CancelAsync(campaign, reason, caller));
 
     public Task<CampaignStatus> RetryAsync(string campaign, Caller caller) =>
-        AskAsync(() => _front.RetryAsync(campaign, caller));
+        CallAsync(() => _grain.RetryAsync(campaign, caller));
 
-    public Task RemoveAsync(string campaign, Caller caller) => AskAsync(async () =>
+    public Task RemoveAsync(string campaign, Caller caller) => CallAsync(async () =>
     {
-        await _front.RemoveAsync(campaign, caller);
+        await _grain.RemoveAsync(campaign, caller);
         return true;
     });
 
     public Task<ClusterStatus> GetClusterStatusAsync(Caller caller) =>
-        AskAsync(() => _front.GetClusterStatusAsync(caller));
+        CallAsync(() => _grain.GetClusterStatusAsync(caller));
 
-    public Task DrainAsync(string silo, Caller caller) => AskAsync(async () =>
+    public Task DrainAsync(string silo, Caller caller) => CallAsync(async () =>
     {
-        await _front.DrainAsync(silo, caller);
+        await _grain.DrainAsync(silo, caller);
         return true;
     });
 
     public Task<CheckJob> SubmitCheckAsync(CheckRequest request, Caller caller) =>
-        AskAsync(() => _front.SubmitCheckAsync(request, caller));
+        CallAsync(() => _grain.SubmitCheckAsync(request, caller));
 
     public Task<CheckJob> PollCheckAsync(string check, Caller caller) =>
-        AskAsync(() => _front.PollCheckAsync(check, caller));
+        CallAsync(() => _grain.PollCheckAsync(check, caller));
 
-    public Task<CheckJob[]> ListChecksAsync(Caller caller) => AskAsync(() => _front.ListChecksAsync(caller));
+    public Task<CheckJob[]> ListChecksAsync(Caller caller) => CallAsync(() => _grain.ListChecksAsync(caller));
 
     public Task<CheckJob> CancelCheckAsync(string check, string reason, Caller caller) =>
-        AskAsync(() => _front.CancelCheckAsync(check, reason, caller));
+        CallAsync(() => _grain.CancelCheckAsync(check, reason, caller));
 
     public async ValueTask DisposeAsync()
     {
-        // Leaving is a courtesy: a cluster that does not answer must not hold up the console's end.
+        // A clean disconnect is optional. An unreachable cluster must not delay the exit of the process.
         using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(2));
         try
         {
@@ -124,15 +126,15 @@ public sealed class OrleansCampaignService : ICampaignService, IAsyncDisposable
         _host.Dispose();
     }
 
-    /// <summary>What is wrong, and what to do: the client of Orleans says only what it met last.</summary>
-    private static async Task<string> TroubleAsync(RedisAddress address, ConfigurationOptions options) =>
-        await RedisStartupWait.ProblemAsync(options) is { } problem
+    /// <summary>Describes why connecting failed. The Orleans client reports only its most recent error.</summary>
+    private static async Task<string> DiagnoseAsync(RedisAddress address, ConfigurationOptions options) =>
+        await RedisProbe.FindProblemAsync(options) is { } problem
             ? FormattableString.Invariant($"Redis at {address.Host}:{address.Port} {problem}; check the address, and ")
-                + "that it runs and can be reached from here"
-            : $"Redis answers, but no silo of cluster '{address.ClusterId}' does; start silos, or name another: "
-                + "redis://host:port/clusterId";
+                + "that Redis is running and reachable from this machine"
+            : $"Redis responds, but no silo of cluster '{address.ClusterId}' does; start a silo, or name another "
+                + "cluster with redis://host:port/clusterId";
 
-    private static ConfigurationOptions Options(RedisAddress address, string? passwordFile)
+    private static ConfigurationOptions CreateRedisOptions(RedisAddress address, string? passwordFile)
     {
         var options = RedisOptions.Parse(FormattableString.Invariant($"{address.Host}:{address.Port}"), passwordFile);
         options.Ssl = address.IsTls;
@@ -140,30 +142,29 @@ public sealed class OrleansCampaignService : ICampaignService, IAsyncDisposable
         return options;
     }
 
-    private static IHost Build(
+    private static IHost BuildHost(
         RedisAddress address, ConfigurationOptions options, Func<CancellationToken, Task<bool>> retry)
     {
+        var serviceId = Environment.GetEnvironmentVariable(RedisOptions.ServiceIdVariable);
         var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings { DisableDefaults = true });
         builder.UseOrleansClient(client => client
             .UseRedisClustering(o => o.ConfigurationOptions = options)
-            .Configure<ClusterOptions>(o =>
-            {
-                o.ClusterId = address.ClusterId;
-                o.ServiceId = Environment.GetEnvironmentVariable(RedisOptions.ServiceIdVariable) is { Length: > 0 } set
-                    ? set
-                    : RedisOptions.DefaultServiceId;
-            })
-            .Configure<GatewayOptions>(o => o.GatewayListRefreshPeriod = GatewayRefresh)
-            .Configure<ClientMessagingOptions>(o => o.ResponseTimeout = CallTime)
-            .UseConnectionRetryFilter((_, ended) => retry(ended)));
+            .UseConnectionRetryFilter((_, token) => retry(token)));
+        builder.Services.Configure<ClusterOptions>(o =>
+        {
+            o.ClusterId = address.ClusterId;
+            o.ServiceId = string.IsNullOrEmpty(serviceId) ? RedisOptions.DefaultServiceId : serviceId;
+        });
+        builder.Services.Configure<GatewayOptions>(o => o.GatewayListRefreshPeriod = GatewayRefresh);
+        builder.Services.Configure<ClientMessagingOptions>(o => o.ResponseTimeout = CallTimeout);
         return builder.Build();
     }
 
-    private static async Task<T> AskAsync<T>(Func<Task<T>> ask)
+    private static async Task<T> CallAsync<T>(Func<Task<T>> call)
     {
         try
         {
-            return await ask();
+            return await call();
         }
         catch (GridException e) when (e.Code == GridErrorCode.StoreDown)
         {
@@ -173,7 +174,7 @@ public sealed class OrleansCampaignService : ICampaignService, IAsyncDisposable
             or System.Net.Sockets.SocketException)
         {
             throw new LostConnectionException(
-                e is TimeoutException ? "no answer in time" : "no silo takes the connection");
+                e is TimeoutException ? "the request timed out" : "no silo accepts the connection");
         }
     }
 }

@@ -2,155 +2,158 @@ using ScenarioGrid.Client.Contracts;
 
 namespace ScenarioGrid.Client;
 
-/// <summary>
-/// Asks again while a cluster is not to be reached: every call may be repeated, so the death of a silo or a restart of
-/// the store is only a pause. When the answer to a call was lost, being told that there is nothing left to do is the
-/// answer.
-/// </summary>
-/// <param name="front">The way to the cluster.</param>
-/// <param name="address">Its address for messages.</param>
-/// <param name="patience">How long to ask again.</param>
+/// <summary>A decorator that retries calls with exponential backoff while a cluster is unreachable.</summary>
+/// <remarks>
+/// Every call is safe to repeat, so the loss of a silo or a restart of the job store only causes a delay.
+/// </remarks>
+/// <param name="inner">The service to call.</param>
+/// <param name="address">The cluster's address, for messages.</param>
+/// <param name="retryTimeout">The time for which a call is retried while the cluster does not respond.</param>
 /// <param name="time">The clock.</param>
-/// <param name="say">Receives one line when asking again begins.</param>
-/// <param name="stop">Stops.</param>
+/// <param name="report">Receives a message when a call has been retried for a few seconds.</param>
+/// <param name="cancellationToken">Cancels all calls.</param>
 public sealed class RetryingCampaignService(
-    ICampaignService front, string address, TimeSpan patience, TimeProvider time, Action<string> say,
-    CancellationToken stop) : ICampaignService
+    ICampaignService inner, string address, TimeSpan retryTimeout, TimeProvider time, Action<string> report,
+    CancellationToken cancellationToken) : ICampaignService
 {
-    private static readonly TimeSpan PauseLeast = TimeSpan.FromMilliseconds(100);
-    private static readonly TimeSpan PauseMost = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan InitialDelay = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan MaxDelay = TimeSpan.FromSeconds(2);
 
-    /// <summary>Asking again is said only when it lasts: a silo's death is over in a moment.</summary>
-    private static readonly TimeSpan QuietFor = TimeSpan.FromSeconds(3);
+    /// <summary>The time before retries are reported. Failing over to another silo takes less than this.</summary>
+    private static readonly TimeSpan ReportAfter = TimeSpan.FromSeconds(3);
 
     /// <summary>Longest wait of one call for a rate limit. The default spans five windows of the limit on
     /// submissions.</summary>
     public TimeSpan MaxRateLimitWait { get; init; } = TimeSpan.FromMinutes(5);
 
     public Task<SubmitResponse> SubmitAsync(CampaignSubmission submission, Caller caller) =>
-        AskAsync(() => front.SubmitAsync(submission, caller));
+        CallAsync(() => inner.SubmitAsync(submission, caller));
 
     public Task<int> WriteTableAsync(TableChunk chunk, Caller caller) =>
-        AskAsync(() => front.WriteTableAsync(chunk, caller));
+        CallAsync(() => inner.WriteTableAsync(chunk, caller));
 
     public Task<TableChunk> ReadTableAsync(string hash, int offset, string? campaign, Caller caller) =>
-        AskAsync(() => front.ReadTableAsync(hash, offset, campaign, caller));
+        CallAsync(() => inner.ReadTableAsync(hash, offset, campaign, caller));
 
-    public Task<CampaignStatus[]> ListAsync(Caller caller) => AskAsync(() => front.ListAsync(caller));
+    public Task<CampaignStatus[]> ListAsync(Caller caller) => CallAsync(() => inner.ListAsync(caller));
 
     public Task<CampaignStatus> GetStatusAsync(string campaign, Caller caller) =>
-        AskAsync(() => front.GetStatusAsync(campaign, caller));
+        CallAsync(() => inner.GetStatusAsync(campaign, caller));
 
     public Task<CampaignSubmission> GetSubmissionAsync(string campaign, Caller caller) =>
-        AskAsync(() => front.GetSubmissionAsync(campaign, caller));
+        CallAsync(() => inner.GetSubmissionAsync(campaign, caller));
 
     public Task<ShardPage> GetResultsAsync(string campaign, int shard, long from, Caller caller) =>
-        AskAsync(() => front.GetResultsAsync(campaign, shard, from, caller));
+        CallAsync(() => inner.GetResultsAsync(campaign, shard, from, caller));
 
     public Task<LogPage> GetLogAsync(string campaign, long from, Caller caller) =>
-        AskAsync(() => front.GetLogAsync(campaign, from, caller));
+        CallAsync(() => inner.GetLogAsync(campaign, from, caller));
 
     public Task<CampaignStatus> CancelAsync(string campaign, string reason, Caller caller) =>
-        AskAsync(() => front.CancelAsync(campaign, reason, caller));
+        CallAsync(() => inner.CancelAsync(campaign, reason, caller));
 
-    public Task<CampaignStatus> RetryAsync(string campaign, Caller caller) => OnceAsync(
-        () => front.RetryAsync(campaign, caller), GridErrorCode.NotEnded, () => front.GetStatusAsync(campaign, caller));
+    public Task<CampaignStatus> RetryAsync(string campaign, Caller caller) => CallOnceAsync(
+        () => inner.RetryAsync(campaign, caller), GridErrorCode.NotEnded, () => inner.GetStatusAsync(campaign, caller));
 
-    public Task RemoveAsync(string campaign, Caller caller) => OnceAsync(
+    public Task RemoveAsync(string campaign, Caller caller) => CallOnceAsync(
         async () =>
         {
-            await front.RemoveAsync(campaign, caller);
+            await inner.RemoveAsync(campaign, caller);
             return true;
         }, GridErrorCode.UnknownCampaign, () => Task.FromResult(true));
 
     public Task<ClusterStatus> GetClusterStatusAsync(Caller caller) =>
-        AskAsync(() => front.GetClusterStatusAsync(caller));
+        CallAsync(() => inner.GetClusterStatusAsync(caller));
 
-    public Task DrainAsync(string silo, Caller caller) => AskAsync(async () =>
+    public Task DrainAsync(string silo, Caller caller) => CallAsync(async () =>
     {
-        await front.DrainAsync(silo, caller);
+        await inner.DrainAsync(silo, caller);
         return true;
     });
 
     public Task<CheckJob> SubmitCheckAsync(CheckRequest request, Caller caller) =>
-        AskAsync(() => front.SubmitCheckAsync(request, caller));
+        CallAsync(() => inner.SubmitCheckAsync(request, caller));
 
     public Task<CheckJob> PollCheckAsync(string check, Caller caller) =>
-        AskAsync(() => front.PollCheckAsync(check, caller));
+        CallAsync(() => inner.PollCheckAsync(check, caller));
 
-    public Task<CheckJob[]> ListChecksAsync(Caller caller) => AskAsync(() => front.ListChecksAsync(caller));
+    public Task<CheckJob[]> ListChecksAsync(Caller caller) => CallAsync(() => inner.ListChecksAsync(caller));
 
     public Task<CheckJob> CancelCheckAsync(string check, string reason, Caller caller) =>
-        AskAsync(() => front.CancelCheckAsync(check, reason, caller));
+        CallAsync(() => inner.CancelCheckAsync(check, reason, caller));
 
-    /// <summary>Asks for what can be done only once.</summary>
-    /// <param name="ask">The call.</param>
-    /// <param name="done">Code of the refusal when it was done before.</param>
-    /// <param name="then">The answer when an earlier try did it.</param>
-    private Task<T> OnceAsync<T>(Func<Task<T>> ask, GridErrorCode done, Func<Task<T>> then)
+    /// <summary>
+    /// Makes a call that the cluster rejects if it is repeated. If a retry gets that rejection, an earlier attempt
+    /// succeeded and only its response was lost.
+    /// </summary>
+    /// <param name="call">The call.</param>
+    /// <param name="alreadyDoneCode">The error code with which the cluster rejects a repeated call.</param>
+    /// <param name="getResult">Returns the result if an earlier attempt succeeded.</param>
+    private Task<T> CallOnceAsync<T>(Func<Task<T>> call, GridErrorCode alreadyDoneCode, Func<Task<T>> getResult)
     {
-        var tries = 0;
-        return AskAsync(async () =>
+        var attempts = 0;
+        return CallAsync(async () =>
         {
             try
             {
-                tries++;
-                return await ask();
+                attempts++;
+                return await call();
             }
-            catch (GridException e) when (tries > 1 && e.Code == done)
+            catch (GridException e) when (attempts > 1 && e.Code == alreadyDoneCode)
             {
-                return await then();
+                return await getResult();
             }
         });
     }
 
-    private async Task<T> AskAsync<T>(Func<Task<T>> ask)
+    private async Task<T> CallAsync<T>(Func<Task<T>> call)
     {
         var callStart = time.GetTimestamp();
-        var lastAnswer = callStart;
-        var hasReportedSilence = false;
+        var lastResponse = callStart;
+        var hasReportedOutage = false;
         var hasReportedRateLimit = false;
-        for (var pause = PauseLeast; ; pause = TimeSpan.FromTicks(Math.Min(pause.Ticks * 2, PauseMost.Ticks)))
+        for (var delay = InitialDelay; ; delay = TimeSpan.FromTicks(Math.Min(delay.Ticks * 2, MaxDelay.Ticks)))
         {
             try
             {
-                stop.ThrowIfCancellationRequested();
-                return await ask().WaitAsync(stop);
+                cancellationToken.ThrowIfCancellationRequested();
+                return await call().WaitAsync(cancellationToken);
             }
             catch (LostConnectionException e)
             {
-                // A rate limit is an answer, so waiting for it does not use up the patience with a silent cluster.
-                var wait = e.Wait is { } requested && requested > pause ? requested : pause;
-                var elapsed = time.GetElapsedTime(e.IsBusy ? callStart : lastAnswer);
-                if (elapsed + wait > (e.IsBusy ? MaxRateLimitWait : patience))
+                // A rate limit is a response, so waiting for it does not count towards the retry timeout.
+                var wait = e.Wait is { } requested && requested > delay ? requested : delay;
+                var elapsed = time.GetElapsedTime(e.IsBusy ? callStart : lastResponse);
+                if (elapsed + wait > (e.IsBusy ? MaxRateLimitWait : retryTimeout))
                 {
-                    throw GaveUp(e);
+                    throw CreateFinalError(e);
                 }
 
-                if (e.IsBusy && !hasReportedRateLimit && elapsed > QuietFor)
+                if (e.IsBusy && !hasReportedRateLimit && elapsed > ReportAfter)
                 {
                     hasReportedRateLimit = true;
-                    say($"waiting for the rate limit of {address}");
+                    report($"waiting for the rate limit of {address}");
                 }
 
-                if (!e.IsBusy && !hasReportedSilence && elapsed > QuietFor)
+                if (!e.IsBusy && !hasReportedOutage && elapsed > ReportAfter)
                 {
-                    hasReportedSilence = true;
-                    say($"no answer from {address} ({e.Message.TrimEnd('.')}); "
-                        + $"asking again for {patience.TotalSeconds:0} s");
+                    hasReportedOutage = true;
+                    report($"no response from {address} ({e.Message.TrimEnd('.')}); "
+                        + $"retrying for {retryTimeout.TotalSeconds:0} s");
                 }
 
-                await Task.Delay(wait, time, stop);
+                await Task.Delay(wait, time, cancellationToken);
                 if (e.IsBusy)
                 {
-                    lastAnswer = time.GetTimestamp();
+                    lastResponse = time.GetTimestamp();
                 }
             }
         }
     }
 
-    private ClusterConnectionException GaveUp(LostConnectionException e) => e.IsBusy
-        ? new ClusterConnectionException(ConnectionFailure.Busy, $"BUSY: {e.Message}; try later")
+    private ClusterConnectionException CreateFinalError(LostConnectionException e) => e.IsBusy
+        ? new ClusterConnectionException(ConnectionFailure.Busy, $"BUSY: {e.Message}; try again later")
         : new ClusterConnectionException(ConnectionFailure.Unreachable,
-            FormattableString.Invariant($"no answer from {address} for {patience.TotalSeconds:0} s: {e.Message}"));
+            FormattableString.Invariant(
+                $"no response from {address} for {retryTimeout.TotalSeconds:0} s: {e.Message}"));
 }

@@ -1,6 +1,6 @@
 namespace ScenarioGrid.Silo.Tests;
 
-/// <summary>What must not be written anywhere in the product.</summary>
+/// <summary>Checks that the product's source code does not use unsafe APIs.</summary>
 public class SourceTests
 {
     [Theory]
@@ -9,16 +9,16 @@ public class SourceTests
     [InlineData("BinaryFormatter")]
     [InlineData("Newtonsoft")]
     [InlineData("UseDashboard")]
-    public void Nothing_deserialises_by_type_name_and_no_dashboard_has_a_port_of_its_own(string word)
+    public void The_source_does_not_deserialise_by_type_name_or_open_a_separate_dashboard_port(string word)
     {
         var generated = $"{Path.DirectorySeparatorChar}obj{Path.DirectorySeparatorChar}";
-        var files = Directory.GetFiles(Path.Combine(Root(), "src"), "*.cs", SearchOption.AllDirectories)
+        var files = Directory.GetFiles(Path.Combine(FindRepositoryRoot(), "src"), "*.cs", SearchOption.AllDirectories)
             .Where(f => !f.Contains(generated, StringComparison.Ordinal)).ToList();
-        Assert.True(files.Count > 100, "the source is read");
+        Assert.True(files.Count > 100, "The source files were not found.");
         Assert.DoesNotContain(files, f => File.ReadAllText(f).Contains(word, StringComparison.Ordinal));
     }
 
-    private static string Root()
+    private static string FindRepositoryRoot()
     {
         var folder = AppContext.BaseDirectory;
         while (!File.Exists(Path.Combine(folder, "ScenarioGrid.sln")))

@@ -119,7 +119,7 @@ public sealed class ClusterLink : IAsyncDisposable
         {
             throw new ClusterConnectionException(ConnectionFailure.Unreachable,
                 FormattableString.Invariant(
-                    $"no answer from {redis.Text} for {retryTimeout.TotalSeconds:0} s: {e.Message}"));
+                    $"no response from {redis.Text} for {retryTimeout.TotalSeconds:0} s: {e.Message}"));
         }
     }
 

@@ -33,7 +33,7 @@ public static class CounterNames
     public const string Confirmed = "confirmed";
 
     /// <summary>Cells on which silos disagree and which no further silo has settled.</summary>
-    public const string Disputed = "doubtful";
+    public const string Disputed = "disputed";
 
     /// <summary>Results that differ from a stored result. This is 0 in a healthy cluster.</summary>
     public const string Conflicts = "conflicts";

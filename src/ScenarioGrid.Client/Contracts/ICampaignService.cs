@@ -121,10 +121,3 @@ public interface ICampaignService
     [Alias("CancelCheck")]
     Task<CheckJob> CancelCheckAsync(string check, string reason, Caller caller);
 }
-
-/// <summary>
-/// The campaign service on the silo that a client is connected to. This is the only grain that clients may call, and
-/// its key is ignored.
-/// </summary>
-[Alias("ScenarioGrid.IFrontGrain")]
-public interface ICampaignServiceGrain : ICampaignService, IGrainWithIntegerKey;

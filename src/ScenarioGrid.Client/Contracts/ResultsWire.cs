@@ -2,29 +2,30 @@ using System.Buffers.Binary;
 
 namespace ScenarioGrid.Client.Contracts;
 
-/// <summary>A page of results in bytes, all numbers little-endian.</summary>
+/// <summary>The binary format in which the HTTP API returns a page of results.</summary>
 /// <remarks>
+/// All numbers are little-endian.
 /// <code>
-/// int64 next      position to ask from next
-/// byte  complete  1 when every cell of the shard has its result in what was read so far
-/// int32 count     batches
-/// count times: int32 length, then that many bytes (PackedResults)
+/// int64 next      the position at which the next page starts
+/// byte  complete  1 if this page and the earlier ones contain a result for every cell of the shard
+/// int32 count     the number of batches
+/// for each batch: int32 length, followed by that many bytes (see PackedResults)
 /// </code>
 /// </remarks>
 public static class ResultsWire
 {
     public const string ContentType = "application/octet-stream";
 
-    private const int HeadBytes = sizeof(long) + 1 + sizeof(int);
+    private const int HeaderBytes = sizeof(long) + 1 + sizeof(int);
 
-    /// <summary>The bytes of a page.</summary>
+    /// <summary>Serialises a page.</summary>
     public static byte[] Write(ShardPage page)
     {
-        var bytes = new byte[HeadBytes + page.Batches.Sum(b => sizeof(int) + b.Length)];
+        var bytes = new byte[HeaderBytes + page.Batches.Sum(b => sizeof(int) + b.Length)];
         BinaryPrimitives.WriteInt64LittleEndian(bytes, page.Next);
         bytes[sizeof(long)] = page.IsComplete ? (byte)1 : (byte)0;
         BinaryPrimitives.WriteInt32LittleEndian(bytes.AsSpan(sizeof(long) + 1), page.Batches.Length);
-        var rest = bytes.AsSpan(HeadBytes);
+        var rest = bytes.AsSpan(HeaderBytes);
         foreach (var batch in page.Batches)
         {
             BinaryPrimitives.WriteInt32LittleEndian(rest, batch.Length);
@@ -35,19 +36,19 @@ public static class ResultsWire
         return bytes;
     }
 
-    /// <summary>The page of some bytes.</summary>
-    /// <exception cref="FormatException">The bytes are no whole page.</exception>
+    /// <summary>Deserialises a page.</summary>
+    /// <exception cref="FormatException">The bytes are not exactly one page.</exception>
     public static ShardPage Read(ReadOnlySpan<byte> bytes)
     {
-        if (bytes.Length < HeadBytes)
+        if (bytes.Length < HeaderBytes)
         {
-            throw new FormatException($"A page of results has at least {HeadBytes} bytes; these are {bytes.Length}.");
+            throw new FormatException($"A page of results needs at least {HeaderBytes} bytes, but has {bytes.Length}.");
         }
 
         var next = BinaryPrimitives.ReadInt64LittleEndian(bytes);
         var isComplete = bytes[sizeof(long)] == 1;
         var count = BinaryPrimitives.ReadInt32LittleEndian(bytes[(sizeof(long) + 1)..]);
-        var rest = bytes[HeadBytes..];
+        var rest = bytes[HeaderBytes..];
         var batches = new List<byte[]>();
         for (var i = 0; i < count; i++)
         {

@@ -3,86 +3,89 @@ using StackExchange.Redis;
 
 namespace ScenarioGrid.Client.Redis;
 
-/// <summary>Says what went wrong with Redis, and what to do about it.</summary>
+/// <summary>Classifies Redis errors and describes them together with their remedy.</summary>
 public static class RedisFault
 {
-    private const int TextMost = 160;
+    private const int MaxMessageLength = 160;
 
-    private const string Unreachable =
-        "Check that it runs and that this machine reaches it; work goes on by itself when it answers.";
+    private const string UnreachableRemedy =
+        "Check that it is running and reachable from this machine. Work resumes automatically when it responds.";
 
-    private const string Forbidden =
-        "Its user may not do this: compare the access list of Redis with deploy/redis/users.acl.";
+    private const string PermissionRemedy =
+        "The Redis user lacks a permission. Compare the ACL of Redis with deploy/redis/users.acl.";
 
-    private const string Password =
-        "Write the one that it has now into that file: it is read again at every try, and work goes on by itself.";
+    private const string PasswordRemedy =
+        "Write the current password to that file. It is read at every attempt, and work resumes automatically.";
 
-    /// <summary>What is wrong when Redis does not let somebody in.</summary>
-    public static readonly string Refused = "refuses the user or password "
+    /// <summary>The description of a failed authentication.</summary>
+    public static readonly string Refused = "rejects the user name or password "
         + $"({RedisOptions.UserVariable}, {RedisOptions.PasswordFileVariable})";
 
-    private static readonly string[] Refusals = ["WRONGPASS", "NOAUTH", "AuthenticationFailure"];
+    private static readonly string[] AuthenticationMarkers = ["WRONGPASS", "NOAUTH", "AuthenticationFailure"];
 
-    /// <summary>Beginnings of what Redis answers, and what to do then.</summary>
-    private static readonly (string Begins, string Do)[] Advice =
+    /// <summary>The prefixes of Redis error replies, each with its remedy.</summary>
+    private static readonly (string Prefix, string Remedy)[] Advice =
     [
-        ("NOPERM", Forbidden),
-        ("ERR The user executing the script", Forbidden),
-        ("MISCONF", "It cannot write its file: free its disk, then it goes on by itself."),
-        ("OOM", "Its memory is full: raise maxmemory, or remove ended campaigns."),
-        ("READONLY", "This one only repeats another: name the primary."),
-        ("LOADING", "It reads its file after a start: work goes on by itself when it has."),
-        ("BUSY", "Another script holds it: look who else uses this Redis."),
-        ("WRONGTYPE", "Something else writes under this prefix: give the cluster a prefix of its own."),
+        ("NOPERM", PermissionRemedy),
+        ("ERR The user executing the script", PermissionRemedy),
+        ("MISCONF", "It cannot write its data file. Free disk space, and work resumes automatically."),
+        ("OOM", "Its memory is full. Raise maxmemory, or remove campaigns that have ended."),
+        ("READONLY", "This server is a replica. Connect to the primary."),
+        ("LOADING", "It is loading its data after a restart. Work resumes automatically afterwards."),
+        ("BUSY", "Another script is blocking it. Check which other programs use this Redis server."),
+        ("WRONGTYPE", "Another program writes keys with this prefix. Give the cluster a prefix of its own."),
     ];
 
-    /// <summary>Whether an exception comes from Redis or the way to it.</summary>
-    /// <remarks>Questions that wait while their connection ends fail with InvalidOperationException ("Reading is not
-    /// allowed after reader was completed").</remarks>
+    /// <summary>Returns true if an exception comes from Redis or from the connection to it.</summary>
+    /// <remarks>
+    /// Commands that are pending when their connection closes fail with InvalidOperationException ("Reading is not
+    /// allowed after reader was completed").
+    /// </remarks>
     public static bool Is(Exception e) =>
         e is RedisException or RedisCommandException or TimeoutException or InvalidOperationException
             or OperationCanceledException or IOException;
 
-    /// <summary>Whether Redis runs but does not take the user or password, however deep the client hides it.</summary>
+    /// <summary>Returns true if an exception, or any inner exception, reports a failed authentication.</summary>
     public static bool IsRefusal(Exception? e) => e is not null
         && (e is RedisConnectionException { FailureType: ConnectionFailureType.AuthenticationFailure }
-            || Refusals.Any(r => e.Message.Contains(r, StringComparison.Ordinal)) || IsRefusal(e.InnerException));
+            || AuthenticationMarkers.Any(r => e.Message.Contains(r, StringComparison.Ordinal)) || IsRefusal(
+                e.InnerException));
 
-    /// <summary>The exception that the ledger knows.</summary>
-    /// <param name="e">What happened.</param>
-    /// <param name="address">Hosts and ports.</param>
-    /// <param name="isRefusal">True when Redis does not take the user or password.</param>
-    public static StoreException Named(Exception e, string address, bool isRefusal)
+    /// <summary>Converts a Redis error to the exception that callers of the job store handle.</summary>
+    /// <param name="e">The error.</param>
+    /// <param name="address">The hosts and ports of Redis.</param>
+    /// <param name="isAuthenticationFailure">True if Redis rejects the user name or password.</param>
+    public static StoreException Named(Exception e, string address, bool isAuthenticationFailure)
     {
-        var (problem, todo) = e switch
+        var (problem, remedy) = e switch
         {
-            _ when isRefusal => (Refused, Password),
-            RedisServerException => ($"says: {First(e.Message)}", ForAnswer(e.Message)),
-            ObjectDisposedException => ("is closed to this silo", "The silo is stopping; ask another."),
-            TimeoutException => ($"did not answer in {RedisOptions.OperationMs} ms", Unreachable),
-            _ => ($"is not connected ({First(e.Message.Split(" (")[0])})", Unreachable),
+            _ when isAuthenticationFailure => (Refused, PasswordRemedy),
+            RedisServerException => ($"returned an error: {Shorten(e.Message)}", FindRemedy(e.Message)),
+            ObjectDisposedException => ("is closed to this silo", "The silo is stopping. Use another silo."),
+            TimeoutException => ($"did not respond within {RedisOptions.OperationMs} ms", UnreachableRemedy),
+            _ => ($"is not connected ({Shorten(e.Message.Split(" (")[0])})", UnreachableRemedy),
         };
-        return new($"Redis at {address} {problem}. {todo}", e);
+        return new($"Redis at {address} {problem}. {remedy}", e);
     }
 
-    private static string ForAnswer(string answer)
+    private static string FindRemedy(string reply)
     {
-        foreach (var (begins, todo) in Advice)
+        foreach (var (prefix, remedy) in Advice)
         {
-            if (answer.StartsWith(begins, StringComparison.Ordinal))
+            if (reply.StartsWith(prefix, StringComparison.Ordinal))
             {
-                return todo;
+                return remedy;
             }
         }
 
-        return "Look into its log.";
+        return "See the Redis log for details.";
     }
 
-    /// <summary>The client's messages run on for a screen of counters; their beginning says what matters.</summary>
-    private static string First(string message)
+    /// <summary>Returns the start of a message. The Redis client appends many diagnostic counters to it.</summary>
+    private static string Shorten(string message)
     {
         var end = message.AsSpan().IndexOfAny('\r', '\n');
         var line = (end < 0 ? message : message[..end]).TrimEnd('.', ' ');
-        return line.Length <= TextMost ? line : line[..TextMost];
+        return line.Length <= MaxMessageLength ? line : line[..MaxMessageLength];
     }
 }

@@ -4,10 +4,13 @@ using StackExchange.Redis;
 
 namespace ScenarioGrid.Client.Redis;
 
-/// <summary>How a silo connects to Redis: for the ledger and for Orleans' membership alike.</summary>
+/// <summary>The options for connections to Redis, both for the job store and for Orleans membership.</summary>
 public static class RedisOptions
 {
-    /// <summary>Milliseconds after which an operation has failed; with a heartbeat on top it stays under 5 s.</summary>
+    /// <summary>
+    /// The timeout of an operation, in milliseconds. The client checks it once per heartbeat, so an operation fails
+    /// within 5 s.
+    /// </summary>
     public const int OperationMs = 3500;
 
     /// <summary>The environment variable that names the Redis user, for silos and clients.</summary>
@@ -24,16 +27,17 @@ public static class RedisOptions
 
     private const int HeartbeatMs = 500;
     private const int ConnectMs = 3000;
-    private const int DeadSocketMs = 8000;
+    private const int TcpUserTimeoutMs = 8000;
     private const int KeepAliveSeconds = 2;
 
-    /// <summary>Options of a connection that waits for Redis, comes back by itself and gives up an operation in
-    /// time.</summary>
-    /// <param name="connection">As StackExchange.Redis reads it: <c>host:port,user=name,password=secret,ssl=true</c>.
+    /// <summary>Parses a connection string into options that reconnect automatically and time out promptly.</summary>
+    /// <param name="connection">
+    /// A StackExchange.Redis connection string, such as <c>host:port,user=name,password=secret,ssl=true</c>.
     /// </param>
-    /// <param name="passwordFile">File with the password, read for every new connection; null for the password in the
-    /// text.</param>
-    /// <exception cref="ArgumentException">The text is not understood.</exception>
+    /// <param name="passwordFile">
+    /// A file that is read for every new connection, or null to use the password in the connection string.
+    /// </param>
+    /// <exception cref="ArgumentException">The connection string is not valid.</exception>
     public static ConfigurationOptions Parse(string connection, string? passwordFile = null)
     {
         var options = ConfigurationOptions.Parse(connection);
@@ -50,42 +54,45 @@ public static class RedisOptions
         options.ClientName ??= "scenariogrid";
         options.AbortOnConnectFail = false;
 
-        // INFO and CONFIG GET count as administration. What may be done is up to the access list of Redis.
+        // The client treats INFO and CONFIG GET as admin commands. The Redis ACL decides what is really permitted.
         options.AllowAdmin = true;
         options.ConnectTimeout = ConnectMs;
-        options.AsyncTimeout = options.SyncTimeout = OperationMs;
+        options.AsyncTimeout = OperationMs;
+        options.SyncTimeout = OperationMs;
         options.HeartbeatInterval = TimeSpan.FromMilliseconds(HeartbeatMs);
         options.KeepAlive = KeepAliveSeconds;
         options.ReconnectRetryPolicy = new ExponentialRetry(HeartbeatMs, 2000);
 
-        // There is one primary, and its commands to name a client's library came with 7.2: these would only need
-        // rights that nobody has.
+        // Disable the features for replicas and for reporting the client library (Redis 7.2 and later). They are not
+        // needed, and the ACL does not permit their commands.
         options.SetClientLibrary = false;
-        options.ConfigurationChannel = options.TieBreaker = "";
-        options.BeforeSocketConnect = (_, _, socket) => GiveUpDeadSocket(socket);
+        options.ConfigurationChannel = "";
+        options.TieBreaker = "";
+        options.BeforeSocketConnect = (_, _, socket) => SetTcpUserTimeout(socket);
         return options;
     }
 
-    /// <summary>Hosts and ports of a connection, without any secret.</summary>
+    /// <summary>Returns the hosts and ports of a connection, without any secret.</summary>
     public static string Address(IConnectionMultiplexer redis) => string.Join(", ", redis.GetEndPoints().Select(Text));
 
     /// <summary>Formats an endpoint as <c>host:port</c>.</summary>
-    public static string Text(EndPoint end) => end switch
+    public static string Text(EndPoint endpoint) => endpoint switch
     {
         DnsEndPoint name when name.Host.Contains(':') => $"[{name.Host}]:{name.Port}",
         DnsEndPoint name => $"{name.Host}:{name.Port}",
-        _ => $"{end}",
+        _ => $"{endpoint}",
     };
 
-    /// <summary>Where packets are dropped, Linux sends again for 15 minutes before it says so; this is sooner.
+    /// <summary>
+    /// Sets TCP_USER_TIMEOUT. Without it, Linux retransmits dropped packets for 15 minutes before it reports an error.
     /// </summary>
-    private static void GiveUpDeadSocket(Socket? socket)
+    private static void SetTcpUserTimeout(Socket? socket)
     {
         const int tcp = 6;
         const int userTimeout = 18;
         if (OperatingSystem.IsLinux() && socket is { ProtocolType: ProtocolType.Tcp })
         {
-            socket.SetRawSocketOption(tcp, userTimeout, BitConverter.GetBytes(DeadSocketMs));
+            socket.SetRawSocketOption(tcp, userTimeout, BitConverter.GetBytes(TcpUserTimeoutMs));
         }
     }
 }

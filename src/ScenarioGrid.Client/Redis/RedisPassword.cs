@@ -3,9 +3,11 @@ using StackExchange.Redis.Configuration;
 
 namespace ScenarioGrid.Client.Redis;
 
-/// <summary>The password of Redis for every connection that is made or comes back: read from its file each time, so
-/// that a changed one is used without a restart.</summary>
-/// <param name="file">The file. While it is being replaced, the last password counts.</param>
+/// <summary>
+/// The source of the Redis password. It reads the file for every new connection, so the password can be rotated without
+/// a restart.
+/// </summary>
+/// <param name="file">The password file. While it cannot be read, the previous password is used.</param>
 public sealed class RedisPassword(string file) : DefaultOptionsProvider
 {
     private string? _last;

@@ -2,7 +2,7 @@ using ScenarioGrid.Engine.Diagnostics;
 
 namespace ScenarioGrid.Client.Security;
 
-/// <summary>Checks who else can see or change a file that access depends on.</summary>
+/// <summary>Reads files that contain secrets or grant access, and checks their permissions.</summary>
 public static class SecretFile
 {
     private const UnixFileMode Others = UnixFileMode.GroupRead | UnixFileMode.GroupWrite | UnixFileMode.GroupExecute
@@ -10,16 +10,16 @@ public static class SecretFile
 
     private const UnixFileMode Writers = UnixFileMode.GroupWrite | UnixFileMode.OtherWrite;
 
-    // Container engines mount secrets there, with modes that the silo cannot change.
-    private static readonly string[] s_mounts = ["/run/secrets/", "/var/run/secrets/"];
+    // Container engines mount secrets in these folders, with permissions that the silo cannot change.
+    private static readonly string[] SecretMounts = ["/run/secrets/", "/var/run/secrets/"];
 
-    /// <summary>What is wrong with a file that only its owner may read; null for nothing.</summary>
-    public static string? Problem(string file) => Problem(file, Others, "read");
+    /// <summary>Checks a file that only its owner may read. Returns a description of the problem, or null.</summary>
+    public static string? Problem(string file) => CheckPermissions(file, Others, "read");
 
-    /// <summary>What is wrong with a file that only its owner may change; null for nothing.</summary>
-    public static string? WriteProblem(string file) => Problem(file, Writers, "change");
+    /// <summary>Checks a file that only its owner may change. Returns a description of the problem, or null.</summary>
+    public static string? WriteProblem(string file) => CheckPermissions(file, Writers, "change");
 
-    /// <summary>The secret in a file; null when there is none, or it cannot be read now.</summary>
+    /// <summary>Returns the secret in a file, or null if the file is empty or cannot be read.</summary>
     public static string? Read(string file)
     {
         try
@@ -32,7 +32,7 @@ public static class SecretFile
         }
     }
 
-    private static string? Problem(string file, UnixFileMode refused, string verb)
+    private static string? CheckPermissions(string file, UnixFileMode forbiddenModes, string verb)
     {
         var path = Path.GetFullPath(file);
         if (!File.Exists(path))
@@ -49,13 +49,13 @@ public static class SecretFile
             return $"{file} cannot be read: {e.Message}";
         }
 
-        var isMounted = s_mounts.Any(m => path.StartsWith(m, StringComparison.Ordinal));
-        return !OperatingSystem.IsWindows() && !isMounted && (Mode(path) & refused) != 0
-            ? $"others can {verb} {file}: chmod {(verb == "change" ? "go-w" : "600")} {file}"
+        var isMounted = SecretMounts.Any(m => path.StartsWith(m, StringComparison.Ordinal));
+        return !OperatingSystem.IsWindows() && !isMounted && (GetMode(path) & forbiddenModes) != 0
+            ? $"other users can {verb} {file}; run: chmod {(verb == "change" ? "go-w" : "600")} {file}"
             : null;
     }
 
     [System.Runtime.Versioning.UnsupportedOSPlatform("windows")]
-    private static UnixFileMode Mode(string path) =>
+    private static UnixFileMode GetMode(string path) =>
         File.GetUnixFileMode(File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName ?? path);
 }

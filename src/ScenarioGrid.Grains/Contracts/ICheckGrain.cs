@@ -7,6 +7,7 @@ namespace ScenarioGrid.Grains.Contracts;
 /// <remarks>The grain writes the result to the store. It stops when the store shows that the check was cancelled. If
 /// its silo is lost, the next poll starts the check again on another silo.</remarks>
 [Alias("ScenarioGrid.ICheckGrain")]
+[GrainInterfaceType("ScenarioGrid.ICheckGrain")]
 public interface ICheckGrain : IGrainWithStringKey
 {
     /// <summary>Starts the check unless it is running, and returns its progress.</summary>

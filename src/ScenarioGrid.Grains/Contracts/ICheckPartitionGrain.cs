@@ -6,11 +6,12 @@ namespace ScenarioGrid.Grains.Contracts;
 
 /// <summary>One partition of a model check's state space (<see cref="StatePartition"/>). Key: check /
 /// partition.</summary>
-[Alias("ScenarioGrid.ICheckPartGrain")]
+[Alias("ScenarioGrid.ICheckPartitionGrain")]
+[GrainInterfaceType("ScenarioGrid.ICheckPartitionGrain")]
 public interface ICheckPartitionGrain : IGrainWithStringKey
 {
     /// <summary>Creates the partition and adds the initial state if this partition owns it.</summary>
-    [Alias("StartOwned")]
+    [Alias("Start")]
     [ResponseTimeout("00:01:00")]
     Task Start(CheckRequest request, string owner, string check, int partition, int partitionCount);
 
@@ -31,7 +32,7 @@ public interface ICheckPartitionGrain : IGrainWithStringKey
     /// Receives states from another partition. Each state is two 64-bit words. They are sent as bytes because Orleans
     /// would encode an array of numbers element by element.
     /// </summary>
-    [Alias("Take")]
+    [Alias("Receive")]
     [ResponseTimeout("00:01:00")]
     Task Receive([Immutable] byte[] states);
 
@@ -39,7 +40,7 @@ public interface ICheckPartitionGrain : IGrainWithStringKey
     /// Returns the smallest state of a level in this partition that is a predecessor of the given state, or null if
     /// there is none.
     /// </summary>
-    [Alias("Before")]
+    [Alias("FindPredecessor")]
     [ResponseTimeout("00:10:00")]
     Task<FoundState?> FindPredecessor(int level, ulong low, ulong high);
 

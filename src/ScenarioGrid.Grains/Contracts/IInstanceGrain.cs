@@ -11,21 +11,22 @@ namespace ScenarioGrid.Grains.Contracts;
 /// Key: campaign / worker slot / attempt / instance name. The component's family determines the grain type.
 /// </remarks>
 [Alias("ScenarioGrid.IInstanceGrain")]
+[GrainInterfaceType("ScenarioGrid.IInstanceGrain")]
 public interface IInstanceGrain : IGrainWithStringKey
 {
     /// <summary>Checks the instance out. The fencing token must be higher than all previous tokens.</summary>
     /// <exception cref="GridException">
     /// FENCED: the instance was already checked out with an equal or higher token.
     /// </exception>
-    [Alias("Lend")]
+    [Alias("CheckOut")]
     ValueTask<InstanceHandle> CheckOut(long fencingToken, string campaign, string contentHash, int instance);
 
     /// <summary>Checks the instance in and records its position in the run. A stale fencing token is ignored.</summary>
     [OneWay]
-    [Alias("Return")]
+    [Alias("CheckIn")]
     ValueTask CheckIn(long fencingToken, long cell, int block, int tick);
 
-    [Alias("View")]
+    [Alias("Inspect")]
     ValueTask<InstanceView> Inspect();
 
     /// <summary>Saves the state of the instance. Call this between time slices.</summary>

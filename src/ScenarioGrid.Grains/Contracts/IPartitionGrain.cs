@@ -9,7 +9,8 @@ namespace ScenarioGrid.Grains.Contracts;
 /// memory of one silo, so a reactivated grain throws LOST_PART. Only SCENARIO_FAULT indicates an error in the cell. All
 /// other errors are infrastructure failures.
 /// </remarks>
-[Alias("ScenarioGrid.IPartGrain")]
+[Alias("ScenarioGrid.IPartitionGrain")]
+[GrainInterfaceType("ScenarioGrid.IPartitionGrain")]
 public interface IPartitionGrain : IGrainWithStringKey
 {
     /// <summary>
@@ -33,7 +34,7 @@ public interface IPartitionGrain : IGrainWithStringKey
     /// path.
     /// </summary>
     /// <exception cref="GridException">LOST_PART: this activation was not started.</exception>
-    [Alias("Measures")]
+    [Alias("GetMeasures")]
     Task<LaneBlock[]> GetMeasures();
 
     /// <summary>Releases the partition.</summary>

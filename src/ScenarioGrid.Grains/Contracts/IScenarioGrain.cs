@@ -5,6 +5,7 @@ namespace ScenarioGrid.Grains.Contracts;
 /// grains. Key: campaign / worker slot / attempt.
 /// </summary>
 [Alias("ScenarioGrid.IScenarioGrain")]
+[GrainInterfaceType("ScenarioGrid.IScenarioGrain")]
 public interface IScenarioGrain : IGrainWithStringKey
 {
     /// <summary>Assigns the cells of a lease to this grain. Unfinished cells of an earlier lease are dropped.</summary>

@@ -7,7 +7,7 @@ using ScenarioGrid.Kernel.Components;
 namespace ScenarioGrid.Grains.Execution;
 
 /// <inheritdoc cref="IPartitionGrain"/>
-[GrainType("part")]
+[GrainType("partition")]
 public sealed class PartitionGrain(PlanCache plans, ComputePool compute) : Grain, IPartitionGrain
 {
     private ScenarioPartition? _partition;

@@ -9,6 +9,7 @@ namespace ScenarioGrid.Grains.Execution;
 /// <inheritdoc cref="IScenarioGrain"/>
 [PreferLocalPlacement]
 [GrainDirectory(SiloDirectory.Name)]
+[GrainType("scenario")]
 public sealed class ScenarioGrain(
     PlanCache plans, ComputePool compute, PartitionPlacement placement, IGrainFactory grains, TimeProvider time,
     IPathValueCache? pathValues = null) : Grain, IScenarioGrain

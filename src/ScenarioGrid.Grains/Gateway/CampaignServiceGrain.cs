@@ -7,7 +7,7 @@ namespace ScenarioGrid.Grains.Gateway;
 /// <remarks>Each client is served by the silo that it is connected to, so no other silo can block it.</remarks>
 [StatelessWorker]
 [Reentrant]
-[GrainType("front")]
+[GrainType("campaign-service")]
 public sealed class CampaignServiceGrain(CampaignService service) : Grain, ICampaignServiceGrain
 {
     public Task<SubmitResponse> SubmitAsync(CampaignSubmission submission, Caller caller) =>

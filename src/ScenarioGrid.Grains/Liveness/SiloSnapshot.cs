@@ -120,7 +120,7 @@ public sealed class SiloSnapshot
     private static SiloSummary ToStatus(string silo, Heartbeat heartbeat)
     {
         var payload = heartbeat.Payload;
-        var state = heartbeat.IsSuspected ? "silent" : payload.State;
+        var state = heartbeat.IsSuspected ? SiloSummary.Unresponsive : payload.State;
         string[] slots = [.. payload.Slots.Select(v => v.Token == 0 ? "idle" : $"{v.Campaign} cell {v.Cell}")];
         return new SiloSummary(
             silo, payload.Engine, payload.StartedMs, heartbeat.AgeMs, state, payload.Cells,

@@ -11,7 +11,7 @@ namespace ScenarioGrid.Grains.ModelChecking;
 /// <inheritdoc cref="ICheckPartitionGrain"/>
 [Reentrant]
 [CollectionAgeLimit(Minutes = 5)]
-[GrainType("checkpart")]
+[GrainType("check-partition")]
 public sealed class CheckPartitionGrain(ComputePool compute, CheckMemoryBudget budget)
     : Grain, ICheckPartitionGrain, IDisposable
 {

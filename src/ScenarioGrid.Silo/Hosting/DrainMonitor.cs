@@ -6,19 +6,21 @@ using ScenarioGrid.Grains.Liveness;
 
 namespace ScenarioGrid.Silo.Hosting;
 
-/// <summary>Ends the silo in order, as SIGTERM does, when an operator has asked for it through any silo.</summary>
+/// <summary>
+/// The service that shuts the silo down gracefully when an operator has requested a drain through any silo.
+/// </summary>
 public sealed class DrainMonitor(
-    IJobStore store, HeartbeatService pulse, IHostApplicationLifetime lifetime, TimeProvider time,
+    IJobStore store, HeartbeatService heartbeat, IHostApplicationLifetime lifetime, TimeProvider time,
     ILogger<DrainMonitor> log) : BackgroundService
 {
-    private readonly string _key = StoreKeys.Drain(pulse.Silo);
+    private readonly string _key = StoreKeys.Drain(heartbeat.Silo);
 
-    /// <summary>Looks once, and ends the silo if it is asked to.</summary>
+    /// <summary>Checks once for a drain request, and stops the silo if there is one.</summary>
     public async Task LookAsync()
     {
-        if (await IsAskedAsync())
+        if (await TakeRequestAsync())
         {
-            log.LogInformation("an operator has asked this silo to end");
+            log.LogInformation("an operator requested a drain; the silo is stopping");
             lifetime.StopApplication();
         }
     }
@@ -32,24 +34,25 @@ public sealed class DrainMonitor(
         }
     }
 
-    /// <summary>Whether the silo is asked to end; the asking is over with it.</summary>
-    private async Task<bool> IsAskedAsync()
+    /// <summary>Returns true if there is a drain request, and deletes the request.</summary>
+    private async Task<bool> TakeRequestAsync()
     {
-        var isAsked = false;
+        var isRequested = false;
         try
         {
-            var asked = (await store.ReadAsync(_key))[0];
-            isAsked = asked.Value is not null;
-            if (isAsked)
+            var request = (await store.ReadAsync(_key))[0];
+            isRequested = request.Value is not null;
+            if (isRequested)
             {
-                await store.ApplyAsync(new StoreChange(_key, asked.Version, null));
+                await store.ApplyAsync(new StoreChange(_key, request.Version, null));
             }
         }
         catch (StoreException)
         {
-            // The pulse says that the store is silent. What was read counts: an answer may be lost after its deed.
+            // The heartbeat service logs the outage. A request that was read still applies, because its deletion may
+            // have succeeded even though the response was lost.
         }
 
-        return isAsked;
+        return isRequested;
     }
 }

@@ -4,14 +4,14 @@ using ScenarioGrid.Silo.Settings;
 namespace ScenarioGrid.Silo.Hosting;
 
 /// <summary>
-/// Ends a silo that Orleans gives up, such as one that the others have declared dead: with its own exit code and one
-/// line instead of an abort with a core dump.
+/// The handler for fatal Orleans errors, such as the silo being declared dead. It logs one line and stops the silo with
+/// an exit code, instead of aborting with a core dump.
 /// </summary>
-/// <remarks>What its workers still offer is refused by the ledger if their cells are others' by now.</remarks>
-public sealed class FatalErrorHandler(SiloShutdown end) : IFatalErrorHandler
+/// <remarks>The job store rejects any late results for cells that other silos have taken over.</remarks>
+public sealed class FatalErrorHandler(SiloShutdown shutdown) : IFatalErrorHandler
 {
     public bool IsUnexpected(Exception exception) => exception is not OperationCanceledException;
 
     public void OnFatalException(object? sender, string? context, Exception? exception) =>
-        end.Because(SiloExit.LostMembership, $"{context} {exception?.Message}".Trim());
+        shutdown.Because(SiloExit.LostMembership, $"{context} {exception?.Message}".Trim());
 }

@@ -3,26 +3,26 @@ using ScenarioGrid.Silo.Settings;
 
 namespace ScenarioGrid.Silo.Hosting;
 
-/// <summary>Asks a health address, for container engines whose images hold no other program that could.</summary>
+/// <summary>A client for the health endpoints. The container image has no other HTTP client, such as curl.</summary>
 public static class HealthCheck
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(5);
 
-    /// <summary>Asks once.</summary>
-    /// <returns>0 when the address answers 200, else 1.</returns>
-    public static async Task<int> AskAsync(string address)
+    /// <summary>Requests a URL once.</summary>
+    /// <returns>The exit code: 0 if the status is 200, otherwise 1.</returns>
+    public static async Task<int> AskAsync(string url)
     {
-        if (!Uri.TryCreate(address, UriKind.Absolute, out var uri) || uri.Scheme is not ("http" or "https"))
+        if (!Uri.TryCreate(url, UriKind.Absolute, out var uri) || uri.Scheme is not ("http" or "https"))
         {
-            await Console.Error.WriteLineAsync($"scenariogrid silo: {address} is no http address");
+            await Console.Error.WriteLineAsync($"scenariogrid silo: {url} is not an HTTP URL");
             return SiloExit.Unhealthy;
         }
 
-        using var client = new HttpClient { Timeout = Patience };
+        using var client = new HttpClient { Timeout = RequestTimeout };
         try
         {
-            using var answer = await client.GetAsync(uri);
-            return answer.StatusCode == HttpStatusCode.OK ? SiloExit.Ok : SiloExit.Unhealthy;
+            using var response = await client.GetAsync(uri);
+            return response.StatusCode == HttpStatusCode.OK ? SiloExit.Ok : SiloExit.Unhealthy;
         }
         catch (Exception e) when (e is HttpRequestException or OperationCanceledException)
         {

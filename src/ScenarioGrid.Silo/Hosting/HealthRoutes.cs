@@ -9,38 +9,44 @@ using ScenarioGrid.Silo.Settings;
 
 namespace ScenarioGrid.Silo.Hosting;
 
-/// <summary>Whether the silo can take work, and whether it must be started again.</summary>
-/// <remarks>Open to everybody: probes carry no token, and the answer tells nothing of the work.</remarks>
+/// <summary>The liveness and readiness endpoints.</summary>
+/// <remarks>
+/// They allow anonymous requests, because probes carry no token. The responses reveal nothing about campaigns.
+/// </remarks>
 public static class HealthRoutes
 {
-    /// <summary>Longest silence of the heartbeat loop in a silo that lives.</summary>
-    public static readonly TimeSpan BeatMax = TimeSpan.FromSeconds(30);
+    /// <summary>The longest time without a heartbeat attempt for which a silo is still live.</summary>
+    public static readonly TimeSpan MaxHeartbeatGap = TimeSpan.FromSeconds(30);
 
-    /// <summary>Longest silence of the store in a silo that takes work.</summary>
-    public static readonly TimeSpan StoreMax = TimeSpan.FromSeconds(10);
+    /// <summary>The longest time without a response from the job store for which a silo is still ready.</summary>
+    public static readonly TimeSpan MaxStoreGap = TimeSpan.FromSeconds(10);
 
     public static void MapHealth(this IEndpointRouteBuilder app)
     {
         var group = app.MapGroup("/health").AllowAnonymous().DisableRateLimiting().WithTags("health");
-        group.MapGet("live", Live).Produces<HealthDocument>().Produces<HealthDocument>(503).WithName("live")
-            .WithSummary("200 while the silo makes progress; else start it again.");
-        group.MapGet("ready", Ready).Produces<HealthDocument>().Produces<HealthDocument>(503).WithName("ready")
-            .WithSummary("200 while the silo takes work.");
+        group.MapGet("live", CheckLiveness).Produces<HealthDocument>().Produces<HealthDocument>(503).WithName("live")
+            .WithSummary("Returns 200 while the silo makes progress. Restart the silo if it does not.");
+        group.MapGet("ready", CheckReadiness).Produces<HealthDocument>().Produces<HealthDocument>(503).WithName("ready")
+            .WithSummary("Returns 200 while the silo accepts work.");
     }
 
-    /// <remarks>A stuck worker is given up after a window's time; a silo silent for twice as long hangs.</remarks>
-    private static IResult Live(ISiloHealth health, SiloSettings settings) => Answer(
-        (health.SinceHeartbeatAttempt > BeatMax, $"no heartbeat for {health.SinceHeartbeatAttempt.TotalSeconds:0} s"),
+    /// <remarks>
+    /// A stuck worker is replaced after the time slice timeout. A silo that makes no progress for twice as long has
+    /// hung.
+    /// </remarks>
+    private static IResult CheckLiveness(ISiloHealth health, SiloSettings settings) => CreateResponse(
+        (health.SinceHeartbeatAttempt > MaxHeartbeatGap,
+            $"no heartbeat for {health.SinceHeartbeatAttempt.TotalSeconds:0} s"),
         (health.SinceProgress > 2 * settings.WindowMost,
-            $"no finished window for {health.SinceProgress.TotalSeconds:0} s"));
+            $"no time slice finished for {health.SinceProgress.TotalSeconds:0} s"));
 
-    private static IResult Ready(ISiloHealth health, SiloFence fence, StoreProbe store) => Answer(
+    private static IResult CheckReadiness(ISiloHealth health, SiloFence fence, StoreProbe store) => CreateResponse(
         (fence.IsFenced, "fenced"),
         (health.IsDraining, "draining"),
         (!health.IsWarm, "warming up"),
-        (store.SinceAnswer > StoreMax, "the store does not answer"));
+        (store.SinceAnswer > MaxStoreGap, "the job store does not respond"));
 
-    private static IResult Answer(params (bool IsTrue, string Text)[] problems)
+    private static IResult CreateResponse(params (bool IsTrue, string Text)[] problems)
     {
         var found = problems.Where(p => p.IsTrue).Select(p => p.Text).ToArray();
         return found.Length == 0

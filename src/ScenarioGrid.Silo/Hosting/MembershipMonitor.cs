@@ -10,99 +10,103 @@ namespace ScenarioGrid.Silo.Hosting;
 
 /// <summary>Watches the silo's own row in the membership table.</summary>
 /// <remarks>
-/// Orleans leaves ghosts: a silo whose row was deleted runs on for ever, without it nobody counts it and it never says
-/// so. Here such a silo takes no work after 20 s and ends after 60 s, so that whatever keeps it alive starts a new one.
+/// Orleans keeps a silo running indefinitely, without any error, if its row is deleted. This monitor fences such a silo
+/// after 20 s and stops it after 60 s, so that its supervisor starts a new one.
 /// </remarks>
 public sealed class MembershipMonitor(
-    IMembershipTable table, ILocalSiloDetails silo, SiloFence fence, SiloShutdown end, TimeProvider time,
-    ILogger<MembershipMonitor> log, Func<Exception, Task<bool>> isRefusal) : BackgroundService
+    IMembershipTable table, ILocalSiloDetails silo, SiloFence fence, SiloShutdown shutdown, TimeProvider time,
+    ILogger<MembershipMonitor> log, Func<Exception, Task<bool>> isAuthenticationFailure) : BackgroundService
 {
-    /// <summary>How long the row may be missing or unreadable before the silo takes no more work.</summary>
+    /// <summary>The time for which the row may be missing or unreadable before the silo stops taking work.</summary>
     public static readonly TimeSpan FenceAfter = TimeSpan.FromSeconds(20);
 
-    /// <summary>How long it may be missing or unreadable before the silo ends.</summary>
-    public static readonly TimeSpan EndAfter = TimeSpan.FromSeconds(60);
+    /// <summary>The time for which the row may be missing or unreadable before the silo stops.</summary>
+    public static readonly TimeSpan StopAfter = TimeSpan.FromSeconds(60);
 
     private const string Reason = "its membership row is missing or cannot be read";
 
-    private static readonly TimeSpan Every = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
-    private long _seen;
+    private long _lastSeen;
     private bool _isMissing;
 
-    /// <summary>Looks at the row once, and draws the consequences.</summary>
+    /// <summary>Reads the row once, and fences, releases or stops the silo accordingly.</summary>
     public async Task LookAsync()
     {
-        var (problem, mayEnd) = await ProblemAsync();
+        var (problem, shouldRestart) = await FindProblemAsync();
         if (problem is null)
         {
-            Seen();
+            OnRowFound();
             return;
         }
 
-        var silent = time.GetElapsedTime(_seen);
+        var missing = time.GetElapsedTime(_lastSeen);
         if (!_isMissing)
         {
             _isMissing = true;
-            log.LogWarning("membership: {Problem}; without it this silo takes no work after {Fence:0} s{End}", problem,
-                FenceAfter.TotalSeconds, mayEnd ? $" and ends after {EndAfter.TotalSeconds:0} s" : "");
+            log.LogWarning(
+                "membership: {Problem}; the silo will be fenced after {FenceSeconds:0} s unless the row returns",
+                problem, FenceAfter.TotalSeconds);
         }
 
-        if (silent >= EndAfter && mayEnd)
+        if (missing >= StopAfter && shouldRestart)
         {
-            end.Because(SiloExit.LostMembership, $"{Reason} for {silent.TotalSeconds:0} s: {problem}");
+            shutdown.Because(SiloExit.LostMembership, $"{Reason} for {missing.TotalSeconds:0} s: {problem}");
         }
-        else if (silent >= FenceAfter && !fence.Has(Reason))
+        else if (missing >= FenceAfter && !fence.Has(Reason))
         {
-            log.LogWarning("membership: {Problem}, for {Seconds:0} s; no more work", problem, silent.TotalSeconds);
+            log.LogWarning(
+                "membership: {Problem} for {Seconds:0} s; the silo is fenced", problem, missing.TotalSeconds);
             fence.Fence(Reason);
         }
     }
 
-    /// <summary>Begins to count.</summary>
+    /// <summary>Starts the monitor. The timeouts count from this call.</summary>
     public override Task StartAsync(CancellationToken cancellationToken)
     {
-        _seen = time.GetTimestamp();
+        _lastSeen = time.GetTimestamp();
         return base.StartAsync(cancellationToken);
     }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var timer = new PeriodicTimer(Every, time);
+        using var timer = new PeriodicTimer(Interval, time);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
             await LookAsync();
         }
     }
 
-    private void Seen()
+    private void OnRowFound()
     {
         if (_isMissing)
         {
-            log.LogInformation("membership: the row is there again");
+            log.LogInformation("membership: the row is readable again");
         }
 
         _isMissing = false;
-        _seen = time.GetTimestamp();
+        _lastSeen = time.GetTimestamp();
         fence.Release(Reason);
     }
 
-    /// <summary>What is wrong, or null, and whether a new silo could do better.</summary>
-    private async Task<(string? Text, bool MayEnd)> ProblemAsync()
+    /// <summary>Returns the problem with the row, or null, and whether a restart could fix it.</summary>
+    private async Task<(string? Text, bool ShouldRestart)> FindProblemAsync()
     {
         try
         {
-            var rows = await table.ReadRowAsync(silo.SiloAddress).WaitAsync(Every, time);
+            var rows = await table.ReadRowAsync(silo.SiloAddress).WaitAsync(Interval, time);
             var row = rows.Members.Select(m => m.Item1).FirstOrDefault(m => m.SiloAddress.Equals(silo.SiloAddress));
-            return (row is null ? "this silo has no row"
-                : row.Status == Orleans.Runtime.SiloStatus.Dead ? "the others have declared this silo dead"
-                : null, true);
+            return row switch
+            {
+                null => ("this silo has no row", true),
+                { Status: SiloStatus.Dead } => ("the cluster has declared this silo dead", true),
+                _ => (null, true),
+            };
         }
         catch (Exception e)
         {
-            // Whatever the table throws, the row was not seen. Where the password is refused, a new silo would be
-            // refused as well; this one goes on as soon as it is right.
-            return await isRefusal(e)
+            // A restart would not fix a rejected password. The silo resumes once the password file is corrected.
+            return await isAuthenticationFailure(e)
                 ? ($"the row cannot be read: Redis {RedisFault.Refused}", false)
                 : ($"the row cannot be read ({e.GetType().Name}: {e.Message})", true);
         }

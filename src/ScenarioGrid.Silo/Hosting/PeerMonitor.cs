@@ -7,46 +7,52 @@ using Orleans.Runtime;
 
 namespace ScenarioGrid.Silo.Hosting;
 
-/// <summary>Tells the operator which silo was given up, and which two silos do not hear each other: one line when it
-/// begins and one when it ends.</summary>
+/// <summary>The service that logs evicted silos, and pairs of silos that cannot reach each other.</summary>
 /// <remarks>
-/// Work goes on without it: silos share nothing but the store. But a cut between two silos that the others do not see
-/// evicts nobody, so that nothing else would name the pair. Opening a connection needs both directions, so either
-/// direction's failure is seen from both ends. In a large cluster each look tries some peers in turn, so that the
-/// connections grow with the silos and not with their pairs: of 1,000 silos each pair has its turn within five minutes.
+/// <para>
+/// The monitor only informs the operator. Campaigns continue during a network partition, because silos coordinate
+/// through the job store. A partition between just two silos causes no eviction, so nothing else would report it. A TCP
+/// handshake needs both directions, so both silos detect a one-way failure.
+/// </para>
+/// <para>
+/// In a large cluster each check tries only some peers, in rotation, so the number of connections grows linearly with
+/// the number of silos. With 1,000 silos, every pair is tried about every five minutes.
+/// </para>
 /// </remarks>
 public sealed class PeerMonitor(ISiloStatusOracle silos, TimeProvider time, ILogger<PeerMonitor> log)
     : BackgroundService, ISiloStatusListener
 {
-    /// <summary>Looks in a row that must fail before it is said.</summary>
-    private const int LooksMost = 2;
+    /// <summary>Number of consecutive failed checks after which a peer is reported.</summary>
+    private const int FailureThreshold = 2;
 
-    /// <summary>Peers that one look tries.</summary>
-    private const int PeersMost = 16;
+    /// <summary>Maximum number of peers that one check tries.</summary>
+    private const int MaxPeersPerCheck = 16;
 
-    private static readonly TimeSpan Every = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(2);
 
     private readonly Dictionary<SiloAddress, int> _failures = [];
-    private readonly ConcurrentDictionary<SiloAddress, SiloStatus> _last = [];
-    private int _turn;
+    private readonly ConcurrentDictionary<SiloAddress, SiloStatus> _lastStatus = [];
+    private int _nextPeer;
 
-    /// <summary>Names a silo that was given up; one that leaves by itself says so before it is dead.</summary>
+    /// <summary>
+    /// Logs a silo that was evicted. A silo that leaves gracefully is not active when it becomes dead.
+    /// </summary>
     public void SiloStatusChangeNotification(SiloAddress updatedSilo, SiloStatus status)
     {
         if (status != SiloStatus.Dead)
         {
-            _last[updatedSilo] = status;
+            _lastStatus[updatedSilo] = status;
         }
-        else if (_last.TryRemove(updatedSilo, out var last) && last == SiloStatus.Active)
+        else if (_lastStatus.TryRemove(updatedSilo, out var last) && last == SiloStatus.Active)
         {
-            log.LogWarning("the cluster gave up silo {Peer}, which did not leave by itself: look whether it runs, and "
-                + "at the network around it; its work goes to the others", updatedSilo.Endpoint);
+            log.LogWarning("the cluster evicted silo {Peer}; check that it is running and reachable. "
+                + "The other silos take over its work", updatedSilo.Endpoint);
         }
     }
 
-    /// <summary>Tries other silos once: all of them when they are few.</summary>
-    public async Task LookAsync(CancellationToken stop)
+    /// <summary>Tries to connect to the next group of peers, or to all of them in a small cluster.</summary>
+    public async Task LookAsync(CancellationToken token)
     {
         var peers = silos.GetActiveSilos().Where(p => !p.Equals(silos.SiloAddress)).ToList();
         foreach (var gone in _failures.Keys.Except(peers).ToList())
@@ -54,71 +60,72 @@ public sealed class PeerMonitor(ISiloStatusOracle silos, TimeProvider time, ILog
             _failures.Remove(gone);
         }
 
-        var tries = Chosen(peers).Select(async p => (p, await TryAsync(p.Endpoint, stop)));
+        var tries = SelectPeers(peers).Select(async p => (p, await TryConnectAsync(p.Endpoint, token)));
         foreach (var (peer, problem) in await Task.WhenAll(tries))
         {
-            Say(peer, problem);
+            RecordResult(peer, problem);
         }
     }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         silos.SubscribeToSiloStatusEvents(this);
-        foreach (var there in silos.GetActiveSilos())
+        foreach (var silo in silos.GetActiveSilos())
         {
-            // Only changes are told, and these were there before.
-            _last.TryAdd(there, SiloStatus.Active);
+            // Only status changes are notified, so record the silos that are already active.
+            _lastStatus.TryAdd(silo, SiloStatus.Active);
         }
 
-        using var timer = new PeriodicTimer(Every, time);
+        using var timer = new PeriodicTimer(Interval, time);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
             await LookAsync(stoppingToken);
         }
     }
 
-    /// <summary>Those that failed the last time, to be sure of them; then the next in turn, beginning behind this silo.
+    /// <summary>
+    /// Returns the peers to try: those whose failure is not yet confirmed, then the next ones in rotation.
     /// </summary>
-    private IEnumerable<SiloAddress> Chosen(List<SiloAddress> peers)
+    private IEnumerable<SiloAddress> SelectPeers(List<SiloAddress> peers)
     {
-        if (peers.Count <= PeersMost)
+        if (peers.Count <= MaxPeersPerCheck)
         {
             return peers;
         }
 
         var own = silos.SiloAddress;
         var ring = peers.OrderBy(p => p.CompareTo(own) < 0).ThenBy(p => p).ToList();
-        var doubtful = ring.Where(p => _failures.GetValueOrDefault(p) is > 0 and < LooksMost)
-            .Take(PeersMost / 2).ToList();
-        var from = _turn;
-        var count = PeersMost - doubtful.Count;
-        _turn = (_turn + count) % ring.Count;
-        return doubtful.Union(Enumerable.Range(from, count).Select(i => ring[i % ring.Count]));
+        var suspected = ring.Where(p => _failures.GetValueOrDefault(p) is > 0 and < FailureThreshold)
+            .Take(MaxPeersPerCheck / 2).ToList();
+        var from = _nextPeer;
+        var count = MaxPeersPerCheck - suspected.Count;
+        _nextPeer = (_nextPeer + count) % ring.Count;
+        return suspected.Union(Enumerable.Range(from, count).Select(i => ring[i % ring.Count]));
     }
 
-    private void Say(SiloAddress peer, string? problem)
+    private void RecordResult(SiloAddress peer, string? problem)
     {
         var failures = _failures.GetValueOrDefault(peer);
         _failures[peer] = problem is null ? 0 : failures + 1;
-        if (problem is not null && failures + 1 == LooksMost)
+        if (problem is not null && failures + 1 == FailureThreshold)
         {
-            log.LogWarning("silo {Silo} and silo {Peer} do not hear each other ({Problem}): look at the network "
-                + "between them; campaigns go on through the store",
+            log.LogWarning("silo {Silo} and silo {Peer} cannot reach each other ({Problem}); check the network "
+                + "between them. Campaigns continue through the job store",
                 silos.SiloAddress.Endpoint, peer.Endpoint, problem);
         }
-        else if (problem is null && failures >= LooksMost)
+        else if (problem is null && failures >= FailureThreshold)
         {
             log.LogInformation(
-                "silo {Silo} and silo {Peer} hear each other again", silos.SiloAddress.Endpoint, peer.Endpoint);
+                "silo {Silo} and silo {Peer} can reach each other again", silos.SiloAddress.Endpoint, peer.Endpoint);
         }
     }
 
-    private async Task<string?> TryAsync(IPEndPoint peer, CancellationToken stop)
+    private async Task<string?> TryConnectAsync(IPEndPoint peer, CancellationToken token)
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(token);
 
-        // Its disposal waits for a call that is under way, which needs the limit.
-        await using var late = time.CreateTimer(_ => limit.Cancel(), null, Patience, Timeout.InfiniteTimeSpan);
+        // DisposeAsync waits for a running callback, so the callback never uses a disposed token source.
+        await using var timer = time.CreateTimer(_ => limit.Cancel(), null, ConnectTimeout, Timeout.InfiniteTimeSpan);
         using var socket = new Socket(peer.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
         try
         {
@@ -127,8 +134,8 @@ public sealed class PeerMonitor(ISiloStatusOracle silos, TimeProvider time, ILog
         }
         catch (OperationCanceledException)
         {
-            stop.ThrowIfCancellationRequested();
-            return $"no answer within {Patience.TotalSeconds:0} s";
+            token.ThrowIfCancellationRequested();
+            return $"no response within {ConnectTimeout.TotalSeconds:0} s";
         }
         catch (SocketException e)
         {

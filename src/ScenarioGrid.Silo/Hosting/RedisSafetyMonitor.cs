@@ -6,18 +6,20 @@ using StackExchange.Redis;
 
 namespace ScenarioGrid.Silo.Hosting;
 
-/// <summary>Says when the settings of Redis are changed so that it may lose what it answered.</summary>
-/// <param name="redis">The ledger's connection.</param>
+/// <summary>
+/// The service that logs when the Redis configuration changes so that it can lose acknowledged writes.
+/// </summary>
+/// <param name="redis">The connection of the job store.</param>
 /// <param name="time">The clock.</param>
-/// <param name="log">Log.</param>
+/// <param name="log">The logger.</param>
 public sealed class RedisSafetyMonitor(IConnectionMultiplexer redis, TimeProvider time, ILogger<RedisSafetyMonitor> log)
     : BackgroundService
 {
-    private static readonly TimeSpan Every = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
 
-    private string? _said;
+    private string? _lastProblem;
 
-    /// <summary>Looks once.</summary>
+    /// <summary>Checks the configuration once, and logs any change.</summary>
     public async Task LookAsync()
     {
         string? problem;
@@ -27,25 +29,25 @@ public sealed class RedisSafetyMonitor(IConnectionMultiplexer redis, TimeProvide
         }
         catch (Exception e) when (RedisFault.Is(e))
         {
-            // The pulse says that the store is silent.
+            // The heartbeat service logs the outage.
             return;
         }
 
-        if (problem != _said && problem is not null)
+        if (problem != _lastProblem && problem is not null)
         {
             log.LogCritical("UNSAFE_STORE: {Problem}; until then results may be lost", problem);
         }
-        else if (problem != _said)
+        else if (problem != _lastProblem)
         {
-            log.LogInformation("Redis keeps what it answers again");
+            log.LogInformation("the Redis configuration is durable again");
         }
 
-        _said = problem;
+        _lastProblem = problem;
     }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var timer = new PeriodicTimer(Every, time);
+        using var timer = new PeriodicTimer(Interval, time);
         do
         {
             await LookAsync();

@@ -25,63 +25,65 @@ using StackExchange.Redis;
 
 namespace ScenarioGrid.Silo.Hosting;
 
-/// <summary>Puts a silo together: Orleans on Redis, the grid, and the way in over HTTP.</summary>
+/// <summary>Builds the host of a silo: Orleans on Redis, the ScenarioGrid services and the HTTP server.</summary>
 public static class SiloHost
 {
-    /// <summary>Time for an orderly end: 10 s for what is being computed, the rest for leaving the cluster.</summary>
-    private static readonly TimeSpan ShutdownTime = TimeSpan.FromSeconds(25);
+    /// <summary>
+    /// The time allowed for a graceful shutdown: 10 s to finish work, and the rest to leave the cluster.
+    /// </summary>
+    private static readonly TimeSpan ShutdownTimeout = TimeSpan.FromSeconds(25);
 
-    /// <summary>A silo that is ready to start.</summary>
-    /// <param name="settings">Its settings.</param>
+    /// <summary>Builds a silo without starting it.</summary>
+    /// <param name="settings">The silo's settings.</param>
     /// <param name="catalog">The kinds that instances may have.</param>
-    /// <param name="options">Where Redis is; Orleans makes its own connections.</param>
-    /// <param name="redis">The ledger's connection; it belongs to the host from now on.</param>
+    /// <param name="options">The Redis options, with which Orleans opens its own connections.</param>
+    /// <param name="redis">The connection for the job store. The host takes ownership of it.</param>
     public static IHost Build(
         SiloSettings settings, ComponentCatalog catalog, ConfigurationOptions options, IConnectionMultiplexer redis)
     {
         if (settings.Http is not { } http)
         {
-            var plain = Host.CreateEmptyApplicationBuilder(new() { DisableDefaults = true });
-            Add(plain, settings, catalog, options, redis);
-            return plain.Build();
+            var hostBuilder = Host.CreateEmptyApplicationBuilder(new() { DisableDefaults = true });
+            AddServices(hostBuilder, settings, catalog, options, redis);
+            return hostBuilder.Build();
         }
 
         var builder = WebApplication.CreateEmptyBuilder(new());
-        Add(builder, settings, catalog, options, redis);
+        AddServices(builder, settings, catalog, options, redis);
         builder.AddSiloHttp(http);
         return builder.Build().UseSiloHttp();
     }
 
-    private static void Add(
+    private static void AddServices(
         IHostApplicationBuilder builder, SiloSettings settings, ComponentCatalog catalog, ConfigurationOptions options,
         IConnectionMultiplexer redis)
     {
-        builder.Logging.AddLines(Console.Error);
-        builder.Services.Configure<HostOptions>(o => o.ShutdownTimeout = ShutdownTime);
+        builder.Logging.AddSiloConsole(settings.LogFormat, TimeProvider.System);
+        builder.Services.Configure<HostOptions>(o => o.ShutdownTimeout = ShutdownTimeout);
         builder.Services.TryAddSingleton(TimeProvider.System);
         builder.Services.AddSingleton<SiloShutdown>();
-        var door = new RedisAuthProbe(options);
+        var authProbe = new RedisAuthProbe(options);
         builder.Services.AddSingleton<IJobStore>(
-            new RedisStore(redis, $"sg:{settings.ServiceId}:{settings.ClusterId}:", door));
+            new RedisStore(redis, $"sg:{settings.ServiceId}:{settings.ClusterId}:", authProbe));
         builder.Services.AddSingleton(settings.Limits);
         builder.Services.AddSingleton(settings);
         builder.Services.AddHostedService<RetentionService>();
         builder.Services.AddSingleton<WarmUp>();
         builder.Services.AddHostedService<WarmUpService>();
-        builder.UseOrleans(silo => Orleans(silo, settings, options).AddScenarioGrid(
+        builder.UseOrleans(silo => ConfigureOrleans(silo, settings, options).AddScenarioGrid(
             catalog, settings.Workers, settings.WindowMost));
         builder.Services.AddHostedService(s => ActivatorUtilities.CreateInstance<MembershipMonitor>(
-            s, (Func<Exception, Task<bool>>)door.IsClosedAsync));
+            s, (Func<Exception, Task<bool>>)authProbe.IsClosedAsync));
         builder.Services.AddHostedService<PeerMonitor>();
         builder.Services.AddHostedService<DrainMonitor>();
         builder.Services.AddHostedService(s => ActivatorUtilities.CreateInstance<RedisSafetyMonitor>(s, redis));
         builder.Services.AddSingleton<IFatalErrorHandler, FatalErrorHandler>();
         builder.Services.AddSingleton<StoreProbe>();
         builder.Services.AddHostedService(services => services.GetRequiredService<StoreProbe>());
-        Telemetry(builder.Services, settings);
+        AddTelemetry(builder.Services, settings);
     }
 
-    private static ISiloBuilder Orleans(ISiloBuilder silo, SiloSettings settings, ConfigurationOptions options)
+    private static ISiloBuilder ConfigureOrleans(ISiloBuilder silo, SiloSettings settings, ConfigurationOptions options)
     {
         if (settings.Kubernetes)
         {
@@ -89,7 +91,7 @@ public static class SiloHost
         }
 
         silo.UseRedisClustering(o => o.ConfigurationOptions = options.Clone());
-        // Writes and reads the types of the cluster only; the default one is JSON that may name any type.
+        // This serialiser accepts only known types. The default one uses JSON that can name any type.
         silo.Services.AddSingleton<IGrainStorageSerializer, OrleansGrainStorageSerializer>();
         silo.AddRedisGrainStorageAsDefault(o => o.ConfigurationOptions = options.Clone());
         silo.UseRedisReminderService(o => o.ConfigurationOptions = options.Clone());
@@ -100,14 +102,14 @@ public static class SiloHost
         });
         silo.Services.PostConfigure<EndpointOptions>(o =>
         {
-            // Set last: Kubernetes hosting would listen on every address.
+            // These values are applied last, because Kubernetes hosting would otherwise listen on all addresses.
             o.AdvertisedIPAddress = settings.Address;
             o.SiloPort = settings.SiloPort;
             o.GatewayPort = settings.GatewayPort;
             o.SiloListeningEndpoint = new(settings.Address, settings.SiloPort);
             o.GatewayListeningEndpoint = new(settings.Address, settings.GatewayPort);
         });
-        silo.Configure<ClusterMembershipOptions>(Membership);
+        silo.Configure<ClusterMembershipOptions>(ConfigureMembership);
         if (settings.Http is { HasDashboard: true })
         {
             silo.AddDashboard();
@@ -122,8 +124,8 @@ public static class SiloHost
         return silo;
     }
 
-    /// <summary>A silent silo is evicted in about 8 s; with the defaults of Orleans it takes 60 s.</summary>
-    private static void Membership(ClusterMembershipOptions options)
+    /// <summary>Configures membership so that an unresponsive silo is evicted in about 8 s instead of 60 s.</summary>
+    private static void ConfigureMembership(ClusterMembershipOptions options)
     {
         options.ProbeTimeout = TimeSpan.FromSeconds(Environment.ProcessorCount <= 2 ? 2 : 1);
         options.NumMissedProbesLimit = 2;
@@ -133,27 +135,26 @@ public static class SiloHost
         options.TableRefreshTimeout = TimeSpan.FromSeconds(5);
         options.MaxJoinAttemptTime = TimeSpan.FromSeconds(40);
 
-        // It compares the wall clocks of two machines: one that is minutes late would be evicted while it joins.
+        // This check compares the clocks of two machines, so it would evict a joining silo whose clock is minutes
+        // behind.
         options.EvictWhenMaxJoinAttemptTimeExceeded = false;
         options.DefunctSiloExpiration = TimeSpan.FromMinutes(10);
     }
 
-    private static void Telemetry(IServiceCollection services, SiloSettings settings) =>
-        services.AddOpenTelemetry()
-            .ConfigureResource(r => r.AddService(
-                "scenariogrid", serviceNamespace: settings.ClusterId, serviceVersion: SiloProgram.Version,
-                serviceInstanceId: $"{settings.Address}:{settings.SiloPort}"))
-            .WithMetrics(metrics =>
+    private static void AddTelemetry(IServiceCollection services, SiloSettings settings)
+    {
+        var telemetry = services.AddOpenTelemetry();
+        telemetry.ConfigureResource(resource => resource.AddService(
+            "scenariogrid", serviceNamespace: settings.ClusterId, serviceVersion: SiloProgram.Version,
+            serviceInstanceId: $"{settings.Address}:{settings.SiloPort}"));
+        telemetry.WithMetrics(metrics => metrics.AddMeter(GridMeter.Name, "System.Runtime"));
+        if (settings.Telemetry is { } endpoint)
+        {
+            telemetry.WithMetrics(metrics => metrics.AddOtlpExporter(o =>
             {
-                metrics.AddMeter(GridMeter.Name, "System.Runtime");
-                if (settings.Telemetry is { } endpoint)
-                {
-                    metrics.AddOtlpExporter(o =>
-                    {
-                        o.Endpoint = endpoint;
-                        o.Protocol = settings.TelemetryOverHttp
-                            ? OtlpExportProtocol.HttpProtobuf : OtlpExportProtocol.Grpc;
-                    });
-                }
-            });
+                o.Endpoint = endpoint;
+                o.Protocol = settings.TelemetryOverHttp ? OtlpExportProtocol.HttpProtobuf : OtlpExportProtocol.Grpc;
+            }));
+        }
+    }
 }

@@ -9,24 +9,25 @@ using ScenarioGrid.Web.Hosting;
 
 namespace ScenarioGrid.Silo.Hosting;
 
-/// <summary>The program of a silo: reads its settings, waits for Redis, joins the cluster and works until told to stop.
+/// <summary>
+/// The entry point of a silo. It reads the settings, waits for Redis, joins the cluster and runs until it is stopped.
 /// </summary>
 public static class SiloProgram
 {
     private const string Usage = """
-        usage: scenariogrid silo [settings]     one silo of a cluster, until SIGTERM
-               scenariogrid silo --show-config  settings and where they come from
-               scenariogrid silo --health URL   0 when the address answers 200, else 1
+        usage: scenariogrid silo [settings]     run a silo until it receives SIGTERM
+               scenariogrid silo --show-config  print the settings and their origins
+               scenariogrid silo --health URL   exit with 0 if the URL returns status 200, otherwise with 1
         """;
 
-    /// <summary>Version of the program.</summary>
+    /// <summary>The release number of the program.</summary>
     public static string Version { get; } =
         typeof(SiloProgram).Assembly.GetName().Version?.ToString(3) ?? "0.0.0";
 
     /// <summary>Runs a silo.</summary>
-    /// <param name="args">Settings as flags, or one of the other modes.</param>
+    /// <param name="args">The command-line arguments.</param>
     /// <param name="catalog">The kinds that instances may have.</param>
-    /// <returns>One of <see cref="SiloExit"/>.</returns>
+    /// <returns>An exit code from <see cref="SiloExit"/>.</returns>
     public static async Task<int> RunAsync(string[] args, ComponentCatalog catalog)
     {
         if (args is ["--help" or "-h"])
@@ -40,19 +41,24 @@ public static class SiloProgram
             return await HealthCheck.AskAsync(address);
         }
 
-        var isShow = args.Contains("--show-config");
+        var showConfig = args.Contains("--show-config");
         try
         {
             var flags = args.Where(a => a != "--show-config").ToArray();
             var source = SettingSource.Read(flags, Environment.GetEnvironmentVariable, SettingSource.FileName);
             var settings = SiloSettings.From(source);
-            if (isShow)
+            foreach (var warning in source.Warnings)
+            {
+                await Console.Error.WriteLineAsync($"scenariogrid silo: warning: {warning}");
+            }
+
+            if (showConfig)
             {
                 await Console.Out.WriteLineAsync(SettingTable.Of(source, settings));
                 return SiloExit.Ok;
             }
 
-            PortCheck.Demand(settings);
+            PortCheck.EnsureFree(settings);
             return await StartAsync(settings, catalog);
         }
         catch (SettingException e)
@@ -76,14 +82,14 @@ public static class SiloProgram
             if (!settings.RedisUnsafe && await RedisSafety.ProblemAsync(redis) is { } problem)
             {
                 await redis.DisposeAsync();
-                throw new SettingException($"{problem}, or accept the loss: {Setting.RedisUnsafe.Key} "
-                    + $"({Setting.RedisUnsafe.Environment}) true");
+                throw new SettingException($"{problem}, or accept the risk by setting {Setting.RedisUnsafe.Key} "
+                    + $"({Setting.RedisUnsafe.Environment}) to true");
             }
         }
         catch (Exception e) when (RedisFault.Is(e))
         {
             await redis.DisposeAsync();
-            await Console.Error.WriteLineAsync($"scenariogrid silo: Redis went away: {e.Message}");
+            await Console.Error.WriteLineAsync($"scenariogrid silo: lost the connection to Redis: {e.Message}");
             return SiloExit.StoreDown;
         }
 
@@ -94,7 +100,7 @@ public static class SiloProgram
         }
         catch (OperationCanceledException)
         {
-            // Told to stop before it had joined.
+            // The silo was stopped before it had joined the cluster.
             await host.StopAsync();
             return SiloExit.Ok;
         }
@@ -104,12 +110,12 @@ public static class SiloProgram
             return SiloExit.LostMembership;
         }
 
-        var end = host.Services.GetRequiredService<SiloShutdown>();
+        var shutdown = host.Services.GetRequiredService<SiloShutdown>();
         host.Services.GetRequiredService<ILogger<SiloShutdown>>().LogInformation(
-            "silo {Silo} of cluster {Cluster} works on {Workers} threads; store {Store}; http {Http}",
-            settings, settings.ClusterId, settings.Workers,
+            "silo {Silo} of cluster {Cluster} started with {Workers} workers; store {Store}; http {Http}",
+            settings.ToString(), settings.ClusterId, settings.Workers,
             RedisOptions.Address(redis), HttpApi.Address(host) ?? "none");
         await host.WaitForShutdownAsync();
-        return end.Code;
+        return shutdown.Code;
     }
 }

@@ -4,50 +4,59 @@ using ScenarioGrid.Silo.Settings;
 
 namespace ScenarioGrid.Silo.Hosting;
 
-/// <summary>Ends the silo from within, with an exit code that says why, and sees to it that an end does end.</summary>
+/// <summary>Stops the silo with a given exit code, and forces the process to exit if a shutdown hangs.</summary>
 public sealed class SiloShutdown
 {
-    /// <summary>Time for an orderly end; after it the process goes, whatever it waits for.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    /// <summary>The time allowed for a graceful shutdown before the process is forced to exit.</summary>
+    private static readonly TimeSpan GracefulTimeout = TimeSpan.FromSeconds(30);
 
-    /// <summary>The same for a silo that has lost its place: its leases are void, nobody listens to its goodbyes, and a
-    /// new one in its place is worth more.</summary>
-    private static readonly TimeSpan PatienceWithLost = TimeSpan.FromSeconds(5);
+    /// <summary>
+    /// The time allowed after a fatal error. The silo's leases are void by then, so a quick restart matters more than a
+    /// graceful shutdown.
+    /// </summary>
+    private static readonly TimeSpan FatalErrorTimeout = TimeSpan.FromSeconds(5);
 
     private readonly IHostApplicationLifetime _lifetime;
     private readonly TimeProvider _time;
     private readonly ILogger<SiloShutdown> _log;
+    private readonly IEnumerable<ILoggerProvider> _logProviders;
     private int _code;
 
-    /// <param name="lifetime">Life of the program, ended from within or by SIGTERM.</param>
-    /// <param name="time">Time.</param>
-    /// <param name="log">Log.</param>
-    public SiloShutdown(IHostApplicationLifetime lifetime, TimeProvider time, ILogger<SiloShutdown> log)
+    /// <summary>Starts watching for the shutdown of the host.</summary>
+    /// <param name="lifetime">The host's lifetime.</param>
+    /// <param name="time">The clock.</param>
+    /// <param name="log">The logger.</param>
+    /// <param name="logProviders">The log providers, which are flushed before a forced exit.</param>
+    public SiloShutdown(
+        IHostApplicationLifetime lifetime, TimeProvider time, ILogger<SiloShutdown> log,
+        IEnumerable<ILoggerProvider> logProviders)
     {
         _lifetime = lifetime;
         _time = time;
         _log = log;
+        _logProviders = logProviders;
 
-        // Leaving a cluster whose table is gone takes Orleans for ever.
-        lifetime.ApplicationStopping.Register(() => _ = ForceAsync());
+        // Orleans never finishes leaving a cluster whose membership table is unavailable.
+        lifetime.ApplicationStopping.Register(() => _ = ForceExitAsync());
     }
 
-    /// <summary>The exit code: 0 unless the silo ended itself.</summary>
+    /// <summary>The exit code. It is 0 unless the silo stopped because of an error.</summary>
     public int Code => _code;
 
-    /// <summary>Ends the silo. The first reason counts.</summary>
+    /// <summary>Stops the silo because of an error. Only the first call has an effect.</summary>
     public void Because(int code, string reason)
     {
         if (Interlocked.CompareExchange(ref _code, code, 0) == 0)
         {
-            _log.LogCritical("the silo ends with code {Code}: {Reason}", code, reason);
+            _log.LogCritical("the silo is stopping with exit code {Code}: {Reason}", code, reason);
             _lifetime.StopApplication();
         }
     }
 
-    private async Task ForceAsync()
+    private async Task ForceExitAsync()
     {
-        await Task.Delay(_code == SiloExit.Ok ? Patience : PatienceWithLost, _time, _lifetime.ApplicationStopped)
+        await Task.Delay(
+            _code == SiloExit.Ok ? GracefulTimeout : FatalErrorTimeout, _time, _lifetime.ApplicationStopped)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (_lifetime.ApplicationStopped.IsCancellationRequested)
         {
@@ -55,7 +64,14 @@ public sealed class SiloShutdown
         }
 
         var code = _code == SiloExit.Ok ? SiloExit.LostMembership : _code;
-        _log.LogCritical("the silo could not end in order; it goes with code {Code}", code);
+        _log.LogCritical("graceful shutdown timed out; exiting with code {Code}", code);
+
+        // The console logger writes from a background queue. Disposing of its provider flushes the queue.
+        foreach (var provider in _logProviders)
+        {
+            provider.Dispose();
+        }
+
         Environment.Exit(code);
     }
 }

@@ -1,9 +1,9 @@
 namespace ScenarioGrid.Silo.Hosting;
 
-/// <summary>Says in one line why a silo did not start.</summary>
+/// <summary>The one-line description of a failure to start the silo.</summary>
 public static class StartProblem
 {
-    /// <summary>The innermost cause: what wraps it says only that starting failed.</summary>
+    /// <summary>Describes the innermost exception. The outer ones only report that starting failed.</summary>
     public static string Of(Exception e)
     {
         while ((e is AggregateException many ? many.InnerExceptions.FirstOrDefault() : e.InnerException) is { } inner)

@@ -3,34 +3,34 @@ using ScenarioGrid.Grains.JobStore;
 
 namespace ScenarioGrid.Silo.Hosting;
 
-/// <summary>Asks the store for its clock every few seconds, so that a health probe need not wait for it.</summary>
+/// <summary>A background check of the job store, so that health probes can respond without waiting for it.</summary>
 public sealed class StoreProbe(IJobStore store, TimeProvider time) : BackgroundService
 {
-    private static readonly TimeSpan Every = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(3);
 
-    private long _answered = long.MinValue;
+    private long _lastResponse = long.MinValue;
 
-    /// <summary>How long ago the store last answered.</summary>
+    /// <summary>The time since the store last responded.</summary>
     public TimeSpan SinceAnswer =>
-        Volatile.Read(ref _answered) is var at && at == long.MinValue ? TimeSpan.MaxValue : time.GetElapsedTime(at);
+        Volatile.Read(ref _lastResponse) is var at && at == long.MinValue ? TimeSpan.MaxValue : time.GetElapsedTime(at);
 
-    /// <summary>Asks once.</summary>
+    /// <summary>Checks the store once by reading its clock.</summary>
     public async Task AskAsync()
     {
         try
         {
-            await store.GetTimeAsync().WaitAsync(Every, time);
-            Volatile.Write(ref _answered, time.GetTimestamp());
+            await store.GetTimeAsync().WaitAsync(Interval, time);
+            Volatile.Write(ref _lastResponse, time.GetTimestamp());
         }
         catch (Exception)
         {
-            // The age of the last answer says it; whatever broke, an unheard probe must not end the silo.
+            // A failure shows in the time since the last response. It must not stop the host.
         }
     }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var timer = new PeriodicTimer(Every, time);
+        using var timer = new PeriodicTimer(Interval, time);
         do
         {
             await AskAsync();

@@ -4,9 +4,9 @@ using ScenarioGrid.Grains.Liveness;
 
 namespace ScenarioGrid.Silo.Hosting;
 
-/// <summary>Warms the silo on a compute thread while it joins its cluster.</summary>
-public sealed class WarmUpService(WarmUp warmUp, ComputePool compute, HeartbeatService pulse) : BackgroundService
+/// <summary>The service that runs the JIT warm-up on a compute thread while the silo joins its cluster.</summary>
+public sealed class WarmUpService(WarmUp warmUp, ComputePool compute, HeartbeatService heartbeat) : BackgroundService
 {
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        warmUp.RunAsync(compute.RunAsync, () => pulse.BusySlots > 0 || stoppingToken.IsCancellationRequested);
+        warmUp.RunAsync(compute.RunAsync, () => heartbeat.BusySlots > 0 || stoppingToken.IsCancellationRequested);
 }

@@ -5,22 +5,22 @@ using ScenarioGrid.Silo.Settings;
 
 namespace ScenarioGrid.Silo.Retention;
 
-/// <summary>Tells the retention how long results are kept, once the silo is up.</summary>
-/// <param name="grains">The way to the retention.</param>
-/// <param name="settings">How long.</param>
-/// <param name="lifetime">Says when the silo is up.</param>
-/// <param name="time">Time.</param>
-/// <param name="log">Log.</param>
+/// <summary>The service that passes the configured retention period to the retention grain after start-up.</summary>
+/// <param name="grains">The grain factory.</param>
+/// <param name="settings">The silo's settings.</param>
+/// <param name="lifetime">The host's lifetime.</param>
+/// <param name="time">The clock.</param>
+/// <param name="log">The logger.</param>
 public sealed class RetentionService(
     IGrainFactory grains, SiloSettings settings, IHostApplicationLifetime lifetime, TimeProvider time,
     ILogger<RetentionService> log) : BackgroundService
 {
-    private static readonly TimeSpan TryAgain = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(30);
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         var started = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        await using var up = lifetime.ApplicationStarted.Register(started.SetResult);
+        await using var registration = lifetime.ApplicationStarted.Register(started.SetResult);
         try
         {
             await started.Task.WaitAsync(stoppingToken);
@@ -33,15 +33,15 @@ public sealed class RetentionService(
                 }
                 catch (Exception e) when (e is not OperationCanceledException)
                 {
-                    // Nothing waits for it: another silo may have told it already, and the next try is soon.
-                    log.LogDebug(e, "the retention does not answer");
-                    await Task.Delay(TryAgain, time, stoppingToken);
+                    // This is not urgent. Another silo may have set the period already, and the call is retried.
+                    log.LogDebug(e, "the retention grain does not respond");
+                    await Task.Delay(RetryDelay, time, stoppingToken);
                 }
             }
         }
         catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
         {
-            // The silo ends before the retention was told.
+            // The silo stopped before the period was set.
         }
     }
 }

@@ -6,9 +6,9 @@ namespace ScenarioGrid.Silo.Settings;
 /// <summary>Reads and validates the settings of the HTTP server.</summary>
 public static class HttpSettingsReader
 {
-    /// <summary>Checks the settings.</summary>
-    /// <returns>Null when HTTP is off.</returns>
-    /// <exception cref="SettingException">The first that cannot be used.</exception>
+    /// <summary>Reads the HTTP settings.</summary>
+    /// <returns>The settings, or null if the HTTP server is disabled.</returns>
+    /// <exception cref="SettingException">A setting is not valid.</exception>
     public static HttpSettings? Read(SettingSource source)
     {
         var text = source.Text(Setting.Http) ?? "";
@@ -21,17 +21,17 @@ public static class HttpSettingsReader
             || uri.UserInfo.Length > 0 || uri.Query.Length > 0)
         {
             throw source.Wrong(
-                Setting.Http, $"'{text}' must be http://ADDRESS:PORT or none; TLS ends in a proxy before it");
+                Setting.Http, $"'{text}' must be http://ADDRESS:PORT or none; terminate TLS in a reverse proxy");
         }
 
-        var address = AddressOf(source, uri);
+        var address = ParseAddress(source, uri);
         var tokens = source.Text(Setting.TokensFile);
         if (tokens is null && !IPAddress.IsLoopback(address))
         {
             throw source.Wrong(
                 Setting.Http,
-                $"{text} can be reached from other machines, and without tokens everybody would be the operator; "
-                + "set tokensFile (scenariogrid token new makes a line), or listen on 127.0.0.1");
+                $"{text} is reachable from other machines, and without tokens every client would be an operator; "
+                + "set tokensFile ('scenariogrid token new' creates a line for it), or listen on 127.0.0.1");
         }
 
         if (tokens is not null && TokenFile.Problem(tokens) is { } problem)
@@ -70,8 +70,15 @@ public static class HttpSettingsReader
         throw source.Wrong(Setting.TrustedProxies, $"'{text}' must be an IP address or a network such as 10.0.0.0/8");
     }
 
-    private static IPAddress AddressOf(SettingSource source, Uri uri) =>
-        uri.Host == "localhost" ? IPAddress.Loopback
-        : IPAddress.TryParse(uri.Host.Trim('[', ']'), out var address) ? address
-        : throw source.Wrong(Setting.Http, $"'{uri.Host}' must be an IP address or localhost");
+    private static IPAddress ParseAddress(SettingSource source, Uri uri)
+    {
+        if (uri.Host == "localhost")
+        {
+            return IPAddress.Loopback;
+        }
+
+        return IPAddress.TryParse(uri.Host.Trim('[', ']'), out var address)
+            ? address
+            : throw source.Wrong(Setting.Http, $"'{uri.Host}' must be an IP address or localhost");
+    }
 }

@@ -3,25 +3,26 @@ using System.Net.Sockets;
 
 namespace ScenarioGrid.Silo.Settings;
 
-/// <summary>Looks whether somebody has the silo's ports already.</summary>
+/// <summary>The start-up check that the silo's ports are free.</summary>
 /// <remarks>
-/// Orleans opens its ports so that two processes can share one. A second silo on the address of a first would take
-/// itself for its next life and have the living one declared dead.
+/// Orleans opens its ports in a way that lets two processes share them. A second silo on the same address would treat
+/// the first as its own earlier incarnation and have it declared dead.
 /// </remarks>
 public static class PortCheck
 {
+    /// <summary>Checks that the silo, gateway and HTTP ports can be opened.</summary>
     /// <exception cref="SettingException">A port is in use.</exception>
-    public static void Demand(SiloSettings settings)
+    public static void EnsureFree(SiloSettings settings)
     {
-        Demand(Setting.SiloPort, settings.Address, settings.SiloPort);
-        Demand(Setting.GatewayPort, settings.Address, settings.GatewayPort);
+        EnsureFree(Setting.SiloPort, settings.Address, settings.SiloPort);
+        EnsureFree(Setting.GatewayPort, settings.Address, settings.GatewayPort);
         if (settings.Http is { Port: > 0 } http)
         {
-            Demand(Setting.Http, http.Address, http.Port);
+            EnsureFree(Setting.Http, http.Address, http.Port);
         }
     }
 
-    private static void Demand(Setting setting, IPAddress address, int port)
+    private static void EnsureFree(Setting setting, IPAddress address, int port)
     {
         try
         {
@@ -30,10 +31,10 @@ public static class PortCheck
         }
         catch (SocketException e)
         {
-            var what = e.SocketErrorCode == SocketError.AddressAlreadyInUse
-                ? "is in use, perhaps by another silo; choose another one, or 0 for a free one"
+            var problem = e.SocketErrorCode == SocketError.AddressAlreadyInUse
+                ? "is in use, perhaps by another silo; choose another port, or 0 for a free one"
                 : $"cannot be opened: {e.Message}";
-            throw new SettingException($"{setting.Key}: {new IPEndPoint(address, port)} {what}");
+            throw new SettingException($"{setting.Key}: {new IPEndPoint(address, port)} {problem}");
         }
     }
 }

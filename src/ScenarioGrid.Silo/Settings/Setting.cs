@@ -2,72 +2,79 @@ using ScenarioGrid.Client.Redis;
 
 namespace ScenarioGrid.Silo.Settings;
 
-/// <summary>A setting of the silo: one name in three spellings.</summary>
-/// <param name="Flag">Name of the flag without dashes, as <c>redis-user</c>.</param>
-/// <param name="Default">Value when nothing is set; null for none.</param>
-/// <param name="Help">What it means, in one line.</param>
-/// <param name="Variable">Name of the environment variable, if it is not the common one.</param>
+/// <summary>A setting of the silo. It can be given as a flag, an environment variable or a key in a file.</summary>
+/// <param name="Flag">The flag's name without the leading dashes, such as <c>redis-user</c>.</param>
+/// <param name="Default">The default value, or null.</param>
+/// <param name="Help">A one-line description for the help text.</param>
+/// <param name="Variable">The environment variable, or null to derive its name from the flag.</param>
 public sealed record Setting(string Flag, string? Default, string Help, string? Variable = null)
 {
-    /// <summary>The environment variable, as <c>SCENARIOGRID_REDIS_USER</c>.</summary>
+    /// <summary>The name of the environment variable, such as <c>SCENARIOGRID_REDIS_USER</c>.</summary>
     public string Environment => Variable ?? "SCENARIOGRID_" + Flag.Replace('-', '_').ToUpperInvariant();
 
-    /// <summary>The key in the file, as <c>redisUser</c>.</summary>
+    /// <summary>The key in the settings file, such as <c>redisUser</c>.</summary>
     public string Key { get; } = string.Concat(
         Flag.Split('-').Select((word, i) => i == 0 ? word : char.ToUpperInvariant(word[0]) + word[1..]));
 
+    /// <summary>The earlier name of a renamed setting, or null. It is still accepted, with a warning.</summary>
+    public Setting? Former { get; private init; }
+
     public static Setting Redis { get; } = new("redis", "127.0.0.1:6379", "host:port of Redis");
 
-    public static Setting RedisUser { get; } = new("redis-user", null, "user of Redis", RedisOptions.UserVariable);
+    public static Setting RedisUser { get; } = new("redis-user", null, "Redis user name", RedisOptions.UserVariable);
 
     public static Setting RedisPasswordFile { get; } = new(
-        "redis-password-file", null, "file with the password of Redis, readable by its owner only",
+        "redis-password-file", null, "file with the Redis password, readable only by its owner",
         RedisOptions.PasswordFileVariable);
 
     public static Setting RedisUnsafe { get; } = new(
-        "redis-unsafe", "false", "true to use a Redis that may lose answers: one that evicts, or syncs no log");
+        "redis-unsafe", "false", "true to accept a Redis that can lose data because it evicts keys or does not fsync");
 
-    public static Setting RedisTls { get; } = new("redis-tls", "false", "true to speak TLS with Redis");
+    public static Setting RedisTls { get; } = new("redis-tls", "false", "true to connect to Redis over TLS");
 
-    public static Setting ClusterId { get; } = new("cluster-id", "scenariogrid", "silos of one cluster share it");
+    public static Setting ClusterId { get; } = new("cluster-id", "scenariogrid", "id shared by the silos of a cluster");
 
     public static Setting ServiceId { get; } = new(
-        "service-id", RedisOptions.DefaultServiceId, "prefix of everything in Redis", RedisOptions.ServiceIdVariable);
+        "service-id", RedisOptions.DefaultServiceId, "prefix of all keys in Redis", RedisOptions.ServiceIdVariable);
 
     public static Setting Address { get; } = new(
-        "address", "127.0.0.1", "address for silos and clients inside; auto: the first that is not loopback");
+        "address", "127.0.0.1", "address for other silos and Orleans clients; auto: the first non-loopback address");
 
     public static Setting SiloPort { get; } = new("silo-port", "11111", "port for other silos; 0: a free one");
 
-    public static Setting GatewayPort { get; } = new("gateway-port", "30000", "port for clients inside; 0: a free one");
+    public static Setting GatewayPort { get; } = new(
+        "gateway-port", "30000", "port for Orleans clients; 0: a free one");
 
-    public static Setting Http { get; } = new("http", "http://127.0.0.1:8080", "where HTTP listens; none: nowhere");
+    public static Setting Http { get; } = new("http", "http://127.0.0.1:8080", "URL of the HTTP server; none: no HTTP");
 
     public static Setting Hosts { get; } = new(
-        "hosts", null, "names that HTTP answers to, comma separated; localhost and the address are always among them");
+        "hosts", null, "host names that the HTTP server accepts in addition to localhost, comma separated");
 
     public static Setting TrustedProxies { get; } = new(
-        "trusted-proxies", null, "addresses or networks of proxies whose X-Forwarded headers count, comma separated");
+        "trusted-proxies", null, "addresses or networks whose X-Forwarded headers are trusted, comma separated");
 
     public static Setting TokensFile { get; } = new(
-        "tokens-file", null, "file of token lines; without one HTTP listens on loopback only");
+        "tokens-file", null, "file of accepted tokens; without it, HTTP listens on loopback only");
 
     public static Setting RequestsPerSecond { get; } = new(
-        "requests-per-second", "20", "HTTP requests a second of one token to this silo; twice as many at once");
+        "requests-per-second", "20", "HTTP requests per second and token on this silo; bursts may be twice as large");
 
     public static Setting SubmitsPerMinute { get; } = new(
         "submits-per-minute", "10", "campaigns and model checks that one token may submit to this silo in a minute");
 
     public static Setting OrleansDashboard { get; } = new(
-        "orleans-dashboard", "false", "true to show operators the dashboard of Orleans at /orleans");
+        "orleans-dashboard", "false", "true to serve the Orleans dashboard to operators at /orleans");
 
-    public static Setting Workers { get; } = new("workers", null, "workers, one thread each; default: one per core");
+    public static Setting Workers { get; } = new("workers", null, "number of worker threads; default: one per core");
 
-    public static Setting WindowSeconds { get; } = new(
-        "window-seconds", "60", "time after which a worker's thread counts as stuck and is given up");
+    public static Setting TimeSliceTimeoutSeconds { get; } = new(
+        "time-slice-timeout-seconds", "60", "time after which a worker thread is considered stuck and is replaced")
+    {
+        Former = new("window-seconds", null, ""),
+    };
 
     public static Setting RetentionDays { get; } = new(
-        "retention-days", "30", "days that the results of an ended campaign are kept; 0: for ever");
+        "retention-days", "30", "days for which the results of an ended campaign are kept; 0: no limit");
 
     public static Setting CampaignsPerOwner { get; } = new(
         "campaigns-per-owner", "8", "campaigns and model checks that one owner may have running");
@@ -76,29 +83,31 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
         "table-megabytes-per-owner", "128", "MiB of tables, such as price series, that one owner may have stored");
 
     public static Setting CellsWaiting { get; } = new(
-        "cells-waiting", "5000000", "cells that may wait over all campaigns before more are refused");
+        "cells-waiting", "5000000", "maximum number of queued cells over all campaigns");
 
-    public static Setting CheckedPercent { get; } = new(
-        "checked-percent", "2", "percent of cells that two silos compute, so that one that computes wrong is found");
+    public static Setting VerifiedPercent { get; } = new(
+        "verified-percent", "2", "percentage of cells that two silos compute, in order to detect a faulty silo")
+    {
+        Former = new("checked-percent", null, ""),
+    };
+
+    public static Setting LogFormat { get; } = new(
+        "log-format", "text", "text: one line per event; json: one JSON object per line, with scopes and properties");
 
     public static Setting Kubernetes { get; } = new("kubernetes", "false", "true for a silo in a Kubernetes pod");
 
     public static Setting Telemetry { get; } = new(
-        "otlp-endpoint", null, "where OpenTelemetry goes", "OTEL_EXPORTER_OTLP_ENDPOINT");
+        "otlp-endpoint", null, "URL of the OpenTelemetry collector for metrics", "OTEL_EXPORTER_OTLP_ENDPOINT");
 
     public static Setting TelemetryProtocol { get; } = new(
-        "otlp-protocol", "grpc", "how OpenTelemetry goes there: grpc or http/protobuf", "OTEL_EXPORTER_OTLP_PROTOCOL");
+        "otlp-protocol", "grpc", "protocol of the collector: grpc or http/protobuf", "OTEL_EXPORTER_OTLP_PROTOCOL");
 
-    /// <summary>All settings in the order they are shown.</summary>
+    /// <summary>All settings, in the order in which they are shown.</summary>
     public static IReadOnlyList<Setting> All { get; } =
     [
         Redis, RedisUser, RedisPasswordFile, RedisTls, RedisUnsafe, ClusterId, ServiceId, Address, SiloPort,
         GatewayPort, Http, Hosts, TrustedProxies, TokensFile, RequestsPerSecond, SubmitsPerMinute, OrleansDashboard,
-        Workers, WindowSeconds, RetentionDays, CampaignsPerOwner, CellsWaiting, CheckedPercent, Kubernetes, Telemetry,
-        TelemetryProtocol, TableMegabytesPerOwner,
+        Workers, TimeSliceTimeoutSeconds, RetentionDays, CampaignsPerOwner, CellsWaiting, VerifiedPercent, LogFormat,
+        Kubernetes, Telemetry, TelemetryProtocol, TableMegabytesPerOwner,
     ];
 }
-
-/// <summary>A setting cannot be used; the silo says the one line and ends with <see
-/// cref="SiloExit.Settings"/>.</summary>
-public sealed class SettingException(string message) : Exception(message);

@@ -3,67 +3,82 @@ using ScenarioGrid.Engine.Yaml;
 
 namespace ScenarioGrid.Silo.Settings;
 
-/// <summary>A value and where it comes from.</summary>
+/// <summary>The value of a setting and its origin.</summary>
 /// <param name="Setting">The setting.</param>
-/// <param name="Value">Its text, or null when it has none.</param>
-/// <param name="Origin">flag, the variable, the file or default.</param>
+/// <param name="Value">The value as text, or null if there is none.</param>
+/// <param name="Origin">The flag, the environment variable, the file name, or "default".</param>
 public sealed record SettingValue(Setting Setting, string? Value, string Origin);
 
-/// <summary>Finds the value of each setting: flag, else environment, else file, else default.</summary>
+/// <summary>The raw values of all settings. The order of precedence is flag, environment, file, default.</summary>
 public sealed class SettingSource
 {
-    /// <summary>Name of the file in the working folder.</summary>
+    /// <summary>The name of the settings file in the working directory.</summary>
     public const string FileName = "scenariogrid.config.yaml";
 
+    /// <summary>All accepted names: the settings and their former names.</summary>
+    private static readonly Setting[] Accepted =
+        [.. Setting.All, .. Setting.All.Select(setting => setting.Former).OfType<Setting>()];
+
     private readonly Dictionary<Setting, SettingValue> _values = [];
+    private readonly List<string> _warnings = [];
 
     private SettingSource()
     {
     }
 
-    /// <summary>Every setting in the order of <see cref="Setting.All"/>.</summary>
+    /// <summary>The value of every setting, in the order of <see cref="Setting.All"/>.</summary>
     public IEnumerable<SettingValue> Values => Setting.All.Select(s => _values[s]);
 
+    /// <summary>One warning for each use of a setting's former name.</summary>
+    public IReadOnlyList<string> Warnings => _warnings;
+
     /// <summary>Reads all settings.</summary>
-    /// <param name="flags">Arguments as <c>--redis host:port</c> or <c>--redis=host:port</c>.</param>
+    /// <param name="flags">The arguments, in the form <c>--redis host:port</c> or <c>--redis=host:port</c>.</param>
     /// <param name="variable">Looks up an environment variable.</param>
     /// <param name="file">The settings file; it need not exist.</param>
-    /// <exception cref="SettingException">An unknown flag, a flag without a value, a file that cannot be read, or a key
-    /// in it that is nearly a setting.</exception>
+    /// <exception cref="SettingException">
+    /// A flag is unknown or has no value, or the file is unreadable or has a misspelt key.
+    /// </exception>
     public static SettingSource Read(IReadOnlyList<string> flags, Func<string, string?> variable, string file)
     {
         var source = new SettingSource();
-        var fromFlags = Flags(flags);
-        var fromFile = File.Exists(file) ? FileValues(file) : [];
+        var fromFlags = ParseFlags(flags);
+        var fromFile = File.Exists(file) ? ReadFile(file) : [];
+        var fileName = Path.GetFileName(file);
+        Layer[] layers =
+        [
+            new(fromFlags.GetValueOrDefault, s => $"--{s.Flag}"),
+            new(s => variable(s.Environment) is { Length: > 0 } text ? text : null, s => s.Environment),
+            new(fromFile.GetValueOrDefault, s => s.Key, fileName),
+        ];
         foreach (var setting in Setting.All)
         {
-            source._values[setting] =
-                fromFlags.TryGetValue(setting, out var flag) ? new(setting, flag, $"--{setting.Flag}")
-                : variable(setting.Environment) is { Length: > 0 } text ? new(setting, text, setting.Environment)
-                : fromFile.TryGetValue(setting, out var line) ? new(setting, line, Path.GetFileName(file))
-                : new(setting, setting.Default, "default");
+            var found = layers.Select(layer => source.ReadLayer(layer, setting)).OfType<SettingValue>().ToList();
+            source._values[setting] = found.FirstOrDefault() ?? new(setting, setting.Default, "default");
         }
 
         return source;
     }
 
-    /// <summary>The text of a setting, or null.</summary>
+    /// <summary>Returns the value of a setting as text, or null.</summary>
     public string? Text(Setting setting) => _values[setting].Value;
 
-    /// <summary>An error about a setting that says where its value came from.</summary>
-    public SettingException Wrong(Setting setting, string what) =>
-        new($"{setting.Key} ({_values[setting].Origin}): {what}");
+    /// <summary>Creates an exception that names a setting and the origin of its value.</summary>
+    public SettingException Wrong(Setting setting, string problem) =>
+        new($"{setting.Key} ({_values[setting].Origin}): {problem}");
 
-    private static Dictionary<Setting, string> Flags(IReadOnlyList<string> flags)
+    private static Dictionary<Setting, string> ParseFlags(IReadOnlyList<string> flags)
     {
         var values = new Dictionary<Setting, string>();
         for (var i = 0; i < flags.Count; i++)
         {
-            var (name, value) = flags[i].Split('=', 2) is [var left, var right] ? (left, right) : (flags[i], null);
+            var parts = flags[i].Split('=', 2);
+            var name = parts[0];
+            var value = parts.ElementAtOrDefault(1);
             if (!name.StartsWith("--", StringComparison.Ordinal) || Find(s => s.Flag, name[2..]) is not { } setting)
             {
                 throw new SettingException(
-                    $"{name} is no flag of the silo" + Suggestion.Text(name, Setting.All.Select(s => "--" + s.Flag)));
+                    $"unknown flag {name}" + Suggestion.Text(name, Setting.All.Select(s => "--" + s.Flag)));
             }
 
             value ??= ++i < flags.Count ? flags[i] : throw new SettingException($"{name} needs a value");
@@ -73,10 +88,10 @@ public sealed class SettingSource
         return values;
     }
 
-    private static Dictionary<Setting, string> FileValues(string file)
+    private static Dictionary<Setting, string> ReadFile(string file)
     {
         var problems = new DiagnosticBag();
-        var bytes = Bytes(file);
+        var bytes = ReadBytes(file);
         if (bytes.All(b => b is (byte)' ' or (byte)'\n' or (byte)'\r'))
         {
             return [];
@@ -95,19 +110,19 @@ public sealed class SettingSource
             {
                 values[setting] = entry.Value is SpecScalar scalar
                     ? scalar.Text
-                    : throw new SettingException($"{file}:{entry.Line}: {entry.Key} must be a value");
+                    : throw new SettingException($"{file}:{entry.Line}: {entry.Key} must be a single value");
             }
             else if (Suggestion.FindNearest(entry.Key, Setting.All.Select(s => s.Key)) is { } near)
             {
-                // Other programs may keep theirs in the same file, so a key that resembles none of ours is no mistake.
-                throw new SettingException($"{file}:{entry.Line}: {entry.Key} is no setting (did you mean '{near}'?)");
+                // Other programs may share the file, so only a key that resembles a setting is an error.
+                throw new SettingException($"{file}:{entry.Line}: unknown key {entry.Key} (did you mean '{near}'?)");
             }
         }
 
         return values;
     }
 
-    private static byte[] Bytes(string file)
+    private static byte[] ReadBytes(string file)
     {
         try
         {
@@ -120,5 +135,24 @@ public sealed class SettingSource
     }
 
     private static Setting? Find(Func<Setting, string> name, string text) =>
-        Setting.All.FirstOrDefault(s => name(s) == text);
+        Accepted.FirstOrDefault(s => name(s) == text);
+
+    /// <summary>Returns a setting's value in one layer, or null. The current name overrides the former one.</summary>
+    private SettingValue? ReadLayer(Layer layer, Setting setting)
+    {
+        SettingValue? formerValue = null;
+        if (setting.Former is { } former && layer.GetValue(former) is { } formerText)
+        {
+            _warnings.Add($"{layer.GetName(former)} is deprecated; use {layer.GetName(setting)}");
+            formerValue = new(setting, formerText, layer.FileName ?? layer.GetName(former));
+        }
+
+        return layer.GetValue(setting) is { } text
+            ? new(setting, text, layer.FileName ?? layer.GetName(setting))
+            : formerValue;
+    }
+
+    /// <summary>One place that can set values: the flags, the environment or the file.</summary>
+    private sealed record Layer(
+        Func<Setting, string?> GetValue, Func<Setting, string> GetName, string? FileName = null);
 }

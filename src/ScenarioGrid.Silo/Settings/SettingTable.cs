@@ -1,35 +1,37 @@
 namespace ScenarioGrid.Silo.Settings;
 
-/// <summary>Settings as people read them.</summary>
+/// <summary>The tables of settings that <c>--show-config</c> and <c>--help</c> print.</summary>
 public static class SettingTable
 {
     private const string Hidden = "(hidden)";
 
-    /// <summary>Every setting with its value and where that comes from; no secret among them.</summary>
+    /// <summary>Formats every setting with its effective value and origin. Secrets are hidden.</summary>
     public static string Of(SettingSource source, SiloSettings settings)
     {
-        var rows = source.Values.Select(v => (v.Setting.Key, Value: Shown(v, settings), v.Origin)).ToList();
+        var rows = source.Values.Select(v => (v.Setting.Key, Value: FormatValue(v, settings), v.Origin)).ToList();
         if (settings.RedisPasswordFile is not null)
         {
             rows.Insert(3, ("redisPassword", Hidden, "redisPasswordFile"));
         }
 
-        return Table(rows.Select(r => (string[])[r.Key, r.Value, r.Origin]));
+        return FormatTable(rows.Select(r => (string[])[r.Key, r.Value, r.Origin]));
     }
 
-    /// <summary>Every setting with its variable, default and meaning.</summary>
-    public static string Help() => Table(Setting.All.Select(
+    /// <summary>Formats every setting with its flag, environment variable, description and default.</summary>
+    public static string Help() => FormatTable(Setting.All.Select(
         s => (string[])[$"--{s.Flag}", s.Environment, $"{s.Help}{(s.Default is null ? "" : $" [{s.Default}]")}"]));
 
-    private static string Shown(SettingValue value, SiloSettings settings) =>
-        value.Setting == Setting.Workers ? $"{settings.Workers}"
-        : value.Setting == Setting.SiloPort ? $"{settings.SiloPort}"
-        : value.Setting == Setting.GatewayPort ? $"{settings.GatewayPort}"
-        : value.Setting == Setting.Address ? $"{settings.Address}"
-        : value.Setting == Setting.Telemetry && settings.Telemetry is { UserInfo.Length: > 0 } ? Hidden
-        : value.Value ?? "-";
+    private static string FormatValue(SettingValue value, SiloSettings settings) => value.Setting switch
+    {
+        var setting when setting == Setting.Workers => $"{settings.Workers}",
+        var setting when setting == Setting.SiloPort => $"{settings.SiloPort}",
+        var setting when setting == Setting.GatewayPort => $"{settings.GatewayPort}",
+        var setting when setting == Setting.Address => $"{settings.Address}",
+        var setting when setting == Setting.Telemetry && settings.Telemetry is { UserInfo.Length: > 0 } => Hidden,
+        _ => value.Value ?? "-",
+    };
 
-    private static string Table(IEnumerable<string[]> rows)
+    private static string FormatTable(IEnumerable<string[]> rows)
     {
         var all = rows.ToList();
         var first = all.Max(r => r[0].Length);

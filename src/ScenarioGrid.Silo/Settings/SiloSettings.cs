@@ -6,12 +6,13 @@ using ScenarioGrid.Client.Redis;
 using ScenarioGrid.Client.Security;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Silo.Logging;
 using ScenarioGrid.Web.Security;
 using StackExchange.Redis;
 
 namespace ScenarioGrid.Silo.Settings;
 
-/// <summary>The settings of a silo, checked.</summary>
+/// <summary>The validated settings of a silo.</summary>
 public sealed record SiloSettings
 {
     /// <summary>Host and port of Redis.</summary>
@@ -19,85 +20,94 @@ public sealed record SiloSettings
 
     public string? RedisUser { get; init; }
 
-    /// <summary>File with the password of Redis, which every new connection reads; null for none.</summary>
+    /// <summary>The file with the Redis password, or null. It is read for every new connection.</summary>
     public string? RedisPasswordFile { get; init; }
 
     public bool RedisTls { get; init; }
 
-    /// <summary>True when Redis may lose what it answered.</summary>
+    /// <summary>True to accept a Redis configuration that can lose acknowledged writes.</summary>
     public bool RedisUnsafe { get; init; }
 
     public required string ClusterId { get; init; }
 
     public required string ServiceId { get; init; }
 
-    /// <summary>One address, never all of them: the ports on it are open to whoever reaches it.</summary>
+    /// <summary>
+    /// The address of the silo and gateway ports. It is never the wildcard address, because these ports have no
+    /// authentication.
+    /// </summary>
     public required IPAddress Address { get; init; }
 
     /// <summary>Port for other silos, never 0.</summary>
     public required int SiloPort { get; init; }
 
-    /// <summary>Port for clients inside the trust zone, never 0.</summary>
+    /// <summary>Port for Orleans clients on the trusted network, never 0.</summary>
     public required int GatewayPort { get; init; }
 
-    /// <summary>The way in over HTTP; null for none.</summary>
+    /// <summary>The settings of the HTTP server, or null if it is disabled.</summary>
     public HttpSettings? Http { get; init; }
 
-    /// <summary>Worker slots.</summary>
+    /// <summary>Number of worker threads.</summary>
     public required int Workers { get; init; }
 
-    /// <summary>Time after which a worker's thread counts as stuck.</summary>
+    /// <summary>
+    /// The time after which a worker thread that has not finished its time slice is considered stuck.
+    /// </summary>
     public TimeSpan WindowMost { get; init; }
 
-    /// <summary>Time that the results of an ended campaign are kept; zero for ever.</summary>
+    /// <summary>The time for which the results of an ended campaign are kept. Zero means no limit.</summary>
     public TimeSpan Retention { get; init; }
 
-    /// <summary>How much work the cluster takes on.</summary>
+    /// <summary>The quotas that admission control enforces.</summary>
     public required AdmissionLimits Limits { get; init; }
+
+    public LogFormat LogFormat { get; init; }
 
     public bool Kubernetes { get; init; }
 
-    /// <summary>Where the metrics go by OpenTelemetry; null for nowhere.</summary>
+    /// <summary>The URL to which metrics are exported by OTLP, or null.</summary>
     public Uri? Telemetry { get; init; }
 
-    /// <summary>True when they go there over HTTP, false over gRPC.</summary>
+    /// <summary>True to export metrics over HTTP, false to use gRPC.</summary>
     public bool TelemetryOverHttp { get; init; }
 
-    /// <summary>Name of the silo; the password is not in it.</summary>
+    /// <summary>Returns the silo's address and port. The text contains no secret.</summary>
     public override string ToString() => $"{Address}:{SiloPort}";
 
-    /// <summary>Checks the settings.</summary>
-    /// <exception cref="SettingException">The first that cannot be used.</exception>
+    /// <summary>Parses and validates the settings.</summary>
+    /// <exception cref="SettingException">A setting is not valid.</exception>
     public static SiloSettings From(SettingSource source)
     {
-        var address = AddressOf(source);
-        var telemetryOverHttp = TelemetryOverHttpOf(source);
+        var address = ParseAddress(source);
+        var telemetryOverHttp = IsTelemetryOverHttp(source);
         return new()
         {
-            Redis = RedisOf(source),
+            Redis = ParseRedis(source),
             RedisUser = source.Text(Setting.RedisUser),
-            RedisPasswordFile = source.Text(Setting.RedisPasswordFile) is { } file ? Secret(source, file) : null,
+            RedisPasswordFile = source.Text(Setting.RedisPasswordFile) is { } file
+                ? CheckPasswordFile(source, file) : null,
             RedisTls = Flag(source, Setting.RedisTls),
             RedisUnsafe = Flag(source, Setting.RedisUnsafe),
-            ClusterId = Name(source, Setting.ClusterId),
-            ServiceId = Name(source, Setting.ServiceId),
+            ClusterId = ParseName(source, Setting.ClusterId),
+            ServiceId = ParseName(source, Setting.ServiceId),
             Address = address,
-            SiloPort = Port(source, Setting.SiloPort, address),
-            GatewayPort = Port(source, Setting.GatewayPort, address),
+            SiloPort = ParsePort(source, Setting.SiloPort, address),
+            GatewayPort = ParsePort(source, Setting.GatewayPort, address),
             Http = HttpSettingsReader.Read(source),
             Workers = source.Text(Setting.Workers) is null
                 ? Environment.ProcessorCount : Number(source, Setting.Workers, 1, 1024),
-            WindowMost = TimeSpan.FromSeconds(Number(source, Setting.WindowSeconds, 1, 86_400)),
+            WindowMost = TimeSpan.FromSeconds(Number(source, Setting.TimeSliceTimeoutSeconds, 1, 86_400)),
             Retention = TimeSpan.FromDays(Number(source, Setting.RetentionDays, 0, 36_500)),
             Limits = new AdmissionLimits(
                 Number(source, Setting.CampaignsPerOwner, 1, 1_000_000),
                 Number(source, Setting.CellsWaiting, 1, int.MaxValue),
-                VerifiedShare: Number(source, Setting.CheckedPercent, 0, 100) / 100.0)
+                VerifiedShare: Number(source, Setting.VerifiedPercent, 0, 100) / 100.0)
             {
                 TableBytesPerOwner = (long)Number(source, Setting.TableMegabytesPerOwner, 0, 1_000_000) << 20,
             },
+            LogFormat = ParseLogFormat(source),
             Kubernetes = Flag(source, Setting.Kubernetes),
-            Telemetry = TelemetryOf(source, telemetryOverHttp ? "/v1/metrics" : ""),
+            Telemetry = ParseTelemetryUrl(source, telemetryOverHttp ? "/v1/metrics" : ""),
             TelemetryOverHttp = telemetryOverHttp,
         };
     }
@@ -111,17 +121,17 @@ public sealed record SiloSettings
         return options;
     }
 
-    /// <summary>A whole number within bounds.</summary>
-    internal static int Number(SettingSource source, Setting setting, int least, int most)
+    /// <summary>Parses a setting as an integer within inclusive bounds.</summary>
+    internal static int Number(SettingSource source, Setting setting, int min, int max)
     {
         var text = source.Text(setting);
         return int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-            && number >= least && number <= most
+            && number >= min && number <= max
                 ? number
-                : throw source.Wrong(setting, $"'{text}' must be a whole number from {least} to {most}");
+                : throw source.Wrong(setting, $"'{text}' must be an integer from {min} to {max}");
     }
 
-    /// <summary>True or false.</summary>
+    /// <summary>Parses a setting as true or false.</summary>
     internal static bool Flag(SettingSource source, Setting setting) => source.Text(setting) switch
     {
         "true" => true,
@@ -129,13 +139,22 @@ public sealed record SiloSettings
         var text => throw source.Wrong(setting, $"'{text}' must be true or false"),
     };
 
-    private static string Name(SettingSource source, Setting setting)
+    private static LogFormat ParseLogFormat(SettingSource source) => source.Text(Setting.LogFormat) switch
+    {
+        "text" => LogFormat.Text,
+        "json" => LogFormat.Json,
+        var text => throw source.Wrong(Setting.LogFormat, $"'{text}' must be text or json"),
+    };
+
+    private static string ParseName(SettingSource source, Setting setting)
     {
         var text = source.Text(setting) ?? "";
-        return SafeName.IsValid(text) ? text : throw source.Wrong(setting, $"'{text}' is no name: {SafeName.Rule}");
+        return SafeName.IsValid(text)
+            ? text
+            : throw source.Wrong(setting, $"'{text}' is not a valid name: {SafeName.Rule}");
     }
 
-    private static DnsEndPoint RedisOf(SettingSource source)
+    private static DnsEndPoint ParseRedis(SettingSource source)
     {
         var text = source.Text(Setting.Redis) ?? "";
         var colon = text.LastIndexOf(':');
@@ -144,19 +163,24 @@ public sealed record SiloSettings
             || !ushort.TryParse(text[(colon + 1)..], NumberStyles.None, CultureInfo.InvariantCulture, out var port)
             || port == 0)
         {
-            // The text is not repeated: people put passwords there.
-            throw source.Wrong(Setting.Redis, "must be host:port; the password goes into a file (redisPasswordFile)");
+            // The message omits the value, because it may contain a password.
+            throw source.Wrong(Setting.Redis, "must be host:port; put the password in a file (redisPasswordFile)");
         }
 
         return new(host, port);
     }
 
-    private static string Secret(SettingSource source, string file) =>
-        SecretFile.Problem(file) is { } problem ? throw source.Wrong(Setting.RedisPasswordFile, problem)
-        : SecretFile.Read(file) is null ? throw source.Wrong(Setting.RedisPasswordFile, $"{file} is empty")
-        : file;
+    private static string CheckPasswordFile(SettingSource source, string file)
+    {
+        if (SecretFile.Problem(file) is { } problem)
+        {
+            throw source.Wrong(Setting.RedisPasswordFile, problem);
+        }
 
-    private static IPAddress AddressOf(SettingSource source)
+        return SecretFile.Read(file) is null ? throw source.Wrong(Setting.RedisPasswordFile, $"{file} is empty") : file;
+    }
+
+    private static IPAddress ParseAddress(SettingSource source)
     {
         var text = source.Text(Setting.Address) ?? "";
         if (text == "auto")
@@ -166,7 +190,7 @@ public sealed record SiloSettings
                 .SelectMany(n => n.GetIPProperties().UnicastAddresses)
                 .Select(u => u.Address)
                 .FirstOrDefault(a => a.AddressFamily == AddressFamily.InterNetwork && !IPAddress.IsLoopback(a))
-                ?? throw source.Wrong(Setting.Address, "auto finds no address but loopback");
+                ?? throw source.Wrong(Setting.Address, "auto found no address other than loopback");
         }
 
         if (!IPAddress.TryParse(text, out var address))
@@ -180,7 +204,7 @@ public sealed record SiloSettings
             : address;
     }
 
-    private static int Port(SettingSource source, Setting setting, IPAddress address)
+    private static int ParsePort(SettingSource source, Setting setting, IPAddress address)
     {
         var port = Number(source, setting, 0, 65535);
         if (port > 0)
@@ -200,20 +224,21 @@ public sealed record SiloSettings
         }
     }
 
-    private static bool TelemetryOverHttpOf(SettingSource source) => source.Text(Setting.TelemetryProtocol) switch
+    private static bool IsTelemetryOverHttp(SettingSource source) => source.Text(Setting.TelemetryProtocol) switch
     {
         "grpc" => false,
         "http/protobuf" => true,
         var text => throw source.Wrong(Setting.TelemetryProtocol, $"'{text}' must be grpc or http/protobuf"),
     };
 
+    /// <summary>Parses the collector's URL, or returns null if none is set.</summary>
     /// <param name="source">The settings.</param>
-    /// <param name="path">What the protocol adds to the address for metrics.</param>
-    private static Uri? TelemetryOf(SettingSource source, string path) => source.Text(Setting.Telemetry) switch
+    /// <param name="path">The path that the protocol appends to the URL for metrics.</param>
+    private static Uri? ParseTelemetryUrl(SettingSource source, string path) => source.Text(Setting.Telemetry) switch
     {
         null => null,
         var text when Uri.TryCreate(text, UriKind.Absolute, out var uri) && uri.Scheme is "http" or "https" =>
             new UriBuilder(uri) { Path = uri.AbsolutePath.TrimEnd('/') + path }.Uri,
-        _ => throw source.Wrong(Setting.Telemetry, "must be an http or https address"),
+        _ => throw source.Wrong(Setting.Telemetry, "must be an http or https URL"),
     };
 }

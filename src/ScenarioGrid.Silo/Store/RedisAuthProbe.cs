@@ -3,18 +3,23 @@ using StackExchange.Redis;
 
 namespace ScenarioGrid.Silo.Store;
 
-/// <summary>Tells whether Redis refuses the user or password. The client often names only how its last connection
-/// ended, so a new one is tried.</summary>
-/// <param name="options">Where Redis is.</param>
+/// <summary>The test for whether Redis rejects the user name or password.</summary>
+/// <remarks>
+/// The client often reports only how its last connection closed, so the probe opens a new connection.
+/// </remarks>
+/// <param name="options">The Redis options.</param>
 public sealed class RedisAuthProbe(ConfigurationOptions options)
 {
-    /// <summary>A refusal comes at once, and nobody waits long for what only explains a failure.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
+    /// <summary>
+    /// The time to wait for the probe. It is short, because a rejection arrives immediately and the result only
+    /// improves an error message.
+    /// </summary>
+    private static readonly TimeSpan ProbeTimeout = TimeSpan.FromSeconds(1);
 
     private readonly Lock _lock = new();
-    private Task<string?> _asked = Task.FromResult<string?>(null);
+    private Task<string?> _probe = Task.FromResult<string?>(null);
 
-    /// <summary>Whether a failure comes from a refusal.</summary>
+    /// <summary>Returns true if a failure was caused by a rejected user name or password.</summary>
     public async Task<bool> IsClosedAsync(Exception failure)
     {
         if (RedisFault.IsRefusal(failure)
@@ -23,12 +28,17 @@ public sealed class RedisAuthProbe(ConfigurationOptions options)
             return RedisFault.IsRefusal(failure);
         }
 
-        Task<string?> asked;
+        Task<string?> probe;
         lock (_lock)
         {
-            asked = _asked = _asked.IsCompleted ? RedisStartupWait.ProblemAsync(options) : _asked;
+            if (_probe.IsCompleted)
+            {
+                _probe = RedisProbe.FindProblemAsync(options);
+            }
+
+            probe = _probe;
         }
 
-        return await Task.WhenAny(asked, Task.Delay(Patience)) == asked && await asked == RedisFault.Refused;
+        return await Task.WhenAny(probe, Task.Delay(ProbeTimeout)) == probe && await probe == RedisFault.Refused;
     }
 }

@@ -3,36 +3,38 @@ using StackExchange.Redis;
 
 namespace ScenarioGrid.Silo.Store;
 
-/// <summary>Whether Redis keeps what it answered: it must delete nothing when it is full, and sync a log before it
-/// answers.</summary>
+/// <summary>
+/// The check that Redis is configured for durability. It must not evict keys, and it must fsync its append-only file
+/// before it acknowledges a write.
+/// </summary>
 public static class RedisSafety
 {
-    /// <summary>What is wrong with the settings of Redis and how to mend it, in one line; null for nothing.</summary>
-    /// <remarks>A service that hides a setting is believed.</remarks>
-    /// <exception cref="RedisException">Redis does not answer.</exception>
+    /// <summary>Returns a one-line description of an unsafe setting and its fix, or null if there is none.</summary>
+    /// <remarks>A setting that a managed service hides is assumed to be safe.</remarks>
+    /// <exception cref="RedisException">Redis does not respond.</exception>
     public static async Task<string?> ProblemAsync(IConnectionMultiplexer redis)
     {
         var server = redis.GetServers()[0];
-        var says = (await server.InfoRawAsync() ?? "").Split('\n', StringSplitOptions.TrimEntries);
-        var sync = await SyncAsync(server);
-        var problem = FindProblem(says, sync);
+        var info = (await server.InfoRawAsync() ?? "").Split('\n', StringSplitOptions.TrimEntries);
+        var sync = await ReadFsyncPolicyAsync(server);
+        var problem = FindProblem(info, sync);
         return problem is null ? null : $"Redis at {RedisOptions.Address(redis)}: {problem}";
     }
 
     private static string? FindProblem(string[] info, string? sync)
     {
-        if (Of(info, "maxmemory_policy") is { } policy and not "noeviction")
+        if (FindField(info, "maxmemory_policy") is { } policy and not "noeviction")
         {
             return $"maxmemory-policy is {policy}, so it deletes results when its memory is full; set it to noeviction";
         }
 
-        if (Of(info, "aof_enabled") == "0")
+        if (FindField(info, "aof_enabled") == "0")
         {
-            return "appendonly is no, so its next restart loses what it answered; "
+            return "appendonly is no, so a restart loses acknowledged writes; "
                 + "set it to yes, and appendfsync to always";
         }
 
-        if (Of(info, "unexpected_error_replies") is { } errors and not "0")
+        if (FindField(info, "unexpected_error_replies") is { } errors and not "0")
         {
             return $"{errors} commands failed while it replayed its append-only file, so data is missing; "
                 + "give its user default the permissions of deploy/redis/users.acl and restart it";
@@ -40,13 +42,13 @@ public static class RedisSafety
 
         return sync is null or "always"
             ? null
-            : $"appendfsync is {sync}, so a power cut loses the last that it answered; set it to always";
+            : $"appendfsync is {sync}, so a power cut loses the latest acknowledged writes; set it to always";
     }
 
-    private static string? Of(string[] lines, string name) =>
+    private static string? FindField(string[] lines, string name) =>
         lines.FirstOrDefault(l => l.StartsWith(name + ":", StringComparison.Ordinal))?[(name.Length + 1)..];
 
-    private static async Task<string?> SyncAsync(IServer server)
+    private static async Task<string?> ReadFsyncPolicyAsync(IServer server)
     {
         try
         {
@@ -54,7 +56,7 @@ public static class RedisSafety
         }
         catch (RedisServerException)
         {
-            // Many services allow nobody to read settings.
+            // Many managed services disable the CONFIG command.
             return null;
         }
     }

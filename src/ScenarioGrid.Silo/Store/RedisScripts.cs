@@ -1,29 +1,38 @@
 namespace ScenarioGrid.Silo.Store;
 
-/// <summary>What the ledger does in Redis in one step each, as Lua scripts.</summary>
+/// <summary>The Lua scripts with which the job store makes atomic changes in Redis.</summary>
 /// <remarks>
 /// <para>
-/// A record is a string: its version as 16 digits, then its bytes. Counters are a hash, a set is a set. A list is a
-/// hash of its entries by position, with <c>n</c> the entries ever appended and <c>b</c> the position of the oldest
-/// kept one, so a position stays when the list is shortened. What silos say is one hash: the time as 15 digits, then
-/// bytes.
+/// A record is a Redis string: a 16-digit version followed by the record's bytes. Counters are stored in a hash, and
+/// sets in a set. A list is a hash from position to entry, so positions do not change when the list is trimmed. Its
+/// field <c>n</c> counts all entries ever appended, and <c>b</c> is the position of the oldest remaining entry. All
+/// heartbeats share one hash, whose values are a 15-digit time followed by the payload.
 /// </para>
-/// <para>Every key is handed in as a key, so an access list can name them by prefix. Numbers become text by
-/// <c>%d</c>, which all versions of Lua write alike.</para>
+/// <para>
+/// Every key is passed in KEYS, so that an ACL can restrict keys by prefix. Numbers are formatted with <c>%d</c>, which
+/// gives the same text in all Lua versions.
+/// </para>
 /// </remarks>
 internal static class RedisScripts
 {
-    /// <summary>Digits before the bytes of a record.</summary>
+    /// <summary>The length of the version that precedes a record's bytes.</summary>
     public const int VersionDigits = 16;
 
-    /// <summary>Digits before the bytes that a silo says.</summary>
+    /// <summary>The length of the time that precedes a heartbeat's payload.</summary>
     public const int TimeDigits = 15;
 
-    /// <summary>Keys: record, then one an effect. Arguments: expected version, 1 when there is a value, value; then
-    /// three an effect: what, and two that depend on it. Answers 1 when made, 0 when the version differs or a
-    /// requirement does not hold.</summary>
-    /// <remarks>What frees memory goes first: when its memory is full, Redis refuses a script whose first write could
-    /// take more, and no campaign could be cancelled or removed. So effects on one key must not need their order.
+    /// <summary>Changes a record by compare-and-set and applies its effects.</summary>
+    /// <remarks>
+    /// <para>
+    /// The keys are the record and one key for each effect. The arguments are the expected version, 1 if there is a
+    /// value, and the value, followed by an operation name and two operands for each effect. The script returns 1 on
+    /// success, and 0 if the version differs or a requirement is not met.
+    /// </para>
+    /// <para>
+    /// Effects that free memory run first. A full Redis rejects a script whose first write could use more memory, which
+    /// would make it impossible to cancel or remove a campaign. Effects on the same key must therefore not depend on
+    /// their order.
+    /// </para>
     /// </remarks>
     public const string Apply =
         """
@@ -35,53 +44,56 @@ internal static class RedisScripts
         local function put(key, number, value)
           redis.call('SET', key, string.format('%016d', number) .. value)
         end
-        local function append(key, entry, most)
+        local function append(key, entry, maxLength)
           local n = redis.call('HINCRBY', key, 'n', 1)
           redis.call('HSET', key, string.format('%d', n - 1), entry)
-          if most == 0 then return end
+          if maxLength == 0 then return end
           local oldest = tonumber(redis.call('HGET', key, 'b') or '0')
-          if n - oldest <= most then return end
-          while n - oldest > most do
+          if n - oldest <= maxLength then return end
+          while n - oldest > maxLength do
             redis.call('HDEL', key, string.format('%d', oldest))
             oldest = oldest + 1
           end
           redis.call('HSET', key, 'b', string.format('%d', oldest))
         end
-        local has = version(KEYS[1])
-        if has ~= tonumber(ARGV[1]) then return 0 end
+        local current = version(KEYS[1])
+        if current ~= tonumber(ARGV[1]) then return 0 end
         for k = 2, #KEYS do
           if ARGV[3 * k - 2] == 'require' then
-            local there = redis.call('GET', KEYS[k])
-            if not there or string.sub(there, 17) ~= ARGV[3 * k - 1] then return 0 end
+            local stored = redis.call('GET', KEYS[k])
+            if not stored or string.sub(stored, 17) ~= ARGV[3 * k - 1] then return 0 end
           end
         end
         for k = 2, #KEYS do
-          local key, what, x = KEYS[k], ARGV[3 * k - 2], ARGV[3 * k - 1]
-          if what == 'delete' then redis.call('DEL', key)
-          elseif what == 'exclude' then redis.call('SREM', key, x) end
+          local key, op, x = KEYS[k], ARGV[3 * k - 2], ARGV[3 * k - 1]
+          if op == 'delete' then redis.call('DEL', key)
+          elseif op == 'exclude' then redis.call('SREM', key, x) end
         end
         if ARGV[2] == '1' then
-          put(KEYS[1], has + 1, ARGV[3])
-        elseif has > 0 then
+          put(KEYS[1], current + 1, ARGV[3])
+        elseif current > 0 then
           redis.call('DEL', KEYS[1])
         end
         for k = 2, #KEYS do
-          local key, what, x, y = KEYS[k], ARGV[3 * k - 2], ARGV[3 * k - 1], ARGV[3 * k]
-          if what == 'put' then put(key, version(key) + 1, x)
-          elseif what == 'add' then redis.call('HINCRBY', key, x, y)
-          elseif what == 'include' then redis.call('SADD', key, x)
-          elseif what == 'append' then append(key, x, tonumber(y)) end
+          local key, op, x, y = KEYS[k], ARGV[3 * k - 2], ARGV[3 * k - 1], ARGV[3 * k]
+          if op == 'put' then put(key, version(key) + 1, x)
+          elseif op == 'add' then redis.call('HINCRBY', key, x, y)
+          elseif op == 'include' then redis.call('SADD', key, x)
+          elseif op == 'append' then append(key, x, tonumber(y)) end
         end
         return 1
         """;
 
-    /// <summary>Keys: counter, set, and a record when its bytes are required. Arguments: limit, the bytes. Answers the
-    /// number taken, or -1.</summary>
+    /// <summary>Takes the next number from a counter and adds it to a set.</summary>
+    /// <remarks>
+    /// The keys are the counter, the set and, optionally, a record that must have given bytes. The arguments are the
+    /// limit and those bytes. The script returns the number, or -1 if none was taken.
+    /// </remarks>
     public const string Take =
         """
         if KEYS[3] then
-          local there = redis.call('GET', KEYS[3])
-          if not there or string.sub(there, 17) ~= ARGV[2] then return -1 end
+          local stored = redis.call('GET', KEYS[3])
+          if not stored or string.sub(stored, 17) ~= ARGV[2] then return -1 end
         end
         local next = tonumber(redis.call('GET', KEYS[1]) or '0')
         if next >= tonumber(ARGV[1]) then return -1 end
@@ -90,23 +102,26 @@ internal static class RedisScripts
         return next
         """;
 
-    /// <summary>Key: list. Arguments: first position, entries at most. Answers the position behind them, then the
-    /// entries.</summary>
+    /// <summary>Reads a range of a list.</summary>
+    /// <remarks>
+    /// The key is the list. The arguments are the first position and the maximum number of entries. The script returns
+    /// the next position and the entries.
+    /// </remarks>
     public const string Entries =
         """
         local first = math.max(tonumber(ARGV[1]), tonumber(redis.call('HGET', KEYS[1], 'b') or '0'))
-        local behind = tonumber(redis.call('HGET', KEYS[1], 'n') or '0')
+        local count = tonumber(redis.call('HGET', KEYS[1], 'n') or '0')
         local entries = {}
-        for i = first, math.min(behind, first + tonumber(ARGV[2])) - 1 do
+        for i = first, math.min(count, first + tonumber(ARGV[2])) - 1 do
           entries[#entries + 1] = redis.call('HGET', KEYS[1], string.format('%d', i))
         end
         return { first + #entries, entries }
         """;
 
-    /// <summary>No key. Answers the time in seconds, then the microseconds of the second.</summary>
+    /// <summary>Returns the time as seconds and microseconds.</summary>
     public const string Now = "return redis.call('TIME')";
 
-    /// <summary>No key. Answers the bytes in use, then the most that may be; 0 for no limit.</summary>
+    /// <summary>Returns the memory in use and the memory limit, in bytes. A limit of 0 means no limit.</summary>
     public const string Memory =
         """
         local info = redis.call('INFO', 'memory')
@@ -114,8 +129,11 @@ internal static class RedisScripts
           tonumber(string.match(info, 'maxmemory:(%d+)') or '0') }
         """;
 
-    /// <summary>Key: beats. Arguments: silo, what it says. Answers the time in milliseconds, then that of its last
-    /// beat, if there is one.</summary>
+    /// <summary>Stores a heartbeat.</summary>
+    /// <remarks>
+    /// The key is the heartbeat hash. The arguments are the silo and the payload. The script returns the current time
+    /// and the time of the silo's previous heartbeat, if any, in milliseconds.
+    /// </remarks>
     public const string Beat =
         """
         local now = redis.call('TIME')
@@ -125,7 +143,7 @@ internal static class RedisScripts
         return { string.format('%d', ms), last and string.sub(last, 1, 15) }
         """;
 
-    /// <summary>Key: beats. Answers the time in milliseconds, then silo and beat in turn.</summary>
+    /// <summary>Returns the time in milliseconds and the heartbeat hash as alternating silos and values.</summary>
     public const string Beats =
         """
         local now = redis.call('TIME')
@@ -133,7 +151,7 @@ internal static class RedisScripts
         return { string.format('%d', ms), redis.call('HGETALL', KEYS[1]) }
         """;
 
-    /// <summary>Key: epoch. Argument: what is proposed. Answers what holds.</summary>
+    /// <summary>Returns the epoch. If the key has no value, the argument is stored as the epoch first.</summary>
     public const string Epoch =
         """
         local epoch = redis.call('GET', KEYS[1])

@@ -9,42 +9,44 @@ using StackExchange.Redis.KeyspaceIsolation;
 
 namespace ScenarioGrid.Silo.Store;
 
-/// <summary>The ledger's store of a cluster, in Redis.</summary>
+/// <summary>The job store of a cluster, implemented on Redis.</summary>
 /// <remarks>
 /// <para>
-/// An answer is durable when Redis runs with <c>appendonly yes</c> and <c>appendfsync always</c>. Every operation is
-/// one command or one script, hence one round trip and atomic; records read together are of one moment. A key holds one
-/// kind of thing for all its life, and the user may do all that a script does: a script that meets another kind, or a
-/// right that it has not, stops where it is, and what it did until then stays.
+/// Writes are durable if Redis runs with <c>appendonly yes</c> and <c>appendfsync always</c>. Every operation is one
+/// command or one script, so it is atomic and takes one round trip. Redis does not roll back a script that fails. Each
+/// key must therefore always hold the same data type, and the Redis user must be permitted to run every command in the
+/// scripts.
 /// </para>
-/// <para>Entries that a list has forgotten are left out: reading starts at the oldest kept one.</para>
+/// <para>Reading a trimmed list starts at its oldest remaining entry.</para>
 /// </remarks>
 public sealed class RedisStore : IJobStore, IAsyncDisposable
 {
-    private const string BeatsKey = "beats";
+    private const string HeartbeatsKey = "beats";
     private const string EpochKey = "epoch";
 
-    private readonly IConnectionMultiplexer redis;
-    private readonly IDatabase keys;
-    private readonly string address;
-    private readonly RedisAuthProbe door;
+    private readonly IConnectionMultiplexer _redis;
+    private readonly IDatabase _database;
+    private readonly string _address;
+    private readonly RedisAuthProbe _authProbe;
 
-    /// <summary>A store over a connection that it owns from now on.</summary>
-    /// <param name="redis">The connection, made with <see cref="RedisOptions"/>.</param>
-    /// <param name="prefix">What every key begins with, such as <c>sg:cluster:</c>.</param>
-    /// <param name="door">Tells a refusal from a Redis that is down.</param>
-    public RedisStore(IConnectionMultiplexer redis, string prefix, RedisAuthProbe door)
+    /// <summary>Creates a store that takes ownership of a connection.</summary>
+    /// <param name="redis">The connection, opened with <see cref="RedisOptions"/>.</param>
+    /// <param name="prefix">The prefix of every key, such as <c>sg:cluster:</c>.</param>
+    /// <param name="authProbe">Distinguishes a rejected password from an outage.</param>
+    public RedisStore(IConnectionMultiplexer redis, string prefix, RedisAuthProbe authProbe)
     {
         ArgumentException.ThrowIfNullOrEmpty(prefix);
-        this.redis = redis;
-        this.door = door;
-        keys = redis.GetDatabase().WithKeyPrefix(prefix);
-        address = RedisOptions.Address(redis);
+        _redis = redis;
+        _authProbe = authProbe;
+        _database = redis.GetDatabase().WithKeyPrefix(prefix);
+        _address = RedisOptions.Address(redis);
     }
 
-    /// <summary>Opens a store; does not fail when Redis is not there yet, as the first operation will.</summary>
-    /// <param name="options">Where Redis is, from <see cref="RedisOptions.Parse"/>.</param>
-    /// <param name="prefix">What every key begins with, such as <c>sg:cluster:</c>.</param>
+    /// <summary>
+    /// Opens a store. This succeeds even if Redis is unavailable, in which case operations fail instead.
+    /// </summary>
+    /// <param name="options">The options from <see cref="RedisOptions.Parse"/>.</param>
+    /// <param name="prefix">The prefix of every key, such as <c>sg:cluster:</c>.</param>
     public static async Task<RedisStore> OpenAsync(ConfigurationOptions options, string prefix) =>
         new(await ConnectionMultiplexer.ConnectAsync(options), prefix, new RedisAuthProbe(options));
 
@@ -57,7 +59,7 @@ public sealed class RedisStore : IJobStore, IAsyncDisposable
         }
 
         var names = Array.ConvertAll(keys, k => (RedisKey)k);
-        return Array.ConvertAll(await AskAsync(db => db.StringGetAsync(names)), Record);
+        return Array.ConvertAll(await ExecuteAsync(db => db.StringGetAsync(names)), ParseRecord);
     }
 
     /// <inheritdoc/>
@@ -66,12 +68,13 @@ public sealed class RedisStore : IJobStore, IAsyncDisposable
         var names = new RedisKey[1 + change.Effects.Length];
         var values = new RedisValue[3 * names.Length];
         names[0] = change.Key;
-        Set(values, 0, change.ExpectedVersion, change.Value is null ? 0 : 1, change.Value ?? RedisValue.EmptyString);
+        SetArguments(
+            values, 0, change.ExpectedVersion, change.Value is null ? 0 : 1, change.Value ?? RedisValue.EmptyString);
         for (var i = 1; i < names.Length; i++)
         {
             var effect = change.Effects[i - 1];
             names[i] = effect.Key;
-            Say(effect, values, 3 * i);
+            WriteEffect(effect, values, 3 * i);
         }
 
         return (bool)await RunAsync(RedisScripts.Apply, names, values);
@@ -86,54 +89,55 @@ public sealed class RedisStore : IJobStore, IAsyncDisposable
 
     /// <inheritdoc/>
     public async Task<Dictionary<string, long>> GetCountersAsync(string key) =>
-        (await AskAsync(db => db.HashGetAllAsync(key))).ToDictionary(e => (string)e.Name!, e => (long)e.Value);
+        (await ExecuteAsync(db => db.HashGetAllAsync(key))).ToDictionary(e => (string)e.Name!, e => (long)e.Value);
 
     /// <inheritdoc/>
     public async Task<string[]> GetMembersAsync(string key) =>
-        Array.ConvertAll(await AskAsync(db => db.SetMembersAsync(key)), m => (string)m!);
+        Array.ConvertAll(await ExecuteAsync(db => db.SetMembersAsync(key)), m => (string)m!);
 
     /// <inheritdoc/>
     public async Task<StoreEntries> GetEntriesAsync(string key, long from, int maxCount)
     {
-        var answer = await RunAsync(RedisScripts.Entries, [key], [Math.Max(0, from), maxCount]);
-        return new((byte[][])answer[1]!, (long)answer[0]);
+        var reply = await RunAsync(RedisScripts.Entries, [key], [Math.Max(0, from), maxCount]);
+        return new((byte[][])reply[1]!, (long)reply[0]);
     }
 
     /// <inheritdoc/>
     public async Task<(long? LastMs, long NowMs)> WriteHeartbeatAsync(string silo, byte[] payload)
     {
-        var answer = (RedisValue[])(await RunAsync(RedisScripts.Beat, [BeatsKey], [silo, payload]))!;
-        return (answer[1].IsNull ? null : (long)answer[1], (long)answer[0]);
+        var reply = (RedisValue[])(await RunAsync(RedisScripts.Beat, [HeartbeatsKey], [silo, payload]))!;
+        return (reply[1].IsNull ? null : (long)reply[1], (long)reply[0]);
     }
 
     /// <inheritdoc/>
     public async Task<HeartbeatRecord[]> GetHeartbeatsAsync()
     {
-        var answer = await RunAsync(RedisScripts.Beats, [BeatsKey], []);
-        var now = (long)answer[0];
-        var said = (RedisValue[])answer[1]!;
-        var beats = new HeartbeatRecord[said.Length / 2];
-        for (var i = 0; i < beats.Length; i++)
+        var reply = await RunAsync(RedisScripts.Beats, [HeartbeatsKey], []);
+        var now = (long)reply[0];
+        var fields = (RedisValue[])reply[1]!;
+        var heartbeats = new HeartbeatRecord[fields.Length / 2];
+        for (var i = 0; i < heartbeats.Length; i++)
         {
-            var (at, says) = Split(said[2 * i + 1], RedisScripts.TimeDigits);
-            beats[i] = new(said[2 * i]!, says, now - at, at);
+            var (at, payload) = Split(fields[2 * i + 1], RedisScripts.TimeDigits);
+            heartbeats[i] = new(fields[2 * i]!, payload, now - at, at);
         }
 
-        return beats;
+        return heartbeats;
     }
 
     /// <inheritdoc/>
-    public async Task RemoveHeartbeatAsync(string silo) => await AskAsync(db => db.HashDeleteAsync(BeatsKey, silo));
+    public async Task RemoveHeartbeatAsync(string silo) =>
+        await ExecuteAsync(db => db.HashDeleteAsync(HeartbeatsKey, silo));
 
     /// <inheritdoc/>
     public async Task<string?> GetOrSetEpochAsync(string? proposed) => proposed is null
-        ? await AskAsync(db => db.StringGetAsync(EpochKey))
+        ? await ExecuteAsync(db => db.StringGetAsync(EpochKey))
         : (string?)await RunAsync(RedisScripts.Epoch, [EpochKey], [proposed]);
 
     /// <inheritdoc/>
     public async Task<long> GetTimeAsync()
     {
-        // Not as a bare command: the client then no longer knows its database, and sends SELECT before the next one.
+        // A script is used because, after a plain TIME command, the client sends SELECT before its next command.
         var time = (RedisValue[])(await RunAsync(RedisScripts.Now, [], []))!;
         return (long)time[0] * 1000 + (long)time[1] / 1000;
     }
@@ -146,70 +150,84 @@ public sealed class RedisStore : IJobStore, IAsyncDisposable
     }
 
     /// <inheritdoc/>
-    public ValueTask DisposeAsync() => redis.DisposeAsync();
+    public ValueTask DisposeAsync() => _redis.DisposeAsync();
 
-    /// <summary>Runs a script by its hash; the client loads it when Redis does not know it, as after a restart.
+    /// <summary>
+    /// Runs a script by its hash. The client loads the script if Redis has not cached it, as after a restart.
     /// </summary>
     private Task<RedisResult> RunAsync(string script, RedisKey[] names, RedisValue[] values) =>
-        AskAsync(db => db.ScriptEvaluateAsync(script, names, values));
+        ExecuteAsync(db => db.ScriptEvaluateAsync(script, names, values));
 
-    private async Task<T> AskAsync<T>(Func<IDatabase, Task<T>> question)
+    private async Task<T> ExecuteAsync<T>(Func<IDatabase, Task<T>> command)
     {
-        var asked = Stopwatch.GetTimestamp();
+        var start = Stopwatch.GetTimestamp();
         try
         {
-            var answer = await question(keys).ConfigureAwait(false);
-            GridMeter.StoreMilliseconds.Record(Stopwatch.GetElapsedTime(asked).TotalMilliseconds);
-            return answer;
+            var reply = await command(_database).ConfigureAwait(false);
+            GridMeter.StoreMilliseconds.Record(Stopwatch.GetElapsedTime(start).TotalMilliseconds);
+            return reply;
         }
         catch (Exception e) when (RedisFault.Is(e))
         {
-            throw RedisFault.Named(e, address, await door.IsClosedAsync(e).ConfigureAwait(false));
+            throw RedisFault.Named(e, _address, await _authProbe.IsClosedAsync(e).ConfigureAwait(false));
         }
     }
 
-    private static StoreRecord Record(RedisValue held)
+    private static StoreRecord ParseRecord(RedisValue stored)
     {
-        if (held.IsNull)
+        if (stored.IsNull)
         {
             return default;
         }
 
-        var (version, value) = Split(held, RedisScripts.VersionDigits);
+        var (version, value) = Split(stored, RedisScripts.VersionDigits);
         return new(value, version);
     }
 
-    private static (long Number, byte[] Bytes) Split(RedisValue held, int digits)
+    private static (long Number, byte[] Bytes) Split(RedisValue stored, int digits)
     {
-        ReadOnlyMemory<byte> bytes = held;
+        ReadOnlyMemory<byte> bytes = stored;
         return bytes.Length >= digits && Utf8Parser.TryParse(bytes.Span[..digits], out long number, out var used)
             && used == digits
             ? (number, bytes.Span[digits..].ToArray())
-            : throw new StoreException($"A record in Redis does not begin with its {digits} digits: "
-                + "something else than ScenarioGrid writes under this prefix. Give the cluster a prefix of its own.");
+            : throw new StoreException($"A record in Redis does not start with {digits} digits, so another program "
+                + "writes keys with this prefix. Give the cluster a prefix of its own.");
     }
 
-    private static void Say(StoreEffect effect, RedisValue[] values, int at)
+    private static void WriteEffect(StoreEffect effect, RedisValue[] values, int at)
     {
-        (string Verb, RedisValue First, RedisValue Second) said = effect switch
+        switch (effect)
         {
-            StoreEffect.Require require => ("require", require.Value, RedisValue.EmptyString),
-            StoreEffect.Put put => ("put", put.Value, RedisValue.EmptyString),
-            StoreEffect.Delete => ("delete", RedisValue.EmptyString, RedisValue.EmptyString),
-            StoreEffect.Add add => ("add", add.Counter, add.By),
-            StoreEffect.Include include => ("include", include.Member, RedisValue.EmptyString),
-            StoreEffect.Exclude exclude => ("exclude", exclude.Member, RedisValue.EmptyString),
-            StoreEffect.Append append => ("append", append.Entry, append.MaxLength),
-            _ => throw new ArgumentException(
-                $"A store knows no effect {effect.GetType().Name}.", nameof(effect)),
-        };
-        Set(values, at, said.Verb, said.First, said.Second);
+            case StoreEffect.Require require:
+                SetArguments(values, at, "require", require.Value, RedisValue.EmptyString);
+                break;
+            case StoreEffect.Put put:
+                SetArguments(values, at, "put", put.Value, RedisValue.EmptyString);
+                break;
+            case StoreEffect.Delete:
+                SetArguments(values, at, "delete", RedisValue.EmptyString, RedisValue.EmptyString);
+                break;
+            case StoreEffect.Add add:
+                SetArguments(values, at, "add", add.Counter, add.By);
+                break;
+            case StoreEffect.Include include:
+                SetArguments(values, at, "include", include.Member, RedisValue.EmptyString);
+                break;
+            case StoreEffect.Exclude exclude:
+                SetArguments(values, at, "exclude", exclude.Member, RedisValue.EmptyString);
+                break;
+            case StoreEffect.Append append:
+                SetArguments(values, at, "append", append.Entry, append.MaxLength);
+                break;
+            default:
+                throw new ArgumentException($"The effect {effect.GetType().Name} is not supported.", nameof(effect));
+        }
     }
 
-    private static void Set(RedisValue[] values, int at, RedisValue what, RedisValue x, RedisValue y)
+    private static void SetArguments(RedisValue[] values, int at, RedisValue first, RedisValue second, RedisValue third)
     {
-        values[at] = what;
-        values[at + 1] = x;
-        values[at + 2] = y;
+        values[at] = first;
+        values[at + 1] = second;
+        values[at + 2] = third;
     }
 }

@@ -5,11 +5,12 @@ using Microsoft.AspNetCore.RateLimiting;
 using Microsoft.AspNetCore.Routing;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Web.Http;
 using ScenarioGrid.Web.Security;
 
 namespace ScenarioGrid.Web.Api;
 
-/// <summary>Campaigns: handing in, looking, ending.</summary>
+/// <summary>The routes for submitting, inspecting, cancelling, retrying and removing campaigns.</summary>
 public static class CampaignRoutes
 {
     public const string Path = "/api/v1/campaigns";
@@ -17,93 +18,98 @@ public static class CampaignRoutes
     private const string Yaml = "application/yaml";
     private const int ReasonLengthMax = 500;
 
-    private static readonly UTF8Encoding s_strict = new(false, throwOnInvalidBytes: true);
+    private static readonly UTF8Encoding StrictUtf8 = new(false, throwOnInvalidBytes: true);
 
     public static void MapCampaigns(this IEndpointRouteBuilder app)
     {
-        var seen = app.MapGroup(Path).RequireAuthorization(Callers.Viewer).WithTags("campaigns");
-        seen.MapGet("", ListAsync).Produces<CampaignListDocument>().Refuses().WithName("listCampaigns")
-            .WithSummary("The campaigns that the caller may see, newest first.");
-        seen.MapGet("{id}", StatusAsync).Produces<CampaignDocument>().Refuses(404, 410).WithName("showCampaign")
-            .WithSummary("How far a campaign is.");
-        seen.MapGet("{id}/campaign.yaml", TextAsync).Produces<string>(200, Yaml).Refuses(404).WithName("campaignText")
-            .WithSummary("The text that was submitted.");
-        seen.MapGet("{id}/submission", SubmissionAsync).Produces<SubmissionDocument>().Refuses(404)
-            .WithName("campaignSubmission").WithSummary("All that was submitted: text, block size, priority.");
-        seen.MapGet("{id}/log", LogAsync).Produces<LogDocument>().Refuses(404).WithName("campaignLog")
-            .WithSummary("What happened to a campaign, from a position on.");
+        var reading = app.MapGroup(Path).RequireAuthorization(Callers.Viewer).WithTags("campaigns");
+        reading.MapGet("", ListAsync).Produces<CampaignListDocument>().Refuses().WithName("listCampaigns")
+            .WithSummary("Lists the campaigns that the caller may see, newest first.");
+        reading.MapGet("{id}", GetStatusAsync).Produces<CampaignDocument>().Refuses(404, 410).WithName("showCampaign")
+            .WithSummary("Returns the state and progress of a campaign.");
+        reading.MapGet("{id}/campaign.yaml", GetTextAsync).Produces<string>(200, Yaml).Refuses(404)
+            .WithName("campaignText").WithSummary("Returns the campaign file as it was submitted.");
+        reading.MapGet("{id}/submission", GetSubmissionAsync).Produces<SubmissionDocument>().Refuses(404)
+            .WithName("campaignSubmission").WithSummary("Returns the campaign file with its submission options.");
+        reading.MapGet("{id}/log", GetLogAsync).Produces<LogDocument>().Refuses(404).WithName("campaignLog")
+            .WithSummary("Returns a page of a campaign's log, starting at a position.");
 
-        var changed = app.MapGroup(Path).RequireAuthorization(Callers.Submitter).WithTags("campaigns");
-        changed.MapPost("", SubmitAsync).Produces<SubmitDocument>(202).Refuses(400, 409, 413, 429).WithName(
-            "submitCampaign")
-            .WithSummary("Accepts a campaign: its text is the body. Answered only after it is stored.")
+        var changing = app.MapGroup(Path).RequireAuthorization(Callers.Submitter).WithTags("campaigns");
+        changing.MapPost("", SubmitAsync).Produces<SubmitDocument>(202).Refuses(400, 409, 413, 429)
+            .WithName("submitCampaign")
+            .WithSummary("Submits the campaign file in the body. The response is sent once the campaign is stored.")
             .RequireRateLimiting(RequestLimits.Submit).TakesYaml("campaign");
-        changed.MapPost("{id}/cancel", CancelAsync).Produces<CampaignDocument>().Refuses(404).WithName("cancelCampaign")
-            .WithSummary("Ends a running campaign; finished cells stay readable.");
-        changed.MapPost("{id}/retry", RetryAsync).Produces<CampaignDocument>().Refuses(404, 409).WithName(
-            "retryCampaign")
-            .WithSummary("Runs the failed cells of an ended campaign again.");
-        changed.MapDelete("{id}", RemoveAsync).Produces(204).Refuses(404, 409).WithName("removeCampaign")
-            .WithSummary("Forgets an ended campaign and its results.");
+        changing.MapPost("{id}/cancel", CancelAsync).Produces<CampaignDocument>().Refuses(404)
+            .WithName("cancelCampaign").WithSummary("Cancels a running campaign. Finished cells stay readable.");
+        changing.MapPost("{id}/retry", RetryAsync).Produces<CampaignDocument>().Refuses(404, 409)
+            .WithName("retryCampaign").WithSummary("Recomputes the failed cells of a completed campaign.");
+        changing.MapDelete("{id}", RemoveAsync).Produces(204).Refuses(404, 409).WithName("removeCampaign")
+            .WithSummary("Deletes a campaign that has ended, together with its results.");
     }
 
-    private static async Task<IResult> ListAsync(HttpContext http, ICampaignService front)
+    private static async Task<IResult> ListAsync(HttpContext http, ICampaignService service)
     {
-        var all = await front.ListAsync(http.Caller()).WaitAsync(http.RequestAborted);
-        return Results.Ok(new CampaignListDocument([.. all.Select(CampaignDocument.Of)]));
+        var all = await service.ListAsync(http.Caller()).WaitAsync(http.RequestAborted);
+        return Results.Ok(new CampaignListDocument([.. all.Select(CampaignDocument.From)]));
     }
 
-    private static async Task<IResult> StatusAsync(string id, HttpContext http, ICampaignService front) =>
-        Results.Ok(CampaignDocument.Of(await front.GetStatusAsync(id, http.Caller()).WaitAsync(http.RequestAborted)));
-
-    private static async Task<IResult> TextAsync(string id, HttpContext http, ICampaignService front)
+    private static async Task<IResult> GetStatusAsync(string id, HttpContext http, ICampaignService service)
     {
-        var submission = await front.GetSubmissionAsync(id, http.Caller()).WaitAsync(http.RequestAborted);
+        var status = await service.GetStatusAsync(id, http.Caller()).WaitAsync(http.RequestAborted);
+        return Results.Ok(CampaignDocument.From(status));
+    }
+
+    private static async Task<IResult> GetTextAsync(string id, HttpContext http, ICampaignService service)
+    {
+        var submission = await service.GetSubmissionAsync(id, http.Caller()).WaitAsync(http.RequestAborted);
         return Results.Text(submission.Text, Yaml, Encoding.UTF8);
     }
 
-    private static async Task<IResult> SubmissionAsync(string id, HttpContext http, ICampaignService front) =>
-        Results.Ok(
-        SubmissionDocument.Of(await front.GetSubmissionAsync(id, http.Caller()).WaitAsync(http.RequestAborted)));
-
-    private static async Task<IResult> LogAsync(string id, HttpContext http, ICampaignService front, long from = 0)
+    private static async Task<IResult> GetSubmissionAsync(string id, HttpContext http, ICampaignService service)
     {
-        var page = await front.GetLogAsync(id, Math.Max(0, from), http.Caller()).WaitAsync(http.RequestAborted);
-        return Results.Ok(LogDocument.Of(page));
+        var submission = await service.GetSubmissionAsync(id, http.Caller()).WaitAsync(http.RequestAborted);
+        return Results.Ok(SubmissionDocument.From(submission));
+    }
+
+    private static async Task<IResult> GetLogAsync(string id, HttpContext http, ICampaignService service, long from = 0)
+    {
+        var page = await service.GetLogAsync(id, Math.Max(0, from), http.Caller()).WaitAsync(http.RequestAborted);
+        return Results.Ok(LogDocument.From(page));
     }
 
     private static async Task<IResult> SubmitAsync(
-        HttpContext http, ICampaignService front, AuditLog audit, int blockPaths = ScenarioPlan.DefaultBlockPaths,
-        string priority = "normal", string? id = null, bool spread = false)
+        HttpContext http, ICampaignService service, AuditLog audit, int blockPaths = ScenarioPlan.DefaultBlockPaths,
+        string priority = "normal", string? id = null, bool partitioned = false)
     {
         var body = await BodyAsync(http);
-        var submission = new CampaignSubmission(Decode(body), blockPaths, spread, PriorityOf(priority), id);
-        var submitted = front.SubmitAsync(submission, http.Caller());
+        var submission = new CampaignSubmission(Decode(body), blockPaths, partitioned, ParsePriority(priority), id);
+        var submitted = service.SubmitAsync(submission, http.Caller());
         await audit.SubmittedAsync(http, body, submitted);
-        var answer = await submitted;
+        var response = await submitted;
         return Results.Accepted(
-            $"{Path}/{answer.Campaign}", new SubmitDocument(answer.Campaign, answer.IsNew, answer.Cells));
+            $"{Path}/{response.Campaign}", new SubmitDocument(response.Campaign, response.IsNew, response.Cells));
     }
 
     private static async Task<IResult> CancelAsync(
-        string id, HttpContext http, ICampaignService front, AuditLog audit, string reason = "")
+        string id, HttpContext http, ICampaignService service, AuditLog audit, string reason = "")
     {
         ValidateReason(reason);
-        var status = front.CancelAsync(id, reason, http.Caller());
+        var status = service.CancelAsync(id, reason, http.Caller());
         await audit.ChangedAsync(http, "cancel", id, status);
-        return Results.Ok(CampaignDocument.Of(await status));
+        return Results.Ok(CampaignDocument.From(await status));
     }
 
-    private static async Task<IResult> RetryAsync(string id, HttpContext http, ICampaignService front, AuditLog audit)
+    private static async Task<IResult> RetryAsync(string id, HttpContext http, ICampaignService service, AuditLog audit)
     {
-        var status = front.RetryAsync(id, http.Caller());
+        var status = service.RetryAsync(id, http.Caller());
         await audit.ChangedAsync(http, "retry", id, status);
-        return Results.Ok(CampaignDocument.Of(await status));
+        return Results.Ok(CampaignDocument.From(await status));
     }
 
-    private static async Task<IResult> RemoveAsync(string id, HttpContext http, ICampaignService front, AuditLog audit)
+    private static async Task<IResult> RemoveAsync(
+        string id, HttpContext http, ICampaignService service, AuditLog audit)
     {
-        await audit.ChangedAsync(http, "remove", id, front.RemoveAsync(id, http.Caller()));
+        await audit.ChangedAsync(http, "remove", id, service.RemoveAsync(id, http.Caller()));
         return Results.NoContent();
     }
 
@@ -113,11 +119,11 @@ public static class CampaignRoutes
         if (reason.Length > ReasonLengthMax)
         {
             throw new GridException(
-                GridErrorCode.Invalid, $"reason has {reason.Length} characters; at most {ReasonLengthMax}");
+                GridErrorCode.Invalid, $"the reason has {reason.Length} characters; the limit is {ReasonLengthMax}");
         }
     }
 
-    /// <summary>The bytes of a request's body.</summary>
+    /// <summary>Reads the body of a request.</summary>
     internal static async Task<byte[]> BodyAsync(HttpContext http)
     {
         using var buffer = new MemoryStream();
@@ -125,12 +131,12 @@ public static class CampaignRoutes
         return buffer.ToArray();
     }
 
-    /// <summary>The text of a body.</summary>
+    /// <summary>Decodes a request body as UTF-8, and rejects invalid bytes.</summary>
     internal static string Decode(byte[] body)
     {
         try
         {
-            return s_strict.GetString(body);
+            return StrictUtf8.GetString(body);
         }
         catch (DecoderFallbackException)
         {
@@ -138,7 +144,7 @@ public static class CampaignRoutes
         }
     }
 
-    private static Priority PriorityOf(string text) => text switch
+    private static Priority ParsePriority(string text) => text switch
     {
         "low" => Priority.Low,
         "normal" => Priority.Normal,

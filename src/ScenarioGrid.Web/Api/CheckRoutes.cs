@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Routing;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Web.Http;
 using ScenarioGrid.Web.Security;
 
 namespace ScenarioGrid.Web.Api;
@@ -29,17 +30,18 @@ public static class CheckRoutes
             .WithSummary("Cancels a running model check.");
     }
 
-    private static async Task<IResult> ListAsync(HttpContext http, ICampaignService front) =>
-        Results.Ok(new CheckListDocument(await front.ListChecksAsync(http.Caller()).WaitAsync(http.RequestAborted)));
+    private static async Task<IResult> ListAsync(HttpContext http, ICampaignService service) =>
+        Results.Ok(new CheckListDocument(await service.ListChecksAsync(http.Caller()).WaitAsync(http.RequestAborted)));
 
-    private static async Task<IResult> PollAsync(string id, HttpContext http, ICampaignService front) =>
-        Results.Ok(new CheckDocument(await front.PollCheckAsync(id, http.Caller()).WaitAsync(http.RequestAborted)));
+    private static async Task<IResult> PollAsync(string id, HttpContext http, ICampaignService service) =>
+        Results.Ok(new CheckDocument(await service.PollCheckAsync(id, http.Caller()).WaitAsync(http.RequestAborted)));
 
     private static async Task<IResult> SubmitAsync(
-        HttpContext http, ICampaignService front, AuditLog audit, [FromQuery] string[] set, long states = long.MaxValue)
+        HttpContext http, ICampaignService service, AuditLog audit, [FromQuery] string[] set,
+        long states = long.MaxValue)
     {
         var body = await CampaignRoutes.BodyAsync(http);
-        var submitted = front.SubmitCheckAsync(
+        var submitted = service.SubmitCheckAsync(
             new CheckRequest(CampaignRoutes.Decode(body), set, states), http.Caller());
         await audit.CheckSubmittedAsync(http, body, submitted);
         var job = await submitted;
@@ -47,10 +49,10 @@ public static class CheckRoutes
     }
 
     private static async Task<IResult> CancelAsync(
-        string id, HttpContext http, ICampaignService front, AuditLog audit, string reason = "")
+        string id, HttpContext http, ICampaignService service, AuditLog audit, string reason = "")
     {
         CampaignRoutes.ValidateReason(reason);
-        var cancelled = front.CancelCheckAsync(id, reason, http.Caller());
+        var cancelled = service.CancelCheckAsync(id, reason, http.Caller());
         await audit.CheckCancelledAsync(http, id, cancelled);
         return Results.Ok(new CheckDocument(await cancelled));
     }

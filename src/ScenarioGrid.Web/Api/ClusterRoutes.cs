@@ -2,11 +2,12 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Web.Http;
 using ScenarioGrid.Web.Security;
 
 namespace ScenarioGrid.Web.Api;
 
-/// <summary>The cluster, for operators.</summary>
+/// <summary>The routes with which operators inspect the cluster and drain silos.</summary>
 public static class ClusterRoutes
 {
     public const string Path = "/api/v1/cluster";
@@ -14,18 +15,21 @@ public static class ClusterRoutes
     public static void MapCluster(this IEndpointRouteBuilder app)
     {
         var group = app.MapGroup(Path).RequireAuthorization(Callers.Operator).WithTags("cluster");
-        group.MapGet("", ClusterAsync).Produces<ClusterDocument>().Refuses().WithName("cluster")
-            .WithSummary("The silos, their work and what waits.");
+        group.MapGet("", GetStatusAsync).Produces<ClusterDocument>().Refuses().WithName("cluster")
+            .WithSummary("Returns the state of the silos and the amount of queued work.");
         group.MapPost("silos/{id}/drain", DrainAsync).Produces(202).Refuses(404).WithName("drainSilo")
-            .WithSummary("Asks a silo to finish what it computes, take no more and end.");
+            .WithSummary("Asks a silo to finish its current work, take no new work and shut down.");
     }
 
-    private static async Task<IResult> ClusterAsync(HttpContext http, ICampaignService front) =>
-        Results.Ok(ClusterDocument.Of(await front.GetClusterStatusAsync(http.Caller()).WaitAsync(http.RequestAborted)));
-
-    private static async Task<IResult> DrainAsync(string id, HttpContext http, ICampaignService front, AuditLog audit)
+    private static async Task<IResult> GetStatusAsync(HttpContext http, ICampaignService service)
     {
-        await audit.DrainedAsync(http, id, front.DrainAsync(id, http.Caller()));
+        var status = await service.GetClusterStatusAsync(http.Caller()).WaitAsync(http.RequestAborted);
+        return Results.Ok(ClusterDocument.From(status));
+    }
+
+    private static async Task<IResult> DrainAsync(string id, HttpContext http, ICampaignService service, AuditLog audit)
+    {
+        await audit.DrainedAsync(http, id, service.DrainAsync(id, http.Caller()));
         return Results.Accepted();
     }
 }

@@ -2,27 +2,28 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Web.Http;
 using ScenarioGrid.Web.Security;
 
 namespace ScenarioGrid.Web.Api;
 
-/// <summary>Results of a campaign, shard by shard.</summary>
+/// <summary>The route for downloading a campaign's results, one shard at a time.</summary>
 public static class ResultRoutes
 {
     public static void MapResults(this IEndpointRouteBuilder app) =>
-        app.MapGet($"{CampaignRoutes.Path}/{{id}}/results", ResultsAsync).RequireAuthorization(Callers.Viewer)
+        app.MapGet($"{CampaignRoutes.Path}/{{id}}/results", GetResultsAsync).RequireAuthorization(Callers.Viewer)
             .Produces<byte[]>(200, ResultsWire.ContentType).Refuses(400, 404).WithTags("results")
-            .WithName("campaignResults").WithSummary("Results of a shard from a position on, packed (ResultsWire).");
+            .WithName("campaignResults").WithSummary("Returns a page of a shard's results in a binary format.");
 
-    private static async Task<IResult> ResultsAsync(
-        string id, HttpContext http, ICampaignService front, int shard = 0, long from = 0)
+    private static async Task<IResult> GetResultsAsync(
+        string id, HttpContext http, ICampaignService service, int shard = 0, long from = 0)
     {
         if (shard < 0 || from < 0)
         {
             throw new GridException(GridErrorCode.Invalid, $"shard {shard} and from {from} must not be negative");
         }
 
-        var page = await front.GetResultsAsync(id, shard, from, http.Caller()).WaitAsync(http.RequestAborted);
+        var page = await service.GetResultsAsync(id, shard, from, http.Caller()).WaitAsync(http.RequestAborted);
         return TypedResults.Bytes(ResultsWire.Write(page), ResultsWire.ContentType);
     }
 }

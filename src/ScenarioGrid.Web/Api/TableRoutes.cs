@@ -2,6 +2,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Web.Http;
 using ScenarioGrid.Web.Security;
 
 namespace ScenarioGrid.Web.Api;
@@ -23,10 +24,10 @@ public static class TableRoutes
     }
 
     private static async Task<IResult> UploadAsync(
-        string hash, HttpContext http, ICampaignService front, AuditLog audit, int length = 0, int offset = 0)
+        string hash, HttpContext http, ICampaignService service, AuditLog audit, int length = 0, int offset = 0)
     {
         var chunk = new TableChunk(hash, length, offset, await CampaignRoutes.BodyAsync(http));
-        var stored = front.WriteTableAsync(chunk, http.Caller());
+        var stored = service.WriteTableAsync(chunk, http.Caller());
         if (chunk.Bytes.Length > 0 && offset == 0)
         {
             await audit.UploadStartedAsync(http, chunk, stored);
@@ -36,9 +37,9 @@ public static class TableRoutes
     }
 
     private static async Task<IResult> DownloadAsync(
-        string hash, HttpContext http, ICampaignService front, int offset = 0, string? campaign = null)
+        string hash, HttpContext http, ICampaignService service, int offset = 0, string? campaign = null)
     {
-        var chunk = await front.ReadTableAsync(hash, offset, campaign, http.Caller()).WaitAsync(http.RequestAborted);
+        var chunk = await service.ReadTableAsync(hash, offset, campaign, http.Caller()).WaitAsync(http.RequestAborted);
         return Results.Ok(new TableChunkDocument(chunk.Length, chunk.Bytes));
     }
 }

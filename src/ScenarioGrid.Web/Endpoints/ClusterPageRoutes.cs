@@ -50,7 +50,7 @@ internal static class ClusterPageRoutes
     private static async Task<string> PageAsync(HttpContext http, RunCache board, ClusterStatus cluster)
     {
         var runs = await board.NowAsync(http.Caller(), http.RequestAborted);
-        var workers = cluster.Silos.Where(s => s.State != "silent").SelectMany(s => s.Slots)
+        var workers = cluster.Silos.Where(s => s.State != SiloSummary.Unresponsive).SelectMany(s => s.Slots)
             .Where(s => s != ClusterMonitor.Idle).CountBy(s => s.Split(' ')[0]).ToDictionary();
         return ClusterPage.Of(
             [.. cluster.Silos.Select(s => new SiloLine(

@@ -13,9 +13,6 @@ using ScenarioGrid.Web.Security;
 
 namespace ScenarioGrid.Web.Endpoints;
 
-/// <summary>On routes that people visit: who is not let in is asked to log in.</summary>
-public sealed record BrowserPageMetadata;
-
 /// <summary>The pages for people: campaigns, and each with its report as it grows.</summary>
 public static class PageRoutes
 {

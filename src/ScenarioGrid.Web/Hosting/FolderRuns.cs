@@ -13,16 +13,16 @@ using ScenarioGrid.Web.Endpoints;
 
 namespace ScenarioGrid.Web.Hosting;
 
-/// <summary>The runs of a folder; new ones are computed by this process, one after the other.</summary>
-/// <param name="root">Folder of runs.</param>
+/// <summary>The runs in a local folder. New runs are computed by this process, one at a time.</summary>
+/// <param name="root">The folder that contains the runs.</param>
 /// <param name="catalog">The kinds that campaigns may use.</param>
 /// <param name="compute">Computes the missing cells of a run and writes its report.</param>
 public sealed class FolderRuns(string root, ComponentCatalog catalog, Func<RunFolder, CancellationToken, Task> compute)
     : IRunSource, IAsyncDisposable
 {
-    private readonly SemaphoreSlim _turn = new(1, 1);
+    private readonly SemaphoreSlim _computeLock = new(1, 1);
     private readonly CancellationTokenSource _stop = new();
-    private readonly ConcurrentDictionary<string, (CancellationTokenSource Stop, Task Ended)> _begun = [];
+    private readonly ConcurrentDictionary<string, (CancellationTokenSource Stop, Task Ended)> _started = [];
 
     public ComponentCatalog Catalog => catalog;
 
@@ -36,7 +36,7 @@ public sealed class FolderRuns(string root, ComponentCatalog catalog, Func<RunFo
         foreach (var id in RunFolder.ListIds(root))
         {
             var path = Path.Combine(root, id);
-            var version = VersionOf(path);
+            var version = ComputeVersion(path);
             all.Add(old.TryGetValue(id, out var same) && same.Version == version ? same
                 : new RunSnapshot(await RunListItem.ReadAsync(path, catalog, DateTime.UtcNow), version));
         }
@@ -76,16 +76,16 @@ public sealed class FolderRuns(string root, ComponentCatalog catalog, Func<RunFo
 
         var folder = RunFolder.Create(root, null, campaign, ScenarioPlan.DefaultBlockPaths, DateTime.UtcNow);
         var stop = CancellationTokenSource.CreateLinkedTokenSource(_stop.Token);
-        _begun[folder.Id] = (stop, Task.Run(() => ComputeAsync(folder, stop.Token)));
+        _started[folder.Id] = (stop, Task.Run(() => ComputeAsync(folder, stop.Token)));
         return new SubmitResponse(folder.Id, true, folder.Grid.Count);
     }
 
     public async Task CancelAsync(string id, Caller caller)
     {
-        if (!_begun.TryGetValue(id, out var run))
+        if (!_started.TryGetValue(id, out var run))
         {
             throw new GridException(
-                GridErrorCode.Conflict, $"{id} was not begun here; end it where it runs, with Ctrl-C");
+                GridErrorCode.Conflict, $"{id} was started by another process; press Ctrl-C there to stop it");
         }
 
         await run.Stop.CancelAsync();
@@ -94,21 +94,21 @@ public sealed class FolderRuns(string root, ComponentCatalog catalog, Func<RunFo
 
     public Task<ClusterStatus?> ClusterAsync(Caller caller) => Task.FromResult<ClusterStatus?>(null);
 
-    /// <summary>Breaks off what this process computes; results are kept.</summary>
+    /// <summary>Cancels the runs that this process is computing. Their results so far are kept.</summary>
     public async ValueTask DisposeAsync()
     {
         await _stop.CancelAsync();
-        await Task.WhenAll(_begun.Values.Select(r => r.Ended));
+        await Task.WhenAll(_started.Values.Select(r => r.Ended));
         _stop.Dispose();
-        _turn.Dispose();
+        _computeLock.Dispose();
     }
 
     private async Task ComputeAsync(RunFolder folder, CancellationToken stop)
     {
-        using var held = folder;
+        using var lockedFolder = folder;
         try
         {
-            if (!await HasTurnAsync(stop))
+            if (!await WaitForTurnAsync(stop))
             {
                 folder.End("interrupted", 0);
                 return;
@@ -120,25 +120,25 @@ public sealed class FolderRuns(string root, ComponentCatalog catalog, Func<RunFo
             }
             finally
             {
-                _turn.Release();
+                _computeLock.Release();
             }
         }
         catch (OperationCanceledException)
         {
-            // Its folder says so.
+            // The run's manifest already records the interruption.
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or GridException)
         {
-            await Console.Error.WriteLineAsync($"{folder.Id} was broken off: {e.Message}");
+            await Console.Error.WriteLineAsync($"{folder.Id} was aborted: {e.Message}");
         }
     }
 
-    /// <summary>Waits for the runs before; false when this one is ended first.</summary>
-    private async Task<bool> HasTurnAsync(CancellationToken stop)
+    /// <summary>Waits until the earlier runs have finished. Returns false if this run is cancelled first.</summary>
+    private async Task<bool> WaitForTurnAsync(CancellationToken stop)
     {
         try
         {
-            await _turn.WaitAsync(stop);
+            await _computeLock.WaitAsync(stop);
             return true;
         }
         catch (OperationCanceledException)
@@ -147,9 +147,11 @@ public sealed class FolderRuns(string root, ComponentCatalog catalog, Func<RunFo
         }
     }
 
-    /// <summary>Changes with the results and reports of a folder, and with who holds it. What each path came to is
-    /// written with the results, in thousands of files, and is not looked at.</summary>
-    private static string VersionOf(string path)
+    /// <summary>Returns a value that changes whenever a run's results, reports or lock change.</summary>
+    /// <remarks>
+    /// The per-path files are skipped. There are thousands of them, and they change only together with the results.
+    /// </remarks>
+    private static string ComputeVersion(string path)
     {
         var length = 0L;
         var last = 0L;
@@ -158,13 +160,13 @@ public sealed class FolderRuns(string root, ComponentCatalog catalog, Func<RunFo
             var folders = new[] { path, Path.Combine(path, "journal"), Path.Combine(path, "cells") };
             foreach (var file in folders.Where(Directory.Exists).SelectMany(f => new DirectoryInfo(f).EnumerateFiles()))
             {
-                length = length + file.Length;
+                length += file.Length;
                 last = Math.Max(last, file.LastWriteTimeUtc.Ticks);
             }
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            // Files come and go while a run ends; the next look sees what is left.
+            // Files are created and deleted while a run finishes. The next poll sees the final state.
         }
 
         return string.Create(CultureInfo.InvariantCulture, $"{last:x}-{length:x}-{(RunFolder.IsHeld(path) ? 1 : 0)}");

@@ -21,20 +21,23 @@ using ScenarioGrid.Web.Security;
 
 namespace ScenarioGrid.Web.Hosting;
 
-/// <summary>The way in from outside the trust zone: HTTP with tokens, over the same front that clients inside use.
+/// <summary>
+/// The HTTP server of a cluster: the API and the pages, with token authentication and request limits.
 /// </summary>
 /// <remarks>Requires an <see cref="ICampaignService"/>, a <see cref="ComponentCatalog"/> and an
 /// <see cref="ILoginKeyStore"/> among the services.</remarks>
 public static class HttpApi
 {
-    private const int ConnectionsMax = 1000;
-    private const int HeaderBytesMax = 16 * 1024;
-    private const double SlowBytesPerSecond = 240;
+    private const int MaxConnections = 1000;
+    private const int MaxHeaderBytes = 16 * 1024;
+    private const double MinBytesPerSecond = 240;
 
-    /// <summary>The first who looks at a campaign waits for its report, for which cells are run again.</summary>
-    private static readonly TimeSpan PageTime = TimeSpan.FromMinutes(5);
+    /// <summary>
+    /// The timeout for pages. The first visit to a campaign waits for its report, which reruns some cells.
+    /// </summary>
+    private static readonly TimeSpan PageTimeout = TimeSpan.FromMinutes(5);
 
-    /// <summary>Adds what the way in needs.</summary>
+    /// <summary>Configures Kestrel and registers the services of the API and the pages.</summary>
     public static WebApplicationBuilder AddHttpFront(this WebApplicationBuilder builder, HttpSettings http)
     {
         var limits = http.Limits;
@@ -45,7 +48,7 @@ public static class HttpApi
         services.AddSingleton<AuditLog>();
         services.AddSingleton(new StreamLimit(limits.StreamsMax));
         services.AddSingleton(s => new FailureLimit(limits.FailuresPerMinute, s.GetRequiredService<TimeProvider>()));
-        services.AddSingleton(AccessOf);
+        services.AddSingleton(CreateAccess);
         services.AddSingleton<LoginSessions>();
         services.AddRouting().Configure<RouteHandlerOptions>(o => o.ThrowOnBadRequest = true);
         services.ConfigureHttpJsonOptions(o => ApiDocuments.Configure(o.SerializerOptions));
@@ -57,7 +60,7 @@ public static class HttpApi
         {
             Timeout = limits.RequestTime,
             WriteTimeoutResponse = c => HttpProblem.WriteAsync(
-                c, GridErrorCode.Timeout, "the grid did not answer in time"),
+                c, GridErrorCode.Timeout, GridFault.TimeoutDetail),
         });
         services.AddOpenTelemetry().WithMetrics(m => m.AddPrometheusExporter());
         OpenApi.AddDocument(services);
@@ -69,13 +72,14 @@ public static class HttpApi
         return builder;
     }
 
-    /// <summary>Puts the way in together: nothing is reached before host, token, limits and role have been checked.
+    /// <summary>
+    /// Adds the middleware and maps the routes. Host, token, rate limits and role are checked before any route runs.
     /// </summary>
     public static WebApplication UseHttpFront(this WebApplication app)
     {
         app.UseTrustedProxies(app.Services.GetRequiredService<HttpSettings>());
         app.UseSecurityHeaders();
-        app.Use(Refusals(app.Services.GetRequiredService<ILoggerFactory>().CreateLogger(typeof(HttpApi))));
+        app.Use(HandleErrors(app.Services.GetRequiredService<ILoggerFactory>().CreateLogger(typeof(HttpApi))));
         app.UseHostCheck(app.Services.GetRequiredService<HttpSettings>());
         app.UseRouting();
         app.UseAuthentication();
@@ -88,20 +92,20 @@ public static class HttpApi
         app.MapEvents();
         app.MapCluster();
         app.MapChecks();
-        app.MapDocument();
+        app.MapOpenApi(OpenApi.RoutePattern).RequireAuthorization(Callers.Viewer);
         app.MapLogin();
         app.MapGroup("").RequireAuthorization(Callers.Viewer).WithMetadata(new BrowserPageMetadata())
             .ExcludeFromDescription()
-            .WithMetadata(new RequestTimeoutPolicy { Timeout = PageTime })
+            .WithMetadata(new RequestTimeoutPolicy { Timeout = PageTimeout })
             .MapPages(app.Services.GetRequiredService<RunCache>());
 
-        // The exporter would answer to every verb.
+        // By default, the exporter responds to every HTTP method.
         app.MapPrometheusScrapingEndpoint("/metrics").RequireAuthorization(Callers.Viewer)
             .WithMetadata(new HttpMethodMetadata([HttpMethods.Get]));
         return app;
     }
 
-    /// <summary>Where HTTP listens, once it does.</summary>
+    /// <summary>Returns the URL on which a started host listens, or null if it has no HTTP server.</summary>
     public static string? Address(IHost host) =>
         host.Services.GetService<IServer>()?.Features.Get<IServerAddressesFeature>()?.Addresses.FirstOrDefault();
 
@@ -109,18 +113,18 @@ public static class HttpApi
     {
         kestrel.AddServerHeader = false;
         kestrel.Limits.MaxRequestBodySize = http.Limits.BodyBytesMax;
-        kestrel.Limits.MaxRequestHeadersTotalSize = HeaderBytesMax;
-        kestrel.Limits.MaxConcurrentConnections = ConnectionsMax;
+        kestrel.Limits.MaxRequestHeadersTotalSize = MaxHeaderBytes;
+        kestrel.Limits.MaxConcurrentConnections = MaxConnections;
         kestrel.Limits.RequestHeadersTimeout = http.Limits.HeaderTime;
 
-        // Also the time for the first byte: connections that say nothing must not keep probes out.
+        // This also limits the wait for the first byte, so that idle connections cannot crowd out health probes.
         kestrel.Limits.KeepAliveTimeout = 2 * http.Limits.HeaderTime;
-        kestrel.Limits.MinRequestBodyDataRate = new(SlowBytesPerSecond, http.Limits.SlowBodyTime);
-        kestrel.Limits.MinResponseDataRate = new(SlowBytesPerSecond, http.Limits.SlowBodyTime);
+        kestrel.Limits.MinRequestBodyDataRate = new(MinBytesPerSecond, http.Limits.SlowBodyTime);
+        kestrel.Limits.MinResponseDataRate = new(MinBytesPerSecond, http.Limits.SlowBodyTime);
         kestrel.Listen(http.Address, http.Port, o => o.Protocols = HttpProtocols.Http1);
     }
 
-    private static Access AccessOf(IServiceProvider services)
+    private static Access CreateAccess(IServiceProvider services)
     {
         if (services.GetRequiredService<HttpSettings>().TokensFile is not { } file)
         {
@@ -132,8 +136,10 @@ public static class HttpApi
             file, services.GetRequiredService<TimeProvider>(), problem => log.LogWarning("{Problem}", problem)));
     }
 
-    /// <summary>Answers every failure with a code and a sentence, never with a stack.</summary>
-    private static Func<HttpContext, RequestDelegate, Task> Refusals(ILogger log) => async (context, next) =>
+    /// <summary>
+    /// Creates the middleware that turns every failure into a problem document without a stack trace.
+    /// </summary>
+    private static Func<HttpContext, RequestDelegate, Task> HandleErrors(ILogger log) => async (context, next) =>
     {
         try
         {
@@ -143,18 +149,17 @@ public static class HttpApi
                 && context.Response.ContentType is null)
             {
                 await HttpProblem.WriteAsync(
-                    context, HttpProblem.CodeOf(status), "there is nothing here for this request");
+                    context, HttpProblem.CodeOf(status), "no route can serve this request");
             }
         }
         catch (Exception e) when (!context.Response.HasStarted && !context.RequestAborted.IsCancellationRequested)
         {
-            var fault = GridFault.Of(e);
-            if (fault.IsInternal)
+            if (GridFault.Of(e).IsInternal)
             {
-                log.LogError(e, "{Method} {Path}", context.Request.Method, context.Request.Path.Value);
+                log.LogError(e, "{Method} {Path} failed", context.Request.Method, context.Request.Path.Value);
             }
 
-            await HttpProblem.WriteAsync(context, fault.Code, fault.Detail);
+            await HttpProblem.WriteAsync(context, HttpProblem.FromException(e));
         }
     };
 }

@@ -12,33 +12,33 @@ namespace ScenarioGrid.Web.Hosting;
 /// <summary>The web server of <c>scenariogrid ui</c>, which listens on the loopback address.</summary>
 public static class PageServer
 {
-    /// <summary>How long Ctrl-C waits for answers that are under way.</summary>
-    private static readonly TimeSpan ShutdownTime = TimeSpan.FromSeconds(2);
+    /// <summary>The time for which Ctrl-C waits for requests in progress.</summary>
+    private static readonly TimeSpan ShutdownTimeout = TimeSpan.FromSeconds(2);
 
-    /// <summary>A campaign file as a form sends it.</summary>
-    private const int BodyBytesMax = 4 * SpecText.MaxBytes;
+    /// <summary>The size limit of a request. It allows for the URL encoding of a campaign file in a form.</summary>
+    private const int MaxBodyBytes = 4 * SpecText.MaxBytes;
 
-    /// <summary>A server that is ready to start.</summary>
-    /// <param name="board">The runs.</param>
-    /// <param name="port">Port on the loopback address; 0 for a free one.</param>
+    /// <summary>Builds the server without starting it.</summary>
+    /// <param name="runs">The runs to show.</param>
+    /// <param name="port">The port on the loopback address, or 0 to choose a free one.</param>
     /// <param name="access">Decides which requests are served.</param>
-    public static WebApplication Build(RunCache board, int port, PageAccess access)
+    public static WebApplication Build(RunCache runs, int port, PageAccess access)
     {
         var builder = WebApplication.CreateEmptyBuilder(new());
         builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel =>
         {
             kestrel.AddServerHeader = false;
-            kestrel.Limits.MaxRequestBodySize = BodyBytesMax;
+            kestrel.Limits.MaxRequestBodySize = MaxBodyBytes;
             kestrel.Listen(IPAddress.Loopback, port);
         });
         builder.Services.AddRouting();
-        builder.Services.Configure<HostOptions>(o => o.ShutdownTimeout = ShutdownTime);
+        builder.Services.Configure<HostOptions>(o => o.ShutdownTimeout = ShutdownTimeout);
         var app = builder.Build();
         app.UseSecurityHeaders();
         app.UseHostCheck(new HttpSettings(IPAddress.Loopback, port, null));
         app.Use(access.InvokeAsync);
         app.UseRouting();
-        app.MapPages(board);
+        app.MapPages(runs);
         return app;
     }
 }

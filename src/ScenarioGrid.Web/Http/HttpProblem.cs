@@ -1,35 +1,36 @@
 using System.Globalization;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.WebUtilities;
 using ScenarioGrid.Client.Contracts;
 
 namespace ScenarioGrid.Web.Http;
 
-/// <summary>Turns codes into HTTP statuses, and writes refusals.</summary>
+/// <summary>Maps between error codes and HTTP statuses, and writes error responses.</summary>
 public static class HttpProblem
 {
     private const string ContentType = "application/problem+json";
-    private static readonly TimeSpan BusyWait = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan DefaultRetryAfter = TimeSpan.FromSeconds(5);
 
-    /// <summary>The HTTP status of a code.</summary>
+    /// <summary>Returns the HTTP status for an error code.</summary>
     public static int StatusOf(GridErrorCode code) => code switch
     {
-        GridErrorCode.UnknownCampaign or GridErrorCode.UnknownCheck or GridErrorCode.UnknownSilo
-            or GridErrorCode.NotFound => StatusCodes.Status404NotFound,
-        GridErrorCode.Forbidden or GridErrorCode.OriginNotAllowed => StatusCodes.Status403Forbidden,
         GridErrorCode.Invalid or GridErrorCode.HostNotAllowed => StatusCodes.Status400BadRequest,
+        GridErrorCode.Unauthenticated => StatusCodes.Status401Unauthorized,
+        GridErrorCode.Forbidden or GridErrorCode.OriginNotAllowed => StatusCodes.Status403Forbidden,
+        GridErrorCode.UnknownCampaign or GridErrorCode.UnknownCheck => StatusCodes.Status404NotFound,
+        GridErrorCode.UnknownSilo or GridErrorCode.NotFound => StatusCodes.Status404NotFound,
+        GridErrorCode.MethodNotAllowed => StatusCodes.Status405MethodNotAllowed,
+        GridErrorCode.TooSlow => StatusCodes.Status408RequestTimeout,
         GridErrorCode.Conflict or GridErrorCode.NotEnded or GridErrorCode.TableMissing => StatusCodes.Status409Conflict,
+        GridErrorCode.StoreLost => StatusCodes.Status410Gone,
+        GridErrorCode.TooLarge => StatusCodes.Status413PayloadTooLarge,
         GridErrorCode.Busy or GridErrorCode.RateLimited => StatusCodes.Status429TooManyRequests,
         GridErrorCode.StoreDown => StatusCodes.Status503ServiceUnavailable,
-        GridErrorCode.StoreLost => StatusCodes.Status410Gone,
-        GridErrorCode.MethodNotAllowed => StatusCodes.Status405MethodNotAllowed,
-        GridErrorCode.TooLarge => StatusCodes.Status413PayloadTooLarge,
-        GridErrorCode.TooSlow => StatusCodes.Status408RequestTimeout,
         GridErrorCode.Timeout => StatusCodes.Status504GatewayTimeout,
-        GridErrorCode.Unauthenticated => StatusCodes.Status401Unauthorized,
         _ => StatusCodes.Status500InternalServerError,
     };
 
-    /// <summary>The code of a status that the framework answers with.</summary>
+    /// <summary>Returns the error code for a status that ASP.NET Core produced.</summary>
     public static GridErrorCode CodeOf(int status) => status switch
     {
         StatusCodes.Status401Unauthorized => GridErrorCode.Unauthenticated,
@@ -37,61 +38,51 @@ public static class HttpProblem
         StatusCodes.Status404NotFound => GridErrorCode.NotFound,
         StatusCodes.Status405MethodNotAllowed => GridErrorCode.MethodNotAllowed,
         StatusCodes.Status408RequestTimeout => GridErrorCode.TooSlow,
-        StatusCodes.Status504GatewayTimeout => GridErrorCode.Timeout,
         StatusCodes.Status413PayloadTooLarge => GridErrorCode.TooLarge,
         StatusCodes.Status429TooManyRequests => GridErrorCode.RateLimited,
+        StatusCodes.Status504GatewayTimeout => GridErrorCode.Timeout,
         >= 500 => GridErrorCode.Internal,
         _ => GridErrorCode.Invalid,
     };
 
-    /// <summary>Writes a refusal.</summary>
-    /// <param name="context">The request.</param>
-    /// <param name="code">Code; it decides the status.</param>
-    /// <param name="detail">What is wrong.</param>
-    /// <param name="wait">When to ask again.</param>
-    public static Task WriteAsync(HttpContext context, GridErrorCode code, string detail, TimeSpan? wait = null)
+    /// <summary>Creates the problem document for an exception. It never contains a stack trace.</summary>
+    public static ProblemDocument FromException(Exception e)
     {
-        var status = StatusOf(code);
-        context.Response.StatusCode = status;
-        if (wait is null && status == StatusCodes.Status429TooManyRequests)
+        var fault = GridFault.Of(e);
+        var problem = CreateDocument(fault.Code, fault.Detail);
+        return e is GridException grid ? problem with { Code = grid.CodeText } : problem;
+    }
+
+    /// <summary>Writes an error response.</summary>
+    /// <param name="context">The request.</param>
+    /// <param name="code">The error code, which determines the status.</param>
+    /// <param name="detail">A description of the error.</param>
+    /// <param name="retryAfter">The delay after which the client may retry.</param>
+    public static Task WriteAsync(
+        HttpContext context, GridErrorCode code, string detail, TimeSpan? retryAfter = null) =>
+        WriteAsync(context, CreateDocument(code, detail), retryAfter);
+
+    /// <summary>Writes a problem document as the response.</summary>
+    public static Task WriteAsync(HttpContext context, ProblemDocument problem, TimeSpan? retryAfter = null)
+    {
+        context.Response.StatusCode = problem.Status;
+        if (problem.Status == StatusCodes.Status429TooManyRequests)
         {
-            wait = BusyWait;
+            retryAfter ??= DefaultRetryAfter;
         }
 
-        if (wait is { } time)
+        if (retryAfter is { } delay)
         {
-            var seconds = Math.Max(1, (long)Math.Ceiling(time.TotalSeconds));
+            var seconds = Math.Max(1, (long)Math.Ceiling(delay.TotalSeconds));
             context.Response.Headers.RetryAfter = seconds.ToString(CultureInfo.InvariantCulture);
         }
 
-        var problem = new ProblemDocument(code.ToText(), Title(status), status, detail);
-        return context.Response.WriteAsJsonAsync(
-            problem, ApiDocuments.Options, ContentType, CancellationToken.None);
+        return context.Response.WriteAsJsonAsync(problem, ApiDocuments.Options, ContentType, CancellationToken.None);
     }
 
-    private static string Title(int status) => Microsoft.AspNetCore.WebUtilities.ReasonPhrases.GetReasonPhrase(status);
-}
-
-/// <summary>What an exception says to a caller: never more than a code and a sentence.</summary>
-/// <param name="Code">Code.</param>
-/// <param name="Detail">Sentence.</param>
-public sealed record GridFault(GridErrorCode Code, string Detail)
-{
-    private const string InternalDetail = "the silo met a fault that nobody foresaw; its log has it";
-
-    /// <summary>The fault that an exception stands for.</summary>
-    public static GridFault Of(Exception e) => e switch
+    private static ProblemDocument CreateDocument(GridErrorCode code, string detail)
     {
-        GridException { Code: GridErrorCode.Internal } => new(GridErrorCode.Internal, InternalDetail),
-        GridException grid => new(grid.Code, grid.Message),
-        StoreException store => new(GridErrorCode.StoreDown, store.Message),
-        BadHttpRequestException bad => new(HttpProblem.CodeOf(bad.StatusCode), bad.Message),
-        ObjectDisposedException => new(
-            GridErrorCode.StoreDown, "this silo is shutting down; ask again, or another one"),
-        TimeoutException => new(GridErrorCode.Timeout, "the grid did not answer in time"),
-        _ => new(GridErrorCode.Internal, InternalDetail),
-    };
-
-    /// <summary>True for what the operator must see in the log.</summary>
-    public bool IsInternal => Code == GridErrorCode.Internal;
+        var status = StatusOf(code);
+        return new(code.ToText(), ReasonPhrases.GetReasonPhrase(status), status, detail);
+    }
 }

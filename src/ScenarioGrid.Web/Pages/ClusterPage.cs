@@ -1,4 +1,5 @@
 using System.Globalization;
+using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Html;
@@ -35,7 +36,7 @@ public static class ClusterPage
         ArgumentNullException.ThrowIfNull(running);
         ArgumentNullException.ThrowIfNull(links);
         var html = Begin(isLive: true);
-        SiloLine[] heard = [.. silos.Where(s => s.State != "silent")];
+        SiloLine[] heard = [.. silos.Where(s => s.State != SiloSummary.Unresponsive)];
         var busy = heard.Sum(s => s.Busy);
         var workers = heard.Sum(s => s.Workers);
         html.Add($"<div class=\"tiles\">");

@@ -5,9 +5,13 @@ using ScenarioGrid.Client.Contracts;
 
 namespace ScenarioGrid.Web.Security;
 
-/// <summary>One line per submission, end of a campaign, and denial: who, what, from where.</summary>
-/// <remarks>What the grid was asked to change it changes, also when the caller does not wait for the answer. So the
-/// line is written when the change is made, and only the request ends with its caller.</remarks>
+/// <summary>
+/// The log of changes and denied requests. Each event names the user, the token and the client address.
+/// </summary>
+/// <remarks>
+/// The cluster completes a change even if the client disconnects. The event is therefore logged when the change
+/// completes, whether or not the request is still active.
+/// </remarks>
 public sealed class AuditLog(ILoggerFactory loggers)
 {
     /// <summary>The log category of audit events.</summary>
@@ -15,74 +19,73 @@ public sealed class AuditLog(ILoggerFactory loggers)
 
     private readonly ILogger _log = loggers.CreateLogger(Category);
 
-    /// <summary>A campaign is handed in.</summary>
+    /// <summary>Logs the submission of a campaign once it is accepted.</summary>
     /// <param name="context">The request.</param>
-    /// <param name="spec">The bytes of its text; their hash is logged.</param>
-    /// <param name="answer">What the grid will answer.</param>
-    public Task SubmittedAsync(HttpContext context, byte[] spec, Task<SubmitResponse> answer) =>
-        MadeAsync(context, answer, by =>
-        _log.LogInformation(
+    /// <param name="spec">The bytes of the campaign file; their hash is logged.</param>
+    /// <param name="task">The pending response.</param>
+    public Task SubmittedAsync(HttpContext context, byte[] spec, Task<SubmitResponse> task) =>
+        LogWhenDoneAsync(context, task, by => _log.LogInformation(
             "submit campaign={Campaign} spec={Hash} by={Name} token={Token} from={Address}",
-            answer.Result.Campaign, Convert.ToHexStringLower(SHA256.HashData(spec)), by.Name, by.Token, by.Address));
+            task.Result.Campaign, Convert.ToHexStringLower(SHA256.HashData(spec)), by.Name, by.Token, by.Address));
 
-    /// <summary>A campaign is cancelled, retried or removed.</summary>
-    public Task ChangedAsync(HttpContext context, string what, string campaign, Task change) =>
-        MadeAsync(context, change, by =>
-        _log.LogInformation(
-            "{What} campaign={Campaign} by={Name} token={Token} from={Address}",
-            what, campaign, by.Name, by.Token, by.Address));
+    /// <summary>Logs the cancellation, retry or removal of a campaign once it is stored.</summary>
+    public Task ChangedAsync(HttpContext context, string action, string campaign, Task change) =>
+        LogWhenDoneAsync(context, change, by => _log.LogInformation(
+            "{Action} campaign={Campaign} by={Name} token={Token} from={Address}",
+            action, campaign, by.Name, by.Token, by.Address));
 
     /// <summary>Logs the submission of a model check once it is admitted.</summary>
     /// <param name="context">The request.</param>
     /// <param name="model">The bytes of the model file; their hash is logged.</param>
-    /// <param name="answer">The grid's pending answer.</param>
-    public Task CheckSubmittedAsync(HttpContext context, byte[] model, Task<CheckJob> answer) =>
-        MadeAsync(context, answer, by => _log.LogInformation(
+    /// <param name="task">The pending response.</param>
+    public Task CheckSubmittedAsync(HttpContext context, byte[] model, Task<CheckJob> task) =>
+        LogWhenDoneAsync(context, task, by => _log.LogInformation(
             "submit check={Check} spec={Hash} by={Name} token={Token} from={Address}",
-            answer.Result.Id, Convert.ToHexStringLower(SHA256.HashData(model)), by.Name, by.Token, by.Address));
+            task.Result.Id, Convert.ToHexStringLower(SHA256.HashData(model)), by.Name, by.Token, by.Address));
 
     /// <summary>Logs the cancellation of a model check once it is stored.</summary>
     public Task CheckCancelledAsync(HttpContext context, string check, Task change) =>
-        MadeAsync(context, change, by => _log.LogInformation(
+        LogWhenDoneAsync(context, change, by => _log.LogInformation(
             "cancel check={Check} by={Name} token={Token} from={Address}", check, by.Name, by.Token, by.Address));
 
     /// <summary>Logs the first chunk of a table once it is stored.</summary>
     public Task UploadStartedAsync(HttpContext context, TableChunk chunk, Task change) =>
-        MadeAsync(context, change, by =>
-        _log.LogInformation(
+        LogWhenDoneAsync(context, change, by => _log.LogInformation(
             "upload table={Hash} bytes={Length} by={Name} token={Token} from={Address}",
             chunk.Hash, chunk.Length, by.Name, by.Token, by.Address));
 
-    /// <summary>A silo is asked to end.</summary>
-    public Task DrainedAsync(HttpContext context, string silo, Task change) => MadeAsync(context, change, by =>
+    /// <summary>Logs a request to drain a silo once it is stored.</summary>
+    public Task DrainedAsync(HttpContext context, string silo, Task change) => LogWhenDoneAsync(context, change, by =>
         _log.LogInformation(
             "drain silo={Silo} by={Name} token={Token} from={Address}", silo, by.Name, by.Token, by.Address));
 
-    /// <summary>A request was refused.</summary>
-    public void Denied(HttpContext context, string why)
+    /// <summary>Logs a request that was denied.</summary>
+    public void Denied(HttpContext context, string reason)
     {
-        var by = By.Of(context);
+        var by = Requester.From(context);
         _log.LogWarning(
-            "denied {Method} {Path} by={Name} token={Token} from={Address}: {Why}",
-            context.Request.Method, context.Request.Path.Value, by.Name, by.Token, by.Address, why);
+            "denied {Method} {Path} by={Name} token={Token} from={Address}: {Reason}",
+            context.Request.Method, context.Request.Path.Value, by.Name, by.Token, by.Address, reason);
     }
 
-    private static Task MadeAsync(HttpContext context, Task change, Action<By> write)
+    private static Task LogWhenDoneAsync(HttpContext context, Task change, Action<Requester> write)
     {
-        var by = By.Of(context);
-        return Write().WaitAsync(context.RequestAborted);
+        var by = Requester.From(context);
+        return WaitAndLogAsync().WaitAsync(context.RequestAborted);
 
-        async Task Write()
+        async Task WaitAndLogAsync()
         {
             await change;
             write(by);
         }
     }
 
-    /// <summary>Who asks, as it is known while the request lasts.</summary>
-    private sealed record By(string Name, string Token, string Address)
+    /// <summary>
+    /// The identity of the client, copied from the request so that it can be logged after the request ends.
+    /// </summary>
+    private sealed record Requester(string Name, string Token, string Address)
     {
-        public static By Of(HttpContext context) => new(
+        public static Requester From(HttpContext context) => new(
             context.User.Identity?.Name ?? "-", context.TokenIdOf() ?? "-",
             context.Connection.RemoteIpAddress?.ToString() ?? "-");
     }

@@ -6,53 +6,53 @@ using ScenarioGrid.Client.Contracts;
 
 namespace ScenarioGrid.Web.Security;
 
-/// <summary>Who asks over HTTP, and what each role may ask.</summary>
+/// <summary>The authorisation policies, and the conversion between callers and ASP.NET Core principals.</summary>
 public static class Callers
 {
-    /// <summary>Policy of routes that every caller may use.</summary>
+    /// <summary>The policy for routes that every authenticated caller may use.</summary>
     public const string Viewer = "viewer";
 
-    /// <summary>Policy of routes that change a caller's own campaigns.</summary>
+    /// <summary>The policy for routes that change the caller's own campaigns.</summary>
     public const string Submitter = "submitter";
 
-    /// <summary>Policy of routes about the cluster.</summary>
+    /// <summary>The policy for routes that inspect or manage the cluster.</summary>
     public const string Operator = "operator";
 
-    /// <summary>Id of the one caller where no tokens are configured.</summary>
+    /// <summary>The token id of the local user when no tokens are configured.</summary>
     public const string LocalId = "local";
 
     private const string TokenId = "tokenId";
 
-    /// <summary>The caller as ASP.NET carries it.</summary>
-    /// <param name="caller">Who asks.</param>
-    /// <param name="tokenId">Tells tokens of one owner apart.</param>
-    /// <param name="scheme">How it was recognised.</param>
+    /// <summary>Creates the principal for an authenticated caller.</summary>
+    /// <param name="caller">The caller.</param>
+    /// <param name="tokenId">The id that distinguishes the tokens of one owner.</param>
+    /// <param name="scheme">The name of the authentication scheme.</param>
     public static ClaimsPrincipal Principal(Caller caller, string tokenId, string scheme) => new(new ClaimsIdentity(
         [new(ClaimTypes.Name, caller.Name), new(ClaimTypes.Role, caller.Role.ToString()), new(TokenId, tokenId)],
         scheme));
 
-    /// <summary>Who asks; only behind a policy, where there is always somebody.</summary>
+    /// <summary>Returns the authenticated caller. Use this only on routes that require authorisation.</summary>
     public static Caller Caller(this HttpContext context) =>
-        new(context.User.FindFirstValue(ClaimTypes.Name)!, RoleOf(context.User)!.Value);
+        new(context.User.FindFirstValue(ClaimTypes.Name)!, GetRole(context.User)!.Value);
 
-    /// <summary>Id of the caller's token, or null when nobody was recognised.</summary>
+    /// <summary>Returns the id of the caller's token, or null if the request is not authenticated.</summary>
     public static string? TokenIdOf(this HttpContext context) => context.User.FindFirstValue(TokenId);
 
-    /// <summary>Adds the policies. A route without one is denied to everybody.</summary>
+    /// <summary>Adds the policies. A route without a policy denies every request.</summary>
     public static void AddPolicies(AuthorizationBuilder authorization)
     {
-        authorization.AddPolicy(Viewer, p => p.RequireAssertion(c => RoleOf(c.User) >= Role.Viewer));
-        authorization.AddPolicy(Submitter, p => p.RequireAssertion(c => RoleOf(c.User) >= Role.Submitter));
-        authorization.AddPolicy(Operator, p => p.RequireAssertion(c => RoleOf(c.User) >= Role.Operator));
+        authorization.AddPolicy(Viewer, p => p.RequireAssertion(c => GetRole(c.User) >= Role.Viewer));
+        authorization.AddPolicy(Submitter, p => p.RequireAssertion(c => GetRole(c.User) >= Role.Submitter));
+        authorization.AddPolicy(Operator, p => p.RequireAssertion(c => GetRole(c.User) >= Role.Operator));
 
-        // Whoever has a token learns that a route or verb does not exist; nobody learns it without one, and a route
-        // that somebody maps without a policy stays shut.
+        // Only authenticated callers get 404 or 405 for a route or method that does not exist. A route that was mapped
+        // without a policy stays closed.
         authorization.SetFallbackPolicy(new AuthorizationPolicyBuilder()
             .RequireAuthenticatedUser()
             .RequireAssertion(c => c.Resource is HttpContext http && http.GetEndpoint() is not RouteEndpoint)
             .Build());
     }
 
-    private static Role? RoleOf(ClaimsPrincipal user) =>
+    private static Role? GetRole(ClaimsPrincipal user) =>
         Enum.TryParse<Role>(user.FindFirstValue(ClaimTypes.Role), out var role) ? role : null;
 }

@@ -3,27 +3,27 @@ using System.Net.Sockets;
 
 namespace ScenarioGrid.Web.Security;
 
-/// <summary>Counts refused tokens by address.</summary>
-/// <param name="most">Refusals in a minute that are still answered as such.</param>
+/// <summary>The rate limit on failed authentications, counted per client address.</summary>
+/// <param name="maxFailures">Number of failures allowed per minute.</param>
 /// <param name="time">The clock.</param>
-public sealed class FailureLimit(int most, TimeProvider time)
+public sealed class FailureLimit(int maxFailures, TimeProvider time)
 {
-    private const int AddressesMax = 10_000;
+    private const int MaxAddresses = 10_000;
     private static readonly TimeSpan Window = TimeSpan.FromMinutes(1);
 
     private readonly Lock _lock = new();
     private readonly Dictionary<IPAddress, (long Since, int Count)> _byAddress = [];
 
-    /// <summary>Counts one refusal.</summary>
-    /// <returns>Null while the address is within its limit, else how long until it may try again.</returns>
+    /// <summary>Records one failure.</summary>
+    /// <returns>Null if the address is within its limit; otherwise the time until the limit resets.</returns>
     public TimeSpan? Count(IPAddress? address)
     {
-        var key = Network(address ?? IPAddress.None);
+        var key = Normalise(address ?? IPAddress.None);
         lock (_lock)
         {
-            if (_byAddress.Count >= AddressesMax)
+            if (_byAddress.Count >= MaxAddresses)
             {
-                Forget();
+                RemoveExpired();
             }
 
             var (since, count) = _byAddress.GetValueOrDefault(key);
@@ -34,12 +34,15 @@ public sealed class FailureLimit(int most, TimeProvider time)
             }
 
             _byAddress[key] = (since, count + 1);
-            return count < most ? null : Window - time.GetElapsedTime(since);
+            return count < maxFailures ? null : Window - time.GetElapsedTime(since);
         }
     }
 
-    /// <summary>A subscriber has a whole /64 of IPv6, so that counts as one.</summary>
-    private static IPAddress Network(IPAddress address)
+    /// <summary>
+    /// Returns the address under which failures are counted. For IPv6 this is the /64 network, because one subscriber
+    /// usually controls all of it.
+    /// </summary>
+    private static IPAddress Normalise(IPAddress address)
     {
         if (address.IsIPv4MappedToIPv6)
         {
@@ -56,7 +59,7 @@ public sealed class FailureLimit(int most, TimeProvider time)
         return new(bytes);
     }
 
-    private void Forget()
+    private void RemoveExpired()
     {
         foreach (var (address, (since, _)) in _byAddress.ToArray())
         {
@@ -66,7 +69,7 @@ public sealed class FailureLimit(int most, TimeProvider time)
             }
         }
 
-        if (_byAddress.Count >= AddressesMax)
+        if (_byAddress.Count >= MaxAddresses)
         {
             _byAddress.Clear();
         }

@@ -6,31 +6,33 @@ using ScenarioGrid.Web.Http;
 
 namespace ScenarioGrid.Web.Security;
 
-/// <summary>Refuses requests that a browser was tricked into: a host that is not ours, or a page of another origin.
+/// <summary>
+/// The protection against DNS rebinding and cross-site requests, based on the Host and Origin headers.
 /// </summary>
 /// <remarks>
-/// DNS rebinding makes a foreign name point to this machine, so a name must be known. A literal address cannot be
-/// rebound; where tokens are configured any will do, as probes and proxies use the address they see.
+/// DNS rebinding points an attacker's host name at this machine, so only configured names are accepted. An IP address
+/// cannot be rebound. If tokens are configured, any IP address is accepted, because probes and proxies use whichever
+/// address they see.
 /// </remarks>
 public static class HostCheck
 {
-    /// <summary>Adds the check; it holds for every verb.</summary>
+    /// <summary>Adds the check for all HTTP methods.</summary>
     public static void UseHostCheck(this WebApplication app, HttpSettings http) => app.Use((context, next) =>
     {
-        if (!IsOurs(context.Request.Host, http))
+        if (!IsAllowedHost(context.Request.Host, http))
         {
             return HttpProblem.WriteAsync(
-                context, GridErrorCode.HostNotAllowed, "this silo does not answer to that host name (setting hosts)");
+                context, GridErrorCode.HostNotAllowed, "unknown host name; add it to the silo's hosts setting");
         }
 
         var origins = context.Request.Headers.Origin;
-        return origins.Count == 0 || (origins.Count == 1 && IsOwn(origins[0], context.Request.Host))
+        return origins.Count == 0 || (origins.Count == 1 && IsSameOrigin(origins[0], context.Request.Host))
             ? next(context)
             : HttpProblem.WriteAsync(
-                context, GridErrorCode.OriginNotAllowed, "requests from pages of another origin are refused");
+                context, GridErrorCode.OriginNotAllowed, "requests from pages of another origin are not allowed");
     });
 
-    private static bool IsOurs(HostString host, HttpSettings http)
+    private static bool IsAllowedHost(HostString host, HttpSettings http)
     {
         var name = host.Host;
         return IPAddress.TryParse(name.Trim('[', ']'), out var address)
@@ -39,7 +41,7 @@ public static class HostCheck
                 || http.Hosts.Contains(name, StringComparer.OrdinalIgnoreCase);
     }
 
-    private static bool IsOwn(string? origin, HostString host) =>
+    private static bool IsSameOrigin(string? origin, HostString host) =>
         Uri.TryCreate(origin, UriKind.Absolute, out var uri) && uri.Scheme is "http" or "https"
         && uri.Authority.Equals(host.Value, StringComparison.OrdinalIgnoreCase);
 }

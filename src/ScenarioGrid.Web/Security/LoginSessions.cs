@@ -18,6 +18,12 @@ namespace ScenarioGrid.Web.Security;
 /// <param name="time">The clock.</param>
 public sealed class LoginSessions(Access access, ILoginKeyStore store, TimeProvider time)
 {
+    /// <summary>The path of the login page.</summary>
+    public const string LoginPath = "/login";
+
+    /// <summary>The name of the session cookie.</summary>
+    public const string CookieName = "scenariogrid-session";
+
     /// <summary>The time from a login to the end of its session.</summary>
     public static readonly TimeSpan Lifetime = TimeSpan.FromHours(2);
 

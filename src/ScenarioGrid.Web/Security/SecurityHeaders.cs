@@ -2,10 +2,10 @@ using Microsoft.AspNetCore.Builder;
 
 namespace ScenarioGrid.Web.Security;
 
-/// <summary>What every answer tells a browser not to do.</summary>
+/// <summary>The security headers of every response.</summary>
 public static class SecurityHeaders
 {
-    /// <summary>Names and values.</summary>
+    /// <summary>The names and values of the headers.</summary>
     public static IReadOnlyList<(string Name, string Value)> All { get; } =
     [
         ("Content-Security-Policy",
@@ -18,7 +18,7 @@ public static class SecurityHeaders
         ("Cache-Control", "no-store"),
     ];
 
-    /// <summary>Adds them to every answer, errors among them.</summary>
+    /// <summary>Adds the headers to every response, including error responses.</summary>
     public static void UseSecurityHeaders(this WebApplication app) => app.Use((context, next) =>
     {
         foreach (var (name, value) in All)

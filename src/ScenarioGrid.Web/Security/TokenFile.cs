@@ -8,30 +8,19 @@ using ScenarioGrid.Engine.Diagnostics;
 
 namespace ScenarioGrid.Web.Security;
 
-/// <summary>A token as the file knows it: never the token, only its hash.</summary>
-/// <param name="Name">Owner of what it submits.</param>
-/// <param name="Role">What it may do.</param>
-/// <param name="Hash">SHA-256 of the token.</param>
-/// <param name="Expiry">When it ends.</param>
-public sealed record TokenEntry(string Name, Role Role, byte[] Hash, DateTimeOffset Expiry)
-{
-    /// <summary>Tells tokens of one owner apart in limits and logs; it reveals nothing of the token.</summary>
-    public string Id { get; } = Convert.ToHexStringLower(Hash.AsSpan(0, 6));
-}
-
 /// <summary>The tokens that the silo accepts: lines of <c>name role sha256hex expiry</c>.</summary>
 /// <remarks>
 /// The file is read again at most once a second, so deleting a line revokes its token within a second. A line that
-/// cannot be read grants nothing; so does a file that is gone.
+/// is malformed grants nothing, and neither does a missing file.
 /// </remarks>
 public sealed class TokenFile
 {
-    /// <summary>Start of every token, by which scanners for leaked secrets find it.</summary>
+    /// <summary>The prefix of every token. It lets secret scanners recognise a leaked token.</summary>
     public const string Prefix = "sg_";
 
     private const int TokenBytes = 32;
     private const string ExpiryFormat = "yyyy-MM-ddTHH:mm:ssZ";
-    private static readonly TimeSpan ReadEvery = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan ReloadInterval = TimeSpan.FromSeconds(1);
 
     private readonly string _file;
     private readonly TimeProvider _time;
@@ -41,10 +30,10 @@ public sealed class TokenFile
     private string _text = "";
     private long _readAt;
 
-    /// <summary>Reads a file.</summary>
-    /// <param name="file">The file.</param>
-    /// <param name="time">Says when to read again, and what has expired.</param>
-    /// <param name="warn">Takes what is wrong with the file when it changes.</param>
+    /// <summary>Reads a tokens file.</summary>
+    /// <param name="file">The path of the file.</param>
+    /// <param name="time">The clock for reloading and for expiry.</param>
+    /// <param name="warn">Receives the problems that are found whenever the file changes.</param>
     public TokenFile(string file, TimeProvider time, Action<string> warn)
     {
         _file = file;
@@ -53,25 +42,25 @@ public sealed class TokenFile
         Reload();
     }
 
-    /// <summary>Makes a token and the line of the file that accepts it.</summary>
-    /// <param name="name">Owner: letters, digits, . _ - (at most 64).</param>
-    /// <param name="role">What it may do.</param>
-    /// <param name="expiry">When it ends.</param>
-    /// <returns>The token, which is shown once and kept nowhere, and the line.</returns>
-    /// <exception cref="ArgumentException">The name has other characters or lengths.</exception>
+    /// <summary>Creates a random token and the line that adds it to a tokens file.</summary>
+    /// <param name="name">The user name: at most 64 letters, digits, '.', '_' and '-'.</param>
+    /// <param name="role">The user's permissions.</param>
+    /// <param name="expiry">The time at which the token expires.</param>
+    /// <returns>The token, which is not stored anywhere, and the line.</returns>
+    /// <exception cref="ArgumentException">The name is not valid.</exception>
     public static (string Token, string Line) NewLine(string name, Role role, DateTimeOffset expiry)
     {
         if (!SafeName.IsValid(name))
         {
-            throw new ArgumentException($"'{name}' is no name: {SafeName.Rule}", nameof(name));
+            throw new ArgumentException($"'{name}' is not a valid name: {SafeName.Rule}", nameof(name));
         }
 
         var token = Prefix + Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(TokenBytes));
         var until = expiry.UtcDateTime.ToString(ExpiryFormat, CultureInfo.InvariantCulture);
-        return (token, $"{name} {RoleName(role)} {Convert.ToHexStringLower(HashOf(token))} {until}");
+        return (token, $"{name} {RoleName(role)} {Convert.ToHexStringLower(ComputeHash(token))} {until}");
     }
 
-    /// <summary>What is wrong with a token file; null for nothing.</summary>
+    /// <summary>Checks a tokens file. Returns a description of the first problem, or null.</summary>
     public static string? Problem(string file)
     {
         if (SecretFile.WriteProblem(file) is { } problem)
@@ -83,13 +72,13 @@ public sealed class TokenFile
         return problems.FirstOrDefault();
     }
 
-    /// <summary>The entry of a token, or null when no line accepts it or its time is over.</summary>
-    /// <remarks>Every line is compared, each in constant time: the time taken says nothing of the token.</remarks>
+    /// <summary>Returns the entry for a token, or null if the token is unknown or has expired.</summary>
+    /// <remarks>Every entry is compared in constant time, so the duration reveals nothing about the token.</remarks>
     public TokenEntry? Find(string token)
     {
-        var hash = HashOf(token);
+        var hash = ComputeHash(token);
         TokenEntry? found = null;
-        foreach (var entry in Current())
+        foreach (var entry in GetEntries())
         {
             if (CryptographicOperations.FixedTimeEquals(entry.Hash, hash))
             {
@@ -100,27 +89,27 @@ public sealed class TokenFile
         return found is not null && found.Expiry > _time.GetUtcNow() ? found : null;
     }
 
-    /// <summary>True while the line of a token that was found still grants the same.</summary>
-    /// <param name="id">Id of its entry.</param>
-    /// <param name="caller">Who it let in.</param>
+    /// <summary>Returns true if a token that was accepted earlier still grants the same name and role.</summary>
+    /// <param name="id">The id of the token's entry.</param>
+    /// <param name="caller">The caller that the token authenticated.</param>
     public bool StillAccepts(string id, Caller caller) =>
         FindById(id) is { } entry && (entry.Name, entry.Role) == (caller.Name, caller.Role);
 
     /// <summary>Returns the entry with an ID, or null if it was revoked or has expired.</summary>
     /// <remarks>An ID is not a secret, so finding an entry does not authenticate a caller.</remarks>
     public TokenEntry? FindById(string id) =>
-        Current().LastOrDefault(e => e.Id == id) is { } entry && entry.Expiry > _time.GetUtcNow() ? entry : null;
+        GetEntries().LastOrDefault(e => e.Id == id) is { } entry && entry.Expiry > _time.GetUtcNow() ? entry : null;
 
-    /// <summary>Name of a role in files and messages.</summary>
+    /// <summary>Returns the name of a role as written in files and messages.</summary>
     public static string RoleName(Role role) => role.ToString().ToLowerInvariant();
 
-    private static byte[] HashOf(string token) => SHA256.HashData(Encoding.UTF8.GetBytes(token));
+    private static byte[] ComputeHash(string token) => SHA256.HashData(Encoding.UTF8.GetBytes(token));
 
-    private TokenEntry[] Current()
+    private TokenEntry[] GetEntries()
     {
         lock (_lock)
         {
-            if (_time.GetElapsedTime(_readAt) >= ReadEvery)
+            if (_time.GetElapsedTime(_readAt) >= ReloadInterval)
             {
                 Reload();
             }
@@ -168,27 +157,34 @@ public sealed class TokenFile
                 continue;
             }
 
-            if (Entry(words) is { } entry)
+            if (ParseEntry(words) is { } entry)
             {
                 entries.Add(entry);
             }
             else
             {
                 problems.Add($"{file}:{number}: a line must be: name viewer|submitter|operator sha256hex expiry "
-                    + "(as 2027-01-31T00:00:00Z)");
+                    + "(such as 2027-01-31T00:00:00Z)");
             }
         }
 
         return [.. entries];
     }
 
-    private static TokenEntry? Entry(string[] words) =>
-        words.Length == 4 && SafeName.IsValid(words[0])
-        && Enum.GetValues<Role>().Where(r => RoleName(r) == words[1]).Cast<Role?>().FirstOrDefault() is { } role
-        && words[2].Length == 2 * SHA256.HashSizeInBytes && words[2].All(char.IsAsciiHexDigit)
-        && DateTimeOffset.TryParseExact(
-            words[3], ExpiryFormat, CultureInfo.InvariantCulture,
-            DateTimeStyles.AssumeUniversal | DateTimeStyles.AdjustToUniversal, out var expiry)
-                ? new(words[0], role, Convert.FromHexString(words[2]), expiry)
-                : null;
+    private static TokenEntry? ParseEntry(string[] words)
+    {
+        if (words is not [var name, var roleText, var hash, var expiryText] || !SafeName.IsValid(name))
+        {
+            return null;
+        }
+
+        var roles = Enum.GetValues<Role>().Where(role => RoleName(role) == roleText).ToArray();
+        var isHashValid = hash.Length == 2 * SHA256.HashSizeInBytes && hash.All(char.IsAsciiHexDigit);
+        var isExpiryValid = DateTimeOffset.TryParseExact(
+            expiryText, ExpiryFormat, CultureInfo.InvariantCulture,
+            DateTimeStyles.AssumeUniversal | DateTimeStyles.AdjustToUniversal, out var expiry);
+        return roles.Length == 1 && isHashValid && isExpiryValid
+            ? new(name, roles[0], Convert.FromHexString(hash), expiry)
+            : null;
+    }
 }

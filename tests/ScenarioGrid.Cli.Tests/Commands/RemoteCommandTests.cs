@@ -241,7 +241,8 @@ public class RemoteCommandTests(SmallRun run)
         using var json = JsonDocument.Parse(document.Out);
         Assert.Equal(42, json.RootElement.GetProperty("cellsWaiting").GetInt64());
         var silo = json.RootElement.GetProperty("silos")[1];
-        Assert.Equal(("b", "silent"), (silo.GetProperty("silo").GetString(), silo.GetProperty("state").GetString()));
+        Assert.Equal(
+            ("b", "unresponsive"), (silo.GetProperty("silo").GetString(), silo.GetProperty("state").GetString()));
         Assert.Equal((1, 2), (silo.GetProperty("busy").GetInt32(), silo.GetProperty("slots").GetInt32()));
     }
 

@@ -122,7 +122,7 @@ internal sealed class FakeFront : ICampaignService
             name, ClusterVersion.Compute(
                 BuiltInComponents.Catalog), 0, 40, state, 17, 2e6, ["idle", "small-01 cell 3"], $"host/{name}");
         return new ClusterStatus(
-            [.. new[] { Silo("a", "working"), Silo("b", "silent") }.Where(s => !_drained.ContainsKey(s.Silo))],
+            [.. new[] { Silo("a", "working"), Silo("b", "unresponsive") }.Where(s => !_drained.ContainsKey(s.Silo))],
             1, 42, 90_000);
     }
 

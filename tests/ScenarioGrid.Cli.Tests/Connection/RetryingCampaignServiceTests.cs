@@ -18,7 +18,7 @@ public class RetryingCampaignServiceTests
         var error = await Assert.ThrowsAsync<CommandException>(() => Front(_ =>
             throw new LostConnectionException("connection refused")).ListAsync(Caller.Local));
         Assert.Equal(ExitCode.Unreachable, error.Code);
-        Assert.Equal("no answer from here for 0 s: connection refused", error.Message);
+        Assert.Equal("no response from here for 0 s: connection refused", error.Message);
     }
 
     [Fact]

@@ -15,8 +15,8 @@ public class UnreachableClusterTests
         var error = await Assert.ThrowsAsync<CommandException>(() => ClusterLink.OpenAsync(
             new RedisAddress("127.0.0.1", port, "c", IsTls: false), new Terminal(noColor: true),
             CancellationToken.None, TimeSpan.FromSeconds(1)));
-        Assert.Equal((ExitCode.Unreachable, $"no answer from redis://127.0.0.1:{port}/c for 1 s: "
-            + $"Redis at 127.0.0.1:{port} does not answer; check the address, and that it runs and can be reached from "
-            + "here"), (error.Code, error.Message));
+        Assert.Equal((ExitCode.Unreachable, $"no response from redis://127.0.0.1:{port}/c for 1 s: "
+            + $"Redis at 127.0.0.1:{port} does not respond; check the address, and that Redis is running and "
+            + "reachable from this machine"), (error.Code, error.Message));
     }
 }

@@ -23,12 +23,13 @@ public partial class DockerfileTests
     }
 
     [Fact]
-    public void The_entry_point_and_target_platforms_match_the_silo_project()
+    public void The_entry_point_matches_the_silo_project_and_only_the_image_restores_runtime_packs()
     {
         var project = XDocument.Load(Path.Combine(Repository.Root, "src/ScenarioGrid.Silo/ScenarioGrid.Silo.csproj"));
         Assert.Empty(project.Descendants("AssemblyName"));
         Assert.Equal("""ENTRYPOINT ["/app/ScenarioGrid.Silo"]""", LastStage.Single(i => i.StartsWith("ENTRYPOINT")));
-        Assert.Equal("linux-x64;linux-arm64", project.Descendants("RuntimeIdentifiers").Single().Value);
+        Assert.Empty(project.Descendants("RuntimeIdentifiers"));
+        Assert.Contains(Instructions, i => i.Contains("dotnet restore --locked-mode -r ", StringComparison.Ordinal));
     }
 
     [Fact]

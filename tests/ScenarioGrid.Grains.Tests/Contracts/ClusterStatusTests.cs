@@ -11,7 +11,7 @@ public class ClusterStatusTests
     [InlineData(1, 0.0, 0.0)]
     public void Imbalance_is_the_maximum_throughput_divided_by_the_mean(double expected, double first, double second) =>
         Assert.Equal(expected, new ClusterStatus(
-            [Silo("working", first), Silo("working", second), Silo("silent", 100)], 1, 0, 0).Imbalance);
+            [Silo("working", first), Silo("working", second), Silo("unresponsive", 100)], 1, 0, 0).Imbalance);
 
     [Fact]
     public void A_cluster_without_silos_is_balanced() => Assert.Equal(1, new ClusterStatus([], 0, 0, 0).Imbalance);

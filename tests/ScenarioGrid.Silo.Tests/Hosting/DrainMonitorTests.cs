@@ -11,10 +11,10 @@ public sealed class DrainMonitorTests
     private readonly Lifetime _lifetime = new();
 
     [Fact]
-    public async Task A_silo_that_is_asked_to_end_does_so_once_and_no_other()
+    public async Task A_drain_request_stops_only_the_named_silo_and_is_then_deleted()
     {
-        var own = Watch("s1");
-        var other = Watch("s2");
+        var own = CreateMonitor("s1");
+        var other = CreateMonitor("s2");
         await own.LookAsync();
         Assert.False(_lifetime.IsStopping);
         Assert.True(await _store.ApplyAsync(new StoreChange(StoreKeys.Drain("s1"), 0, [1])));
@@ -25,7 +25,7 @@ public sealed class DrainMonitorTests
         Assert.Null((await _store.ReadAsync(StoreKeys.Drain("s1")))[0].Value);
     }
 
-    private DrainMonitor Watch(string silo) => new(_store,
+    private DrainMonitor CreateMonitor(string silo) => new(_store,
         new HeartbeatService(
             _store, silo, 1, "1", TimeProvider.System, new SiloFence(), NullLogger<HeartbeatService>.Instance),
         _lifetime, TimeProvider.System, NullLogger<DrainMonitor>.Instance);

@@ -8,64 +8,64 @@ namespace ScenarioGrid.Silo.Tests.Hosting;
 public class HealthRoutesTests
 {
     [Fact]
-    public async Task A_silo_lives_while_its_heart_beats_and_its_workers_finish_windows()
+    public async Task A_silo_is_live_while_it_sends_heartbeats_and_finishes_time_slices()
     {
-        await using var front = await TestFront.Start();
-        Assert.Equal(200, await Ask(front, "live"));
-        front.Health.SinceHeartbeatAttempt = TimeSpan.FromSeconds(30.1);
-        Assert.Equal(503, await Ask(front, "live"));
-        front.Health.SinceHeartbeatAttempt = TimeSpan.Zero;
-        front.Health.SinceProgress = TimeSpan.FromSeconds(120.1);
-        Assert.Equal(503, await Ask(front, "live"));
-        front.Health.SinceProgress = TimeSpan.FromSeconds(119);
-        Assert.Equal(200, await Ask(front, "live"));
+        await using var server = await TestApiServer.StartAsync();
+        Assert.Equal(200, await GetStatusAsync(server, "live"));
+        server.Health.SinceHeartbeatAttempt = TimeSpan.FromSeconds(30.1);
+        Assert.Equal(503, await GetStatusAsync(server, "live"));
+        server.Health.SinceHeartbeatAttempt = TimeSpan.Zero;
+        server.Health.SinceProgress = TimeSpan.FromSeconds(120.1);
+        Assert.Equal(503, await GetStatusAsync(server, "live"));
+        server.Health.SinceProgress = TimeSpan.FromSeconds(119);
+        Assert.Equal(200, await GetStatusAsync(server, "live"));
     }
 
     [Fact]
-    public async Task A_silo_is_ready_unless_it_is_fenced_or_draining_and_a_fence_does_not_kill_it()
+    public async Task A_silo_is_not_ready_while_fenced_warming_up_or_draining()
     {
-        await using var front = await TestFront.Start();
-        var fence = front.Services.GetRequiredService<SiloFence>();
-        Assert.Equal(200, await Ask(front, "ready"));
+        await using var server = await TestApiServer.StartAsync();
+        var fence = server.Services.GetRequiredService<SiloFence>();
+        Assert.Equal(200, await GetStatusAsync(server, "ready"));
         fence.Fence("x");
-        Assert.Equal(503, await Ask(front, "ready"));
-        Assert.Equal(200, await Ask(front, "live"));
+        Assert.Equal(503, await GetStatusAsync(server, "ready"));
+        Assert.Equal(200, await GetStatusAsync(server, "live"));
         fence.Release("x");
-        front.Health.IsWarm = false;
-        Assert.Equal(503, await Ask(front, "ready"));
-        front.Health.IsWarm = true;
-        front.Health.IsDraining = true;
-        Assert.Equal(503, await Ask(front, "ready"));
+        server.Health.IsWarm = false;
+        Assert.Equal(503, await GetStatusAsync(server, "ready"));
+        server.Health.IsWarm = true;
+        server.Health.IsDraining = true;
+        Assert.Equal(503, await GetStatusAsync(server, "ready"));
     }
 
     [Fact]
-    public async Task A_silo_whose_store_was_silent_for_10_s_is_not_ready()
+    public async Task A_silo_is_not_ready_after_10_seconds_without_a_response_from_the_store()
     {
         var time = new ManualTime();
-        await using var front = await TestFront.Start(time: time);
+        await using var server = await TestApiServer.StartAsync(time: time);
         time.Advance(TimeSpan.FromSeconds(10));
-        Assert.Equal(200, await Ask(front, "ready"));
+        Assert.Equal(200, await GetStatusAsync(server, "ready"));
         time.Advance(TimeSpan.FromSeconds(0.1));
-        Assert.Equal(503, await Ask(front, "ready"));
-        await front.Services.GetRequiredService<StoreProbe>().AskAsync();
-        Assert.Equal(200, await Ask(front, "ready"));
+        Assert.Equal(503, await GetStatusAsync(server, "ready"));
+        await server.Services.GetRequiredService<StoreProbe>().AskAsync();
+        Assert.Equal(200, await GetStatusAsync(server, "ready"));
     }
 
     [Fact]
-    public async Task The_health_check_of_a_container_follows_the_answer()
+    public async Task The_health_check_command_exits_with_0_only_for_status_200()
     {
-        await using var front = await TestFront.Start();
-        Assert.Equal(0, await HealthCheck.AskAsync($"{front.Address}health/live"));
-        front.Health.SinceHeartbeatAttempt = TimeSpan.MaxValue;
-        Assert.Equal(1, await HealthCheck.AskAsync($"{front.Address}health/live"));
+        await using var server = await TestApiServer.StartAsync();
+        Assert.Equal(0, await HealthCheck.AskAsync($"{server.Address}health/live"));
+        server.Health.SinceHeartbeatAttempt = TimeSpan.MaxValue;
+        Assert.Equal(1, await HealthCheck.AskAsync($"{server.Address}health/live"));
         Assert.Equal(1, await HealthCheck.AskAsync("http://127.0.0.1:1/health/live"));
         Assert.Equal(1, await HealthCheck.AskAsync("not an address"));
     }
 
-    private static async Task<int> Ask(TestFront front, string what)
+    private static async Task<int> GetStatusAsync(TestApiServer server, string probe)
     {
-        using var client = front.Client(null);
-        using var answer = await client.GetAsync($"/health/{what}");
-        return (int)answer.StatusCode;
+        using var client = server.CreateClient(null);
+        using var response = await client.GetAsync($"/health/{probe}");
+        return (int)response.StatusCode;
     }
 }

@@ -2,7 +2,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace ScenarioGrid.Silo.Tests.Hosting;
 
-/// <summary>Life of a program that only notes that it was asked to end.</summary>
+/// <summary>An application lifetime that only records whether a stop was requested.</summary>
 internal sealed class Lifetime : IHostApplicationLifetime
 {
     public bool IsStopping { get; private set; }

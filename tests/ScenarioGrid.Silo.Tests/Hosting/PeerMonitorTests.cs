@@ -9,102 +9,104 @@ namespace ScenarioGrid.Silo.Tests.Hosting;
 
 public sealed class PeerMonitorTests
 {
-    private static readonly SiloAddress s_own = SiloAddress.New(IPAddress.Loopback, 11111, 7);
+    private static readonly SiloAddress OwnAddress = SiloAddress.New(IPAddress.Loopback, 11111, 7);
 
     [Fact]
-    public async Task A_peer_that_is_not_heard_is_named_once_and_once_more_when_it_is_heard_again()
+    public async Task An_unreachable_peer_is_logged_once_and_so_is_its_recovery()
     {
         var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
         var peer = SiloAddress.New((IPEndPoint)listener.LocalEndpoint, 8);
         var log = new Lines<PeerMonitor>();
-        var watch = new PeerMonitor(Silos(peer), TimeProvider.System, log);
-        await Look(watch, 3);
+        var monitor = new PeerMonitor(CreateOracle(peer), TimeProvider.System, log);
+        await RunChecksAsync(monitor, 3);
         Assert.Empty(log.All);
 
         listener.Stop();
-        await Look(watch, 1);
+        await RunChecksAsync(monitor, 1);
         Assert.Empty(log.All);
-        await Look(watch, 5);
+        await RunChecksAsync(monitor, 5);
         var warning = Assert.Single(log.All);
-        Assert.StartsWith($"Warning silo {s_own.Endpoint} and silo {peer.Endpoint} do not hear each other", warning,
+        Assert.StartsWith($"Warning silo {OwnAddress.Endpoint} and silo {peer.Endpoint} cannot reach each other",
+            warning,
             StringComparison.Ordinal);
 
         listener = new TcpListener(peer.Endpoint);
         listener.Start();
-        await Look(watch, 2);
+        await RunChecksAsync(monitor, 2);
         listener.Stop();
-        Assert.Equal([warning, $"Information silo {s_own.Endpoint} and silo {peer.Endpoint} hear each other again"],
-            log.All);
+        var recovery = $"Information silo {OwnAddress.Endpoint} and silo {peer.Endpoint} can reach each other again";
+        Assert.Equal([warning, recovery], log.All);
     }
 
     [Fact]
-    public void A_silo_that_is_given_up_is_named_and_one_that_leaves_is_not()
+    public void An_evicted_silo_is_logged_and_a_graceful_departure_is_not()
     {
         var log = new Lines<PeerMonitor>();
-        using var watch = new PeerMonitor(Silos(), TimeProvider.System, log);
+        using var monitor = new PeerMonitor(CreateOracle(), TimeProvider.System, log);
         var killed = Peer(1);
         var left = Peer(2);
         var old = Peer(3);
         SiloStatus[] leaves = [SiloStatus.Joining, SiloStatus.Active, SiloStatus.ShuttingDown, SiloStatus.Dead];
         foreach (var status in leaves)
         {
-            watch.SiloStatusChangeNotification(left, status);
+            monitor.SiloStatusChangeNotification(left, status);
         }
 
-        watch.SiloStatusChangeNotification(old, SiloStatus.Dead);
+        monitor.SiloStatusChangeNotification(old, SiloStatus.Dead);
         Assert.Empty(log.All);
 
-        watch.SiloStatusChangeNotification(killed, SiloStatus.Active);
-        watch.SiloStatusChangeNotification(killed, SiloStatus.Dead);
-        watch.SiloStatusChangeNotification(killed, SiloStatus.Dead);
-        Assert.StartsWith($"Warning the cluster gave up silo {killed.Endpoint}", Assert.Single(log.All),
+        monitor.SiloStatusChangeNotification(killed, SiloStatus.Active);
+        monitor.SiloStatusChangeNotification(killed, SiloStatus.Dead);
+        monitor.SiloStatusChangeNotification(killed, SiloStatus.Dead);
+        Assert.StartsWith($"Warning the cluster evicted silo {killed.Endpoint}", Assert.Single(log.All),
             StringComparison.Ordinal);
 
         static SiloAddress Peer(int port) => SiloAddress.New(IPAddress.Loopback, port, 8);
     }
 
-    /// <summary>A timer that was disposed of at the moment it was due may still call.</summary>
+    /// <summary>A timer that is disposed of just as it becomes due may still run its callback.</summary>
     [Fact]
-    public async Task The_time_of_a_try_can_end_with_the_try()
+    public async Task A_timeout_that_fires_as_the_connection_succeeds_is_harmless()
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
         var log = new Lines<PeerMonitor>();
         var time = new LateTime();
-        using var watch = new PeerMonitor(Silos(SiloAddress.New((IPEndPoint)listener.LocalEndpoint, 8)), time, log);
-        await Look(watch, 3);
-        time.Late.ForEach(tick => tick());
+        using var monitor = new PeerMonitor(
+            CreateOracle(SiloAddress.New((IPEndPoint)listener.LocalEndpoint, 8)), time, log);
+        await RunChecksAsync(monitor, 3);
+        time.PendingCallbacks.ForEach(tick => tick());
         Assert.Equal(3, time.Timers);
         Assert.Empty(log.All);
     }
 
     [Fact]
-    public async Task Of_many_peers_each_look_tries_some_and_a_cut_is_still_named()
+    public async Task In_a_large_cluster_each_check_tries_16_peers_and_a_failure_is_still_found()
     {
         var listeners = Enumerable.Range(0, 50).Select(_ => new TcpListener(IPAddress.Loopback, 0)).ToList();
         listeners.ForEach(l => l.Start());
         var peers = listeners.Select(l => SiloAddress.New((IPEndPoint)l.LocalEndpoint, 8)).ToArray();
         var log = new Lines<PeerMonitor>();
-        var watch = new PeerMonitor(Silos(peers), TimeProvider.System, log);
+        var monitor = new PeerMonitor(CreateOracle(peers), TimeProvider.System, log);
         var tried = new int[listeners.Count];
-        for (var look = 0; look < 4; look++)
+        for (var check = 0; check < 4; check++)
         {
-            await Look(watch, 1);
-            var now = listeners.Select(Connections).ToArray();
+            await RunChecksAsync(monitor, 1);
+            var now = listeners.Select(AcceptPending).ToArray();
             Assert.Equal(16, now.Sum());
             tried = [.. tried.Zip(now, (a, b) => a + b)];
         }
 
         Assert.All(tried, t => Assert.InRange(t, 1, 2));
         listeners[20].Stop();
-        await Look(watch, 5);
-        Assert.Contains($"silo {peers[20].Endpoint} do not hear each other", Assert.Single(log.All),
+        await RunChecksAsync(monitor, 5);
+        Assert.Contains($"silo {peers[20].Endpoint} cannot reach each other", Assert.Single(log.All),
             StringComparison.Ordinal);
         listeners.ForEach(l => l.Stop());
     }
 
-    private static int Connections(TcpListener listener)
+    private static int AcceptPending(TcpListener listener)
     {
         var connections = 0;
         for (; listener.Pending(); connections++)
@@ -115,36 +117,39 @@ public sealed class PeerMonitorTests
         return connections;
     }
 
-    private static async Task Look(PeerMonitor watch, int times)
+    private static async Task RunChecksAsync(PeerMonitor monitor, int times)
     {
         for (var i = 0; i < times; i++)
         {
-            await watch.LookAsync(CancellationToken.None);
+            await monitor.LookAsync(CancellationToken.None);
         }
     }
 
-    private static ISiloStatusOracle Silos(params SiloAddress[] peers)
+    private static ISiloStatusOracle CreateOracle(params SiloAddress[] peers)
     {
         var silos = DispatchProxy.Create<ISiloStatusOracle, MembershipMonitorTests.Proxy>();
         ((MembershipMonitorTests.Proxy)(object)silos).Answer = member => member.Name switch
         {
-            nameof(ISiloStatusOracle.GetActiveSilos) => (SiloAddress[])[.. peers, s_own],
-            _ => s_own,
+            nameof(ISiloStatusOracle.GetActiveSilos) => (SiloAddress[])[.. peers, OwnAddress],
+            _ => OwnAddress,
         };
         return silos;
     }
 
-    /// <summary>Every timer is due while it is disposed of; only who waits for that is not called later.</summary>
+    /// <summary>
+    /// A clock whose timers fire during disposal. DisposeAsync waits for the callback, whereas Dispose leaves it to run
+    /// later.
+    /// </summary>
     private sealed class LateTime : TimeProvider
     {
         public int Timers { get; private set; }
 
-        public List<Action> Late { get; } = [];
+        public List<Action> PendingCallbacks { get; } = [];
 
         public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
         {
             Timers++;
-            return new Timer(() => callback(state), Late);
+            return new Timer(() => callback(state), PendingCallbacks);
         }
 
         private sealed class Timer(Action tick, List<Action> late) : ITimer

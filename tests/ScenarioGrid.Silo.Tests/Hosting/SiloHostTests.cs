@@ -30,7 +30,7 @@ using StackExchange.Redis;
 
 namespace ScenarioGrid.Silo.Tests.Hosting;
 
-/// <summary>Two silos as the program builds them, on a Redis of the tests.</summary>
+/// <summary>Tests a cluster of two silos that are built as in production and share one Redis server.</summary>
 public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
 {
     private const string Text = """
@@ -59,7 +59,7 @@ public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
     public SiloHostTests(TwoSilos silos) => _silos = silos;
 
     [Fact]
-    public async Task A_campaign_handed_in_at_one_silo_is_watched_and_read_at_the_other_with_the_embedded_hash()
+    public async Task A_campaign_submitted_to_one_silo_is_readable_at_the_other_and_matches_the_embedded_grid()
     {
         using var first = new HttpClient { BaseAddress = new(HttpApi.Address(_silos.First)!) };
         using var second = new HttpClient { BaseAddress = new(HttpApi.Address(_silos.Second)!) };
@@ -72,7 +72,7 @@ public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
         var status = JsonSerializer.Deserialize<CampaignDocument>(
             await second.GetStringAsync("/api/v1/campaigns/small"), ApiDocuments.Options)!;
         Assert.Equal((12, 12, 0), (status.Cells, status.Done, status.Failed));
-        Assert.Equal(await EmbeddedHash(), status.ResultHash);
+        Assert.Equal(await ComputeEmbeddedHashAsync(), status.ResultHash);
         Assert.Equal(Text, await second.GetStringAsync("/api/v1/campaigns/small/campaign.yaml"));
         var page = ResultsWire.Read(await second.GetByteArrayAsync("/api/v1/campaigns/small/results?shard=0"));
         Assert.True(page.IsComplete);
@@ -84,28 +84,33 @@ public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
     }
 
     [Fact]
-    public async Task A_client_of_the_gateway_reaches_the_front_and_no_other_grain()
+    public async Task An_Orleans_client_can_call_only_the_campaign_service_grain()
     {
         var builder = Host.CreateApplicationBuilder();
         builder.UseOrleansClient(client => client
             .UseRedisClustering(o => o.ConfigurationOptions = RedisOptions.Parse(_silos.Redis.Address))
-            .Configure<ClusterOptions>(o => (o.ClusterId, o.ServiceId) = ("scenariogrid", "scenariogrid")));
+            .Configure<ClusterOptions>(o =>
+            {
+                o.ClusterId = "scenariogrid";
+                o.ServiceId = "scenariogrid";
+            }));
         using var host = builder.Build();
         await host.StartAsync();
         var grains = host.Services.GetRequiredService<IGrainFactory>();
-        var front = grains.GetGrain<ICampaignServiceGrain>(0);
-        await front.SubmitAsync(new CampaignSubmission(Text, 64, Id: "inside"), Caller.Local);
-        Assert.Equal(12, (await front.GetStatusAsync("inside", Caller.Local)).Cells);
-        Assert.NotNull(await front.ListAsync(Caller.Local));
+        var service = grains.GetGrain<ICampaignServiceGrain>(0);
+        await service.SubmitAsync(new CampaignSubmission(Text, 64, Id: "inside"), Caller.Local);
+        Assert.Equal(12, (await service.GetStatusAsync("inside", Caller.Local)).Cells);
+        Assert.NotNull(await service.ListAsync(Caller.Local));
 
         RequestContext.Set("role", "operator");
-        await Denied(() => grains.GetGrain<IScenarioGrain>("c/w/0").Advance(CancellationToken.None));
-        await Denied(() => grains
-            .GetGrain<IInstanceGrain>("c/w/0/eth", "ScenarioGrid.Grains.ProtocolGrain").Inspect().AsTask());
-        await Denied(() => grains.GetGrain<IPartitionGrain>("c/w/0/0").GetMeasures());
-        await Denied(() => grains.GetGrain<IRetentionGrain>(0).Sweep());
-        await Denied(() => grains.GetGrain<IManagementGrain>(0).GetHosts());
-        await Denied(() => grains.GetGrain<IManagementGrain>(0).ForceActivationCollection(TimeSpan.FromMinutes(1)));
+        await AssertForbiddenAsync(() => grains.GetGrain<IScenarioGrain>("c/w/0").Advance(CancellationToken.None));
+        await AssertForbiddenAsync(
+            () => grains.GetGrain<IInstanceGrain>(GrainId.Create("protocols", "c/w/0/eth")).Inspect().AsTask());
+        await AssertForbiddenAsync(() => grains.GetGrain<IPartitionGrain>("c/w/0/0").GetMeasures());
+        await AssertForbiddenAsync(() => grains.GetGrain<IRetentionGrain>(0).Sweep());
+        await AssertForbiddenAsync(() => grains.GetGrain<IManagementGrain>(0).GetHosts());
+        await AssertForbiddenAsync(
+            () => grains.GetGrain<IManagementGrain>(0).ForceActivationCollection(TimeSpan.FromMinutes(1)));
         await host.StopAsync();
     }
 
@@ -115,17 +120,17 @@ public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
     [InlineData("IMembershipService", false)]
     [InlineData("IDeploymentLoadPublisher", false)]
     [InlineData("IRemoteGrainDirectory", false)]
-    public void Of_the_parts_of_a_silo_a_client_reaches_only_the_list_of_grains(string contract, bool mayCall)
+    public void The_only_system_target_that_a_client_can_call_is_the_cluster_manifest(string contract, bool mayCall)
     {
         var type = new[] { "Orleans.Core", "Orleans.Runtime" }
             .SelectMany(a => Assembly.Load(a).GetTypes()).First(t => t.Name == contract);
-        var part = SystemTargetGrainId.Create(GrainType.Create("sys.svc.some"), SiloAddress.Zero).GrainId;
-        Assert.Equal(mayCall, ClientFilter.MayCall(GrainId.Create("sys.client", "outside"), part, type));
-        Assert.True(ClientFilter.MayCall(null, part, type));
+        var target = SystemTargetGrainId.Create(GrainType.Create("sys.svc.some"), SiloAddress.Zero).GrainId;
+        Assert.Equal(mayCall, ClientFilter.MayCall(GrainId.Create("sys.client", "outside"), target, type));
+        Assert.True(ClientFilter.MayCall(null, target, type));
     }
 
     [Fact]
-    public void A_type_that_is_not_ours_is_rejected_by_name()
+    public void An_unregistered_type_is_rejected_by_the_serialiser()
     {
         var services = _silos.First.Services;
         Assert.False(services.GetRequiredService<IOptions<TypeManifestOptions>>().Value.AllowAllTypes);
@@ -137,21 +142,21 @@ public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
     }
 
     [Fact]
-    public async Task What_grains_keep_in_the_store_is_read_by_the_types_of_the_cluster_only()
+    public async Task Grain_storage_accepts_only_registered_types()
     {
-        var kept = new GrainState<RetentionState>(new() { Forgotten = 7 });
+        var state = new GrainState<RetentionState>(new() { Forgotten = 7 });
         var storage = _silos.First.Services.GetRequiredService<IGrainStorage>();
-        await storage.WriteStateAsync("kept", GrainId.Create("some", "grain"), kept);
-        await storage.ReadStateAsync("kept", GrainId.Create("some", "grain"), kept);
-        Assert.Equal(7, kept.State!.Forgotten);
+        await storage.WriteStateAsync("kept", GrainId.Create("some", "grain"), state);
+        await storage.ReadStateAsync("kept", GrainId.Create("some", "grain"), state);
+        Assert.Equal(7, state.State!.Forgotten);
         await Assert.ThrowsAnyAsync<Exception>(() => storage.WriteStateAsync(
             "kept", GrainId.Create("some", "stranger"), new GrainState<Unknown>(new())));
 
-        // The name of a type is data as any other: here it was written by somebody who allows all of them.
-        await using var lax = new ServiceCollection()
+        // Simulate an attacker who stores a type name with a serialiser that allows all types.
+        await using var permissive = new ServiceCollection()
             .AddSerializer(s => s.Configure(o => o.AllowAllTypes = true)).BuildServiceProvider();
         var named = new BinaryData(
-            lax.GetRequiredService<Serializer>().SerializeToArray<object>(typeof(System.Diagnostics.Process)));
+            permissive.GetRequiredService<Serializer>().SerializeToArray<object>(typeof(System.Diagnostics.Process)));
         var serializer = _silos.First.Services
             .GetRequiredService<IOptionsMonitor<RedisStorageOptions>>().Get("Default").GrainStorageSerializer;
         Assert.Throws<InvalidOperationException>(() => serializer.Deserialize<object>(named));
@@ -160,7 +165,7 @@ public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
     }
 
     [Fact]
-    public void Silent_silos_are_evicted_soon_and_messages_are_small()
+    public void Membership_timeouts_are_short_and_message_sizes_are_limited()
     {
         var membership = _silos.First.Services.GetRequiredService<IOptions<ClusterMembershipOptions>>().Value;
         Assert.Equal(TimeSpan.FromSeconds(Environment.ProcessorCount <= 2 ? 2 : 1), membership.ProbeTimeout);
@@ -174,10 +179,10 @@ public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
         Assert.Equal((8 << 20, TimeSpan.FromSeconds(10)), (messages.MaxMessageBodySize, messages.ResponseTimeout));
     }
 
-    private static async Task Denied(Func<Task> call) =>
+    private static async Task AssertForbiddenAsync(Func<Task> call) =>
         Assert.Equal(GridErrorCode.Forbidden, (await Assert.ThrowsAsync<GridException>(call)).Code);
 
-    private static async Task<string?> EmbeddedHash()
+    private static async Task<string?> ComputeEmbeddedHashAsync()
     {
         await using var grid = await EmbeddedGrid.StartAsync(BuiltInComponents.Catalog, 2);
         var client = new CampaignClient(grid.Service, Caller.Local);
@@ -201,8 +206,8 @@ public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
         public async Task InitializeAsync()
         {
             await Redis.InitializeAsync();
-            First = await Start();
-            Second = await Start();
+            First = await StartSiloAsync();
+            Second = await StartSiloAsync();
         }
 
         public async Task DisposeAsync()
@@ -216,7 +221,7 @@ public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
             await Redis.DisposeAsync();
         }
 
-        private async Task<IHost> Start()
+        private async Task<IHost> StartSiloAsync()
         {
             string[] flags =
             [

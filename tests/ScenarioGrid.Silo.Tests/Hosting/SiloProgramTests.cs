@@ -12,14 +12,14 @@ using Role = ScenarioGrid.Client.Contracts.Role;
 
 namespace ScenarioGrid.Silo.Tests.Hosting;
 
-/// <summary>The silo as a process of its own.</summary>
+/// <summary>Tests that run the silo as a separate process.</summary>
 public sealed class SiloProgramTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("scenariogrid-silo-").FullName;
 
     private readonly List<int> _started = [];
 
-    /// <summary>A test that fails leaves no silo behind.</summary>
+    /// <summary>Kills any silo that a failed test has left running.</summary>
     public void Dispose()
     {
         foreach (var id in _started)
@@ -32,7 +32,7 @@ public sealed class SiloProgramTests : IDisposable
             }
             catch (ArgumentException)
             {
-                // It has ended, as it should.
+                // The process has already exited.
             }
         }
 
@@ -40,10 +40,10 @@ public sealed class SiloProgramTests : IDisposable
     }
 
     [Theory]
-    [InlineData("without tokens everybody would be the operator", "--http", "http://0.0.0.0:8080")]
+    [InlineData("without tokens every client would be an operator", "--http", "http://0.0.0.0:8080")]
     [InlineData("did you mean '--redis'?", "--reddis", "x:1")]
     [InlineData("every network", "--address", "0.0.0.0")]
-    public async Task Settings_that_cannot_be_used_end_it_with_78_and_one_line(string part, params string[] flags)
+    public async Task An_invalid_setting_gives_exit_code_78_and_one_line(string part, params string[] flags)
     {
         using var silo = Start(flags);
         await silo.WaitForExitAsync();
@@ -56,7 +56,7 @@ public sealed class SiloProgramTests : IDisposable
     [InlineData("siloPort", "--silo-port")]
     [InlineData("gatewayPort", "--gateway-port")]
     [InlineData("http", "--http")]
-    public async Task A_port_that_somebody_has_ends_it_with_78_before_it_can_push_out_the_silo_that_has_it(
+    public async Task A_port_that_is_in_use_gives_exit_code_78(
         string key, string flag)
     {
         using var other = new TcpListener(IPAddress.Loopback, 0);
@@ -85,14 +85,27 @@ public sealed class SiloProgramTests : IDisposable
         Assert.Matches("(?m)^workers +3 +--workers\r?$", await silo.StandardOutput.ReadToEndAsync());
     }
 
-    [SkippableFact]
-    public async Task It_serves_under_the_deployed_rights_opens_only_HTTP_to_others_and_ends_on_SIGTERM_with_0()
+    [Fact]
+    public async Task The_former_name_of_a_setting_gives_a_warning()
+    {
+        using var silo = Start(["--show-config", "--window-seconds", "7"]);
+        await silo.WaitForExitAsync();
+
+        Assert.Equal(0, silo.ExitCode);
+        Assert.Contains("use --time-slice-timeout-seconds", await silo.StandardError.ReadToEndAsync());
+    }
+
+    [SkippableTheory]
+    [InlineData("text", @"^[-\dT:.]+Z (info|warning) ")]
+    [InlineData("json", """^\{"Timestamp":"[-\dT:.]+Z","EventId":\d+,"LogLevel":"(Information|Warning)",""")]
+    public async Task A_deployed_silo_exposes_only_HTTP_logs_no_secret_and_exits_with_0_on_SIGTERM(
+        string logFormat, string linePattern)
     {
         Skip.IfNot(RedisServer.IsRedis && OperatingSystem.IsLinux(), "needs redis-server and /proc");
         const string password = "canary-redis";
         var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(password)));
         var deployed = await File.ReadAllTextAsync(Path.Combine(AppContext.BaseDirectory, "users.acl"));
-        var users = Secret("users.acl", deployed.Replace(">PASSWORD ", $"#{hash} ", StringComparison.Ordinal)
+        var users = WriteSecretFile("users.acl", deployed.Replace(">PASSWORD ", $"#{hash} ", StringComparison.Ordinal)
             + "user auditor on >auditor ~* &* +@all\n");
         var redis = new RedisServer(redis: true, "--aclfile", users);
         await redis.InitializeAsync();
@@ -101,10 +114,12 @@ public sealed class SiloProgramTests : IDisposable
         using var silo = Start(
         [
             "--redis", redis.Address, "--redis-user", "scenariogrid",
-            "--redis-password-file", Secret("password", password), "--tokens-file", Secret("tokens", line),
+            "--redis-password-file", WriteSecretFile("password", password), "--tokens-file", WriteSecretFile(
+                "tokens", line),
             "--http", $"http://0.0.0.0:{port}", "--silo-port", "0", "--gateway-port", "0", "--workers", "1",
+            "--log-format", logFormat,
         ]);
-        var log = await ReadyLine(silo);
+        var log = await ReadLogUntilStartedAsync(silo);
         using var client = new HttpClient { BaseAddress = new($"http://127.0.0.1:{port}") };
         await Eventually.Holds(async () =>
             (await client.GetAsync("/health/ready")).StatusCode == HttpStatusCode.OK ? client : null);
@@ -112,9 +127,9 @@ public sealed class SiloProgramTests : IDisposable
         client.DefaultRequestHeaders.Authorization = new("Bearer", token);
         Assert.Equal(HttpStatusCode.OK, (await client.GetAsync("/api/v1/campaigns")).StatusCode);
 
-        var open = Listeners(silo.Id);
+        var open = GetListeners(silo.Id);
         Assert.Equal([port], open.Where(l => !l.IsLoopback).Select(l => l.Port));
-        Assert.True(open.Count >= 3, "silo, gateway and HTTP listen");
+        Assert.True(open.Count >= 3, "The silo, gateway and HTTP ports must be open.");
 
         using var kill = Process.Start("kill", ["-TERM", $"{silo.Id}"]);
         await silo.WaitForExitAsync();
@@ -122,28 +137,28 @@ public sealed class SiloProgramTests : IDisposable
         Assert.Equal(0, silo.ExitCode);
         Assert.DoesNotContain("canary", log, StringComparison.Ordinal);
         Assert.DoesNotContain(token[3..], log, StringComparison.Ordinal);
-        Assert.DoesNotContain(" error ", log, StringComparison.Ordinal);
-        Assert.Empty(await Denials(redis));
+        Assert.All(log.TrimEnd().Split('\n'), entry => Assert.Matches(linePattern, entry));
+        Assert.Empty(await GetAclDenialsAsync(redis));
         await redis.DisposeAsync();
     }
 
-    private static async Task<string> ReadyLine(Process silo)
+    private static async Task<string> ReadLogUntilStartedAsync(Process silo)
     {
         var log = new StringBuilder();
         while (await silo.StandardError.ReadLineAsync().WaitAsync(TimeSpan.FromMinutes(1)) is { } line)
         {
             log.AppendLine(line);
-            if (line.Contains("of cluster scenariogrid works on", StringComparison.Ordinal))
+            if (line.Contains("of cluster scenariogrid started with", StringComparison.Ordinal))
             {
                 return log.ToString();
             }
         }
 
-        Assert.Fail($"The silo ended before it was ready:\n{log}");
+        Assert.Fail($"The silo exited before it was ready:\n{log}");
         return "";
     }
 
-    private static async Task<string[]> Denials(RedisServer redis)
+    private static async Task<string[]> GetAclDenialsAsync(RedisServer redis)
     {
         await using var auditor = await ConnectionMultiplexer.ConnectAsync(
             $"{redis.Address},user=auditor,password=auditor");
@@ -151,27 +166,28 @@ public sealed class SiloProgramTests : IDisposable
         return [.. log.Select(l => string.Join(' ', ((RedisResult[])l!).Select(f => f.ToString())))];
     }
 
-    /// <summary>What <c>ss -ltnp</c> says of a process.</summary>
-    private static List<(int Port, bool IsLoopback)> Listeners(int process)
+    /// <summary>Returns the TCP ports on which a process listens, like <c>ss -ltnp</c>.</summary>
+    private static List<(int Port, bool IsLoopback)> GetListeners(int process)
     {
         const string listening = "0A";
         var sockets = Directory.GetFiles($"/proc/{process}/fd")
             .Select(f => File.ResolveLinkTarget(f, false)?.Name ?? "")
             .Where(n => n.StartsWith("socket:[", StringComparison.Ordinal))
             .Select(n => n["socket:[".Length..^1]).ToHashSet();
-        return [.. new[] { "tcp", "tcp6" }.Select(t => $"/proc/{process}/net/{t}").Where(File.Exists)
-            .SelectMany(f => File.ReadAllLines(f).Skip(1))
-            .Select(l => l.Split(' ', StringSplitOptions.RemoveEmptyEntries))
-            .Where(w => w[3] == listening && sockets.Contains(w[9]))
-            .Select(w => w[1].Split(':'))
-            .Select(a => (int.Parse(a[1], NumberStyles.HexNumber, CultureInfo.InvariantCulture), IsLoopback(a[0])))];
+        var tables = new[] { "tcp", "tcp6" }.Select(name => $"/proc/{process}/net/{name}").Where(File.Exists);
+        var rows = tables.SelectMany(file => File.ReadAllLines(file).Skip(1))
+            .Select(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries));
+        var endpoints = rows.Where(row => row[3] == listening && sockets.Contains(row[9]))
+            .Select(row => row[1].Split(':'));
+        return [.. endpoints.Select(endpoint =>
+            (int.Parse(endpoint[1], NumberStyles.HexNumber, CultureInfo.InvariantCulture), IsLoopback(endpoint[0])))];
     }
 
-    /// <summary>127.0.0.1 as itself or mapped into IPv6, or ::1, as the kernel prints them.</summary>
+    /// <summary>Returns true for 127.0.0.1, its IPv6 mapping and ::1, in the hexadecimal form of /proc.</summary>
     private static bool IsLoopback(string hex) =>
         hex is "0100007F" or "0000000000000000FFFF00000100007F" or "00000000000000000000000001000000";
 
-    private string Secret(string name, string text)
+    private string WriteSecretFile(string name, string text)
     {
         var file = Path.Combine(_folder, name);
         File.WriteAllText(file, text);

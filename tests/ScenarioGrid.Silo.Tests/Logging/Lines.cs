@@ -2,7 +2,7 @@ using Microsoft.Extensions.Logging;
 
 namespace ScenarioGrid.Silo.Tests.Logging;
 
-/// <summary>A log that keeps its lines, each behind its level.</summary>
+/// <summary>A logger that records each message, prefixed with its level.</summary>
 internal sealed class Lines<T> : ILogger<T>
 {
     public List<string> All { get; } = [];

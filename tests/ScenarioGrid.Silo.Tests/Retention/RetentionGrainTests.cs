@@ -10,7 +10,7 @@ using ScenarioGrid.Silo.Tests.Hosting;
 
 namespace ScenarioGrid.Silo.Tests.Retention;
 
-/// <summary>Results are kept for as long as was said, and no longer.</summary>
+/// <summary>Tests that results are kept for the retention period and then deleted.</summary>
 public sealed class RetentionGrainTests(SiloHostTests.TwoSilos silos) : IClassFixture<SiloHostTests.TwoSilos>
 {
     private const string Text = """
@@ -28,54 +28,54 @@ public sealed class RetentionGrainTests(SiloHostTests.TwoSilos silos) : IClassFi
         """;
 
     [SkippableFact]
-    public async Task What_ended_longer_ago_than_results_are_kept_is_forgotten_and_nothing_else_is()
+    public async Task A_campaign_is_deleted_only_after_the_retention_period()
     {
-        var front = silos.First.Services.GetRequiredService<ICampaignService>();
-        await front.SubmitAsync(new CampaignSubmission(Text, 8, Id: "old"), Caller.Local);
-        await front.CancelAsync("old", "over", Caller.Local);
+        var campaigns = silos.First.Services.GetRequiredService<ICampaignService>();
+        await campaigns.SubmitAsync(new CampaignSubmission(Text, 8, Id: "old"), Caller.Local);
+        await campaigns.CancelAsync("old", "over", Caller.Local);
         var retention = silos.Second.Services.GetRequiredService<IGrainFactory>().GetGrain<IRetentionGrain>(0);
         await retention.Keep(TimeSpan.FromDays(1));
         Assert.Equal(0, await retention.Sweep());
-        Assert.Equal("old", (await front.GetStatusAsync("old", Caller.Local)).Campaign);
+        Assert.Equal("old", (await campaigns.GetStatusAsync("old", Caller.Local)).Campaign);
 
         await retention.Keep(TimeSpan.FromMilliseconds(1));
-        var ended = (await front.GetStatusAsync("old", Caller.Local)).EndedMs;
+        var ended = (await campaigns.GetStatusAsync("old", Caller.Local)).EndedMs;
         var store = silos.First.Services.GetRequiredService<IJobStore>();
-        for (var look = 0; look < 100_000 && await store.GetTimeAsync() <= ended + 1; look++)
+        for (var poll = 0; poll < 100_000 && await store.GetTimeAsync() <= ended + 1; poll++)
         {
-            // The store's clock has moved on after some milliseconds.
+            // Poll until the store's clock has passed the retention period.
         }
 
         Assert.Equal(1, await retention.Sweep());
-        var gone = await Assert.ThrowsAsync<GridException>(() => front.GetStatusAsync("old", Caller.Local));
-        Assert.Equal(GridErrorCode.UnknownCampaign, gone.Code);
+        var error = await Assert.ThrowsAsync<GridException>(() => campaigns.GetStatusAsync("old", Caller.Local));
+        Assert.Equal(GridErrorCode.UnknownCampaign, error.Code);
     }
 
     [SkippableFact]
-    public async Task Zero_days_keep_results_for_ever_whatever_was_said_before()
+    public async Task A_period_of_zero_disables_an_earlier_retention_period()
     {
         var services = silos.First.Services;
-        var front = services.GetRequiredService<ICampaignService>();
-        await front.SubmitAsync(new CampaignSubmission(Text, 8, Id: "dear"), Caller.Local);
-        await front.CancelAsync("dear", "over", Caller.Local);
+        var campaigns = services.GetRequiredService<ICampaignService>();
+        await campaigns.SubmitAsync(new CampaignSubmission(Text, 8, Id: "kept"), Caller.Local);
+        await campaigns.CancelAsync("kept", "over", Caller.Local);
         var retention = services.GetRequiredService<IGrainFactory>().GetGrain<IRetentionGrain>(0);
         await retention.Keep(TimeSpan.FromDays(30));
         var reminders = services.GetRequiredService<IReminderTable>();
         var reminder = Assert.Single((await reminders.ReadRows(retention.GetGrainId())).Reminders);
 
-        // Silos that start all the time do not put off the hour in which it looks.
+        // Setting the period again, as every starting silo does, must not postpone the reminder.
         await retention.Keep(TimeSpan.FromDays(31));
         Assert.Equal(reminder.ETag, Assert.Single((await reminders.ReadRows(retention.GetGrainId())).Reminders).ETag);
 
         await retention.Keep(TimeSpan.Zero);
         Assert.Empty((await reminders.ReadRows(retention.GetGrainId())).Reminders);
         await retention.Sweep();
-        Assert.Equal("dear", (await front.GetStatusAsync("dear", Caller.Local)).Campaign);
-        await front.RemoveAsync("dear", Caller.Local);
+        Assert.Equal("kept", (await campaigns.GetStatusAsync("kept", Caller.Local)).Campaign);
+        await campaigns.RemoveAsync("kept", Caller.Local);
     }
 
     [SkippableFact]
-    public async Task A_silo_that_starts_with_zero_days_says_so()
+    public async Task A_silo_that_starts_with_a_period_of_zero_removes_the_reminder()
     {
         var services = silos.First.Services;
         var retention = services.GetRequiredService<IGrainFactory>().GetGrain<IRetentionGrain>(0);

@@ -14,7 +14,7 @@ public sealed class SiloSettingsTests : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Fact]
-    public void A_flag_goes_before_the_environment_before_the_file_before_the_default()
+    public void The_order_of_precedence_is_flag_environment_file_default()
     {
         Assert.Equal(("127.0.0.1:6379", "default"), Redis());
         File.WriteAllText(ConfigFile, "redis: file:1\nworkers: 3\n");
@@ -24,6 +24,32 @@ public sealed class SiloSettingsTests : IDisposable
         Assert.Equal(("flag:3", "--redis"), Redis("--redis", "flag:3"));
         Assert.Equal(("flag:4", "--redis"), Redis("--redis=flag:4"));
         Assert.Equal(3, Settings().Workers);
+    }
+
+    [Theory]
+    [InlineData("--window-seconds=7", "", "", "--time-slice-timeout-seconds")]
+    [InlineData("--workers=1", "SCENARIOGRID_WINDOW_SECONDS", "", "SCENARIOGRID_TIME_SLICE_TIMEOUT_SECONDS")]
+    [InlineData("--workers=1", "", "windowSeconds: 7", "timeSliceTimeoutSeconds")]
+    public void A_former_name_still_works_and_its_warning_gives_the_new_name(
+        string flag, string variable, string fileText, string newName)
+    {
+        _variables[variable] = "7";
+        File.WriteAllText(ConfigFile, fileText);
+
+        var source = SettingSource.Read([flag], _variables.GetValueOrDefault, ConfigFile);
+
+        Assert.Equal(TimeSpan.FromSeconds(7), SiloSettings.From(source).WindowMost);
+        Assert.EndsWith($"use {newName}", Assert.Single(source.Warnings), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_former_name_loses_to_the_new_name_only_at_the_same_or_a_higher_precedence()
+    {
+        _variables["SCENARIOGRID_VERIFIED_PERCENT"] = "10";
+        _variables["SCENARIOGRID_CHECKED_PERCENT"] = "20";
+
+        Assert.Equal(0.1, Settings().Limits.VerifiedShare);
+        Assert.Equal(0.3, Settings("--checked-percent", "30").Limits.VerifiedShare);
     }
 
     [Fact]
@@ -38,9 +64,9 @@ public sealed class SiloSettingsTests : IDisposable
                 "SCENARIOGRID_TRUSTED_PROXIES",
                 "SCENARIOGRID_TOKENS_FILE", "SCENARIOGRID_REQUESTS_PER_SECOND", "SCENARIOGRID_SUBMITS_PER_MINUTE",
                 "SCENARIOGRID_ORLEANS_DASHBOARD",
-                "SCENARIOGRID_WORKERS", "SCENARIOGRID_WINDOW_SECONDS", "SCENARIOGRID_RETENTION_DAYS",
-                "SCENARIOGRID_CAMPAIGNS_PER_OWNER", "SCENARIOGRID_CELLS_WAITING", "SCENARIOGRID_CHECKED_PERCENT",
-                "SCENARIOGRID_KUBERNETES",
+                "SCENARIOGRID_WORKERS", "SCENARIOGRID_TIME_SLICE_TIMEOUT_SECONDS", "SCENARIOGRID_RETENTION_DAYS",
+                "SCENARIOGRID_CAMPAIGNS_PER_OWNER", "SCENARIOGRID_CELLS_WAITING", "SCENARIOGRID_VERIFIED_PERCENT",
+                "SCENARIOGRID_LOG_FORMAT", "SCENARIOGRID_KUBERNETES",
                 "OTEL_EXPORTER_OTLP_ENDPOINT", "OTEL_EXPORTER_OTLP_PROTOCOL",
                 "SCENARIOGRID_TABLE_MEGABYTES_PER_OWNER",
             ],
@@ -49,7 +75,7 @@ public sealed class SiloSettingsTests : IDisposable
     }
 
     [Fact]
-    public void Nothing_set_means_loopback_one_worker_per_core_and_no_secret()
+    public void The_defaults_are_loopback_one_worker_per_core_and_no_tokens()
     {
         var settings = Settings();
         Assert.Equal(new DnsEndPoint("127.0.0.1", 6379), settings.Redis);
@@ -75,14 +101,14 @@ public sealed class SiloSettingsTests : IDisposable
     [InlineData("redis.internal:6380", "Unspecified/redis.internal:6380")]
     [InlineData("192.0.2.1:6380", "192.0.2.1:6380")]
     [InlineData("[2001:db8::1]:6380", "[2001:db8::1]:6380")]
-    public void Redis_is_asked_at_the_address_that_is_set(string text, string end) => Assert.Equal(
-        end, Assert.Single(Settings("--redis", text).CreateRedisOptions().EndPoints).ToString());
+    public void The_Redis_options_use_the_configured_address(string text, string endpoint) => Assert.Equal(
+        endpoint, Assert.Single(Settings("--redis", text).CreateRedisOptions().EndPoints).ToString());
 
     [Theory]
     [InlineData("grpc", "http://collector:4317", "http://collector:4317/")]
     [InlineData("http/protobuf", "http://collector:4318", "http://collector:4318/v1/metrics")]
     [InlineData("http/protobuf", "https://collector/otlp/", "https://collector/otlp/v1/metrics")]
-    public void Metrics_go_where_the_protocol_expects_them(string protocol, string endpoint, string address)
+    public void The_metrics_URL_depends_on_the_protocol(string protocol, string endpoint, string address)
     {
         var settings = Settings("--otlp-protocol", protocol, "--otlp-endpoint", endpoint);
         Assert.Equal(new Uri(address), settings.Telemetry);
@@ -94,15 +120,16 @@ public sealed class SiloSettingsTests : IDisposable
     [InlineData("--http", "http://0.0.0.0:8080", "tokensFile")]
     [InlineData("--http", "http://192.0.2.1:8080", "tokensFile")]
     [InlineData("--http", "http://[::]:8080", "tokensFile")]
-    [InlineData("--http", "https://127.0.0.1:8080", "TLS ends in a proxy")]
+    [InlineData("--http", "https://127.0.0.1:8080", "terminate TLS")]
     [InlineData("--http", "http://grid.example:8080", "must be an IP address or localhost")]
     [InlineData("--http", "yes", "http://ADDRESS:PORT")]
     [InlineData("--address", "0.0.0.0", "every network")]
     [InlineData("--address", "::", "every network")]
     [InlineData("--address", "here", "IP address or auto")]
-    [InlineData("--silo-port", "70000", "whole number")]
-    [InlineData("--silo-port", "-1", "whole number")]
-    [InlineData("--workers", "0", "whole number")]
+    [InlineData("--silo-port", "70000", "integer")]
+    [InlineData("--silo-port", "-1", "integer")]
+    [InlineData("--workers", "0", "integer")]
+    [InlineData("--log-format", "xml", "text or json")]
     [InlineData("--redis", "user:canary@host", "host:port")]
     [InlineData("--redis", "host:6379,password=canary", "host:port")]
     [InlineData("--redis", "host", "host:port")]
@@ -111,37 +138,37 @@ public sealed class SiloSettingsTests : IDisposable
     [InlineData("--redis-password-file", "/nonexistent", "does not exist")]
     [InlineData("--tokens-file", "/nonexistent", "does not exist")]
     [InlineData("--otlp-endpoint", "here", "http or https")]
-    public void A_setting_that_cannot_be_used_is_named_with_its_origin(string flag, string value, string part)
+    public void The_error_for_an_invalid_setting_names_its_origin(string flag, string value, string part)
     {
-        var fault = Assert.Throws<SettingException>(() => Settings(flag, value));
-        Assert.Contains(part, fault.Message, StringComparison.Ordinal);
-        Assert.Contains($"({flag})", fault.Message, StringComparison.Ordinal);
-        Assert.DoesNotContain('\n', fault.Message);
-        Assert.DoesNotContain("canary", fault.Message, StringComparison.Ordinal);
+        var error = Assert.Throws<SettingException>(() => Settings(flag, value));
+        Assert.Contains(part, error.Message, StringComparison.Ordinal);
+        Assert.Contains($"({flag})", error.Message, StringComparison.Ordinal);
+        Assert.DoesNotContain('\n', error.Message);
+        Assert.DoesNotContain("canary", error.Message, StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData("--reddis", "did you mean '--redis'?")]
-    [InlineData("redis", "is no flag")]
+    [InlineData("redis", "unknown flag")]
     [InlineData("--redis", "needs a value")]
-    public void A_flag_that_is_none_is_said_with_the_nearest_one(string flag, string part) =>
+    public void An_unknown_or_incomplete_flag_is_rejected(string flag, string part) =>
         Assert.Contains(part, Assert.Throws<SettingException>(() => Settings(flag)).Message, StringComparison.Ordinal);
 
     [Theory]
     [InlineData("redsi: a:1\n", "did you mean 'redis'?")]
-    [InlineData("redis: [a, b]\n", "must be a value")]
+    [InlineData("redis: [a, b]\n", "must be a single value")]
     [InlineData("redis: a:1\nredis: b:1\n", "redis")]
     [InlineData("redis: {", "scenariogrid.config.yaml:")]
-    public void A_file_that_cannot_be_meant_is_refused_with_its_place(string text, string part)
+    public void The_error_for_an_invalid_settings_file_names_the_file(string text, string part)
     {
         File.WriteAllText(ConfigFile, text);
-        var fault = Assert.Throws<SettingException>(() => Settings());
-        Assert.Contains(part, fault.Message, StringComparison.Ordinal);
-        Assert.Contains(SettingSource.FileName, fault.Message, StringComparison.Ordinal);
+        var error = Assert.Throws<SettingException>(() => Settings());
+        Assert.Contains(part, error.Message, StringComparison.Ordinal);
+        Assert.Contains(SettingSource.FileName, error.Message, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void Keys_of_other_programs_and_an_empty_file_are_left_alone()
+    public void Keys_of_other_programs_and_an_empty_file_are_ignored()
     {
         File.WriteAllText(ConfigFile, "theme: dark\nredis: a:1\n");
         Assert.Equal("a", Settings().Redis.Host);
@@ -150,19 +177,19 @@ public sealed class SiloSettingsTests : IDisposable
     }
 
     [Fact]
-    public void Port_0_is_a_free_port_and_auto_is_never_loopback_nor_every_address()
+    public void Port_0_selects_a_free_port_and_auto_selects_one_external_address()
     {
         var settings = Settings("--silo-port", "0", "--gateway-port", "0");
         Assert.NotEqual(0, settings.SiloPort);
         Assert.NotEqual(0, settings.GatewayPort);
-        var address = TryAuto();
+        var address = ResolveAutoAddress();
         Assert.False(IPAddress.IsLoopback(address) || address.Equals(IPAddress.Any));
     }
 
     [Fact]
     public void The_table_shows_every_value_with_its_origin_and_no_secret()
     {
-        var secret = Secret("canary-1\n", UnixFileMode.UserRead);
+        var secret = WriteSecretFile("canary-1\n", UnixFileMode.UserRead);
         string[] flags = ["--redis-password-file", secret, "--otlp-endpoint", "http://user:canary-2@otel:4317"];
         var source = SettingSource.Read(flags, _variables.GetValueOrDefault, ConfigFile);
         var settings = SiloSettings.From(source);
@@ -181,28 +208,28 @@ public sealed class SiloSettingsTests : IDisposable
     [InlineData(UnixFileMode.UserRead | UnixFileMode.UserWrite, true)]
     [InlineData(UnixFileMode.UserRead | UnixFileMode.GroupRead, false)]
     [InlineData(UnixFileMode.UserRead | UnixFileMode.OtherRead, false)]
-    public void A_password_that_others_can_read_is_refused(UnixFileMode mode, bool isGood)
+    public void A_password_file_that_other_users_can_read_is_rejected(UnixFileMode mode, bool isAccepted)
     {
         Skip.If(OperatingSystem.IsWindows(), "needs Unix modes");
-        var problem = SecretFile.Problem(Secret("x", mode));
-        Assert.Equal(isGood, problem is null);
-        Assert.True(isGood || problem!.Contains("chmod 600", StringComparison.Ordinal));
+        var problem = SecretFile.Problem(WriteSecretFile("x", mode));
+        Assert.Equal(isAccepted, problem is null);
+        Assert.True(isAccepted || problem!.Contains("chmod 600", StringComparison.Ordinal));
     }
 
-    private static IPAddress TryAuto()
+    private static IPAddress ResolveAutoAddress()
     {
         try
         {
             return SiloSettings.From(SettingSource.Read(["--address", "auto"], _ => null, "none")).Address;
         }
-        catch (SettingException e) when (e.Message.Contains("no address but loopback", StringComparison.Ordinal))
+        catch (SettingException e) when (e.Message.Contains("other than loopback", StringComparison.Ordinal))
         {
-            // A machine without a network; it was said.
+            // This machine has no network, which was reported correctly.
             return IPAddress.Parse("192.0.2.1");
         }
     }
 
-    private string Secret(string text, UnixFileMode mode)
+    private string WriteSecretFile(string text, UnixFileMode mode)
     {
         var file = Path.Combine(_folder, Guid.NewGuid().ToString("N"));
         File.WriteAllText(file, text);

@@ -5,16 +5,16 @@ using ScenarioGrid.Silo.Store;
 
 namespace ScenarioGrid.Silo.Tests.Store;
 
-/// <summary>How much work a cluster takes on, whoever asks at the same time.</summary>
+/// <summary>Tests admission control and listing on a real Redis server.</summary>
 public sealed class AdmissionControlTests(RedisServer server) : IClassFixture<RedisServer>
 {
     [Fact]
-    public async Task Submissions_at_the_same_time_do_not_exceed_the_limits_together()
+    public async Task Concurrent_submissions_do_not_exceed_the_quotas()
     {
         await using var store = await RedisStore.OpenAsync(RedisOptions.Parse(server.Address), "sg:test:");
         var campaigns = new CampaignRepository(
             store, new AdmissionLimits(MaxCampaignsPerOwner: 3, MaxQueuedCells: 100));
-        var answers = await Task.WhenAll(Enumerable.Range(0, 20).Select(async n =>
+        var accepted = await Task.WhenAll(Enumerable.Range(0, 20).Select(async n =>
         {
             try
             {
@@ -27,12 +27,12 @@ public sealed class AdmissionControlTests(RedisServer server) : IClassFixture<Re
             }
         }));
         var active = await campaigns.ListAsync(isActive: true);
-        Assert.Equal((5, 5), (answers.Count(isNew => isNew), active.Count));
+        Assert.Equal((5, 5), (accepted.Count(isNew => isNew), active.Count));
         Assert.All(active.GroupBy(c => c.Owner), own => Assert.InRange(own.Count(), 2, 3));
     }
 
     [Fact]
-    public async Task A_list_names_the_newest_thousand_campaigns_of_its_reader()
+    public async Task The_list_contains_the_newest_1000_campaigns_that_the_caller_may_see()
     {
         await using var store = await RedisStore.OpenAsync(RedisOptions.Parse(server.Address), "sg:many:");
         await Task.WhenAll(Enumerable.Range(0, 1200).Select(n =>
@@ -41,9 +41,9 @@ public sealed class AdmissionControlTests(RedisServer server) : IClassFixture<Re
             return store.ApplyAsync(new(StoreKeys.Campaign(record.Id), 0, record.ToBytes(),
                 new StoreEffect.Include(StoreKeys.Campaigns, record.Id)));
         }));
-        var (front, _) = await PlainSilo.Start(store, "silo");
-        var all = await front.ListAsync(new Caller("eve", Role.Operator));
+        var (service, _) = await PlainSilo.Start(store, "silo");
+        var all = await service.ListAsync(new Caller("eve", Role.Operator));
         Assert.Equal((1000, "c1199", "c200"), (all.Length, all[0].Campaign, all[^1].Campaign));
-        Assert.Equal(120, (await front.ListAsync(new Caller("bob", Role.Viewer))).Length);
+        Assert.Equal(120, (await service.ListAsync(new Caller("bob", Role.Viewer))).Length);
     }
 }

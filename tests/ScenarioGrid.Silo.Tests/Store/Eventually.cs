@@ -1,26 +1,26 @@
 namespace ScenarioGrid.Silo.Tests.Store;
 
-/// <summary>Asks what another process decides, for a bounded time.</summary>
+/// <summary>Polling for a condition that depends on another process.</summary>
 internal static class Eventually
 {
     /// <summary>At least two minutes. The limit only guards against a hang.</summary>
-    private const int Tries = 2_400;
+    private const int MaxAttempts = 2_400;
 
-    /// <summary>The first answer that is not null.</summary>
-    public static async Task<T> Holds<T>(Func<Task<T?>> ask)
+    /// <summary>Calls a function until it returns a value other than null, and returns that value.</summary>
+    public static async Task<T> Holds<T>(Func<Task<T?>> poll)
         where T : class
     {
         using var ticks = new PeriodicTimer(TimeSpan.FromMilliseconds(50));
-        for (var left = Tries; left > 0; left--)
+        for (var left = MaxAttempts; left > 0; left--)
         {
-            if (await ask() is { } answer)
+            if (await poll() is { } result)
             {
-                return answer;
+                return result;
             }
 
             await ticks.WaitForNextTickAsync();
         }
 
-        throw new TimeoutException("what was waited for did not happen");
+        throw new TimeoutException("The condition was not met in time.");
     }
 }

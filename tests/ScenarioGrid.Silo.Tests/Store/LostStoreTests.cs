@@ -7,68 +7,70 @@ using StackExchange.Redis;
 
 namespace ScenarioGrid.Silo.Tests.Store;
 
-/// <summary>A store that lost its data is said to whoever comes back, however late.</summary>
+/// <summary>Tests that the loss of the job store's data is reported to clients, however late they return.</summary>
 public sealed class LostStoreTests(RedisServer server) : IClassFixture<RedisServer>
 {
-    private static readonly Caller s_ann = new("ann", ScenarioGrid.Client.Contracts.Role.Submitter);
+    private static readonly Caller Ann = new("ann", ScenarioGrid.Client.Contracts.Role.Submitter);
 
     [Fact]
-    public async Task Silos_that_start_on_the_emptied_store_still_say_that_campaigns_were_lost()
+    public async Task Silos_that_start_after_the_store_was_emptied_still_report_the_loss()
     {
         await using var store = await RedisStore.OpenAsync(RedisOptions.Parse(server.Address), "sg:test:");
-        var (old, oldPulse) = await PlainSilo.Start(store, "old");
+        var (old, oldHeartbeat) = await PlainSilo.Start(store, "old");
         await new CampaignRepository(store, new AdmissionLimits()).AcceptAsync(
             new("text", 8, Id: "mine"), "n", 1, "ann", "1");
-        Assert.Equal("mine", (await old.GetStatusAsync("mine", s_ann)).Campaign);
-        await Refused(GridErrorCode.UnknownCampaign, old, "never");
+        Assert.Equal("mine", (await old.GetStatusAsync("mine", Ann)).Campaign);
+        await AssertErrorAsync(GridErrorCode.UnknownCampaign, old, "never");
 
         await using var admin = await ConnectionMultiplexer.ConnectAsync($"{server.Address},allowAdmin=true");
         await admin.GetServers()[0].FlushAllDatabasesAsync();
-        await oldPulse.SendAsync();
-        await Refused(GridErrorCode.StoreLost, old, "mine");
+        await oldHeartbeat.SendAsync();
+        await AssertErrorAsync(GridErrorCode.StoreLost, old, "mine");
 
         var (next, _) = await PlainSilo.Start(store, "next");
         Assert.Contains(
-            "submit it again", await Refused(GridErrorCode.StoreLost, next, "mine"), StringComparison.Ordinal);
+            "submit it again", await AssertErrorAsync(GridErrorCode.StoreLost, next, "mine"), StringComparison.Ordinal);
         await new CampaignRepository(store, new AdmissionLimits()).AcceptAsync(
             new("text", 8, Id: "mine"), "n", 1, "ann", "1");
-        Assert.Equal("mine", (await next.GetStatusAsync("mine", s_ann)).Campaign);
+        Assert.Equal("mine", (await next.GetStatusAsync("mine", Ann)).Campaign);
 
-        // Another's campaign and none at all have the same answer, so that nobody learns of either.
+        // Another user's campaign gives the same error as a missing one, so its existence is not revealed.
         await new CampaignRepository(store, new AdmissionLimits()).AcceptAsync(
             new("text", 8, Id: "bobs"), "n", 1, "bob", "1");
         Assert.Equal(
-            (await Refused(GridErrorCode.StoreLost, next, "none")).Replace("none", "bobs", StringComparison.Ordinal),
-            await Refused(GridErrorCode.StoreLost, next, "bobs"));
+            (await AssertErrorAsync(GridErrorCode.StoreLost, next, "none")).Replace(
+                "none", "bobs", StringComparison.Ordinal),
+            await AssertErrorAsync(GridErrorCode.StoreLost, next, "bobs"));
     }
 
     [SkippableFact]
-    public async Task A_campaign_that_an_older_copy_of_the_store_does_not_know_is_reported_as_lost()
+    public async Task A_campaign_that_is_missing_after_a_rollback_is_reported_as_lost()
     {
         Skip.IfNot(RedisServer.IsRedis, "needs redis-server");
         var redis = new RedisServer(redis: true, "--appendonly", "no", "--enable-debug-command", "yes");
         await redis.InitializeAsync();
         await using var store = await RedisStore.OpenAsync(RedisOptions.Parse(redis.Address), "sg:test:");
-        var (front, pulse) = await PlainSilo.Start(store, "silo");
+        var (service, heartbeat) = await PlainSilo.Start(store, "silo");
         var campaigns = new CampaignRepository(store, new AdmissionLimits());
         await campaigns.AcceptAsync(new("text", 8, Id: "kept"), "n", 1, "ann", "1");
         await using var admin = await ConnectionMultiplexer.ConnectAsync($"{redis.Address},allowAdmin=true");
         await admin.GetDatabase().ExecuteAsync("SAVE");
         await campaigns.AcceptAsync(new("text 2", 8, Id: "late"), "n", 1, "ann", "1");
-        await pulse.SendAsync();
-        await Refused(GridErrorCode.UnknownCampaign, front, "never");
+        await heartbeat.SendAsync();
+        await AssertErrorAsync(GridErrorCode.UnknownCampaign, service, "never");
 
         await admin.GetDatabase().ExecuteAsync("DEBUG", "RELOAD", "NOSAVE");
         Assert.Contains(
-            "submit it again", await Refused(GridErrorCode.StoreLost, front, "late"), StringComparison.Ordinal);
-        Assert.Equal("kept", (await front.GetStatusAsync("kept", s_ann)).Campaign);
+            "submit it again", await AssertErrorAsync(
+                GridErrorCode.StoreLost, service, "late"), StringComparison.Ordinal);
+        Assert.Equal("kept", (await service.GetStatusAsync("kept", Ann)).Campaign);
         await redis.DisposeAsync();
     }
 
-    private static async Task<string> Refused(GridErrorCode code, CampaignService front, string campaign)
+    private static async Task<string> AssertErrorAsync(GridErrorCode code, CampaignService service, string campaign)
     {
-        var refused = await Assert.ThrowsAsync<GridException>(() => front.GetStatusAsync(campaign, s_ann));
-        Assert.Equal(code, refused.Code);
-        return refused.Message;
+        var error = await Assert.ThrowsAsync<GridException>(() => service.GetStatusAsync(campaign, Ann));
+        Assert.Equal(code, error.Code);
+        return error.Message;
     }
 }

@@ -8,22 +8,22 @@ using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Silo.Tests.Store;
 
-/// <summary>All of a silo that answers consoles, without Orleans and workers.</summary>
+/// <summary>The services of a silo that handle client requests, without Orleans and without workers.</summary>
 internal static class PlainSilo
 {
-    public static async Task<(CampaignService Front, HeartbeatService Pulse)> Start(IJobStore store, string name)
+    public static async Task<(CampaignService Service, HeartbeatService Heartbeat)> Start(IJobStore store, string name)
     {
         var fence = new SiloFence();
         var time = TimeProvider.System;
         var limits = new AdmissionLimits();
         var campaigns = new CampaignRepository(store, limits);
         var plans = new PlanCache(campaigns, BuiltInComponents.Catalog);
-        var pulse = new HeartbeatService(store, name, 1, "1", time, fence, NullLogger<HeartbeatService>.Instance);
-        await pulse.StartAsync();
-        var neighbours = new ClusterView(pulse, time);
-        var dispatcher = new Dispatcher(store, campaigns, plans, neighbours, pulse, fence, new WorkSignal(), time,
+        var heartbeat = new HeartbeatService(store, name, 1, "1", time, fence, NullLogger<HeartbeatService>.Instance);
+        await heartbeat.StartAsync();
+        var clusterView = new ClusterView(heartbeat, time);
+        var dispatcher = new Dispatcher(store, campaigns, plans, clusterView, heartbeat, fence, new WorkSignal(), time,
             NullLogger<Dispatcher>.Instance);
-        return (new CampaignService(store, campaigns, plans, neighbours, dispatcher, pulse, fence,
-            null!, NullLogger<CampaignService>.Instance), pulse);
+        return (new CampaignService(store, campaigns, plans, clusterView, dispatcher, heartbeat, fence,
+            null!, NullLogger<CampaignService>.Instance), heartbeat);
     }
 }

@@ -15,36 +15,36 @@ using StackExchange.Redis;
 
 namespace ScenarioGrid.Silo.Tests.Store;
 
-/// <summary>The access list that is deployed gives the ledger what it needs, and nobody more.</summary>
+/// <summary>Tests that the deployed Redis ACL permits what a silo needs and nothing else.</summary>
 public sealed class RedisAccessTests : IAsyncLifetime
 {
     private const string Password = "canary-7d1f";
 
-    private readonly string list = Path.GetTempFileName();
-    private RedisServer? server;
+    private readonly string _aclFile = Path.GetTempFileName();
+    private RedisServer? _server;
 
     public async Task InitializeAsync()
     {
-        // Garnet knows no rules for keys.
+        // Garnet does not support ACL rules for keys.
         Skip.IfNot(RedisServer.IsRedis, "needs redis-server");
         var deployed = await File.ReadAllTextAsync(Path.Combine(AppContext.BaseDirectory, "users.acl"));
         var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(Password)));
-        await File.WriteAllTextAsync(list, deployed.Replace(">PASSWORD ", $"#{hash} ", StringComparison.Ordinal)
+        await File.WriteAllTextAsync(_aclFile, deployed.Replace(">PASSWORD ", $"#{hash} ", StringComparison.Ordinal)
             + "user auditor on >auditor ~* &* +@all\n");
-        server = new(redis: true, "--aclfile", list);
-        await server.InitializeAsync();
+        _server = new(redis: true, "--aclfile", _aclFile);
+        await _server.InitializeAsync();
     }
 
     public async Task DisposeAsync()
     {
-        File.Delete(list);
-        await (server?.DisposeAsync() ?? Task.CompletedTask);
+        File.Delete(_aclFile);
+        await (_server?.DisposeAsync() ?? Task.CompletedTask);
     }
 
     [SkippableFact]
-    public async Task The_ledger_does_all_it_does_without_one_denial()
+    public async Task The_ACL_permits_every_job_store_operation()
     {
-        await using var store = await Open(Password);
+        await using var store = await OpenStoreAsync(Password);
         Assert.True(
             await store.ApplyAsync(new("r", 0, [1], new StoreEffect.Put("p", [1]), new StoreEffect.Add("c", "x", 1),
             new StoreEffect.Include("s", "m"), new StoreEffect.Exclude("s", "m"), new StoreEffect.Append("l", [1], 1),
@@ -60,28 +60,32 @@ public sealed class RedisAccessTests : IAsyncLifetime
         Assert.Equal("one", await store.GetOrSetEpochAsync("one"));
         Assert.True(await store.GetTimeAsync() > 0);
         Assert.Null((await store.ReadAsync("r"))[0].Value);
-        Assert.Empty(await Denials());
+        Assert.Empty(await GetAclDenialsAsync());
     }
 
     [SkippableFact]
-    public async Task A_silo_of_Orleans_joins_and_leaves_without_one_denial()
+    public async Task The_ACL_permits_Orleans_membership_reminders_and_storage()
     {
         var builder = Host.CreateApplicationBuilder();
         builder.UseOrleans(silo => silo
             .UseRedisClustering(redis => redis.ConfigurationOptions = Options(Password))
             .AddRedisGrainStorageAsDefault(redis => redis.ConfigurationOptions = Options(Password))
             .UseRedisReminderService(redis => redis.ConfigurationOptions = Options(Password))
-            .Configure<ClusterOptions>(o => (o.ServiceId, o.ClusterId) = ("scenariogrid", "test"))
+            .Configure<ClusterOptions>(o =>
+            {
+                o.ServiceId = "scenariogrid";
+                o.ClusterId = "test";
+            })
             .ConfigureEndpoints(IPAddress.Loopback, RedisServer.FreePort(), RedisServer.FreePort()));
         using var host = builder.Build();
         using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(30));
         await host.StartAsync(limit.Token);
         var hosts = await host.Services.GetRequiredService<IGrainFactory>().GetGrain<IManagementGrain>(0).GetHosts();
         Assert.Equal(Orleans.Runtime.SiloStatus.Active, Assert.Single(hosts).Value);
-        await Remember(host.Services.GetRequiredService<IReminderTable>());
-        await Keep(host.Services.GetRequiredService<IGrainStorage>());
+        await UseRemindersAsync(host.Services.GetRequiredService<IReminderTable>());
+        await UseStorageAsync(host.Services.GetRequiredService<IGrainStorage>());
         await host.StopAsync(limit.Token);
-        Assert.Empty(await Denials());
+        Assert.Empty(await GetAclDenialsAsync());
     }
 
     [SkippableTheory]
@@ -94,25 +98,25 @@ public sealed class RedisAccessTests : IAsyncLifetime
     [InlineData("DEL", "scenariogrid/members/cluster")]
     [InlineData("SET", "scenariogrid/members/cluster", "x")]
     [InlineData("ACL", "LIST")]
-    public async Task What_the_ledger_does_not_need_is_denied(string command, params string[] rest)
+    public async Task The_ACL_denies_commands_that_a_silo_does_not_need(string command, params string[] rest)
     {
         await using var redis = await ConnectionMultiplexer.ConnectAsync(Options(Password));
-        var fault = await Assert.ThrowsAnyAsync<RedisException>(() =>
+        var error = await Assert.ThrowsAnyAsync<RedisException>(() =>
             redis.GetDatabase().ExecuteAsync(command, [.. rest]));
-        Assert.Contains("NOPERM", fault.Message, StringComparison.Ordinal);
+        Assert.Contains("NOPERM", error.Message, StringComparison.Ordinal);
     }
 
     [SkippableFact]
-    public async Task A_stranger_and_a_wrong_password_are_told_what_to_do_without_the_password()
+    public async Task The_error_for_a_wrong_password_does_not_contain_the_password()
     {
         const string wrong = "canary-wrong";
-        await using var store = await Open(wrong);
-        var fault = await Assert.ThrowsAsync<StoreException>(() => store.GetTimeAsync());
-        Assert.Contains($"Redis at {server!.Address}", fault.Message, StringComparison.Ordinal);
-        Assert.DoesNotContain(wrong, fault.ToString(), StringComparison.Ordinal);
+        await using var store = await OpenStoreAsync(wrong);
+        var error = await Assert.ThrowsAsync<StoreException>(() => store.GetTimeAsync());
+        Assert.Contains($"Redis at {_server!.Address}", error.Message, StringComparison.Ordinal);
+        Assert.DoesNotContain(wrong, error.ToString(), StringComparison.Ordinal);
     }
 
-    private static async Task Remember(IReminderTable table)
+    private static async Task UseRemindersAsync(IReminderTable table)
     {
         var entry = new ReminderEntry
         {
@@ -125,7 +129,7 @@ public sealed class RedisAccessTests : IAsyncLifetime
         Assert.True(await table.RemoveRow(entry.GrainId, entry.ReminderName, kept!.ETag!));
     }
 
-    private static async Task Keep(IGrainStorage storage)
+    private static async Task UseStorageAsync(IGrainStorage storage)
     {
         var grain = GrainId.Create("campaign", "c");
         var state = new GrainState<List<string>>(["first"]);
@@ -138,15 +142,15 @@ public sealed class RedisAccessTests : IAsyncLifetime
     }
 
     private ConfigurationOptions Options(string password) =>
-        RedisOptions.Parse($"{server!.Address},user=scenariogrid,password={password}");
+        RedisOptions.Parse($"{_server!.Address},user=scenariogrid,password={password}");
 
-    private Task<RedisStore> Open(string password) => RedisStore.OpenAsync(Options(password), "sg:test:");
+    private Task<RedisStore> OpenStoreAsync(string password) => RedisStore.OpenAsync(Options(password), "sg:test:");
 
-    /// <summary>What Redis wrote down as denied, one text each.</summary>
-    private async Task<string[]> Denials()
+    /// <summary>Returns the entries of the Redis ACL log, which records denied commands.</summary>
+    private async Task<string[]> GetAclDenialsAsync()
     {
         await using var auditor = await ConnectionMultiplexer.ConnectAsync(
-            $"{server!.Address},user=auditor,password=auditor");
+            $"{_server!.Address},user=auditor,password=auditor");
         var log = (RedisResult[])(await auditor.GetDatabase().ExecuteAsync("ACL", "LOG"))!;
         return [.. log.Select(l => string.Join(' ', ((RedisResult[])l!).Select(f => f.ToString())))];
     }

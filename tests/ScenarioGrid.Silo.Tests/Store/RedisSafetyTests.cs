@@ -7,28 +7,28 @@ using StackExchange.Redis;
 
 namespace ScenarioGrid.Silo.Tests.Store;
 
-/// <summary>A silo knows a Redis that loses what it answered.</summary>
+/// <summary>Tests the detection of Redis configurations that can lose acknowledged writes.</summary>
 public sealed class RedisSafetyTests
 {
     [SkippableTheory]
     [InlineData("--maxmemory-policy allkeys-lru", "maxmemory-policy is allkeys-lru", "set it to noeviction")]
     [InlineData("--appendonly no", "appendonly is no", "set it to yes")]
     [InlineData("--appendfsync everysec", "appendfsync is everysec", "set it to always")]
-    public async Task A_Redis_that_may_lose_what_it_answered_is_named_with_its_setting_and_the_mend(
-        string option, string names, string mend)
+    public async Task An_unsafe_setting_is_reported_with_its_fix(
+        string option, string description, string fix)
     {
         Skip.IfNot(RedisServer.IsRedis, "needs redis-server");
-        var problem = await Problem(new RedisServer(redis: true, option.Split(' ')));
-        Assert.Contains(names, problem, StringComparison.Ordinal);
-        Assert.Contains(mend, problem, StringComparison.Ordinal);
+        var problem = await CheckServerAsync(new RedisServer(redis: true, option.Split(' ')));
+        Assert.Contains(description, problem, StringComparison.Ordinal);
+        Assert.Contains(fix, problem, StringComparison.Ordinal);
     }
 
     [SkippableFact]
-    public async Task A_safe_Redis_and_the_small_store_are_taken()
+    public async Task A_durable_Redis_and_the_bundled_store_are_accepted()
     {
-        Assert.Null(await Problem(new RedisServer(redis: false)));
+        Assert.Null(await CheckServerAsync(new RedisServer(redis: false)));
         Skip.IfNot(RedisServer.IsRedis, "needs redis-server");
-        Assert.Null(await Problem(new RedisServer()));
+        Assert.Null(await CheckServerAsync(new RedisServer()));
     }
 
     [SkippableFact]
@@ -61,35 +61,35 @@ public sealed class RedisSafetyTests
     }
 
     [SkippableFact]
-    public async Task What_a_service_hides_is_believed()
+    public async Task A_hidden_setting_is_assumed_to_be_safe()
     {
         Skip.IfNot(RedisServer.IsRedis, "needs redis-server");
-        Assert.Null(await Problem(new RedisServer(
+        Assert.Null(await CheckServerAsync(new RedisServer(
             redis: true, "--appendfsync", "everysec", "--rename-command", "CONFIG", "")));
     }
 
     [SkippableFact]
-    public async Task A_change_while_the_silo_runs_is_said_once_and_so_is_its_end()
+    public async Task An_unsafe_change_at_run_time_is_logged_once_and_so_is_its_correction()
     {
         Skip.IfNot(RedisServer.IsRedis, "needs redis-server");
         var server = new RedisServer();
         await server.InitializeAsync();
         await using var redis = await ConnectionMultiplexer.ConnectAsync(RedisOptions.Parse(server.Address));
         var log = new Lines<RedisSafetyMonitor>();
-        var watch = new RedisSafetyMonitor(redis, TimeProvider.System, log);
-        await watch.LookAsync();
+        var monitor = new RedisSafetyMonitor(redis, TimeProvider.System, log);
+        await monitor.LookAsync();
         Assert.Empty(log.All);
         await redis.GetServers()[0].ConfigSetAsync("maxmemory-policy", "volatile-lru");
-        await watch.LookAsync();
-        await watch.LookAsync();
+        await monitor.LookAsync();
+        await monitor.LookAsync();
         Assert.StartsWith("Critical UNSAFE_STORE: ", Assert.Single(log.All), StringComparison.Ordinal);
         await redis.GetServers()[0].ConfigSetAsync("maxmemory-policy", "noeviction");
-        await watch.LookAsync();
+        await monitor.LookAsync();
         Assert.Equal(2, log.All.Count);
         await server.DisposeAsync();
     }
 
-    private static async Task<string?> Problem(RedisServer server)
+    private static async Task<string?> CheckServerAsync(RedisServer server)
     {
         await server.InitializeAsync();
         try

@@ -7,45 +7,45 @@ using System.Text;
 namespace ScenarioGrid.Silo.Tests.Store;
 
 /// <summary>
-/// A Redis of the test's own: <c>redis-server</c> with every write on disk before its answer, or Garnet where it is not
-/// installed or <c>SCENARIOGRID_TEST_STORE=garnet</c> is set.
+/// A private Redis server for a test. It runs <c>redis-server</c> with fsync on every write, or Garnet if redis-server
+/// is not installed or <c>SCENARIOGRID_TEST_STORE=garnet</c> is set.
 /// </summary>
 public sealed class RedisServer : IAsyncLifetime
 {
-    private const int Tries = 2_400;
+    private const int MaxAttempts = 2_400;
 
-    private readonly string[] options;
-    private readonly bool redis;
-    private readonly string folder = Directory.CreateTempSubdirectory("scenariogrid-redis-").FullName;
-    private Process? process;
+    private readonly string[] _options;
+    private readonly bool _isRedis;
+    private readonly string _folder = Directory.CreateTempSubdirectory("scenariogrid-redis-").FullName;
+    private Process? _process;
 
     public RedisServer()
         : this(IsRedis)
     {
     }
 
-    /// <summary>A server of one kind.</summary>
-    /// <param name="redis">Whether it is redis-server.</param>
+    /// <summary>Creates a server without starting it.</summary>
+    /// <param name="redis">True for redis-server, false for Garnet.</param>
     /// <param name="options">Further options of redis-server, such as <c>--aclfile path</c>.</param>
     internal RedisServer(bool redis, params string[] options)
     {
-        this.redis = redis;
-        this.options = options;
+        _isRedis = redis;
+        _options = options;
     }
 
-    /// <summary>Whether redis-server is there and wanted.</summary>
+    /// <summary>True if redis-server is installed and Garnet was not requested.</summary>
     public static bool IsRedis { get; } = Environment.GetEnvironmentVariable("SCENARIOGRID_TEST_STORE") != "garnet"
         && (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator)
             .Any(p => File.Exists(Path.Combine(p, "redis-server")));
 
-    /// <summary>Path of the program that is Garnet.</summary>
+    /// <summary>The path of the bundled store program, which hosts Garnet.</summary>
     public static string StoreProgram { get; } = typeof(RedisServer).Assembly
         .GetCustomAttributes<AssemblyMetadataAttribute>().Single(a => a.Key == "StoreProgram").Value!;
 
-    /// <summary>Loopback port, the same for all its lives.</summary>
+    /// <summary>The loopback port. It stays the same across restarts.</summary>
     public int Port { get; } = FreePort();
 
-    /// <summary>Where it is, as a client reads it.</summary>
+    /// <summary>The address in the form host:port.</summary>
     public string Address => $"127.0.0.1:{Port}";
 
     public Task InitializeAsync() => Start();
@@ -53,18 +53,18 @@ public sealed class RedisServer : IAsyncLifetime
     public Task DisposeAsync()
     {
         Kill();
-        Directory.Delete(folder, recursive: true);
+        Directory.Delete(_folder, recursive: true);
         return Task.CompletedTask;
     }
 
-    /// <summary>Starts it on what is in its folder, and returns when it answers.</summary>
+    /// <summary>Starts the server with its existing data, and waits until it responds.</summary>
     public async Task Start()
     {
-        process = Process.Start(redis ? Redis() : Garnet())!;
+        _process = Process.Start(_isRedis ? Redis() : Garnet())!;
         using var ticks = new PeriodicTimer(TimeSpan.FromMilliseconds(50));
-        for (var left = Tries; left > 0 && !process.HasExited; left--)
+        for (var left = MaxAttempts; left > 0 && !_process.HasExited; left--)
         {
-            if (await Answers())
+            if (await RespondsAsync())
             {
                 return;
             }
@@ -72,52 +72,52 @@ public sealed class RedisServer : IAsyncLifetime
             await ticks.WaitForNextTickAsync();
         }
 
-        Assert.Fail($"The test's Redis on {Address} does not answer.\n{Log()}");
+        Assert.Fail($"The Redis server at {Address} does not respond.\n{ReadLog()}");
     }
 
-    /// <summary>Ends it as a power cut would.</summary>
+    /// <summary>Kills the server without a graceful shutdown.</summary>
     public void Kill()
     {
-        process?.Kill(entireProcessTree: true);
-        process?.WaitForExit();
-        process?.Dispose();
-        process = null;
+        _process?.Kill(entireProcessTree: true);
+        _process?.WaitForExit();
+        _process?.Dispose();
+        _process = null;
     }
 
-    /// <summary>Asks it to end, and returns its exit code.</summary>
+    /// <summary>Sends SIGTERM and returns the exit code.</summary>
     public int Terminate()
     {
         Signal("TERM");
-        process!.WaitForExit();
-        return process.ExitCode;
+        _process!.WaitForExit();
+        return _process.ExitCode;
     }
 
-    /// <summary>Stops it where it is: connections stay, nothing is answered.</summary>
+    /// <summary>Suspends the process. Connections stay open but get no replies.</summary>
     public void Pause() => Signal("STOP");
 
-    /// <summary>Lets it go on.</summary>
+    /// <summary>Resumes a suspended process.</summary>
     public void Continue() => Signal("CONT");
 
     private void Signal(string name)
     {
-        using var kill = Process.Start("kill", [$"-{name}", $"{process!.Id}"]);
+        using var kill = Process.Start("kill", [$"-{name}", $"{_process!.Id}"]);
         kill.WaitForExit();
         Assert.Equal(0, kill.ExitCode);
     }
 
     private ProcessStartInfo Redis() => new("redis-server",
     [
-        "--bind", "127.0.0.1", "--port", $"{Port}", "--dir", folder, "--logfile", "server.log", "--save", "",
-        "--appendonly", "yes", "--appendfsync", "always", .. options,
+        "--bind", "127.0.0.1", "--port", $"{Port}", "--dir", _folder, "--logfile", "server.log", "--save", "",
+        "--appendonly", "yes", "--appendfsync", "always", .. _options,
     ]);
 
     private ProcessStartInfo Garnet() =>
-        new("dotnet", [StoreProgram, "--port", $"{Port}", "--folder", folder]);
+        new("dotnet", [StoreProgram, "--port", $"{Port}", "--folder", _folder]);
 
-    private string Log() => redis ? File.ReadAllText(Path.Combine(folder, "server.log")) : "";
+    private string ReadLog() => _isRedis ? File.ReadAllText(Path.Combine(_folder, "server.log")) : "";
 
-    /// <summary>Whether something on the port answers PING; a refusal of a stranger is an answer too.</summary>
-    private async Task<bool> Answers()
+    /// <summary>Returns true if the server replies to PING, even if only to require authentication.</summary>
+    private async Task<bool> RespondsAsync()
     {
         try
         {
@@ -125,9 +125,9 @@ public sealed class RedisServer : IAsyncLifetime
             using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(2));
             await client.ConnectAsync(IPAddress.Loopback, Port, limit.Token);
             await client.GetStream().WriteAsync("*1\r\n$4\r\nPING\r\n"u8.ToArray(), limit.Token);
-            var answer = new byte[64];
-            var length = await client.GetStream().ReadAsync(answer, limit.Token);
-            return Encoding.ASCII.GetString(answer, 0, length) is var text
+            var reply = new byte[64];
+            var length = await client.GetStream().ReadAsync(reply, limit.Token);
+            return Encoding.ASCII.GetString(reply, 0, length) is var text
                 && (text.StartsWith("+PONG", StringComparison.Ordinal)
                     || text.StartsWith("-NOAUTH", StringComparison.Ordinal));
         }
@@ -137,7 +137,7 @@ public sealed class RedisServer : IAsyncLifetime
         }
     }
 
-    /// <summary>A loopback port that nobody has now.</summary>
+    /// <summary>Returns a loopback port that is currently free.</summary>
     internal static int FreePort()
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);

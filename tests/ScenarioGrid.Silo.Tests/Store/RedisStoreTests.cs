@@ -10,21 +10,23 @@ namespace ScenarioGrid.Silo.Tests.Store;
 public sealed class RedisStoreTests(RedisServer server)
     : JobStoreContract, IClassFixture<RedisServer>, IAsyncLifetime
 {
-    /// <summary>Every test has a prefix of its own, so they share a server and find it empty.</summary>
-    private readonly string prefix = $"sg:{Guid.NewGuid():n}:";
-    private readonly ConcurrentBag<RedisStore> opened = [];
-    private IJobStore? store;
+    /// <summary>
+    /// A key prefix for each test, so that tests can share a server and still start with an empty store.
+    /// </summary>
+    private readonly string _prefix = $"sg:{Guid.NewGuid():n}:";
+    private readonly ConcurrentBag<RedisStore> _opened = [];
+    private IJobStore? _store;
 
-    protected override IJobStore Store => store!;
+    protected override IJobStore Store => _store!;
 
-    public async Task InitializeAsync() => store = await ConnectAgain();
+    public async Task InitializeAsync() => _store = await ConnectAgain();
 
-    public async Task DisposeAsync() => await Task.WhenAll(opened.Select(s => s.DisposeAsync().AsTask()));
+    public async Task DisposeAsync() => await Task.WhenAll(_opened.Select(s => s.DisposeAsync().AsTask()));
 
     protected override async Task<IJobStore> ConnectAgain()
     {
-        var another = await RedisStore.OpenAsync(RedisOptions.Parse(server.Address), prefix);
-        opened.Add(another);
+        var another = await RedisStore.OpenAsync(RedisOptions.Parse(server.Address), _prefix);
+        _opened.Add(another);
         return another;
     }
 
@@ -37,22 +39,22 @@ public sealed class RedisStoreTests(RedisServer server)
         await Store.WriteHeartbeatAsync("silo", []);
         await Store.GetOrSetEpochAsync("one");
         await using var other = await ConnectionMultiplexer.ConnectAsync(server.Address);
-        var keys = other.GetServer(server.Address).Keys(pattern: prefix + "*")
-            .Select(k => ((string)k!)[prefix.Length..]);
+        var keys = other.GetServer(server.Address).Keys(pattern: _prefix + "*")
+            .Select(k => ((string)k!)[_prefix.Length..]);
         Assert.Equal("beats c epoch l n p r s taken".Split(' '), keys.Order(StringComparer.Ordinal));
     }
 
     [Fact]
-    public async Task Two_prefixes_are_two_stores()
+    public async Task Stores_with_different_prefixes_are_independent()
     {
-        await using var other = await RedisStore.OpenAsync(RedisOptions.Parse(server.Address), prefix + "other:");
+        await using var other = await RedisStore.OpenAsync(RedisOptions.Parse(server.Address), _prefix + "other:");
         await Store.ApplyAsync(new("r", 0, [1]));
         Assert.Equal([default], await other.ReadAsync("r"));
         Assert.True(await other.ApplyAsync(new("r", 0, [2])));
     }
 
     [Fact]
-    public async Task Scripts_that_Redis_forgot_are_loaded_again()
+    public async Task Scripts_are_loaded_again_after_the_script_cache_is_flushed()
     {
         Assert.True(await Store.ApplyAsync(new("r", 0, [1])));
         await using var other = await ConnectionMultiplexer.ConnectAsync(server.Address);
@@ -62,13 +64,13 @@ public sealed class RedisStoreTests(RedisServer server)
     }
 
     [Fact]
-    public async Task Many_at_once_on_one_connection_keep_their_answers()
+    public async Task Concurrent_operations_on_one_connection_get_their_own_replies()
     {
-        var answers = await Task.WhenAll(Enumerable.Range(0, 500).Select(async i =>
+        var values = await Task.WhenAll(Enumerable.Range(0, 500).Select(async i =>
         {
             Assert.True(await Store.ApplyAsync(new($"r{i}", 0, BitConverter.GetBytes(i))));
             return BitConverter.ToInt32((await Store.ReadAsync($"r{i}"))[0].Value!);
         }));
-        Assert.Equal(Enumerable.Range(0, 500), answers);
+        Assert.Equal(Enumerable.Range(0, 500), values);
     }
 }

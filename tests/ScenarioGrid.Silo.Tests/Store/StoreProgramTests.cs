@@ -5,11 +5,11 @@ using ScenarioGrid.Silo.Store;
 
 namespace ScenarioGrid.Silo.Tests.Store;
 
-/// <summary>The store for a machine without redis-server.</summary>
+/// <summary>Tests the bundled store, which replaces redis-server on machines that lack it.</summary>
 public class StoreProgramTests
 {
     [Fact]
-    public async Task It_ends_when_asked_and_has_everything_at_its_next_start()
+    public async Task The_store_exits_on_SIGTERM_and_keeps_its_data()
     {
         var server = new RedisServer(redis: false);
         await server.InitializeAsync();
@@ -34,9 +34,9 @@ public class StoreProgramTests
     [InlineData("--port", "0", "--folder", "nowhere")]
     [InlineData("--port", "much", "--folder", "nowhere")]
     [InlineData("--folder", "nowhere")]
-    public async Task Wrong_words_are_answered_with_the_usage(params string[] words)
+    public async Task Invalid_arguments_print_the_usage(params string[] arguments)
     {
-        using var program = Process.Start(new ProcessStartInfo("dotnet", [RedisServer.StoreProgram, .. words])
+        using var program = Process.Start(new ProcessStartInfo("dotnet", [RedisServer.StoreProgram, .. arguments])
         {
             RedirectStandardError = true,
         })!;

@@ -68,12 +68,12 @@ case_F09() {
 
 # Checks that a silo stopped taking work after the other silos declared it dead.
 check_fenced() {
-  grep -Eq 'no more work|the silo ends with code 70' "$work/silo$1.log" || record_failure "silo $1 did not fence itself"
+  grep -Eq 'the silo is fenced|stopping with exit code 70' "$work/silo$1.log" || record_failure "silo $1 did not fence itself"
 }
 
 # Prints the number of silos that logged that they were declared dead.
 count_evictions() {
-  grep -l 'declared this silo dead\|the silo ends with code 70' "$work"/silo?.log | wc -l
+  grep -l 'declared this silo dead\|stopping with exit code 70' "$work"/silo?.log | wc -l
 }
 
 # Packet loss and then delay on every link, injected by the user-space switch.

@@ -12,7 +12,7 @@ write_poison_campaign() {
 case_F20() {
   local k plain=$work/plain.yaml poison=$work/poisoned.yaml
   silo_dll=$poison_dll
-  export SCENARIOGRID_WINDOW_SECONDS=10
+  export SCENARIOGRID_TIME_SLICE_TIMEOUT_SECONDS=10
   write_poison_campaign "$plain"
   sed "s/{kind: poison}/{kind: poison, throws: 31, notANumber: 52, leaks: 73, endless: 94}/" "$plain" >"$poison"
   start_cluster 3
@@ -39,7 +39,7 @@ case_F20() {
 case_F26() {
   local plain=$work/plain.yaml healthy
   silo_dll=$poison_dll
-  export SCENARIOGRID_CHECKED_PERCENT=20
+  export SCENARIOGRID_VERIFIED_PERCENT=20
   write_poison_campaign "$plain"
   start_cluster 3
   submit 1 healthy "$plain"
@@ -61,7 +61,7 @@ case_F26() {
   expect_min "results that differed" "$duplicates" 1
   # The duplicates are expected here, because wrong results were replaced.
   duplicates=0
-  expect_equal "disputed cells" "$(jq '.doubtful // 0' <<<"$counts")" 0
+  expect_equal "disputed cells" "$(jq '.disputed // 0' <<<"$counts")" 0
   grep -q WRONG_RESULTS "$work/silo3.log" || record_failure "silo 3 did not log WRONG_RESULTS"
 }
 

@@ -6,7 +6,7 @@ namespace ScenarioGrid.Silo.Tests.Client.Contracts;
 public class ResultsWireTests
 {
     [Fact]
-    public void A_page_reads_the_same_after_its_way_through_bytes() =>
+    public void A_page_survives_a_round_trip() =>
         Gen.Select(Gen.Byte.Array[0, 40].Array[0, 6], Gen.Long, Gen.Bool).Sample((batches, next, isComplete) =>
         {
             var read = ResultsWire.Read(ResultsWire.Write(new(batches, next, isComplete)));
@@ -21,7 +21,7 @@ public class ResultsWireTests
             ResultsWire.Write(new([[9], []], 258, true)));
 
     [Fact]
-    public void A_page_that_was_cut_or_bent_anywhere_is_refused_not_misread()
+    public void A_truncated_or_corrupt_page_is_rejected()
     {
         var whole = ResultsWire.Write(new([[1, 2, 3], [], [4]], 7, false));
         for (var length = 0; length < whole.Length; length++)
@@ -35,13 +35,13 @@ public class ResultsWireTests
     }
 
     [Fact]
-    public async Task A_page_comes_over_HTTP_from_its_shard_and_position()
+    public async Task The_API_returns_the_page_for_a_shard_and_position()
     {
-        await using var front = await TestFront.Start();
-        using var client = front.Client(Role.Viewer);
-        using var answer = await client.GetAsync("/api/v1/campaigns/mine/results?shard=5&from=10");
-        Assert.Equal("application/octet-stream", answer.Content.Headers.ContentType!.MediaType);
-        var page = ResultsWire.Read(await answer.Content.ReadAsByteArrayAsync());
+        await using var server = await TestApiServer.StartAsync();
+        using var client = server.CreateClient(Role.Viewer);
+        using var response = await client.GetAsync("/api/v1/campaigns/mine/results?shard=5&from=10");
+        Assert.Equal("application/octet-stream", response.Content.Headers.ContentType!.MediaType);
+        var page = ResultsWire.Read(await response.Content.ReadAsByteArrayAsync());
         Assert.Equal((13, true), (page.Next, page.IsComplete));
         Assert.Equal([[1, 2, 3], [], [5]], page.Batches);
         using var wrong = await client.GetAsync("/api/v1/campaigns/mine/results?shard=-1");

@@ -7,33 +7,33 @@ using StackExchange.Redis;
 
 namespace ScenarioGrid.Silo.Tests.Client.Redis;
 
-/// <summary>What the store says and does while Redis is not as it should be.</summary>
+/// <summary>Tests the behaviour and messages of the job store when Redis fails.</summary>
 public sealed class RedisFaultTests : IAsyncLifetime
 {
     private const int Tries = 2_400;
 
-    private readonly RedisServer server = new();
+    private readonly RedisServer _server = new();
 
-    public Task InitializeAsync() => server.InitializeAsync();
+    public Task InitializeAsync() => _server.InitializeAsync();
 
-    public Task DisposeAsync() => server.DisposeAsync();
+    public Task DisposeAsync() => _server.DisposeAsync();
 
     [Fact]
-    public async Task After_a_crash_of_Redis_the_same_store_goes_on_with_all_it_answered()
+    public async Task The_store_reconnects_after_a_Redis_crash_and_keeps_all_acknowledged_writes()
     {
-        await using var store = await Open();
+        await using var store = await OpenAsync();
         for (var i = 0; i < 100; i++)
         {
             Assert.True(await store.ApplyAsync(new("r", i, BitConverter.GetBytes(i), new StoreEffect.Append("l", [1]),
                 new StoreEffect.Add("c", "n", 1), new StoreEffect.Include("s", $"{i}"))));
         }
 
-        server.Kill();
-        var fault = await Assert.ThrowsAsync<StoreException>(() => store.ReadAsync("r"));
-        Assert.Contains($"Redis at {server.Address}", fault.Message, StringComparison.Ordinal);
-        Assert.Contains("Check that it runs", fault.Message, StringComparison.Ordinal);
-        await server.Start();
-        var read = await Eventually(() => store.ReadAsync("r"));
+        _server.Kill();
+        var error = await Assert.ThrowsAsync<StoreException>(() => store.ReadAsync("r"));
+        Assert.Contains($"Redis at {_server.Address}", error.Message, StringComparison.Ordinal);
+        Assert.Contains("Check that it is running", error.Message, StringComparison.Ordinal);
+        await _server.Start();
+        var read = await RetryAsync(() => store.ReadAsync("r"));
         Assert.Equal(100, read[0].Version);
         Assert.Equal(99, BitConverter.ToInt32(read[0].Value!));
         Assert.Equal(100, (await store.GetCountersAsync("c"))["n"]);
@@ -45,55 +45,55 @@ public sealed class RedisFaultTests : IAsyncLifetime
     [Fact]
     public async Task A_store_may_be_opened_before_Redis_runs()
     {
-        server.Kill();
-        await using var store = await Open();
+        _server.Kill();
+        await using var store = await OpenAsync();
         await Assert.ThrowsAsync<StoreException>(() => store.GetTimeAsync());
-        await server.Start();
-        Assert.True(await Eventually(() => store.GetTimeAsync()) > 0);
+        await _server.Start();
+        Assert.True(await RetryAsync(() => store.GetTimeAsync()) > 0);
     }
 
     [Fact]
-    public async Task An_operation_that_gets_no_answer_times_out_and_the_next_works()
+    public async Task An_operation_without_a_reply_times_out_and_the_next_one_succeeds()
     {
-        await using var store = await Open();
+        await using var store = await OpenAsync();
         await store.ApplyAsync(new("r", 0, [1]));
-        server.Pause();
-        var fault = await Assert.ThrowsAsync<StoreException>(() => store.ReadAsync("r"));
-        Assert.Contains($"Redis at {server.Address} did not answer", fault.Message, StringComparison.Ordinal);
-        server.Continue();
-        Assert.Equal(1, (await Eventually(() => store.ReadAsync("r")))[0].Version);
+        _server.Pause();
+        var error = await Assert.ThrowsAsync<StoreException>(() => store.ReadAsync("r"));
+        Assert.Contains($"Redis at {_server.Address} did not respond", error.Message, StringComparison.Ordinal);
+        _server.Continue();
+        Assert.Equal(1, (await RetryAsync(() => store.ReadAsync("r")))[0].Version);
     }
 
     [Fact]
-    public async Task A_closed_store_says_so()
+    public async Task A_disposed_store_reports_that_it_is_closed()
     {
-        var store = await Open();
+        var store = await OpenAsync();
         await store.DisposeAsync();
-        var fault = await Assert.ThrowsAsync<StoreException>(() => store.GetTimeAsync());
-        Assert.Contains("is closed", fault.Message, StringComparison.Ordinal);
+        var error = await Assert.ThrowsAsync<StoreException>(() => store.GetTimeAsync());
+        Assert.Contains("is closed", error.Message, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Foreign_bytes_under_the_prefix_are_named()
+    public async Task A_key_written_by_another_program_is_reported()
     {
-        await using var store = await Open();
-        await using var other = await ConnectionMultiplexer.ConnectAsync(server.Address);
+        await using var store = await OpenAsync();
+        await using var other = await ConnectionMultiplexer.ConnectAsync(_server.Address);
         await other.GetDatabase().StringSetAsync("sg:test:r", "not a record");
-        var fault = await Assert.ThrowsAsync<StoreException>(() => store.ReadAsync("r"));
-        Assert.Contains("a prefix of its own", fault.Message, StringComparison.Ordinal);
+        var error = await Assert.ThrowsAsync<StoreException>(() => store.ReadAsync("r"));
+        Assert.Contains("a prefix of its own", error.Message, StringComparison.Ordinal);
     }
 
-    private Task<RedisStore> Open() => RedisStore.OpenAsync(RedisOptions.Parse(server.Address), "sg:test:");
+    private Task<RedisStore> OpenAsync() => RedisStore.OpenAsync(RedisOptions.Parse(_server.Address), "sg:test:");
 
-    /// <summary>Asks until the connection is back; every try waits for the client's own answer.</summary>
-    private static async Task<T> Eventually<T>(Func<Task<T>> ask)
+    /// <summary>Retries an operation until the connection is restored.</summary>
+    private static async Task<T> RetryAsync<T>(Func<Task<T>> operation)
     {
         using var ticks = new PeriodicTimer(TimeSpan.FromMilliseconds(50));
         for (var left = Tries; ; left--)
         {
             try
             {
-                return await ask();
+                return await operation();
             }
             catch (StoreException) when (left > 0)
             {

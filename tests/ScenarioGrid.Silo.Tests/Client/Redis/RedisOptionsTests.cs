@@ -6,7 +6,7 @@ namespace ScenarioGrid.Silo.Tests.Client.Redis;
 public class RedisOptionsTests
 {
     [Fact]
-    public void What_the_text_says_is_kept()
+    public void The_values_in_the_connection_string_are_kept()
     {
         var options = RedisOptions.Parse("redis.internal:6380,user=grid,password=secret,ssl=true");
         Assert.Equal("redis.internal:6380", Assert.Single(options.EndPoints).ToString()!.Split('/')[^1]);
@@ -14,11 +14,11 @@ public class RedisOptionsTests
     }
 
     [Fact]
-    public void A_password_from_a_secret_goes_before_that_in_the_text() =>
+    public void The_password_in_the_connection_string_is_used_if_there_is_no_password_file() =>
         Assert.Equal("text", RedisOptions.Parse("redis:6379,password=text").Password);
 
     [Fact]
-    public void A_connection_waits_for_Redis_and_an_operation_does_not_wait_long()
+    public void Connecting_never_aborts_and_operations_time_out_within_5_seconds()
     {
         var options = RedisOptions.Parse("redis:6379,abortConnect=true,asyncTimeout=60000");
         Assert.False(options.AbortOnConnectFail);
@@ -37,11 +37,11 @@ public class RedisOptionsTests
     [InlineData("")]
     [InlineData("user=grid")]
     [InlineData("redis:6379,nonsense=1")]
-    public void A_text_without_a_host_or_with_unknown_words_is_refused(string text) =>
+    public void A_connection_string_without_a_host_or_with_an_unknown_option_is_rejected(string text) =>
         Assert.Throws<ArgumentException>(() => RedisOptions.Parse(text));
 
     [Fact]
-    public async Task An_address_has_no_secret()
+    public async Task The_formatted_address_contains_no_secret()
     {
         await using var redis = await ConnectionMultiplexer.ConnectAsync(
             RedisOptions.Parse("localhost:1,user=grid,password=canary"));

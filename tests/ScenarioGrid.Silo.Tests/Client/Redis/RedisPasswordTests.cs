@@ -7,45 +7,45 @@ using StackExchange.Redis;
 
 namespace ScenarioGrid.Silo.Tests.Client.Redis;
 
-/// <summary>The password of Redis may change while silos run.</summary>
+/// <summary>Tests the rotation of the Redis password while a silo is running.</summary>
 public sealed class RedisPasswordTests : IAsyncLifetime
 {
-    private readonly RedisServer server = new(redis: true, "--requirepass", "canary-old");
-    private readonly string file = Path.GetTempFileName();
+    private readonly RedisServer _server = new(redis: true, "--requirepass", "canary-old");
+    private readonly string _file = Path.GetTempFileName();
 
     public async Task InitializeAsync()
     {
         Skip.IfNot(RedisServer.IsRedis, "needs redis-server");
-        await server.InitializeAsync();
+        await _server.InitializeAsync();
     }
 
     public Task DisposeAsync()
     {
-        File.Delete(file);
-        return RedisServer.IsRedis ? server.DisposeAsync() : Task.CompletedTask;
+        File.Delete(_file);
+        return RedisServer.IsRedis ? _server.DisposeAsync() : Task.CompletedTask;
     }
 
     [SkippableFact]
-    public async Task A_changed_password_is_said_as_such_and_used_as_soon_as_its_file_has_it()
+    public async Task A_rejected_password_is_reported_and_the_new_one_is_read_from_the_file()
     {
-        await File.WriteAllTextAsync(file, "canary-old\n");
-        await using var store = await RedisStore.OpenAsync(RedisOptions.Parse(server.Address, file), "sg:test:");
+        await File.WriteAllTextAsync(_file, "canary-old\n");
+        await using var store = await RedisStore.OpenAsync(RedisOptions.Parse(_server.Address, _file), "sg:test:");
         Assert.True(await store.GetTimeAsync() > 0);
-        var admin = await ConnectionMultiplexer.ConnectAsync($"{server.Address},password=canary-old,allowAdmin=true");
+        var admin = await ConnectionMultiplexer.ConnectAsync($"{_server.Address},password=canary-old,allowAdmin=true");
         await admin.GetServers()[0].ConfigSetAsync("requirepass", "canary-new");
         await admin.GetDatabase().ExecuteAsync("CLIENT", "KILL", "TYPE", "normal", "SKIPME", "yes");
         await admin.CloseAsync(allowCommandsToComplete: false);
 
-        var fault = await Eventually.Holds(async () =>
-            await Fault(store) is { } said && said.Contains(" refuses ") ? said : null);
-        Assert.Contains($"Redis at {server.Address} refuses the user or password", fault, StringComparison.Ordinal);
-        Assert.Contains("SCENARIOGRID_REDIS_PASSWORD_FILE", fault, StringComparison.Ordinal);
-        Assert.DoesNotContain("canary", fault, StringComparison.Ordinal);
-        await File.WriteAllTextAsync(file, "canary-new\n");
-        await Eventually.Holds(async () => await Fault(store) is null ? "" : null);
+        var error = await Eventually.Holds(async () =>
+    await GetErrorAsync(store) is { } error && error.Contains(" rejects ") ? error : null);
+Assert.Contains($"Redis at {_server.Address} rejects the user name", error, StringComparison.Ordinal);
+        Assert.Contains("SCENARIOGRID_REDIS_PASSWORD_FILE", error, StringComparison.Ordinal);
+        Assert.DoesNotContain("canary", error, StringComparison.Ordinal);
+        await File.WriteAllTextAsync(_file, "canary-new\n");
+        await Eventually.Holds(async () => await GetErrorAsync(store) is null ? "" : null);
     }
 
-    private static async Task<string?> Fault(IJobStore store)
+    private static async Task<string?> GetErrorAsync(IJobStore store)
     {
         try
         {

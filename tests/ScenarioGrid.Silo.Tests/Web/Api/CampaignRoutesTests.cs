@@ -10,101 +10,103 @@ public class CampaignRoutesTests
     private const string Campaigns = "/api/v1/campaigns";
 
     [Fact]
-    public async Task A_submission_reaches_the_grid_as_it_was_sent_and_is_answered_with_its_address()
+    public async Task A_submission_reaches_the_service_unchanged_and_the_response_has_its_URL()
     {
-        await using var front = await TestFront.Start();
-        using var client = front.Client(Role.Submitter);
-        using var answer = await client.PostAsync(
-            $"{Campaigns}?blockPaths=128&priority=high&id=mine&spread=true",
+        await using var server = await TestApiServer.StartAsync();
+        using var client = server.CreateClient(Role.Submitter);
+        using var response = await client.PostAsync(
+            $"{Campaigns}?blockPaths=128&priority=high&id=mine&partitioned=true",
             new StringContent("näme: x\n", Encoding.UTF8));
-        Assert.Equal(HttpStatusCode.Accepted, answer.StatusCode);
-        Assert.Equal("/api/v1/campaigns/mine", answer.Headers.Location!.ToString());
+        Assert.Equal(HttpStatusCode.Accepted, response.StatusCode);
+        Assert.Equal("/api/v1/campaigns/mine", response.Headers.Location!.ToString());
         Assert.Equal(
-            """{"schemaVersion":1,"campaign":"mine","isNew":true,"cells":36}""",
-            await answer.Content.ReadAsStringAsync());
-        var (submission, caller) = Assert.Single(front.Front.Submissions);
+            """{"schemaVersion":2,"campaign":"mine","isNew":true,"cells":36}""",
+            await response.Content.ReadAsStringAsync());
+        var (submission, caller) = Assert.Single(server.Service.Submissions);
         Assert.Equal(new("näme: x\n", 128, true, Priority.High, "mine"), submission);
-        Assert.Equal(new(FakeFront.Owner, Role.Submitter), caller);
+        Assert.Equal(new(FakeCampaignService.Owner, Role.Submitter), caller);
     }
 
     [Theory]
     [InlineData("?priority=urgent", "priority 'urgent'")]
     [InlineData("?priority=1", "priority '1'")]
     [InlineData("?blockPaths=many", "blockPaths")]
-    [InlineData("?spread=perhaps", "spread")]
-    public async Task A_submission_with_a_wrong_option_is_invalid_and_says_which(string query, string part)
+    [InlineData("?partitioned=perhaps", "partitioned")]
+    public async Task The_error_for_an_invalid_submission_option_names_the_option(string query, string part)
     {
-        await using var front = await TestFront.Start();
-        using var client = front.Client(Role.Submitter);
-        using var answer = await client.PostAsync(Campaigns + query, new StringContent("x"));
-        Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
-        var text = await answer.Content.ReadAsStringAsync();
+        await using var server = await TestApiServer.StartAsync();
+        using var client = server.CreateClient(Role.Submitter);
+        using var response = await client.PostAsync(Campaigns + query, new StringContent("x"));
+        Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
+        var text = await response.Content.ReadAsStringAsync();
         Assert.Contains("\"INVALID\"", text, StringComparison.Ordinal);
         using var problem = JsonDocument.Parse(text);
         Assert.Contains(part, problem.RootElement.GetProperty("detail").GetString(), StringComparison.Ordinal);
-        Assert.Empty(front.Front.Submissions);
+        Assert.Empty(server.Service.Submissions);
     }
 
     [Fact]
     public async Task A_text_that_is_not_UTF_8_is_invalid()
     {
-        await using var front = await TestFront.Start();
-        using var client = front.Client(Role.Submitter);
-        using var answer = await client.PostAsync(Campaigns, new ByteArrayContent([0xff, 0xfe, 0x00]));
-        Assert.Equal((HttpStatusCode.BadRequest, "INVALID"), (answer.StatusCode, await TestFront.Code(answer)));
+        await using var server = await TestApiServer.StartAsync();
+        using var client = server.CreateClient(Role.Submitter);
+        using var response = await client.PostAsync(Campaigns, new ByteArrayContent([0xff, 0xfe, 0x00]));
+        Assert.Equal((HttpStatusCode.BadRequest, "INVALID"),
+            (response.StatusCode, await TestApiServer.ReadErrorCodeAsync(response)));
     }
 
     [Fact]
-    public async Task A_campaign_reads_the_same_after_its_way_through_the_document()
+    public async Task A_campaign_status_survives_a_round_trip_through_JSON()
     {
-        await using var front = await TestFront.Start();
-        front.Front.Done = 7;
-        using var client = front.Client(Role.Viewer);
+        await using var server = await TestApiServer.StartAsync();
+        server.Service.Done = 7;
+        using var client = server.CreateClient(Role.Viewer);
         var text = await client.GetStringAsync($"{Campaigns}/mine");
         Assert.StartsWith(
-            """{"schemaVersion":1,"campaign":"mine","owner":"alice","state":"running","cells":36,"done":7,""", text,
+            """{"schemaVersion":2,"campaign":"mine","owner":"alice","state":"running","cells":36,"done":7,""", text,
             StringComparison.Ordinal);
-        var sent = await front.Front.GetStatusAsync("mine", Caller.Local);
+        var sent = await server.Service.GetStatusAsync("mine", Caller.Local);
         var read = JsonSerializer.Deserialize<CampaignDocument>(text, ApiDocuments.Options)!.ToStatus();
         Assert.Equal(sent.Counts, read.Counts);
         Assert.Equal(sent with { Counts = read.Counts }, read);
     }
 
     [Fact]
-    public async Task Lists_logs_and_the_cluster_read_the_same_after_their_way_through_the_documents()
+    public async Task Lists_logs_and_the_cluster_status_survive_a_round_trip_through_JSON()
     {
-        await using var front = await TestFront.Start();
-        using var client = front.Client(Role.Operator);
-        var list = await Get<CampaignListDocument>(client, Campaigns);
+        await using var server = await TestApiServer.StartAsync();
+        using var client = server.CreateClient(Role.Operator);
+        var list = await GetJsonAsync<CampaignListDocument>(client, Campaigns);
         Assert.Equal(["mine", "hers"], list.Campaigns.Select(c => c.Campaign));
-        var log = (await Get<LogDocument>(client, $"{Campaigns}/mine/log?from=4")).ToPage();
+        var log = (await GetJsonAsync<LogDocument>(client, $"{Campaigns}/mine/log?from=4")).ToPage();
         Assert.Equal((5, new LogLine(1_767_225_600_123, "accepted")), (log.Next, Assert.Single(log.Lines)));
-        var sent = await front.Front.GetClusterStatusAsync(Caller.Local);
-        var read = (await Get<ClusterDocument>(client, "/api/v1/cluster")).ToStatus();
+        var sent = await server.Service.GetClusterStatusAsync(Caller.Local);
+        var read = (await GetJsonAsync<ClusterDocument>(client, "/api/v1/cluster")).ToStatus();
         Assert.Equal((sent.Running, sent.CellsWaiting, sent.StoreMs), (read.Running, read.CellsWaiting, read.StoreMs));
         Assert.Equal(sent.Silos[0] with { Slots = read.Silos[0].Slots }, Assert.Single(read.Silos));
     }
 
     [Fact]
-    public async Task The_text_of_a_campaign_comes_back_byte_by_byte_and_never_as_a_page()
+    public async Task The_campaign_file_is_returned_unchanged_as_YAML()
     {
-        await using var front = await TestFront.Start();
-        using var client = front.Client(Role.Viewer);
-        using var answer = await client.GetAsync($"{Campaigns}/mine/campaign.yaml");
-        Assert.Equal("application/yaml", answer.Content.Headers.ContentType!.MediaType);
-        Assert.Equal(Encoding.UTF8.GetBytes(FakeFront.Text), await answer.Content.ReadAsByteArrayAsync());
+        await using var server = await TestApiServer.StartAsync();
+        using var client = server.CreateClient(Role.Viewer);
+        using var response = await client.GetAsync($"{Campaigns}/mine/campaign.yaml");
+        Assert.Equal("application/yaml", response.Content.Headers.ContentType!.MediaType);
+        Assert.Equal(Encoding.UTF8.GetBytes(FakeCampaignService.Text), await response.Content.ReadAsByteArrayAsync());
     }
 
     [Fact]
-    public async Task Cancelling_passes_the_reason_and_answers_the_state()
+    public async Task Cancelling_passes_on_the_reason_and_returns_the_new_state()
     {
-        await using var front = await TestFront.Start();
-        using var client = front.Client(Role.Submitter);
-        using var answer = await client.PostAsync($"{Campaigns}/mine/cancel?reason=too%20late", null);
-        Assert.Contains("\"state\":\"cancelled\"", await answer.Content.ReadAsStringAsync(), StringComparison.Ordinal);
-        Assert.Equal("cancel mine: too late", Assert.Single(front.Front.Changes));
-        using var wordy = await client.PostAsync($"{Campaigns}/mine/cancel?reason={new string('x', 501)}", null);
-        Assert.Equal(HttpStatusCode.BadRequest, wordy.StatusCode);
+        await using var server = await TestApiServer.StartAsync();
+        using var client = server.CreateClient(Role.Submitter);
+        using var response = await client.PostAsync($"{Campaigns}/mine/cancel?reason=too%20late", null);
+        Assert.Contains(
+            "\"state\":\"cancelled\"", await response.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+        Assert.Equal("cancel mine: too late", Assert.Single(server.Service.Changes));
+        using var tooLong = await client.PostAsync($"{Campaigns}/mine/cancel?reason={new string('x', 501)}", null);
+        Assert.Equal(HttpStatusCode.BadRequest, tooLong.StatusCode);
     }
 
     [Theory]
@@ -116,44 +118,45 @@ public class CampaignRoutesTests
     [InlineData("BUSY", 429)]
     [InlineData("STORE_DOWN", 503)]
     [InlineData("STORE_LOST", 410)]
-    public async Task Every_code_of_the_grid_has_its_status_and_keeps_its_sentence(string code, int status)
+    public async Task An_error_code_maps_to_its_HTTP_status_and_keeps_its_message(string code, int status)
     {
-        await using var front = await TestFront.Start();
-        front.Front.Fault = GridException.FromResponse(code, "what happened");
-        using var client = front.Client(Role.Submitter);
-        using var answer = await client.PostAsync(Campaigns, new StringContent("x"));
-        Assert.Equal(status, (int)answer.StatusCode);
-        Assert.Equal("application/problem+json", answer.Content.Headers.ContentType!.MediaType);
-        using var problem = JsonDocument.Parse(await answer.Content.ReadAsStringAsync());
+        await using var server = await TestApiServer.StartAsync();
+        server.Service.Fault = GridException.FromResponse(code, "what happened");
+        using var client = server.CreateClient(Role.Submitter);
+        using var response = await client.PostAsync(Campaigns, new StringContent("x"));
+        Assert.Equal(status, (int)response.StatusCode);
+        Assert.Equal("application/problem+json", response.Content.Headers.ContentType!.MediaType);
+        using var problem = JsonDocument.Parse(await response.Content.ReadAsStringAsync());
         Assert.Equal(code, problem.RootElement.GetProperty("code").GetString());
         Assert.Equal("what happened", problem.RootElement.GetProperty("detail").GetString());
-        Assert.Equal(code == "BUSY", answer.Headers.RetryAfter is not null);
+        Assert.Equal(code == "BUSY", response.Headers.RetryAfter is not null);
     }
 
     [Fact]
-    public async Task A_fault_that_nobody_foresaw_is_logged_and_its_stack_stays_in_the_log()
+    public async Task An_unexpected_error_is_logged_and_its_details_are_not_sent_to_the_client()
     {
-        await using var front = await TestFront.Start();
-        using var client = front.Client(Role.Viewer);
-        foreach (var fault in new Exception[]
+        await using var server = await TestApiServer.StartAsync();
+        using var client = server.CreateClient(Role.Viewer);
+        foreach (var error in new Exception[]
         {
-            new InvalidOperationException("secret detail"), new GridException(
-                GridErrorCode.Internal, "secret detail at X.cs"),
+            new InvalidOperationException("secret detail"),
+            new GridException(GridErrorCode.Internal, "secret detail at X.cs"),
         })
         {
-            front.Front.Fault = fault;
-            using var answer = await client.GetAsync(Campaigns);
-            var text = await answer.Content.ReadAsStringAsync();
+            server.Service.Fault = error;
+            using var response = await client.GetAsync(Campaigns);
+            var text = await response.Content.ReadAsStringAsync();
             Assert.Equal(
-                (HttpStatusCode.InternalServerError, "INTERNAL"), (answer.StatusCode, await TestFront.Code(answer)));
+                (HttpStatusCode.InternalServerError, "INTERNAL"), (response.StatusCode,
+                    await TestApiServer.ReadErrorCodeAsync(response)));
             Assert.DoesNotContain("secret", text, StringComparison.Ordinal);
-            Assert.DoesNotContain("FakeFront", text, StringComparison.Ordinal);
+            Assert.DoesNotContain("FakeCampaignService", text, StringComparison.Ordinal);
         }
 
-        Assert.Contains("InvalidOperationException: secret detail", front.Log, StringComparison.Ordinal);
-        Assert.Contains("FakeFront", front.Log, StringComparison.Ordinal);
+        Assert.Contains("InvalidOperationException: secret detail", server.Log, StringComparison.Ordinal);
+        Assert.Contains("FakeCampaignService", server.Log, StringComparison.Ordinal);
     }
 
-    private static async Task<T> Get<T>(HttpClient client, string path) =>
+    private static async Task<T> GetJsonAsync<T>(HttpClient client, string path) =>
         JsonSerializer.Deserialize<T>(await client.GetStringAsync(path), ApiDocuments.Options)!;
 }

@@ -11,15 +11,15 @@ namespace ScenarioGrid.Silo.Tests.Web.Api;
 public class CheckRoutesTests
 {
     [Fact]
-    public async Task A_model_reaches_the_grid_with_its_constants_and_how_far_it_is_comes_back()
+    public async Task A_model_reaches_the_service_with_its_constants_and_the_response_has_its_progress()
     {
-        await using var front = await TestFront.Start();
-        using var client = front.Client(Role.Submitter);
-        using var answer = await client.PostAsync(
+        await using var server = await TestApiServer.StartAsync();
+        using var client = server.CreateClient(Role.Submitter);
+        using var response = await client.PostAsync(
             "/api/v1/checks?states=77&set=n%3D7&set=W%3D2", new StringContent("model", Encoding.UTF8));
 
-        Assert.Equal(HttpStatusCode.Accepted, answer.StatusCode);
-        using var document = JsonDocument.Parse(await answer.Content.ReadAsStringAsync());
+        Assert.Equal(HttpStatusCode.Accepted, response.StatusCode);
+        using var document = JsonDocument.Parse(await response.Content.ReadAsStringAsync());
         var check = document.RootElement.GetProperty("check");
         Assert.Equal("alice", check.GetProperty("owner").GetString());
         Assert.Equal("running", check.GetProperty("state").GetString());
@@ -33,22 +33,22 @@ public class CheckRoutesTests
     [Fact]
     public async Task The_audit_log_records_who_submitted_and_cancelled_a_check()
     {
-        await using var front = await TestFront.Start();
-        using var client = front.Client(Role.Submitter);
+        await using var server = await TestApiServer.StartAsync();
+        using var client = server.CreateClient(Role.Submitter);
 
         await client.PostAsync(CheckRoutes.Path, new StringContent("model"));
         await client.PostAsync($"{CheckRoutes.Path}/mine/cancel", null);
 
         var hash = Convert.ToHexStringLower(SHA256.HashData("model"u8));
-        Assert.Contains($"audit: submit check=mine spec={hash} by=alice", front.Log, StringComparison.Ordinal);
-        Assert.Contains("audit: cancel check=mine by=alice", front.Log, StringComparison.Ordinal);
+        Assert.Contains($"audit: submit check=mine spec={hash} by=alice", server.Log, StringComparison.Ordinal);
+        Assert.Contains("audit: cancel check=mine by=alice", server.Log, StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task Checks_and_campaigns_share_the_rate_limit_on_submissions()
     {
-        await using var front = await TestFront.Start(new HttpLimits { SubmitsPerMinute = 1 });
-        using var client = front.Client(Role.Submitter);
+        await using var server = await TestApiServer.StartAsync(new HttpLimits { SubmitsPerMinute = 1 });
+        using var client = server.CreateClient(Role.Submitter);
 
         using var campaign = await client.PostAsync(CampaignRoutes.Path, new StringContent("campaign"));
         using var check = await client.PostAsync(CheckRoutes.Path, new StringContent("model"));

@@ -10,18 +10,18 @@ public class EventRoutesTests
     private const string Events = "/api/v1/campaigns/mine/events";
 
     [Fact]
-    public async Task The_stream_tells_each_change_and_ends_with_the_final_state()
+    public async Task The_stream_reports_each_change_and_ends_with_the_final_state()
     {
-        await using var front = await TestFront.Start();
-        using var client = front.Client(Role.Viewer);
+        await using var server = await TestApiServer.StartAsync();
+        using var client = server.CreateClient(Role.Viewer);
         var states = new List<(string Type, CampaignState State, long Done)>();
-        await foreach (var item in Read(client))
+        await foreach (var item in ReadEventsAsync(client))
         {
             var status = JsonSerializer.Deserialize<CampaignDocument>(item.Data, ApiDocuments.Options)!;
             states.Add((item.EventType, status.State, status.Done));
-            (front.Front.Done, front.Front.State) = states.Count == 1
-                ? (18, CampaignState.Running)
-                : (36, CampaignState.Completed);
+            var isFirst = states.Count == 1;
+            server.Service.Done = isFirst ? 18 : 36;
+            server.Service.State = isFirst ? CampaignState.Running : CampaignState.Completed;
         }
 
         Assert.Equal(
@@ -33,65 +33,65 @@ public class EventRoutesTests
     }
 
     [Fact]
-    public async Task A_store_that_is_down_is_said_once_and_the_stream_goes_on_when_it_is_back()
+    public async Task A_store_outage_is_reported_once_and_the_stream_continues_afterwards()
     {
-        await using var front = await TestFront.Start();
-        using var client = front.Client(Role.Viewer);
+        await using var server = await TestApiServer.StartAsync();
+        using var client = server.CreateClient(Role.Viewer);
         var types = new List<string>();
-        await foreach (var item in Read(client))
+        await foreach (var item in ReadEventsAsync(client))
         {
             types.Add(item.EventType);
-            front.Front.Fault = types.Count == 1 ? new StoreException("Redis does not answer") : null;
-            front.Front.State = types.Count == 1 ? CampaignState.Running : CampaignState.Completed;
+            server.Service.Fault = types.Count == 1 ? new StoreException("Redis does not respond") : null;
+            server.Service.State = types.Count == 1 ? CampaignState.Running : CampaignState.Completed;
         }
 
         Assert.Equal(["status", "problem", "status"], types);
     }
 
     [Fact]
-    public async Task A_campaign_that_was_removed_ends_its_stream()
+    public async Task The_stream_ends_when_its_campaign_is_removed()
     {
-        await using var front = await TestFront.Start();
-        using var client = front.Client(Role.Viewer);
+        await using var server = await TestApiServer.StartAsync();
+        using var client = server.CreateClient(Role.Viewer);
         var last = "";
-        await foreach (var item in Read(client))
+        await foreach (var item in ReadEventsAsync(client))
         {
             last = item.Data;
-            front.Front.Fault = new GridException(GridErrorCode.UnknownCampaign, "gone");
+            server.Service.Fault = new GridException(GridErrorCode.UnknownCampaign, "gone");
         }
 
         Assert.Contains("UNKNOWN_CAMPAIGN", last, StringComparison.Ordinal);
     }
 
-    /// <summary>Its line is gone, or its time is over, or it says another role.</summary>
+    /// <summary>The three cases are a deleted token, an expired token and a changed role.</summary>
     [Theory]
     [InlineData("alice viewer .*", "")]
     [InlineData("(alice viewer .* )20", "${1}19")]
     [InlineData("alice viewer", "alice submitter")]
-    public async Task A_stream_ends_with_the_token_that_opened_it(string line, string changed)
+    public async Task The_stream_ends_when_its_token_becomes_invalid(string line, string changed)
     {
-        await using var front = await TestFront.Start();
-        using var client = front.Client(Role.Viewer);
+        await using var server = await TestApiServer.StartAsync();
+        using var client = server.CreateClient(Role.Viewer);
         var items = new List<SseItem<string>>();
-        await ReadAll().WaitAsync(TimeSpan.FromSeconds(30));
+        await ReadAllAsync().WaitAsync(TimeSpan.FromSeconds(30));
         Assert.Equal(["status", "problem"], items.Select(i => i.EventType));
         Assert.Contains("UNAUTHENTICATED", items[1].Data, StringComparison.Ordinal);
 
-        async Task ReadAll()
+        async Task ReadAllAsync()
         {
-            await foreach (var item in Read(client))
+            await foreach (var item in ReadEventsAsync(client))
             {
                 items.Add(item);
-                front.EditTokens(text => Regex.Replace(text, line, changed));
+                server.EditTokens(text => Regex.Replace(text, line, changed));
             }
         }
     }
 
     [Fact]
-    public async Task A_token_holds_4_streams_and_gets_a_new_one_when_one_ends()
+    public async Task A_token_may_have_4_open_streams_at_a_time()
     {
-        await using var front = await TestFront.Start();
-        using var client = front.Client(Role.Viewer);
+        await using var server = await TestApiServer.StartAsync();
+        using var client = server.CreateClient(Role.Viewer);
         var open = new List<HttpResponseMessage>();
         for (var i = 0; i < 4; i++)
         {
@@ -101,35 +101,35 @@ public class EventRoutesTests
 
         using var fifth = await client.GetAsync(Events, HttpCompletionOption.ResponseHeadersRead);
         Assert.Equal(429, (int)fifth.StatusCode);
-        using var other = front.Client(Role.Operator);
+        using var other = server.CreateClient(Role.Operator);
         using var others = await other.GetAsync(Events, HttpCompletionOption.ResponseHeadersRead);
         Assert.Equal(200, (int)others.StatusCode);
 
-        // The four end with their campaign.
-        front.Front.State = CampaignState.Completed;
+        // Completing the campaign closes the four streams.
+        server.Service.State = CampaignState.Completed;
         await Task.WhenAll(open.Select(o => o.Content.ReadAsStringAsync()));
-        front.Front.State = CampaignState.Running;
+        server.Service.State = CampaignState.Running;
         using var next = await client.GetAsync(Events, HttpCompletionOption.ResponseHeadersRead);
         Assert.Equal(200, (int)next.StatusCode);
         open.ForEach(o => o.Dispose());
     }
 
     [Fact]
-    public async Task An_open_stream_does_not_hold_up_the_end_of_the_silo()
+    public async Task An_open_stream_does_not_delay_shutdown()
     {
-        var front = await TestFront.Start();
-        using var client = front.Client(Role.Viewer);
-        using var answer = await client.GetAsync(Events, HttpCompletionOption.ResponseHeadersRead);
-        await front.Stop().WaitAsync(TimeSpan.FromSeconds(15));
-        var text = await answer.Content.ReadAsStringAsync();
+        var server = await TestApiServer.StartAsync();
+        using var client = server.CreateClient(Role.Viewer);
+        using var response = await client.GetAsync(Events, HttpCompletionOption.ResponseHeadersRead);
+        await server.StopAsync().WaitAsync(TimeSpan.FromSeconds(15));
+        var text = await response.Content.ReadAsStringAsync();
         Assert.Contains("event: status", text, StringComparison.Ordinal);
-        await front.DisposeAsync();
+        await server.DisposeAsync();
     }
 
-    private static async IAsyncEnumerable<SseItem<string>> Read(HttpClient client)
+    private static async IAsyncEnumerable<SseItem<string>> ReadEventsAsync(HttpClient client)
     {
-        using var answer = await client.GetAsync(Events, HttpCompletionOption.ResponseHeadersRead);
-        await foreach (var item in SseParser.Create(await answer.Content.ReadAsStreamAsync()).EnumerateAsync())
+        using var response = await client.GetAsync(Events, HttpCompletionOption.ResponseHeadersRead);
+        await foreach (var item in SseParser.Create(await response.Content.ReadAsStreamAsync()).EnumerateAsync())
         {
             yield return item;
         }

@@ -3,27 +3,27 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Silo.Tests.Web.Api;
-using ScenarioGrid.Web.Security;
+using ScenarioGrid.Web.Http;
 
 namespace ScenarioGrid.Silo.Tests.Web.Security;
 
 public class OpenApiTests
 {
     [Fact]
-    public async Task The_document_lists_every_route_with_a_summary_and_its_refusals()
+    public async Task The_document_lists_every_route_with_a_summary_and_its_error_statuses()
     {
-        await using var front = await TestFront.Start();
-        using var client = front.Client(Role.Viewer);
+        await using var server = await TestApiServer.StartAsync();
+        using var client = server.CreateClient(Role.Viewer);
         using var document = JsonDocument.Parse(await client.GetStringAsync(OpenApi.Path));
         var listed = document.RootElement.GetProperty("paths").EnumerateObject()
             .SelectMany(p => p.Value.EnumerateObject().Select(v => (Path: p.Name, Verb: v.Name, Operation: v.Value)))
             .ToList();
-        var mapped = front.Services.GetServices<EndpointDataSource>().SelectMany(s => s.Endpoints)
-            .OfType<RouteEndpoint>().Where(e => e.Metadata.GetMetadata<IExcludeFromDescriptionMetadata>() is null)
-            .SelectMany(e => e.Metadata.GetMetadata<HttpMethodMetadata>()!.HttpMethods
-                .Select(v => $"{v.ToLowerInvariant()} /{e.RoutePattern.RawText!.Trim('/')}"))
-            .Where(r => !r.EndsWith("/metrics", StringComparison.Ordinal)
-                && !r.EndsWith("openapi.json", StringComparison.Ordinal));
+        var endpoints = server.Services.GetServices<EndpointDataSource>().SelectMany(s => s.Endpoints)
+            .OfType<RouteEndpoint>().Where(e => e.Metadata.GetMetadata<IExcludeFromDescriptionMetadata>() is null);
+        var routes = endpoints.SelectMany(e => e.Metadata.GetMetadata<HttpMethodMetadata>()!.HttpMethods
+            .Select(method => $"{method.ToLowerInvariant()} /{e.RoutePattern.RawText!.Trim('/')}"));
+        var mapped = routes.Where(r => !r.EndsWith("/metrics", StringComparison.Ordinal)
+            && !r.EndsWith("openapi.json", StringComparison.Ordinal));
         Assert.Equal(
             mapped.Order(StringComparer.Ordinal),
             listed.Select(r => $"{r.Verb} {r.Path}").Order(StringComparer.Ordinal));
@@ -41,15 +41,15 @@ public class OpenApiTests
     }
 
     [Fact]
-    public async Task The_document_says_that_a_submission_takes_the_text_of_a_campaign()
+    public async Task The_document_describes_the_body_and_parameters_of_a_submission()
     {
-        await using var front = await TestFront.Start();
-        using var client = front.Client(Role.Viewer);
+        await using var server = await TestApiServer.StartAsync();
+        using var client = server.CreateClient(Role.Viewer);
         using var document = JsonDocument.Parse(await client.GetStringAsync(OpenApi.Path));
         var post = document.RootElement.GetProperty("paths").GetProperty("/api/v1/campaigns").GetProperty("post");
         Assert.True(post.GetProperty("requestBody").GetProperty("content").TryGetProperty("application/yaml", out _));
         Assert.Equal(
-            ["blockPaths", "priority", "id", "spread"],
+            ["blockPaths", "priority", "id", "partitioned"],
             post.GetProperty("parameters").EnumerateArray().Select(p => p.GetProperty("name").GetString()));
     }
 }

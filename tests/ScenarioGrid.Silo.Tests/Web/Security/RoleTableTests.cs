@@ -4,18 +4,20 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Silo.Tests.Web.Api;
-using ScenarioGrid.Web.Endpoints;
 using ScenarioGrid.Web.Pages;
+using ScenarioGrid.Web.Security;
 
 namespace ScenarioGrid.Silo.Tests.Web.Security;
 
-/// <summary>Who may do what, tried on every route with every verb by every role.</summary>
+/// <summary>Tests authorisation for every combination of route, HTTP method and role.</summary>
 public sealed class RoleTableTests
 {
-    private static readonly string[] s_verbs = ["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS", "TRACE"];
+    private static readonly string[] Methods = ["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS", "TRACE"];
 
-    /// <summary>Route, verb, least role, status for who may; everything that is not here is refused.</summary>
-    private static readonly (string Path, string Verb, Role? Least, int Status)[] s_table =
+    /// <summary>
+    /// The permitted requests, each with its minimum role and its status. All other requests are denied.
+    /// </summary>
+    private static readonly (string Path, string Method, Role? MinRole, int Status)[] Table =
     [
         ("/api/v1/campaigns", "GET", Role.Viewer, 200),
         ("/api/v1/campaigns", "POST", Role.Submitter, 202),
@@ -47,65 +49,65 @@ public sealed class RoleTableTests
 
     [Theory]
     [MemberData(nameof(Roles))]
-    public async Task Every_verb_on_every_route_is_denied_unless_the_table_allows_it(Role? role)
+    public async Task Every_method_on_every_route_is_denied_unless_the_table_allows_it(Role? role)
     {
-        await using var front = await TestFront.Start();
-        front.Front.State = CampaignState.Completed;
-        using var client = front.Client(role);
-        var wrong = new List<string>();
-        foreach (var path in s_table.Select(r => r.Path).Distinct()
+        await using var server = await TestApiServer.StartAsync();
+        server.Service.State = CampaignState.Completed;
+        using var client = server.CreateClient(role);
+        var mismatches = new List<string>();
+        foreach (var path in Table.Select(r => r.Path).Distinct()
             .Append("/orleans/").Append("/api/v1/nothing"))
         {
-            foreach (var verb in s_verbs)
+            foreach (var method in Methods)
             {
-                using var request = new HttpRequestMessage(new HttpMethod(verb), path);
-                using var answer = await client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead);
-                var expected = Expected(path, verb, role);
-                if ((int)answer.StatusCode != expected)
+                using var request = new HttpRequestMessage(new HttpMethod(method), path);
+                using var response = await client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead);
+                var expected = GetExpectedStatus(path, method, role);
+                if ((int)response.StatusCode != expected)
                 {
-                    wrong.Add($"{verb} {path}: {(int)answer.StatusCode}, expected {expected}");
+                    mismatches.Add($"{method} {path}: {(int)response.StatusCode}, expected {expected}");
                 }
             }
         }
 
-        Assert.Empty(wrong);
+        Assert.Empty(mismatches);
     }
 
     [Fact]
     public async Task Every_route_is_in_the_table()
     {
-        await using var front = await TestFront.Start();
-        var mapped = Routes(front).Where(e => !IsPage(e))
+        await using var server = await TestApiServer.StartAsync();
+        var mapped = Routes(server).Where(e => !IsPage(e))
             .SelectMany(e => (e.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods ?? ["any"])
-                .Select(verb => $"{verb} /{e.RoutePattern.RawText!.Trim('/')}"))
+                .Select(method => $"{method} /{e.RoutePattern.RawText!.Trim('/')}"))
             .Order(StringComparer.Ordinal);
-        var listed = s_table.Select(r => $"{r.Verb} {r.Path.Replace("mine", "{id}", StringComparison.Ordinal)}")
+        var listed = Table.Select(r => $"{r.Method} {r.Path.Replace("mine", "{id}", StringComparison.Ordinal)}")
             .Select(r => r.Replace("tables/{id}", "tables/{hash}", StringComparison.Ordinal))
             .Select(r => r.Replace("v1/openapi.json", "{documentName}/openapi.json", StringComparison.Ordinal))
             .Order(StringComparer.Ordinal);
         Assert.Equal(listed, mapped);
     }
 
-    /// <summary>All that people see in a browser, but scripts, styles and the way in.</summary>
+    /// <summary>Only scripts, style sheets and the login page are public.</summary>
     [Fact]
-    public async Task Every_page_asks_for_a_token()
+    public async Task Every_page_requires_a_login()
     {
-        await using var front = await TestFront.Start();
-        using var nobody = new HttpClient(new HttpClientHandler { AllowAutoRedirect = false })
+        await using var server = await TestApiServer.StartAsync();
+        using var anonymous = new HttpClient(new HttpClientHandler { AllowAutoRedirect = false })
         {
-            BaseAddress = front.Address,
+            BaseAddress = server.Address,
         };
         var open = new List<string>();
-        foreach (var page in Routes(front).Where(IsPage))
+        foreach (var page in Routes(server).Where(IsPage))
         {
-            foreach (var verb in page.Metadata.GetMetadata<HttpMethodMetadata>()!.HttpMethods)
+            foreach (var method in page.Metadata.GetMetadata<HttpMethodMetadata>()!.HttpMethods)
             {
                 var path = Regex.Replace(page.RoutePattern.RawText!, "{[^}]*}", "1");
-                using var request = new HttpRequestMessage(new HttpMethod(verb), path);
-                using var answer = await nobody.SendAsync(request, HttpCompletionOption.ResponseHeadersRead);
-                if (answer.Headers.Location?.ToString().Split('?')[0] != "/login")
+                using var request = new HttpRequestMessage(new HttpMethod(method), path);
+                using var response = await anonymous.SendAsync(request, HttpCompletionOption.ResponseHeadersRead);
+                if (response.Headers.Location?.ToString().Split('?')[0] != "/login")
                 {
-                    open.Add($"{verb} {path}");
+                    open.Add($"{method} {path}");
                 }
             }
         }
@@ -116,15 +118,15 @@ public sealed class RoleTableTests
     }
 
     [Fact]
-    public async Task A_route_that_somebody_maps_without_a_policy_is_denied_to_everybody()
+    public async Task A_route_without_a_policy_is_denied_to_every_role()
     {
-        await using var front = await TestFront.Start();
-        front.MapUnguarded("/new");
+        await using var server = await TestApiServer.StartAsync();
+        server.MapUnguarded("/new");
         foreach (var role in Enum.GetValues<Role>())
         {
-            using var client = front.Client(role);
-            using var answer = await client.GetAsync(new Uri("/new", UriKind.Relative));
-            Assert.Equal(HttpStatusCode.Forbidden, answer.StatusCode);
+            using var client = server.CreateClient(role);
+            using var response = await client.GetAsync(new Uri("/new", UriKind.Relative));
+            Assert.Equal(HttpStatusCode.Forbidden, response.StatusCode);
         }
     }
 
@@ -137,38 +139,49 @@ public sealed class RoleTableTests
     [InlineData("GET", "/events")]
     [InlineData("POST", "/cancel")]
     [InlineData("POST", "/retry")]
-    public async Task A_foreign_campaign_is_answered_like_one_that_does_not_exist(string verb, string rest)
+    public async Task The_campaign_of_another_user_looks_like_one_that_does_not_exist(string method, string rest)
     {
-        await using var front = await TestFront.Start();
-        using var client = front.Client(Role.Submitter);
-        var answers = new List<string>();
-        foreach (var campaign in new[] { FakeFront.Hers, "none" })
+        await using var server = await TestApiServer.StartAsync();
+        using var client = server.CreateClient(Role.Submitter);
+        var responses = new List<string>();
+        foreach (var campaign in new[] { FakeCampaignService.Hers, "none" })
         {
-            using var request = new HttpRequestMessage(new HttpMethod(verb), $"/api/v1/campaigns/{campaign}{rest}");
-            using var answer = await client.SendAsync(request);
-            Assert.Equal(HttpStatusCode.NotFound, answer.StatusCode);
-            answers.Add((await answer.Content.ReadAsStringAsync()).Replace(campaign, "?", StringComparison.Ordinal));
+            using var request = new HttpRequestMessage(new HttpMethod(method), $"/api/v1/campaigns/{campaign}{rest}");
+            using var response = await client.SendAsync(request);
+            Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);
+            responses.Add(
+                (await response.Content.ReadAsStringAsync()).Replace(campaign, "?", StringComparison.Ordinal));
         }
 
-        Assert.Equal(answers[0], answers[1]);
-        Assert.Empty(front.Front.Changes);
+        Assert.Equal(responses[0], responses[1]);
+        Assert.Empty(server.Service.Changes);
     }
 
-    private static IEnumerable<RouteEndpoint> Routes(TestFront front) =>
-        front.Services.GetServices<EndpointDataSource>().SelectMany(s => s.Endpoints).OfType<RouteEndpoint>();
+    private static IEnumerable<RouteEndpoint> Routes(TestApiServer server) =>
+        server.Services.GetServices<EndpointDataSource>().SelectMany(s => s.Endpoints).OfType<RouteEndpoint>();
 
     private static bool IsPage(RouteEndpoint route) => route.Metadata.GetMetadata<BrowserPageMetadata>() is not null;
 
-    private static int Expected(string path, string verb, Role? role)
+    private static int GetExpectedStatus(string path, string method, Role? role)
     {
-        var route = s_table.Where(r => r.Path == path).ToList();
-        var entry = route.FirstOrDefault(r => r.Verb == verb);
-        if (entry.Path is not null)
+        var route = Table.Where(r => r.Path == path).ToList();
+        var entry = route.FirstOrDefault(r => r.Method == method);
+        if (entry.Path is not null && (entry.MinRole is null || role >= entry.MinRole))
         {
-            return entry.Least is null || role >= entry.Least ? entry.Status : role is null ? 401 : 403;
+            return entry.Status;
         }
 
-        // Nobody without a token learns which routes and verbs there are.
-        return role is null ? 401 : route.Count > 0 ? 405 : 404;
+        // An anonymous client cannot find out which routes and methods exist.
+        if (role is null)
+        {
+            return 401;
+        }
+
+        if (entry.Path is not null)
+        {
+            return 403;
+        }
+
+        return route.Count > 0 ? 405 : 404;
     }
 }

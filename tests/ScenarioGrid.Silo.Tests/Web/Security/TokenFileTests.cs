@@ -12,7 +12,7 @@ public sealed class TokenFileTests : IDisposable
     public void Dispose() => File.Delete(_file);
 
     [Fact]
-    public void A_token_has_256_random_bits_and_its_line_holds_only_the_hash()
+    public void A_token_has_256_random_bits_and_its_line_contains_only_the_hash()
     {
         var tokens = Enumerable.Range(0, 100)
             .Select(_ => TokenFile.NewLine("alice", Role.Submitter, _time.GetUtcNow().AddDays(1))).ToList();
@@ -31,11 +31,11 @@ public sealed class TokenFileTests : IDisposable
     [InlineData("two words")]
     [InlineData("a\nb operator")]
     [InlineData("aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa")]
-    public void A_name_that_would_break_a_line_is_refused(string name) =>
+    public void An_invalid_name_is_rejected(string name) =>
         Assert.Throws<ArgumentException>(() => TokenFile.NewLine(name, Role.Viewer, _time.GetUtcNow()));
 
     [Fact]
-    public void A_token_is_known_by_its_line_until_it_expires()
+    public void A_token_is_accepted_until_it_expires()
     {
         var token = Add("alice", Role.Operator, TimeSpan.FromHours(1));
         var tokens = Open();
@@ -62,7 +62,7 @@ public sealed class TokenFileTests : IDisposable
     }
 
     [Fact]
-    public void A_file_that_is_gone_accepts_nobody_and_one_that_comes_back_does()
+    public void No_token_is_accepted_while_the_file_is_missing()
     {
         var token = Add("alice", Role.Viewer, TimeSpan.FromHours(1));
         var text = File.ReadAllText(_file);
@@ -85,7 +85,7 @@ public sealed class TokenFileTests : IDisposable
     [InlineData("alice viewer HASH never")]
     [InlineData("al/ice viewer HASH 2027-01-01T00:00:00Z")]
     [InlineData("alice viewer HASH 2027-01-01T00:00:00Z more")]
-    public void A_line_that_cannot_be_read_grants_nothing_and_is_named(string line)
+    public void A_malformed_line_grants_nothing_and_is_reported_with_its_line_number(string line)
     {
         var token = Add("bob", Role.Viewer, TimeSpan.FromHours(1));
         var text = line.Replace("HASH", new string('a', 64), StringComparison.Ordinal);
@@ -96,12 +96,12 @@ public sealed class TokenFileTests : IDisposable
     }
 
     [SkippableFact]
-    public void A_file_that_others_can_change_is_refused()
+    public void A_file_that_other_users_can_change_is_rejected()
     {
         Skip.If(OperatingSystem.IsWindows(), "needs Unix modes");
         Assert.Null(TokenFile.Problem(_file));
         Chmod(UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.OtherWrite);
-        Assert.Contains("others can change", TokenFile.Problem(_file), StringComparison.Ordinal);
+        Assert.Contains("other users can change", TokenFile.Problem(_file), StringComparison.Ordinal);
     }
 
     private void Chmod(UnixFileMode mode)
@@ -112,9 +112,9 @@ public sealed class TokenFileTests : IDisposable
         }
     }
 
-    private string Add(string name, Role role, TimeSpan life)
+    private string Add(string name, Role role, TimeSpan lifetime)
     {
-        var (token, line) = TokenFile.NewLine(name, role, _time.GetUtcNow() + life);
+        var (token, line) = TokenFile.NewLine(name, role, _time.GetUtcNow() + lifetime);
         File.AppendAllText(_file, line + "\n");
         return token;
     }

@@ -10,19 +10,20 @@ using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Liveness;
 using ScenarioGrid.Silo.Hosting;
 using ScenarioGrid.Silo.Logging;
+using ScenarioGrid.Silo.Tests.Logging;
 using ScenarioGrid.Web.Hosting;
 using ScenarioGrid.Web.Security;
 
 namespace ScenarioGrid.Silo.Tests.Web.Api;
 
-/// <summary>The way in over HTTP as it is deployed, on a free loopback port, before a grid that is not there.</summary>
-public sealed class TestFront : IAsyncDisposable
+/// <summary>The production HTTP server on a free loopback port, backed by a fake campaign service.</summary>
+public sealed class TestApiServer : IAsyncDisposable
 {
     private readonly WebApplication _app;
     private readonly string _tokens;
-    private readonly StringWriter _log = new();
+    private readonly CapturedLog _log;
 
-    private TestFront(WebApplication app, string tokens, StringWriter log)
+    private TestApiServer(WebApplication app, string tokens, CapturedLog log)
     {
         _app = app;
         _tokens = tokens;
@@ -34,58 +35,49 @@ public sealed class TestFront : IAsyncDisposable
 
     public IServiceProvider Services => _app.Services;
 
-    public FakeFront Front => (FakeFront)Services.GetRequiredService<ICampaignService>();
+    public FakeCampaignService Service => (FakeCampaignService)Services.GetRequiredService<ICampaignService>();
 
     public FakeHealth Health => (FakeHealth)Services.GetRequiredService<ISiloHealth>();
 
-    /// <summary>A token of each role; all are alice's.</summary>
+    /// <summary>One token for each role. All of them belong to alice.</summary>
     public Dictionary<Role, string> Tokens { get; } = [];
 
-    /// <summary>All that was logged.</summary>
-    public string Log
-    {
-        get
-        {
-            lock (_log)
-            {
-                return _log.ToString();
-            }
-        }
-    }
+    /// <summary>Everything that has been logged so far.</summary>
+    public string Log => _log.Text;
 
-    /// <summary>Starts it.</summary>
-    /// <param name="limits">Its limits; wide ones when left out.</param>
-    /// <param name="time">Its clock; the machine's when left out.</param>
-    /// <param name="hasTokens">Whether it asks for tokens.</param>
-    /// <param name="logEverything">Whether it logs all that any part of it says.</param>
-    /// <param name="trustedProxy">The network whose forwarded headers it trusts; none when left out.</param>
-    public static async Task<TestFront> Start(
+    /// <summary>Starts a server.</summary>
+    /// <param name="limits">The limits. The default is high enough never to be reached.</param>
+    /// <param name="time">The clock. The default is the system clock.</param>
+    /// <param name="hasTokens">True to require tokens.</param>
+    /// <param name="logEverything">True to log every category at every level.</param>
+    /// <param name="trustedProxy">The network whose forwarded headers are trusted, or null.</param>
+    /// <param name="logFormat">The format of the log.</param>
+    public static async Task<TestApiServer> StartAsync(
         HttpLimits? limits = null, TimeProvider? time = null, bool hasTokens = true, bool logEverything = false,
-        string? trustedProxy = null)
+        string? trustedProxy = null, LogFormat logFormat = LogFormat.Text)
     {
         var tokens = Path.GetTempFileName();
-        var made = new Dictionary<Role, string>();
+        var tokensByRole = new Dictionary<Role, string>();
         foreach (var role in Enum.GetValues<Role>())
         {
-            (made[role], var line) = TokenFile.NewLine(FakeFront.Owner, role, DateTimeOffset.UtcNow.AddDays(1));
+            var (token, line) = TokenFile.NewLine(FakeCampaignService.Owner, role, DateTimeOffset.UtcNow.AddDays(1));
+            tokensByRole[role] = token;
             await File.AppendAllTextAsync(tokens, line + "\n");
         }
 
-        var log = new StringWriter();
         var builder = WebApplication.CreateEmptyBuilder(new());
-        builder.Logging.AddLines(TextWriter.Synchronized(log));
+        var log = CapturedLog.AddTo(builder.Logging.AddSiloConsole(logFormat, TimeProvider.System));
         if (logEverything)
         {
-            builder.Logging.ClearProviders().AddProvider(new LineLog(TextWriter.Synchronized(log), TimeProvider.System))
-                .Services.Configure<LoggerFilterOptions>(o =>
-                {
-                    o.Rules.Clear();
-                    o.MinLevel = LogLevel.Trace;
-                });
+            builder.Services.Configure<LoggerFilterOptions>(o =>
+            {
+                o.Rules.Clear();
+                o.MinLevel = LogLevel.Trace;
+            });
         }
 
         builder.Services.AddSingleton(time ?? TimeProvider.System);
-        builder.Services.AddSingleton<ICampaignService>(new FakeFront());
+        builder.Services.AddSingleton<ICampaignService>(new FakeCampaignService());
         builder.Services.AddSingleton<ISiloHealth>(new FakeHealth());
         builder.Services.AddSingleton<SiloFence>();
         builder.Services.AddSingleton<IJobStore>(new MemoryStore(TimeProvider.System));
@@ -100,17 +92,17 @@ public sealed class TestFront : IAsyncDisposable
         var app = builder.Build().UseSiloHttp();
         await app.StartAsync();
         await app.Services.GetRequiredService<StoreProbe>().AskAsync();
-        var front = new TestFront(app, tokens, log);
-        foreach (var (role, token) in made)
+        var server = new TestApiServer(app, tokens, log);
+        foreach (var (role, token) in tokensByRole)
         {
-            front.Tokens[role] = token;
+            server.Tokens[role] = token;
         }
 
-        return front;
+        return server;
     }
 
-    /// <summary>A client with the token of a role, or without one.</summary>
-    public HttpClient Client(Role? role)
+    /// <summary>Creates a client with the token of a role, or without a token if the role is null.</summary>
+    public HttpClient CreateClient(Role? role)
     {
         var client = new HttpClient { BaseAddress = Address, Timeout = TimeSpan.FromSeconds(60) };
         if (role is { } known)
@@ -121,18 +113,18 @@ public sealed class TestFront : IAsyncDisposable
         return client;
     }
 
-    /// <summary>Maps a route as somebody would who forgot who may use it.</summary>
+    /// <summary>Maps a route without an authorisation policy, as a careless change might.</summary>
     public void MapUnguarded(string path) => _app.MapGet(path, () => "open");
 
     /// <summary>Rewrites the tokens file.</summary>
     public void EditTokens(Func<string, string> edit) => File.WriteAllText(_tokens, edit(File.ReadAllText(_tokens)));
 
-    /// <summary>The code of a refusal.</summary>
-    public static async Task<string?> Code(HttpResponseMessage answer) =>
-        JsonDocument.Parse(await answer.Content.ReadAsStringAsync()).RootElement.GetProperty("code").GetString();
+    /// <summary>Returns the error code in a problem document.</summary>
+    public static async Task<string?> ReadErrorCodeAsync(HttpResponseMessage response) =>
+        JsonDocument.Parse(await response.Content.ReadAsStringAsync()).RootElement.GetProperty("code").GetString();
 
-    /// <summary>Ends it as a signal would.</summary>
-    public Task Stop() => _app.StopAsync();
+    /// <summary>Stops the server gracefully.</summary>
+    public Task StopAsync() => _app.StopAsync();
 
     public async ValueTask DisposeAsync()
     {

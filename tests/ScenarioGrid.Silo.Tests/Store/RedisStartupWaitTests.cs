@@ -1,27 +1,27 @@
 using ScenarioGrid.Client.Redis;
-using ScenarioGrid.Silo.Tests.Store;
+using ScenarioGrid.Silo.Store;
 
-namespace ScenarioGrid.Silo.Tests.Client.Redis;
+namespace ScenarioGrid.Silo.Tests.Store;
 
 public class RedisStartupWaitTests
 {
     [Fact]
-    public async Task Without_Redis_one_line_names_its_address_and_after_60_s_another_gives_up()
+    public async Task An_unreachable_Redis_is_reported_once_and_the_wait_ends_after_60_seconds()
     {
         var lines = new List<string>();
         var address = $"127.0.0.1:{RedisServer.FreePort()}";
-        var redis = await RedisStartupWait.ConnectAsync(RedisOptions.Parse(address), new HurryingTime(), lines.Add);
+        var redis = await RedisStartupWait.ConnectAsync(RedisOptions.Parse(address), new FastForwardTime(), lines.Add);
         Assert.Null(redis);
         Assert.Equal(
             [
-                $"scenariogrid silo: Redis at {address}: does not answer; trying for 60 s",
-                $"scenariogrid silo: Redis at {address}: does not answer; gave up after 60 s",
+                $"scenariogrid silo: Redis at {address} does not respond; retrying for 60 s",
+                $"scenariogrid silo: Redis at {address} does not respond; gave up after 60 s",
             ],
             lines);
     }
 
     [Fact]
-    public async Task Redis_that_comes_late_is_taken_and_nothing_more_is_said()
+    public async Task The_wait_ends_when_Redis_starts()
     {
         await using var server = new LateServer();
         var lines = new List<string>();
@@ -29,7 +29,7 @@ public class RedisStartupWaitTests
             RedisOptions.Parse(server.Redis.Address), TimeProvider.System, line =>
             {
                 lines.Add(line);
-                server.Begin();
+                server.BeginStart();
             });
         Assert.NotNull(redis);
         Assert.Single(lines);
@@ -37,22 +37,22 @@ public class RedisStartupWaitTests
     }
 
     [SkippableFact]
-    public async Task A_refused_password_is_said_as_such_and_is_not_repeated()
+    public async Task A_rejected_password_is_reported_without_revealing_it()
     {
         Skip.IfNot(RedisServer.IsRedis, "needs redis-server");
         var server = new RedisServer(redis: true, "--requirepass", "right");
         await server.InitializeAsync();
         var lines = new List<string>();
         var redis = await RedisStartupWait.ConnectAsync(
-            RedisOptions.Parse($"{server.Address},password=canary"), new HurryingTime(), lines.Add);
+            RedisOptions.Parse($"{server.Address},password=canary"), new FastForwardTime(), lines.Add);
         Assert.Null(redis);
-        Assert.All(lines, l => Assert.Contains("refuses the user or password", l, StringComparison.Ordinal));
+        Assert.All(lines, l => Assert.Contains("rejects the user name or password", l, StringComparison.Ordinal));
         Assert.All(lines, l => Assert.DoesNotContain("canary", l, StringComparison.Ordinal));
         await server.DisposeAsync();
     }
 
-    /// <summary>A clock on which every wait is over at once, after a third of the silo's patience.</summary>
-    private sealed class HurryingTime : TimeProvider
+    /// <summary>A clock on which every delay completes immediately and advances the time by 20 seconds.</summary>
+    private sealed class FastForwardTime : TimeProvider
     {
         private long _now;
 
@@ -73,7 +73,7 @@ public class RedisStartupWaitTests
 
         public RedisServer Redis { get; } = new();
 
-        public void Begin() => _started = Redis.InitializeAsync();
+        public void BeginStart() => _started = Redis.InitializeAsync();
 
         public async ValueTask DisposeAsync()
         {

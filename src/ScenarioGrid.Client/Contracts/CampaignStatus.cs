@@ -1,0 +1,75 @@
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Client.Contracts;
+
+/// <summary>The lifecycle state of a campaign.</summary>
+[GenerateSerializer]
+[Alias("ScenarioGrid.CampaignState")]
+public enum CampaignState
+{
+    /// <summary>Cells are being computed or are queued.</summary>
+    Running,
+
+    /// <summary>Every cell has a result, and the results are being verified against their recorded hashes.</summary>
+    Auditing,
+
+    Completed,
+
+    Cancelled,
+}
+
+/// <summary>The state and progress of a campaign.</summary>
+/// <param name="Campaign">The campaign's id.</param>
+/// <param name="Owner">The user who submitted the campaign.</param>
+/// <param name="State">The lifecycle state.</param>
+/// <param name="Cells">Number of cells in the sweep.</param>
+/// <param name="Done">Number of cells with a result, including failed cells.</param>
+/// <param name="Failed">Number of cells that failed and are quarantined with their error.</param>
+/// <param name="Counts">The campaign's counters, keyed by the names in <see cref="CounterNames"/>.</param>
+/// <param name="Reason">
+/// The reason for a cancellation, or an explanation and remedy if no silo can compute the campaign.
+/// </param>
+/// <param name="ResultHash">SHA-256 of the canonical results in cell order. Null until the campaign completes.</param>
+/// <param name="SubmittedMs">Time of acceptance, in milliseconds since 1970 by the store's clock.</param>
+/// <param name="EndedMs">Time at which the campaign ended, or 0 if it has not ended.</param>
+/// <param name="Engine">Version of the engine that computes the campaign.</param>
+/// <param name="Priority">The campaign's share of the workers.</param>
+/// <param name="Passing">
+/// Number of cells that pass every limit. Null until the campaign completes, or if it has no limits.
+/// </param>
+/// <param name="Undecided">
+/// Number of cells that neither clearly pass nor clearly fail the limits. Null whenever <paramref name="Passing"/> is
+/// null.
+/// </param>
+/// <param name="AuditedStatus">
+/// The status that the last audit derived from the results. Use <see cref="Status"/> for the verdict.
+/// </param>
+[GenerateSerializer]
+[Alias("ScenarioGrid.CampaignStatus")]
+[Immutable]
+public sealed record CampaignStatus(
+    [property: Id(0)] string Campaign, [property: Id(1)] string Owner, [property: Id(2)] CampaignState State,
+    [property: Id(3)] long Cells, [property: Id(4)] long Done, [property: Id(5)] long Failed,
+    [property: Id(6)] Dictionary<string, long> Counts, [property: Id(7)] string? Reason,
+    [property: Id(8)] string? ResultHash, [property: Id(9)] long SubmittedMs, [property: Id(10)] long EndedMs,
+    [property: Id(11)] string Engine, [property: Id(12)] Priority Priority,
+    [property: Id(13)] long? Passing = null, [property: Id(14)] long? Undecided = null,
+    [property: Id(15)] RunStatus AuditedStatus = RunStatus.Incomplete)
+{
+    /// <summary>The verdict of the campaign.</summary>
+    public RunStatus Status => AuditedStatus.GivenProgress(State == CampaignState.Completed, Doubtful);
+
+    /// <summary>Number of path-ticks computed for accepted results.</summary>
+    public long PathTicks => Counts.GetValueOrDefault(CounterNames.PathTicks);
+
+    /// <summary>Number of cells computed more than once because a worker was slow or was lost.</summary>
+    public long Repeated => Counts.GetValueOrDefault(CounterNames.Repeated);
+
+    /// <summary>
+    /// Number of disputed cells: silos returned different results and no further silo has settled which is correct.
+    /// </summary>
+    public long Doubtful => Counts.GetValueOrDefault(CounterNames.Disputed);
+
+    /// <summary>True if the campaign is completed or cancelled.</summary>
+    public bool HasEnded => State is CampaignState.Completed or CampaignState.Cancelled;
+}

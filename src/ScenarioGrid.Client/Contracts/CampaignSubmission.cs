@@ -1,0 +1,36 @@
+using System.Text.Json.Serialization;
+
+namespace ScenarioGrid.Client.Contracts;
+
+/// <summary>The share of the workers that a campaign gets relative to other campaigns.</summary>
+[GenerateSerializer]
+[Alias("ScenarioGrid.Priority")]
+public enum Priority
+{
+    /// <summary>A quarter of a normal campaign's share.</summary>
+    Low,
+
+    Normal,
+
+    /// <summary>Four times a normal campaign's share.</summary>
+    High,
+}
+
+/// <summary>
+/// A submitted campaign. Its text is a complete definition, so every silo builds the same plan from it.
+/// </summary>
+/// <param name="Text">The campaign file with all overrides applied, at most 256 KiB.</param>
+/// <param name="BlockPaths">Number of paths in a block.</param>
+/// <param name="Spread">
+/// True if each scenario is partitioned across several silos. Its JSON name is the one that existing records in the job
+/// store use.
+/// </param>
+/// <param name="Priority">The campaign's share of the workers.</param>
+/// <param name="Id">The requested id, or null to use the campaign's name followed by the next free number.</param>
+[GenerateSerializer]
+[Alias("ScenarioGrid.CampaignSubmission")]
+[Immutable]
+public sealed record CampaignSubmission(
+    [property: Id(0)] string Text, [property: Id(1)] int BlockPaths,
+    [property: Id(2), JsonPropertyName("Spread")] bool Spread = false,
+    [property: Id(3)] Priority Priority = Priority.Normal, [property: Id(4)] string? Id = null);

@@ -1,0 +1,30 @@
+namespace ScenarioGrid.Client.Contracts;
+
+/// <summary>A summary of the cluster's state.</summary>
+/// <param name="Silos">The silos, ordered by name.</param>
+/// <param name="Running">Number of active campaigns.</param>
+/// <param name="CellsWaiting">Number of cells without a result in all active campaigns.</param>
+/// <param name="StoreMs">The store's clock, in milliseconds since 1970.</param>
+[GenerateSerializer]
+[Alias("ScenarioGrid.ClusterStatus")]
+[Immutable]
+public sealed record ClusterStatus(
+    [property: Id(0)] SiloSummary[] Silos, [property: Id(1)] int Running, [property: Id(2)] long CellsWaiting,
+    [property: Id(3)] long StoreMs)
+{
+    /// <summary>
+    /// Load imbalance: the throughput of the busiest working silo divided by the mean of all working silos.
+    /// </summary>
+    /// <remarks>
+    /// The value is 1 if the load is even or the cluster is idle. Sharded blockchains use the same metric for their
+    /// shards.
+    /// </remarks>
+    public double Imbalance
+    {
+        get
+        {
+            var speeds = Silos.Where(s => s.State == "working").Select(s => s.PathTicksPerSecond).ToArray();
+            return speeds.Length == 0 || speeds.Max() <= 0 ? 1 : speeds.Max() / speeds.Average();
+        }
+    }
+}

@@ -1,0 +1,17 @@
+using Orleans;
+
+namespace ScenarioGrid.Silo.Retention;
+
+/// <summary>The persistent state of the retention grain.</summary>
+[GenerateSerializer]
+[Alias("ScenarioGrid.RetentionState")]
+public sealed class RetentionState
+{
+    /// <summary>The retention period. Zero means no limit.</summary>
+    [Id(0)]
+    public TimeSpan Time { get; set; }
+
+    /// <summary>Number of campaigns deleted so far.</summary>
+    [Id(1)]
+    public long Forgotten { get; set; }
+}
