@@ -40,9 +40,9 @@ public static class ConsoleApp
             return ReportUsageError(root, parsed, args);
         }
 
-        if (parsed.Action is HelpAction && parsed.CommandResult.Command == root)
+        if (parsed.Action is HelpAction && parsed.CommandResult.Command.Subcommands.Count > 0)
         {
-            HelpOverview.Print(root, groups, new Terminal(noColor: false));
+            HelpOverview.Print(parsed.CommandResult.Command, groups, new Terminal(noColor: false));
             return ExitCode.Ok;
         }
 

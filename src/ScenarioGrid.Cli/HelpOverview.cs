@@ -25,25 +25,32 @@ internal static class HelpOverview
         (ExitCode.Interrupted, "interrupted"),
     ];
 
-    /// <summary>Prints the overview. The summary of a command is the first paragraph of its description.</summary>
-    public static void Print(RootCommand root, IEnumerable<CommandGroup> groups, Terminal terminal)
+    /// <summary>Prints the help of the root command, or of another command that has subcommands.</summary>
+    public static void Print(Command command, IEnumerable<CommandGroup> groups, Terminal terminal)
+    {
+        if (command is RootCommand root)
+        {
+            PrintRoot(root, groups, terminal);
+            return;
+        }
+
+        terminal.WriteParagraph(command.Description!);
+        PrintUsage($"scenariogrid {command.Name}", terminal);
+        PrintGroup(new CommandGroup("Commands", [.. command.Subcommands]), terminal);
+    }
+
+    private static void PrintRoot(RootCommand root, IEnumerable<CommandGroup> groups, Terminal terminal)
     {
         terminal.WriteParagraph("ScenarioGrid stress-tests DeFi protocols by Monte Carlo simulation. A campaign file "
             + "describes the system, the settings to compare and the risk limits. A run reports which configurations "
             + "meet the limits and recommends one.");
-        PrintHeading("Usage", terminal);
-        Terminal.Line("  scenariogrid <command> [options]");
-        Terminal.Line("  scenariogrid <command> --help");
+        PrintUsage("scenariogrid", terminal);
         PrintHeading("First steps", terminal);
         Terminal.Line("  scenariogrid init");
         Terminal.Line("  scenariogrid run campaign.yaml");
         foreach (var group in groups)
         {
-            PrintHeading(group.Title, terminal);
-            foreach (var command in group.Commands)
-            {
-                PrintItem(command.Name, command.Description!.Split('\n')[0], terminal);
-            }
+            PrintGroup(group, terminal);
         }
 
         PrintHeading("Options", terminal);
@@ -56,6 +63,23 @@ internal static class HelpOverview
         foreach (var (code, meaning) in s_exitCodes)
         {
             terminal.WriteItem($"  {code,3} ", meaning);
+        }
+    }
+
+    private static void PrintUsage(string prefix, Terminal terminal)
+    {
+        PrintHeading("Usage", terminal);
+        Terminal.Line($"  {prefix} <command> [options]");
+        Terminal.Line($"  {prefix} <command> --help");
+    }
+
+    /// <summary>Prints each command with the first paragraph of its description.</summary>
+    private static void PrintGroup(CommandGroup group, Terminal terminal)
+    {
+        PrintHeading(group.Title, terminal);
+        foreach (var command in group.Commands)
+        {
+            PrintItem(command.Name, command.Description!.Split('\n')[0], terminal);
         }
     }
 

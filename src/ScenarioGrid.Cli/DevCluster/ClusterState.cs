@@ -61,7 +61,7 @@ public sealed record ClusterState
         catch (JsonException)
         {
             throw new CommandException(ExitCode.Usage,
-                $"{path} is damaged; stop the cluster's processes manually (ps -C dotnet, redis-server), then delete it");
+                $"{path} is damaged; stop the cluster's processes (dotnet, redis-server), then delete it");
         }
     }
 

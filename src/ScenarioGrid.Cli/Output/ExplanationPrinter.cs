@@ -1,10 +1,11 @@
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using ScenarioGrid.Reporting.Reference;
 
 namespace ScenarioGrid.Cli.Output;
 
 /// <summary>Prints the output of <c>explain</c>.</summary>
-public static class ExplanationPrinter
+public static partial class ExplanationPrinter
 {
     /// <summary>Prints an explanation as text or as JSON.</summary>
     public static void Print(this Explanation page, string output, Terminal terminal)
@@ -26,10 +27,17 @@ public static class ExplanationPrinter
             terminal.WriteItem($"  {fact.Name,-12}", fact.Value.Text);
         }
 
-        if (page.Remarks.Count > 0)
+        foreach (var paragraph in page.Remarks)
         {
             Terminal.Line();
-            terminal.WriteParagraph(DocParagraph.Join(page.Remarks));
+            if (paragraph.IsCode)
+            {
+                PrintEquations(paragraph.Text, terminal);
+            }
+            else
+            {
+                terminal.WriteParagraph(paragraph.Text);
+            }
         }
 
         foreach (var table in page.Tables.Where(t => t.Rows.Count > 0))
@@ -40,6 +48,26 @@ public static class ExplanationPrinter
                 [.. table.Rows.Select(r => (IReadOnlyList<StyledText>)[.. r.Select(v => v.Text)])]);
         }
     }
+
+    /// <summary>Prints equations so that a wrapped line continues under the right-hand side.</summary>
+    private static void PrintEquations(string equations, Terminal terminal)
+    {
+        foreach (var line in equations.Split('\n'))
+        {
+            var indent = LeftHandSide().Match(line).Length;
+            if (indent == 0 || indent == line.Length)
+            {
+                terminal.WriteParagraph(line);
+            }
+            else
+            {
+                terminal.WriteItem(line[..indent], line[indent..]);
+            }
+        }
+    }
+
+    [GeneratedRegex("^([^=]{1,24}= | {1,24})")]
+    private static partial Regex LeftHandSide();
 
     private static void Write(Explanation page, Utf8JsonWriter json)
     {

@@ -8,8 +8,11 @@ internal sealed class TextTable
 {
     private const int ColumnGap = 2;
 
-    /// <summary>Cells up to this width are never wrapped, so that a value stays on one line with its unit.</summary>
-    private const int MaxUnwrappedWidth = 24;
+    /// <summary>Numbers up to this width are never wrapped, so that they stay on one line with their unit.</summary>
+    private const int MaxUnwrappedNumber = 24;
+
+    /// <summary>Text up to this width is never wrapped.</summary>
+    private const int MaxUnwrappedText = 14;
 
     private readonly List<IReadOnlyList<StyledText>> _rows;
     private readonly Column[] _columns;
@@ -87,8 +90,9 @@ internal sealed class TextTable
         var texts = _rows.ConvertAll(row => GetSingleLine(row[index]));
         var cells = texts.Skip(1);
         var longestWord = texts.SelectMany(text => text.Split(' ')).Max(word => word.Length);
-        var unwrapped = cells.Select(text => Math.Min(text.Length, MaxUnwrappedWidth)).Append(1).Max();
         var isNumeric = texts.Count > 1 && cells.All(IsNumberOrEmpty);
+        var maxUnwrapped = isNumeric ? MaxUnwrappedNumber : MaxUnwrappedText;
+        var unwrapped = cells.Select(text => Math.Min(text.Length, maxUnwrapped)).Append(1).Max();
         return new Column(index, Math.Max(longestWord, unwrapped), texts.Max(text => text.Length), isNumeric);
     }
 

@@ -40,7 +40,8 @@ public static class ClusterCommand
             HelpName = "n",
         };
         var folder = Folder();
-        var command = new Command("up", "Start a job store and silos on this machine, and wait until they are ready. "
+        var command = new Command("up", "Start a job store and silos on this machine.\n\n"
+            + "Waits until they are ready. "
             + "Earlier campaigns are kept, and silos that have stopped are restarted.\n\n"
             + "Example: scenariogrid cluster up --silos 3")
         {
@@ -68,7 +69,7 @@ public static class ClusterCommand
     private static Command Down()
     {
         var folder = Folder();
-        var command = new Command("down", "Stop the processes that 'cluster up' started. The data remains in the "
+        var command = new Command("down", "Stop the processes that 'cluster up' started.\n\nThe data remains in the "
             + "folder.\n\nExample: scenariogrid cluster down")
         {
             folder,

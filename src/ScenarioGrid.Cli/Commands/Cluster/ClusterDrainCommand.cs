@@ -24,7 +24,7 @@ public static class ClusterDrainCommand
             HelpName = "silo",
         };
         var cluster = ClusterOption.Create();
-        var command = new Command("drain", "Shut one silo down gracefully. It finishes its current work, and its "
+        var command = new Command("drain", "Shut one silo down gracefully.\n\nIt finishes its current work, and its "
             + "campaigns continue on other silos.\n\nExample: scenariogrid cluster drain 10.0.0.7"
             + ClusterOption.Help)
         {

@@ -27,7 +27,7 @@ public static class ClusterStatusCommand
         var folder = ClusterCommand.Folder();
         var output = CommonOptions.Output();
         var noColor = CommonOptions.NoColor();
-        var command = new Command("status", "Show the silos of a cluster, their throughput and the queued work.\n\n"
+        var command = new Command("status", "Show the silos, their throughput and the queued work.\n\n"
             + "Example: scenariogrid cluster status -o json" + ClusterOption.Help)
         {
             cluster, folder, output, noColor,

@@ -29,7 +29,7 @@ public static class TokenCommand
             DefaultValueFactory = _ => "90d",
         };
         var create = new Command(
-            "new", "Create a token. It is written to standard output and not stored. The entry for "
+            "new", "Create a token.\n\nIt is written to standard output and not stored. The entry for "
             + "the silos' tokens file is written to standard error.\n\n"
             + "Example: scenariogrid token new --name ada --role submitter --expires 90d > ada.token 2>> tokens.txt")
         {
