@@ -249,8 +249,8 @@ public static class OutcomePrinter
             }
 
             json.WriteBoolean("passes", cell.Passes);
-            json.WriteNumber("worlds", cell.StressCases.Count);
-            json.Strings("breaksIn", cell.StressCases.Where(w => !w.IsAccepted).Select(w => w.Name));
+            json.WriteNumber("stressCases", cell.StressCases.Count);
+            json.Strings("failsIn", cell.StressCases.Where(w => !w.IsAccepted).Select(w => w.Name));
             json.WriteBoolean("onFrontier", data.IsOnFrontier(cell.Index));
             json.WriteString("runStatus", data.Assessment.Status.ToCode());
             json.WriteEndObject();

@@ -46,7 +46,7 @@ public class CheckCommandTests
 
         var remote = (await ConsoleRun.Of([.. command, "--cluster", cluster.Address])).Expect(exit);
 
-        Assert.Equal(["SubmitCheck", "PollCheck", "PollCheck"], cluster.Front.Calls);
+        Assert.Equal(["SubmitCheckAsync", "PollCheckAsync", "PollCheckAsync"], cluster.Front.Calls);
         Assert.Equal((await ConsoleRun.Of(command)).Expect(exit).Out, remote.Out);
     }
 

@@ -30,7 +30,7 @@ public class RemoteCommandTests(SmallRun run)
         var polls = 0;
         cluster.Front.Before = call =>
         {
-            if (call == "Status" && ++polls == 3)
+            if (call == nameof(ICampaignService.GetStatusAsync) && ++polls == 3)
             {
                 campaign.Bring(small.Results.Skip(6));
                 campaign.Complete(small.Results);
@@ -85,7 +85,7 @@ public class RemoteCommandTests(SmallRun run)
             Assert.Contains($"0 failed, {passing} meet every limit, ", ended.Out, StringComparison.Ordinal);
         }
 
-        Assert.DoesNotContain("Results", cluster.Front.Calls);
+        Assert.DoesNotContain(nameof(ICampaignService.GetResultsAsync), cluster.Front.Calls);
     }
 
     [Fact]
@@ -173,7 +173,7 @@ public class RemoteCommandTests(SmallRun run)
         (await RunOnAsync(cluster, "show", "small-01", "--runs", folder.Path)).Expect(ExitCode.Ok);
         cluster.Front.Calls.Clear();
         (await RunOnAsync(cluster, "export", "small-01", "--runs", folder.Path)).Expect(ExitCode.Ok);
-        Assert.DoesNotContain("Results", cluster.Front.Calls);
+        Assert.DoesNotContain(nameof(ICampaignService.GetResultsAsync), cluster.Front.Calls);
     }
 
     [Theory]
@@ -254,7 +254,7 @@ public class RemoteCommandTests(SmallRun run)
         Assert.Equal("'host' is ambiguous; use a or b",
             Assert.Single(
                 (await RunOnAsync(cluster, "cluster", "drain", "host")).Expect(ExitCode.NotFound).ErrorLines));
-        Assert.DoesNotContain("Drain", cluster.Front.Calls);
+        Assert.DoesNotContain(nameof(ICampaignService.DrainAsync), cluster.Front.Calls);
         Assert.Equal("b has left; working silos: 1",
             Assert.Single((await RunOnAsync(cluster, "cluster", "drain", "host/b")).Expect(ExitCode.Ok).OutLines));
     }
@@ -278,7 +278,7 @@ public class RemoteCommandTests(SmallRun run)
     public async Task A_rejected_request_prints_its_error_and_sets_the_exit_code(string code, int exit)
     {
         await using var cluster = await StartFinishedAsync();
-        cluster.Front.Before = call => call == "Submit"
+        cluster.Front.Before = call => call == nameof(ICampaignService.SubmitAsync)
             ? throw GridException.FromResponse(code, "injected by the test")
             : Task.CompletedTask;
         var ended = (await RunOnAsync(cluster, "submit", SmallRun.File, "--no-wait")).Expect(exit);

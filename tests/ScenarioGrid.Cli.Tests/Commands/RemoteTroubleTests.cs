@@ -23,7 +23,7 @@ public class RemoteTroubleTests(SmallRun run)
         var polls = 0;
         cluster.Front.Before = call =>
         {
-            if (call == "Status" && ++polls == 4)
+            if (call == nameof(ICampaignService.GetStatusAsync) && ++polls == 4)
             {
                 campaign.Status = campaign.Status with { State = CampaignState.Cancelled, Reason = "" };
             }

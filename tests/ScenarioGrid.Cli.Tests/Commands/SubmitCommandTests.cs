@@ -108,7 +108,7 @@ public class SubmitCommandTests(SmallRun run)
         Assert.Equal(["small-01"], ended.OutLines);
         Assert.Contains("small-01 is still running; follow it with: scenariogrid watch small-01",
             ended.Error, StringComparison.Ordinal);
-        Assert.DoesNotContain("Cancel", cluster.Front.Calls);
+        Assert.DoesNotContain(nameof(ICampaignService.CancelAsync), cluster.Front.Calls);
     }
 
     [Fact]

@@ -24,13 +24,13 @@ public class ClusterAddressTests
     [InlineData("")]
     public void The_error_for_an_invalid_address_lists_the_valid_forms(string text)
     {
-        var error = Assert.Throws<CommandException>(() => ClusterAddress.Parse(text));
-        Assert.Equal(ExitCode.Usage, error.Code);
+        var error = Assert.Throws<ClusterConnectionException>(() => ClusterAddress.Parse(text));
+        Assert.Equal(ExitCode.Usage, ExitCode.FromFailure(error.Failure));
         Assert.Contains("http(s)://host:port, redis://host:port[/clusterId]", error.Message, StringComparison.Ordinal);
     }
 
     [Fact]
     public void A_password_in_an_address_is_rejected_and_not_printed() => Assert.DoesNotContain("hush",
-        Assert.Throws<CommandException>(() => ClusterAddress.Parse("redis://user:hush@store")).Message,
+        Assert.Throws<ClusterConnectionException>(() => ClusterAddress.Parse("redis://user:hush@store")).Message,
         StringComparison.Ordinal);
 }

@@ -5,6 +5,7 @@ using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Grains.Hosting;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Liveness;
+using ScenarioGrid.Models;
 using ScenarioGrid.Silo.Hosting;
 using ScenarioGrid.Web.Hosting;
 using ScenarioGrid.Web.Security;
@@ -65,6 +66,7 @@ internal sealed class FakeCluster : IAsyncDisposable
         builder.Services.AddSingleton<SiloFence>();
         builder.Services.AddSingleton<IJobStore, MemoryStore>();
         builder.Services.AddSingleton(TimeProvider.System);
+        builder.Services.AddSingleton(BuiltInComponents.Catalog);
         builder.Services.AddSingleton<StoreProbe>();
         builder.AddHttpFront(new HttpSettings(IPAddress.Loopback, port, tokensFile));
         _app = builder.Build().UseHttpFront();

@@ -15,16 +15,16 @@ public class RetryingCampaignServiceTests
     [Fact]
     public async Task An_unresponsive_cluster_is_reported_as_unreachable_with_its_address()
     {
-        var error = await Assert.ThrowsAsync<CommandException>(() => Front(_ =>
+        var error = await Assert.ThrowsAsync<ClusterConnectionException>(() => Front(_ =>
             throw new LostConnectionException("connection refused")).ListAsync(Caller.Local));
-        Assert.Equal(ExitCode.Unreachable, error.Code);
+        Assert.Equal(ExitCode.Unreachable, ExitCode.FromFailure(error.Failure));
         Assert.Equal("no response from here for 0 s: connection refused", error.Message);
     }
 
     [Fact]
     public async Task A_permanent_rate_limit_is_reported_as_busy() =>
-        Assert.Equal(ExitCode.Busy, (await Assert.ThrowsAsync<CommandException>(() => Front(_ =>
-            throw new LostConnectionException("slower", isBusy: true)).ListAsync(Caller.Local))).Code);
+        Assert.Equal(ConnectionFailure.Busy, (await Assert.ThrowsAsync<ClusterConnectionException>(() => Front(_ =>
+            throw new LostConnectionException("slower", isBusy: true)).ListAsync(Caller.Local))).Failure);
 
     [Fact]
     public async Task Waiting_for_a_rate_limit_does_not_count_towards_the_retry_timeout()

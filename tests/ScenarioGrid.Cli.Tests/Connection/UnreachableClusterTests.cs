@@ -12,11 +12,11 @@ public class UnreachableClusterTests
     public async Task The_error_names_the_address_the_timeout_and_the_remedy()
     {
         var port = Programs.FreePorts(1)[0];
-        var error = await Assert.ThrowsAsync<CommandException>(() => ClusterLink.OpenAsync(
+        var error = await Assert.ThrowsAsync<ClusterConnectionException>(() => ClusterLink.OpenAsync(
             new RedisAddress("127.0.0.1", port, "c", IsTls: false), new Terminal(noColor: true),
             CancellationToken.None, TimeSpan.FromSeconds(1)));
         Assert.Equal((ExitCode.Unreachable, $"no response from redis://127.0.0.1:{port}/c for 1 s: "
             + $"Redis at 127.0.0.1:{port} does not respond; check the address, and that Redis is running and "
-            + "reachable from this machine"), (error.Code, error.Message));
+            + "reachable from this machine"), (ExitCode.FromFailure(error.Failure), error.Message));
     }
 }
