@@ -21,6 +21,7 @@ public sealed class RunQuery : IDisposable
         IEnumerable<(string Column, IEnumerable<(double Number, string Name)> Names)>? names = null)
     {
         ArgumentNullException.ThrowIfNull(tables);
+        DuckDbLibrary.EnsureLoaded();
         _connection = new DuckDBConnection("DataSource=:memory:");
         _connection.Open();
         var named = string.Join(", ", (names ?? []).Select(c => $"case \"{c.Column}\" " + string.Concat(c.Names
@@ -46,6 +47,7 @@ public sealed class RunQuery : IDisposable
     /// </summary>
     public static bool UsesUnnamedColumns(string sql)
     {
+        DuckDbLibrary.EnsureLoaded();
         using var connection = new DuckDBConnection("DataSource=:memory:");
         connection.Open();
         using var command = connection.CreateCommand();
