@@ -46,7 +46,8 @@ done
 step "build and test the samples"
 sample_options=(-c Release --artifacts-path "$work/build" -p:TreatWarningsAsErrors=true -p:NuGetAudit=false
   -p:ScenarioGridVersion="$version" -p:RestoreAdditionalProjectSources="$feed")
-quietly dotnet test samples/CustomComponent/Cppi.Tests "${sample_options[@]}" -- RunConfiguration.TreatNoTestsAsError=true
+quietly dotnet test samples/CustomComponent/Cppi.Tests "${sample_options[@]}" \
+  -- RunConfiguration.TreatNoTestsAsError=true
 quietly dotnet build samples/Library "${sample_options[@]}"
 for file in README.md LICENSE lib/net10.0/ScenarioGrid.Testing.xml; do
   [ -s "$cache/scenariogrid.testing/$version/$file" ] || fail "ScenarioGrid.Testing lacks $file"
@@ -60,8 +61,8 @@ quietly dotnet build/bin/Library/release/Library.dll
 expect_output "Result hash: $(result_hash lending)"
 
 step "init, explain and query work without the repository"
-quietly scenariogrid init first.yaml
-quietly scenariogrid validate first.yaml
+quietly scenariogrid init
+quietly scenariogrid validate campaign.yaml
 quietly scenariogrid explain ema-oracle
 expect_output "exponential moving average"
 quietly scenariogrid query lending "select 'cells=' || count(distinct cell) from cells"

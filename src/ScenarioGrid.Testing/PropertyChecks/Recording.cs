@@ -101,13 +101,24 @@ internal sealed class Recording
     /// <summary>Returns the name of a row for messages.</summary>
     public string GetRowName(int row) => Rows[row] is var r && r.Index > 0 ? $"{r.Info.Name}[{r.Index}]" : r.Info.Name;
 
-    private static IEnumerable<Row> GetRows(Instance instance) =>
-        from port in instance.Lanes.Index()
-        let info = instance.Kind.Ports[port.Index]
-        where info.Kind is LaneKind.State or LaneKind.Output or LaneKind.Push
-        from lane in port.Item.Index()
-        from row in Enumerable.Range(0, lane.Item.Rows)
-        select new Row(port.Index, info, lane.Index, row);
+    private static IEnumerable<Row> GetRows(Instance instance)
+    {
+        foreach (var (port, info) in instance.Kind.Ports.Index())
+        {
+            if (info.Kind is not (LaneKind.State or LaneKind.Output or LaneKind.Push))
+            {
+                continue;
+            }
+
+            foreach (var (item, lane) in instance.Lanes[port].Index())
+            {
+                for (var row = 0; row < lane.Rows; row++)
+                {
+                    yield return new Row(port, info, item, row);
+                }
+            }
+        }
+    }
 }
 
 /// <summary>The first difference between two runs.</summary>
