@@ -86,7 +86,7 @@ site=${login_url%%/\?*}
 quietly get "$login_url"
 quietly get "$site/reference/cppi-vault"
 expect_output "Perold"
-quietly get "$site/runs/alone"
+quietly get "$site/runs/alone/report"
 expect_output "vault.multiplier"
 
 step "the sample component gives the same results on a cluster"
