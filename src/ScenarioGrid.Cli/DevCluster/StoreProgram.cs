@@ -32,8 +32,8 @@ public static class StoreProgram
         }
 
         var program = FindBundledStore() ?? throw new CommandException(ExitCode.Usage,
-            "the cluster needs a store: install redis-server (apt-get install redis-server), "
-            + "or build the bundled one: dotnet build -c Release src/ScenarioGrid.Store");
+            "the cluster needs a store: install redis-server (apt-get install redis-server). In a clone of "
+            + "the repository, you can build a substitute instead: dotnet build -c Release src/ScenarioGrid.Store");
         return new LocalStore(
             Daemon.Start(log, [.. Programs.Dotnet(program), "--port", Programs.Text(port), "--folder", data]), port,
             Path.GetFileNameWithoutExtension(program));
