@@ -11,7 +11,8 @@ public sealed class CheckFile
 {
     private static readonly string[] Keys =
     [
-        "version", "model", "description", "constants", "sweep", "variables", "define", "actions", "invariants", "goals",
+        "version", "model", "description", "constants", "sweep", "variables", "define", "actions", "invariants",
+        "goals",
         "leads-to", "fair", "symmetry", "never-enabled", "deadlock", "replay",
     ];
 

@@ -15,7 +15,8 @@ namespace ScenarioGrid.Analysis.Assessment;
 /// <param name="Statistic">The name of the statistic, such as <c>p99</c>.</param>
 /// <param name="IsUpperLimit">True if a change above the bound fails, and false if a change below it fails.</param>
 /// <param name="Bound">The signed change that is still acceptable.</param>
-/// <param name="IsRelative">True if the bound is a share of the baseline value, and false if it is in base units.</param>
+/// <param name="IsRelative">True if the bound is a share of the baseline value, and false if it is in base
+/// units.</param>
 /// <param name="Text">The condition as the user wrote it.</param>
 public sealed record ChangeLimit(
     string Measure, string Statistic, bool IsUpperLimit, double Bound, bool IsRelative, string Text)

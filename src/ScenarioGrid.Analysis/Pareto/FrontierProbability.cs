@@ -155,7 +155,7 @@ public static class FrontierProbability
     /// <summary>Returns a uniform variate in (0, 1) on the grid (k + 1/2) 2^-52.</summary>
     private static double Uniform(int cell, int objective, int draw, uint purpose, PhiloxKey key)
     {
-        var words = Philox.Generate(((uint)cell, (uint)objective, (uint)draw, purpose), (key.K0, key.K1));
+        var words = Philox.Generate(new((uint)cell, (uint)objective, (uint)draw, purpose), key);
         return ((((ulong)words.W0 << 20) | (words.W1 >> 12)) + 0.5) * 2.220446049250313e-16;
     }
 }

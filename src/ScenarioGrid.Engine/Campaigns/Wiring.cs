@@ -209,7 +209,8 @@ public sealed class Wiring
         {
             _errors.Add(new WiringError(spec.Name, slot, named, "WRONG_KIND",
                 $"{spec.Name}.{slot}: '{other.Name}' is {other.Kind.NameWithArticle}, which has no "
-                + $"{(isPush ? "inbox or stress input" : "output")} '{info.Route.Port}' that {spec.Kind.NameWithArticle} needs"));
+                + $"{(isPush ? "inbox or stress input" : "output")} '{info.Route.Port}' "
+                + $"that {spec.Kind.NameWithArticle} needs"));
         }
         else if (!other.Kind.Ports[otherPort].Unit.IsCompatibleWith(info.Unit))
         {
@@ -226,7 +227,8 @@ public sealed class Wiring
         else if (info.Requires?.IsMetBy(other.Kind) == false)
         {
             _errors.Add(new WiringError(spec.Name, slot, named, "WRONG_KIND",
-                $"{spec.Name}.{slot}: '{other.Name}' is {other.Kind.NameWithArticle}, which {info.Requires.ErrorMessage}"));
+                $"{spec.Name}.{slot}: '{other.Name}' is {other.Kind.NameWithArticle}, which "
+                + info.Requires.ErrorMessage));
         }
         else
         {

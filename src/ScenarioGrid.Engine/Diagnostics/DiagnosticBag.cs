@@ -7,7 +7,7 @@ public sealed class DiagnosticBag
     public const int MaxShown = 20;
 
     private readonly HashSet<Diagnostic> _errors = [];
-    private readonly HashSet<(string File, int Line, int Column)> _suppressed = [];
+    private readonly HashSet<Location> _suppressed = [];
 
     private readonly HashSet<Diagnostic> _warnings = [];
 
@@ -30,14 +30,15 @@ public sealed class DiagnosticBag
     /// <summary>Adds an error, unless it is a duplicate or further errors at its location are suppressed.</summary>
     public void Add(string file, int line, int column, string code, string message)
     {
-        if (!_suppressed.Contains((file, line, column)))
+        if (!_suppressed.Contains(new Location(file, line, column)))
         {
             _errors.Add(new Diagnostic(file, line, column, code, message));
         }
     }
 
     /// <summary>Adds a warning, which does not prevent the campaign from running.</summary>
-    public void Warn(ISourceLocation at, string code, string message) => Warn(at.File, at.Line, at.Column, code, message);
+    public void Warn(ISourceLocation at, string code, string message) =>
+        Warn(at.File, at.Line, at.Column, code, message);
 
     /// <summary>Adds a warning at a location, unless it is a duplicate.</summary>
     public void Warn(string file, int line, int column, string code, string message) =>
@@ -50,7 +51,7 @@ public sealed class DiagnosticBag
     public void AddRootCause(string file, int line, int column, string code, string message)
     {
         Add(file, line, column, code, message);
-        _suppressed.Add((file, line, column));
+        _suppressed.Add(new Location(file, line, column));
     }
 
     /// <summary>
@@ -84,4 +85,6 @@ public sealed class DiagnosticBag
         order = order != 0 ? order : string.CompareOrdinal(a.Code, b.Code);
         return order != 0 ? order : string.CompareOrdinal(a.Message, b.Message);
     }
+
+    private readonly record struct Location(string File, int Line, int Column);
 }

@@ -63,8 +63,8 @@ internal sealed class CorrelationBinder(KeyReader keys)
         if (pair < 0)
         {
             keys.Problems.Add(map.File, entry.Line, entry.Column, "UNKNOWN_REF",
-                $"the scenario does not declare {Diagnostic.Quote(entry.Key)}; write correlation.FIRST.SECOND for a pair "
-                + "listed under correlations, and add the pair there with correlation 0 if necessary");
+                $"the scenario does not declare {Diagnostic.Quote(entry.Key)}; write correlation.FIRST.SECOND "
+                + "for a pair listed under correlations, and add the pair there with correlation 0 if necessary");
             return null;
         }
 
@@ -93,7 +93,8 @@ internal sealed class CorrelationBinder(KeyReader keys)
         if (uncertain.Length > MaxUncertainCorrelations)
         {
             keys.Problems.Add(at, "GRID_SIZE",
-                $"{uncertain.Length} correlations are uncertain, but the maximum is {MaxUncertainCorrelations}; remove some");
+                $"{uncertain.Length} correlations are uncertain, but the maximum is {MaxUncertainCorrelations}; "
+                + "remove some");
             return;
         }
 

@@ -6,8 +6,8 @@ using ScenarioGrid.Kernel.Components;
 namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>
-/// The resolver of setting names such as "twap.window" in the sections <c>sweep</c>, <c>uncertainties</c>, <c>presets</c> and
-/// <c>current</c>.
+/// The resolver of setting names such as "twap.window" in the sections <c>sweep</c>, <c>uncertainties</c>,
+/// <c>presets</c> and <c>current</c>.
 /// </summary>
 internal sealed class SettingFinder(BoundScenario system, DiagnosticBag problems)
 {
@@ -34,8 +34,8 @@ internal sealed class SettingFinder(BoundScenario system, DiagnosticBag problems
         {
             map.TryGetEntry(axis.Name, out var at);
             problems.Add(map.File, at!.Line, at.Column, "CHOICE_OR_CHANCE",
-                $"{axis.Name} is an uncertainty, not a decision; move it under uncertainties to evaluate every configuration "
-                + "at each of its levels");
+                $"{axis.Name} is an uncertainty, not a decision; move it under uncertainties to evaluate "
+                + "every configuration at each of its levels");
         }
     }
 

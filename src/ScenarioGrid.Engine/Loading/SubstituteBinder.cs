@@ -85,7 +85,8 @@ internal sealed class SubstituteBinder(BoundScenario system, Sweep sweep, KeyRea
         var reason = other switch
         {
             _ when other == replaced => "they are the same instance",
-            { Kind.IsAttack: true } => "an attack cannot be a substitute; list its resources under uncertainties instead",
+            { Kind.IsAttack: true } =>
+                "an attack cannot be a substitute; list its resources under uncertainties instead",
             _ when other.Kind.Stage != replaced.Kind.Stage =>
                 $"{other.Kind.NameWithArticle} is not in the {replaced.Kind.Stage.ToString().ToLowerInvariant()} stage",
             _ => FindIncompatibility(system, system.Instances, criteria, replaced.Name, other.Name),

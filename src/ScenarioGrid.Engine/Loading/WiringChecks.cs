@@ -171,7 +171,8 @@ internal sealed class WiringChecks(
                 if (one is not null && other is not null && one != other)
                 {
                     problems.Add(FindLocation(instance.Name, pair.Second.Split('/')[0], null), "DIFFERENT_REF",
-                        $"{instance.Name}: {pair.First} is '{one}' but {pair.Second} is '{other}'; they must be the same");
+                        $"{instance.Name}: {pair.First} is '{one}' but {pair.Second} is '{other}'; "
+                        + "they must be the same");
                 }
             }
         }

@@ -4,7 +4,8 @@ using ScenarioGrid.Engine.Yaml;
 namespace ScenarioGrid.Engine.Renames;
 
 /// <summary>The collector of name replacements in a parsed file. It reports one warning for each old name.</summary>
-/// <remarks>Parsed trees are immutable, so <see cref="Apply"/> returns a copy. Its nodes keep their locations.</remarks>
+/// <remarks>Parsed trees are immutable, so <see cref="Apply"/> returns a copy. Its nodes keep their
+/// locations.</remarks>
 public sealed class TreeRenamer(DiagnosticBag problems)
 {
     private readonly Dictionary<SpecEntry, string> _keys = [];

@@ -50,9 +50,11 @@ public sealed partial class CampaignSchema
     private JsonObject Build()
     {
         var root = Map(
+        [
             ("version", new JsonObject { ["const"] = CampaignFile.Version }),
             ("campaign", Pattern("[A-Za-z0-9_][A-Za-z0-9._-]{0,63}", "Name of the campaign and of its run folders.")),
-            ("description", new JsonObject { ["type"] = "string", ["description"] = "Description shown in the report." }),
+            ("description",
+                new JsonObject { ["type"] = "string", ["description"] = "Description shown in the report." }),
             ("seed", Integer(0, long.MaxValue, "Seed of all random numbers.")),
             ("paths", Paths()),
             ("scenario", Scenario()),
@@ -68,7 +70,8 @@ public sealed partial class CampaignSchema
             ("limits", List(Pattern($"{Measure} (<|<=|>|>=) .+", "instance.measure.statistic < limit"))),
             ("rareEvent", Pattern(
                 $"{NameOrSlot}( +(rises|falls))?",
-                "Enables importance splitting. Names a measure that rises (or falls) as the rare event approaches.")));
+                "Enables importance splitting. Names a measure that rises (or falls) as the rare event approaches.")),
+        ]);
         root["required"] = StringArray(["version", "campaign", "paths", "scenario"]);
         root["definitions"] = _definitions;
         root.Insert(0, "$schema", "http://json-schema.org/draft-07/schema#");

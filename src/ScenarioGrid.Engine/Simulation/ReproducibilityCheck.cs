@@ -18,7 +18,7 @@ public static class ReproducibilityCheck
     public static IReadOnlyList<CellResult> Sample(ulong seed, IEnumerable<CellResult> known, int count)
     {
         var key = PhiloxKey.Create(seed, "verify");
-        uint Draw(long cell) => Philox.Generate(((uint)cell, (uint)(cell >> 32), 0, 0), (key.K0, key.K1)).W0;
+        uint Draw(long cell) => Philox.Generate(new((uint)cell, (uint)(cell >> 32), 0, 0), key).W0;
 
         // Keep the cells with the smallest random draws. The queue evicts the largest draw first.
         var chosen = new PriorityQueue<CellResult, (uint Draw, long Cell)>(

@@ -48,7 +48,7 @@ public sealed class LatinHypercube
     {
         var slice = Slice(point, dimension);
         var words = Philox.Generate(
-            ((uint)point, (uint)(point >> 32), (uint)dimension, JitterDraws), (_key.K0, _key.K1));
+            new((uint)point, (uint)(point >> 32), (uint)dimension, JitterDraws), _key);
         // With a 32-bit offset and at most 2^40 slices, the sum is precise enough to stay within the slice.
         return Math.Min((slice + (words.W0 + 0.5) * 2.3283064365386963e-10) / Points, 1 - 1.1102230246251565e-16);
     }
@@ -76,7 +76,7 @@ public sealed class LatinHypercube
         var right = (uint)value & mask;
         for (var round = 0u; round < Rounds; round++)
         {
-            var words = Philox.Generate((right, round, (uint)dimension, PermutationDraws), (_key.K0, _key.K1));
+            var words = Philox.Generate(new(right, round, (uint)dimension, PermutationDraws), _key);
             left ^= words.W0 & mask;
             (left, right) = (right, left);
         }

@@ -22,7 +22,7 @@ public static class Philox
     /// Returns the four words for one counter. This is the scalar reference implementation that the vectorised one is
     /// tested against.
     /// </summary>
-    public static PhiloxBlock Generate((uint C0, uint C1, uint C2, uint C3) counter, (uint K0, uint K1) key)
+    public static PhiloxBlock Generate(PhiloxBlock counter, PhiloxKey key)
     {
         var (c0, c1, c2, c3) = counter;
         var (k0, k1) = key;
@@ -94,5 +94,5 @@ public static class Philox
     }
 }
 
-/// <summary>The four random 32-bit words that Philox generates for one counter.</summary>
+/// <summary>Four 32-bit words, which are either a counter or the random words generated from one.</summary>
 public readonly record struct PhiloxBlock(uint W0, uint W1, uint W2, uint W3);

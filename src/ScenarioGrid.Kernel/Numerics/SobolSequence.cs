@@ -71,7 +71,7 @@ public sealed class SobolSequence
         {
             var key = PhiloxKey.Create(value, "sobol");
             _seeds = [.. Enumerable.Range(0, dimensions).Select(d =>
-                Philox.Generate(((uint)d, 0, 0, 0), (key.K0, key.K1)).W0)];
+                Philox.Generate(new((uint)d, 0, 0, 0), key).W0)];
         }
     }
 

@@ -241,7 +241,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         }
 
         var price = FairPrice(i);
-        var hasLadder = SpotManipulation.Trader.Sales.Curve[i].Any;
+        var hasLadder = SpotManipulation.Trader.Sales.HasLadder[i].Any;
         var venue = SpotManipulation.GetVenueDepth(i, hasLadder ? stackalloc Vec[VenueDepth.MemorySize] : []);
         if (_isWaiting)
         {

@@ -46,7 +46,7 @@ public sealed class RiskSteward(RiskSteward.Parameters p) : Component
     public Lane<Token> Reserve { get; } = Lane.Input<Token>("venue.reserveBase");
 
     /// <summary>True if the venue reports its depth as a liquidity ladder instead of as reserves.</summary>
-    public FlagLane Curve { get; } = FlagLane.Input("venue.curve");
+    public FlagLane HasLadder { get; } = FlagLane.Input("venue.hasLadder");
 
     /// <summary>Tokens that must be sold to lower the spot price to each point on the ladder.</summary>
     public Lane<Token> Depths { get; } = Lane.Input<Token>("venue.sellDepths", rows: LiquidityLadder.ExtendedBins);
@@ -109,5 +109,5 @@ public sealed class RiskSteward(RiskSteward.Parameters p) : Component
     private void ApplyDecision(int i) => Share[i] = Vec.Select(Pending[i] <= 0, Decided[i], Share[i]);
 
     private Vec Depth(int i) => Spot[i] * Vec.Select(
-        Curve[i], Depths[DepthPoint, i], Reserve[i] * (LiquidityLadder.SellRoots[DepthPoint] - 1));
+        HasLadder[i], Depths[DepthPoint, i], Reserve[i] * (LiquidityLadder.SellRoots[DepthPoint] - 1));
 }

@@ -98,8 +98,8 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
     [DisplayName("share of time open")]
     public FlagLane IsUp { get; } = FlagLane.Output(false, Aggregation.Mean);
 
-    /// <summary>Always 1, because the route's depth is given by its ladder.</summary>
-    public FlagLane Curve { get; } = FlagLane.Output(true);
+    /// <summary>Always true, because the route's depth is given by its ladder.</summary>
+    public FlagLane HasLadder { get; } = FlagLane.Output(true);
 
     /// <summary>Ticks until a sender in an earlier stage can read the result of its order.</summary>
     public Lane<Count> Latency { get; } = Lane.Output<Count>(1);

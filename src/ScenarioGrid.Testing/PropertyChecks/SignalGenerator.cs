@@ -87,7 +87,7 @@ internal sealed class SignalGenerator
         (_, "reserveBase") => _reserve * _share[item],
         (_, "reserveQuote") => _reserve * _share[item] * _price * _premium[item],
         (_, "liquidityMoved") => Bernoulli(0.5) ? 1e12 : -1e12,
-        (_, "curve") => _share[item] is > 0.1 and < 0.5 ? 1 : 0,
+        (_, "hasLadder") => _share[item] is > 0.1 and < 0.5 ? 1 : 0,
         (_, "sellDepths") => Depth(item) * (LadderPoints.SellRoots[row] - 1),
         (_, "buyDepths") => Depth(item) * _price * _premium[item] * (LadderPoints.BuyRoots[row] - 1),
         (_, "fee") => double.IsNaN(last) ? 0.02 * _random.NextDouble() * _random.NextDouble() : last,

@@ -172,7 +172,7 @@ public class StalePriceBorrowTests
                 (Attack.Purchases.Fee, Fee), (Attack.Purchases.Spot, Market), (Attack.MarketPrice, Market),
                     (Attack.Purchases.IsUp, 1),
                 (Attack.Purchases.Latency, 1), (Attack.GasCost.GasPrice, 20), (Attack.GasCost.NativePrice, 2000),
-                (Attack.Purchases.Curve, hasLadder ? 1 : 0), (Attack.StrategicDefault.LenderPorts.SupplyRoom,
+                (Attack.Purchases.HasLadder, hasLadder ? 1 : 0), (Attack.StrategicDefault.LenderPorts.SupplyRoom,
                     supplyCap / oracle),
             })
             {

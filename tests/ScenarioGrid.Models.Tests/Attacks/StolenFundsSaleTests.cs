@@ -163,7 +163,7 @@ public class StolenFundsSaleTests
             Attack = new(parameters) { Onset = onset };
             _harness = new Harness(Attack, seconds: Seconds);
             _harness.Set(Attack.Sales.Reserve, Base).Set(Attack.Sales.Fee, Fee).Set(Attack.Sales.IsUp, 1)
-                .Set(Attack.Sales.Latency, latency).Set(Attack.Sales.Curve, hasLadder ? 1 : 0);
+                .Set(Attack.Sales.Latency, latency).Set(Attack.Sales.HasLadder, hasLadder ? 1 : 0);
             for (var knot = 0; knot < LiquidityLadder.ExtendedBins; knot++)
             {
                 _harness.Set(Attack.Sales.Depths, knot, Base * (LiquidityLadder.SellRoots[knot] - 1));

@@ -116,7 +116,7 @@ public class OptimalRouterTests
                 harness.Step();
                 Assert.InRange(Value(router.KktResidual), 0, 1e-9);
                 Assert.Equal(0, Value(router.Regret), 1e-12);
-                Assert.Equal(1, Value(router.MergedVenues.Curve));
+                Assert.Equal(1, Value(router.MergedVenues.HasLadder));
             });
 
     [Fact]

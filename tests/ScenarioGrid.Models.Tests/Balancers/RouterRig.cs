@@ -58,7 +58,7 @@ internal static class RouterRig
             harness.Set(venues.Spot[other], Value(venues.Quote[other]) / Value(venues.Base[other]));
         }
 
-        harness.Set(venues.Curve[v], 1);
+        harness.Set(venues.HasLadder[v], 1);
     }
 
     /// <summary>Makes a venue fill a share of its legs without changing its reserves.</summary>

@@ -80,7 +80,7 @@ public class RiskStewardTests
     {
         var steward = new RiskSteward(new());
         var harness = new Harness(steward, seconds: Day);
-        harness.Set(steward.Spot, 2000).Set(steward.Reserve, 100).Set(steward.Curve, curve)
+        harness.Set(steward.Spot, 2000).Set(steward.Reserve, 100).Set(steward.HasLadder, curve)
             .Set(steward.Depths, 4, 100).Start();
         return (steward, harness);
     }

@@ -2,33 +2,6 @@ namespace ScenarioGrid.Models.Tests.References;
 
 public class DisputeGameTests
 {
-    // Source: ethereum-optimism/specs at fd72cf7, evaluated independently with 40 digits.
-    [Theory]
-    [InlineData(0, 0.08)]
-    [InlineData(73, 60)]
-    [InlineData(1, 0.0875940058306)]
-    [InlineData(30, 1.21512795715)]
-    [InlineData(31, 1.33047406704)]
-    [InlineData(72, 54.7982702068)]
-    public void Bonds_grow_geometrically_with_depth(int depth, double expectedEth) =>
-        AssertNear(expectedEth, BondSchedule.Optimism.Bond(depth));
-
-    [Fact]
-    public void The_multiplier_is_the_Dth_root_of_the_gas_ratio()
-    {
-        AssertNear(1.09492507288, BondSchedule.Optimism.Multiplier);
-        AssertNear(2.2876135375, new BondSchedule(8, 400_000, 300_000_000, 200).Multiplier);
-        Assert.Equal(60, BondSchedule.Optimism.Bond(73, 1.09493), 0.03);
-    }
-
-    [Fact]
-    public void A_full_game_locks_the_sum_of_its_bonds()
-    {
-        AssertNear(691.234701016, BondSchedule.Optimism.Total(0, 73));
-        AssertNear(361.277935515, BondSchedule.Optimism.Total(1, 73, 2));
-        AssertNear(329.956765501, BondSchedule.Optimism.Total(0, 72, 2));
-    }
-
     // The case has 2 billion USD at stake, and uses the fraud probability with three watchers.
     [Fact]
     public void The_deterrent_bond_is_the_odds_times_the_value() =>

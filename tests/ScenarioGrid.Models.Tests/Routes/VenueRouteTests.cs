@@ -95,7 +95,7 @@ public class VenueRouteTests
     public void An_order_is_capped_at_the_capacity_of_the_route()
     {
         var (route, harness) = Make();
-        harness.Set(route.SecondSales.Curve, 1);
+        harness.Set(route.SecondSales.HasLadder, 1);
         for (var point = 0; point < LiquidityLadder.ExtendedBins; point++)
         {
             harness.Set(route.SecondSales.Depths, point, 50).Set(route.SecondPurchases.Depths, point, 1.5e6);
@@ -120,7 +120,7 @@ public class VenueRouteTests
     public void A_purchase_is_capped_at_the_depth_of_the_first_venue()
     {
         var (route, harness) = Make();
-        harness.Set(route.FirstSales.Curve, 1).Set(route.FirstSales.Fee, 0).Set(route.SecondSales.Fee, 0);
+        harness.Set(route.FirstSales.HasLadder, 1).Set(route.FirstSales.Fee, 0).Set(route.SecondSales.Fee, 0);
         for (var point = 0; point < LiquidityLadder.ExtendedBins; point++)
         {
             harness.Set(route.FirstSales.Depths, point, 500).Set(route.FirstPurchases.Depths, point, 1.5e6);

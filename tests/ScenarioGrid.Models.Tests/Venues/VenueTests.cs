@@ -15,7 +15,7 @@ public class VenueTests
     public void Depth_ladders_are_increasing_and_a_constant_product_pool_has_none(string kind)
     {
         var venue = Start(kind, 2000);
-        var hasLadder = venue.VenuePorts.Curve.Span[0] >= 0.5;
+        var hasLadder = venue.VenuePorts.HasLadder.Span[0] >= 0.5;
         Assert.Equal(kind != "constant-product-venue", hasLadder);
         foreach (var depths in new Lane[] { venue.VenuePorts.SellDepths, venue.VenuePorts.BuyDepths })
         {
@@ -59,7 +59,8 @@ public class VenueTests
         var venue = BuiltInComponents.Catalog.Components["order-book-venue"];
         string[] read =
         [
-            "averageBuyPrice", "averageSellPrice", "boughtBase", "buy", "buyDepths", "buyFill", "curve", "fee", "isUp",
+            "averageBuyPrice", "averageSellPrice", "boughtBase", "buy", "buyDepths", "buyFill", "fee", "hasLadder",
+            "isUp",
             "latency", "proceeds", "reserveBase", "reserveQuote", "sell", "sellDepths", "sellFill", "soldBase",
             "spentQuote", "spot",
         ];

@@ -189,7 +189,7 @@ public sealed class Liquidators(Liquidators.Parameters p) : Part
         var x = Sales.Reserve[i];
         var y = ReserveQuote[i] / cost;
         var waiting = Unsold[i];
-        var hasLadder = Sales.Curve[i];
+        var hasLadder = Sales.HasLadder[i];
         var pool = Vec.Max(Sales.EquivalentReserve(i, LiquidityLadder.Bins - 1), 1e-9);
         x = Vec.Select(hasLadder, pool, x);
         y = Vec.Select(hasLadder, pool * Sales.Spot[i] / cost, y);

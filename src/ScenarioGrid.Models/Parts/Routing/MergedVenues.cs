@@ -33,7 +33,7 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
     /// <summary>
     /// True if any venue has a depth ladder, in which case the merged ladder describes the router's liquidity.
     /// </summary>
-    public FlagLane Curve { get; } = FlagLane.Output();
+    public FlagLane HasLadder { get; } = FlagLane.Output();
 
     /// <summary>
     /// Base, net of the fee, that lowers the spot price of all venues by 10, 50, 100, 200 and 1000 bps, and to 1/1.25,
@@ -91,7 +91,7 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
         ReserveQuote[i] = y;
         Fee[i] = Vec.Where(y > 0, fees / y);
         Spot[i] = price;
-        if (hasLadders || Curve[i].Any)
+        if (hasLadders || HasLadder[i].Any)
         {
             PublishLadder(i, allDown);
         }
@@ -111,7 +111,7 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
             var spotValue = venues.Quote[v][i];
             if (hasLadders)
             {
-                var isLadder = venues.Curve[v][i];
+                var isLadder = venues.HasLadder[v][i];
                 referenceValue = Vec.Select(isLadder, reference, referenceValue);
                 spotValue = Vec.Select(isLadder, venues.Spot[v][i], spotValue);
             }
@@ -158,7 +158,7 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
         for (var v = 0; v < venues.Count; v++)
         {
             var isEligible = IsEligible(v, i, allDown);
-            var isLadder = venues.Curve[v][i];
+            var isLadder = venues.HasLadder[v][i];
             anyLadder |= isEligible & isLadder;
             var pool = venues.Quote[v][i] * ConstantProduct.SellDepth(1);
             var spot = venues.Spot[v][i];
@@ -170,7 +170,7 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
 
         var price = Vec.Select(anyLadder & (weights > 0), sum / weights, Spot[i]);
         Spot[i] = price;
-        Curve[i] = anyLadder;
+        HasLadder[i] = anyLadder;
         Span<Vec> depths = stackalloc Vec[2 * Points];
         depths.Clear();
         for (var v = 0; v < venues.Count; v++)
@@ -192,7 +192,7 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
     private void AddDepths(Span<Vec> depths, int v, int i, Mask isEligible, Vec price, bool isSell)
     {
         Span<Vec> memory = stackalloc Vec[LiquidityLadder.MemorySize];
-        var isLadder = venues.Curve[v][i];
+        var isLadder = venues.HasLadder[v][i];
         var ladder = venues.Ladder(memory, v, i, isSell);
         var start = isSell ? 1 / Vec.Sqrt(price) : Vec.Sqrt(price);
         var x = venues.Base[v][i];

@@ -29,7 +29,7 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
     public LaneList<UsdPerToken> Spot { get; } = Lane.Inputs<UsdPerToken>("venues.spot");
 
     /// <summary>True for each venue whose depth is given by a ladder, false for a constant-product pool.</summary>
-    public FlagLaneList Curve { get; } = FlagLane.Inputs("venues.curve");
+    public FlagLaneList HasLadder { get; } = FlagLane.Inputs("venues.hasLadder");
 
     /// <summary>Base, net of the fee, that lowers each venue's price to each point of its depth ladder.</summary>
     public LaneList<Token> SellDepths { get; } = Lane.Inputs<Token>(
@@ -72,7 +72,7 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
         {
             for (var i = 0; i < tick.Vectors; i++)
             {
-                hasLadder |= Curve[v][i];
+                hasLadder |= HasLadder[v][i];
             }
         }
 
@@ -86,7 +86,7 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
         {
             QuotedBase[v, i] = Base[v][i];
             QuotedQuote[v, i] = Quote[v][i];
-            var isLadder = Curve[v][i];
+            var isLadder = HasLadder[v][i];
             if (HasLadders && isLadder.Any)
             {
                 RefreshLadder(v, i, isLadder);
@@ -106,7 +106,7 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
             var y = isLatest ? Quote[v][i] : QuotedQuote[v, i];
             var usable = IsUp[v][i];
             split.Set(v, isSell ? x : y, isSell ? y : x, 1 - Fee[v][i], usable);
-            var isLadder = Curve[v][i];
+            var isLadder = HasLadder[v][i];
             if (HasLadders && isLadder.Any)
             {
                 LoadLadder(split, v, i, isSell, isLatest, isLadder & usable);

@@ -22,7 +22,7 @@ public sealed class Orders<TInput>(string slot) : Part
     public Lane<TInput> Reserve { get; } = Lane.Input<TInput>(slot + (IsSale ? ".reserveBase" : ".reserveQuote"));
 
     /// <summary>True if the venue's depth is given by its ladder, false if it is given by its reserves.</summary>
-    public FlagLane Curve { get; } = FlagLane.Input(slot + ".curve");
+    public FlagLane HasLadder { get; } = FlagLane.Input(slot + ".hasLadder");
 
     /// <summary>Input, net of the fee, that moves the spot price to each point of the depth ladder.</summary>
     public Lane<TInput> Depths { get; } =
@@ -57,7 +57,7 @@ public sealed class Orders<TInput>(string slot) : Part
     /// Returns the paths on which the spot price is stale, because the venue is down or has no liquidity at any price.
     /// </summary>
     public Mask IsSpotStale(int i) =>
-        !IsUp[i] | (Curve[i] & (Depths[LiquidityLadder.ExtendedBins - 1, i] <= 0));
+        !IsUp[i] | (HasLadder[i] & (Depths[LiquidityLadder.ExtendedBins - 1, i] <= 0));
 
     /// <summary>
     /// Returns the price at which to value a token. This is the spot price or, while that is stale, the market price if
@@ -95,7 +95,7 @@ public sealed class Orders<TInput>(string slot) : Part
     public Vec InputToReach(int i, Vec price, Vec root)
     {
         var pool = Reserve[i] * (root - 1);
-        var isLadder = Curve[i];
+        var isLadder = HasLadder[i];
         return (isLadder.None ? pool : Vec.Select(isLadder, InputToReachOnLadder(i, price), pool)) / (1 - Fee[i]);
     }
 
@@ -105,7 +105,7 @@ public sealed class Orders<TInput>(string slot) : Part
     /// </summary>
     public Vec EquivalentReserve(int i, int point)
     {
-        var hasLadder = Curve[i];
+        var hasLadder = HasLadder[i];
         if (hasLadder.None)
         {
             return Reserve[i];
@@ -125,7 +125,7 @@ public sealed class Orders<TInput>(string slot) : Part
     {
         var amountIn = Order[i] * (1 - Fee[i]);
         var root = IsSale ? Reserve[i] / (Reserve[i] + amountIn) : (Reserve[i] + amountIn) / Reserve[i];
-        var isLadder = Curve[i];
+        var isLadder = HasLadder[i];
         return isLadder.None ? root * root : Vec.Select(isLadder, PriceOnLadder(i, amountIn) / Spot[i], root * root);
     }
 
@@ -136,7 +136,7 @@ public sealed class Orders<TInput>(string slot) : Part
     {
         Span<Vec> depths = stackalloc Vec[LiquidityLadder.ExtendedBins];
         var roots = IsSale ? LiquidityLadder.SellRoots : LiquidityLadder.BuyRoots;
-        var isLadder = Curve[i];
+        var isLadder = HasLadder[i];
         for (var point = 0; point < depths.Length; point++)
         {
             depths[point] = Vec.Select(isLadder, Depths[point, i], Reserve[i] * (roots[point] - 1));

@@ -32,7 +32,7 @@ public readonly ref struct VenueDepth
         _y = purchases.Reserve[i];
         _gamma = 1 - sales.Fee[i];
         _spot = sales.Spot[i];
-        _isLadder = sales.Curve[i];
+        _isLadder = sales.HasLadder[i];
         _hasNoArbitrage = hasNoArbitrage;
         if (_isLadder.Any)
         {

@@ -111,7 +111,7 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
 
     /// <summary>True if the depth is given by the ladder, false if by the reserves of a constant-product
     /// pool.</summary>
-    public FlagLane Curve { get; } = FlagLane.Output(isLadder);
+    public FlagLane HasLadder { get; } = FlagLane.Output(isLadder);
 
     /// <summary>
     /// Base that can be sold, net of the fee, before the best price falls 10, 50, 100, 200 and 1000 bps below the spot

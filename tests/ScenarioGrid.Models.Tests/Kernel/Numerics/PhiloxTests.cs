@@ -10,7 +10,7 @@ public class PhiloxTests
         0xd16cfe09u, 0x94fdccebu, 0x5001e420u, 0x24126ea1u)]
     public void The_generator_matches_the_known_answer_vectors(
         uint c0, uint c1, uint c2, uint c3, uint k0, uint k1, uint w0, uint w1, uint w2, uint w3) =>
-        Assert.Equal(new PhiloxBlock(w0, w1, w2, w3), Philox.Generate((c0, c1, c2, c3), (k0, k1)));
+        Assert.Equal(new PhiloxBlock(w0, w1, w2, w3), Philox.Generate(new(c0, c1, c2, c3), new(k0, k1)));
 
     [Fact]
     public void The_vectorised_generator_matches_the_scalar_generator() =>
@@ -21,8 +21,8 @@ public class PhiloxTests
                 var words = tick.Words(draw, 0);
                 for (var path = 0; path < Vec.Width; path++)
                 {
-                    var counter = ((uint)(8 * block + path), (uint)index, (uint)draw, 0u);
-                    var (w0, w1, w2, w3) = Philox.Generate(counter, (k0, k1));
+                    var counter = new PhiloxBlock((uint)(8 * block + path), (uint)index, (uint)draw, 0u);
+                    var (w0, w1, w2, w3) = Philox.Generate(counter, new(k0, k1));
                     Assert.Equal(
                         (Coarse(w0), Coarse(w1), Coarse(w2), Coarse(w3)),
                         (words.Coarse0[path], words.Coarse1[path], words.Coarse2[path], words.Coarse3[path]));
@@ -34,9 +34,9 @@ public class PhiloxTests
     public void Instance_shared_and_path_streams_differ_by_counter_or_key()
     {
         var tick = new Tick(7, 8, 1, 16, 8, new(1, 2), new(3, 4));
-        var (instance, _, _, _) = Philox.Generate((16, 7, 5, 0), (1, 2));
-        var (shared, _, _, _) = Philox.Generate((16, 7, 5, 0), (3, 4));
-        var (path, _, _, _) = Philox.Generate((16, uint.MaxValue, 5, 1), (1, 2));
+        var (instance, _, _, _) = Philox.Generate(new(16, 7, 5, 0), new(1, 2));
+        var (shared, _, _, _) = Philox.Generate(new(16, 7, 5, 0), new(3, 4));
+        var (path, _, _, _) = Philox.Generate(new(16, uint.MaxValue, 5, 1), new(1, 2));
         Assert.Equal(Coarse(instance), tick.Uniform(5, 0)[0], 2.4e-10);
         Assert.Equal(Coarse(shared), tick.SharedUniform(5, 0)[0], 2.4e-10);
         Assert.Equal(Coarse(path), tick.PathUniform(5, 0)[0], 2.4e-10);

@@ -46,7 +46,7 @@ public class WithdrawalsTests
     {
         public Withdrawals Withdrawals { get; } = new(p, hold);
 
-        public Lane<Fraction> IsHeld { get; } = Lane.StressInput<Fraction>(0);
+        public FlagLane IsHeld { get; } = FlagLane.State();
 
         protected override void BeginTick(in Tick tick) => Withdrawals.Begin(tick, 0);
 
@@ -54,7 +54,7 @@ public class WithdrawalsTests
         {
             Withdrawals.Open(i);
             Withdrawals.RealiseLoss(i, Withdrawals.Tvl[i] > 0, loss * Withdrawals.Total(i) * (1 / 200.0));
-            Withdrawals.Step(tick, i, Withdrawals.Tvl[i] >= 0, Withdrawals.Tvl[i] >= 0, Hour, IsHeld[i] > 0);
+            Withdrawals.Step(tick, i, true, true, Hour, IsHeld[i]);
             Withdrawals.Publish(tick, i, hold);
         }
     }

@@ -175,10 +175,10 @@ public class DisputesTests
     {
         public Disputes Disputes { get; } = new(p, capitalCost: 0.05);
 
-        public Lane<Fraction> IsUp { get; } = Lane.StressInput<Fraction>(1);
+        public FlagLane IsUp { get; } = FlagLane.State(true);
 
         /// <summary>1 once a fraudulent claim has been accepted.</summary>
-        public Lane<Fraction> Accepted { get; } = Lane.State<Fraction>();
+        public FlagLane Accepted { get; } = FlagLane.State();
 
         protected override void BeginTick(in Tick tick) => Disputes.Begin(tick);
 
@@ -186,8 +186,8 @@ public class DisputesTests
         {
             var draws = tick.Words(0, i);
             Disputes.Open(tick, i, draws.Uniform0, 1e9, 0);
-            Disputes.StepGriefing(i, draws.Uniform1, tick.Seconds * IsUp[i]);
-            Accepted[i] = Vec.Select(Disputes.SimulateDispute(tick, i, IsUp[i] >= 0.5), 1, Accepted[i]);
+            Disputes.StepGriefing(i, draws.Uniform1, Vec.Where(IsUp[i], tick.Seconds));
+            Accepted[i] |= Disputes.SimulateDispute(tick, i, IsUp[i]);
             Disputes.Publish(i);
         }
     }

@@ -52,14 +52,14 @@ public class SignerAvailabilityTests
     {
         public SignerAvailability SignerAvailability { get; } = new(signers, threshold, p);
 
-        public Lane<Fraction> HasQuorum { get; } = Lane.State<Fraction>();
+        public FlagLane HasQuorum { get; } = FlagLane.State();
 
         protected override void Start(in Tick tick, int i) => SignerAvailability.Start(tick, i, 0, 1);
 
         protected override void Step(in Tick tick, int i)
         {
             SignerAvailability.Step(tick, i);
-            HasQuorum[i] = SignerAvailability.HasQuorum(i).ToIndicator();
+            HasQuorum[i] = SignerAvailability.HasQuorum(i);
         }
     }
 }

@@ -28,10 +28,10 @@ public class MergedVenuesTests
     {
         var (router, harness) = Make(NoSlippageLimit, (1000, 2e6, 0), (250, 5e5, 0));
         harness.Step();
-        Assert.Equal((0, 0), (Value(router.MergedVenues.Curve), SellDepthAt100Bps(router)));
+        Assert.Equal((0, 0), (Value(router.MergedVenues.HasLadder), SellDepthAt100Bps(router)));
         SetLadder(router, harness, 1, 250, 0);
         harness.Step();
-        Assert.Equal(1, Value(router.MergedVenues.Curve));
+        Assert.Equal(1, Value(router.MergedVenues.HasLadder));
         Assert.Equal(2000, Value(router.MergedVenues.Spot), 1e-9);
         for (var point = 0; point < LiquidityLadder.Bins; point++)
         {

@@ -42,7 +42,7 @@ public class OrdersTests
     {
         var (sender, harness) = Open(1000);
         var sales = sender.Sales;
-        harness.Set(sales.Spot, Price).Set(sales.Curve, 1).Set(sales.Depths, 5);
+        harness.Set(sales.Spot, Price).Set(sales.HasLadder, 1).Set(sales.Depths, 5);
         Assert.Equal(Price, sales.ValuationPrice(0, 1500)[0]);
         harness.Set(sales.Depths, 0);
         Assert.Equal((1500, Price), (sales.ValuationPrice(0, 1500)[0], sales.ValuationPrice(0, 0)[0]));
@@ -101,7 +101,7 @@ public class OrdersTests
         var sales = sender.Sales;
         var purchases = sender.Purchases;
         var harness = new Harness(sender).Set(sales.Spot, Price).Set(sales.Fee, Fee).Set(sales.IsUp, 1)
-            .Set(sales.Latency, 1).Set(sales.Curve, isLadder ? 1 : 0)
+            .Set(sales.Latency, 1).Set(sales.HasLadder, isLadder ? 1 : 0)
             .Set(sales.Reserve, baseReserve).Set(purchases.Reserve, baseReserve * Price);
         for (var point = 0; isLadder && point < LiquidityLadder.ExtendedBins; point++)
         {

@@ -44,7 +44,7 @@ public class PoolReportTests
     [Theory]
     [MemberData(nameof(Curves), MemberType = typeof(VenueParts))]
     public void The_curve_port_shows_whether_a_pool_has_a_ladder(string curve) =>
-        Assert.Equal(curve == "constant-product" ? 0 : 1, Value(Make(curve, new()).Venue.VenuePorts.Curve));
+        Assert.Equal(curve == "constant-product" ? 0 : 1, Value(Make(curve, new()).Venue.VenuePorts.HasLadder));
 
     // With no fee, no gas and arbitrage in every step, the pool loses its loss rate times its value.
     [Theory]

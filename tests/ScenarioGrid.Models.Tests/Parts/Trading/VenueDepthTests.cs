@@ -70,7 +70,7 @@ public class VenueDepthTests
         {
             var (attack, harness) = Open(multiple);
             var trader = attack.SpotManipulation.Trader;
-            harness.Set(trader.Sales.Spot, Price).Set(trader.Sales.Curve, 1);
+            harness.Set(trader.Sales.Spot, Price).Set(trader.Sales.HasLadder, 1);
             harness.Set(trader.Sales.Reserve, 500).Set(trader.Purchases.Reserve, 1e6);
             harness.Set(trader.Purchases.Depths, 1e5).Start().Step();
             return Value(attack.ExpectedCost);
@@ -144,7 +144,7 @@ public class VenueDepthTests
         harness.Set(attack.SpotManipulation.Trader.Sales.Reserve, x).Set(
             attack.SpotManipulation.Trader.Purchases.Reserve, y)
             .Set(attack.SpotManipulation.Trader.Sales.Spot, y / x);
-        harness.Set(attack.SpotManipulation.Trader.Sales.Curve, ladder ? 1 : 0);
+        harness.Set(attack.SpotManipulation.Trader.Sales.HasLadder, ladder ? 1 : 0);
         for (var k = 0; k < LiquidityLadder.ExtendedBins; k++)
         {
             harness.Set(attack.SpotManipulation.Trader.Sales.Depths, k, x * (LiquidityLadder.SellRoots[k] - 1));

@@ -14,7 +14,7 @@ public class WiringTests
         var (campaign, problems) = Read("[bare, chained]");
         Assert.Equal("", problems);
         Assert.Equal([(1, "delay")], GetWires(campaign!, "venues/chain.delay"));
-        Assert.Equal([(0, "curve"), (1, "curve")], GetWires(campaign!, "venues.curve"));
+        Assert.Equal([(0, "hasLadder"), (1, "hasLadder")], GetWires(campaign!, "venues.hasLadder"));
         Assert.Equal([(0, "price"), (1, "price")], GetWires(campaign!, "venues/market.price"));
     }
 

@@ -133,9 +133,11 @@ public class UncertaintyBinderTests
         "price-jump.severity is an uncertainty")]
     [InlineData("sweep: {eth.volatility: [50 %/yr]}\nobjectives: {a: minimise vaults.badDebt.mean}",
         "eth.volatility is an uncertainty")]
-    [InlineData("sweep: {pool.fee: [5 bps]}\nuncertainties: {pool.fee: [30 bps]}", "pool.fee is also listed under sweep")]
+    [InlineData("sweep: {pool.fee: [5 bps]}\nuncertainties: {pool.fee: [30 bps]}",
+        "pool.fee is also listed under sweep")]
     [InlineData("uncertainties: {design: some, pool.fee: [30 bps]}", "it must be one of one-by-one, product")]
-    [InlineData("uncertainties: {design: product, sample: {design: sobol, points: 4}, pool.fee: [1 bps]}", "remove one of")]
+    [InlineData("uncertainties: {design: product, sample: {design: sobol, points: 4}, pool.fee: [1 bps]}",
+        "remove one of")]
     [InlineData("uncertainties: {sample: {design: sobol, points: 4000}, pool.fee: [1 bps]}",
         "4000 stress cases exceed the maximum of 1000")]
     [InlineData("uncertainties: {correlation.btc.eth: [0.9]}", "the scenario does not declare 'correlation.btc.eth'")]

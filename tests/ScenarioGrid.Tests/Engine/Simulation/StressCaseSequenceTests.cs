@@ -9,7 +9,8 @@ public class StressCaseSequenceTests
     [Fact]
     public void A_stress_case_matches_a_scenario_written_with_its_values()
     {
-        var (campaign, cell) = Run("20M USD", "1", "uncertainties: {pool.liquidity: [5M USD], price-jump.severity: [1.4]}");
+        var (campaign, cell) = Run(
+            "20M USD", "1", "uncertainties: {pool.liquidity: [5M USD], price-jump.severity: [1.4]}");
         Assert.Equal(GetCriteria(Run("5M USD", "1", "uncertainties: {}")), cell.StressCases[0]);
         Assert.Equal(GetCriteria(Run("20M USD", "1.4", "uncertainties: {}")), cell.StressCases[1]);
 
@@ -61,7 +62,8 @@ public class StressCaseSequenceTests
         const string Range = "{from: 72, to: 600}";
         var cell = Run("20M USD", severity, "uncertainties: {}", limit, paths: Range).Cell;
         Assert.Equal(paths, cell.Paths);
-        Assert.Equal(cell.ToBytes(), Run("20M USD", severity, "uncertainties: {}", limit, paths: $"{paths}").Cell.ToBytes());
+        Assert.Equal(
+            cell.ToBytes(), Run("20M USD", severity, "uncertainties: {}", limit, paths: $"{paths}").Cell.ToBytes());
         var small = Run("20M USD", severity, "uncertainties: {}", limit, block: 8, paths: Range).Cell;
         Assert.Equal(cell.ToBytes(), small.ToBytes());
     }

@@ -218,18 +218,18 @@ public sealed class TestBarrier : Component
 {
     public Lane<UsdPerToken> Price { get; } = Lane.Input<UsdPerToken>("market.price");
 
-    public Lane<Fraction> IsBelow { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
+    public FlagLane IsBelow { get; } = FlagLane.Output(false, Aggregation.Final);
 
     public Lane<Number> Trait { get; } = Lane.State<Number>();
 
-    public Lane<Fraction> HasChanged { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
+    public FlagLane HasChanged { get; } = FlagLane.Output(false, Aggregation.Max);
 
     protected override void Start(in Tick tick, int i) => Trait[i] = tick.PathUniform(0, i);
 
     protected override void Step(in Tick tick, int i)
     {
-        IsBelow[i] = Vec.Select(Price[i] < 120, 1, IsBelow[i]);
-        HasChanged[i] = (!Vec.Equal(Trait[i], tick.PathUniform(0, i))).ToIndicator();
+        IsBelow[i] |= Price[i] < 120;
+        HasChanged[i] = !Vec.Equal(Trait[i], tick.PathUniform(0, i));
     }
 }
 

@@ -84,7 +84,7 @@ public class BatchResidualsTests
         var b = new double[Paths];
         for (var path = 0; path < Paths; path++)
         {
-            var words = Philox.Generate(((uint)path, 0, 0, 0), (key.K0, key.K1));
+            var words = Philox.Generate(new((uint)path, 0, 0, 0), key);
             a[path] = Gaussian.Inverse((words.W0 + 0.5) / 4294967296);
             b[path] = correlation * a[path] + Math.Sqrt(1 - correlation * correlation)
                 * Gaussian.Inverse((words.W1 + 0.5) / 4294967296);

@@ -23,6 +23,6 @@ internal static class Coverage
     public static double[] Values(uint repetition, int paths, Func<double, double> inverse) =>
     [
         .. Enumerable.Range(0, paths).Select(path =>
-            inverse((Philox.Generate(((uint)path, repetition, 0, 0), (20200312, 7)).W0 + 0.5) / 4294967296.0)),
+            inverse((Philox.Generate(new((uint)path, repetition, 0, 0), new(20200312, 7)).W0 + 0.5) / 4294967296.0)),
     ];
 }

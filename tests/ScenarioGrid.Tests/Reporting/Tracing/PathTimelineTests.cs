@@ -128,7 +128,7 @@ public sealed class TestLender(TestLender.Parameters p) : Component
     [Loss] [Bounds(0, double.PositiveInfinity)]
     public Lane<Usd> BadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
-    [Bounds(0, 1)] public Lane<Fraction> IsPaused { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
+    public FlagLane IsPaused { get; } = FlagLane.Output(false, Aggregation.Mean);
 
     public override void Step(in Tick tick)
     {
