@@ -85,7 +85,8 @@ public sealed class MeanFieldQueues(
 
         // Policies that use queue lengths avoid failed servers, because hanging requests look like a queue.
         var usesQueueLengths =
-            d.Policy is LoadBalancingPolicy.PowerOfD or LoadBalancingPolicy.LeastOutstanding or LoadBalancingPolicy.JoinShortestQueue
+            d.Policy is LoadBalancingPolicy.PowerOfD or LoadBalancingPolicy.LeastOutstanding
+                or LoadBalancingPolicy.JoinShortestQueue
             or LoadBalancingPolicy.JoinIdleQueue or LoadBalancingPolicy.CentralQueue;
         var lost = usesQueueLengths ? 0 : admitted * (undetected / Vec.Max(undetected + working, 1));
         var enters = admitted - lost;

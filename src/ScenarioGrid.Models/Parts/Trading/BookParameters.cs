@@ -148,7 +148,8 @@ public abstract record BookParameters : PartParameters, IConstrainedParameters
         if (PriceRange > MaxPriceRange)
         {
             yield return ("tickGrowth", $"tickGrowth is {TickGrowth.Value:0.####}: {Levels.Value} levels with a "
-                + $"tickSize of {TickSize.Value:0.######} span a price range of {PriceRange:0.####}, but the maximum is "
+                + $"tickSize of {TickSize.Value:0.######} span a price range of {PriceRange:0.####}, "
+                + "but the maximum is "
                 + $"{MaxPriceRange}; reduce tickGrowth, tickSize or levels");
         }
 
