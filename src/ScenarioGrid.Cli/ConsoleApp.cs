@@ -3,12 +3,14 @@ using System.CommandLine.Help;
 using System.CommandLine.Invocation;
 using System.CommandLine.Parsing;
 using System.Runtime.InteropServices;
+using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Cluster;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Models;
 using ScenarioGrid.Storage;
@@ -88,8 +90,9 @@ public static class ConsoleApp
     {
         CommandException e => (e.Code, e.Message),
         ClusterConnectionException e => (ExitCode.FromFailure(e.Failure), e.Message),
+        CampaignException e => (ExitCode.Usage, e.Message),
         RunFolderException e => (ExitCode.NotFound, e.Message),
-        ScenarioFaultException e => (ExitCode.Failed, e.Message),
+        ScenarioFaultException or SearchException => (ExitCode.Failed, error.Message),
         GridException e => (ExitCode.Of(e.Code), $"{e.CodeText}: {e.Message}"),
         OperationCanceledException when isStopped => (ExitCode.Interrupted, null),
         IOException or UnauthorizedAccessException => (ExitCode.CannotWrite, $"cannot read or write: {error.Message}"),

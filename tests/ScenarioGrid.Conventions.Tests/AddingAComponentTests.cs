@@ -35,25 +35,11 @@ public partial class AddingAComponentTests
         var campaign = CampaignFile.Read(Yaml(), BuiltInComponents.Catalog, problems, Page);
         Assert.True(campaign is not null, string.Join('\n', problems.Sorted()));
         var plan = new ScenarioPlan(campaign! with { Paths = 64 });
-        var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), Cells(plan));
-        while (!runner.IsDone)
-        {
-            runner.Advance(long.MaxValue / 2);
-        }
-
-        var results = runner.TakeResults();
+        var results = CellRunner.Run(plan);
         Assert.All(results, r => Assert.Null(r.Error));
         var frontier = Frontier.Compute(plan.Campaign, plan.Cells, results);
         Assert.Equal(plan.Cells.Count, frontier.Cells.Count);
         Assert.InRange(frontier.IsOnFrontier.Count(kept => kept), 2, frontier.Cells.Count - 1);
-    }
-
-    private static IEnumerable<long> Cells(ScenarioPlan plan)
-    {
-        for (var cell = 0L; cell < plan.Cells.Count; cell++)
-        {
-            yield return cell;
-        }
     }
 
     private static string Yaml() => Campaign().Match(Repository.Read(Page)).Groups[1].Value;

@@ -98,13 +98,7 @@ public class ExampleTests
     private static IReadOnlyList<CellResult> Run(Campaign campaign, long[] cells)
     {
         var plan = new ScenarioPlan(campaign);
-        var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), cells);
-        while (!runner.IsDone)
-        {
-            runner.Advance(long.MaxValue / 2);
-        }
-
-        return [.. runner.TakeResults().OrderBy(r => r.Cell)];
+        return [.. CellRunner.Run(plan, cells).OrderBy(r => r.Cell)];
     }
 
     private static Campaign Read(string example)

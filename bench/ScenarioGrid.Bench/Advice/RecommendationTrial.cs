@@ -82,21 +82,7 @@ public sealed record RecommendationTrial(
     private static CellResult[] Run(ScenarioPlan plan)
     {
         var results = new CellResult[plan.Cells.Count];
-        var next = -1L;
-        Parallel.For(0, Environment.ProcessorCount, _ =>
-        {
-            var instances = ScenarioFactory.CreateInstances(plan);
-            while (Interlocked.Increment(ref next) is var cell && cell < results.Length)
-            {
-                var runner = new CellRunner(plan, instances, [cell]);
-                while (!runner.IsDone)
-                {
-                    runner.Advance(CellRunner.GetTimeSliceSize(plan));
-                }
-
-                results[cell] = runner.TakeResults()[0];
-            }
-        });
+        Parallel.For(0, results.Length, cell => results[cell] = CellRunner.Run(plan, [cell])[0]);
         return results;
     }
 }

@@ -118,15 +118,7 @@ public static class OptionRun
         var price = campaign.IndexOfMeasure("eth.price");
         var statistics = campaign.Statistics.ToList();
         Measure("path-steps", 252.0 * campaign.Paths, () =>
-        {
-            var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), [0]);
-            while (!runner.IsDone)
-            {
-                runner.Advance(CellRunner.GetTimeSliceSize(plan));
-            }
-
-            return runner.TakeResults()[0].At(price, statistics.IndexOf("mean"), statistics.Count).Value;
-        });
+            CellRunner.Run(plan, [0])[0].At(price, statistics.IndexOf("mean"), statistics.Count).Value);
     }
 
     private static void Measure(string name, double count, Func<Vec> work)

@@ -58,17 +58,7 @@ public static class ReferenceRun
             (Process.GetCurrentProcess().TotalProcessorTime - cpu).TotalSeconds);
     }
 
-    private static CellResult RunBare(ScenarioPlan plan)
-    {
-        var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan),
-            Enumerable.Range(0, (int)plan.Cells.Count).Select(c => (long)c));
-        while (!runner.IsDone)
-        {
-            runner.Advance(CellRunner.GetTimeSliceSize(plan));
-        }
-
-        return runner.TakeResults()[0];
-    }
+    private static CellResult RunBare(ScenarioPlan plan) => CellRunner.Run(plan)[0];
 
     private static TimedResult TimeGrains(ScenarioPlan plan, int workers) => Task.Run(async () =>
     {

@@ -63,16 +63,8 @@ internal static class SearchCheck
     private static CellResult[] Compute(Campaign campaign, IReadOnlyList<long> cells)
     {
         var plan = new ScenarioPlan(campaign, ScenarioPlan.DefaultBlockPaths);
-        return [.. cells.Chunk(16).AsParallel().SelectMany(chunk =>
-        {
-            var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), chunk);
-            while (!runner.IsDone)
-            {
-                runner.Advance(long.MaxValue / 2);
-            }
-
-            return runner.TakeResults();
-        }).OrderBy(r => r.Cell)];
+        return [.. cells.Chunk(16).AsParallel().SelectMany(chunk => CellRunner.Run(plan, chunk))
+            .OrderBy(r => r.Cell)];
     }
 
     /// <summary>Returns the number of paths simulated for a cell, summed over its base and stress cases.</summary>

@@ -1,12 +1,11 @@
 using System.Text;
+using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Search;
@@ -20,22 +19,22 @@ namespace ScenarioGrid.Cli.Search;
 /// resumes an interrupted search.</para>
 /// </remarks>
 /// <param name="grid">The grid that computes the rounds.</param>
-/// <param name="root">Folder of runs.</param>
-/// <param name="blockPaths">Paths of a block.</param>
+/// <param name="root">The folder that contains all runs.</param>
+/// <param name="blockPaths">The number of paths stepped together.</param>
 /// <param name="terminal">Receives progress and notes.</param>
 public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, Terminal terminal) : IAsyncDisposable
 {
     /// <summary>Name of the hidden folder, in the folder of runs, that contains the rounds of searches.</summary>
     public const string FolderName = ".searches";
 
-    /// <summary>How often a search may run before the cluster is considered too unreliable for it.</summary>
+    /// <summary>Maximum number of times that a search runs before the cluster is considered unreliable.</summary>
     private const int MaxPasses = 4;
 
     private readonly CampaignClient _client = grid.Cluster.Client;
     private readonly string _roundsPath = Path.GetFullPath(Path.Combine(root, FolderName));
     private readonly Dictionary<string, RunFolder> _folders = new(StringComparer.Ordinal);
 
-    /// <summary>Ids of the rounds that the grid may have. All other rounds were loaded from an earlier start.</summary>
+    /// <summary>Ids of the rounds that the grid may have. All other rounds were loaded from an earlier attempt.</summary>
     private readonly List<string> _submitted = [];
 
     private bool _hasSeenFaultySilo;
@@ -54,44 +53,15 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
         ? origin with { CanBeFetched = false }
         : null;
 
-    /// <summary>A campaign as if its file had been written otherwise.</summary>
-    /// <exception cref="CommandException">It cannot be.</exception>
-    public static Campaign With(Campaign campaign, params string[] overrides)
-    {
-        var problems = new DiagnosticBag();
-        var root = SpecReader.Read(campaign.Name, Encoding.UTF8.GetBytes(campaign.Text), problems) as SpecMap
-            ?? throw new CommandException(problems);
-        var changed = CampaignOverrides.Read(
-            campaign.Name, root, overrides, campaign.Catalog, problems, campaign.Tables)
-            ?? throw new CommandException(problems);
-        if (campaign.Tables.All.Count == 0)
-        {
-            return changed;
-        }
-
-        // The leading comments record the files from which the tables were made.
-        var comments = campaign.Text.Split('\n').TakeWhile(line => line.StartsWith('#'));
-        return changed with { Text = string.Join('\n', [.. comments, changed.Text]) };
-    }
-
-    /// <summary>The same campaign with some of its cells alone.</summary>
-    public static Campaign Only(Campaign campaign, IEnumerable<long> cells)
-    {
-        // A campaign that sweeps nothing may have no 'sweep' key to add to.
-        var list = $"[{string.Join(", ", cells)}]";
-        var isSwept = campaign.Sweep.Axes.Any(axis => axis.IsSwept);
-        return With(campaign, isSwept ? $"sweep.only={list}" : $"sweep={{only: {list}}}");
-    }
-
     /// <summary>Runs a search, and runs it again if a cluster corrects results that the search has used.</summary>
-    /// <param name="search">The search. It must depend only on the results of its rounds.</param>
+    /// <param name="search">The search, which receives the runner of its rounds. It must depend only on the results of its rounds.</param>
     /// <param name="stop">Stops the search.</param>
     /// <exception cref="CommandException">A round is disputed or cancelled, or the engine changed.</exception>
-    public async Task<T> SearchAsync<T>(Func<Task<T>> search, CancellationToken stop)
+    public async Task<T> SearchAsync<T>(Func<RoundRunner, Task<T>> search, CancellationToken stop)
     {
         for (var pass = 0; pass < MaxPasses; pass++)
         {
-            var found = await search();
+            var found = await search((campaign, cells, purpose) => RunAsync(campaign, cells, purpose, stop));
             if (grid.Embedded is not null || await ConfirmRoundsAsync(stop))
             {
                 return found;
@@ -113,10 +83,10 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
     /// <param name="stop">Stops the round. Results that have arrived are kept.</param>
     /// <returns>One result per cell, in the order of <paramref name="cells"/>.</returns>
     /// <exception cref="CommandException">The round is disputed or cancelled, or the engine changed.</exception>
-    public async Task<IReadOnlyList<CellResult>> RunAsync(
+    private async Task<IReadOnlyList<CellResult>> RunAsync(
         Campaign campaign, IReadOnlyList<long> cells, string purpose, CancellationToken stop)
     {
-        var round = Only(campaign, cells);
+        var round = campaign.WithOnlyCells(cells);
         var id = ComputeId(round);
         if (!_folders.ContainsKey(id) && !await TryLoadAsync(id))
         {
@@ -180,7 +150,7 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
     private RunOrigin? CreateOrigin(string engine) =>
         grid.Embedded is null ? new RunOrigin(grid.Cluster.Address, engine) : null;
 
-    /// <summary>Opens the folder that an earlier start left, and returns true if its results can be used as they
+    /// <summary>Opens the folder that an earlier attempt left, and returns true if its results can be used as they
     /// are.</summary>
     private async Task<bool> TryLoadAsync(string id)
     {
@@ -214,7 +184,7 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
             await embedded.RestoreAsync(id, partial.Grid.Count, partial.Results);
         }
 
-        // The id is recorded first, because a submission can succeed although its answer never arrives.
+        // The id is recorded first, because a submission can succeed although its response never arrives.
         _submitted.Add(id);
         var submission = new CampaignSubmission(round.Text, blockPaths, Id: id);
         try
@@ -223,8 +193,8 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
         }
         catch (GridException e) when (e.Code == GridErrorCode.Conflict)
         {
-            // An earlier start left this round behind, and it was cancelled or belongs to another engine.
-            await _client.DiscardAsync(id, "replaced by a new start of its search");
+            // An earlier attempt left this round behind, and it was cancelled or belongs to another engine.
+            await _client.DiscardAsync(id, "replaced by a new attempt of its search");
             await _client.SubmitAsync(submission, round.Tables);
         }
 
@@ -249,7 +219,7 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
         {
             _hasMixedEngines = true;
             throw new CommandException(ExitCode.Failed,
-                $"ENGINE_CHANGED: this search began on engine {Engine}, and {grid.Cluster.Address} now uses {engine}. "
+                $"ENGINE_CHANGED: this search started on engine {Engine}, and {grid.Cluster.Address} now uses {engine}. "
                 + "Its rounds are discarded; run the command again when the upgrade has finished");
         }
     }
@@ -303,7 +273,7 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
             _hasSeenFaultySilo |= hasChanged;
         }
 
-        // Rounds from an earlier start are no longer on the cluster, so they can only be computed again.
+        // Rounds from an earlier attempt are no longer on the cluster, so they can only be computed again.
         string[] suspectRounds = _hasSeenFaultySilo ? [.. _folders.Keys.Except(_submitted)] : [];
         Array.ForEach(suspectRounds, DeleteFolder);
         return !hasChanged && suspectRounds.Length == 0;

@@ -1,12 +1,11 @@
-using System.Text;
 using System.Text.Json;
+using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Runs;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Cli.Search;
 using ScenarioGrid.Cli.Tests.Connection;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
@@ -15,7 +14,7 @@ using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
 
-/// <summary>Searches on a cluster that misbehaves. The fake cluster computes real results.</summary>
+/// <summary>Searches on a faulty cluster. The fake cluster computes real results.</summary>
 [Collection(SmallRun.Collection)]
 public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
 {
@@ -25,7 +24,7 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
     private FakeCluster _cluster = null!;
     private int _rounds;
 
-    /// <summary>Runs after a round was computed, with its number from 1.</summary>
+    /// <summary>Runs after a round was computed, and receives its number, counted from 1.</summary>
     private Action<FakeCampaign, int> _afterRound = (_, _) => { };
 
     private FakeFront Front => _cluster.Front;
@@ -113,7 +112,7 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task An_upgrade_between_rounds_stops_the_search_and_the_next_start_uses_only_the_new_engine()
+    public async Task An_upgrade_between_rounds_stops_the_search_and_the_next_attempt_uses_only_the_new_engine()
     {
         _afterRound = (campaign, round) =>
             campaign.Status = campaign.Status with { Engine = round == 1
@@ -157,7 +156,7 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
         Front.Accepts = FakeCampaign.Running;
         Front.Before = call => call == nameof(Front.GetResultsAsync) ? stop.CancelAsync() : Task.CompletedTask;
         string[] arguments = [SmallRun.File, "--cluster", _cluster.Address, "--runs", _runs.Path];
-        var configuration = new System.CommandLine.InvocationConfiguration { ProcessTerminationTimeout = null };
+        var configuration = new CommandContext(new(BuiltInComponents.Catalog)) { ProcessTerminationTimeout = null };
 
         var ended = await ConsoleRun.Of(
             () => BalanceCommand.Create().Parse(arguments).InvokeAsync(configuration, stop.Token));
@@ -209,17 +208,8 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
 
     private static IReadOnlyList<CellResult> Compute(CampaignSubmission submission)
     {
-        var text = Encoding.UTF8.GetBytes(submission.Text);
-        var campaign = CampaignFile.Read("round", text, BuiltInComponents.Catalog, new DiagnosticBag())!;
-        var plan = new ScenarioPlan(campaign, submission.BlockPaths);
-        var cells = Enumerable.Range(0, (int)plan.Cells.Count).Select(cell => (long)cell);
-        var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), cells);
-        while (!runner.IsDone)
-        {
-            runner.Advance(long.MaxValue / 2);
-        }
-
-        return runner.TakeResults();
+        var campaign = CampaignLoader.Parse(submission.Text, BuiltInComponents.Catalog);
+        return CellRunner.Run(new ScenarioPlan(campaign, submission.BlockPaths));
     }
 
     /// <summary>Returns the results of a faulty silo, which reports every estimate as 1.</summary>

@@ -6,6 +6,7 @@ using ScenarioGrid.Reporting;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
 
+/// <summary>The search commands, run in this process.</summary>
 [Collection(SmallRun.Collection)]
 public class SearchCommandTests(SmallRun run)
 {
@@ -23,10 +24,10 @@ public class SearchCommandTests(SmallRun run)
             StringComparison.Ordinal);
         (await ConsoleRun.Of("verify", "found", "--runs", folder.Path)).Expect(ExitCode.Ok);
 
-        // A grid this small is searched completely, so each cell is bit-for-bit the same as in a normal run.
-        var found = await Choice(folder.Path, "found");
-        var all = await Choice(run.Root, "done");
-        Assert.Equal(all, found);
+        // A grid this small is searched exhaustively, so the results equal those of a normal run bit for bit.
+        var found = await ReadRecommendationAsync(folder.Path, "found");
+        var exhaustive = await ReadRecommendationAsync(run.Root, "done");
+        Assert.Equal(exhaustive, found);
     }
 
     [Fact]
@@ -60,11 +61,11 @@ public class SearchCommandTests(SmallRun run)
         Assert.StartsWith(message, Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
     }
 
-    private static async Task<string> Choice(string runs, string id)
+    private static async Task<string> ReadRecommendationAsync(string runs, string id)
     {
         using var folder = await CommonOptions.OpenAsync(runs, id, BuiltInComponents.Catalog);
         var outcome = Pipeline.Outcome(folder, withSeries: false);
-        var choice = outcome.Frontier.Recommendation!.Cell;
-        return $"{string.Join(' ', choice.Settings)}: {string.Join(' ', choice.Objectives)}";
+        var recommended = outcome.Frontier.Recommendation!.Cell;
+        return $"{string.Join(' ', recommended.Settings)}: {string.Join(' ', recommended.Objectives)}";
     }
 }

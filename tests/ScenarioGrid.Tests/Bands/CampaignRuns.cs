@@ -34,13 +34,7 @@ internal static class CampaignRuns
     public static Func<string, double> RunMeans(Campaign campaign, params (string Axis, double Value)[] settings)
     {
         var plan = new ScenarioPlan(campaign);
-        var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), [FindCell(plan, settings)]);
-        while (!runner.IsDone)
-        {
-            runner.Advance(long.MaxValue / 2);
-        }
-
-        var result = Assert.Single(runner.TakeResults());
+        var result = Assert.Single(CellRunner.Run(plan, [FindCell(plan, settings)]));
         Assert.Null(result.Error);
         var mean = campaign.Statistics.ToList().IndexOf("mean");
         return measure => result.At(campaign.IndexOfMeasure(measure), mean, campaign.Statistics.Count).Value;
@@ -50,15 +44,7 @@ internal static class CampaignRuns
     public static RunOutcome RunAllCells(Campaign campaign)
     {
         var plan = new ScenarioPlan(campaign);
-        var runner = new CellRunner(
-            plan, ScenarioFactory.CreateInstances(plan), Enumerable.Range(0, (int)plan.Cells.Count).Select(
-                c => (long)c));
-        while (!runner.IsDone)
-        {
-            runner.Advance(long.MaxValue / 2);
-        }
-
-        var results = runner.TakeResults();
+        var results = CellRunner.Run(plan);
         return new RunOutcome(campaign, plan.Cells, results, Frontier.Compute(campaign, plan.Cells, results), [],
             new Provenance("", "", "", "", ""));
     }

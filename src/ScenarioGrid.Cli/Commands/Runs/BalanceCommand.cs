@@ -1,13 +1,11 @@
 using System.CommandLine;
 using System.Diagnostics;
 using ScenarioGrid.Analysis.Search;
-using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
-using ScenarioGrid.Cli.Search;
-using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
@@ -15,9 +13,6 @@ namespace ScenarioGrid.Cli.Commands.Runs;
 /// <summary>The <c>balance</c> command: an adaptive search that evaluates only part of a large sweep.</summary>
 public static class BalanceCommand
 {
-    /// <summary>Worlds that a search adds at most.</summary>
-    private const int WorldsMost = 3;
-
     public static Command Create()
     {
         var input = new CampaignInput();
@@ -44,14 +39,14 @@ public static class BalanceCommand
             return await search.RunAsync(parsed, campaign, async (rounds, terminal) =>
             {
                 var clock = Stopwatch.StartNew();
-                var (asked, found, breaking) = await rounds.SearchAsync(
-                    () => SearchAsync(rounds, campaign, stop), stop);
+                var (searched, found, reverseStress) = await rounds.SearchAsync(
+                    runRound => RobustSearch.RunAsync(campaign, runRound), stop);
                 using var folder = RunFolder.Create(
                     parsed.GetValue(search.Runs)!, parsed.GetValue(id),
-                    SearchRounds.Only(asked, found.Select(r => r.Cell)), parsed.GetValue(search.Block),
+                    searched.WithOnlyCells(found.Select(r => r.Cell)), parsed.GetValue(search.Block),
                     DateTime.UtcNow, rounds.Origin);
                 folder.Add([.. found.Select((result, index) => result with { Cell = index })]);
-                RunNotes.Write(folder, breaking);
+                RunNotes.Write(folder, reverseStress?.Describe("These settings") ?? []);
                 var outcome = await RunCompletion.WriteAsync(folder, stop);
                 folder.End("completed", clock.Elapsed.TotalSeconds);
                 rounds.MarkSucceeded();
@@ -63,37 +58,5 @@ public static class BalanceCommand
             }, stop);
         });
         return command;
-    }
-
-    /// <summary>Searches, and breaks what it finds: a choice that breaks in a world no harder than those which the
-    /// campaign names was not found yet, and that world joins them.</summary>
-    private static async Task<(Campaign Asked, IReadOnlyCollection<CellResult> Found, IReadOnlyList<string> Breaking)>
-        SearchAsync(SearchRounds rounds, Campaign campaign, CancellationToken stop)
-    {
-        var mixed = new List<string>();
-        while (true)
-        {
-            var asked = campaign;
-            var grid = new CellGrid(campaign.Sweep, campaign.Seed);
-            var rough = SearchRounds.With(
-                asked, FormattableString.Invariant($"paths={AdaptiveSearch.GetScreeningPaths(asked)}"));
-            var found = await new AdaptiveSearch(asked, (cells, isRough, why) =>
-                rounds.RunAsync(isRough ? rough : asked, cells, why, stop)).RunAsync();
-            if (Frontier.Recommend(asked, grid, found).Recommendation is not { Passes: true, Cell: var choice }
-                || await ReverseStressResult.OfAsync(rounds, asked, choice.Settings, stop) is not { } breaking)
-            {
-                return (asked, found, []);
-            }
-
-            if (mixed.Count == WorldsMost || !asked.StressCases.All.Any(w => w.Settings is null)
-                || breaking.Nearest is not { } nearest || nearest.Evaluation.Severities.Any(s => s > 1))
-            {
-                return (asked, found, breaking.Describe("These settings"));
-            }
-
-            mixed.Add(
-                $"{{{string.Join(", ", ReverseStressResult.WorldOf(asked, breaking.Hardships, nearest.Evaluation.Severities))}}}");
-            campaign = SearchRounds.With(asked, $"uncertainties.cases=[{string.Join(", ", mixed)}]");
-        }
     }
 }

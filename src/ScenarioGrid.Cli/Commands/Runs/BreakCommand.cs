@@ -3,9 +3,9 @@ using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
-using ScenarioGrid.Cli.Search;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
 
@@ -39,13 +39,12 @@ public static class BreakCommand
                 FormattableString.Invariant($"--cell must be 0 to {grid.Count - 1}"));
             return await search.RunAsync(parsed, campaign, async (rounds, terminal) =>
             {
-                var found = await rounds.SearchAsync(() => SearchAsync(rounds, campaign, number, stop), stop);
+                var found = await rounds.SearchAsync(
+                    runRound => ReverseStressTest.RunAndAssessAsync(campaign, number, runRound), stop);
                 CommonOptions.Check(found is not null,
                     "there is nothing to test: set thresholds, and name under 'uncertainties' what may get worse");
                 rounds.MarkSucceeded();
-                if (campaign.StressCases.Axes.Where((_, a) => found!.Hardships.All(h => h.Steps[a] == 0)).Select(
-                    a => a.Name)
-                    .ToList() is [_, ..] left)
+                if (found!.UnscaledUncertainties.Select(axis => axis.Name).ToList() is [_, ..] left)
                 {
                     terminal.Note($"not varied by the search, because it cannot be scaled: {string.Join(", ", left)}");
                 }
@@ -59,19 +58,11 @@ public static class BreakCommand
         return command;
     }
 
-    private static async Task<ReverseStressResult?> SearchAsync(
-        SearchRounds rounds, Campaign campaign, long? cell, CancellationToken stop)
-    {
-        var settings = cell is { } number ? new CellGrid(campaign.Sweep, campaign.Seed).Settings(number) : null;
-        var found = await ReverseStressResult.OfAsync(rounds, campaign, settings, stop);
-        return found is null ? null : await found.AssessRequiredCasesAsync(rounds, campaign, cell, stop);
-    }
-
     private static void Print(ReverseStressResult found, string who, string engine, bool isJson, Terminal terminal)
     {
-        var words = found.Words;
-        var hardships = found.Hardships;
-        var alone = found.Alone;
+        var words = found.CreateText();
+        var hardships = found.Directions;
+        var alone = found.SingleStresses;
         var sentences = found.Describe(who);
         if (isJson)
         {
@@ -82,7 +73,7 @@ public static class BreakCommand
                 json.WriteString("engine", engine);
                 json.WriteNumber("failedCases", found.FailedCases.Count);
                 json.WriteStartArray("points");
-                foreach (var point in alone.Append(found.Together).OfType<BreakingPoint>())
+                foreach (var point in found.BreakingPoints)
                 {
                     json.WriteStartObject();
                     foreach (var (h, hardship) in hardships.Index().Where(
@@ -108,7 +99,7 @@ public static class BreakCommand
             terminal.WriteParagraph(sentence);
         }
 
-        if (alone.Length > 0)
+        if (alone.Count > 0)
         {
             Terminal.Line();
             terminal.Table(

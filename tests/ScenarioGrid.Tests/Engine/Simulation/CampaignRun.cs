@@ -10,13 +10,7 @@ internal static class CampaignRun
     {
         var campaign = TestCampaigns.Parse(text);
         var plan = new ScenarioPlan(campaign);
-        var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), [cell]);
-        while (!runner.IsDone)
-        {
-            runner.Advance(long.MaxValue / 2);
-        }
-
-        var result = runner.TakeResults().Single();
+        var result = CellRunner.Run(plan, [cell]).Single();
         Assert.Null(result.Error);
         var mean = campaign.Statistics.ToList().IndexOf("mean");
         return measure => result.At(campaign.IndexOfMeasure(measure), mean, campaign.Statistics.Count).Value;

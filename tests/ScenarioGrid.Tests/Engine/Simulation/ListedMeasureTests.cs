@@ -41,13 +41,7 @@ public class ListedMeasureTests
     {
         var campaign = TestCampaigns.Parse(Text("router.cost.deep.mean", "thin, deep") + Across);
         var plan = new ScenarioPlan(campaign);
-        var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), [0]);
-        while (!runner.IsDone)
-        {
-            runner.Advance(10_000);
-        }
-
-        var cell = Assert.Single(runner.TakeResults());
+        var cell = Assert.Single(CellRunner.Run(plan, [0]));
         var (measure, statistic) = campaign.CriterionStatistics()[0];
         var expected = cell.At(measure, statistic, campaign.Statistics.Count).Value;
         Assert.InRange(Assert.Single(cell.StressCases)[0].Value / expected, 0.999, 1.001);

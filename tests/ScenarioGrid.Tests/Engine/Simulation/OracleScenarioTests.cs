@@ -107,13 +107,7 @@ public class OracleScenarioTests
     {
         var plan = new ScenarioPlan(campaign);
         long[] cells = [.. Enumerable.Range(0, (int)plan.Cells.Count)];
-        var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), cells);
-        while (!runner.IsDone)
-        {
-            runner.Advance(long.MaxValue / 2);
-        }
-
-        var results = runner.TakeResults().OrderBy(r => r.Cell).ToArray();
+        var results = CellRunner.Run(plan, cells).OrderBy(r => r.Cell).ToArray();
         Assert.All(results, r => Assert.Null(r.Error));
         var mean = campaign.Statistics.ToList().IndexOf("mean");
         return [.. results.Select(r =>

@@ -140,15 +140,7 @@ public class SlotTests
     {
         var campaign = TestCampaigns.Parse(text);
         var plan = new ScenarioPlan(campaign);
-        var runner = new CellRunner(
-            plan, ScenarioFactory.CreateInstances(plan),
-                [.. Enumerable.Range(0, (int)plan.Cells.Count).Select(c => (long)c)]);
-        while (!runner.IsDone)
-        {
-            runner.Advance(10_000);
-        }
-
-        return [.. runner.TakeResults().Select(cell => campaign.CriterionStatistics()
+        return [.. CellRunner.Run(plan).Select(cell => campaign.CriterionStatistics()
             .Select(j => cell.At(j.Measure, j.Statistic, campaign.Statistics.Count)).ToArray())];
     }
 

@@ -111,13 +111,7 @@ public class StressCaseSequenceTests
             {{lines}}
             """);
         var plan = new ScenarioPlan(campaign, block);
-        var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), [0], cache);
-        while (!runner.IsDone)
-        {
-            runner.Advance(10_000);
-        }
-
-        return (campaign, Assert.Single(runner.TakeResults()));
+        return (campaign, Assert.Single(CellRunner.Run(plan, [0], cache)));
     }
 
     private sealed class InMemoryPathCache : IPathValueCache

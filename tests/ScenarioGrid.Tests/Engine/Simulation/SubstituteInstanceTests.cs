@@ -38,13 +38,7 @@ public class SubstituteInstanceTests
     {
         var campaign = TestCampaigns.Parse(Text(eth, other, across));
         var plan = new ScenarioPlan(campaign);
-        var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), [0]);
-        while (!runner.IsDone)
-        {
-            runner.Advance(10_000);
-        }
-
-        return (campaign, Assert.Single(runner.TakeResults()));
+        return (campaign, Assert.Single(CellRunner.Run(plan, [0])));
     }
 
     private static string Text(string eth, string other, string across) => $$"""

@@ -190,13 +190,7 @@ public class WeightedEnsembleResamplerTests
     private static Outcome Run(string text, int blockPaths = 64)
     {
         var plan = new ScenarioPlan(TestCampaigns.Parse(text, Catalog), blockPaths);
-        var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), [0]);
-        while (!runner.IsDone)
-        {
-            runner.Advance(100_000);
-        }
-
-        var result = runner.TakeResults().Single();
+        var result = CellRunner.Run(plan, [0]).Single();
         Assert.Null(result.Error);
         return new Outcome(plan, result);
     }

@@ -1,0 +1,143 @@
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Analysis.Search;
+
+/// <summary>The reverse stress test of a campaign: finds the mildest stress that makes a configuration fail.</summary>
+/// <remarks><see cref="ReverseStressSearch"/> chooses the severities. This class turns them into campaigns.</remarks>
+public sealed class ReverseStressTest
+{
+    private readonly Campaign _campaign;
+    private readonly IReadOnlyList<StressDirection> _directions;
+    private readonly AxisValue[] _configuration;
+    private readonly RoundRunner _runRound;
+    private readonly List<StressEvaluation> _failedCases = [];
+    private Campaign _latestRound;
+
+    private ReverseStressTest(
+        Campaign campaign, IReadOnlyList<StressDirection> directions, double[] settings, RoundRunner runRound)
+    {
+        _campaign = campaign;
+        _directions = directions;
+        _configuration = [.. campaign.Sweep.Axes.Zip(settings, (axis, value) => new AxisValue(axis, value))];
+        _runRound = runRound;
+        _latestRound = campaign;
+    }
+
+    /// <summary>Finds the breaking points of one configuration.</summary>
+    /// <param name="campaign">The campaign.</param>
+    /// <param name="cell">The cell of the configuration, or null for the scenario without its sweep.</param>
+    /// <param name="runRound">Runs the rounds of the test.</param>
+    /// <returns>The result, or null if the campaign has no limits or no uncertainty that can be scaled.</returns>
+    /// <exception cref="SearchException">The base case could not be computed.</exception>
+    public static async Task<ReverseStressResult?> RunAsync(Campaign campaign, long? cell, RoundRunner runRound)
+    {
+        var directions = StressDirection.FromCampaign(campaign);
+        if (campaign.Limits.Count == 0 || directions.Count == 0)
+        {
+            return null;
+        }
+
+        var settings = cell is { } number ? new CellGrid(campaign.Sweep, campaign.Seed).Settings(number) : [];
+        return await new ReverseStressTest(campaign, directions, settings, runRound).SearchAsync();
+    }
+
+    /// <summary>
+    /// Finds the breaking points, and also evaluates the user-defined stress cases, so that the configuration gets the
+    /// status that a run would give it. The search alone omits cases that cannot be scaled, such as another model.
+    /// </summary>
+    /// <inheritdoc cref="RunAsync"/>
+    public static async Task<ReverseStressResult?> RunAndAssessAsync(
+        Campaign campaign, long? cell, RoundRunner runRound)
+    {
+        var result = await RunAsync(campaign, cell, runRound);
+        if (result is null || !campaign.StressCases.IsUserDefined || result.Assessment.Status == RunStatus.Fail)
+        {
+            return result;
+        }
+
+        var evaluated = cell is null ? campaign.WithoutSweep() : campaign;
+        var results = await runRound(evaluated, [cell ?? 0], "the required stress cases");
+        return result with { Assessment = Assess(evaluated, results[0]) };
+    }
+
+    /// <summary>Returns the value of every scalable uncertainty, given the severity in each direction.</summary>
+    internal static IEnumerable<AxisValue> GetStressedValues(
+        Campaign campaign, IReadOnlyList<StressDirection> directions, IReadOnlyList<double> severities)
+    {
+        foreach (var (index, axis) in campaign.StressCases.Axes.Index())
+        {
+            if (directions.Any(direction => direction.Steps[index] != 0))
+            {
+                var change = severities.Zip(directions).Sum(pair => pair.First * pair.Second.Steps[index]);
+                yield return new AxisValue(axis, campaign.StressCases.BaseValues[index] + change);
+            }
+        }
+    }
+
+    private static RunAssessment Assess(Campaign campaign, CellResult result)
+    {
+        var grid = new CellGrid(campaign.Sweep, campaign.Seed);
+        var assessor = new RunAssessor(
+            cellCount: 1, currentCell: null, cell => Frontier.EvaluateCell(campaign, grid, cell));
+        assessor.Add(result);
+        return assessor.Assess(isFinished: true, disputedCells: 0);
+    }
+
+    private static IReadOnlyList<LimitVerdict> EvaluateLimits(Campaign round, CellResult result)
+    {
+        if (result.Error is not null)
+        {
+            return [];
+        }
+
+        var estimates = round.CriterionStatistics()
+            .Select(criterion => result.At(criterion.Measure, criterion.Statistic, round.Statistics.Count));
+        return StressCaseVerdict.Evaluate(round, [.. estimates]);
+    }
+
+    private async Task<ReverseStressResult> SearchAsync()
+    {
+        var search = new ReverseStressSearch([.. _directions.Select(d => d.MaxSeverity)], EvaluateAsync);
+        var baseCase = await search.EvaluateBaseCaseAsync();
+        if (baseCase.Result.Error is { } error)
+        {
+            throw new SearchException($"the base case could not be computed: {error}");
+        }
+
+        var assessment = Assess(_latestRound, baseCase.Result);
+        var single = baseCase.ViolatesLimit ? [] : await search.SearchSingleAsync();
+        var canCombine = !baseCase.ViolatesLimit && _directions.Count > 1;
+        var combined = canCombine ? await search.SearchCombinedAsync(single) : null;
+        return new ReverseStressResult
+        {
+            Campaign = _campaign,
+            RoundCampaign = _latestRound,
+            Directions = _directions,
+            BaseCase = baseCase,
+            SingleStresses = single,
+            CombinedStress = combined,
+            FailedCases = _failedCases,
+            Assessment = assessment,
+        };
+    }
+
+    /// <summary>Runs the configuration in some stress cases, each given by its severity in every direction.</summary>
+    private async Task<IReadOnlyList<StressEvaluation>> EvaluateAsync(IReadOnlyList<double[]> cases, string description)
+    {
+        var round = _campaign.WithOnlyVariants(
+            cases.Select(severities => _configuration.Concat(GetStressedValues(_campaign, _directions, severities))));
+        _latestRound = round;
+
+        // Cases that round to the same parameter values share a cell.
+        long[] cells = [.. round.Sweep.Presets.Select(preset => preset.Cell)];
+        var results = (await _runRound(round, [.. cells.Distinct().Order()], description)).ToDictionary(r => r.Cell);
+        var evaluations = cases.Zip(cells, (severities, cell) =>
+            new StressEvaluation(severities, results[cell], EvaluateLimits(round, results[cell]))).ToList();
+        _failedCases.AddRange(evaluations.Where(evaluation => evaluation.Result.Error is not null));
+        return evaluations;
+    }
+}

@@ -1,0 +1,64 @@
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Analysis.Search;
+
+/// <summary>The result of a <see cref="RobustSearch"/>.</summary>
+/// <param name="Campaign">The campaign, with any stress cases that the search added.</param>
+/// <param name="Results">The results of the cells that were run with all paths, in cell order.</param>
+/// <param name="ReverseStress">
+/// The reverse stress test of the recommendation. It is null if no configuration passes or nothing can be stressed.
+/// </param>
+public sealed record RobustSearchResult(
+    Campaign Campaign, IReadOnlyCollection<CellResult> Results, ReverseStressResult? ReverseStress);
+
+/// <summary>An <see cref="AdaptiveSearch"/> whose recommendation must survive a reverse stress test.</summary>
+/// <remarks>
+/// If the recommended configuration fails under a combination of stresses that all lie within the declared ranges, that
+/// combination is added as a stress case and the search restarts.
+/// </remarks>
+public static class RobustSearch
+{
+    private const int MaxAddedCases = 3;
+
+    /// <summary>Searches the sweep of a campaign for the configuration to recommend.</summary>
+    /// <param name="campaign">A campaign with objectives and a sweep.</param>
+    /// <param name="runRound">Runs the rounds of the search.</param>
+    public static async Task<RobustSearchResult> RunAsync(Campaign campaign, RoundRunner runRound)
+    {
+        var addedCases = new List<AxisValue[]>();
+        while (true)
+        {
+            var found = await SearchOnceAsync(campaign, runRound);
+
+            // Only a campaign that asks for the combined worst case requires combinations of stresses to pass.
+            var combinesStresses = campaign.StressCases.All.Any(stressCase => stressCase.Settings is null);
+            if (!combinesStresses
+                || addedCases.Count == MaxAddedCases
+                || found.ReverseStress is not { Nearest.Evaluation.Severities: { } severities } test
+                || severities.Any(severity => severity > 1))
+            {
+                return found;
+            }
+
+            addedCases.Add([.. ReverseStressTest.GetStressedValues(campaign, test.Directions, severities)]);
+            campaign = campaign.WithListedStressCases(addedCases);
+        }
+    }
+
+    private static async Task<RobustSearchResult> SearchOnceAsync(Campaign campaign, RoundRunner runRound)
+    {
+        var screening = campaign.WithPaths(AdaptiveSearch.GetScreeningPaths(campaign));
+        var search = new AdaptiveSearch(campaign, (cells, isScreening, description) =>
+            runRound(isScreening ? screening : campaign, cells, description));
+        var results = await search.RunAsync();
+
+        var grid = new CellGrid(campaign.Sweep, campaign.Seed);
+        var reverseStress = Frontier.Recommend(campaign, grid, results).Recommendation is { Passes: true } recommended
+            ? await ReverseStressTest.RunAsync(campaign, recommended.Cell.Index, runRound)
+            : null;
+        return new RobustSearchResult(campaign, results, reverseStress);
+    }
+}

@@ -1,0 +1,99 @@
+using System.Text;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Units;
+
+namespace ScenarioGrid.Engine.Loading;
+
+/// <summary>The value of one swept parameter or uncertainty.</summary>
+/// <param name="Axis">The parameter or uncertainty.</param>
+/// <param name="Value">The value in base units.</param>
+public readonly record struct AxisValue(Axis Axis, double Value);
+
+/// <summary>Typed changes to a campaign, for searches and for programs that use ScenarioGrid as a library.</summary>
+/// <remarks>
+/// Run folders and clusters receive only <see cref="Campaign.Text"/>, which a <c>with</c> expression would leave
+/// unchanged. Each method therefore changes the text and binds it again. It throws a <see cref="CampaignException"/> if
+/// the changed campaign is invalid.
+/// </remarks>
+public static class CampaignEdits
+{
+    /// <summary>Returns the campaign with a fixed number of paths per configuration.</summary>
+    public static Campaign WithPaths(this Campaign campaign, int paths) =>
+        Apply(campaign, FormattableString.Invariant($"paths={paths}"));
+
+    /// <summary>Returns the campaign restricted to some of its cells, which are then numbered from 0.</summary>
+    /// <param name="campaign">The campaign.</param>
+    /// <param name="cells">The numbers of the cells in the full sweep, in ascending order.</param>
+    public static Campaign WithOnlyCells(this Campaign campaign, IEnumerable<long> cells)
+    {
+        // A campaign that sweeps nothing may have no 'sweep' key to add to.
+        var list = $"[{string.Join(", ", cells)}]";
+        var isSwept = campaign.Sweep.Axes.Any(axis => axis.IsSwept);
+        return Apply(campaign, isSwept ? $"sweep.only={list}" : $"sweep={{only: {list}}}");
+    }
+
+    /// <summary>Returns the campaign without its sweep and presets.</summary>
+    public static Campaign WithoutSweep(this Campaign campaign) => Apply(campaign, "sweep={}", "presets={}");
+
+    /// <summary>Returns the campaign with explicitly listed stress cases, which replace any listed so far.</summary>
+    /// <param name="campaign">A campaign with user-defined uncertainties.</param>
+    /// <param name="cases">For each stress case, the values of the uncertainties that it sets.</param>
+    public static Campaign WithListedStressCases(this Campaign campaign, IEnumerable<IEnumerable<AxisValue>> cases) =>
+        Apply(campaign, $"uncertainties.cases=[{string.Join(", ", cases.Select(FormatMap))}]");
+
+    /// <summary>
+    /// Returns a campaign that only compares some variants of the scenario with its limits. It has one preset per
+    /// variant, in the same order, and no sweep, objectives, stress cases or current configuration.
+    /// </summary>
+    /// <param name="campaign">The campaign.</param>
+    /// <param name="variants">For each variant, the values that it sets.</param>
+    public static Campaign WithOnlyVariants(this Campaign campaign, IEnumerable<IEnumerable<AxisValue>> variants)
+    {
+        var presets = variants.Select((values, i) => FormattableString.Invariant($"variant{i}: {FormatMap(values)}"));
+        return Apply(campaign, "objectives={}", "sweep={}", "uncertainties={}", "current=",
+            $"presets={{{string.Join(", ", presets)}}}");
+    }
+
+    private static Campaign Apply(Campaign campaign, params string[] overrides)
+    {
+        var errors = new DiagnosticBag();
+        var root = SpecReader.Read(campaign.Name, Encoding.UTF8.GetBytes(campaign.Text), errors) as SpecMap
+            ?? throw new CampaignException(errors);
+        var changed = CampaignOverrides.Read(campaign.Name, root, overrides, campaign.Catalog, errors, campaign.Tables)
+            ?? throw new CampaignException(errors);
+        if (campaign.Tables.All.Count == 0)
+        {
+            return changed;
+        }
+
+        // The leading comments record the files from which the tables were made.
+        var comments = campaign.Text.Split('\n').TakeWhile(line => line.StartsWith('#'));
+        return changed with { Text = string.Join('\n', [.. comments, changed.Text]) };
+    }
+
+    private static string FormatMap(IEnumerable<AxisValue> values) =>
+        $"{{{string.Join(", ", values.Select(value => $"{value.Axis.Name}: {Format(value.Axis, value.Value)}"))}}}";
+
+    private static string Format(Axis axis, double value)
+    {
+        if (value is Quantity.None)
+        {
+            return Quantity.NoneText;
+        }
+
+        if (axis.Unit is null)
+        {
+            return $"\"{axis.Label(value)}\"";
+        }
+
+        if (axis.Setting is { } parameter)
+        {
+            // A rounding error must not push a value at the end of its range beyond it.
+            value = Math.Clamp(parameter.IsInteger ? Math.Round(value) : value, parameter.Low, parameter.High);
+        }
+
+        return $"\"{QuantityFormat.Exact(value, axis.Unit)}\"";
+    }
+}

@@ -1,0 +1,53 @@
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Search;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Reporting.Summary;
+
+/// <summary>The summary of a reverse stress test: its verdict, its breaking points and any gaps.</summary>
+public static class ReverseStressSummary
+{
+    /// <summary>Creates the formatter for the breaking points of a result.</summary>
+    public static ReverseStressText CreateText(this ReverseStressResult result) =>
+        new(result.Campaign, result.RoundCampaign, result.Directions, result.BaseCase);
+
+    /// <summary>Returns the sentences that describe a result, with a warning if stress cases failed.</summary>
+    /// <param name="result">The result.</param>
+    /// <param name="subject">The name of the configuration, as the subject of a sentence.</param>
+    public static IReadOnlyList<string> Describe(this ReverseStressResult result, string subject)
+    {
+        var breakingPoints = result.CreateText().Sentences(subject, result.SingleStresses, result.CombinedStress);
+        List<string> sentences = [.. DescribeAssessment(result), .. breakingPoints];
+        if (result.FailedCases.MinBy(failed => failed.Distance) is not { } mildest)
+        {
+            return sentences;
+        }
+
+        var warning = FormattableString.Invariant($"{result.FailedCases.Count} stress cases could not be computed, ")
+            + FormattableString.Invariant($"the mildest at {mildest.Distance:0.##} times the declared stress: ")
+            + mildest.Result.Error;
+        return result.IsIncomplete ? [$"Incomplete: {warning}", .. sentences] : [.. sentences, warning];
+    }
+
+    /// <summary>Returns a warning if the configuration is not known to pass.</summary>
+    private static IEnumerable<string> DescribeAssessment(ReverseStressResult result)
+    {
+        var assessment = result.Assessment;
+        var label = VerdictText.Label(assessment.Status);
+        if (assessment.Status == RunStatus.Fail && !result.BaseCase.ViolatesLimit)
+        {
+            yield return $"{label}: the configuration exceeds a limit in a stress case under 'uncertainties'.";
+        }
+
+        if (assessment.Status == RunStatus.Undecided)
+        {
+            yield return $"{label}: the paths do not show whether the configuration meets its limits. "
+                + "Run more paths with --paths.";
+        }
+
+        foreach (var attack in assessment.Findings.Where(finding => finding.Code == FindingCode.AttackNotTested))
+        {
+            yield return $"{label}: {attack.Subject} cannot work in this scenario. 'scenariogrid run' explains why.";
+        }
+    }
+}
