@@ -11,8 +11,8 @@ using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Plugins;
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Models;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli;
@@ -28,7 +28,8 @@ public static class ConsoleApp
             return await SiloCommand.RunAsync(args);
         }
 
-        var root = new RootCommand { HelpName = "scenariogrid" };
+        var plugins = PluginOption.Create();
+        var root = new RootCommand { HelpName = "scenariogrid", Options = { plugins } };
         var groups = CommandList.CreateGroups();
         foreach (var command in groups.SelectMany(group => group.Commands))
         {
@@ -61,7 +62,7 @@ public static class ConsoleApp
         using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
         try
         {
-            var configuration = new CommandContext(new(() => BuiltInComponents.Catalog))
+            var configuration = new CommandContext(PluginOption.LoadCatalog(parsed.GetValue(plugins)))
             {
                 EnableDefaultExceptionHandler = false,
                 ProcessTerminationTimeout = null,
@@ -90,7 +91,7 @@ public static class ConsoleApp
     {
         CommandException e => (e.Code, e.Message),
         ClusterConnectionException e => (ExitCode.FromFailure(e.Failure), e.Message),
-        CampaignException e => (ExitCode.Usage, e.Message),
+        CampaignException or PluginException => (ExitCode.Usage, error.Message),
         RunFolderException e => (ExitCode.NotFound, e.Message),
         ScenarioFaultException or SearchException => (ExitCode.Failed, error.Message),
         GridException e => (ExitCode.Of(e.Code), $"{e.CodeText}: {e.Message}"),
@@ -122,7 +123,7 @@ public static class ConsoleApp
         }
         else
         {
-            var known = command.Options.SelectMany(o => o.Aliases.Prepend(o.Name)).ToList();
+            var known = command.Options.SelectMany(o => o.Aliases.Prepend(o.Name)).Append(PluginOption.Name).ToList();
             var typed = args.FirstOrDefault(a => a.StartsWith('-') && !known.Contains(a.Split('=')[0]));
             Terminal.WriteError(typed is null
                 ? parsed.Errors[0].Message

@@ -5,6 +5,7 @@ using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Plugins;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Storage;
@@ -193,8 +194,23 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
         var bytes = Encoding.UTF8.GetBytes(text);
         var diagnostics = new DiagnosticBag();
         return CampaignFile.Read(status.Campaign, bytes, cluster.Catalog, diagnostics, tables)
-            ?? throw new RunFolderException($"{status.Campaign} was accepted by version {status.Engine}, and this is "
-                + $"{ClusterVersion.Compute(cluster.Catalog)}, which cannot read it: {diagnostics.Sorted()[0]}");
+            ?? throw new RunFolderException(DescribeUnreadable(status, cluster.Catalog, diagnostics.Sorted()[0]));
+    }
+
+    /// <summary>Explains why this process cannot read a campaign that the cluster has accepted.</summary>
+    private static string DescribeUnreadable(CampaignStatus status, ComponentCatalog catalog, Diagnostic error)
+    {
+        var loaded = Plugin.FindAll(catalog).Select(plugin => plugin.Id);
+        var missing = EngineVersion.GetPlugins(status.Engine).Except(loaded).ToList();
+        if (missing.Count == 0)
+        {
+            return $"{status.Campaign} was accepted by version {status.Engine}, and this is "
+                + $"{ClusterVersion.Compute(catalog)}, which cannot read it: {error}";
+        }
+
+        var options = string.Join(' ', missing.Select(plugin => $"--plugin PATH/{plugin.Name}.dll"));
+        return $"PLUGIN_MISSING: {status.Campaign} cannot be read without the cluster's plug-ins "
+            + $"({string.Join(", ", missing)}). Add {options}";
     }
 
     /// <summary>Collects results into the folder, and marks the run as interrupted if verification fails.</summary>

@@ -85,7 +85,9 @@ public sealed partial class RunFolder : IDisposable
     public static async Task<RunFolder> OpenAsync(string path, ComponentCatalog catalog, bool isMended = false)
     {
         var manifest = RunManifest.Read(Path.Combine(path, "manifest.json"));
+        RunCompatibility.CheckPlugins(manifest, catalog);
         var campaign = RunInputs.Read(path, manifest.InputHash, catalog);
+        RunCompatibility.CheckLayout(manifest, campaign);
         var folder = new RunFolder(path, campaign, manifest);
         await folder.LoadAsync(isMended);
         return folder;

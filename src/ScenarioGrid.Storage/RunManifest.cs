@@ -22,6 +22,13 @@ public sealed record RunManifest
 
     public required string Engine { get; init; }
 
+    /// <summary>The plug-ins whose kinds the campaign uses, or null if it uses none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<RunPlugin>? Plugins { get; init; }
+
+    /// <summary>A hash of the names and order of the values in each result. Null in runs of earlier versions.</summary>
+    public string? Layout { get; init; }
+
     public required ulong Seed { get; init; }
 
     public required int Paths { get; init; }
@@ -93,6 +100,8 @@ public sealed record RunManifest
         Run = id ?? "",
         Campaign = campaign.Name,
         Engine = origin?.Engine ?? EngineVersion.Compute(campaign.Catalog),
+        Plugins = RunCompatibility.GetPlugins(campaign, origin),
+        Layout = RunCompatibility.ComputeLayout(campaign),
         Seed = campaign.Seed,
         Paths = campaign.Paths,
         Cells = new CellGrid(campaign.Sweep, campaign.Seed).Count,

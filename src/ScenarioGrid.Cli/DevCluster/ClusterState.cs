@@ -30,6 +30,9 @@ public sealed record ClusterState
 
     public IReadOnlyList<LocalSilo> Silos { get; init; } = [];
 
+    /// <summary>The names and builds of the plug-ins with which the silos were started.</summary>
+    public string? Plugins { get; init; }
+
     /// <summary>The HTTP addresses of the running silos, or null if none is running.</summary>
     [JsonIgnore]
     public HttpAddress? Address

@@ -1,6 +1,8 @@
 using System.Diagnostics;
 using System.Globalization;
+using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Plugins;
 
 namespace ScenarioGrid.Cli.DevCluster;
 
@@ -11,6 +13,11 @@ public sealed class DevClusterManager(string folder, Terminal terminal)
 {
     private static readonly TimeSpan s_startTimeout = TimeSpan.FromSeconds(120);
     private static readonly TimeSpan s_stopTimeout = TimeSpan.FromSeconds(15);
+
+    /// <summary>The plug-ins that new silos load.</summary>
+    public IReadOnlyList<Plugin> Plugins { get; init; } = [];
+
+    private string PluginIds => string.Join(", ", Plugins.Select(plugin => plugin.Id));
 
     /// <summary>Starts processes until the store and the given number of silos are running.</summary>
     /// <param name="silos">The number of silos.</param>
@@ -24,6 +31,7 @@ public sealed class DevClusterManager(string folder, Terminal terminal)
         Directory.CreateDirectory(folder);
         using var folderLock = Lock();
         var before = ClusterState.Read(folder);
+        CheckPlugins(before);
         var started = new List<ProcessStamp>();
         try
         {
@@ -74,6 +82,17 @@ public sealed class DevClusterManager(string folder, Terminal terminal)
         return true;
     }
 
+    /// <summary>Rejects other plug-ins than those of the running silos, which would split the cluster.</summary>
+    private void CheckPlugins(ClusterState? running)
+    {
+        if (running?.Address is not null && (running.Plugins ?? "") != PluginIds)
+        {
+            var loaded = string.IsNullOrEmpty(running.Plugins) ? "no plug-ins" : $"the plug-ins {running.Plugins}";
+            throw new CommandException(ExitCode.Usage, $"the running silos have {loaded}; pass the same ones, or "
+                + "stop the cluster first: scenariogrid cluster down");
+        }
+    }
+
     private async Task<ClusterState> StartAsync(
         ClusterState? before, int count, int? port, List<ProcessStamp> started, CancellationToken stop)
     {
@@ -88,6 +107,7 @@ public sealed class DevClusterManager(string folder, Terminal terminal)
         {
             ClusterId = before?.ClusterId ?? "laptop",
             Store = store,
+            Plugins = PluginIds,
             Silos = [.. (before?.Silos ?? []).Where(s => s.Process.IsAlive)],
         };
         state.Save(folder);
@@ -122,6 +142,7 @@ public sealed class DevClusterManager(string folder, Terminal terminal)
             "--cluster-id", state.ClusterId, "--address", "127.0.0.1", "--silo-port", Programs.Text(ports.Silo),
             "--gateway-port", Programs.Text(ports.Gateway), "--http", http.ToString().TrimEnd('/'),
             "--workers", Programs.Text(workers),
+            .. Plugins.SelectMany(plugin => (string[])[PluginOption.Name, plugin.FullPath]),
         ]);
         return new LocalSilo(number, process, ports.Silo, ports.Gateway, http, log);
     }

@@ -1,5 +1,6 @@
 using System.Text;
 using ScenarioGrid.Analysis.Search;
+using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
@@ -34,7 +35,8 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
     private readonly string _roundsPath = Path.GetFullPath(Path.Combine(root, FolderName));
     private readonly Dictionary<string, RunFolder> _folders = new(StringComparer.Ordinal);
 
-    /// <summary>Ids of the rounds that the grid may have. All other rounds were loaded from an earlier attempt.</summary>
+    /// <summary>Ids of the rounds that the grid may have. All other rounds were loaded from an earlier
+    /// attempt.</summary>
     private readonly List<string> _submitted = [];
 
     private bool _hasSeenFaultySilo;
@@ -54,7 +56,8 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
         : null;
 
     /// <summary>Runs a search, and runs it again if a cluster corrects results that the search has used.</summary>
-    /// <param name="search">The search, which receives the runner of its rounds. It must depend only on the results of its rounds.</param>
+    /// <param name="search">The search, which receives the runner of its rounds. It must depend only on the results of
+    /// its rounds.</param>
     /// <param name="stop">Stops the search.</param>
     /// <exception cref="CommandException">A round is disputed or cancelled, or the engine changed.</exception>
     public async Task<T> SearchAsync<T>(Func<RoundRunner, Task<T>> search, CancellationToken stop)
@@ -189,13 +192,13 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
         var submission = new CampaignSubmission(round.Text, blockPaths, Id: id);
         try
         {
-            await _client.SubmitAsync(submission, round.Tables);
+            await PluginSubmission.SubmitAsync(_client, submission, round);
         }
         catch (GridException e) when (e.Code == GridErrorCode.Conflict)
         {
             // An earlier attempt left this round behind, and it was cancelled or belongs to another engine.
             await _client.DiscardAsync(id, "replaced by a new attempt of its search");
-            await _client.SubmitAsync(submission, round.Tables);
+            await PluginSubmission.SubmitAsync(_client, submission, round);
         }
 
         var engine = (await _client.GetStatusAsync(id)).Engine;
@@ -219,8 +222,8 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
         {
             _hasMixedEngines = true;
             throw new CommandException(ExitCode.Failed,
-                $"ENGINE_CHANGED: this search started on engine {Engine}, and {grid.Cluster.Address} now uses {engine}. "
-                + "Its rounds are discarded; run the command again when the upgrade has finished");
+                $"ENGINE_CHANGED: this search started on engine {Engine}, and {grid.Cluster.Address} now uses "
+                + $"{engine}. Its rounds are discarded; run the command again when the upgrade has finished");
         }
     }
 

@@ -1,6 +1,8 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Plugins;
 using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Engine.Campaigns;
@@ -9,7 +11,8 @@ namespace ScenarioGrid.Engine.Campaigns;
 /// <remarks>
 /// A version has the form <c>0.1.0+1a2b3c4d</c>: the release number and a hash of the module ids of the kernel, the
 /// engine and every assembly in the catalog. Analysis, reporting and web code are not part of it. Builds are
-/// deterministic, so the same sources give the same version on every machine.
+/// deterministic, so the same sources give the same version on every machine. Each plug-in adds a comma and its
+/// <see cref="PluginId"/>, as in <c>0.1.0+1a2b3c4d,Acme.Vaults@9f86d081884c</c>.
 /// </remarks>
 public static class EngineVersion
 {
@@ -29,6 +32,21 @@ public static class EngineVersion
         return recorded == current || recorded.StartsWith(current + ".", StringComparison.Ordinal);
     }
 
+    /// <summary>Returns the plug-ins that an engine version or a cluster's version names.</summary>
+    public static IReadOnlyList<PluginId> GetPlugins(string version)
+    {
+        var plugins = new List<PluginId>();
+        foreach (var entry in version.Split(',').Skip(1))
+        {
+            if (entry.Split('@') is [var name, var build] && SafeName.IsValid(name))
+            {
+                plugins.Add(new PluginId(name, build.Split('.')[0]));
+            }
+        }
+
+        return plugins;
+    }
+
     /// <summary>Returns the assemblies that the engine version covers.</summary>
     public static IReadOnlyList<Assembly> GetAssemblies(ComponentCatalog catalog) =>
         [typeof(Component).Assembly, typeof(EngineVersion).Assembly, .. catalog.Assemblies];
@@ -44,6 +62,7 @@ public static class EngineVersion
     private static string ComputeUncached(ComponentCatalog catalog)
     {
         var release = typeof(EngineVersion).Assembly.GetName().Version!.ToString(3);
-        return $"{release}+{Hash(GetAssemblies(catalog))}";
+        var plugins = string.Concat(Plugin.FindAll(catalog).Select(plugin => $",{plugin.Id}"));
+        return $"{release}+{Hash(GetAssemblies(catalog))}{plugins}";
     }
 }

@@ -55,11 +55,27 @@ public sealed class ComponentCatalog
                 $"{type.FullName} must be a {baseType.Name} with one public constructor");
         }
 
-        var kind = read();
+        var kind = ReadKind(type, read);
         if (!kinds.TryAdd(kind.Name, kind))
         {
             throw new InvalidOperationException(
                 $"{type.FullName} and {kinds[kind.Name].Type.FullName} both declare the kind '{kind.Name}'");
+        }
+    }
+
+    /// <summary>Reads a kind. This runs its constructor, whose exception would not name the class.</summary>
+    private static ComponentKind ReadKind(Type type, Func<ComponentKind> read)
+    {
+        try
+        {
+            return read();
+        }
+        catch (Exception e) when (e is not OutOfMemoryException)
+        {
+            var cause = e.GetBaseException();
+            var message = cause is InvalidOperationException
+                ? cause.Message : $"{cause.GetType().Name}: {cause.Message}";
+            throw new InvalidOperationException($"{type.FullName} is not a valid kind: {message}", e);
         }
     }
 }

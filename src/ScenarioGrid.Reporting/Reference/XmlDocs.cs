@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Reflection;
+using System.Xml;
 using System.Xml.Linq;
 using ScenarioGrid.Engine.Schema;
 using ScenarioGrid.Kernel.Components;
@@ -27,7 +28,8 @@ public static class XmlDocs
     {
         ArgumentNullException.ThrowIfNull(port);
         var parts = port.PropertyChain.SkipLast(1).Where(part =>
-            part.ReflectedType!.GetProperties().Count(p => p.PropertyType == part.PropertyType) > 1).Select(Summary);
+            part.ReflectedType!.GetProperties().Count(p => p.PropertyType == part.PropertyType) > 1)
+            .Select(Summary).Where(summary => summary.Length > 0);
         return parts.Aggregate(Summary(port.Property), (text, part) =>
             $"{text.TrimEnd('.')} ({char.ToLowerInvariant(part[0])}{part[1..].TrimEnd('.')}).");
     }
@@ -75,9 +77,15 @@ public static class XmlDocs
     private static IReadOnlyDictionary<string, XElement> Load(Assembly assembly)
     {
         var file = Path.ChangeExtension(assembly.Location, ".xml");
-        return File.Exists(file)
-            ? XDocument.Load(file).Descendants("member").Where(m => m.Attribute("name") is not null)
-                .DistinctBy(m => m.Attribute("name")!.Value).ToDictionary(m => m.Attribute("name")!.Value)
-            : new Dictionary<string, XElement>();
+        try
+        {
+            return XDocument.Parse(File.ReadAllText(file)).Descendants("member").Where(
+                m => m.Attribute("name") is not null)
+                .DistinctBy(m => m.Attribute("name")!.Value).ToDictionary(m => m.Attribute("name")!.Value);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or XmlException)
+        {
+            return new Dictionary<string, XElement>();
+        }
     }
 }

@@ -2,6 +2,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using ScenarioGrid.Client.Redis;
+using ScenarioGrid.Engine.Plugins;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Silo.Settings;
 using ScenarioGrid.Silo.Store;
@@ -26,7 +27,7 @@ public static class SiloProgram
 
     /// <summary>Runs a silo.</summary>
     /// <param name="args">The command-line arguments.</param>
-    /// <param name="catalog">The kinds that instances may have.</param>
+    /// <param name="catalog">The built-in kinds. The kinds of plug-ins are added to them.</param>
     /// <returns>An exit code from <see cref="SiloExit"/>.</returns>
     public static async Task<int> RunAsync(string[] args, ComponentCatalog catalog)
     {
@@ -47,6 +48,7 @@ public static class SiloProgram
             var flags = args.Where(a => a != "--show-config").ToArray();
             var source = SettingSource.Read(flags, Environment.GetEnvironmentVariable, SettingSource.FileName);
             var settings = SiloSettings.From(source);
+            catalog = PluginLoader.Load(catalog, PluginLoader.SplitPaths(source.Text(Setting.Plugin)));
             foreach (var warning in source.Warnings)
             {
                 await Console.Error.WriteLineAsync($"scenariogrid silo: warning: {warning}");
@@ -61,7 +63,7 @@ public static class SiloProgram
             PortCheck.EnsureFree(settings);
             return await StartAsync(settings, catalog);
         }
-        catch (SettingException e)
+        catch (Exception e) when (e is SettingException or PluginException)
         {
             await Console.Error.WriteLineAsync($"scenariogrid silo: {e.Message}");
             return SiloExit.Settings;

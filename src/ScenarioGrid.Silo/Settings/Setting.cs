@@ -1,4 +1,5 @@
 using ScenarioGrid.Client.Redis;
+using ScenarioGrid.Engine.Plugins;
 
 namespace ScenarioGrid.Silo.Settings;
 
@@ -94,6 +95,10 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
     public static Setting LogFormat { get; } = new(
         "log-format", "text", "text: one line per event; json: one JSON object per line, with scopes and properties");
 
+    public static Setting Plugin { get; } = new(
+        "plugin", null, "assemblies with more components, separated as in PATH; the flag can be repeated",
+        PluginLoader.EnvironmentVariable);
+
     public static Setting Kubernetes { get; } = new("kubernetes", "false", "true for a silo in a Kubernetes pod");
 
     public static Setting Telemetry { get; } = new(
@@ -108,6 +113,6 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
         Redis, RedisUser, RedisPasswordFile, RedisTls, RedisUnsafe, ClusterId, ServiceId, Address, SiloPort,
         GatewayPort, Http, Hosts, TrustedProxies, TokensFile, RequestsPerSecond, SubmitsPerMinute, OrleansDashboard,
         Workers, TimeSliceTimeoutSeconds, RetentionDays, CampaignsPerOwner, CellsWaiting, VerifiedPercent, LogFormat,
-        Kubernetes, Telemetry, TelemetryProtocol, TableMegabytesPerOwner,
+        Kubernetes, Telemetry, TelemetryProtocol, TableMegabytesPerOwner, Plugin,
     ];
 }

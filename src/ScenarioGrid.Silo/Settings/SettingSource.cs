@@ -82,7 +82,9 @@ public sealed class SettingSource
             }
 
             value ??= ++i < flags.Count ? flags[i] : throw new SettingException($"{name} needs a value");
-            values[setting] = value;
+            values[setting] = setting == Setting.Plugin && values.TryGetValue(setting, out var earlier)
+                ? earlier + Path.PathSeparator + value
+                : value;
         }
 
         return values;

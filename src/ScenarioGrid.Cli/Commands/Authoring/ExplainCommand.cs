@@ -37,7 +37,7 @@ public static class ExplainCommand
             if (parsed.GetValue(pages) is { } folder)
             {
                 folder.Create();
-                foreach (var (file, text) in MarkdownPages.All(parsed.GetCatalog()))
+                foreach (var (file, text) in MarkdownPages.All(parsed.GetDocumentedCatalog()))
                 {
                     File.WriteAllText(Path.Combine(folder.FullName, file), text);
                 }
@@ -45,7 +45,7 @@ public static class ExplainCommand
                 return;
             }
 
-            var glossary = new Glossary(parsed.GetCatalog());
+            var glossary = new Glossary(parsed.GetDocumentedCatalog());
             var page = parsed.GetValue(name) is { Length: > 0 } asked
                 ? glossary.Find(asked) ?? throw new CommandException(ExitCode.NotFound, glossary.Missing(asked))
                 : glossary.All();

@@ -42,7 +42,7 @@ public static class InitCommand
                     + $"known: {string.Join(", ", ExampleCampaigns.Names)}");
             }
 
-            Write(name, parsed.GetValue(folder)!, parsed.GetCatalog());
+            Write(name, parsed.GetValue(folder)!, parsed.GetDocumentedCatalog());
             return ExitCode.Ok;
         });
         return command;

@@ -3,6 +3,7 @@ using System.Globalization;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.DevCluster;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Plugins;
 
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
@@ -56,7 +57,8 @@ public static class ClusterCommand
             var path = parsed.GetValue(folder)!;
             var terminal = new Terminal(noColor: true);
             terminal.Note($"starting a store and {count} silos; logs are in {path}");
-            var state = await new DevClusterManager(path, terminal).UpAsync(count, first, stop);
+            var manager = new DevClusterManager(path, terminal) { Plugins = Plugin.FindAll(parsed.GetCatalog()) };
+            var state = await manager.UpAsync(count, first, stop);
             Print(state);
             var flag = path == ClusterState.DefaultFolder ? "" : $" --cluster {state.Address?.Text}";
             terminal.Note($"next: scenariogrid submit examples/coupled-crisis.yaml{flag} | scenariogrid cluster status"

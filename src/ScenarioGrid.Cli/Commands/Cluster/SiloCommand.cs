@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
+using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Models;
 using ScenarioGrid.Silo.Hosting;
 
@@ -18,8 +19,12 @@ public static class SiloCommand
             HelpName = "settings",
             Arity = ArgumentArity.ZeroOrMore,
         };
-        return new Command(Name, "Run one silo (a cluster node) in this process.\n\n"
+        var command = new Command(Name, "Run one silo (a cluster node) in this process.\n\n"
             + "Example: scenariogrid silo --redis 10.0.0.5:6379 --address 10.0.0.7 --http none") { settings };
+
+        // A command line that starts with 'silo' never reaches this action.
+        command.SetAction(int (_) => throw new CommandException(ExitCode.Usage, "write all options after 'silo'"));
+        return command;
     }
 
     /// <summary>

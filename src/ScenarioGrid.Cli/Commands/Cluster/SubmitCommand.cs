@@ -55,7 +55,7 @@ public static class SubmitCommand
             var chosenId = SubmissionId.Choose(submission, campaign, parsed.GetValue(runs)!);
             submission = submission with { Id = chosenId };
             await using var link = await ClusterLink.OpenAsync(address, terminal, stop);
-            var response = await link.Client.SubmitAsync(submission, campaign.Tables);
+            var response = await PluginSubmission.SubmitAsync(link.Client, submission, campaign);
             CommonOptions.CheckCampaign(response.Campaign);
             var isDetached = parsed.GetValue(noWait);
             PrintResponse(campaign, response, parsed.GetValue(output)!, isDetached, terminal);

@@ -40,11 +40,11 @@ public static class UiCommand
                 await using var link = await ClusterLink.OpenAsync(
                     ClusterOption.Need(address), new Terminal(noColor: true), stop);
                 var campaigns = new ClusterRuns(
-                    link.Front, parsed.GetCatalog(), link.Address, TimeProvider.System);
+                    link.Front, parsed.GetDocumentedCatalog(), link.Address, TimeProvider.System);
                 return await ServeAsync(campaigns, portNumber, stop);
             }
 
-            await using var folder = OpenFolder(parsed.GetValue(runs)!, parsed.GetCatalog());
+            await using var folder = OpenFolder(parsed.GetValue(runs)!, parsed.GetDocumentedCatalog());
             return await ServeAsync(folder, portNumber, stop);
         });
         return command;
