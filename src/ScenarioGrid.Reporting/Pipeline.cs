@@ -8,59 +8,63 @@ using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Reporting;
 
-/// <summary>The whole line: campaign, cells, scenarios, instances, measures, frontier, report.</summary>
+/// <summary>
+/// The operations on a run that is stored in a folder: simulating its cells, analysing the results and writing the
+/// reports.
+/// </summary>
 public static class Pipeline
 {
-    /// <summary>Runs what is missing of a campaign.</summary>
-    /// <param name="folder">Keeps campaign and results; knows what an earlier attempt left.</param>
-    /// <param name="cells">Runs cells: the grid in this process, or a cluster.</param>
-    /// <param name="progress">Receives how far the campaign is.</param>
-    /// <param name="stop">Stops; what has arrived is kept.</param>
+    /// <summary>Simulates the cells that have no result yet.</summary>
+    /// <param name="folder">The run, with the results of any earlier attempts.</param>
+    /// <param name="cells">Simulates cells, in this process or on a cluster.</param>
+    /// <param name="progress">Receives progress updates.</param>
+    /// <param name="stop">Cancels the simulation. Results that have arrived are kept.</param>
     public static Task RunAsync(
         RunFolder folder, ICellSource cells, Action<RunProgress> progress, CancellationToken stop)
     {
-        var plan = PlanOf(folder);                                                   // Campaigns, Cells
-        return cells.RunAsync(
-            plan, folder.Results, folder.Add, progress, stop);          // Scenarios, Instances, Measures
+        return cells.RunAsync(CreatePlan(folder), folder.Results, folder.Add, progress, stop);
     }
 
-    /// <summary>Writes the report of a run whose results are there.</summary>
+    /// <summary>Analyses a run that has all its results, and writes its reports.</summary>
     /// <param name="folder">The run.</param>
-    /// <param name="doubtful">Cells on which silos disagree, where the folder does not know it yet.</param>
-    public static RunOutcome Finish(RunFolder folder, long? doubtful = null)
+    /// <param name="disputedCells">The number of disputed cells, or null to use the number in the manifest.</param>
+    public static RunOutcome Finish(RunFolder folder, long? disputedCells = null)
     {
-        var outcome = Outcome(folder, withSeries: true);                             // Frontiers
-        outcome = outcome with { IsGrowing = false, Doubtful = doubtful ?? outcome.Doubtful };
-        RunWriter.Write(folder, outcome);                                            // Reports
+        var outcome = Outcome(folder, withSeries: true);
+        outcome = outcome with { IsGrowing = false, Doubtful = disputedCells ?? outcome.Doubtful };
+        RunWriter.Write(folder, outcome);
         return outcome;
     }
 
-    /// <summary>What the results of a run come to.</summary>
-    /// <param name="folder">The run; not a large one, see <see cref="LargeRunSummary"/>.</param>
-    /// <param name="withSeries">True to run a few cells again: for their paths over time, and for what loops add unless
-    /// the run has kept it.</param>
+    /// <summary>Analyses the results of a run.</summary>
+    /// <param name="folder">The run. For a large run, use <see cref="LargeRunSummary"/> instead.</param>
+    /// <param name="withSeries">
+    /// True to simulate a few cells again for their time series and, unless the run has stored it, their feedback
+    /// attribution.
+    /// </param>
     public static RunOutcome Outcome(RunFolder folder, bool withSeries)
     {
-        var plan = PlanOf(folder);
+        var plan = CreatePlan(folder);
         var results = folder.Results;
         var frontier = Frontier.Compute(folder.Campaign, plan.Cells, results);
-        var looped = DiagnosticReruns.Looped(folder.Campaign, frontier);
-        var kept = FeedbackTable.Read(folder, looped);
-        var (series, loops, ledgers, service) = withSeries
-            ? DiagnosticReruns.Of(plan, frontier, kept is null ? looped : []) : ([], [], [], null);
+        var feedbackCells = DiagnosticReruns.Looped(folder.Campaign, frontier);
+        var storedFeedback = FeedbackTable.Read(folder, feedbackCells);
+        var reruns = withSeries
+            ? DiagnosticReruns.Of(plan, frontier, storedFeedback is null ? feedbackCells : [])
+            : DiagnosticResults.None;
         var provenance = new Provenance(
             folder.Id, folder.Manifest.Engine, folder.Manifest.InputHash,
             CellResult.Hash(results), folder.Manifest.Machine);
-        return new RunOutcome(folder.Campaign, plan.Cells, results, frontier, series, provenance)
+        return new RunOutcome(folder.Campaign, plan.Cells, results, frontier, reruns.Series, provenance)
         {
-            Loops = kept ?? loops,
-            Ledgers = ledgers,
+            Loops = storedFeedback ?? reruns.Feedback,
+            Ledgers = reruns.CostBenefits,
             Breaking = RunNotes.Read(folder),
             IsGrowing = !folder.Manifest.IsFinished,
             Doubtful = folder.Manifest.Doubtful,
-            Service = service,
+            Service = reruns.Service,
         };
     }
 
-    private static ScenarioPlan PlanOf(RunFolder folder) => new(folder.Campaign, folder.Manifest.BlockPaths);
+    private static ScenarioPlan CreatePlan(RunFolder folder) => new(folder.Campaign, folder.Manifest.BlockPaths);
 }

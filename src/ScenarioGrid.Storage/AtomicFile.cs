@@ -1,17 +1,18 @@
 namespace ScenarioGrid.Storage;
 
-/// <summary>Files that are whole or not there: written beside their name, synced, renamed.</summary>
+/// <summary>Writes files atomically: to a temporary name first, then flushed to disk and renamed.</summary>
 public static class AtomicFile
 {
-    /// <summary>Writes a file under its final name only when all of it is on disk.</summary>
-    /// <exception cref="IOException">The disk is full or the folder is not writable; nothing is left under the final
-    /// name.</exception>
+    /// <summary>Writes a file that appears under its final name only once it is completely on disk.</summary>
+    /// <exception cref="IOException">
+    /// The disk is full or the folder is not writable. The final file is unchanged.
+    /// </exception>
     public static void Write(string path, Action<Stream> write)
     {
         var partial = path + ".partial";
         try
         {
-            // Made anew, so that a link that somebody has put there is not followed.
+            // Delete and recreate the file, so that a symbolic link in its place is not followed.
             File.Delete(partial);
             using (var file = new FileStream(partial, FileMode.CreateNew, FileAccess.ReadWrite, FileShare.None))
             {
@@ -23,7 +24,7 @@ public static class AtomicFile
         }
         catch (ArgumentOutOfRangeException e)
         {
-            // A limit on the size of files arrives as an argument out of range.
+            // .NET reports an exceeded file size limit as an argument that is out of range.
             File.Delete(partial);
             throw new IOException($"{path}: {e.Message}", e);
         }

@@ -6,28 +6,27 @@ using ScenarioGrid.Engine.Diagnostics;
 
 namespace ScenarioGrid.Storage;
 
-/// <summary>Parquet files of a run with a checksum over every byte, so that what is read back is what was
-/// written.</summary>
+/// <summary>Reads and writes Parquet files with a checksum over all their bytes.</summary>
 /// <remarks>
-/// The seal stands between the data and the footer, where no reader of Parquet looks: a mark, then the SHA-256 of the
-/// file without the seal. A file without one is taken as it is: older versions wrote none.
+/// The checksum block lies between the data and the footer, where Parquet readers ignore it. It consists of a marker
+/// and the SHA-256 of the file without the block. A file without the block is accepted unchecked.
 /// </remarks>
 public static class ChecksummedParquet
 {
     private const int TailBytes = 8;
-    private const int SealBytes = 8 + SHA256.HashSizeInBytes;
+    private const int ChecksumBytes = 8 + SHA256.HashSizeInBytes;
 
-    /// <summary>For tables that are large.</summary>
+    /// <summary>The options for large tables.</summary>
     public static ParquetOptions Compressed { get; } = new()
     {
         CompressionMethod = CompressionMethod.Zstd,
         CompressionLevel = System.IO.Compression.CompressionLevel.Fastest,
     };
 
-    private static ReadOnlySpan<byte> Mark => "SG-SHA-2"u8;
+    private static ReadOnlySpan<byte> Marker => "SG-SHA-2"u8;
 
-    /// <summary>Writes one group of rows.</summary>
-    /// <param name="to">Where to; needs no position of its own.</param>
+    /// <summary>Writes a file with one row group.</summary>
+    /// <param name="to">The destination, which need not be seekable.</param>
     /// <param name="fields">The columns.</param>
     /// <param name="columns">Writes every column.</param>
     /// <param name="options">Compression, or null.</param>
@@ -43,39 +42,39 @@ public static class ChecksummedParquet
         }
 
         var bytes = file.ToArray();
-        var footer = FooterOf(bytes);
+        var footer = FindFooter(bytes);
         to.Write(bytes.AsSpan(0, footer));
-        to.Write(Mark);
+        to.Write(Marker);
         to.Write(SHA256.HashData(bytes));
         to.Write(bytes.AsSpan(footer));
     }
 
-    /// <summary>The bytes of a file, when they are those that were written.</summary>
-    /// <exception cref="InvalidDataException">They are not.</exception>
+    /// <summary>Reads a file and verifies its checksum.</summary>
+    /// <exception cref="InvalidDataException">The file is truncated or its checksum does not match.</exception>
     public static byte[] Read(string path)
     {
         var bytes = BoundedFile.ReadToLength(path);
-        var seal = FooterOf(bytes) - SealBytes;
-        if (seal < 0 || !bytes.AsSpan(seal, Mark.Length).SequenceEqual(Mark))
+        var checksumStart = FindFooter(bytes) - ChecksumBytes;
+        if (checksumStart < 0 || !bytes.AsSpan(checksumStart, Marker.Length).SequenceEqual(Marker))
         {
             return bytes;
         }
 
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        hash.AppendData(bytes.AsSpan(0, seal));
-        hash.AppendData(bytes.AsSpan(seal + SealBytes));
-        return hash.GetHashAndReset().AsSpan().SequenceEqual(bytes.AsSpan(seal + Mark.Length, SHA256.HashSizeInBytes))
+        hash.AppendData(bytes.AsSpan(0, checksumStart));
+        hash.AppendData(bytes.AsSpan(checksumStart + ChecksumBytes));
+        return hash.GetHashAndReset().AsSpan().SequenceEqual(bytes.AsSpan(checksumStart + Marker.Length, SHA256.HashSizeInBytes))
             ? bytes
-            : throw new InvalidDataException("its bytes are not those that were written");
+            : throw new InvalidDataException("its checksum does not match");
     }
 
-    /// <summary>Where the footer begins; its length stands before the last four bytes.</summary>
-    private static int FooterOf(byte[] file)
+    /// <summary>Returns the offset of the footer, whose length is stored before the last four bytes.</summary>
+    private static int FindFooter(byte[] file)
     {
         var tail = file.Length - TailBytes;
         var length = tail < 0 ? -1 : BinaryPrimitives.ReadInt32LittleEndian(file.AsSpan(tail));
         return length >= 0 && length <= tail
             ? tail - length
-            : throw new InvalidDataException("it has no whole footer");
+            : throw new InvalidDataException("its footer is incomplete");
     }
 }

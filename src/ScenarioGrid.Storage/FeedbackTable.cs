@@ -4,13 +4,15 @@ using ScenarioGrid.Analysis.Attribution;
 
 namespace ScenarioGrid.Storage;
 
-/// <summary>What loops add, kept in a run, so that a report is written again without running a cell.</summary>
+/// <summary>The stored feedback attribution of a run, which lets a report be rewritten without simulating.</summary>
 public static class FeedbackTable
 {
+    /// <summary>The name of the table and of its folder.</summary>
+    public const string Name = "feedback";
     private static readonly DataField[] Fields =
     [
         new DataField<long>("cell"), new DataField<string>("instance"),
-        .. new[] { "liquidated", "badDebt" }.SelectMany(m => new[] { m, m + "_cut", m + "_addedLeast" })
+        .. new[] { "liquidated", "badDebt" }.SelectMany(m => new[] { m, m + "WithoutImpact", m + "Added_ciLo" })
             .Select(c => new DataField<double>(c)),
     ];
 
@@ -18,19 +20,19 @@ public static class FeedbackTable
     public static void Write(RunFolder folder, IReadOnlyList<FeedbackAttribution> loops)
     {
         ArgumentNullException.ThrowIfNull(folder);
-        Directory.CreateDirectory(Path.GetDirectoryName(PathIn(folder))!);
-        AtomicFile.Write(PathIn(folder), to => ChecksummedParquet.WriteAsync(to, Fields, async group =>
+        Directory.CreateDirectory(Path.GetDirectoryName(GetPath(folder))!);
+        AtomicFile.Write(GetPath(folder), to => ChecksummedParquet.WriteAsync(to, Fields, async group =>
         {
             await group.WriteAsync<long>(Fields[0], loops.Select(l => l.Cell).ToArray());
             await group.WriteAsync(Fields[1], [.. loops.Select(l => l.Instance)]);
             for (var i = 2; i < Fields.Length; i++)
             {
-                await group.WriteAsync<double>(Fields[i], loops.Select(l => Numbers(l)[i - 2]).ToArray());
+                await group.WriteAsync<double>(Fields[i], loops.Select(l => GetValues(l)[i - 2]).ToArray());
             }
         }).GetAwaiter().GetResult());
     }
 
-    /// <summary>What was written of some cells; null where one is missing or the file is damaged.</summary>
+    /// <summary>Reads the attributions of some cells. Returns null if one is missing or the file is damaged.</summary>
     public static IReadOnlyList<FeedbackAttribution>? Read(RunFolder folder, IReadOnlyList<long> cells)
     {
         ArgumentNullException.ThrowIfNull(folder);
@@ -41,7 +43,7 @@ public static class FeedbackTable
 
         try
         {
-            var loops = ReadAsync(PathIn(folder)).GetAwaiter().GetResult().Where(l => cells.Contains(l.Cell)).ToList();
+            var loops = ReadAsync(GetPath(folder)).GetAwaiter().GetResult().Where(l => cells.Contains(l.Cell)).ToList();
             return cells.All(c => loops.Exists(l => l.Cell == c)) ? loops : null;
         }
         catch (Exception e) when (e is IOException or InvalidDataException)
@@ -50,7 +52,7 @@ public static class FeedbackTable
         }
     }
 
-    private static string PathIn(RunFolder folder) => Path.Combine(folder.FullPath, "loops", "part-0.parquet");
+    private static string GetPath(RunFolder folder) => Path.Combine(folder.FullPath, Name, "part-0.parquet");
 
     private static async Task<IReadOnlyList<FeedbackAttribution>> ReadAsync(string path)
     {
@@ -74,7 +76,7 @@ public static class FeedbackTable
             new LoopEffect(numbers[3][row], numbers[4][row], numbers[5][row])))];
     }
 
-    private static double[] Numbers(FeedbackAttribution loop) =>
+    private static double[] GetValues(FeedbackAttribution loop) =>
     [
         loop.Liquidated.Whole, loop.Liquidated.Cut, loop.Liquidated.AddedLeast,
         loop.BadDebt.Whole, loop.BadDebt.Cut, loop.BadDebt.AddedLeast,

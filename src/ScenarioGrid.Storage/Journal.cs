@@ -6,16 +6,16 @@ using ScenarioGrid.Engine.Statistics;
 namespace ScenarioGrid.Storage;
 
 /// <summary>
-/// Results on disk before their part is written: records with length and checksum, so that a torn tail is seen and
-/// dropped, and a damaged record is left out.
+/// An append-only file that holds the results of a shard until its Parquet file is written. Each record has a length
+/// and a checksum, so that an incomplete or damaged record is detected and skipped.
 /// </summary>
 public sealed class Journal : IDisposable
 {
-    private const int HeadBytes = 12;
+    private const int HeaderBytes = 12;
     private readonly FileStream _file;
 
-    /// <summary>Opens a journal for more results; a torn tail is cut off first.</summary>
-    /// <exception cref="IOException">It is a link: what it leads to is not ours to write.</exception>
+    /// <summary>Opens a journal for appending. An incomplete record at the end is removed first.</summary>
+    /// <exception cref="IOException">The path is a symbolic link, which could lead outside the run.</exception>
     public Journal(string path)
     {
         if (new FileInfo(path).LinkTarget is { } target)
@@ -29,8 +29,7 @@ public sealed class Journal : IDisposable
         _file.Seek(0, SeekOrigin.End);
     }
 
-    /// <summary>The whole records of a journal, and where the last of them ends; nothing when there is no
-    /// file.</summary>
+    /// <summary>Returns the valid records and the offset after the last one. A missing file counts as empty.</summary>
     public static (IReadOnlyList<CellResult> Results, long Length) Read(string path)
     {
         var results = new List<CellResult>();
@@ -44,32 +43,31 @@ public sealed class Journal : IDisposable
             return (results, 0);
         }
 
-        var at = 0;
+        var offset = 0;
         var end = 0;
-        while (bytes.Length - at >= HeadBytes)
+        while (bytes.Length - offset >= HeaderBytes)
         {
-            var length = BinaryPrimitives.ReadInt32LittleEndian(bytes.AsSpan(at));
-            if (length <= 0 || length > bytes.Length - at - HeadBytes)
+            var length = BinaryPrimitives.ReadInt32LittleEndian(bytes.AsSpan(offset));
+            if (length <= 0 || length > bytes.Length - offset - HeaderBytes)
             {
                 break;
             }
 
-            var record = bytes.AsSpan(at + HeadBytes, length);
-            var isWhole = BinaryPrimitives.ReadUInt64LittleEndian(bytes.AsSpan(at + 4)) == Checksum(record);
-            at += HeadBytes + length;
-            if (isWhole)
+            var record = bytes.AsSpan(offset + HeaderBytes, length);
+            var isValid = BinaryPrimitives.ReadUInt64LittleEndian(bytes.AsSpan(offset + 4)) == Checksum(record);
+            offset += HeaderBytes + length;
+            if (isValid)
             {
                 results.Add(CellResult.Read(record));
-                end = at;
+                end = offset;
             }
         }
 
         return (results, end);
     }
 
-    /// <summary>Appends results and hands them to the disk.</summary>
-    /// <exception cref="IOException">The disk is full; what was appended in part is dropped by the next
-    /// reader.</exception>
+    /// <summary>Appends results and flushes them to disk.</summary>
+    /// <exception cref="IOException">The disk is full. The next reader skips the incomplete record.</exception>
     public void Add(IEnumerable<CellResult> results)
     {
         try
@@ -78,7 +76,7 @@ public sealed class Journal : IDisposable
         }
         catch (ArgumentOutOfRangeException e)
         {
-            // A limit on the size of files arrives as an argument out of range.
+            // .NET reports an exceeded file size limit as an argument that is out of range.
             throw new IOException($"{_file.Name}: {e.Message}", e);
         }
     }
@@ -87,13 +85,13 @@ public sealed class Journal : IDisposable
 
     private void Append(IEnumerable<CellResult> results)
     {
-        Span<byte> head = stackalloc byte[HeadBytes];
+        Span<byte> header = stackalloc byte[HeaderBytes];
         foreach (var result in results)
         {
             var record = result.ToBytes();
-            BinaryPrimitives.WriteInt32LittleEndian(head, record.Length);
-            BinaryPrimitives.WriteUInt64LittleEndian(head[4..], Checksum(record));
-            _file.Write(head);
+            BinaryPrimitives.WriteInt32LittleEndian(header, record.Length);
+            BinaryPrimitives.WriteUInt64LittleEndian(header[4..], Checksum(record));
+            _file.Write(header);
             _file.Write(record);
         }
 

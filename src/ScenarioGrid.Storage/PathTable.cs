@@ -5,62 +5,68 @@ using ScenarioGrid.Engine.Simulation;
 
 namespace ScenarioGrid.Storage;
 
-/// <summary>What each path of a run came to, a file for each cell: in <c>paths</c> every measure of the scenario as
-/// written, in <c>worlds</c> what is judged of the others.</summary>
-/// <param name="folder">The run that is computed.</param>
-/// <param name="earlier">A run of the same campaign with fewer paths, or null.</param>
+/// <summary>
+/// The per-path results of a run, with one file per cell. The <c>paths</c> table has every measure in the base case.
+/// The <c>stress_cases</c> table has the measures of the objectives and limits in the stress cases.
+/// </summary>
+/// <param name="folder">The run that is being computed.</param>
+/// <param name="earlier">A run of the same campaign with fewer paths, whose values can be reused, or null.</param>
 public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPathValueCache
 {
-    /// <summary>Names of the two folders.</summary>
+    /// <summary>The name of the base case table and of its folder.</summary>
     public const string Expected = "paths";
-    public const string Others = "worlds";
 
-    /// <summary>Bytes above which the paths of a run are not kept.</summary>
-    private const long BytesMost = 128 << 20;
+    /// <summary>The name of the stress case table and of its folder.</summary>
+    public const string Others = "stress_cases";
+
+    /// <summary>The size in bytes above which per-path results are not stored.</summary>
+    private const long MaxBytes = 128 << 20;
 
     /// <inheritdoc/>
     public bool HasRoom { get; } =
-        folder.Grid.Count * folder.Campaign.Paths * folder.Campaign.Measures.Count * sizeof(double) <= BytesMost;
+        folder.Grid.Count * folder.Campaign.Paths * folder.Campaign.Measures.Count * sizeof(double) <= MaxBytes;
 
     /// <inheritdoc/>
     public IReadOnlyList<StressCasePaths> Read(long cell) => earlier is null ? []
-        : [.. new[] { Expected, Others }.SelectMany(table => Read(PathOf(earlier, table, cell)))];
+        : [.. new[] { Expected, Others }.SelectMany(table => Read(GetPath(earlier, table, cell)))];
 
-    /// <summary>The measure of the first objective on every path of a cell, by which the worst one is found; null where
-    /// the run has not kept it, or has led its paths.</summary>
+    /// <summary>
+    /// Returns the first objective's measure on every path of a cell. Returns null if the run did not store it or used
+    /// importance splitting.
+    /// </summary>
     public static double[]? Ranking(RunFolder folder, long cell)
     {
         ArgumentNullException.ThrowIfNull(folder);
         return !folder.IsInMemory && folder.Campaign is { RareEvent: null, Objectives: [var first, ..] }
-            && new PathTable(folder).Read(PathOf(folder, Expected, cell)) is [var world, ..]
-            ? world.Values[first.Measure] : null;
+            && new PathTable(folder).Read(GetPath(folder, Expected, cell)) is [var baseCase, ..]
+            ? baseCase.Values[first.Measure] : null;
     }
 
     /// <inheritdoc/>
-    public void Write(long cell, IReadOnlyList<StressCasePaths> worlds)
+    public void Write(long cell, IReadOnlyList<StressCasePaths> cases)
     {
-        ArgumentNullException.ThrowIfNull(worlds);
+        ArgumentNullException.ThrowIfNull(cases);
         try
         {
-            Write(PathOf(folder, Expected, cell), cell, [.. worlds.Take(1)]);
-            if (worlds.Count > 1)
+            Write(GetPath(folder, Expected, cell), cell, [.. cases.Take(1)]);
+            if (cases.Count > 1)
             {
-                Write(PathOf(folder, Others, cell), cell, [.. worlds.Skip(1)]);
+                Write(GetPath(folder, Others, cell), cell, [.. cases.Skip(1)]);
             }
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            // A full disk is told of where results are lost, not here.
+            // Per-path values are optional. A full disk is reported when the cell results cannot be written.
         }
     }
 
-    private static string PathOf(RunFolder run, string table, long cell) =>
+    private static string GetPath(RunFolder run, string table, long cell) =>
         Path.Combine(run.FullPath, table, FormattableString.Invariant($"part-{cell}.parquet"));
 
-    private void Write(string path, long cell, StressCasePaths[] worlds)
+    private void Write(string path, long cell, StressCasePaths[] cases)
     {
         int[] measures = [.. Enumerable.Range(0, folder.Campaign.Measures.Count)
-            .Where(m => worlds[0].Values[m] is not null)];
+            .Where(m => cases[0].Values[m] is not null)];
         DataField[] fields =
         [
             new DataField<long>("cell"), new DataField<int>("path"), new DataField<string>("settings"),
@@ -69,25 +75,28 @@ public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPa
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
         AtomicFile.Write(path, to => ChecksummedParquet.WriteAsync(to, fields, async group =>
         {
-            await group.WriteAsync<long>(fields[0], worlds.SelectMany(w => Enumerable.Repeat(cell, w.Count)).ToArray());
-            await group.WriteAsync<int>(fields[1], worlds.SelectMany(w => Enumerable.Range(0, w.Count)).ToArray());
+            await group.WriteAsync<long>(fields[0], cases.SelectMany(w => Enumerable.Repeat(cell, w.Count)).ToArray());
+            await group.WriteAsync<int>(fields[1], cases.SelectMany(w => Enumerable.Range(0, w.Count)).ToArray());
             await group.WriteAsync(
-                fields[2], [.. worlds.SelectMany(w => Enumerable.Repeat(Text(w.Settings), w.Count))]);
+                fields[2], [.. cases.SelectMany(w => Enumerable.Repeat(FormatSettings(w.Settings), w.Count))]);
             foreach (var (field, measure) in fields.Skip(3).Zip(measures))
             {
-                await group.WriteAsync<double>(field, worlds.SelectMany(w => w.Values[measure]!).ToArray());
+                await group.WriteAsync<double>(field, cases.SelectMany(w => w.Values[measure]!).ToArray());
             }
         }, ChecksummedParquet.Compressed).GetAwaiter().GetResult());
     }
 
-    /// <summary>"twap.window=1800 pool.liquidity=4E+07": read by people in queries, and back by us.</summary>
-    private string Text(double[] settings) => string.Join(' ', folder.Grid.Axes.Concat(folder.Campaign.StressCases.Axes)
+    /// <summary>
+    /// Formats settings as "twap.window=1800 pool.liquidity=4E+07", which is readable in queries and can be parsed back
+    /// exactly.
+    /// </summary>
+    private string FormatSettings(double[] settings) => string.Join(' ', folder.Grid.Axes.Concat(folder.Campaign.StressCases.Axes)
         .Zip(settings, (axis, value) => FormattableString.Invariant($"{axis.Name}={value:R}")));
 
     private static double[] Settings(string text) => [.. text.Split(' ', StringSplitOptions.RemoveEmptyEntries)
         .Select(s => double.Parse(s.AsSpan(s.LastIndexOf('=') + 1), CultureInfo.InvariantCulture))];
 
-    /// <summary>The worlds of a file; none where it is missing or damaged, for then they are run again.</summary>
+    /// <summary>Reads the cases in a file. A missing or damaged file gives none, so they are simulated again.</summary>
     private IReadOnlyList<StressCasePaths> Read(string path)
     {
         try

@@ -88,9 +88,9 @@ internal sealed class ResultIndex(long cells)
             return 0;
         }
 
-        long estimates = result.Estimates.Length + result.StressCases.Sum(world => world.Length);
-        long residuals = result.Residuals.Sum(noise => noise.Length);
+        long estimateCount = result.Estimates.Length + result.StressCases.Sum(stressCase => stressCase.Length);
+        long residuals = result.Residuals.Sum(batches => batches.Length);
         var objects = 4 + result.StressCases.Count + result.Residuals.Count;
-        return estimates * Unsafe.SizeOf<Estimate>() + residuals * sizeof(float) + objects * ObjectBytes;
+        return estimateCount * Unsafe.SizeOf<Estimate>() + residuals * sizeof(float) + objects * ObjectBytes;
     }
 }

@@ -7,7 +7,8 @@ using ScenarioGrid.Engine.Statistics;
 namespace ScenarioGrid.Storage;
 
 /// <summary>
-/// Results as a table with one row per cell: settings, and every statistic with its interval. What parts of a run hold.
+/// The Parquet layout of cell results: one row per cell, with its settings and every statistic with its confidence
+/// interval.
 /// </summary>
 public sealed class ResultTable
 {
@@ -29,7 +30,7 @@ public sealed class ResultTable
     private readonly CellGrid _grid;
     private readonly DataField[] _fields;
 
-    /// <summary>Measures that some paths may not have: their numbers of paths have columns of their own.</summary>
+    /// <summary>The measures that can be undefined on some paths. Each has a column for its path count.</summary>
     private readonly int[] _partial;
 
     public ResultTable(Campaign campaign, CellGrid grid)
@@ -47,7 +48,7 @@ public sealed class ResultTable
             new DataField<string>(PackedColumn)];
     }
 
-    /// <summary>Names of the columns that people read: all but what is packed for comparisons.</summary>
+    /// <summary>The names of the columns for users, which excludes the packed binary column.</summary>
     public IReadOnlyList<string> Columns => [.. _fields[..^1].Select(f => f.Name)];
 
     /// <summary>Whether the table has more than <see cref="MaxColumns"/> columns.</summary>
@@ -56,7 +57,7 @@ public sealed class ResultTable
     /// <summary>The number of leading columns: the cell, its settings, the paths and the error.</summary>
     private int KeyColumns => 3 + _grid.Axes.Count;
 
-    /// <summary>What stands in these columns behind the error: numbers, or nulls of a cell that failed.</summary>
+    /// <summary>Returns the values of the columns after the error column. They are null if the cell failed.</summary>
     public IEnumerable<object?> Numbers(CellResult result)
     {
         ArgumentNullException.ThrowIfNull(result);
@@ -108,7 +109,9 @@ public sealed class ResultTable
     }
 
     /// <summary>Reads back the results of a part, bit for bit.</summary>
-    /// <exception cref="InvalidDataException">The file is damaged, or has not the columns of the campaign.</exception>
+    /// <exception cref="InvalidDataException">
+    /// The file is damaged, or its columns do not match the campaign.
+    /// </exception>
     public async Task<IReadOnlyList<CellResult>> ReadAsync(string path)
     {
         try
@@ -125,6 +128,11 @@ public sealed class ResultTable
                 return [.. results.Select(bytes => CellResult.Read(bytes))];
             }
 
+            // Values are read by position, so other columns would assign them to the wrong measures.
+            if (!fields.Select(field => field.Name).SequenceEqual(_fields.Select(field => field.Name)))
+            {
+                throw new InvalidDataException("its columns do not match the measures of the campaign");
+            }
             var columns = new List<Array>();
             foreach (var field in fields)
             {
@@ -136,13 +144,16 @@ public sealed class ResultTable
                 }
                 else
                 {
-                    columns.Add(field.ClrType == typeof(long) ? await ColumnAsync<long>(group, field, rows)
-                        : field.ClrType == typeof(int) ? await ColumnAsync<int>(group, field, rows)
-                        : await ColumnAsync<double>(group, field, rows));
+                    columns.Add(Type.GetTypeCode(field.ClrType) switch
+                    {
+                        TypeCode.Int64 => await ReadColumnAsync<long>(group, field, rows),
+                        TypeCode.Int32 => await ReadColumnAsync<int>(group, field, rows),
+                        _ => await ReadColumnAsync<double>(group, field, rows),
+                    });
                 }
             }
 
-            return [.. Enumerable.Range(0, columns[0].Length).Select(row => Row(columns, row))];
+            return [.. Enumerable.Range(0, columns[0].Length).Select(row => ReadRow(columns, row))];
         }
         catch (Exception e) when (e is not (OutOfMemoryException or OperationCanceledException))
         {
@@ -150,11 +161,11 @@ public sealed class ResultTable
         }
     }
 
-    /// <summary>"vaults.badDebt" and "es99" as vaults_badDebt_es99.</summary>
+    /// <summary>Returns the column name for a measure and statistic, such as <c>vaults_badDebt_es99</c>.</summary>
     public static string Column(string name, string? statistic) =>
         SafeName.ToColumnName(statistic is null ? name : $"{name}_{statistic}");
 
-    private static double Part(CellResult result, int estimate, int field) => result.Error is not null
+    private static double GetEstimateField(CellResult result, int estimate, int field) => result.Error is not null
         ? double.NaN
         : field switch
         {
@@ -164,7 +175,7 @@ public sealed class ResultTable
             _ => result.Estimates[estimate].StandardError,
         };
 
-    private CellResult Row(List<Array> columns, int row)
+    private CellResult ReadRow(List<Array> columns, int row)
     {
         var head = 1 + _grid.Axes.Count;
         var error = (string)columns[head + 1].GetValue(row)!;
@@ -192,13 +203,13 @@ public sealed class ResultTable
             }
         }
 
-        // The rest is kept as the bytes of a result that has no estimates of its own.
+        // Stress cases and residuals are packed as a serialised result without base case estimates.
         var packed = (string)columns[^1].GetValue(row)!;
         return packed.Length == 0 ? new CellResult(cell, estimates, null)
             : CellResult.Read(Convert.FromBase64String(packed)) with { Estimates = estimates };
     }
 
-    private static string Packed(CellResult result) => result.StressCases.Count + result.Residuals.Count == 0
+    private static string Pack(CellResult result) => result.StressCases.Count + result.Residuals.Count == 0
         ? ""
         : Convert.ToBase64String((result with { Estimates = [] }).ToBytes());
 
@@ -224,7 +235,7 @@ public sealed class ResultTable
         if (position < estimateColumns)
         {
             var (estimate, field) = Math.DivRem(position, Fields.Length);
-            await AddAsync(group, column, results.Select(r => Part(r, estimate, field)).ToArray());
+            await AddAsync(group, column, results.Select(r => GetEstimateField(r, estimate, field)).ToArray());
         }
         else if (position < estimateColumns + _partial.Length)
         {
@@ -234,14 +245,14 @@ public sealed class ResultTable
         }
         else
         {
-            await group.WriteAsync(_fields[column], [.. results.Select(Packed)]);
+            await group.WriteAsync(_fields[column], [.. results.Select(Pack)]);
         }
     }
 
     private async Task AddAsync<T>(ParquetRowGroupWriter group, int column, T[] values)
         where T : struct => await group.WriteAsync<T>(_fields[column], values.AsMemory());
 
-    private static async Task<T[]> ColumnAsync<T>(ParquetRowGroupReader group, DataField field, int rows)
+    private static async Task<T[]> ReadColumnAsync<T>(ParquetRowGroupReader group, DataField field, int rows)
         where T : struct
     {
         var values = new T[rows];

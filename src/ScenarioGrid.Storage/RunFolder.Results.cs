@@ -2,31 +2,33 @@ using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Storage;
 
-/// <content>The results of a run: in memory while there are not too many, always on disk.</content>
+/// <content>The results of a run, which are stored on disk and, unless the run is large, cached in memory.</content>
 public sealed partial class RunFolder
 {
-    /// <summary>Cells of a part.</summary>
+    /// <summary>
+    /// The number of cells in a shard. Each complete shard is stored as one Parquet file, called a part.
+    /// </summary>
     public const int PartCells = 256;
 
-    /// <summary>Cells above which results stay on disk and are read part by part.</summary>
+    /// <summary>The number of cells above which results are not cached, but read one shard at a time.</summary>
     public const long KeptCellsMost = 200_000;
 
     private readonly Dictionary<int, (Journal Journal, Dictionary<long, CellResult> Results)> _open = [];
     private readonly ResultIndex _index;
 
-    /// <summary>True when the run has so many cells that their results never are in memory together.</summary>
+    /// <summary>True if the run has too many cells to hold all results in memory.</summary>
     public bool IsLarge => !_index.HoldsResults;
 
-    /// <summary>Cells with a result.</summary>
+    /// <summary>The number of cells with a result.</summary>
     public long Count => _index.Count;
 
-    /// <summary>All results at once, in cell order. For a large run read them one by one: <see cref="Read"/>.</summary>
+    /// <summary>All results in cell order. For a large run, stream them with <see cref="Read"/> instead.</summary>
     public IReadOnlyList<CellResult> Results => [.. Read()];
 
     /// <summary>SHA-256 of the canonical results in cell order.</summary>
     public string ResultHash => CellResult.Hash(Read());
 
-    /// <summary>Results in cell order; of a large run only those of one shard are in memory.</summary>
+    /// <summary>Enumerates the results in cell order. A large run holds only one shard in memory at a time.</summary>
     /// <exception cref="RunFolderException">A part is damaged.</exception>
     public IEnumerable<CellResult> Read()
     {
@@ -40,12 +42,13 @@ public sealed partial class RunFolder
         }
     }
 
-    /// <summary>True when every cell of a shard has a result and none has failed: no later result can replace
-    /// one.</summary>
+    /// <summary>
+    /// Returns true if every cell of a shard has a result without an error, so that none will be replaced.
+    /// </summary>
     public bool IsSettled(int shard)
     {
-        var first = First(shard);
-        var count = CellsOf(shard);
+        var first = GetFirstCell(shard);
+        var count = CountCells(shard);
         for (var cell = first; cell < first + count; cell++)
         {
             if (!_index.Contains(cell))
@@ -57,9 +60,11 @@ public sealed partial class RunFolder
         return ShardResults(shard).Values.All(r => r.Error is null);
     }
 
-    /// <summary>Keeps results on disk; a part is written when its last cell is there. A result of a cell that has one
-    /// already replaces it.</summary>
-    /// <exception cref="IOException">The disk is full; what was kept before is whole.</exception>
+    /// <summary>
+    /// Stores results, replacing any earlier ones for the same cells. A shard's Parquet file is written when its last
+    /// result arrives.
+    /// </summary>
+    /// <exception cref="IOException">The disk is full. Results that were stored earlier remain intact.</exception>
     public void Add(IReadOnlyList<CellResult> results)
     {
         if (IsInMemory)
@@ -95,10 +100,10 @@ public sealed partial class RunFolder
             return;
         }
 
-        var isWhole = known.Count + fresh.Keys.Count(c => !known.ContainsKey(c)) == CellsOf(shard);
-        if (!isWhole)
+        var isComplete = known.Count + fresh.Keys.Count(c => !known.ContainsKey(c)) == CountCells(shard);
+        if (!isComplete)
         {
-            // What makes its shard whole goes straight into the part.
+            // Results that complete a shard skip the journal and go straight into the Parquet file.
             Directory.CreateDirectory(Path.Combine(FullPath, "journal"));
             open = (open.Journal ?? new Journal(ShardFiles.GetJournalPath(shard)), known);
             _open[shard] = open;
@@ -111,7 +116,7 @@ public sealed partial class RunFolder
             _index.Add(result);
         }
 
-        if (isWhole)
+        if (isComplete)
         {
             WritePart(shard, known.Values);
             open.Journal?.Dispose();
@@ -120,7 +125,7 @@ public sealed partial class RunFolder
         }
     }
 
-    /// <summary>The results of a shard, for the caller to change.</summary>
+    /// <summary>Returns the results of a shard in a dictionary that the caller may modify.</summary>
     private Dictionary<long, CellResult> ShardResults(int shard)
     {
         if (_open.TryGetValue(shard, out var open))
@@ -128,15 +133,17 @@ public sealed partial class RunFolder
             return open.Results;
         }
 
-        return IsLarge ? ReadShardAsync(shard).GetAwaiter().GetResult() : _index.GetRange(First(shard), CellsOf(shard));
+        return IsLarge ? ReadShardAsync(shard).GetAwaiter().GetResult() : _index.GetRange(GetFirstCell(shard), CountCells(shard));
     }
 
-    /// <summary>Finds out what is there. Parts of a large run are not read, as long as nobody wants to mend it: they
-    /// are whole, or not there.</summary>
-    /// <param name="isMended">True to take damaged results for missing ones.</param>
-    private async Task LoadAsync(bool isMended)
+    /// <summary>
+    /// Builds the index of the stored results. The Parquet files of a large run are written atomically, so they are
+    /// read only for a repair.
+    /// </summary>
+    /// <param name="repair">True to treat damaged results as missing.</param>
+    private async Task LoadAsync(bool repair)
     {
-        // Journals first: a run that goes on may turn one into a part while we read, never a part into a journal.
+        // Read the journals first, because a running process may replace a journal with a Parquet file meanwhile.
         var journals = new Dictionary<int, IReadOnlyList<CellResult>>();
         foreach (var shard in ShardFiles.FindJournals())
         {
@@ -147,22 +154,23 @@ public sealed partial class RunFolder
         {
             try
             {
-                if (IsLarge && isMended)
+                if (IsLarge && repair)
                 {
                     CheckFile(ShardFiles.GetPartPath(shard));
                 }
 
-                (!IsLarge ? await ReadPartAsync(shard)
-                    : Enumerable.Range(0, CellsOf(shard)).Select(i => new CellResult(First(shard) + i, [], null)))
-                    .ToList().ForEach(_index.Add);
+                var results = IsLarge
+                    ? Enumerable.Range(0, CountCells(shard)).Select(i => new CellResult(GetFirstCell(shard) + i, [], null))
+                    : await ReadPartAsync(shard);
+                results.ToList().ForEach(_index.Add);
             }
-            catch (RunFolderException) when (isMended)
+            catch (RunFolderException) when (repair)
             {
                 _damaged.Add(shard);
             }
         }
 
-        // What a journal has beside a part came later: a cell that was tried again.
+        // A journal beside a Parquet file is newer and contains cells that were retried.
         foreach (var result in journals.Values.SelectMany(r => r))
         {
             _index.Add(result);
@@ -170,7 +178,7 @@ public sealed partial class RunFolder
 
         if (!IsLarge)
         {
-            CheckAll(isMended);
+            CheckAll(repair);
         }
     }
 
@@ -187,15 +195,15 @@ public sealed partial class RunFolder
         return results;
     }
 
-    private static long First(int shard) => (long)shard * PartCells;
+    private static long GetFirstCell(int shard) => (long)shard * PartCells;
 
-    /// <summary>Writes the parts of shards whose last result was kept just before the process died.</summary>
-    private void WriteWholeShards()
+    /// <summary>Writes the Parquet files of shards that were completed just before the process ended.</summary>
+    private void WriteCompleteShards()
     {
         foreach (var shard in ShardFiles.FindJournals().ToList())
         {
             var results = ShardResults(shard);
-            if (results.Count == CellsOf(shard))
+            if (results.Count == CountCells(shard))
             {
                 WritePart(shard, results.Values);
                 ShardFiles.DeleteJournal(shard);
@@ -203,7 +211,7 @@ public sealed partial class RunFolder
         }
     }
 
-    private int CellsOf(int shard) => (int)Math.Min(PartCells, _grid.Count - First(shard));
+    private int CountCells(int shard) => (int)Math.Min(PartCells, _grid.Count - GetFirstCell(shard));
 
     private void WritePart(int shard, IEnumerable<CellResult> results)
     {

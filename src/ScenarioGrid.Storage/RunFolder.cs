@@ -7,15 +7,13 @@ using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Storage;
 
-/// <summary>
-/// The folder of a run: results as they come, parts when a shard is whole, and at the end checks and report.
-/// </summary>
+/// <summary>The folder of a run, which holds its inputs, manifest, results and reports.</summary>
 public sealed partial class RunFolder : IDisposable
 {
     private readonly CellGrid _grid;
     private readonly ResultTable _table;
     private RunManifest _manifest;
-    private FileStream? _hold;
+    private FileStream? _lock;
     private string? _path;
 
     private RunFolder(string? path, Campaign campaign, RunManifest manifest)
@@ -40,14 +38,16 @@ public sealed partial class RunFolder : IDisposable
 
     public CellGrid Grid => _grid;
 
-    /// <summary>Makes a new folder. It appears whole: no other process finds half of one, and of two that want the same
-    /// name one gets it.</summary>
-    /// <param name="root">Folder of runs.</param>
-    /// <param name="id">Name of the folder, or null for the campaign's name with the next free number.</param>
+    /// <summary>
+    /// Creates a run folder atomically. Other processes never see it incomplete, and only one of several that request
+    /// the same name succeeds.
+    /// </summary>
+    /// <param name="root">The folder that contains the runs.</param>
+    /// <param name="id">The name of the folder, or null for the campaign's name with the next free number.</param>
     /// <param name="campaign">The campaign.</param>
-    /// <param name="blockPaths">Paths of a block.</param>
-    /// <param name="nowUtc">Now.</param>
-    /// <param name="origin">Where results come from, or null when this machine computes them.</param>
+    /// <param name="blockPaths">The number of paths in a block.</param>
+    /// <param name="nowUtc">The current time.</param>
+    /// <param name="origin">The cluster that computes the results, or null for a local run.</param>
     /// <exception cref="RunFolderException">The folder exists.</exception>
     public static RunFolder Create(
         string root, string? id, Campaign campaign, int blockPaths, DateTime nowUtc, RunOrigin? origin = null)
@@ -60,7 +60,7 @@ public sealed partial class RunFolder : IDisposable
         try
         {
             RunInputs.Write(draft, campaign);
-            folder.Hold();
+            folder.Lock();
             folder.MoveTo(root, id);
             return folder;
         }
@@ -79,33 +79,34 @@ public sealed partial class RunFolder : IDisposable
     /// <summary>Opens a folder.</summary>
     /// <param name="path">The folder.</param>
     /// <param name="catalog">The kinds that instances may have.</param>
-    /// <param name="isMended">True for who goes on with the run: damaged results count as missing then.</param>
-    /// <exception cref="RunFolderException">It is no run folder, damaged, of a newer schema, or its campaign is no
-    /// longer valid.</exception>
-    public static async Task<RunFolder> OpenAsync(string path, ComponentCatalog catalog, bool isMended = false)
+    /// <param name="repair">True to treat damaged results as missing, so that resuming computes them again.</param>
+    /// <exception cref="RunFolderException">
+    /// The folder is not a run folder, is damaged, has another schema version or contains an invalid campaign.
+    /// </exception>
+    public static async Task<RunFolder> OpenAsync(string path, ComponentCatalog catalog, bool repair = false)
     {
         var manifest = RunManifest.Read(Path.Combine(path, "manifest.json"));
         RunCompatibility.CheckPlugins(manifest, catalog);
         var campaign = RunInputs.Read(path, manifest.InputHash, catalog);
         RunCompatibility.CheckLayout(manifest, campaign);
         var folder = new RunFolder(path, campaign, manifest);
-        await folder.LoadAsync(isMended);
+        await folder.LoadAsync(repair);
         return folder;
     }
 
-    /// <summary>Says in the manifest that the run goes on.</summary>
+    /// <summary>Locks the run, removes damaged results and records a new attempt in the manifest.</summary>
     /// <exception cref="RunFolderException">Another process computes this run right now.</exception>
     public void Resume(DateTime nowUtc)
     {
-        Hold();
+        Lock();
         _damaged.ToList().ForEach(shard => File.Delete(ShardFiles.GetPartPath(shard)));
         _damaged.Clear();
-        WriteWholeShards();
+        WriteCompleteShards();
         RunAttempt[] attempts = [.. _manifest.Attempts, RunAttempt.Start(nowUtc, Count)];
         Save(_manifest with { State = "running", Status = null, Attempts = attempts });
     }
 
-    /// <summary>Goes on with a run, unless it was made just now.</summary>
+    /// <summary>Resumes the run, unless this instance already holds its lock.</summary>
     /// <exception cref="RunFolderException">Another process writes this run right now.</exception>
     public void Go(DateTime nowUtc)
     {
@@ -115,13 +116,13 @@ public sealed partial class RunFolder : IDisposable
         }
     }
 
-    /// <summary>Says in the manifest how the attempt ended.</summary>
+    /// <summary>Records the end of the current attempt in the manifest.</summary>
     /// <param name="state">interrupted, cancelled or completed.</param>
     /// <param name="seconds">How long the attempt ran.</param>
-    /// <param name="doubtful">The number of disputed cells; null keeps the number in the manifest.</param>
-    public void End(string state, double seconds, long? doubtful = null)
+    /// <param name="disputedCells">The number of disputed cells; null keeps the number in the manifest.</param>
+    public void End(string state, double seconds, long? disputedCells = null)
     {
-        var disputed = doubtful ?? _manifest.Doubtful;
+        var disputed = disputedCells ?? _manifest.Doubtful;
         var summary = state == "completed" ? ResultSummary.Compute(Campaign, _grid, Read()) : null;
         var last = _manifest.Attempts[^1] with
         {
@@ -155,13 +156,13 @@ public sealed partial class RunFolder : IDisposable
         return [.. names.Where(name => name[0] != '.').Order(StringComparer.Ordinal)];
     }
 
-    /// <summary>This machine, as far as it may matter to someone who compares results.</summary>
+    /// <summary>A description of this machine's operating system, processor and runtime.</summary>
     public static string MachineText =>
         $"{RuntimeInformation.OSDescription.Split('#')[0].Trim()}, "
         + $"{RuntimeInformation.ProcessArchitecture}, {Environment.ProcessorCount} cores, "
         + $"{RuntimeInformation.FrameworkDescription}";
 
-    /// <summary>SHA-256 of a campaign's text, in lower-case hexadecimal: what manifests call the input hash.</summary>
+    /// <summary>Computes the input hash of a campaign file: its SHA-256 in lower-case hexadecimal.</summary>
     public static string HashOf(byte[] text) => Convert.ToHexStringLower(SHA256.HashData(text));
 
     public void Dispose()
@@ -172,15 +173,15 @@ public sealed partial class RunFolder : IDisposable
         }
 
         _open.Clear();
-        if (_hold is not null)
+        if (_lock is not null)
         {
-            File.Delete(HoldPath(FullPath));
-            _hold.Dispose();
-            _hold = null;
+            File.Delete(GetLockPath(FullPath));
+            _lock.Dispose();
+            _lock = null;
         }
     }
 
-    /// <summary>Gives a draft its name. A folder of that name is never empty, so moving onto it fails.</summary>
+    /// <summary>Renames the draft folder. An existing run folder is never empty, so moving onto it fails.</summary>
     private void MoveTo(string root, string? id)
     {
         for (var number = 1; ; number++)

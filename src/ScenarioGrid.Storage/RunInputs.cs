@@ -44,12 +44,12 @@ internal static class RunInputs
         var bytes = ReadCampaignFile(file);
         if (RunFolder.HashOf(bytes) != inputHash)
         {
-            throw new RunFolderException($"{file} was changed after the run began; put it back, or start a new run");
+            throw new RunFolderException($"{file} was changed after the run started; restore it, or start a new run");
         }
 
-        var problems = new DiagnosticBag();
-        return CampaignFile.Read(file, bytes, catalog, problems, ReadTables(path, bytes))
-            ?? throw new RunFolderException(problems.Sorted()[0].ToString());
+        var diagnostics = new DiagnosticBag();
+        return CampaignFile.Read(file, bytes, catalog, diagnostics, ReadTables(path, bytes))
+            ?? throw new RunFolderException(diagnostics.Sorted()[0].ToString());
     }
 
     private static byte[] ReadCampaignFile(string file)

@@ -8,11 +8,15 @@ using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Storage;
 
-/// <summary>What a run folder says of itself.</summary>
+/// <summary>The metadata of a run, stored as <c>manifest.json</c> in its folder.</summary>
 public sealed record RunManifest
 {
-    /// <summary>Layout of run folders that this version writes.</summary>
-    public const int CurrentSchema = 1;
+    /// <summary>The version of the run folder layout that this program reads and writes.</summary>
+    /// <remarks>
+    /// Results are stored by the position of their measure. Version 2 renamed measures and thereby changed their order,
+    /// so the results of version 1 would be assigned to the wrong measures.
+    /// </remarks>
+    public const int CurrentSchema = 2;
 
     public int Schema { get; init; } = CurrentSchema;
 
@@ -46,7 +50,7 @@ public sealed record RunManifest
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Cluster { get; init; }
 
-    /// <summary>running, interrupted, cancelled (on a cluster), completed.</summary>
+    /// <summary>One of running, interrupted, cancelled (on a cluster) and completed.</summary>
     public required string State { get; init; }
 
     /// <summary>True if the run has completed, including the audit on a cluster.</summary>
@@ -60,34 +64,41 @@ public sealed record RunManifest
     /// <summary>SHA-256 of the canonical results, when completed.</summary>
     public string? ResultHash { get; init; }
 
-    /// <summary>Cells of which silos of the cluster have different results, and none has decided which is
-    /// right.</summary>
+    /// <summary>
+    /// The number of cells for which the cluster's silos computed different results, still unresolved.
+    /// </summary>
+    [JsonPropertyName("disputedCells")]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public long Doubtful { get; init; }
 
-    /// <summary>Every start of the run: none is overwritten.</summary>
+    /// <summary>Every attempt to compute the run, oldest first.</summary>
     public IReadOnlyList<RunAttempt> Attempts { get; init; } = [];
 
-    /// <summary>The manifest of a folder.</summary>
-    /// <exception cref="RunFolderException">It is missing, broken or of a newer schema.</exception>
+    /// <summary>Reads a manifest file.</summary>
+    /// <exception cref="RunFolderException">The file is missing, is damaged or has another schema version.</exception>
     public static RunManifest Read(string path)
     {
         try
         {
             using var text = JsonDocument.Parse(BoundedFile.ReadAllBytes(path));
             var schema = text.RootElement.GetProperty("schema").GetInt32();
-            return schema <= CurrentSchema
-                ? text.Deserialize(ManifestJson.Default.RunManifest)!
-                : throw new RunFolderException(
+            return schema switch
+            {
+                CurrentSchema => text.Deserialize(ManifestJson.Default.RunManifest)!,
+                > CurrentSchema => throw new RunFolderException(
                     $"{path}: schema {schema} is newer than this version reads ({CurrentSchema}); "
-                    + "use a newer scenariogrid");
+                    + "use a newer scenariogrid"),
+                _ => throw new RunFolderException(
+                    $"{path}: schema {schema} is older than this version reads ({CurrentSchema}); run the "
+                    + "campaign.yaml in that folder again, or use the version of scenariogrid that wrote it"),
+            };
         }
         catch (Exception e) when (e is JsonException or KeyNotFoundException or InvalidOperationException
             or FileNotFoundException or DirectoryNotFoundException)
         {
             throw new RunFolderException(e is JsonException or KeyNotFoundException or InvalidOperationException
-                ? $"{path}: the manifest is cut short or damaged; start the campaign again into a new folder"
-                : $"{Path.GetDirectoryName(path)} is no run folder: it has no manifest.json");
+                ? $"{path}: the manifest is truncated or damaged; start the campaign again into a new folder"
+                : $"{Path.GetDirectoryName(path)} is not a run folder: it has no manifest.json");
         }
     }
 
@@ -114,11 +125,11 @@ public sealed record RunManifest
     };
 }
 
-/// <summary>One start of a run.</summary>
-/// <param name="StartedUtc">When, ISO 8601.</param>
-/// <param name="Seconds">How long it ran; null while it runs or when it was killed.</param>
-/// <param name="CellsKnown">Results that were there before.</param>
-/// <param name="CellsComputed">Results it added.</param>
+/// <summary>One attempt to compute a run.</summary>
+/// <param name="StartedUtc">The start time, in ISO 8601 format.</param>
+/// <param name="Seconds">The duration, or null if the attempt is in progress or was killed.</param>
+/// <param name="CellsKnown">The number of results that existed at the start.</param>
+/// <param name="CellsComputed">The number of results that the attempt added.</param>
 public sealed record RunAttempt(string StartedUtc, double? Seconds, long CellsKnown, long CellsComputed)
 {
     /// <summary>Creates an attempt that starts now.</summary>
@@ -126,13 +137,13 @@ public sealed record RunAttempt(string StartedUtc, double? Seconds, long CellsKn
         new(nowUtc.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture), null, cellsKnown, 0);
 }
 
-/// <summary>Where the results of a fetched run come from.</summary>
+/// <summary>The origin of results that were fetched from a cluster.</summary>
 /// <param name="Cluster">Address of the cluster.</param>
-/// <param name="Engine">Version of the engine that computes there.</param>
+/// <param name="Engine">The engine version of the cluster.</param>
 /// <param name="CanBeFetched">False if the cluster has no campaign for the run, as for the result of a search.</param>
 public sealed record RunOrigin(string Cluster, string Engine, bool CanBeFetched = true);
 
-/// <summary>A run folder that cannot be used, with one clear line.</summary>
+/// <summary>An error in a run folder. The message is one line that can be shown to the user.</summary>
 public sealed class RunFolderException(string message) : Exception(message);
 
 [JsonSourceGenerationOptions(WriteIndented = true, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]

@@ -5,41 +5,45 @@ using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Assessment;
 
-/// <summary>Everything a report is made of.</summary>
-/// <param name="Campaign">The campaign as resolved.</param>
+/// <summary>The results of a run and their analysis, from which every report is written.</summary>
+/// <param name="Campaign">The resolved campaign.</param>
 /// <param name="Grid">Its cells.</param>
-/// <param name="Results">Results by cell number.</param>
-/// <param name="Frontier">Frontier, recommendation and effects.</param>
-/// <param name="Series">Paths over time of a few cells, the recommended one first; may be empty.</param>
-/// <param name="Provenance">Where the numbers come from.</param>
+/// <param name="Results">The results, in cell order.</param>
+/// <param name="Frontier">The frontier, recommendation and sensitivities.</param>
+/// <param name="Series">Quantiles over time for a few cells, starting with the recommended one. May be empty.</param>
+/// <param name="Provenance">The information needed to reproduce the results.</param>
 public sealed record RunOutcome(
     Campaign Campaign, CellGrid Grid, IReadOnlyList<CellResult> Results, Frontier Frontier,
     IReadOnlyList<CellSeries> Series, Provenance Provenance)
 {
-    /// <summary>What loops add in the cells that the report speaks of; may be empty.</summary>
+    /// <summary>The effect of liquidation feedback loops in the reported cells. May be empty.</summary>
     public IReadOnlyList<FeedbackAttribution> Loops { get; init; } = [];
 
-    /// <summary>What the change from today's settings to the choice costs and saves, then each part of it alone; empty
-    /// without a ledger.</summary>
+    /// <summary>
+    /// The cost breakdown of the change from the current to the recommended configuration, followed by one for each
+    /// changed setting alone. It is empty if the campaign declares no costs.
+    /// </summary>
     public IReadOnlyList<CostBenefit> Ledgers { get; init; } = [];
 
-    /// <summary>What breaks the recommended cell, where that was searched for; may be empty.</summary>
+    /// <summary>The notes that a reverse stress test stored with the run. May be empty.</summary>
     public IReadOnlyList<string> Breaking { get; init; } = [];
 
     /// <summary>True until the run has completed. Results may still be added or replaced.</summary>
     public bool IsGrowing { get; init; }
 
-    /// <summary>Cells of which silos have different results: then nothing passes, and nothing is advised.</summary>
+    /// <summary>The number of cells with disputed results. If there are any, the run cannot pass.</summary>
     public long Doubtful { get; init; }
 
-    /// <summary>How well the whole system serves in the recommended cell; null where none was run again.</summary>
+    /// <summary>
+    /// The service level of the whole system in the recommended cell, or null if it was not computed.
+    /// </summary>
     public ServiceCurve? Service { get; init; }
 }
 
-/// <summary>Where numbers come from: what must be equal for equal bits, and what was there besides.</summary>
-/// <param name="Run">Id of the run.</param>
-/// <param name="Engine">Version of ScenarioGrid.</param>
+/// <summary>The information that identifies a run and is needed to reproduce its results bit for bit.</summary>
+/// <param name="Run">The ID of the run.</param>
+/// <param name="Engine">The engine version.</param>
 /// <param name="InputHash">SHA-256 of the campaign text.</param>
 /// <param name="ResultHash">SHA-256 of the canonical results in cell order.</param>
-/// <param name="Machine">Operating system, processor features and cores.</param>
+/// <param name="Machine">A description of the machine, for information only.</param>
 public sealed record Provenance(string Run, string Engine, string InputHash, string ResultHash, string Machine);

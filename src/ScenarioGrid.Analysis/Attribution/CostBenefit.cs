@@ -5,53 +5,82 @@ using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Attribution;
 
-/// <summary>What a change of settings costs and saves, by cause, path by path on the same shocks.</summary>
-/// <param name="From">Cell before.</param>
-/// <param name="To">Cell after.</param>
-/// <param name="Lines">For each cause, then for all of them: the mean before, after, and of the difference.</param>
-public sealed record CostBenefit(
-    long From, long To, IReadOnlyList<(string Cause, double From, double To, Estimate More)> Lines)
+/// <summary>One item of a cost breakdown, compared between two cells.</summary>
+/// <param name="Cause">The display name of the cost item.</param>
+/// <param name="From">The mean cost before the change.</param>
+/// <param name="To">The mean cost after the change.</param>
+/// <param name="More">The mean increase, paired by path.</param>
+public sealed record CostLine(string Cause, double From, double To, Estimate More);
+
+/// <summary>The costs and savings of a change of settings, by cost item, under common random numbers.</summary>
+/// <param name="From">The cell before the change.</param>
+/// <param name="To">The cell after the change.</param>
+/// <param name="Lines">One line per cost item, followed by the total.</param>
+public sealed record CostBenefit(long From, long To, IReadOnlyList<CostLine> Lines)
 {
-    /// <summary>What it saves in the mean, less what it costs; below 0 it does not pay.</summary>
-    public Estimate NetBenefit => Lines[^1].More is var more
-        ? more with { Value = -more.Value, Low = -more.High, High = -more.Low } : default;
-
-    /// <summary>What gets dearer, all causes together.</summary>
-    public double Dearer => Lines.SkipLast(1).Sum(l => Math.Max(l.More.Value, 0));
-
-    /// <summary>What gets cheaper.</summary>
-    public double Cheaper => Lines.SkipLast(1).Sum(l => Math.Max(-l.More.Value, 0));
-
-    /// <summary>Compares two cells.</summary>
-    /// <param name="campaign">A campaign with a ledger.</param>
-    /// <param name="from">Cell before.</param>
-    /// <param name="to">Cell after.</param>
-    /// <param name="ends">For a cell and each measure one value per path.</param>
-    public static CostBenefit Of(Campaign campaign, long from, long to, Func<long, double[][]> ends)
+    /// <summary>The mean savings minus the mean additional costs.</summary>
+    public Estimate NetBenefit
     {
-        ArgumentNullException.ThrowIfNull(campaign);
-        ArgumentNullException.ThrowIfNull(ends);
-        return new CostBenefit(from, to, [.. campaign.Costs.Append(campaign.Costs[^1] + 1).Select(m => (
-            campaign.Measures[m].Port.DisplayName, new Sample(ends(from)[m]).Mean, new Sample(ends(to)[m]).Mean,
-            PairedDifference.Compute(ends(to)[m], ends(from)[m])))]);
+        get
+        {
+            var increase = Lines[^1].More;
+            return increase with { Value = -increase.Value, Low = -increase.High, High = -increase.Low };
+        }
     }
 
-    /// <summary>The cell of today and the choice; then, for each setting that differs, today and the cell where that
-    /// one is as in the choice and the rest as today, where it was run.</summary>
+    /// <summary>The total increase of the items that become more expensive.</summary>
+    public double Dearer => Lines.SkipLast(1).Sum(l => Math.Max(l.More.Value, 0));
+
+    /// <summary>The total decrease of the items that become cheaper.</summary>
+    public double Cheaper => Lines.SkipLast(1).Sum(l => Math.Max(-l.More.Value, 0));
+
+    /// <summary>Compares the costs of two cells.</summary>
+    /// <param name="campaign">A campaign that declares costs.</param>
+    /// <param name="from">The cell before the change.</param>
+    /// <param name="to">The cell after the change.</param>
+    /// <param name="getValues">Returns the values of a cell, indexed by measure and path.</param>
+    public static CostBenefit Of(Campaign campaign, long from, long to, Func<long, double[][]> getValues)
+    {
+        ArgumentNullException.ThrowIfNull(campaign);
+        ArgumentNullException.ThrowIfNull(getValues);
+        CostLine Compare(int measure)
+        {
+            var before = getValues(from)[measure];
+            var after = getValues(to)[measure];
+            var name = campaign.Measures[measure].Port.DisplayName;
+            var increase = PairedDifference.Compute(after, before);
+            return new CostLine(name, new Sample(before).Mean, new Sample(after).Mean, increase);
+        }
+
+        // The measure of the total cost follows the last cost item.
+        return new CostBenefit(from, to, [.. campaign.Costs.Append(campaign.Costs[^1] + 1).Select(Compare)]);
+    }
+
+    /// <summary>
+    /// Returns the pairs of cells to compare. The first is the current and the recommended configuration. The others
+    /// change only one of the differing settings, if such a cell was evaluated.
+    /// </summary>
     public static IReadOnlyList<(long From, long To)> Changes(Campaign campaign, Frontier frontier)
     {
         ArgumentNullException.ThrowIfNull(campaign);
         ArgumentNullException.ThrowIfNull(frontier);
         if (campaign.Costs.Count == 0 || frontier.Recommendation?.Cell is not { } choice
-            || frontier.Cells.FirstOrDefault(c => c.Index == campaign.Current) is not { } today || today == choice)
+            || frontier.Cells.FirstOrDefault(c => c.Index == campaign.Current) is not { } current || current == choice)
         {
             return [];
         }
 
-        var alone = Enumerable.Range(0, today.Settings.Length).Where(a => today.Settings[a] != choice.Settings[a])
-            .Select(a => frontier.Cells.FirstOrDefault(c => c != choice && c.Settings.AsSpan().SequenceEqual(
-                [.. today.Settings.Select((s, i) => i == a ? choice.Settings[a] : s)])))
+        EvaluatedCell? FindSingleChange(int axis)
+        {
+            double[] settings = [.. current.Settings];
+            settings[axis] = choice.Settings[axis];
+            return frontier.Cells.FirstOrDefault(c => c != choice && c.Settings.AsSpan().SequenceEqual(settings));
+        }
+
+        var singleChanges = Enumerable.Range(0, current.Settings.Length)
+            .Where(axis => current.Settings[axis] != choice.Settings[axis])
+            .Select(FindSingleChange)
             .OfType<EvaluatedCell>();
-        return [(today.Index, choice.Index), .. alone.Select(c => (today.Index, c.Index))];
+        return [(current.Index, choice.Index), .. singleChanges.Select(c => (current.Index, c.Index))];
     }
 }

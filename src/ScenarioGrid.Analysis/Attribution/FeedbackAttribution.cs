@@ -3,63 +3,66 @@ using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Attribution;
 
-/// <summary>What forced sales add in one cell because they move the price that forces them.</summary>
-/// <param name="Cell">Number of the cell.</param>
-/// <param name="Instance">Name of the market whose positions are sold.</param>
-/// <param name="Liquidated">Dollars liquidated.</param>
-/// <param name="BadDebt">Dollars of bad debt.</param>
+/// <summary>
+/// The effect of a liquidation feedback loop in one cell: forced sales lower the price, which forces further sales.
+/// </summary>
+/// <param name="Cell">The number of the cell.</param>
+/// <param name="Instance">The name of the instance whose positions are liquidated.</param>
+/// <param name="Liquidated">The amount liquidated, in USD.</param>
+/// <param name="BadDebt">The bad debt, in USD.</param>
 public sealed record FeedbackAttribution(long Cell, string Instance, LoopEffect Liquidated, LoopEffect BadDebt)
 {
-    /// <summary>Dollars added to each that had to be liquidated anyway, from which on a loop is worth a word.</summary>
-    private const double Least = 0.05;
+    /// <summary>The smallest material effect, as a share of the liquidations without price impact.</summary>
+    private const double MinMaterialShare = 0.05;
 
-    /// <summary>Dollars liquidated because of each dollar that had to be liquidated anyway; infinite where none
-    /// had.</summary>
+    /// <summary>
+    /// The additional liquidations per dollar that is liquidated without price impact. It is infinite if only the price
+    /// impact causes liquidations.
+    /// </summary>
     public double Gain => Liquidated.Whole == Liquidated.Cut ? 0 : Liquidated.Whole / Liquidated.Cut - 1;
 
-    /// <summary>True where it adds liquidations beyond noise.</summary>
-    public bool AddsLiquidations => Liquidated.AddedLeast > Least * Liquidated.Cut;
+    /// <summary>True if the loop adds a material amount of liquidations, at 95 % confidence.</summary>
+    public bool AddsLiquidations => Liquidated.AddedLeast > MinMaterialShare * Liquidated.Cut;
 
-    /// <summary>True where it adds liquidations or bad debt beyond noise.</summary>
-    public bool Adds => AddsLiquidations || BadDebt.AddedLeast > Least * Liquidated.Cut;
+    /// <summary>True if the loop adds a material amount of liquidations or bad debt, at 95 % confidence.</summary>
+    public bool Adds => AddsLiquidations || BadDebt.AddedLeast > MinMaterialShare * Liquidated.Cut;
 
-    /// <summary>True when an instance of the campaign sells by force.</summary>
+    /// <summary>Returns true if an instance of the campaign makes forced sales.</summary>
     public static bool IsIn(Campaign campaign)
     {
         ArgumentNullException.ThrowIfNull(campaign);
-        return Measures(campaign).Any();
+        return FindLoops(campaign).Any();
     }
 
-    /// <summary>Compares every measure of a cell, path by path, with the same where forced sales are filled but move no
-    /// price.</summary>
+    /// <summary>Compares the paths of a cell with and without the price impact of forced sales.</summary>
     /// <param name="campaign">The campaign.</param>
-    /// <param name="cell">Number of the cell.</param>
-    /// <param name="whole">For each measure one value per path.</param>
-    /// <param name="cut">The same with the loops cut.</param>
-    /// <returns>One for each instance that sells by force.</returns>
-    public static IEnumerable<FeedbackAttribution> Of(Campaign campaign, long cell, double[][] whole, double[][] cut)
+    /// <param name="cell">The number of the cell.</param>
+    /// <param name="withImpact">The values with price impact, indexed by measure and path.</param>
+    /// <param name="withoutImpact">The values without price impact.</param>
+    /// <returns>One attribution for each instance that makes forced sales.</returns>
+    public static IEnumerable<FeedbackAttribution> Of(Campaign campaign, long cell, double[][] withImpact, double[][] withoutImpact)
     {
         ArgumentNullException.ThrowIfNull(campaign);
-        return Measures(campaign).Select(m => new FeedbackAttribution(cell, m.Instance,
-            LoopEffect.Of(whole[m.Forced], cut[m.Forced]), LoopEffect.Of(whole[m.Loss], cut[m.Loss])));
+        return FindLoops(campaign).Select(m => new FeedbackAttribution(cell, m.Instance,
+            LoopEffect.Of(withImpact[m.Forced], withoutImpact[m.Forced]), LoopEffect.Of(withImpact[m.Loss], withoutImpact[m.Loss])));
     }
 
-    private static IEnumerable<(string Instance, int Forced, int Loss)> Measures(Campaign campaign) =>
-        campaign.Instances.SelectMany(
-            i => i.Kind.Ports.Select(p => p.FeedbackLoop).OfType<(string Forced, string Loss)>()
-            .Distinct().Select(l => (i.Name, campaign.IndexOfMeasure($"{i.Name}.{l.Forced}"),
-                campaign.IndexOfMeasure($"{i.Name}.{l.Loss}"))));
+    private static IEnumerable<LoopMeasures> FindLoops(Campaign campaign) =>
+        from instance in campaign.Instances
+        from loop in instance.Kind.Ports.Select(p => p.FeedbackLoop).OfType<(string Forced, string Loss)>().Distinct()
+        let forced = campaign.IndexOfMeasure($"{instance.Name}.{loop.Forced}")
+        select new LoopMeasures(instance.Name, forced, campaign.IndexOfMeasure($"{instance.Name}.{loop.Loss}"));
+
+    private sealed record LoopMeasures(string Instance, int Forced, int Loss);
 }
 
-/// <summary>A measure with a loop whole and cut.</summary>
-/// <param name="Whole">Mean over the paths as they are.</param>
-/// <param name="Cut">Mean over the same paths where forced sales are filled and move no price.</param>
-/// <param name="AddedLeast">Lower 95 % bound of what the loop adds, path by path.</param>
+/// <summary>A measure with and without the price impact of forced sales.</summary>
+/// <param name="Whole">The mean with price impact.</param>
+/// <param name="Cut">The mean over the same paths if forced sales are filled without moving the price.</param>
+/// <param name="AddedLeast">The lower 95 % confidence bound of the difference, paired by path.</param>
 public readonly record struct LoopEffect(double Whole, double Cut, double AddedLeast)
 {
-    /// <summary>Compares the same paths.</summary>
-    /// <param name="whole">Values as they are, in path order.</param>
-    /// <param name="cut">Values with the loop cut.</param>
-    public static LoopEffect Of(double[] whole, double[] cut) =>
-        new(new Sample(whole).Mean, new Sample(cut).Mean, PairedDifference.Compute(whole, cut).Low);
+    /// <summary>Compares the values of the same paths with and without price impact.</summary>
+    public static LoopEffect Of(double[] withImpact, double[] withoutImpact) =>
+        new(new Sample(withImpact).Mean, new Sample(withoutImpact).Mean, PairedDifference.Compute(withImpact, withoutImpact).Low);
 }

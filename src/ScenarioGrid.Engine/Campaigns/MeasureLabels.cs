@@ -16,7 +16,10 @@ public static class MeasureLabels
 
         // The mean of an event indicator is the probability of the event.
         var name = spec.Port.IsEvent && statistic == "mean" ? "prob" : statistic;
-        return StatisticCatalog.Find(name)!.GetLabel(spec.Port.DisplayName) + GetOwnerSuffix(campaign, measure);
+        var estimator = StatisticCatalog.Find(name)!;
+        var subject = spec.Port.DisplayName;
+        var label = spec.Port.IsLoss ? estimator.GetLossLabel(subject) : estimator.GetLabel(subject);
+        return label + GetOwnerSuffix(campaign, measure);
     }
 
     /// <summary>Returns the label of a measure, such as "bad debt".</summary>

@@ -25,7 +25,7 @@ public sealed class ExpectedShortfall(string name, decimal percent) : Statistic(
         FormattableString.Invariant($"Mean of the highest {100 - percent} % of the paths.");
 
     public override string GetLabel(string measure) =>
-        FormattableString.Invariant($"{measure} in the worst {100 - percent} % of cases");
+        FormattableString.Invariant($"expected shortfall (ES {percent}) of {measure}");
 
     internal override Func<double, double> Influence(Sample sample)
     {

@@ -8,7 +8,7 @@ public sealed class Maximum() : Statistic("max")
     public override string Definition =>
         "Largest value over the simulated paths (exact for them, no inference beyond).";
 
-    public override string GetLabel(string measure) => $"highest {measure} of all cases";
+    public override string GetLabel(string measure) => $"highest {measure} on any path";
 
     protected override Estimate Compute(Sample sample) => Estimate.Exact(sample.Max, sample.Paths);
 }

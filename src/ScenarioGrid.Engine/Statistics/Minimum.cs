@@ -8,7 +8,7 @@ public sealed class Minimum() : Statistic("min")
     public override string Definition =>
         "Smallest value over the simulated paths (exact for them, no inference beyond).";
 
-    public override string GetLabel(string measure) => $"lowest {measure} of all cases";
+    public override string GetLabel(string measure) => $"lowest {measure} on any path";
 
     protected override Estimate Compute(Sample sample) => Estimate.Exact(sample.Min, sample.Paths);
 }

@@ -12,7 +12,7 @@ public sealed class Probability() : Statistic("prob"), IWeightedStatistic
 {
     public override string Definition => "Share of the paths on which the measure is above 0.";
 
-    public override string GetLabel(string measure) => $"chance of {measure}";
+    public override string GetLabel(string measure) => $"probability of {measure}";
 
     public override bool BoundsUnobservedEvents => true;
 

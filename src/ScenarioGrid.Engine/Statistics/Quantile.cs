@@ -1,4 +1,3 @@
-using System.Numerics;
 using ScenarioGrid.Kernel.Numerics;
 
 namespace ScenarioGrid.Engine.Statistics;
@@ -24,24 +23,22 @@ public sealed class Quantile(string name, decimal percent) : Statistic(name), IW
     public override string Definition =>
         FormattableString.Invariant($"Smallest value that at least {percent} % of the paths do not exceed.");
 
-    public override string GetLabel(string measure)
+    public override string GetLabel(string measure) => percent == 50
+        ? $"median of {measure}"
+        : FormattableString.Invariant($"{percent}{OrdinalSuffix} percentile of {measure}");
+
+    /// <inheritdoc/>
+    /// <remarks>A quantile of a loss from 90 % upwards is its value at risk (VaR).</remarks>
+    public override string GetLossLabel(string loss) =>
+        percent >= 90 ? FormattableString.Invariant($"VaR {percent} of {loss}") : GetLabel(loss);
+
+    private string OrdinalSuffix => (percent % 10) switch
     {
-        if (percent == 50)
-        {
-            return $"{measure} in the middle case";
-        }
-
-        var part = percent;
-        var whole = 100m;
-        while (part != Math.Truncate(part))
-        {
-            part = part * 10;
-            whole = whole * 10;
-        }
-
-        var shared = (decimal)BigInteger.GreatestCommonDivisor((BigInteger)part, (BigInteger)whole);
-        return FormattableString.Invariant($"{measure} in {part / shared:#,0} of {whole / shared:#,0} cases at most");
-    }
+        1 when percent != 11 => "st",
+        2 when percent != 12 => "nd",
+        3 when percent != 13 => "rd",
+        _ => "th",
+    };
 
     public override bool BoundsUnobservedEvents => true;
 

@@ -20,6 +20,9 @@ public abstract class Statistic(string name)
     /// <summary>Returns the display label of this statistic for the given measure label.</summary>
     public abstract string GetLabel(string measure);
 
+    /// <summary>Returns the display label of this statistic for a measure that is a loss.</summary>
+    public virtual string GetLossLabel(string loss) => GetLabel(loss);
+
     /// <summary>Estimates the statistic from a sample, in the unit of the measure.</summary>
     public Estimate Evaluate(Sample sample)
     {

@@ -58,9 +58,12 @@ public static class StatisticCatalog
     /// </summary>
     public static (Statistic Statistic, string Measure)? ParseLabel(string label)
     {
-        foreach (var statistic in LabelCandidates.Value)
+        var templates =
+            from statistic in LabelCandidates.Value
+            from template in new[] { statistic.GetLabel("\n"), statistic.GetLossLabel("\n") }
+            select (statistic, template.Split('\n'));
+        foreach (var (statistic, affixes) in templates)
         {
-            var affixes = statistic.GetLabel("\n").Split('\n');
             if (label.Length > affixes[0].Length + affixes[1].Length
                 && label.StartsWith(affixes[0], StringComparison.OrdinalIgnoreCase)
                 && label.EndsWith(affixes[1], StringComparison.OrdinalIgnoreCase))

@@ -1,47 +1,47 @@
 namespace ScenarioGrid.Reporting.Charts;
 
-/// <summary>A choice above a chart. Pickers of one group on different charts move together.</summary>
-/// <param name="Name">What is chosen: "Across".</param>
-/// <param name="Choices">The choices as shown.</param>
-/// <param name="Picked">Position of the first choice.</param>
+/// <summary>A drop-down list above a chart. Pickers of the same group on different charts are synchronised.</summary>
+/// <param name="Name">The label, such as "Objective".</param>
+/// <param name="Choices">The labels of the options.</param>
+/// <param name="Picked">The index of the option that is selected initially.</param>
 public sealed record Picker(string Name, IReadOnlyList<string> Choices, int Picked = 0);
 
-/// <summary>A chart as the page draws it: an ECharts option in plain data, without a line of script.</summary>
+/// <summary>The definition of a chart: an ECharts option that consists only of data and contains no script.</summary>
 /// <remarks>
 /// <para>
-/// What plain data cannot say is a marker, an object with one key that starts with "$": <c>$color</c> names a colour of
-/// the theme, <c>$number</c> writes numbers shortly, <c>$cells</c> stands for rows of the <see cref="ChartData"/>,
-/// <c>$tooltip</c> and <c>$render</c> name functions of report.js. Text of a user is always a string, never an object,
-/// so it can never be taken for a marker.
+/// Anything that data cannot express is a marker, which is an object with one key that starts with "$". <c>$color</c>
+/// names a theme colour, <c>$number</c> selects a number format, <c>$cells</c> refers to rows of the
+/// <see cref="ChartData"/>, and <c>$tooltip</c> and <c>$render</c> name functions in report.js. User text is always a
+/// string, so it cannot be mistaken for a marker.
 /// </para>
-/// <para>Numbers are in display units with six significant digits; null is a value that is not finite.</para>
+/// <para>Numbers are in display units with six significant digits. Values that are not finite are null.</para>
 /// </remarks>
 public sealed record Chart
 {
-    /// <summary>Id on the page.</summary>
+    /// <summary>The ID of the chart's element on the page.</summary>
     public required string Id { get; init; }
 
     /// <summary>Heading.</summary>
     public required string Title { get; init; }
 
-    /// <summary>What the chart shows and which aggregate, in a sentence; also read out by screen readers.</summary>
+    /// <summary>A description of the chart, which screen readers also use.</summary>
     public required string About { get; init; }
 
-    /// <summary>The option common to all choices.</summary>
+    /// <summary>The part of the ECharts option that does not depend on the pickers.</summary>
     public required object Option { get; init; }
 
     public IReadOnlyList<Picker> Pickers { get; init; } = [];
 
-    /// <summary>What each combination of choices ("0|2") changes in the option.</summary>
+    /// <summary>The changes to the option for each combination of picker indices, keyed as in "0|2".</summary>
     public IReadOnlyDictionary<string, object> Patches { get; init; } = new Dictionary<string, object>();
 
-    /// <summary>How the page shows it as a table: "cells", "columns" or "grid".</summary>
+    /// <summary>The layout of the chart's table view: "cells", "columns" or "grid".</summary>
     public required string Table { get; init; }
 
-    /// <summary>Headings of a table of columns.</summary>
+    /// <summary>The column headings for the "columns" layout.</summary>
     public IReadOnlyList<string> Head { get; init; } = [];
 
-    /// <summary>Lines below the chart: what is not shown, what a number on it stands for.</summary>
+    /// <summary>Footnotes that explain omitted data and numbered marks.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
     /// <summary>Height in pixels.</summary>

@@ -11,77 +11,87 @@ public sealed record SettingColumn(string Name, string Unit, IReadOnlyList<strin
 /// <summary>A column of objective estimates: value, low and high.</summary>
 public sealed record ObjectiveColumn(string Name, string Axis, string Unit, bool IsMaximised);
 
-/// <summary>The cells that charts draw, once for all charts of a page.</summary>
+/// <summary>The cell data that all charts of a page share.</summary>
 /// <remarks>
-/// Row: cell, standing (0 dominated, 1 frontier, 2 recommended), passes (1 or 0), one setting per axis, then value,
-/// low and high per objective. Above <see cref="CellsMax"/> cells: the frontier (most probable first) and every n-th
-/// dominated cell in the order of their numbers, and all that have a name. The same cells are drawn every time.
+/// A row contains the cell number, its standing (0 dominated, 1 frontier, 2 recommended), whether it passes (1 or 0),
+/// one setting per axis, and the value and confidence bounds of each objective. With more than <see cref="CellsMax"/>
+/// cells, the rows are a deterministic sample: the frontier (most probable first), evenly spaced dominated cells and
+/// all named cells.
 /// </remarks>
 public sealed record ChartData(
     IReadOnlyList<SettingColumn> Settings, IReadOnlyList<ObjectiveColumn> Objectives, IReadOnlyList<double?[]> Rows,
     string? Omitted)
 {
-    /// <summary>What people call cells, by number: "today", "package gauntlet-2024".</summary>
+    /// <summary>The names of the current configuration and the presets, by cell number.</summary>
     public IReadOnlyDictionary<long, string> Names { get; init; } = new Dictionary<long, string>();
 
-    /// <summary>Most cells that a chart draws.</summary>
+    /// <summary>Maximum number of cells that a chart draws.</summary>
     public const int CellsMax = 4096;
 
-    /// <summary>Levels up to which an axis is drawn level by level.</summary>
+    /// <summary>Maximum number of levels for which a numeric parameter gets a category axis.</summary>
     public const int LevelsMax = 24;
 
     /// <summary>Position of the first setting in a row.</summary>
     public const int SettingAt = 3;
 
-    /// <summary>Position of the value of an objective in a row.</summary>
+    /// <summary>Returns the position of an objective's value in a row.</summary>
     public int ObjectiveAt(int objective) => SettingAt + Settings.Count + 3 * objective;
 
     public static ChartData Of(ReportData data)
     {
-        var (drawn, omitted) = Drawn(data);
+        var (drawn, omitted) = SelectCells(data);
         var columns = data.Axes.Select((a, i) => Column.Of(data, i, drawn)).ToList();
         return new ChartData(
             [.. columns.Select(c => c.Info)],
             [.. data.Frontier.Objectives.Select((o, i) => new ObjectiveColumn(
                 data.ObjectiveWords[i], o.Axis, data.ObjectiveUnits[i].Name, o.Direction == Direction.Maximise))],
-            [.. drawn.Select(c => RowOf(data, c, columns))],
+            [.. drawn.Select(c => CreateRow(data, c, columns))],
             omitted)
         {
             Names = data.Named.ToDictionary(c => c.Index, c => data.Campaign.GetCellName(c.Index)!),
         };
     }
 
-    private static double?[] RowOf(ReportData data, EvaluatedCell cell, List<Column> columns) =>
+    private static double?[] CreateRow(ReportData data, EvaluatedCell cell, List<Column> columns) =>
     [
         cell.Index,
-        data.Recommendation?.Cell.Index == cell.Index ? 2 : data.IsOnFrontier(cell.Index) ? 1 : 0,
+        GetStanding(data, cell.Index),
         cell.Passes ? 1 : 0,
         .. columns.Select((c, i) => c.Place(cell.Settings[i])),
         .. cell.Objectives.SelectMany((e, i) => new[] { e.Value, e.Low, e.High }.Select(data.ObjectiveUnits[i].Show)),
     ];
 
-    private static (IReadOnlyList<EvaluatedCell>, string?) Drawn(ReportData data)
+    private static int GetStanding(ReportData data, long cell)
+    {
+        if (data.Recommendation?.Cell.Index == cell)
+        {
+            return 2;
+        }
+
+        return data.IsOnFrontier(cell) ? 1 : 0;
+    }
+    private static (IReadOnlyList<EvaluatedCell>, string?) SelectCells(ReportData data)
     {
         if (data.Cells.Count <= CellsMax)
         {
             return (data.Cells, null);
         }
 
-        bool Matters(EvaluatedCell c) => data.IsOnFrontier(c.Index) || data.Recommendation?.Cell.Index == c.Index;
-        var frontier = data.Cells.Where(Matters)
+        bool IsProminent(EvaluatedCell c) => data.IsOnFrontier(c.Index) || data.Recommendation?.Cell.Index == c.Index;
+        var frontier = data.Cells.Where(IsProminent)
             .OrderByDescending(c => data.Recommendation?.Cell.Index == c.Index)
             .ThenByDescending(c => data.Membership(c.Index)).ThenBy(c => c.Index).Take(CellsMax).ToList();
-        var rest = data.Cells.Where(c => !Matters(c)).ToList();
+        var rest = data.Cells.Where(c => !IsProminent(c)).ToList();
         var room = Math.Min(CellsMax - frontier.Count, rest.Count);
         var sample = Enumerable.Range(0, room).Select(i => rest[(int)((long)i * rest.Count / room)]);
-        var total = data.Cells.Count(Matters);
+        var total = data.Cells.Count(IsProminent);
         return ([.. frontier.Concat(sample).Union(data.Named).OrderBy(c => c.Index)], string.Create(
             CultureInfo.InvariantCulture,
             $"Drawn: {frontier.Count} of {total} frontier cells and {room} of {rest.Count} dominated cells, "
             + $"evenly spaced by cell number."));
     }
 
-    /// <summary>How the settings of one axis are placed: by level, or by value in display units.</summary>
+    /// <summary>The mapping of a parameter's values to chart positions, by level or in display units.</summary>
     public sealed record Column(SettingColumn Info, double[]? Levels, DisplayUnit Unit)
     {
         public double? Place(double value) => Levels is null ? Unit.Show(value) : Array.BinarySearch(Levels, value);

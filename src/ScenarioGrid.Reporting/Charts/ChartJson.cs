@@ -2,15 +2,15 @@ using System.Text.Json;
 
 namespace ScenarioGrid.Reporting.Charts;
 
-/// <summary>How report objects become JSON: every &lt;, &gt; and &amp; escaped, so that a page can hold it.</summary>
+/// <summary>Serialises report objects as JSON that is safe to embed in HTML.</summary>
 public static class ChartJson
 {
-    /// <summary>Camel case, default escaping (which escapes markup), nothing indented.</summary>
+    /// <summary>Camel case without indentation. The default encoder escapes markup characters.</summary>
     public static JsonSerializerOptions Options { get; } = new() { PropertyNamingPolicy = JsonNamingPolicy.CamelCase };
 
-    /// <summary>The JSON of any report object.</summary>
+    /// <summary>Serialises a report object to a string.</summary>
     public static string Of(object value) => JsonSerializer.Serialize(value, Options);
 
-    /// <summary>The same as a server sends it.</summary>
+    /// <summary>Serialises a report object to UTF-8.</summary>
     public static byte[] Bytes(object value) => JsonSerializer.SerializeToUtf8Bytes(value, Options);
 }

@@ -2,13 +2,13 @@ using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Charts;
 
-/// <summary>Every chart of an outcome with the cells they draw: what a page embeds as JSON.</summary>
-/// <param name="Cells">The cells drawn.</param>
-/// <param name="Standings">Words for standings 0, 1 and 2.</param>
-/// <param name="Charts">The charts that this outcome has.</param>
+/// <summary>The charts of a report and their shared data, which the page embeds as JSON.</summary>
+/// <param name="Cells">The cells that are drawn.</param>
+/// <param name="Standings">The labels of the standings 0, 1 and 2.</param>
+/// <param name="Charts">The charts that apply to the run.</param>
 public sealed record ChartSet(ChartData Cells, IReadOnlyList<string> Standings, IReadOnlyList<Chart> Charts)
 {
-    /// <summary>Builds them all.</summary>
+    /// <summary>Creates all charts of a report.</summary>
     public static ChartSet Of(ReportData data)
     {
         ArgumentNullException.ThrowIfNull(data);
@@ -23,6 +23,6 @@ public sealed record ChartSet(ChartData Cells, IReadOnlyList<string> Standings, 
         return new ChartSet(cells, [others, "frontier", data.ChoiceName], [.. charts.OfType<Chart>()]);
     }
 
-    /// <summary>A chart by its id, or null.</summary>
+    /// <summary>Returns the chart with a given ID, or null.</summary>
     public Chart? Find(string id) => Charts.FirstOrDefault(c => c.Id == id);
 }

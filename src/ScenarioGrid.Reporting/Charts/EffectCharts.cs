@@ -5,10 +5,10 @@ using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Charts;
 
-/// <summary>What each swept setting does to each objective: shares of variance, and the mean at each level.</summary>
+/// <summary>The sensitivity charts, which show each parameter's share of variance and its main effect.</summary>
 public static class EffectCharts
 {
-    /// <summary>Both charts; none where nothing was swept or no objective is finite everywhere.</summary>
+    /// <summary>Creates both charts, or none if nothing was swept or no objective is finite in every cell.</summary>
     public static IEnumerable<Chart> Of(ReportData data)
     {
         ArgumentNullException.ThrowIfNull(data);
@@ -28,17 +28,18 @@ public static class EffectCharts
         var isExact = effects[0].Effect.IsExact;
         var hasIndices = effects[0].Effect.Axes[0].Indices is not null;
         var hasTotals = isExact || hasIndices;
+        var precision = isExact ? "" : ", with 95 % intervals";
         var axis = Parts.ValueAxis("share of variance (%)", scale: false, isLower: true);
         axis["max"] = 100;
         axis["min"] = 0;
         return new Chart
         {
             Id = "shares",
-            Title = "Which setting matters",
-            About = "Share of the variance of an objective over the cells that a setting explains by itself"
+            Title = "Sensitivity to each parameter",
+            About = "Share of an objective's variance over the cells that a parameter explains alone (first order)"
                 + (hasTotals
-                    ? $" (first order) and with all its interactions (total){(isExact ? "" : ", with 95 % intervals")}."
-                    : " (first order); estimated from bins, interactions are not separated."),
+                    ? $" and with all its interactions (total){precision}."
+                    : ". It is estimated from bins, and interactions are not separated."),
             Option = new
             {
                 animation = false,
@@ -47,7 +48,7 @@ public static class EffectCharts
                 legend = Parts.Legend(hasTotals ? ["first order", "total"] : ["first order"]),
                 grid = Parts.Grid(top: 40),
                 xAxis = axis,
-                yAxis = Upright(effects[0].Effect),
+                yAxis = CreateVerticalAxis(effects[0].Effect),
                 series = new[] { Bars("first order", "accent"), Spans("first order"), Bars("total", "accent2"),
                     Spans("total") }.Where(IsDrawn).ToArray(),
             },
@@ -69,11 +70,11 @@ public static class EffectCharts
             Height = 130 + 46 * effects[0].Effect.Axes.Count,
         };
 
-        // Bars and intervals take turns, the first order before the total.
+        // The series alternate between bars and intervals, and the first order precedes the total.
         bool IsDrawn(object? part, int i) => (i < 2 || hasTotals) && (i % 2 == 0 || hasIndices);
     }
 
-    private static Dictionary<string, object?> Upright(SensitivityAnalysis effect)
+    private static Dictionary<string, object?> CreateVerticalAxis(SensitivityAnalysis effect)
     {
         var axis = Parts.CategoryAxis(null, [.. effect.Axes.Select(a => Parts.Short(a.Parameter))], isUpright: true);
         axis["inverse"] = true;
@@ -83,11 +84,11 @@ public static class EffectCharts
     private static object Series(SensitivityAnalysis effect, Func<AxisEffect, double> share) =>
         new { data = effect.Axes.Select(a => new DisplayUnit(0.01, "%").Show(share(a))).ToArray() };
 
-    private static object Intervals(SensitivityAnalysis effect, Func<(Estimate First, Estimate Total), Estimate> of) =>
+    private static object Intervals(SensitivityAnalysis effect, Func<(Estimate First, Estimate Total), Estimate> select) =>
         new
     {
         data = effect.Axes.Select((a, i) => a.Indices is { } both
-            ? new[] { i, 100 * of(both).Low, 100 * of(both).High } : [i]).ToArray(),
+            ? new[] { i, 100 * select(both).Low, 100 * select(both).High } : [i]).ToArray(),
     };
 
     private static object Spans(string name) => new
@@ -138,9 +139,9 @@ public static class EffectCharts
         return new Chart
         {
             Id = "levels",
-            Title = "What a setting does",
-            About = "Mean of an objective over all cells at each level of a setting (over the cells of a bin, for"
-                + " sampled designs).",
+            Title = "Main effect of each parameter",
+            About = "Mean of an objective over all cells at each level of a parameter. Sampled designs are grouped"
+                + " into bins.",
             Option = new
             {
                 animation = false,

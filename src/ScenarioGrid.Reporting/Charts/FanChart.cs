@@ -6,20 +6,20 @@ using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Charts;
 
-/// <summary>Quantiles over the paths of a measure over time in one cell, with the shocks marked.</summary>
+/// <summary>A fan chart, which shows the quantiles of a measure over time and marks the shocks.</summary>
 public static class FanChart
 {
-    /// <summary>Onsets nearer than this share of the horizon have one label.</summary>
+    /// <summary>Start times that are closer than this share of the horizon share one label.</summary>
     private const double OnsetGap = 0.05;
 
     private static readonly (int Low, int High, string Name, double Opacity)[] Bands =
         [(0, 6, "1\u201399 %", 0.16), (1, 5, "5\u201395 %", 0.22), (2, 4, "25\u201375 %", 0.34)];
 
-    /// <summary>One chart per cell that has series, in their order; what never moves is only named.</summary>
+    /// <summary>Creates one chart per cell that has series. Constant measures are listed in a note instead.</summary>
     public static IEnumerable<Chart> Of(ReportData data)
     {
         ArgumentNullException.ThrowIfNull(data);
-        var still = data.Outcome.Series.GroupBy(s => s.Measure)
+        var constant = data.Outcome.Series.GroupBy(s => s.Measure)
             .Where(g => g.SelectMany(s => s.Quantiles).SelectMany(q => q).Distinct().Take(2).Count() < 2)
             .Select(g => g.First()).ToList();
         Chart[] service = data.Outcome.Service is not { } curve ? []
@@ -27,11 +27,11 @@ public static class FanChart
             {
                 Id = "fan-service", Title = "Service of the whole system", About = ServiceText.Describe(curve),
             }];
-        return data.Outcome.Series.Where(s => still.TrueForAll(o => o.Measure != s.Measure)).GroupBy(s => s.Cell)
-            .Select((group, i) => Cell(data, group.Key, [.. group], i, still)).Concat(service);
+        return data.Outcome.Series.Where(s => constant.TrueForAll(o => o.Measure != s.Measure)).GroupBy(s => s.Cell)
+            .Select((group, i) => Cell(data, group.Key, [.. group], i, constant)).Concat(service);
     }
 
-    private static Chart Cell(ReportData data, long cell, CellSeries[] series, int position, List<CellSeries> still)
+    private static Chart Cell(ReportData data, long cell, CellSeries[] series, int position, List<CellSeries> constant)
     {
         var horizon = data.Campaign.Ticks * data.Campaign.TickSeconds;
         var time = DisplayUnit.Of(Second.Info, [horizon]);
@@ -43,7 +43,7 @@ public static class FanChart
             About = $"{data.Settings(data.Outcome.Grid.Settings(cell))}. Quantiles over the paths at each time: median,"
                 + " and the bands that hold the middle 50, 90 and 98 % of the paths.",
             Option = Base(data, time, horizon),
-            Pickers = [new Picker("Measure", [.. series.Select(s => Parts.Short(Words(data, s)))])],
+            Pickers = [new Picker("Measure", [.. series.Select(s => Parts.Short(GetLabel(data, s)))])],
             Patches = series.Select((s, i) => (Key: $"{i}", Patch: Patch(data, s, time)))
                 .ToDictionary(p => p.Key, p => p.Patch),
             Table = "columns",
@@ -51,18 +51,18 @@ public static class FanChart
             Notes =
             [
                 .. Onsets(data).Select(o => $"{o.Number} {o.Name} at {QuantityFormatter.Time(o.Seconds)}"),
-                .. still.Count == 0 ? Array.Empty<string>()
-                    : [$"unchanged: {string.Join(", ", still.Select(s => $"{Words(data, s)} {Still(data, s)}"))}"],
+                .. constant.Count == 0 ? Array.Empty<string>()
+                    : [$"unchanged: {string.Join(", ", constant.Select(s => $"{GetLabel(data, s)} {FormatConstant(data, s)}"))}"],
             ],
             Height = 340,
         };
     }
 
-    private static string Still(ReportData data, CellSeries series) => DisplayUnit.Text(series.Quantiles[0][0],
+    private static string FormatConstant(ReportData data, CellSeries series) => DisplayUnit.Text(series.Quantiles[0][0],
         data.Campaign.IndexOfMeasure(series.Measure) is >= 0 and var measure
             ? data.Campaign.Measures[measure].Port.Unit : null);
 
-    private static string Words(ReportData data, CellSeries series) =>
+    private static string GetLabel(ReportData data, CellSeries series) =>
         data.Campaign.IndexOfMeasure(series.Measure) is >= 0 and var measure
             ? MeasureLabels.Get(data.Campaign, measure) : series.Measure;
 
@@ -100,7 +100,7 @@ public static class FanChart
         var bands = Bands.Select(b => (object)new { data = points.Select(p => At(p, b.Low, b.High)).ToArray() });
         return new
         {
-            yAxis = new { name = unit.Label(Parts.Short(Words(data, series))), min = low, max = high, interval = step },
+            yAxis = new { name = unit.Label(Parts.Short(GetLabel(data, series))), min = low, max = high, interval = step },
             series = bands.Append(new { data = points.Select(p => At(p, 3)).ToArray() }).ToArray(),
         };
     }
@@ -128,7 +128,7 @@ public static class FanChart
         markLine = MarkLine(Onsets(data), time, horizon),
     };
 
-    /// <summary>Times on a chart over time, with their numbers unless those stand on a chart above.</summary>
+    /// <summary>Creates the vertical lines that mark events. Their numbers are optional.</summary>
     internal static object MarkLine(
         IReadOnlyList<Onset> onsets, DisplayUnit time, double horizon, bool isNumbered = true) => new
     {
@@ -139,7 +139,7 @@ public static class FanChart
         data = Marks(onsets, time, horizon, isNumbered),
     };
 
-    /// <summary>One line per onset; labels of onsets too near each other become one: "2-4".</summary>
+    /// <summary>Creates one line per start time. Labels that would overlap are merged, as in "2-4".</summary>
     private static object[] Marks(IReadOnlyList<Onset> onsets, DisplayUnit time, double horizon, bool isNumbered)
     {
         var marks = new List<object>();
@@ -165,7 +165,7 @@ public static class FanChart
         return [.. marks];
     }
 
-    /// <summary>Shocks and attacks by onset, numbered; those after the horizon are left out.</summary>
+    /// <summary>Numbers the shocks and attacks that start within the horizon, in order of time.</summary>
     internal static IReadOnlyList<Onset> Onsets(ReportData data) =>
     [
         .. data.Campaign.Shocks.Select(s => s.Name)

@@ -5,22 +5,22 @@ using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Charts;
 
-/// <summary>One statistic over two settings, the others as in the recommended cell.</summary>
+/// <summary>A heat map of one statistic over two parameters, with the others fixed as in the reported cell.</summary>
 public static class HeatMapChart
 {
-    /// <summary>Numbers that the choices of a heat map may hold together; further measures are left out.</summary>
-    private const int NumbersMax = 100_000;
+    /// <summary>Maximum total number of values in all views of a heat map. Further measures are omitted.</summary>
+    private const int MaxValues = 100_000;
 
-    /// <summary>Squares up to which each shows its number.</summary>
-    private const int LabelsMax = 160;
+    /// <summary>Maximum number of squares for which values are printed.</summary>
+    private const int MaxLabelledSquares = 160;
 
-    /// <summary>Largest over usual value above which the colours are logarithmic.</summary>
+    /// <summary>Ratio of the range to the median above which the colour scale is logarithmic.</summary>
     private const double ExtremeRatio = 20;
 
-    /// <summary>Squares up to which there are gaps between them.</summary>
-    private const int GapsMax = 600;
+    /// <summary>Maximum number of squares for which borders are drawn.</summary>
+    private const int MaxBorderedSquares = 600;
 
-    /// <summary>The chart; null unless at least two axes span a full grid.</summary>
+    /// <summary>Creates the chart. Returns null unless at least two parameters span a full grid.</summary>
     public static Chart? Of(ReportData data)
     {
         ArgumentNullException.ThrowIfNull(data);
@@ -32,15 +32,15 @@ public static class HeatMapChart
         var slice = new Slice(data);
         var pairs = Pairs(data, slice);
 
-        // A map of equal values tells nothing.
-        var all = Response.Of(data).Where(r => pairs.Exists(p => IsTelling(data, slice, p, r))).ToList();
+        // Statistics that are constant in every view are omitted.
+        var all = Response.Of(data).Where(r => pairs.Exists(p => Varies(data, slice, p, r))).ToList();
         if (all.Count == 0)
         {
             return null;
         }
 
         var squares = pairs.Sum(p => slice.Levels(p.X).Length * slice.Levels(p.Y).Length);
-        var shown = all.Take(Math.Max(1, NumbersMax / squares)).ToList();
+        var shown = all.Take(Math.Max(1, MaxValues / squares)).ToList();
         var patches = new Dictionary<string, object>();
         for (var p = 0; p < pairs.Count; p++)
         {
@@ -50,19 +50,22 @@ public static class HeatMapChart
             }
         }
 
+        var centre = (data.Recommendation, slice.IsChosen) switch
+        {
+            (null, _) => "reported cell",
+            (_, true) => "chosen cell, which is marked by a diamond",
+            _ => "grid cell that is nearest to the chosen one",
+        };
         return new Chart
         {
             Id = "heat",
-            Title = "Over two settings",
-            About = "One statistic over two settings; all other settings as in the "
-                + (data.Recommendation is null ? "cell judged."
-                    : slice.IsChosen ? "cell chosen, which is marked by a diamond."
-                    : "cell of the grid that is nearest to the choice."),
+            Title = "Response to two parameters",
+            About = $"One statistic over two parameters. All other parameters are set as in the {centre}.",
             Option = Base(),
             Pickers =
             [
                 new Picker("Settings", [.. pairs.Select(p => PairName(data, p))],
-                    pairs.FindIndex(p => IsTelling(data, slice, p, shown[0]))),
+                    pairs.FindIndex(p => Varies(data, slice, p, shown[0]))),
                 new Picker("Measure", [.. shown.Select(r => Parts.Short(r.Name))]),
             ],
             Patches = patches,
@@ -73,7 +76,7 @@ public static class HeatMapChart
         };
     }
 
-    /// <summary>All pairs, the axis with more levels across.</summary>
+    /// <summary>Returns all pairs of swept parameters. The one with more levels goes on the x axis.</summary>
     private static List<(int X, int Y)> Pairs(ReportData data, Slice slice) =>
     [
         .. from i in Enumerable.Range(0, data.Outcome.Grid.SweptAxes.Count)
@@ -128,10 +131,10 @@ public static class HeatMapChart
         },
     };
 
-    private static bool IsTelling(ReportData data, Slice slice, (int X, int Y) pair, Response response) =>
+    private static bool Varies(ReportData data, Slice slice, (int X, int Y) pair, Response response) =>
         Squares(data, slice, pair, response).Select(s => s.Value).Where(double.IsFinite).Distinct().Count() > 1;
 
-    /// <summary>The value of each square; not a number where the cell failed.</summary>
+    /// <summary>Returns the value of each square, which is NaN if the cell could not be computed.</summary>
     private static List<(int X, int Y, double Value)> Squares(
         ReportData data, Slice slice, (int X, int Y) pair, Response response)
     {
@@ -144,9 +147,11 @@ public static class HeatMapChart
                        ?? double.NaN)];
     }
 
-    /// <summary>Place of each value on the colour scale, 0 to 1. Where the largest is far above the usual one, small
-    /// values get more of the scale, so that one extreme column does not eat it.</summary>
-    private static (bool IsLog, Func<double, double> Place) Places(double[] values)
+    /// <summary>
+    /// Returns the mapping from values to the colour scale, from 0 to 1. It is logarithmic if there are outliers, so
+    /// that the other values remain distinguishable.
+    /// </summary>
+    private static (bool IsLog, Func<double, double> Place) CreateColourScale(double[] values)
     {
         var low = values.Min();
         var high = values.Max();
@@ -156,10 +161,10 @@ public static class HeatMapChart
             return (false, _ => 0);
         }
 
-        var usual = above[above.Length / 2];
-        var isLog = high - low > ExtremeRatio * usual;
+        var median = above[above.Length / 2];
+        var isLog = high - low > ExtremeRatio * median;
         return (isLog, value => isLog
-            ? LaneMath.Log(1 + (value - low) / usual) / LaneMath.Log(1 + (high - low) / usual)
+            ? LaneMath.Log(1 + (value - low) / median) / LaneMath.Log(1 + (high - low) / median)
             : (value - low) / (high - low));
     }
 
@@ -173,8 +178,8 @@ public static class HeatMapChart
         double[] finite = [.. values.Where(double.IsFinite).DefaultIfEmpty(0)];
         var low = unit.Show(finite.Min())!.Value;
         var high = unit.Show(finite.Max())!.Value;
-        var (isLog, share) = Places(finite);
-        var isLabelled = places.Count <= LabelsMax;
+        var (isLog, share) = CreateColourScale(finite);
+        var isLabelled = places.Count <= MaxLabelledSquares;
         return new
         {
             xAxis = new { name = Parts.Short(data.Axes[pair.X].Name), data = slice.Labels(pair.X) },
@@ -193,7 +198,7 @@ public static class HeatMapChart
                     name = unit.Label(response.Name),
                     itemStyle = new
                     {
-                        borderColor = Parts.Color("panel"), borderWidth = places.Count <= GapsMax ? 1 : 0,
+                        borderColor = Parts.Color("panel"), borderWidth = places.Count <= MaxBorderedSquares ? 1 : 0,
                     },
                     label = new { show = isLabelled, formatter = Parts.NumberOf(3), fontSize = 11 },
                     data = places.Select(p => Square(p, unit, share, isLabelled)).ToArray(),
@@ -204,7 +209,7 @@ public static class HeatMapChart
         };
     }
 
-    /// <summary>Place across and up, the value, and its place on the colour scale.</summary>
+    /// <summary>Creates the data of a square: its position, its value and its position on the colour scale.</summary>
     private static object Square(
         (int X, int Y, double Value) square, DisplayUnit unit, Func<double, double> share, bool isLabelled)
     {
@@ -221,7 +226,7 @@ public static class HeatMapChart
         ? []
         : [[Array.IndexOf(xs, slice.Level(pair.X)), Array.IndexOf(ys, slice.Level(pair.Y))]];
 
-    /// <summary>Names of the squares that have one.</summary>
+    /// <summary>Creates the labels of the named cells.</summary>
     private static object[] Named(ReportData data, Slice slice, (int X, int Y) pair, int[] xs, int[] ys) =>
     [
         .. from named in slice.Named(pair.X, pair.Y)

@@ -2,13 +2,15 @@ using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Charts;
 
-/// <summary>Every cell as a line through its settings and objectives.</summary>
+/// <summary>
+/// A parallel coordinates chart, which draws each cell as a line through its settings and objectives.
+/// </summary>
 public static class ParallelChart
 {
     private const int AxisWidth = 128;
     private const int NameLength = 20;
 
-    /// <summary>The chart; null with fewer than two cells or two columns.</summary>
+    /// <summary>Creates the chart. Returns null if there are fewer than two cells or two columns.</summary>
     public static Chart? Of(ReportData data, ChartData cells)
     {
         ArgumentNullException.ThrowIfNull(data);
@@ -26,8 +28,8 @@ public static class ParallelChart
             Id = "parallel",
             Title = "Settings and outcomes together",
             About = "Each line is a cell: its settings on the left axes, the estimates of its objectives on the right."
-                + " Point at a line, at a point of the frontier chart or at a row of a table to see the same cell"
-                + " everywhere." + (data.Named.Count > 0 ? $" Dashes mark {data.NamedWords}." : ""),
+                + " Hover over a line, a point of the frontier chart or a table row to highlight that cell"
+                + " everywhere." + (data.Named.Count > 0 ? $" Dashed lines: {data.NamedWords}." : ""),
             Option = new
             {
                 animation = false,
@@ -77,15 +79,20 @@ public static class ParallelChart
         axis["z"] = 6;
         if (labels is null)
         {
-            // ECharts scales a parallel axis to one of the series only, so the ends are given.
+            // ECharts scales a parallel axis to only one of the series, so the range is set explicitly.
             double[] values = [.. cells.Rows.Select(r => r[column]).OfType<double>().DefaultIfEmpty(0)];
-            (axis["min"], axis["max"], axis["interval"]) = Parts.Nice(values.Min(), values.Max());
+            var scale = Parts.Nice(values.Min(), values.Max());
+            axis["min"] = scale.Low;
+            axis["max"] = scale.High;
+            axis["interval"] = scale.Step;
         }
 
         return axis;
     }
 
-    /// <summary>"twap" above "window (min)": instance above the rest, so that neighbouring names keep apart.</summary>
+    /// <summary>
+    /// Puts the instance, the parameter and the unit on separate lines, so that adjacent names do not overlap.
+    /// </summary>
     private static string TwoLines(string name, string unit)
     {
         var dot = name.IndexOf('.', StringComparison.Ordinal);

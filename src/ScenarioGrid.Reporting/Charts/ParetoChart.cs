@@ -2,16 +2,16 @@ using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Charts;
 
-/// <summary>Every cell as a point over two objectives; the frontier stands out, the choice is a diamond.</summary>
+/// <summary>A scatter chart of the cells over two objectives, which highlights the Pareto frontier.</summary>
 public static class ParetoChart
 {
-    /// <summary>Frontier cells up to which confidence intervals are drawn as crosses.</summary>
-    private const int CrossesMax = 60;
+    /// <summary>Maximum number of frontier cells for which confidence intervals are drawn.</summary>
+    private const int MaxCrosses = 60;
 
-    /// <summary>Largest over smallest value above which an axis is logarithmic.</summary>
+    /// <summary>Ratio of the largest to the smallest value above which an axis is logarithmic.</summary>
     private const double LogRatio = 100;
 
-    /// <summary>The chart; null with fewer than two cells or two objectives.</summary>
+    /// <summary>Creates the chart. Returns null if there are fewer than two cells or two objectives.</summary>
     public static Chart? Of(ReportData data, ChartData cells)
     {
         ArgumentNullException.ThrowIfNull(data);
@@ -21,7 +21,7 @@ public static class ParetoChart
             return null;
         }
 
-        var withCrosses = cells.Rows.Count(r => r[1] > 0) <= CrossesMax;
+        var withCrosses = cells.Rows.Count(r => r[1] > 0) <= MaxCrosses;
         var names = cells.Objectives.Select(o => Parts.Short(o.Name)).ToList();
         var patches = new Dictionary<string, object>();
         foreach (var x in Enumerable.Range(0, names.Count))
@@ -36,12 +36,12 @@ public static class ParetoChart
         {
             Id = "pareto",
             Title = "Frontier",
-            About = "Each point is a cell: the estimate of one objective across and of another up. Frontier cells are"
-                + " emphasised, dominated cells faint, the cell chosen is a diamond."
-                + (data.Named.Count > 0 ? $" A ring marks {data.NamedWords}." : "")
+            About = "Each point is a cell, plotted by its estimates of two objectives. Frontier cells are"
+                + " highlighted, dominated cells are faint and the chosen cell is a diamond."
+                + (data.Named.Count > 0 ? $" Rings: {data.NamedWords}." : "")
                 + (withCrosses ? " Crosses are 95 % confidence intervals." : ""),
             Option = Base(data, withCrosses),
-            Pickers = [new Picker("Across", names), new Picker("Up", names, 1)],
+            Pickers = [new Picker("X axis", names), new Picker("Y axis", names, 1)],
             Patches = patches,
             Table = "cells",
             Notes = cells.Omitted is null ? [] : [cells.Omitted],
@@ -93,8 +93,10 @@ public static class ParetoChart
         };
     }
 
-    /// <summary>Logarithmic where every estimate is positive and the largest is a hundred times the smallest; what an
-    /// interval has below the axis is cut off.</summary>
+    /// <summary>
+    /// Creates the axis of an objective. It is logarithmic if the estimates are positive and span more than two orders
+    /// of magnitude. Intervals are clipped at its lower end.
+    /// </summary>
     private static object Axis(ReportData data, ChartData cells, int objective)
     {
         var at = cells.ObjectiveAt(objective);

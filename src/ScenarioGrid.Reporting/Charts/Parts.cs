@@ -2,32 +2,32 @@ using System.Globalization;
 
 namespace ScenarioGrid.Reporting.Charts;
 
-/// <summary>Pieces of ECharts options that every chart shares.</summary>
+/// <summary>The fragments of ECharts options that all charts share.</summary>
 internal static class Parts
 {
     public const string Font = "system-ui, -apple-system, 'Segoe UI', Roboto, 'Helvetica Neue', Arial, sans-serif";
 
-    /// <summary>Longest text of a label on a category axis, in pixels.</summary>
+    /// <summary>Maximum width of a label on a category axis, in pixels.</summary>
     private const int LabelWidth = 132;
-    private const int UprightWidth = 168;
+    private const int VerticalLabelWidth = 168;
 
-    /// <summary>Distance of the name below a lower axis, in pixels; left axes keep clear by themselves.</summary>
+    /// <summary>Gap between a horizontal axis and its name, in pixels. Vertical axes adjust automatically.</summary>
     private const int NameGap = 28;
 
-    /// <summary>Letters up to which a name is written in full.</summary>
-    private const int NameLength = 34;
+    /// <summary>Maximum length of an identifier that is not shortened.</summary>
+    private const int MaxIdentifierLength = 34;
 
-    /// <summary>The same for plain words, which say the statistic last.</summary>
-    private const int WordsLength = 76;
+    /// <summary>Maximum length of a display label that is not shortened.</summary>
+    private const int MaxLabelLength = 76;
 
     public static object Color(string name) => new Dictionary<string, object> { ["$color"] = name };
 
-    /// <summary>Writes numbers with so many significant digits.</summary>
+    /// <summary>Returns a marker that formats numbers with a given number of significant digits.</summary>
     public static object NumberOf(int digits) => new Dictionary<string, object> { ["$number"] = digits };
 
     public static object Number { get; } = NumberOf(4);
 
-    /// <summary>Writes what people call the cell of a point.</summary>
+    /// <summary>A marker that formats a point as the name of its cell.</summary>
     public static object Name { get; } = new Dictionary<string, object> { ["$name"] = true };
 
     public static object Tooltip(string kind) => new Dictionary<string, object> { ["$tooltip"] = kind };
@@ -36,12 +36,11 @@ internal static class Parts
 
     public static object Rows(string standing) => new Dictionary<string, object> { ["$cells"] = standing };
 
-    /// <summary>The diamond of the recommended cell on a coloured ground.</summary>
+    /// <summary>The style of the recommended cell's diamond on a coloured background.</summary>
     public static object ChoiceStyle { get; } =
         new { color = Color("choice"), borderColor = "#ffffff", borderWidth = 1.5, opacity = 1 };
 
-    /// <summary>Names beside the points of cells that have one, above all else and not in the way of the
-    /// pointer.</summary>
+    /// <summary>Creates a series that labels the named cells. It is drawn on top and ignores the pointer.</summary>
     public static object NamedPoints(int dataset) => new
     {
         type = "scatter",
@@ -60,10 +59,10 @@ internal static class Parts
         tooltip = new { show = false },
     };
 
-    /// <summary>The colour scale below a chart; a choice sets its ends.</summary>
+    /// <summary>The colour scale below a chart. The chart's patches set its range.</summary>
     public static object ColorScale { get; } = ColorScaleOf(null);
 
-    /// <summary>The same, over places from 0 to 1 in one dimension of the data.</summary>
+    /// <summary>Creates a colour scale for one dimension of the data, with values from 0 to 1.</summary>
     public static object ColorScaleOf(int? dimension) => new
     {
         dimension,
@@ -82,15 +81,15 @@ internal static class Parts
         textGap = 10,
     };
 
-    /// <summary>Widest bar, in pixels.</summary>
+    /// <summary>Maximum width of a bar, in pixels.</summary>
     public const int BarWidth = 48;
 
-    /// <summary>Names have no order, so no line joins them.</summary>
+    /// <summary>Returns the series type. Categories have no order, so they are drawn as bars.</summary>
     public static string LineOrBar(bool isNamed) => isNamed ? "bar" : "line";
 
     public static object TextStyle { get; } = new { fontFamily = Font, fontSize = 12 };
 
-    /// <summary>The tooltip of a chart: a box of the page, filled by a function that only sets text.</summary>
+    /// <summary>Creates a tooltip. Its formatter sets only text, so user input cannot inject markup.</summary>
     public static object TooltipOf(string kind, string trigger = "item") => new
     {
         trigger,
@@ -103,7 +102,7 @@ internal static class Parts
         axisPointer = new { type = "line", lineStyle = new { color = Color("muted") } },
     };
 
-    /// <summary>An axis of numbers.</summary>
+    /// <summary>Creates a numeric axis.</summary>
     public static Dictionary<string, object?> ValueAxis(string? name, bool scale = true, bool isLower = false) => new()
     {
         ["type"] = "value",
@@ -120,7 +119,7 @@ internal static class Parts
         ["splitNumber"] = 5,
     };
 
-    /// <summary>An axis of names or levels.</summary>
+    /// <summary>Creates a category axis.</summary>
     public static Dictionary<string, object?> CategoryAxis(
         string? name, IReadOnlyList<string>? labels, bool isUpright = false, bool isLower = false) => new()
     {
@@ -136,52 +135,55 @@ internal static class Parts
         ["axisLabel"] = new
         {
             color = Color("muted"), hideOverlap = true,
-            width = isUpright ? UprightWidth : LabelWidth, overflow = "truncate",
+            width = isUpright ? VerticalLabelWidth : LabelWidth, overflow = "truncate",
         },
         ["splitLine"] = new { show = false },
     };
 
-    /// <summary>Margins; labels and names of axes are kept inside by ECharts itself.</summary>
+    /// <summary>Creates the margins of a chart. ECharts keeps axis labels and names inside them.</summary>
     public static object Grid(int top = 16, int bottom = 12) => new
     {
         left = 8, right = 20, top, bottom, containLabel = false, outerBoundsMode = "same", outerBoundsContain = "all",
     };
 
     /// <summary>
-    /// "the-collateral\u2026.badDebt.es99": a long instance name is cut, so that what is measured stays readable.
+    /// Shortens a label. In an identifier, the instance name is shortened first, so that the measure stays readable.
     /// </summary>
     public static string Short(string name)
     {
         if (name.Contains(' ', StringComparison.Ordinal))
         {
-            return name.Length <= WordsLength ? name : name[..(WordsLength - 1)] + "\u2026";
+            return name.Length <= MaxLabelLength ? name : name[..(MaxLabelLength - 1)] + "\u2026";
         }
 
         var dot = name.IndexOf('.', StringComparison.Ordinal);
-        if (name.Length <= NameLength || dot < 0)
+        if (name.Length <= MaxIdentifierLength || dot < 0)
         {
-            return name.Length <= NameLength ? name : name[..(NameLength - 1)] + "\u2026";
+            return name.Length <= MaxIdentifierLength ? name : name[..(MaxIdentifierLength - 1)] + "\u2026";
         }
 
-        var kept = Math.Clamp(NameLength - 1 - (name.Length - dot), Math.Min(6, dot), dot);
+        var kept = Math.Clamp(MaxIdentifierLength - 1 - (name.Length - dot), Math.Min(6, dot), dot);
         var cut = kept < dot ? name[..kept] + "\u2026" + name[dot..] : name;
-        return cut.Length <= 2 * NameLength ? cut : cut[..(2 * NameLength)] + "\u2026";
+        return cut.Length <= 2 * MaxIdentifierLength ? cut : cut[..(2 * MaxIdentifierLength)] + "\u2026";
     }
 
-    /// <summary>Ends and step of an axis whose numbers are round.</summary>
-    public static (double Low, double High, double Step) Nice(double low, double high)
+    /// <summary>Returns an axis range that contains two values and has round ends and ticks.</summary>
+    public static AxisScale Nice(double low, double high)
     {
         var span = high > low ? high - low : Math.Max(Math.Abs(high), 1);
         var power = PowerBelow(span / 5);
         var lead = span / 5 / power;
-        var step = power * (lead <= 1 ? 1 : lead <= 2 ? 2 : lead <= 2.5 ? 2.5 : lead <= 5 ? 5 : 10);
+        double[] multiples = [1, 2, 2.5, 5];
+        var step = power * multiples.FirstOrDefault(multiple => lead <= multiple, 10);
         var first = Math.Floor(low / step + 1e-9);
         var last = Math.Ceiling(high / step - 1e-9);
-        return (Tidy(first * step), Tidy(Math.Max(last, first + 1) * step), Tidy(step));
+        return new AxisScale(RemoveRoundingError(first * step), RemoveRoundingError(Math.Max(last, first + 1) * step), RemoveRoundingError(step));
     }
 
-    /// <summary>The power of ten below a number, read from its digits: no logarithm, so no last bit to
-    /// differ.</summary>
+    /// <summary>
+    /// Returns the largest power of ten that does not exceed a value. It reads the decimal exponent, because logarithms
+    /// can differ between platforms.
+    /// </summary>
     public static double PowerBelow(double value)
     {
         var digits = value.ToString("E15", CultureInfo.InvariantCulture);
@@ -189,7 +191,7 @@ internal static class Parts
             "1" + digits[digits.IndexOf('E', StringComparison.Ordinal)..], CultureInfo.InvariantCulture);
     }
 
-    private static double Tidy(double value) =>
+    private static double RemoveRoundingError(double value) =>
         double.Parse(value.ToString("G12", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
 
     public static object Legend(params string[] names) => new
@@ -206,3 +208,6 @@ internal static class Parts
         textStyle = new { color = Color("ink") },
     };
 }
+
+/// <summary>The range of a numeric axis and the distance between its ticks.</summary>
+internal sealed record AxisScale(double Low, double High, double Step);

@@ -4,12 +4,11 @@ using ScenarioGrid.Reporting.Tracing;
 
 namespace ScenarioGrid.Reporting.Charts;
 
-/// <summary>The main price of one path over time, and below it what was lost until then, with the lines of its story
-/// marked.</summary>
+/// <summary>A chart of one path, with its main price above its cumulative losses and marks for its events.</summary>
 public static class PathChart
 {
-    /// <summary>Losses that have a line of their own.</summary>
-    private const int NamedMost = 5;
+    /// <summary>Maximum number of losses that are drawn individually when the rest are summed.</summary>
+    private const int MaxNamedLosses = 5;
 
     private const int Left = 62;
     private const int Right = 20;
@@ -20,37 +19,37 @@ public static class PathChart
         ("faint", "dotted"),
     ];
 
-    /// <summary>What a page embeds for it.</summary>
-    public static ChartSet Of(PathSeries film)
+    /// <summary>Creates the chart set that a page embeds.</summary>
+    public static ChartSet Of(PathSeries path)
     {
-        ArgumentNullException.ThrowIfNull(film);
-        return new ChartSet(new ChartData([], [], [], null), [], [Draw(film)]);
+        ArgumentNullException.ThrowIfNull(path);
+        return new ChartSet(new ChartData([], [], [], null), [], [Draw(path)]);
     }
 
-    /// <summary>Lines of the story that have a time, numbered as the page numbers them.</summary>
-    internal static IReadOnlyList<Onset> Events(PathSeries film) => [.. film.Story.Where(s => s.Seconds is not null)
+    /// <summary>Returns the timeline entries that have a time, numbered as on the page.</summary>
+    internal static IReadOnlyList<Onset> Events(PathSeries path) => [.. path.Story.Where(s => s.Seconds is not null)
         .Select((s, i) => new Onset(i + 1, s.Text, s.Seconds!.Value))];
 
-    private static Chart Draw(PathSeries film)
+    private static Chart Draw(PathSeries path)
     {
-        var time = DisplayUnit.Of(Second.Info, [film.Horizon]);
-        var price = film.MainPrice;
-        var losses = Losses(film);
+        var time = DisplayUnit.Of(Second.Info, [path.Horizon]);
+        var price = path.MainPrice;
+        var losses = Losses(path);
         var money = DisplayUnit.Of(Usd.Info, losses.SelectMany(l => l.Values));
-        var cost = DisplayUnit.Of(price?.Port.Unit, price?.Values ?? []);
-        var priceName = price is null ? "no market" : cost.Label($"price of {film.System[price.Instance].Name}");
+        var priceUnit = DisplayUnit.Of(price?.Port.Unit, price?.Values ?? []);
+        var priceName = price is null ? "no market" : priceUnit.Label($"price of {path.System[price.Instance].Name}");
         object[] series =
         [
-            Line(film, time, priceName, price?.Values ?? [], cost, 0, ("accent", "solid"), true),
+            Line(path, time, priceName, price?.Values ?? [], priceUnit, 0, ("accent", "solid"), true),
             .. losses.Select((l, i) => Line(
-                film, time, money.Label(l.Name), l.Values, money, 1, Styles[i], i == 0)),
+                path, time, money.Label(l.Name), l.Values, money, 1, Styles[i], i == 0)),
         ];
         return new Chart
         {
             Id = "path",
             Title = "Price and losses over time",
-            About = $"Above the {priceName}, below the money lost until each time, without changes in what holdings "
-                + "are worth. The numbers are those of the story.",
+            About = $"The upper chart shows the {priceName}. The lower chart shows cumulative losses, excluding changes "
+                + "in the value of holdings. The numbers refer to the event timeline.",
             Option = new
             {
                 animation = false,
@@ -63,8 +62,8 @@ public static class PathChart
                     new { left = Left, right = Right, top = 46, height = 110, outerBoundsMode = "none" },
                     new { left = Left, right = Right, top = 224, bottom = 44, outerBoundsMode = "none" },
                 },
-                xAxis = new[] { Time(film, time, 0), Time(film, time, 1) },
-                yAxis = new[] { Upright(priceName, 0), Upright(money.Label("lost until then"), 1) },
+                xAxis = new[] { Time(path, time, 0), Time(path, time, 1) },
+                yAxis = new[] { CreateVerticalAxis(priceName, 0), CreateVerticalAxis(money.Label("cumulative loss"), 1) },
                 series,
             },
             Table = "columns",
@@ -73,21 +72,21 @@ public static class PathChart
         };
     }
 
-    private static List<(string Name, IReadOnlyList<double> Values)> Losses(PathSeries film)
+    private static List<(string Name, IReadOnlyList<double> Values)> Losses(PathSeries path)
     {
-        var named = film.Losses.Count > NamedMost + 1 ? NamedMost : film.Losses.Count;
-        var lines = film.Losses.Take(named)
-            .Select(l => ($"{l.Port.DisplayName}, {film.System[l.Instance].Name}", l.Values)).ToList();
-        if (named < film.Losses.Count || named == 0)
+        var named = path.Losses.Count > MaxNamedLosses + 1 ? MaxNamedLosses : path.Losses.Count;
+        var lines = path.Losses.Take(named)
+            .Select(l => ($"{l.Port.DisplayName}, {path.System[l.Instance].Name}", l.Values)).ToList();
+        if (named < path.Losses.Count || named == 0)
         {
-            lines.Add((named == 0 ? "nothing lost" : $"{film.Losses.Count - named} others",
-                [.. film.Seconds.Select((_, t) => film.Losses.Skip(named).Sum(l => l.Values[t]))]));
+            lines.Add((named == 0 ? "nothing lost" : $"{path.Losses.Count - named} others",
+                [.. path.Seconds.Select((_, t) => path.Losses.Skip(named).Sum(l => l.Values[t]))]));
         }
 
         return lines;
     }
 
-    private static object Line(PathSeries film, DisplayUnit time, string name, IReadOnlyList<double> values,
+    private static object Line(PathSeries path, DisplayUnit time, string name, IReadOnlyList<double> values,
         DisplayUnit unit, int grid, (string Color, string Line) style, bool isMarked) => new
     {
         type = "line",
@@ -97,8 +96,8 @@ public static class PathChart
         showSymbol = false,
         itemStyle = new { color = Parts.Color(style.Color) },
         lineStyle = new { color = Parts.Color(style.Color), width = 2, type = style.Line },
-        data = values.Select((v, t) => new[] { time.Show(film.Seconds[t]), unit.Show(v) }).ToArray(),
-        markLine = isMarked ? FanChart.MarkLine(Events(film), time, film.Horizon, grid == 0) : null,
+        data = values.Select((v, t) => new[] { time.Show(path.Seconds[t]), unit.Show(v) }).ToArray(),
+        markLine = isMarked ? FanChart.MarkLine(Events(path), time, path.Horizon, grid == 0) : null,
     };
 
     private static object Legend(IEnumerable<string> names) => new
@@ -115,12 +114,12 @@ public static class PathChart
         pageIconInactiveColor = Parts.Color("line"),
     };
 
-    private static Dictionary<string, object?> Time(PathSeries film, DisplayUnit time, int grid)
+    private static Dictionary<string, object?> Time(PathSeries path, DisplayUnit time, int grid)
     {
         var axis = Parts.ValueAxis(grid == 0 ? null : $"time ({time.Name})", scale: false, isLower: true);
         axis["gridIndex"] = grid;
         axis["min"] = 0;
-        axis["max"] = time.Show(film.Horizon);
+        axis["max"] = time.Show(path.Horizon);
         axis["splitLine"] = new { show = false };
         axis["axisLine"] = new { lineStyle = new { color = Parts.Color("line") }, onZero = false };
         axis["axisPointer"] = new { label = new { formatter = $"{{value}} {time.Name}", precision = 2 } };
@@ -132,8 +131,8 @@ public static class PathChart
         return axis;
     }
 
-    /// <summary>An axis with its name above it, where a narrow page has room for it.</summary>
-    private static Dictionary<string, object?> Upright(string name, int grid)
+    /// <summary>Creates a vertical axis with its name on top, where it also fits on a narrow page.</summary>
+    private static Dictionary<string, object?> CreateVerticalAxis(string name, int grid)
     {
         var axis = Parts.ValueAxis(name, scale: grid == 0);
         axis["gridIndex"] = grid;

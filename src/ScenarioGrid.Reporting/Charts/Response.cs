@@ -7,7 +7,9 @@ namespace ScenarioGrid.Reporting.Charts;
 /// <summary>A statistic that a chart can show over the settings.</summary>
 internal sealed record Response(int Measure, string Statistic, string Name, UnitInfo Unit)
 {
-    /// <summary>Objectives first, then thresholds, then the mean of every other measure.</summary>
+    /// <summary>
+    /// Returns the statistics of the objectives, then those of the limits, then the mean of every measure.
+    /// </summary>
     public static IReadOnlyList<Response> Of(ReportData data)
     {
         var campaign = data.Campaign;

@@ -4,10 +4,12 @@ using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Charts;
 
-/// <summary>What stands in for the heat map: a line over one setting, or coloured points for sampled designs.</summary>
+/// <summary>
+/// The alternative to the heat map: a line chart for one parameter, or a scatter chart for a sampled design.
+/// </summary>
 public static class ResponseChart
 {
-    /// <summary>The chart; null where a heat map is drawn or nothing is swept.</summary>
+    /// <summary>Creates the chart. Returns null if a heat map applies or nothing is swept.</summary>
     public static Chart? Of(ReportData data, ChartData cells)
     {
         ArgumentNullException.ThrowIfNull(data);
@@ -17,9 +19,12 @@ public static class ResponseChart
             return null;
         }
 
-        return !data.Outcome.Grid.IsFullGrid ? (cells.Objectives.Count > 0 ? Points(data, cells) : null)
-            : data.Outcome.Grid.SweptAxes.Count == 1 ? Line(data)
-            : null;
+        if (data.Outcome.Grid.IsFullGrid)
+        {
+            return data.Outcome.Grid.SweptAxes.Count == 1 ? Line(data) : null;
+        }
+
+        return cells.Objectives.Count > 0 ? Points(data, cells) : null;
     }
 
     private static Chart Line(ReportData data)
@@ -31,8 +36,8 @@ public static class ResponseChart
         return new Chart
         {
             Id = "response",
-            Title = "Over the setting",
-            About = "One statistic at each level of the setting, with its 95 % confidence interval as a band.",
+            Title = "Response to the parameter",
+            About = "One statistic at each level of the parameter, with its 95 % confidence interval as a band.",
             Option = new
             {
                 animation = false,
@@ -68,7 +73,7 @@ public static class ResponseChart
         };
     }
 
-    /// <summary>Upright lines at the cell chosen and at those that have a name.</summary>
+    /// <summary>Creates vertical lines at the chosen cell and at the named cells.</summary>
     private static object Marks(ReportData data, Slice slice) => new
     {
         silent = true,
@@ -132,13 +137,12 @@ public static class ResponseChart
         return new Chart
         {
             Id = "response",
-            Title = isSingle ? "Over the setting" : "Over two settings",
-            About = "Each point is a cell; the colour is the estimate of an objective. All"
-                + " settings vary at once.",
+            Title = isSingle ? "Response to the parameter" : "Response to two parameters",
+            About = "Each point is a cell, coloured by its estimate of an objective. All parameters vary at once.",
             Option = PointBase(isSingle),
             Pickers = isSingle
-                ? [new Picker("Across", names), objectives]
-                : [new Picker("Across", names), new Picker("Up", names, 1), objectives],
+                ? [new Picker("X axis", names), objectives]
+                : [new Picker("X axis", names), new Picker("Y axis", names, 1), objectives],
             Patches = patches,
             Table = "cells",
             Notes = cells.Omitted is null ? [] : [cells.Omitted],

@@ -3,17 +3,19 @@ using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Charts;
 
-/// <summary>How many designs pass, are undecided or fail at each level of a setting.</summary>
+/// <summary>A bar chart of the configurations that pass, are undecided or fail at each level of a parameter.</summary>
 public static class VerdictChart
 {
-    private static readonly (Verdict Verdict, string Color)[] Parted =
+    private static readonly (Verdict Verdict, string Color)[] VerdictColours =
         [(Verdict.Pass, "good"), (Verdict.Undecided, "unsure"), (Verdict.Fail, "bad")];
 
-    /// <summary>Packages, and today, that are drawn.</summary>
-    private const int NamedMax = 20;
+    /// <summary>Maximum number of named cells that get their own bar.</summary>
+    private const int MaxNamedCells = 20;
 
-    /// <summary>The chart; null without thresholds or with one design only. Where every setting has many levels, all
-    /// designs are one bar.</summary>
+    /// <summary>
+    /// Creates the chart. Returns null without limits or with only one cell. If every parameter has too many levels,
+    /// all cells form one bar.
+    /// </summary>
     public static Chart? Of(ReportData data, ChartData cells)
     {
         ArgumentNullException.ThrowIfNull(data);
@@ -28,7 +30,7 @@ public static class VerdictChart
             .Select(s => (Axis: s.Index, s.Item.Name, Labels: Swept(data, s.Index, s.Item.Labels!))).ToList();
         if (settings.Count == 0)
         {
-            settings.Add((-1, "all", ["all designs"]));
+            settings.Add((-1, "all", ["all configurations"]));
         }
 
         var axis = Parts.CategoryAxis(null, [], isUpright: true);
@@ -36,21 +38,21 @@ public static class VerdictChart
         return new Chart
         {
             Id = "verdicts",
-            Title = "Which designs keep the limits",
-            About = "Designs that pass, are undecided or fail, at each level of a setting"
-                + (data.Named.Count > 0 ? $"; below them {data.NamedWords}." : "."),
+            Title = "Configurations that meet the limits",
+            About = "Number of configurations that pass, are undecided or fail at each level of a parameter."
+                + (data.Named.Count > 0 ? $" Separate bars: {data.NamedWords}." : ""),
             Option = new
             {
                 animation = false,
                 textStyle = Parts.TextStyle,
                 tooltip = Parts.TooltipOf("category", "axis"),
-                legend = Parts.Legend([.. Parted.Select(p => ReportData.Words(p.Verdict))]),
+                legend = Parts.Legend([.. VerdictColours.Select(p => ReportData.Words(p.Verdict))]),
                 grid = Parts.Grid(top: 36),
-                xAxis = Parts.ValueAxis("designs", scale: false, isLower: true),
+                xAxis = Parts.ValueAxis("configurations", scale: false, isLower: true),
                 yAxis = axis,
-                series = Parted.Select(p => new
+                series = VerdictColours.Select(p => new
                 {
-                    type = "bar", stack = "designs", name = ReportData.Words(p.Verdict), barMaxWidth = 20,
+                    type = "bar", stack = "verdicts", name = ReportData.Words(p.Verdict), barMaxWidth = 20,
                     itemStyle = new { color = Parts.Color(p.Color), borderColor = Parts.Color("panel") },
                 }).ToArray(),
             },
@@ -58,21 +60,21 @@ public static class VerdictChart
             Patches = settings.Select((s, i) => (Key: $"{i}", Patch: Patch(data, s.Axis, s.Labels)))
                 .ToDictionary(p => p.Key, p => p.Patch),
             Table = "columns",
-            Head = ["level", .. Parted.Select(p => ReportData.Words(p.Verdict))],
+            Head = ["level", .. VerdictColours.Select(p => ReportData.Words(p.Verdict))],
             Height = 110 + 28 * (settings.Max(s => s.Labels.Count) + Named(data).Count()),
         };
     }
 
-    /// <summary>Levels that cells of the sweep have.</summary>
+    /// <summary>Returns the levels that occur in the sweep.</summary>
     private static IReadOnlyList<string> Swept(ReportData data, int axis, IReadOnlyList<string> labels)
     {
         var swept = data.Cells.Where(c => c.IsSwept).Select(c => data.Label(axis, c.Settings[axis])).ToHashSet();
         return [.. labels.Where(swept.Contains)];
     }
 
-    /// <summary>Cells that have a bar of their own.</summary>
+    /// <summary>Returns the cells that get their own bar.</summary>
     private static IEnumerable<(string Name, Verdict Verdict)> Named(ReportData data) =>
-        data.Named.Take(NamedMax).Select(c => (data.Campaign.GetCellName(c.Index)!, c.Verdict));
+        data.Named.Take(MaxNamedCells).Select(c => (data.Campaign.GetCellName(c.Index)!, c.Verdict));
 
     private static object Patch(ReportData data, int axis, IReadOnlyList<string> levels)
     {
@@ -83,7 +85,7 @@ public static class VerdictChart
         return new
         {
             yAxis = new { data = labels },
-            series = Parted.Select(p => new
+            series = VerdictColours.Select(p => new
             {
                 data = labels.Select(l => counts.GetValueOrDefault((l, p.Verdict))).ToArray(),
             }).ToArray(),

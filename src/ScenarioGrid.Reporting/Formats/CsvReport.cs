@@ -6,12 +6,12 @@ using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Formats;
 
-/// <summary>One row per cell, one column per number: for spreadsheets and scripts.</summary>
+/// <summary>A CSV report with one row per cell and one column per number, for spreadsheets and scripts.</summary>
 /// <remarks>
-/// UTF-8, comma, line feed, invariant numbers in base units; the unit stands in the column name. A text that a
-/// spreadsheet would run as a formula (it starts with = + - @, tab or return) gets a leading apostrophe; numbers do
-/// not.
-/// An empty field is a cell that failed or a bound that the paths do not give.
+/// The file is UTF-8 with commas and line feeds. Numbers use the invariant culture and base units, and the column name
+/// contains the unit. Text that a spreadsheet would run as a formula (starting with =, +, -, @, a tab or a carriage
+/// return) gets a leading apostrophe. A field is empty if the cell could not be computed or if there are too few paths
+/// for a confidence bound.
 /// </remarks>
 [ReportFormat("csv")]
 public sealed class CsvReport : ReportFormat
@@ -22,30 +22,37 @@ public sealed class CsvReport : ReportFormat
     {
         var data = new ReportData(outcome);
         using var writer = new StreamWriter(to, new UTF8Encoding(false), leaveOpen: true) { NewLine = "\n" };
-        WriteRow(writer, Head(data));
+        WriteRow(writer, GetHeadings(data));
         foreach (var result in outcome.Results.OrderBy(r => r.Cell))
         {
-            WriteRow(writer, Fields(data, result));
+            WriteRow(writer, GetFields(data, result));
         }
     }
 
-    private static IEnumerable<string> Head(ReportData data)
+    private static IEnumerable<string> GetHeadings(ReportData data)
     {
         string[] first = ["cell", "status", "onFrontier", "frontierProbability", "name"];
-        var axes = data.Axes.Select(a => Named(a.Name, a.Unit?.Symbol));
+        var axes = data.Axes.Select(a => AppendUnit(a.Name, a.Unit?.Symbol));
         var campaign = data.Campaign;
         var numbers = campaign.Measures.SelectMany((m, i) => campaign.Statistics.SelectMany(s =>
         {
             var unit = data.Campaign.GetUnit(i, s).Symbol;
-            return new[] { "", ".ciLow", ".ciHigh" }.Select(end => Named($"{m.Name}.{s}{end}", unit));
+            return new[] { "", ".ciLow", ".ciHigh" }.Select(end => AppendUnit($"{m.Name}.{s}{end}", unit));
         }));
         return [.. first, .. axes, .. numbers, .. campaign.Limits.Select(t => t.Text), "runStatus", "error"];
     }
 
-    private static IEnumerable<string> Fields(ReportData data, CellResult result)
+    private static IEnumerable<string> GetFields(ReportData data, CellResult result)
     {
         var cell = data.Cell(result.Cell);
         var count = data.Campaign.Measures.Count * data.Campaign.Statistics.Count;
+        var settings = data.Outcome.Grid.Settings(result.Cell)
+            .Select((v, i) => data.Axes[i].Unit is null || !double.IsFinite(v) ? data.Label(i, v) : Number(v));
+        var numbers = result.Error is null
+            ? result.Estimates.SelectMany(e => new[] { Number(e.Value), Number(e.Low), Number(e.High) })
+            : Enumerable.Repeat("", count * 3);
+        var verdicts = cell?.Limits.Select(t => t.Verdict.ToString().ToLowerInvariant())
+            ?? Enumerable.Repeat("", data.Campaign.Limits.Count);
         return
         [
             result.Cell.ToString(CultureInfo.InvariantCulture),
@@ -53,20 +60,15 @@ public sealed class CsvReport : ReportFormat
             data.IsOnFrontier(result.Cell) ? "1" : "0",
             cell is null ? "" : Number(data.Membership(result.Cell)),
             data.Campaign.GetCellName(result.Cell) ?? "",
-            .. data.Outcome.Grid.Settings(result.Cell)
-                .Select((v, i) => data.Axes[i].Unit is null || !double.IsFinite(v) ? data.Label(i, v) : Number(v)),
-            .. result.Error is null
-                ? result.Estimates.SelectMany(e => new[] { Number(e.Value), Number(e.Low), Number(e.High) })
-                : Enumerable.Repeat("", count * 3),
-            .. cell is null
-                ? Enumerable.Repeat("", data.Campaign.Limits.Count)
-                : cell.Limits.Select(t => t.Verdict.ToString().ToLowerInvariant()),
+            .. settings,
+            .. numbers,
+            .. verdicts,
             data.Assessment.Status.ToCode(),
             result.Error ?? "",
         ];
     }
 
-    private static string Named(string name, string? unit) => string.IsNullOrEmpty(unit) ? name : $"{name} [{unit}]";
+    private static string AppendUnit(string name, string? unit) => string.IsNullOrEmpty(unit) ? name : $"{name} [{unit}]";
 
     private static string Number(double value) =>
         double.IsFinite(value) ? value.ToString("R", CultureInfo.InvariantCulture) : "";
@@ -74,7 +76,7 @@ public sealed class CsvReport : ReportFormat
     private static void WriteRow(StreamWriter writer, IEnumerable<string> fields) =>
         writer.WriteLine(string.Join(',', fields.Select(Quoted)));
 
-    /// <summary>A field with quotes where it needs them, and harmless to a spreadsheet.</summary>
+    /// <summary>Quotes a field if necessary, and prevents a spreadsheet from running it as a formula.</summary>
     public static string Quoted(string field)
     {
         var isFormula = field.Length > 0 && field[0] is '=' or '+' or '-' or '@' or '\t' or '\r'

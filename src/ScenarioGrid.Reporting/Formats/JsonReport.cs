@@ -10,12 +10,14 @@ using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Formats;
 
-/// <summary>The outcome as JSON for programs: numbers in base units, null where a number is not finite.</summary>
+/// <summary>A JSON report for programs. Numbers are in base units, and those that are not finite are null.</summary>
 [ReportFormat("json")]
 public sealed class JsonReport : ReportFormat
 {
-    /// <summary>Raised when a field changes its meaning or goes away; new fields do not raise it.</summary>
-    public const int SchemaVersion = 2;
+    /// <summary>
+    /// The version of the format. It increases when a field changes or is removed, but not when one is added.
+    /// </summary>
+    public const int SchemaVersion = 3;
 
     public override string FileName => "report.json";
 
@@ -24,7 +26,7 @@ public sealed class JsonReport : ReportFormat
         var data = new ReportData(outcome);
         using var writer = new Utf8JsonWriter(to, new JsonWriterOptions { Indented = true, NewLine = "\n" });
         writer.WriteStartObject();
-        foreach (var (name, value) in Head(data))
+        foreach (var (name, value) in CreateHeader(data))
         {
             writer.WritePropertyName(name);
             if (value is null)
@@ -39,7 +41,7 @@ public sealed class JsonReport : ReportFormat
 
         AssessmentJson.WriteProperties(writer, data.Assessment);
 
-        // Millions of cells are written one by one, never held as one tree.
+        // Cells are written one at a time, so that the whole document is never in memory.
         writer.WriteStartArray("cells");
         foreach (var result in outcome.Results.OrderBy(r => r.Cell))
         {
@@ -51,11 +53,11 @@ public sealed class JsonReport : ReportFormat
         writer.WriteEndObject();
     }
 
-    private static JsonObject Head(ReportData data) => new()
+    private static JsonObject CreateHeader(ReportData data) => new()
     {
         ["schemaVersion"] = SchemaVersion,
         ["campaign"] = data.Campaign.Name,
-        ["about"] = data.Campaign.Description,
+        ["description"] = data.Campaign.Description,
         ["seed"] = data.Campaign.Seed,
         ["paths"] = data.Campaign.Paths,
         ["tickSeconds"] = data.Campaign.TickSeconds,
@@ -71,29 +73,29 @@ public sealed class JsonReport : ReportFormat
             ["expression"] = o.Text(data.Campaign),
             ["unit"] = data.Campaign.GetUnit(o.Measure, o.Statistic).Symbol,
         })),
-        ["thresholds"] = List(data.Campaign.Limits.Select(t => new JsonObject
+        ["limits"] = List(data.Campaign.Limits.Select(t => new JsonObject
         {
             ["expression"] = t.Text, ["limit"] = Number(t.Limit),
             ["unit"] = data.Campaign.GetUnit(t.Measure, t.Statistic).Symbol,
         })),
-        ["recommendation"] = data.Recommendation is { } choice ? Choice(data, choice) : null,
-        ["loops"] = List(data.Outcome.Loops.Select(Loop)),
+        ["recommendation"] = data.Recommendation is { } choice ? ConvertRecommendation(data, choice) : null,
+        ["feedback"] = List(data.Outcome.Loops.Select(ConvertFeedback)),
     };
 
-    /// <summary>What forced sales add in a cell: everything beside the same with these sales moving no price.</summary>
-    private static JsonObject Loop(FeedbackAttribution loop) => new()
+    /// <summary>Converts a feedback attribution, which compares a cell with and without price impact.</summary>
+    private static JsonObject ConvertFeedback(FeedbackAttribution loop) => new()
     {
         ["cell"] = loop.Cell,
         ["instance"] = loop.Instance,
-        ["gain"] = Number(loop.Gain),
-        ["adds"] = loop.Adds,
+        ["loopGain"] = Number(loop.Gain),
+        ["isMaterial"] = loop.Adds,
         ["liquidated"] = Number(loop.Liquidated.Whole),
-        ["liquidatedCut"] = Number(loop.Liquidated.Cut),
+        ["liquidatedWithoutImpact"] = Number(loop.Liquidated.Cut),
         ["badDebt"] = Number(loop.BadDebt.Whole),
-        ["badDebtCut"] = Number(loop.BadDebt.Cut),
+        ["badDebtWithoutImpact"] = Number(loop.BadDebt.Cut),
     };
 
-    private static JsonObject Choice(ReportData data, Recommendation choice) => new()
+    private static JsonObject ConvertRecommendation(ReportData data, Recommendation choice) => new()
     {
         ["cell"] = choice.Cell.Index,
         ["name"] = data.Campaign.GetCellName(choice.Cell.Index),
@@ -124,8 +126,8 @@ public sealed class JsonReport : ReportFormat
             return node;
         }
 
-        node["objectives"] = List(cell.Objectives.Select(Estimated));
-        node["thresholds"] = List(cell.Limits
+        node["objectives"] = List(cell.Objectives.Select(ConvertEstimate));
+        node["limits"] = List(cell.Limits
             .Select(t => JsonValue.Create(t.Verdict.ToString().ToLowerInvariant())));
         node["passes"] = cell.Passes;
         node["onFrontier"] = data.IsOnFrontier(result.Cell);
@@ -137,7 +139,7 @@ public sealed class JsonReport : ReportFormat
     private static JsonValue? Setting(ReportData data, Axis axis, int position, double value) =>
         axis.Unit is null || !double.IsFinite(value) ? JsonValue.Create(data.Label(position, value)) : Number(value);
 
-    private static JsonObject Estimated(Estimate estimate) => new()
+    private static JsonObject ConvertEstimate(Estimate estimate) => new()
     {
         ["value"] = Number(estimate.Value),
         ["low"] = Number(estimate.Low),

@@ -6,7 +6,9 @@ using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Formats;
 
-/// <summary>A short summary for a forum post: verdict, thresholds, choice and where the numbers come from.</summary>
+/// <summary>
+/// A short Markdown summary for a forum post, with the verdict, limits, recommendation and provenance.
+/// </summary>
 [ReportFormat("md")]
 public sealed class MarkdownReport : ReportFormat
 {
@@ -24,19 +26,19 @@ public sealed class MarkdownReport : ReportFormat
 
         writer.WriteLine($"**{Plain(VerdictText.Line(data))}**\n");
         writer.WriteLine($"{Plain(string.Join(' ', ExecutiveSummary.Of(data)))}\n");
-        WriteThresholds(data, writer);
+        WriteLimits(data, writer);
         writer.Write(outcome.Service is { } service ? $"{Plain(ServiceText.Describe(service))}\n\n" : "");
-        WriteSpirals(data, writer);
+        WriteFeedback(data, writer);
         WriteChoice(data, writer);
 
         var run = outcome.Provenance;
         writer.WriteLine(string.Create(CultureInfo.InvariantCulture,
             $"{data.Outcome.Results.Count} cells x {data.Campaign.PathsText} paths, seed {data.Campaign.Seed}, "
             + $"run `{Code(run.Run)}`, engine {Plain(run.Engine)}, "
-            + $"input `{Short(run.InputHash)}`, results `{Short(run.ResultHash)}`."));
+            + $"input `{ShortenHash(run.InputHash)}`, results `{ShortenHash(run.ResultHash)}`."));
     }
 
-    private static void WriteThresholds(ReportData data, StreamWriter writer)
+    private static void WriteLimits(ReportData data, StreamWriter writer)
     {
         if (data.Judged is null || data.Campaign.Limits.Count == 0)
         {
@@ -45,7 +47,7 @@ public sealed class MarkdownReport : ReportFormat
 
         foreach (var cell in data.CellsWithLimitTables)
         {
-            var head = cell.Index == data.Judged.Index ? "threshold" : "threshold (today's settings)";
+            var head = cell.Index == data.Judged.Index ? "limit" : "limit (current configuration)";
             writer.WriteLine($"| {head} | value | 95 % interval | verdict |\n|---|--:|--:|---|");
             foreach (var line in VerdictText.Thresholds(data, cell))
             {
@@ -56,7 +58,7 @@ public sealed class MarkdownReport : ReportFormat
         }
     }
 
-    private static void WriteSpirals(ReportData data, StreamWriter writer)
+    private static void WriteFeedback(ReportData data, StreamWriter writer)
     {
         var sentences = FeedbackText.Sentences(data).ToList();
         if (sentences.Count == 0)
@@ -110,11 +112,11 @@ public sealed class MarkdownReport : ReportFormat
         writer.WriteLine();
     }
 
-    private static string Short(string hash) => Code(hash[..Math.Min(12, hash.Length)]);
+    private static string ShortenHash(string hash) => Code(hash[..Math.Min(12, hash.Length)]);
 
     private static string Code(string text) => text.Replace('`', '\'');
 
-    /// <summary>Text in which nothing is markup, neither Markdown's nor HTML's.</summary>
+    /// <summary>Escapes text so that none of it is interpreted as Markdown or HTML.</summary>
     private static string Plain(string text)
     {
         var plain = new StringBuilder();

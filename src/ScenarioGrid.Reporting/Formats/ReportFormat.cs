@@ -3,7 +3,7 @@ using ScenarioGrid.Analysis.Assessment;
 
 namespace ScenarioGrid.Reporting.Formats;
 
-/// <summary>Registers a report format under the name that a user asks for: "html".</summary>
+/// <summary>Registers a report format under the name that users select it by, such as "html".</summary>
 /// <param name="name">Name of the format.</param>
 [AttributeUsage(AttributeTargets.Class)]
 public sealed class ReportFormatAttribute(string name) : Attribute
@@ -11,14 +11,14 @@ public sealed class ReportFormatAttribute(string name) : Attribute
     public string Name { get; } = name;
 }
 
-/// <summary>Writes the outcome of a run in one format. One file of this folder is one format.</summary>
-/// <remarks>The bytes are a function of the outcome alone: no clock, no random ids, no machine.</remarks>
+/// <summary>The base class of report formats, each of which writes the outcome of a run to one file.</summary>
+/// <remarks>The output must depend only on the outcome, and not on the time, the machine or random numbers.</remarks>
 public abstract class ReportFormat
 {
-    /// <summary>Name of the file inside the folder of the run: "report.html".</summary>
+    /// <summary>The name of the file in the run folder, such as "report.html".</summary>
     public abstract string FileName { get; }
 
-    /// <summary>Writes the report; the stream stays open.</summary>
+    /// <summary>Writes the report and leaves the stream open.</summary>
     public abstract void Write(RunOutcome outcome, Stream to);
 }
 
@@ -36,10 +36,10 @@ public static class ReportFormats
     /// <summary>Every format, sorted by name.</summary>
     public static IReadOnlyDictionary<string, ReportFormat> All => Known;
 
-    /// <summary>The format of that name.</summary>
-    /// <exception cref="ArgumentException">There is no such format; the message lists those there are.</exception>
+    /// <summary>Returns the format with a given name.</summary>
+    /// <exception cref="ArgumentException">There is no such format. The message lists the known ones.</exception>
     public static ReportFormat Find(string name) => Known.TryGetValue(name, out var format)
         ? format
         : throw new ArgumentException(
-            $"'{name}' is no report format; known: {string.Join(", ", Known.Keys)}", nameof(name));
+            $"'{name}' is not a report format; use one of {string.Join(", ", Known.Keys)}", nameof(name));
 }

@@ -6,13 +6,10 @@ using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Reporting.Formats;
 
-/// <summary>
-/// Writes what a finished run is made of beside its cells: series, loops, checks, and the report in
-/// every format.
-/// </summary>
+/// <summary>Writes the derived files of a finished run.</summary>
 public static class RunWriter
 {
-    /// <summary>Writes series, loops, checks and reports.</summary>
+    /// <summary>Writes the time series, the feedback attribution, the checks and the report in every format.</summary>
     public static void Write(RunFolder folder, RunOutcome outcome)
     {
         if (outcome.Series.Count > 0)

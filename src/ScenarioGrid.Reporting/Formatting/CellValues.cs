@@ -3,14 +3,13 @@ using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Reporting.Formatting;
 
-/// <summary>Settings and measures as rows show them.</summary>
+/// <summary>Formats settings and measures for table rows.</summary>
 public static class CellValues
 {
-    /// <summary>A limit that is not set.</summary>
+    /// <summary>The value of a cap or limit that is not set.</summary>
     public static FormattedValue None { get; } = new(Kernel.Units.Quantity.NoneText, Kernel.Units.Quantity.NoneText);
 
-    /// <summary>A setting: in base units for programs, as it was written for people; choices and switches by
-    /// name.</summary>
+    /// <summary>Formats a setting. The value is in base units and the text is as in a campaign file.</summary>
     public static FormattedValue Setting(Axis axis, double value)
     {
         if (value is Kernel.Units.Quantity.None)
@@ -28,6 +27,6 @@ public static class CellValues
             : new FormattedValue(value != 0, value != 0 ? "true" : "false");
     }
 
-    /// <summary>A quantity: in base units for programs, in the unit that suits it for people.</summary>
+    /// <summary>Formats a quantity. The value is in base units and the text uses a unit that suits its size.</summary>
     public static FormattedValue Quantity(double value, UnitInfo unit) => new(value, DisplayUnit.Text(value, unit));
 }

@@ -1,6 +1,6 @@
 namespace ScenarioGrid.Reporting.Formatting;
 
-/// <summary>A value with the words that a table shows for it; programs get the value.</summary>
-/// <param name="Value">Null, a text, a switch or a number.</param>
-/// <param name="Text">Words for people.</param>
+/// <summary>A value for machine-readable output, together with its display text.</summary>
+/// <param name="Value">Null, a string, a Boolean or a number.</param>
+/// <param name="Text">The display text.</param>
 public sealed record FormattedValue(object? Value, string Text);

@@ -4,43 +4,51 @@ using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Reporting.Formatting;
 
-/// <summary>Quantities as a person says them: rounded, and times in words.</summary>
+/// <summary>Formats quantities for sentences: rounded, with units of time spelled out.</summary>
 public static class QuantityFormatter
 {
     private const double Hour = 3600;
     private const double Day = 86_400;
 
-    /// <summary>Digits of an outcome, and of one that has to be told from another near it.</summary>
+    /// <summary>The usual number of significant digits.</summary>
     private const int Digits = 2;
-    private const int DigitsMore = 4;
+
+    /// <summary>The number of significant digits for settings and for values that are close to each other.</summary>
+    private const int PreciseDigits = 4;
 
     private static readonly (double Seconds, string Name)[] Times =
         [(Day, "day"), (Hour, "hour"), (60, "minute"), (1, "second"), (1e-3, "millisecond")];
 
-    /// <summary>"2.4M USD", "15 minutes", "98.5 %".</summary>
+    /// <summary>Formats a value, as in "2.4M USD", "15 minutes" or "98.5 %".</summary>
     public static string Text(double value, UnitInfo? unit) => Text(value, unit, Digits);
 
-    /// <summary>Two values with as many digits as tell them apart.</summary>
+    /// <summary>Formats two values, with more digits if they would otherwise look equal.</summary>
     public static (string From, string To) Pair(double from, double to, UnitInfo? unit)
     {
         var first = Text(from, unit);
         var second = Text(to, unit);
         return first == second && from != to
-            ? (Text(from, unit, DigitsMore), Text(to, unit, DigitsMore))
+            ? (Text(from, unit, PreciseDigits), Text(to, unit, PreciseDigits))
             : (first, second);
     }
 
-    /// <summary>A time in the largest unit in which it is whole, else in the one that suits it.</summary>
+    /// <summary>Formats a duration, preferring the largest unit in which it is an integer.</summary>
     public static string Time(double seconds)
     {
-        var whole = Times.FirstOrDefault(
-            t => seconds >= t.Seconds && IsWhole(seconds / t.Seconds), SuitableFor(seconds));
-        return Time(seconds, whole, DigitsMore);
+        var unit = Times.FirstOrDefault(
+            t => seconds >= t.Seconds && IsInteger(seconds / t.Seconds), ChooseTimeUnit(seconds));
+        return Time(seconds, unit, PreciseDigits);
     }
 
-    /// <summary>The largest unit of which there are two; people say 1.1 seconds, but 90 minutes.</summary>
-    private static (double Seconds, string Name) SuitableFor(double seconds) => seconds == 0
-        ? Times[3] : Times.FirstOrDefault(t => Math.Abs(seconds) >= (t.Seconds > 1 ? 2 : 1) * t.Seconds, Times[^1]);
+    /// <summary>
+    /// Returns the largest unit that fits twice into a duration, as in "90 minutes". Seconds are used from one second
+    /// upwards.
+    /// </summary>
+    private static (double Seconds, string Name) ChooseTimeUnit(double seconds)
+    {
+        bool Fits((double Seconds, string Name) unit) => Math.Abs(seconds) >= (unit.Seconds > 1 ? 2 : 1) * unit.Seconds;
+        return seconds == 0 ? Times[3] : Times.FirstOrDefault(Fits, Times[^1]);
+    }
 
     private static string Time(double seconds, (double Seconds, string Name) unit, int digits)
     {
@@ -48,7 +56,7 @@ public static class QuantityFormatter
         return $"{count} {unit.Name}{(count == "1" ? "" : "s")}";
     }
 
-    private static bool IsWhole(double value) => Math.Abs(value - Math.Round(value)) < 1e-9;
+    private static bool IsInteger(double value) => Math.Abs(value - Math.Round(value)) < 1e-9;
 
     private static string Text(double value, UnitInfo? unit, int digits)
     {
@@ -64,7 +72,7 @@ public static class QuantityFormatter
 
         if (unit.Symbol == "s")
         {
-            return Time(value, SuitableFor(value), digits);
+            return Time(value, ChooseTimeUnit(value), digits);
         }
 
         if (DisplayUnit.IsOdds(value, unit))
@@ -74,7 +82,7 @@ public static class QuantityFormatter
 
         if (unit.IsCompatibleWith(Fraction.Info))
         {
-            // 99.97 % is not 100 %: near one, what is missing is rounded.
+            // Near 100 %, the complement is rounded, so that 99.97 % does not become 100 %.
             var percent = value is > 0.9 and < 1
                 ? 100 - QuantityFormat.Rounded(100 * (1 - value), digits)
                 : QuantityFormat.Rounded(Math.Round(100 * value, 6), digits);

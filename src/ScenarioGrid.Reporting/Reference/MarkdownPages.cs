@@ -3,10 +3,10 @@ using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Reporting.Reference;
 
-/// <summary>The pages of all components as Markdown: the same text that explain prints.</summary>
+/// <summary>Renders the reference pages as Markdown, with the same text that <c>explain</c> prints.</summary>
 public static class MarkdownPages
 {
-    /// <summary>Pages by file name: one per component, attack and shock, and an index of all.</summary>
+    /// <summary>Returns the pages by file name: one per component, attack and shock, and an index.</summary>
     public static IReadOnlyDictionary<string, string> All(ComponentCatalog catalog)
     {
         ArgumentNullException.ThrowIfNull(catalog);

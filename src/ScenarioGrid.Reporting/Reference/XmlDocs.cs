@@ -8,22 +8,25 @@ using ScenarioGrid.Kernel.Components;
 namespace ScenarioGrid.Reporting.Reference;
 
 /// <summary>The documentation comments of types and properties, from the XML files beside their assemblies.</summary>
-/// <remarks>Everything is empty where an assembly was shipped without its XML file.</remarks>
+/// <remarks>All results are empty for an assembly that was shipped without its XML file.</remarks>
 public static class XmlDocs
 {
     private static readonly ConcurrentDictionary<Assembly, IReadOnlyDictionary<string, XElement>> Members = new();
 
-    /// <summary>The JSON Schema of campaign files, with what each parameter means.</summary>
+    /// <summary>Creates the JSON Schema of campaign files, with a description of each parameter.</summary>
     public static string CreateSchema(ComponentCatalog catalog) =>
         CampaignSchema.Generate(catalog, member => member is Type type ? Summary(type) : Summary((PropertyInfo)member));
 
-    /// <summary>What a type is.</summary>
+    /// <summary>Returns the summary of a type.</summary>
     public static string Summary(Type type) => Text(type, "summary");
 
-    /// <summary>What a property is.</summary>
+    /// <summary>Returns the summary of a property.</summary>
     public static string Summary(PropertyInfo property) => Text(Find(property.DeclaringType!, property), "summary");
 
-    /// <summary>What a port is, and of which part where its component has several alike.</summary>
+    /// <summary>
+    /// Returns the summary of a port. If its component has several parts of the same type, the summary of the owning
+    /// part is added in parentheses.
+    /// </summary>
     public static string Summary(PortInfo port)
     {
         ArgumentNullException.ThrowIfNull(port);
@@ -34,10 +37,10 @@ public static class XmlDocs
             $"{text.TrimEnd('.')} ({char.ToLowerInvariant(part[0])}{part[1..].TrimEnd('.')}).");
     }
 
-    /// <summary>Equations, shapes, assumptions and sources of a type.</summary>
+    /// <summary>Returns the remarks of a type, which contain its equations, assumptions and sources.</summary>
     public static IReadOnlyList<DocParagraph> Remarks(Type type) => Remarks(Find(type, null));
 
-    /// <summary>Equations and sources of a kind, then those of its parts that have any.</summary>
+    /// <summary>Returns the remarks of a kind, followed by those of its parts.</summary>
     public static IReadOnlyList<DocParagraph> Remarks(ComponentKind kind)
     {
         ArgumentNullException.ThrowIfNull(kind);
@@ -46,17 +49,17 @@ public static class XmlDocs
             .DistinctBy(DocParagraph.Join).SelectMany(p => p)];
     }
 
-    /// <summary>What a property is besides its summary.</summary>
+    /// <summary>Returns the remarks of a property.</summary>
     public static IReadOnlyList<DocParagraph> Remarks(PropertyInfo property) =>
         Remarks(Find(property.DeclaringType!, property));
 
-    /// <summary>What a parameter of a record or primary constructor is.</summary>
+    /// <summary>Returns the description of a parameter of a record or primary constructor.</summary>
     public static string Parameter(Type type, string name) =>
         Find(type, null)?.Elements("param").FirstOrDefault(p => (string?)p.Attribute("name") == name) is { } found
             ? Flow(found)
             : "";
 
-    /// <summary>Plain text of a documentation element: references by their short name, code as it stands.</summary>
+    /// <summary>Converts a documentation element to plain text.</summary>
     internal static string Flow(XElement element) => DocParagraph.Join(DocParagraph.Of(element));
 
     private static IReadOnlyList<DocParagraph> Remarks(XElement? member) =>

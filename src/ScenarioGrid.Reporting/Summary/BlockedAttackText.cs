@@ -17,54 +17,56 @@ internal static class BlockedAttackText
             return null;
         }
 
-        var subject = finding.Cell == data.Judged?.Index ? attack.Name : $"With today's settings, {attack.Name}";
+        var isReported = finding.Cell == data.Judged?.Index;
+        var subject = isReported ? attack.Name : $"In the current configuration, {attack.Name}";
         if (finding.Figures["attemptRate"] > 0)
         {
             return $"{subject} could not succeed: {reason}.";
         }
 
-        var today = finding.GetFigure("currentSuccessRate") is > 0 and var share
-            ? $" Today it succeeds on {QuantityFormatter.Text(share, Fraction.Info)} of the paths."
+        var current = finding.GetFigure("currentSuccessRate") is > 0 and var share
+            ? $" In the current configuration it succeeds on {QuantityFormatter.Text(share, Fraction.Info)} of paths."
             : "";
-        return $"{subject} never began: {reason}.{today}";
+        return $"{subject} never started: {reason}.{current}";
     }
 
     private static string? GetReason(Campaign campaign, InstanceSpec attack, Finding finding) => finding.Code switch
     {
         FindingCode.AttackUnprofitable => DescribeUnprofitable(attack, finding),
         FindingCode.AttackOverBudget => DescribeOverBudget(attack, finding),
-        FindingCode.AttackOutOfReach => $"it cannot reach its aim, as {FollowSlots(campaign, attack, "target")} is set",
+        FindingCode.AttackOutOfReach =>
+            $"the settings of {FollowSlots(campaign, attack, "target")} put its goal out of reach",
         FindingCode.AttackHiddenByArbitrage =>
-            "arbitrage answers within the tick, so no block shows the pushed price; set "
+            "arbitrage restores the price within the tick, so no block records the manipulated price. Set "
             + $"{FollowSlots(campaign, attack, "target", "venue")}.arbitrageTiming: next-tick to test it",
-        FindingCode.AttackExceedsHorizon => "the scenario ends before it is over; set a longer horizon to test it",
-        FindingCode.AttackWithoutOpportunity => "what it waits for did not come",
+        FindingCode.AttackExceedsHorizon => "the scenario ends before the attack does. Set a longer horizon to test it",
+        FindingCode.AttackWithoutOpportunity => "the opportunity that it waits for did not arise",
         _ => null,
     };
 
     private static string DescribeOverBudget(InstanceSpec attack, Finding finding)
     {
         var remedy = attack.HasDefaultBudget
-            ? $"set {attack.Name}.budget to the capital that you assume an attacker has"
-            : $"a larger {attack.Name}.budget tests it";
-        return HasStakes(finding)
-            ? $"it would cost {FormatCost(finding)} and bring {FormatGain(finding)}, but it needs more capital than "
-                + $"its budget; {remedy}"
-            : $"it needs more capital than its budget; {remedy}";
+    ? $"Set {attack.Name}.budget to the capital that you assume an attacker has"
+    : $"Raise {attack.Name}.budget to test it";
+return HasStakes(finding)
+    ? $"it would cost {FormatCost(finding)} and gain {FormatGain(finding)}, but it needs more capital than "
+        + $"its budget. {remedy}"
+    : $"it needs more capital than its budget. {remedy}";
     }
 
     private static string DescribeUnprofitable(InstanceSpec attack, Finding finding)
     {
         if (!HasStakes(finding))
         {
-            return "it would cost more than it brings";
+            return "it would cost more than it gains";
         }
 
-        var stakes = $"it would cost {FormatCost(finding)} and bring {FormatGain(finding)}";
+        var stakes = $"it would cost {FormatCost(finding)} and gain {FormatGain(finding)}";
         var holdTime = attack.Kind.IndexOf("holdTime") is >= 0 and var parameter ? attack.Values[parameter] : 0;
         return holdTime > 0
-            ? $"{stakes} with the price pushed for {QuantityFormatter.Time(holdTime)}; "
-                + $"another {attack.Name}.holdTime may cost less"
+            ? $"{stakes} with the price held for {QuantityFormatter.Time(holdTime)}. "
+                + $"A different {attack.Name}.holdTime may cost less"
             : stakes;
     }
 
@@ -75,7 +77,7 @@ internal static class BlockedAttackText
     {
         var cost = FormatDollars(finding.Figures["cost"]);
         var currentCost = finding.GetFigure("currentCost") is { } value ? FormatDollars(value) : cost;
-        return currentCost == cost ? cost : $"{cost} (today {currentCost})";
+        return currentCost == cost ? cost : $"{cost} (currently {currentCost})";
     }
 
     private static string FormatGain(Finding finding) => FormatDollars(finding.Figures["potentialGain"]);

@@ -1,4 +1,3 @@
-using System.Globalization;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
@@ -9,229 +8,303 @@ using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Summary;
 
-/// <summary>The three sentences at the top of every report: what to set; what that means against the nearest
-/// alternatives; what would break it. Then what was not tried: settings beyond the choice, and attacks.</summary>
+/// <summary>
+/// The opening sentences of every report: the recommended settings, their results compared with the nearest
+/// alternatives, the stress test results and the caveats.
+/// </summary>
 public static class ExecutiveSummary
 {
-    private const int AlternativesMax = 2;
-    private const int WorldsMax = 8;
+    private const int MaxAlternatives = 2;
+    private const int MaxCasesNamed = 8;
 
-    /// <summary>The sentences; one where nothing can be recommended.</summary>
+    /// <summary>Returns the sentences of the summary.</summary>
     public static IReadOnlyList<string> Of(ReportData data)
     {
         ArgumentNullException.ThrowIfNull(data);
-        IEnumerable<string> told = data.Recommendation is { } choice
-            ? [First(data), Means(data, choice), Breaks(data, choice) + Unproven(data, choice.Cell)] : [First(data)];
-        return [.. told, .. data.Outcome.Breaking, .. FindingText.GetSentences(data, data.Assessment.Findings)];
+        List<string> sentences = [First(data)];
+        if (data.Recommendation is { } choice)
+        {
+            sentences.Add(DescribeResults(data, choice));
+            sentences.Add(DescribeStressTest(data, choice) + DescribeUnprovenCases(data, choice.Cell));
+        }
+
+        return [.. sentences, .. data.Outcome.Breaking, .. FindingText.GetSentences(data, data.Assessment.Findings)];
     }
 
-    /// <summary>What to set, or why nothing is recommended.</summary>
+    /// <summary>Returns the sentence that states the recommended settings, or why there are none.</summary>
     public static string First(ReportData data)
     {
         ArgumentNullException.ThrowIfNull(data);
-        return data.Outcome.Doubtful > 0 ? "Set nothing by this run until a third silo has decided its results."
-            : data.Recommendation is { } choice ? Set(data, choice)
-            : data.Cells.Count == 0 ? "Every cell failed." : "No objectives are set, so no setting is recommended.";
+        return data switch
+        {
+            { Outcome.Doubtful: > 0 } => "Do not act on this run until a third silo has resolved its disputed results.",
+            { Recommendation: { } choice } => DescribeChoice(data, choice),
+            { Cells.Count: 0 } => "No cell could be computed.",
+            _ => "No objectives are set, so no configuration is recommended.",
+        };
     }
 
-    /// <summary>"the window at 15 minutes", for the settings in which a cell differs from another.</summary>
+    /// <summary>Lists the settings in which a cell differs from another, as in "the window at 15 minutes".</summary>
     public static string Differences(ReportData data, EvaluatedCell cell, EvaluatedCell from)
     {
         ArgumentNullException.ThrowIfNull(data);
         ArgumentNullException.ThrowIfNull(cell);
         ArgumentNullException.ThrowIfNull(from);
+        string Describe(int index)
+        {
+            var axis = data.Axes[index];
+            var isAmbiguous = data.Axes.Count(other => other.Field == axis.Field) > 1;
+            return $"{(isAmbiguous ? AxisWords(axis) : DescribeField(axis))} at {Value(axis, cell.Settings[index])}";
+        }
+
         return Prose.List(
-            data.Axes.Index().Where(a => cell.Settings[a.Index] != from.Settings[a.Index]).Select(a =>
-            (data.Axes.Count(o => o.Field == a.Item.Field) > 1 ? AxisWords(a.Item) : FieldWords(a.Item))
-            + $" at {Value(a.Item, cell.Settings[a.Index])}"));
+            Enumerable.Range(0, data.Axes.Count).Where(a => cell.Settings[a] != from.Settings[a]).Select(Describe));
     }
 
-    /// <summary>"today, with the window at 30 minutes", "with package known (the window at 20 minutes)".</summary>
+    /// <summary>Identifies a cell by its differences from another, as in "with the window at 30 minutes".</summary>
     public static string Which(ReportData data, EvaluatedCell cell, EvaluatedCell from)
     {
         var differences = Differences(data, cell, from);
-        return (data.Campaign.Current == cell.Index ? "today, " : "")
-            + (data.Campaign.Sweep.GetPresetLabel(cell.Index) is { } package
-                ? $"with {package} ({differences})" : $"with {differences}");
+        var prefix = data.Campaign.Current == cell.Index ? "in the current configuration, " : "";
+        return data.Campaign.Sweep.GetPresetLabel(cell.Index) is { } preset
+            ? $"{prefix}with {preset} ({differences})"
+            : $"{prefix}with {differences}";
     }
 
-    /// <summary>What is different in a world, in words.</summary>
+    /// <summary>Describes a stress case by the value that it changes, or else by its name.</summary>
     public static string World(ReportData data, string name)
     {
         ArgumentNullException.ThrowIfNull(data);
-        var worlds = data.Campaign.StressCases;
-        return worlds.IsUserDefined
-            && worlds.All.FirstOrDefault(w => w.Name == name) is { Uncertainty: >= 0, Settings: { } settings } world
-            && worlds.Axes[world.Uncertainty] is { Target: not AxisTarget.Substitute } axis
-            ? $"{AxisWords(axis)} at {Value(axis, settings[world.Uncertainty])}"
+        var cases = data.Campaign.StressCases;
+        return cases.IsUserDefined
+            && cases.All.FirstOrDefault(w => w.Name == name) is { Uncertainty: >= 0, Settings: { } settings } stressCase
+            && cases.Axes[stressCase.Uncertainty] is { Target: not AxisTarget.Substitute } axis
+            ? $"{AxisWords(axis)} at {Value(axis, settings[stressCase.Uncertainty])}"
             : name;
     }
 
-    private static string Set(ReportData data, Recommendation choice)
+    private static string DescribeChoice(ReportData data, Recommendation choice)
     {
-        var to = Settings(data, choice.Cell, "to");
-        var at = Settings(data, choice.Cell, "at");
-        var package = data.Campaign.Sweep.GetPresetLabel(choice.Cell.Index);
-        var named = package is null ? "" : $", {package},";
-        if (at.Length == 0 && (choice.Passes || data.Cells.Count == 1))
+        var settings = ListSettings(data, choice.Cell, "at");
+        var preset = data.Campaign.Sweep.GetPresetLabel(choice.Cell.Index);
+        var isUndecided = choice.Cell.Verdict == Verdict.Undecided;
+        if (settings.Length == 0 && choice.Passes)
         {
-            return choice.Passes ? package is null ? "Keep the settings as written."
-                : $"Take {package}: the settings as written."
-                : $"The settings as written {(IsOpen(choice.Cell) ? "may keep" : "do not keep")} {Rule(data)}.";
+            return preset is null ? "Keep the scenario's settings." : $"Use {preset}, which changes no setting.";
         }
 
-        var written = at.Length == 0 ? "the settings as written" : at;
+        if (settings.Length == 0 && data.Cells.Count == 1)
+        {
+            return $"The scenario's settings {(isUndecided ? "may" : "do not")} meet {DescribeRequirement(data)}.";
+        }
+
+        var hasSettings = (preset is null ? "" : $", {preset},")
+            + $" has {(settings.Length == 0 ? "the scenario's settings" : settings)}.";
         if (data.Outcome.IsGrowing)
         {
-            return $"So far the best{named} has {written}.";
+            return $"The best configuration so far{hasSettings}";
         }
 
-        return choice.Passes && data.Campaign.Current == choice.Cell.Index
-            ? package is null ? $"Keep {at}, as today." : $"Keep {package}, as today: {at}."
-            : choice.Passes ? package is null ? $"Set {to}." : $"Take {package}: set {to}."
-            : (IsOpen(choice.Cell) ? $"No setting is sure to keep {Rule(data)} yet; the likeliest"
-                : $"No setting tried keeps {Rule(data)}; the nearest")
-                + $"{named} has {written}.";
+        if (!choice.Passes)
+        {
+            var requirement = DescribeRequirement(data);
+            return isUndecided
+                ? $"No configuration meets {requirement} at 95 % confidence yet. The most likely one{hasSettings}"
+                : $"No configuration that was tested meets {requirement}. The closest one{hasSettings}";
+        }
+
+        if (data.Campaign.Current == choice.Cell.Index)
+        {
+            return $"Keep the current configuration{(preset is null ? "" : $", {preset}")}: {settings}.";
+        }
+
+        var changes = ListSettings(data, choice.Cell, "to");
+        return preset is null ? $"Set {changes}." : $"Use {preset}: set {changes}.";
     }
 
-    private static string Means(ReportData data, Recommendation choice)
+    private static string DescribeResults(ReportData data, Recommendation choice)
     {
         var campaign = data.Campaign;
-        var over = campaign.StressCases.IsUserDefined ? "in the mean of all worlds " : "";
-        var outcomes = campaign.Objectives.Select((o, i) => (i == 0 ? over : "") + data.ObjectiveWords[i]
-            + (i == 0 ? $" {Verb(data, o.Measure, i)} then " : " ")
-            + Outcome(choice.Cell, o, i, campaign.GetUnit(o.Measure, o.Statistic)));
+        var results = campaign.Objectives.Select((objective, i) =>
+            $"{data.ObjectiveWords[i]} {GetVerb(data, objective.Measure, i)} {FormatResult(data, choice.Cell, i)}");
+        var basis = campaign.StressCases.IsUserDefined ? "Averaged over all cases" : "In this configuration";
+        List<string> sentences = [$"{basis}, {Prose.List(results)}."];
+        sentences.AddRange(SelectAlternatives(data, choice).Select((o, n) => DescribeAlternative(data, choice, o, n)));
 
-        // After today's settings, "with the chain at arb" alone would read as a change of these.
-        var others = Alternatives(data, choice).Select((o, n) =>
-            (n > 0 && campaign.Current is { } today && today != choice.Cell.Index && !data.Named.Contains(o.Cell)
-                ? "; as chosen but " : "; ")
-            + $"{Which(data, o.Cell, choice.Cell)}, " + Changes(data, choice, o.Cell, o.Changes)
-            + (choice.Passes && o.Cell.Passes && o.Cell.Index == campaign.Current && o.Cell.Limits.Length > 0
-                ? $", and {Rule(data)} {(o.Cell.Limits.Length == 1 ? "holds" : "hold")} too" : ""));
-        var gains = data.ObjectiveWords.Zip(choice.Cell.Means)
-            .Any(o => o.First.StartsWith("loss", StringComparison.Ordinal) && o.Second.Value < 0);
-        return $"{Prose.Capitalise(Prose.List(outcomes))}{string.Concat(others)}."
-            + (gains ? " A loss below 0 is a gain." : "");
+        bool IsLoss(ObjectiveSpec objective) =>
+            campaign.Measures[objective.Measure].Port.DisplayName.StartsWith("loss", StringComparison.Ordinal);
+        if (campaign.Objectives.Zip(choice.Cell.Means).Any(o => IsLoss(o.First) && o.Second.Value < 0))
+        {
+            sentences.Add("A negative loss is a gain.");
+        }
+
+        return string.Join(' ', sentences);
     }
 
-    /// <summary>"unpaid bills on average are", but "the chance of unpaid bills is" and "loss of makers is".</summary>
-    private static string Verb(ReportData data, int measure, int objective)
+    private static string DescribeAlternative(ReportData data, Recommendation choice, RunnerUp other, int position)
     {
-        var words = data.Campaign.Measures[measure].Port.DisplayName;
-        var head = words.Split([" of ", " to ", " on ", " by ", " in "], StringSplitOptions.None)[0];
-        return head.EndsWith('s') && !head.EndsWith("ss", StringComparison.Ordinal)
-            && data.ObjectiveWords[objective].StartsWith(words, StringComparison.Ordinal) ? "are" : "is";
+        var campaign = data.Campaign;
+        var cell = other.Cell;
+
+        // Directly after the current configuration, a list of settings would be read as a change to that one.
+        var followsCurrent = position > 0 && campaign.Current is { } current && current != choice.Cell.Index;
+        var prefix = followsCurrent && !data.Named.Contains(cell) ? "as chosen but " : "";
+        var sentence = $"{prefix}{Which(data, cell, choice.Cell)}, {DescribeChanges(data, other)}"
+            + DescribeFailures(data, choice, cell);
+        var currentPasses = choice.Passes && cell.Passes && cell.Index == campaign.Current && cell.Limits.Length > 0;
+        return $"{Prose.Capitalise(sentence)}." + (currentPasses ? $" It also meets {DescribeRequirement(data)}." : "");
     }
 
-    /// <summary>"4M USD", with the worst of the worlds beside it where their mean is told.</summary>
-    private static string Outcome(EvaluatedCell cell, ObjectiveSpec objective, int i, UnitInfo unit)
+    /// <summary>Returns "are" if the label of an objective starts with a plural noun, and otherwise "is".</summary>
+    private static string GetVerb(ReportData data, int measure, int objective)
     {
-        var mean = QuantityFormatter.Text(cell.Means[i].Value, unit);
-        var worlds = cell.StressCases.Select(w => w.Objectives[i].Value).Append(cell.Objectives[i].Value);
-        var worst = QuantityFormatter.Text(objective.Maximise ? worlds.Min() : worlds.Max(), unit);
-        return ReferenceEquals(cell.Means, cell.Objectives) || worst == mean ? mean : $"{mean} ({worst} in the worst)";
+        var name = data.Campaign.Measures[measure].Port.DisplayName;
+        var noun = name.Split([" of ", " to ", " on ", " by ", " in "], StringSplitOptions.None)[0];
+        var isPlural = noun.EndsWith('s') && !noun.EndsWith("ss", StringComparison.Ordinal);
+        return isPlural && data.ObjectiveWords[objective].StartsWith(name, StringComparison.Ordinal) ? "are" : "is";
     }
 
-    /// <summary>The settings of today and packages, then runners-up, then the neighbours on the grid; those that do as
-    /// well only where no other is left.</summary>
-    private static IEnumerable<RunnerUp> Alternatives(ReportData data, Recommendation choice)
+    /// <summary>Formats the value of an objective. A mean over several cases is followed by the worst case.</summary>
+    private static string FormatResult(ReportData data, EvaluatedCell cell, int index)
+    {
+        var objective = data.Campaign.Objectives[index];
+        var unit = data.Campaign.GetUnit(objective.Measure, objective.Statistic);
+        var mean = QuantityFormatter.Text(cell.Means[index].Value, unit);
+        var values = cell.StressCases.Select(c => c.Objectives[index].Value).Append(cell.Objectives[index].Value);
+        var worst = QuantityFormatter.Text(objective.Maximise ? values.Min() : values.Max(), unit);
+        var isMean = !ReferenceEquals(cell.Means, cell.Objectives);
+        return isMean && worst != mean ? $"{mean} ({worst} in the worst case)" : mean;
+    }
+
+    /// <summary>
+    /// Selects the cells to mention: the current configuration and presets, then runners-up, then neighbours. Cells
+    /// that do not differ significantly from the recommendation come last.
+    /// </summary>
+    private static IEnumerable<RunnerUp> SelectAlternatives(ReportData data, Recommendation choice)
     {
         var named = data.Others.Select(o => o.Cell).ToList();
-        return named
-            .Concat(choice.RunnersUp.Select(r => r.Cell))
-            .Concat(choice.Steps.Select(step => step.Neighbour))
-            .DistinctBy(c => c.Index).Select(c => data.Against(choice.Cell, c))
-            .OrderBy(o => !named.Contains(o.Cell) && o.Cell.Passes == choice.Passes
-                && o.Changes.All(c => c.Change == Change.WithinNoise))
-            .Take(AlternativesMax);
+        bool IsEquivalent(RunnerUp other) => !named.Contains(other.Cell)
+            && other.Cell.Passes == choice.Passes
+            && other.Changes.All(c => c.Change == Change.WithinNoise);
+
+        var cells = named.Concat(choice.RunnersUp.Select(r => r.Cell)).Concat(choice.Steps.Select(s => s.Neighbour));
+        return cells.DistinctBy(c => c.Index).Select(c => data.Against(choice.Cell, c))
+            .OrderBy(IsEquivalent).Take(MaxAlternatives);
     }
 
-    /// <summary>The largest loss and the largest gain of another choice, and the limit that it breaks.</summary>
-    private static string Changes(
-        ReportData data, Recommendation choice, EvaluatedCell other, IReadOnlyList<ObjectiveChange> changes)
+    /// <summary>Describes the largest loss and the largest gain of an alternative.</summary>
+    private static string DescribeChanges(ReportData data, RunnerUp other)
     {
         var campaign = data.Campaign;
-        var told = new[] { Change.Worse, Change.Better }.SelectMany(kind => changes.Index()
-            .Where(c => c.Item.Change == kind).OrderByDescending(c => Math.Abs(c.Item.Relative)).Take(1)).Select(c =>
-            {
-                var objective = campaign.Objectives[c.Index];
-                var unit = campaign.GetUnit(objective.Measure, objective.Statistic);
-                return $"{Short(campaign, objective)} is {QuantityFormatter.Pair(c.Item.From, c.Item.To, unit).To}";
-            }).ToList();
-        var broken = Array.Exists(choice.Cell.Limits, t => t.Verdict == Verdict.Fail) ? 0
-            : other.Limits.Count(t => t.Verdict == Verdict.Fail);
-        var where = other.StressCases.Count == choice.Cell.StressCases.Count ? "" : " in the scenario as written";
-        var world = choice.Passes && campaign.StressCases.IsUserDefined && !other.Passes
-            && other.StressCases.FirstOrDefault(w => w.Fails) is { } its
-            ? $" (but with {World(data, its.Name)}, {Missed(campaign, its.Limits)})" : "";
-        return (told.Count > 0 ? string.Join(" but ", told) + where : "nothing changes beyond noise")
-            + (broken == 0 ? world : $" ({Missed(data.Campaign, other.Limits)}"
-                + (broken == 1 ? ")" : $"; {broken - 1} more {(broken == 2 ? "limit breaks" : "limits break")})"));
-    }
-
-    /// <summary>Where a limit was not seen to break, but the paths are too few to say that it holds.</summary>
-    private static string Unproven(ReportData data, EvaluatedCell cell) =>
-        cell.StressCases.Count(w => w.IsAccepted && !w.IsInconclusive && w.Limits.Any(t => t.Verdict != Verdict.Pass))
-            is > 0 and var count && cell.Passes
-            ? $" In {count} of these worlds, {data.Campaign.StressCases.GetPathCount(data.Campaign.Paths)} paths are too few to "
-                + "prove that it holds; name under 'uncertainties' what must be proven."
-            : "";
-
-    private static string Breaks(ReportData data, Recommendation choice)
-    {
-        var cell = choice.Cell;
-        var worse = data.Campaign.StressCases.IsUserDefined ? "other" : "worse";
-        if (cell.Limits.Length == 0)
+        string Describe(ObjectiveChange change, ObjectiveSpec objective)
         {
-            return "No limits are set, so it was tried in no worse world.";
+            var unit = campaign.GetUnit(objective.Measure, objective.Statistic);
+            return $"{GetShortLabel(campaign, objective)} is {QuantityFormatter.Pair(change.From, change.To, unit).To}";
         }
 
-        var isBroken = Array.Exists(cell.Limits, t => t.Verdict == Verdict.Fail);
-        if (isBroken || (!Array.TrueForAll(cell.Limits, t => t.Verdict == Verdict.Pass)
-            && !cell.StressCases.Any(w => w.Fails)))
+        IEnumerable<string> DescribeLargest(Change kind) => other.Changes.Zip(campaign.Objectives)
+            .Where(c => c.First.Change == kind)
+            .OrderByDescending(c => Math.Abs(c.First.Relative))
+            .Take(1)
+            .Select(c => Describe(c.First, c.Second));
+
+        string[] changes = [.. DescribeLargest(Change.Worse), .. DescribeLargest(Change.Better)];
+        var basis = other.Cell.StressCases.Count == other.Chosen.StressCases.Count ? "" : " in the base case";
+        return changes.Length > 0 ? string.Join(" but ", changes) + basis : "no objective changes significantly";
+    }
+
+    /// <summary>Describes, in parentheses, the limit or stress case that an alternative fails.</summary>
+    private static string DescribeFailures(ReportData data, Recommendation choice, EvaluatedCell other)
+    {
+        var campaign = data.Campaign;
+        var failures = FailsBaseCase(choice.Cell) ? 0 : other.Limits.Count(t => t.Verdict == Verdict.Fail);
+        if (failures > 0)
         {
-            return (isBroken ? "It breaks in the scenario as written: " : "More paths would tell: ")
-                + $"{Missed(data.Campaign, cell.Limits)}.";
+            var more = failures == 1 ? "" : $", and it fails {Prose.Count(failures - 1, "more limit")}";
+            return $" ({Missed(campaign, other.Limits)}{more})";
+        }
+
+        var failsStressCase = choice.Passes && campaign.StressCases.IsUserDefined && !other.Passes;
+        return failsStressCase && other.StressCases.FirstOrDefault(c => c.Fails) is { } failed
+            ? $" (but with {World(data, failed.Name)}, {Missed(campaign, failed.Limits)})"
+            : "";
+    }
+
+    /// <summary>Notes the accepted stress cases whose paths are too few to confirm every limit.</summary>
+    private static string DescribeUnprovenCases(ReportData data, EvaluatedCell cell)
+    {
+        var count = cell.StressCases.Count(
+            c => c.IsAccepted && !c.IsInconclusive && c.Limits.Any(t => t.Verdict != Verdict.Pass));
+        var paths = data.Campaign.StressCases.GetPathCount(data.Campaign.Paths);
+        return count > 0 && cell.Passes
+            ? $" In {count} of these stress cases, {paths} paths are too few to confirm the limits at 95 % confidence. "
+                + "List the cases that must be confirmed under 'uncertainties'."
+            : "";
+    }
+
+    private static string DescribeStressTest(ReportData data, Recommendation choice)
+    {
+        var cell = choice.Cell;
+        if (cell.Limits.Length == 0)
+        {
+            return "No limits are set, so no stress cases were evaluated.";
+        }
+
+        if (FailsBaseCase(cell))
+        {
+            return $"It fails the base case: {Missed(data.Campaign, cell.Limits)}.";
+        }
+
+        if (cell.Limits.Any(t => t.Verdict != Verdict.Pass) && !cell.StressCases.Any(c => c.Fails))
+        {
+            return $"More paths are needed for a verdict: {Missed(data.Campaign, cell.Limits)}.";
         }
 
         if (cell.StressCases.Count == 0)
         {
-            return "It was tried in no worse world.";
+            return "No stress cases were evaluated.";
         }
 
-        var other = Alternatives(data, choice).Select(o => o.Cell).FirstOrDefault(
-            c => c.Passes && c.PassedCaseCount < cell.PassedCaseCount);
-        var contrast = other?.StressCases.FirstOrDefault(w => w.Fails) is { } its
-            ? $"; with {Differences(data, other, cell)} it already breaks with {World(data, its.Name)}" : "";
-        if (cell.StressCases.FirstOrDefault(w => w.Fails) is { } first)
-        {
-            var last = cell.StressCases.Where(w => w.Fails).MinBy(w => w.Limits.Min(t => t.Margin))!;
-            var gravest = last == first
-                ? "" : $", and most with {World(data, last.Name)}: {Missed(data.Campaign, last.Limits)}";
-            return $"It breaks with {World(data, first.Name)}: {Missed(data.Campaign, first.Limits)}{gravest}; it "
-                + $"passes {RecommendationText.DescribePassedCases(cell)}{contrast}.";
-        }
-
-        if (cell.StressCases.Where(w => w.IsInconclusive).MinBy(w => w.Limits.Min(t => t.Margin)) is { } near)
-        {
-            var paths = data.Campaign.StressCases.GetPathCount(data.Campaign.Paths);
-            return $"It may break with {World(data, near.Name)}: on {paths} paths "
-                + $"{Missed(data.Campaign, near.Limits)}; it holds in {cell.PassedCaseCount} of {cell.StressCases.Count} "
-                + $"{worse} worlds{contrast}.";
-        }
-
-        var names = cell.StressCases.Take(WorldsMax).Select(w => World(data, w.Name)).ToList();
-        var rest = cell.StressCases.Count - names.Count;
-        return $"None of {cell.StressCases.Count} {worse} worlds broke it: "
-            + Prose.List(rest > 0 ? names.Append($"{rest} more") : names) + $"{contrast}.";
+        var weaker = SelectAlternatives(data, choice).Select(o => o.Cell)
+            .FirstOrDefault(c => c.Passes && c.PassedCaseCount < cell.PassedCaseCount);
+        var contrast = weaker?.StressCases.FirstOrDefault(c => c.Fails) is { } failed
+            ? $" The alternative with {Differences(data, weaker, cell)} fails with {World(data, failed.Name)}."
+            : "";
+        return DescribeStressCases(data, cell) + contrast;
     }
 
-    /// <summary>"bad debt in 99 of 100 cases at most is 12M USD, and the limit is 8M USD", of the threshold missed by
-    /// most.</summary>
-    internal static string Missed(Campaign campaign, IReadOnlyList<LimitVerdict> thresholds)
+    private static string DescribeStressCases(ReportData data, EvaluatedCell cell)
     {
-        var (i, worst) = thresholds.Index().Where(t => t.Item.Verdict != Verdict.Pass || t.Item.Margin < 0)
+        static double GetMargin(StressCaseResult result) => result.Limits.Min(t => t.Margin);
+        string Describe(StressCaseResult result) =>
+            $"{World(data, result.Name)}, {Missed(data.Campaign, result.Limits)}.";
+
+        var tally = $"The configuration passes {RecommendationText.DescribePassedCases(cell)}";
+        var failed = cell.StressCases.Where(c => c.Fails).ToList();
+        if (failed.MinBy(GetMargin) is { } worst)
+        {
+            var worstText = worst == failed[0] ? "" : $" In the worst case, with {Describe(worst)}";
+            return $"{tally}. With {Describe(failed[0])}{worstText}";
+        }
+
+        if (cell.StressCases.Where(c => c.IsInconclusive).MinBy(GetMargin) is { } undecided)
+        {
+            var paths = data.Campaign.StressCases.GetPathCount(data.Campaign.Paths);
+            return $"{tally} after {paths} paths. With {Describe(undecided)}";
+        }
+
+        var names = cell.StressCases.Take(MaxCasesNamed).Select(c => World(data, c.Name)).ToList();
+        var unnamed = cell.StressCases.Count - names.Count;
+        return $"{tally}: {Prose.List(unnamed > 0 ? names.Append($"{unnamed} more") : names)}.";
+    }
+
+    /// <summary>
+    /// Describes the limit with the least headroom among those that are not clearly met, as in "VaR 99 of bad debt is
+    /// 12M USD, above the limit of 8M USD".
+    /// </summary>
+    internal static string Missed(Campaign campaign, IReadOnlyList<LimitVerdict> verdicts)
+    {
+        var (i, worst) = verdicts.Index().Where(t => t.Item.Verdict != Verdict.Pass || t.Item.Margin < 0)
             .MinBy(t => t.Item.Margin);
         var limit = campaign.Limits[i];
         if (!worst.HasData)
@@ -240,61 +313,74 @@ public static class ExecutiveSummary
         }
 
         var unit = campaign.GetUnit(limit.Measure, limit.Statistic);
-        var off = worst.Margin * (limit.Limit == 0 ? 1 : Math.Abs(limit.Limit));
-        var (value, most) = QuantityFormatter.Pair(
-            limit.Limit + (limit.Sign[0] == '<' ? -off : off), limit.Limit, unit);
-        return $"{MeasureLabels.Get(campaign, limit.Measure, limit.Statistic)} is {value}, "
-            + (worst.Margin < 0 ? $"and the limit is {most}" : $"but not surely within the limit of {most}");
+        var isUpperLimit = limit.Sign[0] == '<';
+        var headroom = worst.Margin * (limit.Limit == 0 ? 1 : Math.Abs(limit.Limit));
+        var estimate = limit.Limit + (isUpperLimit ? -headroom : headroom);
+        var (value, bound) = QuantityFormatter.Pair(estimate, limit.Limit, unit);
+        var result = $"{MeasureLabels.Get(campaign, limit.Measure, limit.Statistic)} is {value}";
+        var side = isUpperLimit ? "above" : "below";
+        return worst.Margin < 0
+            ? $"{result}, {side} the limit of {bound}"
+            : $"{result}, but it is not within the limit of {bound} at 95 % confidence";
     }
 
-    private static bool IsOpen(EvaluatedCell cell) => cell.Verdict == Verdict.Undecided;
+    private static bool FailsBaseCase(EvaluatedCell cell) => Array.Exists(cell.Limits, t => t.Verdict == Verdict.Fail);
 
-    private static string Rule(ReportData data) => data.Campaign.Limits.Count switch
-    {
-        1 => "the limit",
-        2 => "both limits",
-        var count => string.Create(CultureInfo.InvariantCulture, $"all {count} limits"),
-    } + (data.Campaign.StressCases.IsUserDefined ? data.Campaign.StressCases.MinPassShare < 1
-        ? " in enough worlds" : " in every world" : "");
+    private static string DescribeRequirement(ReportData data) =>
+        RecommendationText.DescribeAllLimits(data.Campaign.Limits.Count) + data.Campaign.StressCases switch
+        {
+            { IsUserDefined: false } => "",
+            { MinPassShare: < 1 } => " in the required share of stress cases",
+            _ => " in every stress case",
+        };
 
-    /// <summary>The measure by itself where the campaign wants no other statistic of it.</summary>
-    private static string Short(Campaign campaign, ObjectiveSpec objective) =>
+    /// <summary>Returns the label of an objective, without the statistic if that is unambiguous.</summary>
+    private static string GetShortLabel(Campaign campaign, ObjectiveSpec objective) =>
         campaign.Measures[objective.Measure].Port.IsEvent
         || campaign.Objectives.Count(o => o.Measure == objective.Measure) > 1
             ? MeasureLabels.Get(campaign, objective.Measure, objective.Statistic)
             : MeasureLabels.Get(campaign, objective.Measure);
 
-    /// <summary>"the threshold of bridge to 12 and the daily limit to 10M USD": an owner is named once.</summary>
-    private static string Settings(ReportData data, EvaluatedCell cell, string link)
+    /// <summary>
+    /// Lists the settings of a cell, as in "the threshold of bridge to 12 and the daily limit to 10M USD". Consecutive
+    /// settings of one instance name it only once.
+    /// </summary>
+    private static string ListSettings(ReportData data, EvaluatedCell cell, string preposition)
     {
-        var owner = "";
-        var told = "";
-        return Prose.List(
-            data.Axes.Index().Where(a => IsTold(data, a.Item, a.Index, cell)).Select(indexed =>
+        var phrases = new List<string>();
+        Axis? previous = null;
+        foreach (var (index, axis) in data.Axes.Index().Where(a => IsListed(data, a.Item, a.Index, cell)))
         {
-            var (a, axis) = indexed;
-            var words = axis.Owner == told ? $"its {DisplayNames.FromIdentifier(axis.Field)}"
-                : axis.Owner == owner ? FieldWords(axis) : AxisWords(axis);
-            owner = axis.Owner;
-            told = axis.Name;
-            return $"{words} {link} {Value(axis, cell.Settings[a])}";
-        }));
+            var name = axis.Owner switch
+            {
+                var owner when owner == (previous?.Name ?? "") => $"its {DisplayNames.FromIdentifier(axis.Field)}",
+                var owner when owner == previous?.Owner => DescribeField(axis),
+                _ => AxisWords(axis),
+            };
+            phrases.Add($"{name} {preposition} {Value(axis, cell.Settings[index])}");
+            previous = axis;
+        }
+
+        return Prose.List(phrases);
     }
 
-    /// <summary>What only packages change is told where it is not as written, in this cell or today.</summary>
-    private static bool IsTold(ReportData data, Axis axis, int position, EvaluatedCell cell) => axis.IsSwept
+    /// <summary>
+    /// Returns true if a parameter is swept, or if the cell or the current configuration changes it from the scenario's
+    /// value.
+    /// </summary>
+    private static bool IsListed(ReportData data, Axis axis, int position, EvaluatedCell cell) => axis.IsSwept
         || cell.Settings[position] != axis.Value(0)
-        || (data.Campaign.Current is { } today && data.Cell(today) is { } live
-            && live.Settings[position] != axis.Value(0));
+        || (data.Campaign.Current is { } index && data.Cell(index) is { } current
+            && current.Settings[position] != axis.Value(0));
 
-    /// <summary>"the window of twap".</summary>
+    /// <summary>Describes a parameter, as in "the window of twap".</summary>
     public static string AxisWords(Axis axis) => axis.Target == AxisTarget.Correlation
         ? $"the correlation of {axis.Field.Replace(".", " and ", StringComparison.Ordinal)}"
-        : $"{FieldWords(axis)} of {string.Join(" of ", axis.Owner.Split('.').Reverse())}";
+        : $"{DescribeField(axis)} of {string.Join(" of ", axis.Owner.Split('.').Reverse())}";
 
-    private static string FieldWords(Axis axis) => $"the {DisplayNames.FromIdentifier(axis.Field)}";
+    private static string DescribeField(Axis axis) => $"the {DisplayNames.FromIdentifier(axis.Field)}";
 
-    /// <summary>"15 minutes".</summary>
+    /// <summary>Formats a value of a parameter. Durations are spelled out, as in "15 minutes".</summary>
     public static string Value(Axis axis, double value) =>
         axis.Unit?.Symbol == "s" && double.IsFinite(value) ? QuantityFormatter.Time(value) : axis.Label(value);
 }

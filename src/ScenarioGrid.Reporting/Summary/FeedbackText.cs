@@ -4,60 +4,73 @@ using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Summary;
 
-/// <summary>Says whose forced sales feed on themselves, and how much of the damage is their own doing. Those that add
-/// nothing are not named.</summary>
+/// <summary>Describes the liquidation feedback loops that have a material effect.</summary>
 public static class FeedbackText
 {
-    /// <summary>Columns of <see cref="Rows"/>.</summary>
+    /// <summary>The column headings of <see cref="Rows"/>.</summary>
     public static IReadOnlyList<string> Head { get; } =
     [
-        "design", "forced sales of", "more for each dollar liquidated anyway", "liquidated", "if they moved no price",
-        "bad debt", "if they moved no price",
+        "configuration", "forced sales of", "additional liquidations per dollar", "liquidated",
+        "without price impact", "bad debt", "without price impact",
     ];
 
-    /// <summary>A sentence for each market whose forced sales add something, about the first design in which they
-    /// do.</summary>
+    /// <summary>Returns one sentence per instance with a material loop, on the first cell in which it occurs.</summary>
     public static IEnumerable<string> Sentences(ReportData data)
     {
         ArgumentNullException.ThrowIfNull(data);
-        return data.Outcome.Loops.Where(l => l.Adds).DistinctBy(l => l.Instance).Select(l => Sentence(data, l));
+        return data.Outcome.Loops.Where(l => l.Adds).DistinctBy(l => l.Instance).Select(l => Describe(data, l));
     }
 
-    /// <summary>What these markets come to in every design that was run with the loop cut.</summary>
+    /// <summary>
+    /// Returns a table row for each of these instances in every cell that has a feedback attribution.
+    /// </summary>
     public static IEnumerable<(long Cell, IReadOnlyList<string> Texts)> Rows(ReportData data)
     {
         ArgumentNullException.ThrowIfNull(data);
-        return data.Outcome.Loops.Where(l => data.Outcome.Loops.Any(o => o.Adds && o.Instance == l.Instance))
-            .Select(l => (l.Cell, (IReadOnlyList<string>)
-            [
-                $"{Name(data, l.Cell)}: {data.Settings(data.Outcome.Grid.Settings(l.Cell))}", l.Instance, Gain(l),
-                Money(l.Liquidated.Whole), Money(l.Liquidated.Cut), Money(l.BadDebt.Whole), Money(l.BadDebt.Cut),
-            ]));
+        var material = data.Outcome.Loops.Where(l => l.Adds).Select(l => l.Instance).ToHashSet();
+        return data.Outcome.Loops.Where(l => material.Contains(l.Instance)).Select(l => (l.Cell, FormatRow(data, l)));
     }
 
-    private static string Sentence(ReportData data, FeedbackAttribution loop)
+    private static IReadOnlyList<string> FormatRow(ReportData data, FeedbackAttribution loop) =>
+    [
+        $"{NameCell(data, loop.Cell)}: {data.Settings(data.Outcome.Grid.Settings(loop.Cell))}",
+        loop.Instance,
+        FormatGain(loop),
+        FormatDollars(loop.Liquidated.Whole),
+        FormatDollars(loop.Liquidated.Cut),
+        FormatDollars(loop.BadDebt.Whole),
+        FormatDollars(loop.BadDebt.Cut),
+    ];
+
+    private static string Describe(ReportData data, FeedbackAttribution loop)
     {
-        var judged = data.Judged!;
-        var where = loop.Cell == judged.Index ? ""
-            : loop.Cell == data.Campaign.Current ? "today, "
-            : $"{ExecutiveSummary.Which(data, data.Cell(loop.Cell)!, judged)}, ";
-        var whole = Money(loop.BadDebt.Whole);
-        var cut = Money(loop.BadDebt.Cut);
-        var more = double.IsFinite(loop.Gain)
-            ? $"each dollar that had to be liquidated anyway forces {Gain(loop)} more"
-            : "nothing had to be liquidated anyway";
-        var added = loop.AddsLiquidations
-            ? $"feed on themselves: {more}; " + (loop.BadDebt.Whole > loop.BadDebt.Cut
-                ? $"average bad debt is {whole}, without this spiral {cut}" : "bad debt does not rise by it")
-            : $"spoil their own price: average bad debt is {whole}, and {cut} if they moved none";
-        return Prose.Capitalise($"{where}forced sales of {loop.Instance} {added}.");
+        var reported = data.Judged!;
+        var context = loop.Cell switch
+        {
+            var cell when cell == reported.Index => "",
+            var cell when cell == data.Campaign.Current => "in the current configuration, ",
+            var cell => $"{ExecutiveSummary.Which(data, data.Cell(cell)!, reported)}, ",
+        };
+        var subject = Prose.Capitalise($"{context}forced sales of {loop.Instance}");
+        var badDebt = $"Average bad debt is {FormatDollars(loop.BadDebt.Whole)} with price impact and "
+            + $"{FormatDollars(loop.BadDebt.Cut)} without.";
+        if (!loop.AddsLiquidations)
+        {
+            return $"{subject} lower their own sale price. {badDebt}";
+        }
+
+        var amplification = double.IsFinite(loop.FormatGain)
+            ? $"each dollar liquidated without price impact leads to {FormatGain(loop)} more"
+            : "without price impact, nothing would be liquidated";
+        return $"{subject} cause further liquidations: {amplification}. "
+            + (loop.BadDebt.Whole > loop.BadDebt.Cut ? badDebt : "Bad debt does not rise as a result.");
     }
 
-    private static string Name(ReportData data, long cell) =>
-        data.Recommendation?.Cell.Index == cell ? data.StandingOf(cell)
+    private static string NameCell(ReportData data, long cell) => data.Recommendation?.Cell.Index == cell
+        ? data.StandingOf(cell)
         : data.Campaign.GetCellName(cell) ?? "for comparison";
 
-    private static string Gain(FeedbackAttribution loop) => QuantityFormatter.Text(Math.Round(loop.Gain, 2), null);
+    private static string FormatGain(FeedbackAttribution loop) => QuantityFormatter.Text(Math.Round(loop.FormatGain, 2), null);
 
-    private static string Money(double value) => QuantityFormatter.Text(value, Usd.Info);
+    private static string FormatDollars(double value) => QuantityFormatter.Text(value, Usd.Info);
 }

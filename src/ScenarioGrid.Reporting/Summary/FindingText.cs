@@ -50,7 +50,7 @@ public static class FindingText
     {
         var recommendation = data.Recommendation!;
         var neighbour = recommendation.Steps.First(step => step.Neighbour.Index == finding.Cell).Neighbour;
-        return $"Go no further: with {ExecutiveSummary.Differences(data, neighbour, recommendation.Cell)}, "
+        return $"The recommendation is close to a limit: with {ExecutiveSummary.Differences(data, neighbour, recommendation.Cell)}, "
             + $"{ExecutiveSummary.Missed(data.Campaign, neighbour.Limits)}.";
     }
 
@@ -70,17 +70,17 @@ public static class FindingText
             .ToList();
         if (terms.Count > MaxTermsNamed || sum.PricedParameters.Count > 0)
         {
-            named.Add("other terms the rest");
+            named.Add("other terms add the rest");
         }
 
-        return $"To {sum.Port.DisplayName}, on average in the base case, {Prose.List(named)}.";
+        return $"Breakdown of average {sum.Port.DisplayName} in the base case: {Prose.List(named)}.";
     }
 
     private static string FormatMean(Finding finding, UnitInfo unit)
     {
         var mean = QuantityFormatter.Text(finding.Figures["mean"], unit);
         var currentMean = finding.GetFigure("currentMean") is { } value ? QuantityFormatter.Text(value, unit) : mean;
-        return currentMean == mean ? mean : $"{mean} (today {currentMean})";
+        return currentMean == mean ? mean : $"{mean} (currently {currentMean})";
     }
 
     private static string DescribePause(Finding finding) =>
@@ -120,6 +120,6 @@ public static class FindingText
             var side = finding.Code == FindingCode.OptimumAtLowestValue ? "below" : "above";
             return $"{ExecutiveSummary.AxisWords(axis)} {side} {ExecutiveSummary.Value(axis, finding.Figures["value"])}";
         });
-        return $"A better choice may lie beyond what was tried: {Prose.List(boundaries)}.";
+        return $"A better configuration may lie outside the swept range: {Prose.List(boundaries)}.";
     }
 }

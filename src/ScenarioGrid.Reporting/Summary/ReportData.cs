@@ -9,10 +9,10 @@ using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Summary;
 
-/// <summary>An outcome with what every section and chart asks for: units, labels, the cell judged.</summary>
+/// <summary>A <see cref="RunOutcome"/> with the units, labels and lookups that every report format needs.</summary>
 public sealed class ReportData
 {
-    private readonly Dictionary<long, int> _rowOf = [];
+    private readonly Dictionary<long, int> _rowByCell = [];
     private readonly AssessmentContext _context;
 
     public ReportData(RunOutcome outcome)
@@ -22,7 +22,7 @@ public sealed class ReportData
         Stress = StressTimes.Of(outcome.Campaign);
         for (var row = 0; row < Cells.Count; row++)
         {
-            _rowOf[Cells[row].Index] = row;
+            _rowByCell[Cells[row].Index] = row;
         }
 
         _context = new AssessmentContext(outcome.Campaign, outcome.Grid, outcome.Frontier, outcome.Results);
@@ -60,34 +60,35 @@ public sealed class ReportData
     public RunAssessment Assessment =>
         field ??= RunAssessor.Assess(_context, isFinished: !Outcome.IsGrowing, Outcome.Doubtful);
 
-    /// <summary>Cells that have a name: the settings of today, then packages.</summary>
+    /// <summary>The cells that have a name: the current configuration, then the presets.</summary>
     public IReadOnlyList<EvaluatedCell> Named { get; }
 
-    /// <summary>"today", "packages", or both.</summary>
+    /// <summary>A collective label for <see cref="Named"/>: "current", "presets" or both.</summary>
     public string NamedWords => string.Join(" and ", new[]
     {
-        Campaign.Current is null ? null : "today", Campaign.Sweep.Presets.Count == 0 ? null : "packages",
+        Campaign.Current is null ? null : "current", Campaign.Sweep.Presets.Count == 0 ? null : "presets",
     }.OfType<string>());
 
-    /// <summary>Unit in which each objective is drawn.</summary>
+    /// <summary>The display unit of each objective.</summary>
     public IReadOnlyList<DisplayUnit> ObjectiveUnits { get; }
 
-    /// <summary>What people call each objective.</summary>
+    /// <summary>The display label of each objective.</summary>
     public IReadOnlyList<string> ObjectiveWords { get; }
 
-    /// <summary>True for a setting whose levels are names, or on and off.</summary>
+    /// <summary>Returns true if a parameter is a choice or a switch rather than a quantity.</summary>
     public bool IsNamed(int axis) => Axes[axis].Unit is null;
 
-    /// <summary>True for cells on the frontier.</summary>
-    public bool IsOnFrontier(long cell) => _rowOf.TryGetValue(cell, out var row) && Frontier.IsOnFrontier[row];
+    /// <summary>Returns true if a cell is on the frontier.</summary>
+    public bool IsOnFrontier(long cell) => _rowByCell.TryGetValue(cell, out var row) && Frontier.IsOnFrontier[row];
 
-    /// <summary>Probability that a cell is on the frontier, given its standard errors.</summary>
+    /// <summary>Returns the probability that a cell is on the frontier, given the sampling error.</summary>
     public double Membership(long cell) =>
-        _rowOf.TryGetValue(cell, out var row) ? Frontier.MembershipProbability[row] : 0;
+        _rowByCell.TryGetValue(cell, out var row) ? Frontier.MembershipProbability[row] : 0;
 
-    public EvaluatedCell? Cell(long number) => _rowOf.TryGetValue(number, out var row) ? Cells[row] : null;
+    /// <summary>Returns the cell with a given number, or null if it has no valid result.</summary>
+    public EvaluatedCell? Cell(long number) => _rowByCell.TryGetValue(number, out var row) ? Cells[row] : null;
 
-    /// <summary>The settings of today and packages against the choice, but for the one that is chosen.</summary>
+    /// <summary>The other named cells, each compared with the recommended cell.</summary>
     public IEnumerable<RunnerUp> Others => Recommendation is { } choice
         ? Named.Where(c => c.Index != choice.Cell.Index).Select(c => Against(choice.Cell, c)) : [];
 
@@ -104,25 +105,33 @@ public sealed class ReportData
     /// <inheritdoc cref="RecommendationText.Describe"/>
     public string Describe(RunnerUp alternative) => Text.Describe(alternative);
 
-    /// <summary>What the cell of the recommendation is called.</summary>
+    /// <summary>The label of the chosen cell: "recommended" or "nearest to passing".</summary>
     public string ChoiceName => NameOf(Recommendation);
 
-    /// <summary>The same of any recommendation.</summary>
+    /// <summary>Returns the label of the cell that a recommendation chose.</summary>
     public static string NameOf(Recommendation? choice) =>
         choice is { Passes: false } ? "nearest to passing" : "recommended";
 
-    /// <summary>"recommended", "frontier", "dominated"; cells without objectives are only "measured".</summary>
-    public string StandingOf(long cell) =>
-        (Recommendation is null ? "measured"
-        : Recommendation.Cell.Index == cell ? ChoiceName
-        : IsOnFrontier(cell) ? "frontier" : "dominated")
-        + (Campaign.GetCellName(cell) is { } name ? $", {name}" : "");
+    /// <summary>
+    /// Returns "recommended", "frontier" or "dominated", followed by the name of the cell if it has one. Without
+    /// objectives, every cell is "measured".
+    /// </summary>
+    public string StandingOf(long cell)
+    {
+        var standing = Recommendation switch
+        {
+            null => "measured",
+            var choice when choice.Cell.Index == cell => ChoiceName,
+            _ => IsOnFrontier(cell) ? "frontier" : "dominated",
+        };
+        return Campaign.GetCellName(cell) is { } name ? $"{standing}, {name}" : standing;
+    }
 
-    /// <summary>A statistic of a measure in a cell; null when the cell failed.</summary>
+    /// <summary>Returns a statistic of a measure in a cell, or null if the cell could not be computed.</summary>
     public Estimate? EstimateOf(long cell, int measure, string statistic) =>
         _context.GetEstimate(cell, measure, statistic);
 
-    /// <summary>The same by the name of the measure; null too where there is none of that name, or no data.</summary>
+    /// <summary>Returns the value of a statistic by name, or null if there is no such measure or no data.</summary>
     public double? ValueOf(long cell, string measure, string statistic) => _context.GetValue(cell, measure, statistic);
 
     /// <summary>Returns "; effective sample size 2.1M" for a probability estimated by importance splitting, and
@@ -135,22 +144,22 @@ public sealed class ReportData
             : "";
     }
 
-    /// <summary>"twap.window 30m, vaults.liquidationThreshold 83 %".</summary>
+    /// <summary>Formats the settings of a cell, as in "twap.window 30m, vaults.liquidationThreshold 83 %".</summary>
     public string Settings(double[] settings) => Axes.Count == 0
-        ? "as written, nothing is swept"
+        ? "the scenario's settings"
         : string.Join(", ", Axes.Select((a, i) => $"{a.Name} {Label(i, settings[i])}"));
 
-    /// <summary>The stress calendar as declared.</summary>
+    /// <summary>The stress schedule that the campaign declares.</summary>
     public StressTimes Stress { get; }
 
-    /// <summary>A setting as people write it.</summary>
+    /// <summary>Formats a setting as it is written in a campaign file.</summary>
     public string Label(int axis, double value) => Label(Axes[axis], value);
 
     /// <inheritdoc cref="Label(int, double)"/>
     public static string Label(Axis axis, double value) =>
         axis is { Setting: { } parameter, Unit: null } ? ParameterText(parameter, value) : axis.Label(value);
 
-    /// <summary>A parameter value: a quantity with unit, a choice by name, a switch as on or off.</summary>
+    /// <summary>Formats a parameter value: a quantity with its unit, a choice by name, a switch as on or off.</summary>
     public static string ParameterText(ParameterInfo parameter, double value) => parameter switch
     {
         { Choices: { } choices } => choices[Math.Clamp((int)value, 0, choices.Count - 1)],
@@ -159,48 +168,54 @@ public sealed class ReportData
         _ => DisplayUnit.Text(value, parameter.Unit),
     };
 
-    /// <summary>"1.2M USD" of an objective.</summary>
+    /// <summary>Formats a value of an objective, as in "1.2M USD".</summary>
     public string ObjectiveText(int objective, double value) => DisplayUnit.Text(
         value, Campaign.GetUnit(Campaign.Objectives[objective].Measure, Campaign.Objectives[objective].Statistic));
 
-    /// <summary>"0.9 to 1.2M USD", how far two cells are apart on an objective; percentages differ by points.</summary>
+    /// <summary>
+    /// Formats the confidence interval of the size of a difference in an objective, as in "0.9M to 1.2M USD".
+    /// Percentages differ by points.
+    /// </summary>
     public string DifferenceText(int objective, Estimate difference)
     {
         var unit = Campaign.GetUnit(Campaign.Objectives[objective].Measure, Campaign.Objectives[objective].Statistic);
         var low = Math.Abs(difference.Low);
         var high = Math.Abs(difference.High);
-        return Range(
+        return FormatRange(
             DisplayUnit.Difference(Math.Min(low, high), unit), DisplayUnit.Difference(Math.Max(low, high), unit));
     }
 
-    /// <summary>"1.1M USD to 1.3M USD"; a side that the paths do not bound is said to be open.</summary>
+    /// <summary>Formats a confidence interval, which may be open on one or both sides.</summary>
     public static string Interval(Estimate estimate, UnitInfo unit) => (estimate.Low, estimate.High) switch
     {
-        _ when !estimate.HasData => "it happened on no path",
-        (double.NegativeInfinity, double.PositiveInfinity) => "not bounded by so few paths",
+        _ when !estimate.HasData => "not observed on any path",
+        (double.NegativeInfinity, double.PositiveInfinity) => "too few paths for an interval",
         (double.NegativeInfinity, var high) => $"at most {DisplayUnit.Text(high, unit)}",
         (var low, double.PositiveInfinity) => $"at least {DisplayUnit.Text(low, unit)}",
-        var (low, high) when low == high => "no spread seen",
-        var (low, high) => Range(DisplayUnit.Text(low, unit), DisplayUnit.Text(high, unit)),
+        var (low, high) when low == high => "no variation observed",
+        var (low, high) => FormatRange(DisplayUnit.Text(low, unit), DisplayUnit.Text(high, unit)),
     };
 
-    /// <summary>"74.99 to 76.78 %": a unit that both ends share is written once.</summary>
-    private static string Range(string low, string high)
+    /// <summary>Formats a range, as in "74.99 to 76.78 %". A unit that both ends share is written once.</summary>
+    private static string FormatRange(string low, string high)
     {
         var lowUnit = low.LastIndexOf(' ');
         var highUnit = high.LastIndexOf(' ');
-        return low == high ? high
-            : lowUnit > 0 && highUnit > 0 && low[lowUnit..] == high[highUnit..]
-            ? $"{low[..lowUnit]} to {high}"
-            : $"{low} to {high}";
+        if (low == high)
+        {
+            return high;
+        }
+
+        var isSameUnit = lowUnit > 0 && highUnit > 0 && low[lowUnit..] == high[highUnit..];
+        return $"{(isSameUnit ? low[..lowUnit] : low)} to {high}";
     }
 
-    /// <summary>", on 12 of 64 paths" where what is measured did not happen on the others.</summary>
-    public static string Behind(Estimate estimate, CellResult of) => estimate.HasData && estimate.Paths < of.Paths
-        ? FormattableString.Invariant($", on {estimate.Paths} of {of.Paths} paths")
+    /// <summary>Returns, for example, ", on 12 of 64 paths" if the measure has no value on the other paths.</summary>
+    public static string Behind(Estimate estimate, CellResult result) => estimate.HasData && estimate.Paths < result.Paths
+        ? FormattableString.Invariant($", on {estimate.Paths} of {result.Paths} paths")
         : "";
 
-    /// <summary>Words of a verdict with a sign that does not need colour.</summary>
+    /// <summary>Formats a verdict with a symbol, so that it can be read without colour.</summary>
     public static string Words(Verdict verdict) => verdict switch
     {
         Verdict.Pass => "\u2713 pass",

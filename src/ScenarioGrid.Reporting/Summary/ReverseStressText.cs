@@ -5,87 +5,99 @@ using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Summary;
 
-/// <summary>Says what breaks a setting, as a person would.</summary>
-/// <param name="campaign">The campaign with all that may come.</param>
-/// <param name="tried">The campaign that the worlds were run as: the same thresholds, no objectives.</param>
-/// <param name="hardships">What may come harder.</param>
-/// <param name="expected">The setting in the scenario as written.</param>
+/// <summary>Describes the result of a reverse stress test.</summary>
+/// <param name="campaign">The campaign, with all its uncertainties.</param>
+/// <param name="searchCampaign">
+/// The campaign that the search evaluated. It has the same limits and no objectives.
+/// </param>
+/// <param name="directions">The stress directions.</param>
+/// <param name="baseCase">The evaluation of the configuration in the base case.</param>
 public sealed class ReverseStressText(
-    Campaign campaign, Campaign tried, IReadOnlyList<StressDirection> hardships, StressEvaluation expected)
+    Campaign campaign, Campaign searchCampaign, IReadOnlyList<StressDirection> directions, StressEvaluation baseCase)
 {
-    /// <summary>Share of a reserve that may be left for it to be named.</summary>
-    private const double Low = 0.5;
+    /// <summary>Share of the total distance below which a direction is not named in a combined stress.</summary>
+    private const double MinNamedShare = 0.05;
 
-    /// <summary>How much nearer than alone things must break a setting together to be told first.</summary>
-    private const double Nearer = 0.9;
-
-    /// <summary>What breaks the setting soonest, and what is used up by then.</summary>
-    /// <param name="who">"Today's settings".</param>
-    /// <param name="alone">Where each hardship alone breaks it.</param>
-    /// <param name="together">Where they break it together.</param>
+    /// <summary>Describes the mildest stress that violates a limit, and the reserve that it depletes.</summary>
+    /// <param name="subject">A plural subject for the sentences, such as "The current settings".</param>
+    /// <param name="alone">The breaking point of each direction alone.</param>
+    /// <param name="together">The breaking point of the combined stress.</param>
     public IReadOnlyList<string> Sentences(
-        string who, IReadOnlyList<BreakingPoint?> alone, BreakingPoint? together)
+        string subject, IReadOnlyList<BreakingPoint?> alone, BreakingPoint? together)
     {
-        if (expected.ViolatesLimit)
+        if (baseCase.ViolatesLimit)
         {
-            return [$"{who} break in the scenario as written: {Missed(expected)}."];
+            return [$"{subject} fail the base case: {Missed(baseCase)}."];
         }
 
-        var nearest = alone.OfType<BreakingPoint>().MinBy(p => p.Evaluation.Distance);
-        var isMixed = together is not null && (nearest is null
-            || together.Evaluation.Distance < Nearer * nearest.Evaluation.Distance);
-        if ((isMixed ? together : nearest) is not { } first)
+        var nearest = ReverseStressFindings.FindNearest(alone);
+        var isCombined = ReverseStressFindings.IsCombinedNearer(together, nearest);
+        if ((isCombined ? together : nearest) is not { } first)
         {
-            return [$"Nothing that was tried breaks {who.ToLowerInvariant()}: "
-                + $"{Prose.List(hardships.Select((h, i) => Words(i, Math.Min(h.MaxSeverity, ReverseStressSearch.MaxDistance))))}."];
+            var tested = directions.Select((d, i) => Words(i, Math.Min(d.MaxSeverity, ReverseStressSearch.MaxDistance)));
+            return [$"{subject} withstand every stress that was tested: {Prose.List(tested)}."];
         }
 
-        var told = $"{who} break with {World(first.Evaluation)}: {Missed(first.Evaluation)}.";
-        return [told, .. Gone(first.Evaluation) is { } gone ? [gone] : Array.Empty<string>(),
-            .. isMixed && nearest is not null
-                ? [$"Alone it takes {World(nearest.Evaluation)}."] : Array.Empty<string>()];
+        List<string> sentences = [$"{subject} fail with {DescribeStress(first.Evaluation)}: {Missed(first.Evaluation)}."];
+        if (ReverseStressFindings.FindDepletedReserve(searchCampaign, baseCase, first.Evaluation) is { } reserve)
+        {
+            sentences.Add(DescribeReserve(reserve));
+        }
+
+        if (isCombined && nearest is not null)
+        {
+            sentences.Add($"The mildest single stress that causes a failure is {DescribeStress(nearest.Evaluation)}.");
+        }
+
+        return sentences;
     }
 
-    /// <summary>"the size of fall at -41 %", for a hardship that comes so hard.</summary>
-    public string Words(int hardship, double share) => hardships[hardship] is { Axis: >= 0 and var axis }
-        ? $"{ExecutiveSummary.AxisWords(campaign.StressCases.Axes[axis])} at {Value(hardship, share)}"
-        : $"{hardships[hardship].Name}, {Value(hardship, share)}";
+    /// <summary>Describes a direction at a given severity, as in "the size of fall at -41 %".</summary>
+    public string Words(int direction, double severity) => directions[direction] is { Axis: >= 0 and var axis }
+        ? $"{ExecutiveSummary.AxisWords(campaign.StressCases.Axes[axis])} at {Value(direction, severity)}"
+        : $"{directions[direction].Name}, {Value(direction, severity)}";
 
-    /// <summary>"-41 %"; of what moves several settings "1.4 times as written".</summary>
-    public string Value(int hardship, double share)
+    /// <summary>
+    /// Formats the value of a direction at a given severity. A direction that moves several parameters is given as a
+    /// multiple of the base value.
+    /// </summary>
+    public string Value(int direction, double severity)
     {
-        var worlds = campaign.StressCases;
-        var steps = hardships[hardship].Steps;
-        var first = Array.FindIndex(steps, s => s != 0);
+        var steps = directions[direction].Steps;
+        var index = Array.FindIndex(steps, s => s != 0);
+        var axis = campaign.StressCases.Axes[index];
+        var baseValue = campaign.StressCases.BaseValues[index];
+        var value = baseValue + severity * steps[index];
+        if (severity is not (0 or 1))
+        {
+            // Round towards the more severe side, so that the printed value also fails when a user enters it.
+            var isInteger = axis.Setting is { IsInteger: true };
+            var digit = value == 0 || isInteger ? 1 : Math.Pow(10, Math.Floor(Math.Log10(Math.Abs(value))) - 3);
+            value = (steps[index] > 0 ? Math.Ceiling(value / digit - 1e-6) : Math.Floor(value / digit + 1e-6)) * digit;
+        }
 
-        // Rounded to the harder side: what is told to break must do so when it is set by hand.
-        var exact = worlds.BaseValues[first] + share * steps[first];
-        var isWhole = worlds.Axes[first].Setting is { IsInteger: true };
-        var digit = exact == 0 || isWhole ? 1 : Math.Pow(10, Math.Floor(Math.Log10(Math.Abs(exact))) - 3);
-        var value = share == 0 || share == 1 ? exact
-            : (steps[first] > 0 ? Math.Ceiling(exact / digit - 1e-6) : Math.Floor(exact / digit + 1e-6)) * digit;
-        return hardships[hardship].Axis >= 0
-            ? worlds.Axes[first].Unit?.Symbol == "s" ? QuantityFormatter.Text(value, Second.Info)
-                : QuantityFormat.Text(value, worlds.Axes[first].Unit, worlds.Axes[first].Suffix)
-            : $"{QuantityFormat.Number(QuantityFormat.Rounded(value / worlds.BaseValues[first], 2))} times as written";
+        if (directions[direction].Axis < 0)
+        {
+            return $"{QuantityFormat.Number(QuantityFormat.Rounded(value / baseValue, 2))} times the base value";
+        }
+
+        return axis.Unit?.Symbol == "s"
+            ? QuantityFormatter.Text(value, Second.Info)
+            : QuantityFormat.Text(value, axis.Unit, axis.Suffix);
     }
 
-    /// <summary>The threshold missed by most: "bad debt is 12M USD, and the limit is 8M USD".</summary>
-    public string Missed(StressEvaluation world) => ExecutiveSummary.Missed(tried, world.Limits);
+    /// <summary>Describes the largest violation of a limit.</summary>
+    public string Missed(StressEvaluation evaluation) => ExecutiveSummary.Missed(searchCampaign, evaluation.Limits);
 
-    private string World(StressEvaluation world) => Prose.List(
-        world.Severities.Index().Where(s => s.Item > 0.05 * world.Distance).Select(s => Words(s.Index, s.Item)));
+    private string DescribeStress(StressEvaluation evaluation) => Prose.List(evaluation.Severities.Index()
+        .Where(s => s.Item > MinNamedShare * evaluation.Distance)
+        .Select(s => Words(s.Index, s.Item)));
 
-    /// <summary>What is used up most by then, against the scenario as written.</summary>
-    private string? Gone(StressEvaluation world)
+    private string DescribeReserve(DepletedReserve reserve)
     {
-        double Mean(StressEvaluation w, int measure) => w.Result.At(measure, tried.Statistics.ToList().IndexOf("mean"),
-            tried.Statistics.Count).Value;
-        var gone = tried.Measures.Index().Where(m => m.Item.Port.IsReserve && Mean(expected, m.Index) > 0)
-            .Select(m => (m.Item, Left: Mean(world, m.Index) / Mean(expected, m.Index)))
-            .Where(m => m.Left < Low).OrderBy(m => m.Left).FirstOrDefault();
-        return gone.Item is null ? null : $"By then the {gone.Item.Port.DisplayName} of "
-            + $"{tried.Instances[gone.Item.Instance].Name} is down to {QuantityFormatter.Text(gone.Left, Fraction.Info)} of what "
-            + "it is in the scenario as written.";
+        var measure = searchCampaign.Measures[reserve.Measure];
+        var share = QuantityFormatter.Text(reserve.RemainingShare, Fraction.Info);
+        return $"At that point, the {measure.Port.DisplayName} of {searchCampaign.Instances[measure.Instance].Name} "
+            + $"is down to {share} of its base case value.";
     }
 }

@@ -7,43 +7,45 @@ using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Reporting.Summary;
 
-/// <summary>A run as lists show it.</summary>
-/// <param name="Id">Name of its folder.</param>
-/// <param name="Campaign">Name of the campaign; nothing for a broken folder.</param>
-/// <param name="State">running, killed, interrupted, cancelled, completed or broken.</param>
-/// <param name="Cells">Cells of the campaign.</param>
-/// <param name="Done">Cells with a result.</param>
-/// <param name="Paths">Paths of a cell.</param>
-/// <param name="StartedUtc">When it was begun, ISO 8601.</param>
-/// <param name="Verdict">The status and the recommendation in words, or why the folder is broken.</param>
+/// <summary>One row in a list of runs.</summary>
+/// <param name="Id">The name of the run's folder.</param>
+/// <param name="Campaign">The name of the campaign. It is empty if the folder cannot be read.</param>
+/// <param name="State">One of running, killed, interrupted, cancelled, completed and broken.</param>
+/// <param name="Cells">The number of cells in the campaign.</param>
+/// <param name="Done">The number of cells with a result.</param>
+/// <param name="Paths">The number of paths per cell.</param>
+/// <param name="StartedUtc">The start time, in ISO 8601 format.</param>
+/// <param name="Verdict">
+/// The status and the recommendation as text, or the reason why the folder cannot be read.
+/// </param>
 public sealed record RunListItem(
     string Id, string Campaign, string State, long? Cells, long? Done, int? Paths, string StartedUtc, string Verdict)
 {
     /// <summary>The verdict of the run.</summary>
     public RunStatus Status { get; init; }
 
-    /// <summary>Seconds until a running one has every cell, if it goes on as it did.</summary>
+    /// <summary>The estimated remaining time of a run in progress, at its average rate so far.</summary>
     public double? SecondsLeft { get; init; }
 
-    /// <summary>Who submitted it to a cluster; nothing for a run of this machine.</summary>
+    /// <summary>The user who submitted the run to a cluster. It is empty for a local run.</summary>
     public string Owner { get; init; } = "";
 
-    /// <summary>Cells of which silos have different results, and none has decided.</summary>
+    /// <summary>The number of cells with disputed results.</summary>
     public long Doubtful { get; init; }
 
-    /// <summary>True where results are few enough for a report.</summary>
+    /// <summary>True if the run has results and is small enough for a report.</summary>
     public bool HasReport => Done > 0 && Cells <= RunFolder.KeptCellsMost;
 
-    /// <summary>Reads a folder; one that cannot be read is a line too.</summary>
+    /// <summary>Reads a run folder. A folder that cannot be read gives an item in the state "broken".</summary>
     public static async Task<RunListItem> ReadAsync(string path, ComponentCatalog catalog, DateTime nowUtc)
     {
         var id = Path.GetFileName(path);
         try
         {
             var manifest = RunManifest.Read(Path.Combine(path, "manifest.json"));
-            var (state, done) = await StateOfAsync(path, manifest, catalog);
+            var (state, done) = await GetStateAsync(path, manifest, catalog);
             var started = manifest.Attempts.Count > 0 ? manifest.Attempts[0].StartedUtc : "";
-            var status = await GetStatusAsync(path, manifest, catalog);
+            var status = (manifest.Status ?? RunStatus.Incomplete).GivenProgress(manifest.IsFinished, manifest.Doubtful);
             var verdict = Describe(status, manifest.IsFinished, manifest.Doubtful);
             if (status is RunStatus.Pass or RunStatus.Fail or RunStatus.NoLimits)
             {
@@ -54,7 +56,7 @@ public sealed record RunListItem(
             {
                 Status = status,
                 Doubtful = manifest.Doubtful,
-                SecondsLeft = state == "running" ? Left(manifest, done, nowUtc) : null,
+                SecondsLeft = state == "running" ? EstimateSecondsLeft(manifest, done, nowUtc) : null,
             };
         }
         catch (Exception e) when (e is RunFolderException or IOException or UnauthorizedAccessException)
@@ -71,13 +73,16 @@ public sealed record RunListItem(
         _ => VerdictText.Label(status),
     };
 
-    /// <summary>Seconds since a time of a manifest; null when it says none.</summary>
+    /// <summary>Returns the seconds since a timestamp from a manifest, or null if the timestamp is invalid.</summary>
     public static double? Age(string startedUtc, DateTime nowUtc) =>
         DateTime.TryParse(startedUtc, CultureInfo.InvariantCulture, DateTimeStyles.AdjustToUniversal, out var at)
             ? Math.Max(0, (nowUtc - at).TotalSeconds) : null;
 
-    /// <summary>A run without an end is either computed right now or was killed; only the hold tells which.</summary>
-    private static async Task<(string State, long Done)> StateOfAsync(
+    /// <summary>
+    /// Returns the state and the number of results. If the manifest records a run as running, only the lock shows
+    /// whether its process is still alive.
+    /// </summary>
+    private static async Task<(string State, long Done)> GetStateAsync(
         string path, RunManifest manifest, ComponentCatalog catalog)
     {
         if (manifest.State == "completed")
@@ -85,31 +90,20 @@ public sealed record RunListItem(
             return ("completed", manifest.Cells);
         }
 
-        var isHeld = RunFolder.IsHeld(path);
-        if (isHeld && manifest.Cells > RunFolder.KeptCellsMost)
+        var isLocked = RunFolder.IsHeld(path);
+        if (isLocked && manifest.Cells > RunFolder.KeptCellsMost)
         {
             return ("running", manifest.Attempts[^1].CellsKnown);
         }
 
         using var folder = await RunFolder.OpenAsync(path, catalog);
-        return (isHeld ? "running" : manifest.State == "running" ? "killed" : manifest.State, folder.Count);
+        var unlockedState = manifest.State == "running" ? "killed" : manifest.State;
+        return (isLocked ? "running" : unlockedState, folder.Count);
     }
 
-    private static double? Left(RunManifest manifest, long done, DateTime nowUtc) =>
+    private static double? EstimateSecondsLeft(RunManifest manifest, long done, DateTime nowUtc) =>
         manifest.Attempts[^1] is var last && done > last.CellsKnown && Age(last.StartedUtc, nowUtc) is { } seconds
             ? (manifest.Cells - done) * seconds / (done - last.CellsKnown) : null;
-
-    private static async Task<RunStatus> GetStatusAsync(string path, RunManifest manifest, ComponentCatalog catalog)
-    {
-        if (manifest.Status is null && manifest.IsFinished)
-        {
-            // Earlier versions did not record the status.
-            using var folder = await RunFolder.OpenAsync(path, catalog);
-            return LargeRunSummary.Compute(folder).Assessment.Status;
-        }
-
-        return (manifest.Status ?? RunStatus.Incomplete).GivenProgress(manifest.IsFinished, manifest.Doubtful);
-    }
 
     /// <summary>Returns "; recommended: " and the settings in the report, or an empty string if there are
     /// none.</summary>

@@ -6,12 +6,12 @@ using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Summary;
 
-/// <summary>A threshold as tables show it.</summary>
-/// <param name="Text">As written.</param>
-/// <param name="Value">Estimate in the cell.</param>
+/// <summary>One row in a table of limits.</summary>
+/// <param name="Text">The limit as written in the campaign file.</param>
+/// <param name="Value">The estimate in the cell.</param>
 /// <param name="Interval">Its 95 % confidence interval.</param>
-/// <param name="Verdict">Whether the bound holds.</param>
-/// <param name="Passing">In how many cells it holds.</param>
+/// <param name="Verdict">The verdict of the limit in the cell.</param>
+/// <param name="Passing">The number of cells that pass the limit.</param>
 public sealed record ThresholdLine(string Text, string Value, string Interval, Verdict Verdict, int Passing);
 
 /// <summary>Formats a <see cref="RunAssessment"/> for people. It decides nothing.</summary>
@@ -59,21 +59,21 @@ public static class VerdictText
     {
         var counts = assessment.Counts;
         var limits = RecommendationText.DescribeAllLimits(limitCount);
-        var verb = counts.Passing == 1 ? "keeps" : "keep";
+        var verb = counts.Passing == 1 ? "meets" : "meet";
         var tally = Invariant($"{counts.Passing} of {counts.Total} cells {verb} {limits}");
         return (assessment.Status, assessment.Current) switch
         {
             (RunStatus.Disputed, _) => DescribeDispute(counts.Disputed),
             (RunStatus.Incomplete, _) => DescribeIncomplete(counts),
-            (RunStatus.NoLimits, _) => "no thresholds are set, so nothing can fail",
+            (RunStatus.NoLimits, _) => "no limits are set, so nothing can fail",
             (RunStatus.NotTested, _) => $"{tally}, but {ListUntestedAttacks(assessment)} cannot work in this scenario",
-            (_, Verdict.Pass) => $"today's settings pass; {tally}",
-            (_, Verdict.Fail) => $"today's settings fail; {tally}",
-            (_, Verdict.Undecided) => $"today's settings may fail; {tally}; {GetRemedy(assessment)}",
+            (_, Verdict.Pass) => $"the current configuration passes; {tally}",
+            (_, Verdict.Fail) => $"the current configuration fails; {tally}",
+            (_, Verdict.Undecided) => $"the current configuration may fail; {tally}; {GetRemedy(assessment)}",
             (RunStatus.Pass, _) => tally,
-            (RunStatus.Undecided, _) => Invariant($"{counts.Undecided} of {counts.Total} cells may keep {limits}, ")
-                + $"but not on the confidence bound; {GetRemedy(assessment)}",
-            _ => Invariant($"no cell of {counts.Total} keeps {limits}") + DescribeStressCases(assessment),
+            (RunStatus.Undecided, _) => Invariant($"{counts.Undecided} of {counts.Total} cells may meet {limits}, ")
+                + $"but not at 95 % confidence; {GetRemedy(assessment)}",
+            _ => Invariant($"no cell of {counts.Total} meets {limits}") + DescribeStressCases(assessment),
         };
     }
 
@@ -99,7 +99,7 @@ public static class VerdictText
             finding => finding.Code == FindingCode.LimitUndecided && finding.GetFigure("value") is null);
         return withoutData is null
             ? "more paths are needed"
-            : $"there is no data for {withoutData.Subject}, because what it measures happened on no path";
+            : $"there is no data for {withoutData.Subject}, because the measured event did not occur on any path";
     }
 
     private static string DescribeStressCases(RunAssessment assessment) =>

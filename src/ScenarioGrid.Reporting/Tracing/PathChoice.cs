@@ -4,24 +4,26 @@ using ScenarioGrid.Engine.Simulation;
 
 namespace ScenarioGrid.Reporting.Tracing;
 
-/// <summary>The path of a cell that is looked at.</summary>
-/// <param name="Path">Its number.</param>
-/// <param name="Why">Why this one, at the end of the line that names it.</param>
-/// <param name="Note">The same with its value, beside the ticks.</param>
+/// <summary>The path of a cell that was selected for tracing.</summary>
+/// <param name="Path">The number of the path.</param>
+/// <param name="Why">The reason for the selection, as a suffix for the heading that names the path.</param>
+/// <param name="Note">The reason together with the path's value, for machine-readable traces.</param>
 public sealed record PathChoice(int Path, string Why = "", string? Note = null)
 {
-    /// <summary>Paths that are asked for by what they are: by the first objective.</summary>
+    /// <summary>Selects the path with the worst value of the first objective.</summary>
     public const string Worst = "worst";
+
+    /// <summary>Selects the path with the median value of the first objective.</summary>
     public const string Median = "median";
 
-    /// <summary>Where paths were led to a rare event, those that are looked at are not these.</summary>
+    /// <summary>The caveat for runs with importance splitting, whose paths cannot be replayed.</summary>
     public const string NotLed =
-        "paths are traced as chance has them; in the run they were led to a rare event";
+        "traced paths use crude Monte Carlo, so they differ from the run's paths, which used importance splitting";
 
-    /// <summary>True where a campaign has an objective that tells which path is the worst.</summary>
+    /// <summary>Returns true if a campaign has an objective by which its paths can be ranked.</summary>
     public static bool IsRanked(Campaign campaign) => campaign.Objectives.Count > 0;
 
-    /// <summary>True where a campaign has a path that is asked for so.</summary>
+    /// <summary>Returns true if a path number or selector is valid for a campaign.</summary>
     public static bool IsThere(Campaign campaign, string text)
     {
         ArgumentNullException.ThrowIfNull(campaign);
@@ -30,16 +32,15 @@ public sealed record PathChoice(int Path, string Why = "", string? Note = null)
             && path < campaign.Paths;
     }
 
-    /// <summary>Finds a path.</summary>
-    /// <param name="plan">The campaign.</param>
-    /// <param name="cell">Number of the cell.</param>
-    /// <param name="text">A number, <see cref="Worst"/> or <see cref="Median"/>.</param>
-    /// <param name="known">The first objective's measure on the paths of the cell, where the run kept it; else they are
-    /// all run again.</param>
-    /// <param name="most">Paths that are run again at most: the first ones.</param>
-    /// <returns>Null where there is no such path.</returns>
+    /// <summary>Selects a path.</summary>
+    /// <param name="plan">The plan of the campaign.</param>
+    /// <param name="cell">The number of the cell.</param>
+    /// <param name="text">A path number, <see cref="Worst"/> or <see cref="Median"/>.</param>
+    /// <param name="known">The first objective's measure on every path, or null to simulate the paths again.</param>
+    /// <param name="maxPaths">The maximum number of paths to simulate again, starting from the first.</param>
+    /// <returns>The selection, or null if there is no such path.</returns>
     public static PathChoice? Of(
-        ScenarioPlan plan, long cell, string text, double[]? known = null, int most = int.MaxValue)
+        ScenarioPlan plan, long cell, string text, double[]? known = null, int maxPaths = int.MaxValue)
     {
         ArgumentNullException.ThrowIfNull(plan);
         if (!IsThere(plan.Campaign, text))
@@ -54,8 +55,8 @@ public sealed record PathChoice(int Path, string Why = "", string? Note = null)
 
         try
         {
-            return Ranked(plan.Campaign, text,
-                known ?? PathTrace.ComputeValues(plan, cell, most)[plan.Campaign.Objectives[0].Measure]);
+            return SelectByRank(plan.Campaign, text,
+                known ?? PathTrace.ComputeValues(plan, cell, maxPaths)[plan.Campaign.Objectives[0].Measure]);
         }
         catch (ScenarioFaultException fault)
         {
@@ -64,22 +65,18 @@ public sealed record PathChoice(int Path, string Why = "", string? Note = null)
         }
     }
 
-    /// <summary>The worst value is the largest, or the smallest of what is maximised; a path on which there was nothing
-    /// to measure is better than all.</summary>
-    private static PathChoice Ranked(Campaign campaign, string text, double[] values)
+    private static PathChoice SelectByRank(Campaign campaign, string text, double[] values)
     {
         var objective = campaign.Objectives[0];
-        int[] worstFirst = [.. Enumerable.Range(0, values.Length).OrderBy(p => double.IsNaN(values[p]))
-            .ThenBy(p => objective.Maximise ? values[p] : -values[p])];
-        var path = worstFirst[text == Worst ? 0 : Math.Max(0, values.Count(v => !double.IsNaN(v)) - 1) / 2];
+        var path = text == Worst ? PathRanking.FindWorst(objective, values) : PathRanking.FindMedian(objective, values);
         var measure = campaign.Measures[objective.Measure].Name;
-        var words = MeasureLabels.Get(campaign, objective.Measure)
+        var label = MeasureLabels.Get(campaign, objective.Measure)
             + (values.Length < campaign.Paths
-                ? $" (only a part of the {campaign.Paths} paths; trace looks at all)" : "");
+                ? $" (a subset of the {campaign.Paths} paths; the trace command uses all of them)" : "");
         return new PathChoice(
             path,
             Array.TrueForAll(values, v => v.Equals(values[path]))
-                ? $": all {values.Length} have the same {words}" : $": the {text} of {values.Length} by {words}",
+                ? $": all {values.Length} have the same {label}" : $": the {text} of {values.Length} by {label}",
             string.Create(CultureInfo.InvariantCulture,
                 $"{text} of {values.Length} paths by {measure}: path {path} with {values[path]:R}"));
     }

@@ -4,41 +4,45 @@ using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Tracing;
 
-/// <summary>What the measures that a campaign judges came to on one path.</summary>
+/// <summary>Describes the values that the measures of the objectives and limits have on one path.</summary>
 internal static class PathOutcome
 {
-    /// <summary>Positions of the measures of objectives, then of thresholds.</summary>
+    /// <summary>Returns the indices of the measures of the objectives, then those of the limits.</summary>
     public static IEnumerable<int> Judged(Campaign campaign) => campaign.Objectives.Select(o => o.Measure)
         .Concat(campaign.Limits.Select(t => t.Measure)).Distinct();
 
-    /// <summary>A line for each that has a limit, and one for the rest.</summary>
+    /// <summary>Returns one line per measure that has a limit, and one line for all other measures.</summary>
     /// <param name="campaign">The campaign.</param>
-    /// <param name="measures">Every measure of the path.</param>
+    /// <param name="measures">The value of every measure on the path.</param>
     public static IEnumerable<string> Lines(Campaign campaign, double[] measures)
     {
-        var told = Judged(campaign).ToLookup(
+        var lines = Judged(campaign).ToLookup(
             m => campaign.Limits.Any(t => t.Measure == m && IsOfValues(t)), m => Text(campaign, m, measures[m]));
-        return told[false].Any() ? told[true].Append(string.Join("; ", told[false])) : told[true];
+        return lines[false].Any() ? lines[true].Append(string.Join("; ", lines[false])) : lines[true];
     }
 
-    /// <summary>True where the limit is one for values and not for their chance or spread.</summary>
-    public static bool IsOfValues(LimitSpec threshold) => threshold.Statistic is not ("prob" or "sd");
+    /// <summary>
+    /// Returns true if a limit can be compared with a single value. Limits on a probability or a standard deviation
+    /// cannot.
+    /// </summary>
+    public static bool IsOfValues(LimitSpec limit) => limit.Statistic is not ("prob" or "sd");
 
-    /// <summary>True when a value is on the right side of a limit.</summary>
-    public static bool Keeps(LimitSpec threshold, double value) => LimitVerdict.Evaluate(
-        threshold.Text, Estimate.Exact(value, 1), StressCaseVerdict.ParseComparison(threshold.Sign), threshold.Limit)
+    /// <summary>Returns true if a value meets a limit.</summary>
+    public static bool Keeps(LimitSpec limit, double value) => LimitVerdict.Evaluate(
+        limit.Text, Estimate.Exact(value, 1), StressCaseVerdict.ParseComparison(limit.Sign), limit.Limit)
         .Verdict == Verdict.Pass;
 
     private static string Text(Campaign campaign, int measure, double value)
     {
         var port = campaign.Measures[measure].Port;
+        string DescribeLimit(LimitSpec limit) =>
+            $", {(Keeps(limit, value) ? "within" : "beyond")} the limit of {QuantityFormatter.Text(limit.Limit, port.Unit)}";
+
         var limits = campaign.Limits.Where(t => t.Measure == measure && IsOfValues(t) && !double.IsNaN(value))
             .DistinctBy(t => (t.Sign, t.Limit))
-            .Select(
-                t =>
-                    $", {(Keeps(t, value) ? "within" : "beyond")} the limit of {QuantityFormatter.Text(t.Limit, port.Unit)}");
-        return MeasureLabels.Get(campaign, measure)
-            + (port.IsEvent ? value > 0 ? ": yes" : ": no" : $" {QuantityFormatter.Text(value, port.Unit)}")
-            + string.Concat(limits);
+            .Select(DescribeLimit);
+        var occurred = value > 0 ? ": yes" : ": no";
+        var result = port.IsEvent ? occurred : $" {QuantityFormatter.Text(value, port.Unit)}";
+        return MeasureLabels.Get(campaign, measure) + result + string.Concat(limits);
     }
 }

@@ -6,38 +6,39 @@ using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Reporting.Tracing;
 
-/// <summary>One path of a cell as pages show it: its story, and prices, losses and states at a few hundred
-/// times.</summary>
-/// <remarks>The times are evenly apart, and every line of the story has its own besides.</remarks>
+/// <summary>
+/// One path of a cell, prepared for a page: its event timeline and time series of its prices, losses and states.
+/// </summary>
+/// <remarks>The series are sampled at a few hundred evenly spaced times and at the time of every event.</remarks>
 public sealed class PathSeries
 {
-    /// <summary>Times that are evenly apart at most.</summary>
-    private const int TimesMost = 384;
+    /// <summary>Maximum number of evenly spaced sample times.</summary>
+    private const int MaxSamples = 384;
 
-    /// <summary>Steps of paths that somebody waits for: some seconds.</summary>
-    private const double StepsMost = 1e7;
+    /// <summary>Maximum number of path-ticks that are simulated for a page. They take a few seconds.</summary>
+    private const double MaxPathTicks = 1e7;
 
-    private PathSeries(ScenarioPlan plan, long cell, PathChoice choice, PathTimeline story)
+    private PathSeries(ScenarioPlan plan, long cell, PathChoice choice, PathTimeline timeline)
     {
         Cell = cell;
         Choice = choice;
-        Story = story.Told;
-        Fault = story.Fault?.Message;
+        Story = timeline.Told;
+        Fault = timeline.Fault?.Message;
         var settings = plan.Cells.Settings(cell);
         System = plan.WiringVariants.ResolveSlots(settings);
         Horizon = plan.Campaign.Ticks * plan.Campaign.TickSeconds;
-        var made = story.Prices.Concat(story.Losses).Select(t => t.Track.RecordedTicks)
+        var recordedTicks = timeline.Prices.Concat(timeline.Losses).Select(t => t.Track.RecordedTicks)
             .DefaultIfEmpty(plan.Campaign.Ticks).Max();
-        int[] ticks = made == 0 ? [] : Times(made, story.Told.Select(t => t.Seconds / plan.Campaign.TickSeconds));
+        int[] ticks = recordedTicks == 0 ? [] : SelectSampleTicks(recordedTicks, timeline.Told.Select(t => t.Seconds / plan.Campaign.TickSeconds));
         Seconds = [.. ticks.Select(t => t * plan.Campaign.TickSeconds)];
-        Clocks = [.. Seconds.Select(story.Clock)];
-        FilmTrack Shown(StoryTrack t) =>
+        Clocks = [.. Seconds.Select(timeline.Clock)];
+        FilmTrack Sample(StoryTrack t) =>
             new(t.Instance, t.Port, ticks.Length == 0 ? [] : t.Track.GetValuesAfter(ticks));
-        Prices = [.. story.Prices.Select(Shown)];
-        Losses = [.. story.Losses.Select(Shown).Where(t => t.Last > 0).OrderByDescending(t => t.Last)];
-        var apart = Horizon / TimesMost;
-        States = [.. story.States.Select(s => new FilmState(s.Instance, s.Words, s.IsClosed, Joined(
-            s.Spans.Select(p => (p.From * plan.Campaign.TickSeconds, p.Until * plan.Campaign.TickSeconds)), apart)))];
+        Prices = [.. timeline.Prices.Select(Sample)];
+        Losses = [.. timeline.Losses.Select(Sample).Where(t => t.Last > 0).OrderByDescending(t => t.Last)];
+        var spacing = Horizon / MaxSamples;
+        States = [.. timeline.States.Select(s => new FilmState(s.Instance, s.Words, s.IsClosed, MergeIntervals(
+            s.Spans.Select(p => (p.From * plan.Campaign.TickSeconds, p.Until * plan.Campaign.TickSeconds)), spacing)))];
     }
 
     /// <summary>Number of the cell.</summary>
@@ -47,47 +48,46 @@ public sealed class PathSeries
 
     public IReadOnlyList<StoryLine> Story { get; }
 
-    /// <summary>The broken invariant that ended the path, or null.</summary>
+    /// <summary>The violated invariant that ended the path, or null.</summary>
     public string? Fault { get; }
 
-    /// <summary>The instances, with whoever the cell puts into their slots.</summary>
+    /// <summary>The instances, wired as they are in this cell.</summary>
     public IReadOnlyList<InstanceSpec> System { get; }
 
     /// <summary>Length of a path in seconds.</summary>
     public double Horizon { get; }
 
-    /// <summary>The times, from the start.</summary>
+    /// <summary>The sample times, in seconds from the start.</summary>
     public IReadOnlyList<double> Seconds { get; }
 
-    /// <summary>The times as they are read.</summary>
+    /// <summary>The sample times, formatted.</summary>
     public IReadOnlyList<string> Clocks { get; }
 
     public IReadOnlyList<FilmTrack> Prices { get; }
 
-    /// <summary>Money lost until each time, the largest first; what lost none is left out.</summary>
+    /// <summary>The cumulative losses, largest first. Losses that stay at zero are omitted.</summary>
     public IReadOnlyList<FilmTrack> Losses { get; }
 
     public IReadOnlyList<FilmState> States { get; }
 
-    /// <summary>For each instance what it loses in the cell on the mean over all paths; null where no result tells
-    /// it.</summary>
+    /// <summary>The mean loss of each instance over all paths of the cell, or null if it is not available.</summary>
     public IReadOnlyList<double>? MeanLosses { get; private init; }
 
-    /// <summary>The price that most others of the system go by; null without a market.</summary>
+    /// <summary>The price of the market that the most instances refer to, or null if there is no market.</summary>
     public FilmTrack? MainPrice => Prices.MaxBy(
         p => System.Sum(i => i.Slots.Values.Count(names => names.Contains(System[p.Instance].Name))));
 
-    /// <summary>Replays a path of a run; it must exist.</summary>
+    /// <summary>Replays an existing path of a run.</summary>
     /// <param name="folder">The run.</param>
     /// <param name="cell">Number of the cell.</param>
     /// <param name="path">See <see cref="PathChoice.Of"/>.</param>
-    /// <exception cref="RunFolderException">It would take too long.</exception>
+    /// <exception cref="RunFolderException">The replay would take too long.</exception>
     public static PathSeries Of(RunFolder folder, long cell, string path)
     {
         ArgumentNullException.ThrowIfNull(folder);
         var campaign = folder.Campaign;
         var known = PathTable.Ranking(folder, cell);
-        var paths = (int)Math.Min(campaign.Paths, StepsMost / campaign.Ticks);
+        var paths = (int)Math.Min(campaign.Paths, MaxPathTicks / campaign.Ticks);
         if (paths < Math.Min(campaign.Paths, PathTrace.BlockPaths))
         {
             throw new RunFolderException("this would take too long for a page; "
@@ -99,11 +99,11 @@ public sealed class PathSeries
             ?? throw new ArgumentException($"there is no path '{path}'", nameof(path));
         return new PathSeries(plan, cell, choice, PathTimeline.Of(plan, cell, choice.Path))
         {
-            MeanLosses = Means(folder, cell),
+            MeanLosses = GetMeanLosses(folder, cell),
         };
     }
 
-    private static double[]? Means(RunFolder folder, long cell)
+    private static double[]? GetMeanLosses(RunFolder folder, long cell)
     {
         var campaign = folder.Campaign;
         var mean = campaign.Statistics.ToList().IndexOf("mean");
@@ -123,22 +123,22 @@ public sealed class PathSeries
         return losses;
     }
 
-    private static int[] Times(int ticks, IEnumerable<double?> events)
+    private static int[] SelectSampleTicks(int ticks, IEnumerable<double?> events)
     {
-        var apart = (ticks + TimesMost - 1) / TimesMost;
-        return [.. Enumerable.Range(1, (ticks - 1) / apart).Select(i => i * apart)
+        var spacing = (ticks + MaxSamples - 1) / MaxSamples;
+        return [.. Enumerable.Range(1, (ticks - 1) / spacing).Select(i => i * spacing)
             .Concat(events.OfType<double>().Select(e => Math.Clamp((int)Math.Ceiling(e), 1, ticks)))
             .Append(1).Append(ticks).Distinct().Order()];
     }
 
-    /// <summary>Times that nobody could tell apart become one.</summary>
-    private static List<(double From, double Until)> Joined(
-        IEnumerable<(double From, double Until)> spans, double apart)
+    /// <summary>Merges intervals whose gap is too short to be visible.</summary>
+    private static List<(double From, double Until)> MergeIntervals(
+        IEnumerable<(double From, double Until)> spans, double spacing)
     {
         var joined = new List<(double From, double Until)>();
         foreach (var next in spans)
         {
-            if (joined.Count > 0 && next.From - joined[^1].Until < apart)
+            if (joined.Count > 0 && next.From - joined[^1].Until < spacing)
             {
                 joined[^1] = (joined[^1].From, next.Until);
             }
@@ -152,29 +152,29 @@ public sealed class PathSeries
     }
 }
 
-/// <summary>A number of an instance at the times of a film.</summary>
+/// <summary>The values of one port of an instance at the sample times.</summary>
 public sealed record FilmTrack(int Instance, PortInfo Port, IReadOnlyList<double> Values)
 {
     public double Last => Values.Count == 0 ? 0 : Values[^1];
 }
 
-/// <summary>When an instance was not as usual, in seconds.</summary>
+/// <summary>The intervals, in seconds, during which an instance was in an abnormal state.</summary>
 public sealed record FilmState(
     int Instance, string Words, bool IsClosed, IReadOnlyList<(double From, double Until)> Spans);
 
-/// <summary>The cells of a run that have a name, and what can be asked of the others.</summary>
+/// <summary>The cells of a run whose paths can be traced.</summary>
 /// <param name="Campaign">The campaign.</param>
 /// <param name="Grid">Its cells.</param>
-/// <param name="Recommendation">What the results that are there recommend; null without any.</param>
+/// <param name="Recommendation">The recommendation from the results so far, or null if there is none.</param>
 public sealed record RunDesigns(Campaign Campaign, CellGrid Grid, Recommendation? Recommendation)
 {
-    /// <summary>The cell that is looked at first.</summary>
+    /// <summary>The cell that is shown by default.</summary>
     public long First => Recommendation?.Cell.Index ?? Campaign.Current ?? 0;
 
-    /// <summary>The path that is looked at first.</summary>
+    /// <summary>The path that is shown by default.</summary>
     public string FirstPath => PathChoice.IsRanked(Campaign) ? PathChoice.Worst : "0";
 
-    /// <summary>Reads them from a run.</summary>
+    /// <summary>Reads the cells and the recommendation of a run.</summary>
     public static RunDesigns Of(RunFolder folder)
     {
         ArgumentNullException.ThrowIfNull(folder);

@@ -5,14 +5,25 @@ namespace ScenarioGrid.Tests.Engine.Statistics;
 public class StatisticLabelTests
 {
     [Theory]
-    [InlineData("es99", "bad debt in the worst 1 % of cases")]
-    [InlineData("p95", "bad debt in 19 of 20 cases at most")]
-    [InlineData("p99.9", "bad debt in 999 of 1,000 cases at most")]
-    [InlineData("p50", "bad debt in the middle case")]
+    [InlineData("es99", "expected shortfall (ES 99) of bad debt")]
+    [InlineData("p95", "95th percentile of bad debt")]
+    [InlineData("p99.9", "99.9th percentile of bad debt")]
+    [InlineData("p1", "1st percentile of bad debt")]
+    [InlineData("p11", "11th percentile of bad debt")]
+    [InlineData("p50", "median of bad debt")]
     [InlineData("mean", "bad debt on average")]
-    [InlineData("prob", "chance of bad debt")]
+    [InlineData("prob", "probability of bad debt")]
     public void A_statistic_has_the_expected_display_label(string name, string label) =>
         Assert.Equal(label, StatisticCatalog.Find(name)!.GetLabel("bad debt"));
+
+    [Theory]
+    [InlineData("p99", "VaR 99 of bad debt")]
+    [InlineData("p75", "75th percentile of bad debt")]
+    public void A_tail_quantile_of_a_loss_is_labelled_as_value_at_risk(string name, string label)
+    {
+        Assert.Equal(label, StatisticCatalog.Find(name)!.GetLossLabel("bad debt"));
+        Assert.Equal(name, StatisticCatalog.ParseLabel(label)?.Statistic.Name);
+    }
 
     [Fact]
     public void Every_display_label_parses_back_to_its_statistic() => Assert.All(StatisticCatalog.Names, name =>

@@ -2,13 +2,13 @@ using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Storage;
 
-/// <content>What is read back is held against what was written.</content>
+/// <content>Integrity checks of the stored results.</content>
 public sealed partial class RunFolder
 {
     private readonly HashSet<int> _damaged = [];
 
-    /// <summary>The files of a table of the run, cells or series, each as it was written.</summary>
-    /// <exception cref="RunFolderException">One is damaged.</exception>
+    /// <summary>Returns the files of one of the run's tables, after verifying their checksums.</summary>
+    /// <exception cref="RunFolderException">A file is damaged.</exception>
     public IReadOnlyList<string> Files(string table)
     {
         var folder = Path.Combine(FullPath, table);
@@ -17,25 +17,27 @@ public sealed partial class RunFolder
         return files;
     }
 
-    /// <summary>Holds the hash of all results against the one that was written when the run was completed.</summary>
+    /// <summary>Compares the hash of all results with the one recorded when the run completed.</summary>
     /// <exception cref="RunFolderException">They differ.</exception>
     public void CheckHash(string hash)
     {
         if (_manifest is { State: "completed", ResultHash: { } written } && written != hash)
         {
-            throw Damaged(FullPath, $"its results hash to {hash[..16]}, those that were written to {written}");
+            throw CreateDamageError(FullPath, $"its results have the hash {hash[..16]}, but the manifest records {written}");
         }
     }
 
-    /// <summary>Results that are whole one by one may still not be those of the run. Nobody knows which are wrong
-    /// then, so that to mend them is to compute all again.</summary>
-    private void CheckAll(bool isMended)
+    /// <summary>
+    /// Verifies the hash of all results. A mismatch does not show which results are wrong, so a repair discards all of
+    /// them.
+    /// </summary>
+    private void CheckAll(bool repair)
     {
         try
         {
             CheckHash(ResultHash);
         }
-        catch (RunFolderException) when (isMended)
+        catch (RunFolderException) when (repair)
         {
             if (Count == _grid.Count)
             {
@@ -51,13 +53,13 @@ public sealed partial class RunFolder
         {
             var results = await _table.ReadAsync(ShardFiles.GetPartPath(shard));
             return results.Select(r => r.Cell).SequenceEqual(
-                Enumerable.Range(0, CellsOf(shard)).Select(i => First(shard) + i))
+                Enumerable.Range(0, CountCells(shard)).Select(i => GetFirstCell(shard) + i))
                 ? results
-                : throw new InvalidDataException("it has other cells");
+                : throw new InvalidDataException("it contains the wrong cells");
         }
         catch (InvalidDataException e)
         {
-            throw Damaged(ShardFiles.GetPartPath(shard), e.Message);
+            throw CreateDamageError(ShardFiles.GetPartPath(shard), e.Message);
         }
     }
 
@@ -69,12 +71,12 @@ public sealed partial class RunFolder
         }
         catch (InvalidDataException e)
         {
-            throw Damaged(file, e.Message);
+            throw CreateDamageError(file, e.Message);
         }
     }
 
-    /// <summary>Says what is damaged, and how to get it again.</summary>
-    private RunFolderException Damaged(string path, string why) => new($"{path} is cut short or damaged ({why}); "
+    /// <summary>Creates an exception that names the damaged file and the command that restores it.</summary>
+    private RunFolderException CreateDamageError(string path, string reason) => new($"{path} is truncated or damaged ({reason}); "
         + (_manifest.Cluster is { } cluster
             ? $"fetch it again with: scenariogrid show {Id} --cluster {cluster}"
             : $"compute it again with: scenariogrid resume {Id}"));
