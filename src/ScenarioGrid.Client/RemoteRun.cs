@@ -65,7 +65,7 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
         var path = Path.Combine(root, id);
         if (Directory.Exists(path))
         {
-            var existing = await RunFolder.OpenAsync(path, cluster.Catalog, isMended: true);
+            var existing = await RunFolder.OpenAsync(path, cluster.Catalog, repair: true);
             if (existing.Manifest.InputHash != RunFolder.HashOf(text))
             {
                 throw new RunFolderException($"{path} is a run of another campaign file than {id} at "

@@ -163,7 +163,7 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
             return false;
         }
 
-        var folder = await RunFolder.OpenAsync(path, grid.Cluster.Catalog, isMended: true);
+        var folder = await RunFolder.OpenAsync(path, grid.Cluster.Catalog, repair: true);
         var isComplete = folder.Manifest is { State: "completed", Doubtful: 0 } && folder.Count == folder.Grid.Count;
         folder.Resume(DateTime.UtcNow);
         _folders.Add(id, folder);

@@ -3,7 +3,6 @@ using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
-using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Summary;

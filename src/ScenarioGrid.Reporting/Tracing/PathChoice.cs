@@ -1,4 +1,5 @@
 using System.Globalization;
+using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 

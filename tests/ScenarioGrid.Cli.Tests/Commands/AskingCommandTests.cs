@@ -75,7 +75,7 @@ public class AskingCommandTests(SmallRun run)
     [InlineData("twap-oracle.lag", "(measure)")]
     [InlineData("twap-oracle.venue", "(slot)")]
     [InlineData("price-path", "logShift")]
-    [InlineData("bad debt in the worst 1 % of cases", "INSTANCE.badDebt.es99")]
+    [InlineData("expected shortfall (ES 99) of bad debt", "INSTANCE.badDebt.es99")]
     [InlineData("Chance of a successful attack (twap-manipulation)", "twap-manipulation.success")]
     public async Task Statistics_units_ports_and_shocks_are_explained(string name, string text) =>
         Assert.Contains(text, (await ConsoleRun.Of("explain", name)).Expect(ExitCode.Ok).Out, StringComparison.Ordinal);

@@ -14,7 +14,7 @@ public sealed class BrokenOffRunTests(SmallRun reference) : IDisposable
 
     private readonly TempFolder _folder = new();
 
-    private string Pipe => Path.Combine(_folder[Id], "loops", "part-0.parquet");
+    private string Pipe => Path.Combine(_folder[Id], "feedback", "part-0.parquet");
 
     private string State => RunManifest.Read(Path.Combine(_folder[Id], "manifest.json")).State;
 

@@ -92,10 +92,10 @@ public class RemoteTroubleTests(SmallRun run)
         Assert.Contains(Warning, (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok).ErrorLines);
         Assert.Contains(Warning, (await ConsoleRun.Of(show)).Expect(ExitCode.Ok).ErrorLines);
         string Report() => File.ReadAllText(Path.Combine(folder.Path, "small-01", "report.html"));
-        Assert.Contains("Set nothing by this run", Report(), StringComparison.Ordinal);
+        Assert.Contains("Do not act on this run", Report(), StringComparison.Ordinal);
         campaign.Status = campaign.Status with { Counts = [] };
         Assert.DoesNotContain(Warning, (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok).ErrorLines);
-        Assert.DoesNotContain("Set nothing by this run", Report(), StringComparison.Ordinal);
+        Assert.DoesNotContain("Do not act on this run", Report(), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -49,9 +49,9 @@ public class ResumeCommandTests(SmallRun run)
     }
 
     [Theory]
-    [InlineData("manifest.json", "the manifest is cut short or damaged")]
+    [InlineData("manifest.json", "the manifest is truncated or damaged")]
     [InlineData("campaign.yaml", "was changed after the run began")]
-    [InlineData("cells/part-0.parquet", "is cut short or damaged")]
+    [InlineData("cells/part-0.parquet", "is truncated or damaged")]
     public async Task A_truncated_file_is_named_in_the_error(string file, string message)
     {
         using var copy = Copy();
@@ -78,7 +78,7 @@ public class ResumeCommandTests(SmallRun run)
 
     [Theory]
     [InlineData("status", "\"incomplete\"")]
-    [InlineData("doubtful", "2")]
+    [InlineData("disputedCells", "2")]
     public async Task Export_and_query_note_a_finished_run_that_is_incomplete_or_disputed(string key, string value)
     {
         using var copy = Copy();
@@ -173,7 +173,7 @@ public class ResumeCommandTests(SmallRun run)
     }
 
     [Theory]
-    [InlineData("\"schema\": 1", "\"schema\": 2", ExitCode.NotFound, "schema 2 is newer than this version reads (1)")]
+    [InlineData("\"schema\": 2", "\"schema\": 3", ExitCode.NotFound, "schema 3 is newer than this version reads (2)")]
     [InlineData("\"engine\": \"", "\"engine\": \"9.", ExitCode.Usage, "mixing would break reproducibility")]
     public async Task A_run_of_a_newer_version_is_rejected(string from, string to, int exit, string message)
     {

@@ -96,7 +96,7 @@ public sealed class RunPagesTests(SmallRun small) : IAsyncLifetime
         var choice = PathChoice.Of(new ScenarioPlan(run.Campaign), 0, "worst", most: 5)!;
 
         Assert.InRange(choice.Path, 0, 4);
-        Assert.Contains($"only a part of the {run.Campaign.Paths} paths", choice.Why, StringComparison.Ordinal);
+        Assert.Contains($"a subset of the {run.Campaign.Paths} paths", choice.Why, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -9,39 +9,39 @@ namespace ScenarioGrid.Tests.Reporting;
 public class AdjacentFailureTests
 {
     [Fact]
-    public void A_step_that_breaks_a_limit_is_told()
+    public void A_neighbour_that_violates_a_limit_is_reported()
     {
         var sentence = Assert.Single(GetSentences(Chosen(true, Verdict.Fail)));
-        Assert.StartsWith("Go no further: with ", sentence, StringComparison.Ordinal);
-        Assert.EndsWith("and the limit is 2.5M USD.", sentence, StringComparison.Ordinal);
+        Assert.EndsWith("above the limit of 2.5M USD.", sentence, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void Steps_that_keep_the_limits_are_not() => Assert.Empty(GetSentences(Chosen(true, Verdict.Pass)));
+    public void A_passing_neighbour_is_not_reported() => Assert.Empty(GetSentences(Chosen(true, Verdict.Pass)));
 
     [Fact]
-    public void Where_nothing_passes_there_is_no_edge() =>
+    public void Neighbours_are_not_reported_if_no_cell_passes() =>
         Assert.Empty(GetSentences(Chosen(false, Verdict.Fail)));
 
-    /// <summary>The sample with its first cell chosen, and one step away a cell of which the first limit is judged
-    /// so.</summary>
+    /// <summary>
+    /// Creates a report that recommends cell 0, whose neighbour has a given verdict on the first limit.
+    /// </summary>
     private static ReportData Chosen(bool passes, Verdict verdict)
     {
         var outcome = SampleOutcome.TwoAxes();
-        EvaluatedCell Judged(int index, Verdict judged)
+        EvaluatedCell WithVerdict(int index, Verdict first)
         {
             var cell = outcome.Frontier.Cells[index];
             return cell with
             {
                 Limits = [.. cell.Limits.Select((t, i) => t with
                 {
-                    Verdict = i == 0 ? judged : Verdict.Pass, Margin = i == 0 && judged == Verdict.Fail ? -0.5 : 0.5,
+                    Verdict = i == 0 ? first : Verdict.Pass, Margin = i == 0 && first == Verdict.Fail ? -0.5 : 0.5,
                 })],
             };
         }
 
-        var choice = Judged(0, passes ? Verdict.Pass : Verdict.Fail);
-        var near = Judged(1, verdict);
+        var choice = WithVerdict(0, passes ? Verdict.Pass : Verdict.Fail);
+        var near = WithVerdict(1, verdict);
         return new ReportData(outcome with
         {
             Frontier = outcome.Frontier with

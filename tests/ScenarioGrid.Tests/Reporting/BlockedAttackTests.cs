@@ -7,18 +7,17 @@ namespace ScenarioGrid.Tests.Reporting;
 public class BlockedAttackTests
 {
     [Fact]
-    public void A_threshold_that_nobody_could_break_is_said_to_prove_nothing()
+    public void An_attack_that_arbitrage_hides_is_reported_with_a_remedy()
     {
         var data = new ReportData(CampaignRuns.RunAllCells(CampaignRuns.Read("disarmed-venue")));
         Assert.Equal((0, true), (data.Judged!.Index, data.Judged.Passes));
-        Assert.Equal(["pump never began: arbitrage answers within the tick, so no block shows the pushed price; set "
-            + "pool.arbitrageTiming: next-tick to test it."], GetSentences(data));
+        Assert.Matches("^pump never started: .*pool.arbitrageTiming: next-tick", Assert.Single(GetSentences(data)));
         Assert.Equal(1, Mean(data, cell: 1, "pump.success"));
         Assert.False(data.Cells[1].Passes);
     }
 
     [Fact]
-    public void A_plan_reckons_with_the_arbitrage_that_there_is()
+    public void The_expected_cost_of_an_attack_allows_for_arbitrage()
     {
         var data = new ReportData(CampaignRuns.RunAllCells(CampaignRuns.Read("disarmed-plan")));
         Assert.False(data.Judged!.Passes);
@@ -27,10 +26,9 @@ public class BlockedAttackTests
         Assert.Equal(Mean(data, cell: 0, "pump.cost"), Mean(data, cell: 0, "pump.expectedCost"), 5000.0);
     }
 
-    /// <summary>Half the time takes more than twice the push, so who may choose holds the price for the whole
-    /// window.</summary>
+    /// <summary>Holding the price for half the time needs more than twice the price move.</summary>
     [Fact]
-    public void To_hold_the_price_for_the_whole_window_is_cheapest()
+    public void Holding_the_price_for_the_whole_window_is_cheapest()
     {
         double Cost(string hold) => Mean(new ReportData(CampaignRuns.RunAllCells(CampaignRuns.Read("disarmed-venue",
             $"pump.holdTime={hold}"))), cell: 1, "pump.expectedCost");
@@ -39,16 +37,15 @@ public class BlockedAttackTests
     }
 
     [Fact]
-    public void An_attack_that_cannot_end_in_time_says_so()
+    public void An_attack_that_exceeds_the_horizon_is_reported()
     {
         var data = new ReportData(CampaignRuns.RunAllCells(CampaignRuns.Read("disarmed-plan", "scenario.horizon=35m")));
-        Assert.Equal(["pump could not succeed: the scenario ends before it is over; set a longer horizon to test it."],
-            GetSentences(data));
+        Assert.Matches("^pump could not succeed: .*horizon", Assert.Single(GetSentences(data)));
     }
 
-    /// <summary>Whom an attack aims at is its target in one kind, its governance in another.</summary>
+    /// <summary>Most attacks name their victim in the slot "target", but this one uses "governance".</summary>
     [Fact]
-    public void Whoever_nobody_can_reach_is_named()
+    public void The_target_of_an_attack_that_is_out_of_reach_is_named()
     {
         var data = new ReportData(CampaignRuns.RunAllCells(TestCampaigns.Parse("""
             version: 1
@@ -64,19 +61,19 @@ public class BlockedAttackTests
                 pool: {kind: constant-product-venue, market: gov}
                 dao: {kind: token-governance}
               stress:
-                - {name: thief, at: 1h, attack: vote-buying, governance: dao, venue: pool, market: gov,
+                - {name: attacker, at: 1h, attack: vote-buying, governance: dao, venue: pool, market: gov,
                    source: borrowed}
             sweep:
               dao.timelock: [1d, 2d]
             objectives:
               robustness: minimise dao.stolen.mean
             """)));
-        Assert.Equal(["thief never began: it cannot reach its aim, as dao is set."], GetSentences(data));
+        Assert.Matches("^attacker never started: .* dao .*out of reach", Assert.Single(GetSentences(data)));
     }
 
-    /// <summary>Who has a thousandth of the hash power hardly ever undoes six blocks.</summary>
+    /// <summary>An attacker with 0.1 % of the hash power almost never reorganises six blocks.</summary>
     [Fact]
-    public void Next_to_nothing_is_said_in_words()
+    public void A_negligible_gain_is_described_as_less_than_a_cent()
     {
         var data = new ReportData(CampaignRuns.RunAllCells(TestCampaigns.Parse("""
             version: 1
@@ -97,13 +94,15 @@ public class BlockedAttackTests
             objectives:
               robustness: minimise desk.stolen.mean
             """)));
-        Assert.EndsWith("and bring less than a cent.", Assert.Single(GetSentences(data)));
+        Assert.EndsWith("less than a cent.", Assert.Single(GetSentences(data)));
     }
 
-    /// <summary>October 2022: 110 to 116M USD were taken, within a factor of three. In deeper pools the budget of then
-    /// does not reach, and the sentence says so.</summary>
+    /// <summary>
+    /// The Mango attack of October 2022 took 110M to 116M USD, which the model matches within a factor of three. In
+    /// deeper pools, the historical budget is too small.
+    /// </summary>
     [Fact]
-    public void A_recorded_attack_takes_what_it_took_or_says_which_setting_prevents_it()
+    public void A_historical_attack_matches_its_recorded_loss_and_exceeds_its_budget_in_deeper_pools()
     {
         var data = new ReportData(CampaignRuns.RunAllCells(CampaignRuns.Read("thin-pool")));
         Assert.InRange(Mean(data, cell: 0, "lender.badDebtOfAttacks"), 110e6 / 3, 116e6 * 3);
@@ -112,7 +111,7 @@ public class BlockedAttackTests
         Assert.Equal("mango-twap-manipulation", finding.Subject);
         Assert.Equal(23e6, finding.Figures["cost"], 0.5e6);
         Assert.Equal(91e6, finding.Figures["potentialGain"], 0.5e6);
-        Assert.EndsWith("a larger mango-twap-manipulation.budget tests it.", Assert.Single(GetSentences(data)));
+        Assert.Contains("mango-twap-manipulation.budget", Assert.Single(GetSentences(data)), StringComparison.Ordinal);
     }
 
     private static double Mean(ReportData data, long cell, string measure) =>

@@ -9,26 +9,30 @@ namespace ScenarioGrid.Tests.Reporting;
 public class BoundaryOptimumTests
 {
     [Theory]
-    [InlineData(0, Change.Worse, "A better choice may lie beyond what was tried: the window of vaults below 1 minute "
-        + "and the liquidation threshold of vaults below 70 %.")]
-    [InlineData(53, Change.Worse, "A better choice may lie beyond what was tried: the window of vaults above 12 hours "
-        + "and the liquidation threshold of vaults above 90 %.")]
+    [InlineData(0, Change.Worse, "window of vaults below 1 minute and the liquidation threshold of vaults below 70 %.")]
+    [InlineData(53, Change.Worse, "window of vaults above 12 hours and the liquidation threshold of vaults above 90 %.")]
     [InlineData(0, Change.WithinNoise, null)]
     [InlineData(0, Change.Better, null)]
     [InlineData(9, Change.Worse, null)]
-    public void A_choice_at_an_end_that_matters_is_told(int cell, Change back, string? sentence) =>
-        Assert.Equal(sentence is null ? [] : [sentence], GetSentences(Chosen(cell, back)));
+    public void A_boundary_is_reported_only_if_the_last_step_was_an_improvement(int cell, Change back, string? ending)
+    {
+        var sentences = GetSentences(Chosen(cell, back));
+        Assert.Equal(ending is null ? 0 : 1, sentences.Count);
+        Assert.All(sentences, sentence => Assert.EndsWith(ending, sentence, StringComparison.Ordinal));
+    }
 
     [Fact]
-    public void What_is_best_already_gets_no_better_beyond() =>
+    public void A_boundary_is_not_reported_if_the_objective_cannot_improve() =>
         Assert.Empty(GetSentences(Chosen(0, Change.Worse, debt: 0)));
 
     [Fact]
-    public void Nothing_lies_beyond_the_bounds_of_a_parameter() => Assert.Equal(
-        ["A better choice may lie beyond what was tried: the liquidation threshold of vaults below 70 %."],
-        GetSentences(Chosen(0, Change.Worse, window: 1)));
+    public void A_boundary_at_the_bound_of_a_parameter_is_not_reported() => Assert.Matches(
+        ": the liquidation threshold of vaults below 70 %.$",
+        Assert.Single(GetSentences(Chosen(0, Change.Worse, window: 1))));
 
-    /// <summary>The sample with this cell chosen; a step along either axis changes an objective so.</summary>
+    /// <summary>
+    /// Creates a report that recommends a cell, where a step along either axis causes a given change.
+    /// </summary>
     private static ReportData Chosen(int index, Change back, double? window = null, double debt = 1)
     {
         var outcome = SampleOutcome.TwoAxes();

@@ -6,17 +6,16 @@ using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Tests.Reporting;
 
-/// <summary>What tells one engine from another.</summary>
 public class EngineVersionTests
 {
     [Fact]
-    public void An_engine_is_named_by_its_version_and_its_code() =>
+    public void The_engine_version_consists_of_the_release_and_a_code_hash() =>
         Assert.Matches(@"^\d+\.\d+\.\d+\+[0-9a-f]{8}$", EngineVersion.Compute(BuiltInComponents.Catalog));
 
     [Theory]
     [InlineData(typeof(RunFolder))]
     [InlineData(typeof(Component))]
-    public void The_folder_of_a_build_is_not_part_of_it(Type part)
+    public void Assemblies_do_not_depend_on_the_build_folder(Type part)
     {
         using var file = File.OpenRead(part.Assembly.Location);
         using var image = new PEReader(file);

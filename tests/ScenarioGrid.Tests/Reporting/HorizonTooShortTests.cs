@@ -10,7 +10,7 @@ public class HorizonTooShortTests
     [InlineData("hold: 1h", null)]
     [InlineData("hold: 22h", "The pause by guard outlasts the scenario on 100 % of the paths")]
     [InlineData("governance: dao", "A decision by dao takes ")]
-    public void What_the_scenario_ends_too_early_for_is_named(string guard, string? told)
+    public void A_pause_or_decision_that_outlasts_the_horizon_is_reported(string guard, string? start)
     {
         var sentences = GetSentences(new ReportData(CampaignRuns.RunAllCells(TestCampaigns.Parse($$"""
             version: 1
@@ -28,8 +28,8 @@ public class HorizonTooShortTests
                 - {at: 4h, shock: price-jump, market: eth, size: -35 %}
             objectives: {cost: minimise pool.mispricing.mean}
             """)))).ToList();
-        Assert.Equal(told is null ? 0 : 1, sentences.Count);
-        Assert.All(sentences, s => Assert.StartsWith(told, s, StringComparison.Ordinal));
+        Assert.Equal(start is null ? 0 : 1, sentences.Count);
+        Assert.All(sentences, s => Assert.StartsWith(start, s, StringComparison.Ordinal));
     }
 
     private static List<string> GetSentences(ReportData data) => data.GetSentences(

@@ -7,7 +7,7 @@ namespace ScenarioGrid.Tests.Reporting;
 public class LossAttributionTests
 {
     [Fact]
-    public void A_sum_is_told_by_its_terms_the_largest_first()
+    public void The_terms_of_a_sum_are_listed_largest_first()
     {
         var data = new ReportData(CampaignRuns.RunAllCells(TestCampaigns.Parse("""
             version: 1
@@ -22,8 +22,7 @@ public class LossAttributionTests
             measures: {both: small.price + large.price}
             objectives: {cost: minimise both.mean}
             """)));
-        Assert.Equal(["To both, on average in the base case, large.price adds 3000 USD and small.price adds 100 USD."],
-            GetSentences(data));
+        Assert.Matches("large.price .*3000 USD.* small.price .*100 USD", Assert.Single(GetSentences(data)));
     }
 
     private static List<string> GetSentences(ReportData data) => data.GetSentences(

@@ -12,7 +12,7 @@ public class MissingStressTests
         "Not simulated: a withdrawal of liquidity from pool.")]
     [InlineData("[{at: 1h, crisis: black-thursday-2020, eth: eth, chain: l1, venues: pool}]",
         "Not simulated: a halt of l1.")]
-    public void What_does_not_strike_is_named(string stress, string told)
+    public void Applicable_shocks_that_the_schedule_omits_are_listed(string stress, string expected)
     {
         var campaign = TestCampaigns.Parse($$"""
             version: 1
@@ -29,7 +29,7 @@ public class MissingStressTests
             objectives: {cost: minimise pool.slippage.mean}
             limits: [eth.drawdown.p95 < 99 %]
             """);
-        Assert.Equal([told], GetSentences(new ReportData(CampaignRuns.RunAllCells(campaign))));
+        Assert.Equal([expected], GetSentences(new ReportData(CampaignRuns.RunAllCells(campaign))));
     }
 
     private static List<string> GetSentences(ReportData data) => data.GetSentences(

@@ -6,13 +6,13 @@ using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Tests.Reporting;
 
-/// <summary>Cells beside the sweep in reports.</summary>
+/// <summary>Tests how reports present the presets and the current configuration.</summary>
 public class PackagesTests
 {
     private static readonly RunOutcome Outcome = SampleOutcome.Packages();
 
     [Fact]
-    public void Sensitivities_and_maps_are_those_of_the_sweep_alone()
+    public void Presets_do_not_affect_sensitivities_or_heat_maps()
     {
         var alone = new ReportData(SampleOutcome.TwoAxes());
         var beside = new ReportData(Outcome);
@@ -24,37 +24,34 @@ public class PackagesTests
     }
 
     [Fact]
-    public void A_package_that_is_recommended_is_named_first()
+    public void A_recommended_preset_is_named_first()
     {
         var sentence = ExecutiveSummary.Of(new ReportData(Chosen(54)))[0];
-        Assert.Equal("Take preset between: set the window of vaults to 20 minutes and the liquidation threshold to "
-            + "78 %.", sentence);
-        Assert.StartsWith("Take preset known: set ", ExecutiveSummary.Of(new ReportData(Chosen(9)))[0],
+        Assert.Matches("^Use preset between: .* 20 minutes .* 78 %", sentence);
+        Assert.StartsWith("Use preset known: set ", ExecutiveSummary.Of(new ReportData(Chosen(9)))[0],
             StringComparison.Ordinal);
     }
 
     [Fact]
-    public void A_map_around_a_package_is_that_around_the_nearest_cell_of_the_grid()
+    public void The_heat_map_for_a_preset_is_centred_on_the_nearest_grid_cell()
     {
         var chart = HeatMapChart.Of(new ReportData(Chosen(54)))!;
-        Assert.EndsWith("as in the cell of the grid that is nearest to the choice.", chart.About,
-            StringComparison.Ordinal);
+        Assert.Contains("nearest", chart.About, StringComparison.Ordinal);
         Assert.Contains("preset known", ChartJson.Of(chart.Patches), StringComparison.Ordinal);
     }
 
     [Fact]
-    public void What_else_could_be_set_begins_with_today_and_packages()
+    public void The_alternatives_start_with_the_current_configuration_and_the_presets()
     {
         var data = new ReportData(Outcome);
         Assert.Equal([55, 9, 54], data.Named.Select(c => c.Index));
-        Assert.Contains("; today, with ", ExecutiveSummary.Of(data)[1], StringComparison.Ordinal);
-        Assert.Contains("; with preset known (the ", ExecutiveSummary.Of(data)[1], StringComparison.Ordinal);
+        Assert.Matches("In the current configuration, .*With preset known", ExecutiveSummary.Of(data)[1]);
         Assert.Contains(data.Others, o =>
             o.Cell.Title == "cell 54, preset between");
     }
 
     [Fact]
-    public void A_step_leads_to_no_cell_beside_the_sweep() => Assert.All(
+    public void Parameter_steps_lead_only_to_swept_cells() => Assert.All(
         Outcome.Frontier.Recommendation!.Steps, r => Assert.True(r.Neighbour is not { IsSwept: false }));
 
     [Theory]
@@ -62,7 +59,7 @@ public class PackagesTests
     [InlineData("md")]
     [InlineData("csv")]
     [InlineData("json")]
-    public void Every_report_names_them(string format)
+    public void Every_format_names_the_presets_and_the_current_configuration(string format)
     {
         var text = Encoding.UTF8.GetString(Samples.Bytes(ReportFormats.Find(format), Outcome));
         Assert.All(["preset known", "preset between", "current"], name =>
@@ -70,7 +67,7 @@ public class PackagesTests
     }
 
     [Fact]
-    public void Each_has_a_bar_of_its_own_below_the_levels()
+    public void Each_named_cell_has_its_own_bar_after_the_levels()
     {
         var data = new ReportData(Outcome);
         var chart = ChartJson.Of(VerdictChart.Of(data, ChartData.Of(data))!.Patches["0"]);

@@ -24,7 +24,7 @@ public sealed class SampleMarket(SampleMarket.Parameters p) : Component
         [Bounds(0, 5)] public Quantity<Volatility> Volatility { get; init; } = new(0.93);
     }
 
-    /// <summary>Price that turns with the shock.</summary>
+    /// <summary>Factor by which a shock multiplies the price.</summary>
     public Lane<Number> PriceFactor { get; } = Lane.StressInput<Number>(1);
 
     /// <summary>Price of the base asset.</summary>
@@ -33,7 +33,7 @@ public sealed class SampleMarket(SampleMarket.Parameters p) : Component
     public override void Step(in Tick tick) => Price.Span.Fill(p.Spot);
 }
 
-/// <summary>Vaults that lose money when the price falls faster than the oracle tells; never stepped.</summary>
+/// <summary>Vaults that lose money when the oracle lags behind a falling price. They are never stepped.</summary>
 [Component("sample-vaults", Family.Lending)]
 public sealed class SampleVaults(SampleVaults.Parameters p) : Component
 {
@@ -54,7 +54,7 @@ public sealed class SampleVaults(SampleVaults.Parameters p) : Component
         /// <summary>Money that keepers can raise.</summary>
         [Bounds(0, 1e10)] public Quantity<Usd> KeeperCapital { get; init; } = new(25e6);
 
-        /// <summary>How collateral is sold.</summary>
+        /// <summary>Type of auction in which collateral is sold.</summary>
         public Auction Sale { get; init; } = Auction.DutchLinear;
 
         /// <summary>Whether withdrawals stop when bad debt appears.</summary>
@@ -64,7 +64,7 @@ public sealed class SampleVaults(SampleVaults.Parameters p) : Component
     /// <summary>Price of the collateral.</summary>
     public Lane<UsdPerToken> Price { get; } = Lane.Input<UsdPerToken>("market.price");
 
-    /// <summary>Debt that no collateral covers, at its largest.</summary>
+    /// <summary>Debt that is not covered by collateral.</summary>
     [Bounds(0, double.PositiveInfinity)] public Lane<Usd> BadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Time by which the reported price is behind.</summary>
@@ -73,10 +73,10 @@ public sealed class SampleVaults(SampleVaults.Parameters p) : Component
     /// <summary>Debt over collateral.</summary>
     public Lane<Fraction> CapitalEfficiency { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
-    /// <summary>Sales that a fall of the price by its window brings, over those that move it by as much.</summary>
+    /// <summary>Loop gain of forced sales.</summary>
     public Lane<Number> SaleGain { get; } = Lane.Output<Number>(0, Aggregation.Max);
 
-    /// <summary>Late prices borrowed against, over what it costs to make them late.</summary>
+    /// <summary>Loop gain of borrowing against stale prices.</summary>
     public Lane<Number> LoanGain { get; } = Lane.Output<Number>(0, Aggregation.Max);
 
     /// <summary>Equity of the vaults; negative when they are under water.</summary>
@@ -85,7 +85,7 @@ public sealed class SampleVaults(SampleVaults.Parameters p) : Component
     public override void Step(in Tick tick) => BadDebt.Span.Fill(p.KeeperCapital);
 }
 
-/// <summary>A fall of the price to a share of itself.</summary>
+/// <summary>A proportional fall of the price.</summary>
 [Shock("sample-crash", "market", "priceFactor")]
 public sealed class SampleCrash(SampleCrash.Parameters p) : Shock
 {

@@ -10,7 +10,7 @@ using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Tests.Reporting;
 
-/// <summary>Outcomes made up of smooth formulas, so that reports can be tested without running a scenario.</summary>
+/// <summary>Synthetic outcomes from smooth formulas, which let reports be tested without a simulation.</summary>
 internal static class SampleOutcome
 {
     private static readonly ComponentCatalog Catalog = new(typeof(SampleOutcome).Assembly);
@@ -19,8 +19,10 @@ internal static class SampleOutcome
     /// <summary>Two axes, 9 x 6 = 54 cells, two cells over time.</summary>
     public static RunOutcome TwoAxes() => Of([Window(9), Threshold(6)]);
 
-    /// <summary>The same with a package that is cell 9, one between the levels (54), and today behind it.</summary>
-    public static RunOutcome Packages() => Of([Window(9), Threshold(6)], withPackages: true);
+    /// <summary>
+    /// The same grid with a preset on it (cell 9), a preset off it (54) and a current configuration (55).
+    /// </summary>
+    public static RunOutcome Packages() => Of([Window(9), Threshold(6)], withPresets: true);
 
     public static RunOutcome OneAxis() => Of([Window(8)]);
 
@@ -32,13 +34,13 @@ internal static class SampleOutcome
     /// <summary>128 Sobol points over three axes.</summary>
     public static RunOutcome Sampled() => Of([Window(9), Threshold(6), Capital()], design: Design.Sobol, points: 128);
 
-    /// <summary>An outcome whose recommended cell met worlds, each with the margin of its first threshold.</summary>
-    public static RunOutcome In(RunOutcome outcome, params (string Name, double Margin)[] worlds)
+    /// <summary>Adds stress cases to the recommended cell, each with a given margin to the first limit.</summary>
+    public static RunOutcome In(RunOutcome outcome, params (string Name, double Margin)[] cases)
     {
         var choice = outcome.Frontier.Recommendation!;
         var cell = choice.Cell with
         {
-            StressCases = [.. worlds.Select(w => new StressCaseResult(w.Name, choice.Cell.Objectives,
+            StressCases = [.. cases.Select(w => new StressCaseResult(w.Name, choice.Cell.Objectives,
             [
                 choice.Cell.Limits[0] with
                 {
@@ -57,7 +59,7 @@ internal static class SampleOutcome
             Campaign = outcome.Campaign with
             {
                 StressCases = new StressCaseSet(
-                    [], [], [.. worlds.Select(w => new StressCase(w.Name, []))], IsUserDefined: false),
+                    [], [], [.. cases.Select(w => new StressCase(w.Name, []))], IsUserDefined: false),
             },
         };
     }
@@ -78,16 +80,16 @@ internal static class SampleOutcome
     public static RunOutcome LongNames() => Of(
         [Window(6), Threshold(5)],
         owner: "the-collateralised-debt-vaults-of-the-second-layer-with-a-very-long-name",
-        about: string.Join(' ', Enumerable.Repeat("A campaign whose description goes on for rather a long time.", 6)));
+        description: string.Join(' ', Enumerable.Repeat("A campaign whose description goes on for rather a long time.", 6)));
 
-    /// <summary>Every text that a user may choose is an attack on the page.</summary>
+    /// <summary>An outcome in which every text that a user controls is an injection attempt.</summary>
     public static RunOutcome Hostile(string attack) =>
-        Of([Window(3), Threshold(3)], owner: attack, about: attack, name: attack);
+        Of([Window(3), Threshold(3)], owner: attack, description: attack, name: attack);
 
     private static RunOutcome Of(
         Axis[] axes, Design design = Design.Grid, long points = 0, double limit = 2.5e6, int failEvery = 0,
-        bool withObjectives = true, bool withPackages = false, string owner = "vaults",
-        string about = "How long may the oracle average, and how much may vaults borrow?",
+        bool withObjectives = true, bool withPresets = false, string owner = "vaults",
+        string description = "How long may the oracle average, and how much may vaults borrow?",
         string name = "oracle-window")
     {
         axes =
@@ -97,8 +99,8 @@ internal static class SampleOutcome
                 Owner = owner, Name = a.Name.Replace("vaults", owner, StringComparison.Ordinal),
             }),
         ];
-        var campaign = Campaign(axes, design, points, limit, withObjectives, owner, about, name);
-        campaign = !withPackages ? campaign : campaign with
+        var campaign = Campaign(axes, design, points, limit, withObjectives, owner, description, name);
+        campaign = !withPresets ? campaign : campaign with
         {
             Current = 55,
             Sweep = campaign.Sweep with
@@ -123,7 +125,7 @@ internal static class SampleOutcome
     }
 
     private static Campaign Campaign(
-        Axis[] axes, Design design, long points, double limit, bool withObjectives, string owner, string about,
+        Axis[] axes, Design design, long points, double limit, bool withObjectives, string owner, string description,
         string name)
     {
         InstanceSpec[] instances =
@@ -144,7 +146,7 @@ internal static class SampleOutcome
         {
             Catalog = BuiltInComponents.Catalog,
             Name = name,
-            Description = about,
+            Description = description,
             Seed = 20_200_312,
             Paths = 4096,
             TickSeconds = 60,
@@ -174,7 +176,7 @@ internal static class SampleOutcome
             ],
             Measures = measures,
             Statistics = Statistics,
-            Text = $"version: 1\ncampaign: {name}\ndescription: {about}\n",
+            Text = $"version: 1\ncampaign: {name}\ndescription: {description}\n",
         };
     }
 
@@ -265,7 +267,7 @@ internal static class SampleOutcome
         return new Estimate(value, value - 1.96 * error, value + 1.96 * error, error, 4096);
     }
 
-    /// <summary>Fans of the recommended cell and of the first one; equity goes below zero after the shock.</summary>
+    /// <summary>Creates series for the recommended cell and cell 0. Equity turns negative after the shock.</summary>
     private static List<CellSeries> Series(Campaign campaign, Frontier frontier, string owner)
     {
         var series = new List<CellSeries>();

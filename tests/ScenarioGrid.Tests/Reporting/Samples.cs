@@ -3,7 +3,7 @@ using ScenarioGrid.Reporting.Formats;
 
 namespace ScenarioGrid.Tests.Reporting;
 
-/// <summary>The sample outcomes by name, and how a test writes one.</summary>
+/// <summary>The sample outcomes by name, and a helper that writes a report to memory.</summary>
 internal static class Samples
 {
     public static IReadOnlyDictionary<string, Func<RunOutcome>> All { get; } = new Dictionary<string, Func<RunOutcome>>

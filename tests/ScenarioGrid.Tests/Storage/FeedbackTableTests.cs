@@ -17,7 +17,7 @@ public sealed class FeedbackTableTests : IDisposable
     public void Dispose() => Directory.Delete(_root, recursive: true);
 
     [Fact]
-    public void What_was_written_of_the_cells_asked_for_is_read_back_bit_for_bit()
+    public void The_requested_cells_are_read_back_bit_for_bit()
     {
         using var folder = Folder();
         Assert.Null(FeedbackTable.Read(folder, [7]));
@@ -32,7 +32,7 @@ public sealed class FeedbackTableTests : IDisposable
     {
         using var folder = Folder();
         FeedbackTable.Write(folder, s_loops);
-        var file = Assert.Single(folder.Files("loops"));
+        var file = Assert.Single(folder.Files(FeedbackTable.Name));
         var bytes = File.ReadAllBytes(file);
         bytes[40] ^= 1;
         File.WriteAllBytes(file, bytes);

@@ -13,8 +13,33 @@ public sealed class RunFolderTests : IDisposable
 
     public void Dispose() => Directory.Delete(_root, recursive: true);
 
+    [Theory]
+    [InlineData(RunManifest.CurrentSchema - 1, "older")]
+    [InlineData(RunManifest.CurrentSchema + 1, "newer")]
+    public async Task A_folder_with_another_schema_version_is_rejected(int schema, string reason)
+    {
+        using var folder = RunFolder.Create(_root, "run", s_campaign, 64, DateTime.UnixEpoch);
+        var manifest = folder.Manifest with { Schema = schema };
+        await File.WriteAllBytesAsync(Path.Combine(folder.FullPath, "manifest.json"), manifest.ToBytes());
+
+        var error = await Assert.ThrowsAsync<RunFolderException>(
+            () => RunFolder.OpenAsync(folder.FullPath, BuiltInComponents.Catalog));
+
+        Assert.Contains(reason, error.Message, StringComparison.Ordinal);
+    }
+
     [Fact]
-    public void Of_many_that_want_the_same_name_one_gets_it()
+    public async Task Results_that_were_stored_under_other_measure_names_are_rejected()
+    {
+        using var folder = RunFolder.Create(_root, "run", s_campaign, 64, DateTime.UnixEpoch);
+        folder.Add([.. Enumerable.Range(0, RunFolder.PartCells).Select(c => Good(c))]);
+        var reordered = s_campaign with { Measures = [.. s_campaign.Measures.Reverse()] };
+
+        await Assert.ThrowsAsync<InvalidDataException>(
+            () => new ResultTable(reordered, folder.Grid).ReadAsync(folder.Files("cells")[0]));
+    }
+    [Fact]
+    public void Only_one_of_several_concurrent_runs_gets_the_same_name()
     {
         var made = Enumerable.Range(0, 16).AsParallel().WithDegreeOfParallelism(8).Select(_ =>
         {
@@ -34,7 +59,7 @@ public sealed class RunFolderTests : IDisposable
     }
 
     [Fact]
-    public void What_a_link_leads_to_is_never_written()
+    public void The_target_of_a_symbolic_link_is_never_written()
     {
         var outside = Path.Combine(_root, "outside");
         var file = Path.Combine(_root, "report.html");
@@ -49,7 +74,7 @@ public sealed class RunFolderTests : IDisposable
     }
 
     [Fact]
-    public void Of_many_without_a_name_each_gets_a_number_of_its_own()
+    public void Concurrent_runs_without_a_name_get_distinct_numbers()
     {
         var made = Enumerable.Range(0, 16).AsParallel().WithDegreeOfParallelism(8)
             .Select(_ => RunFolder.Create(_root, null, s_campaign, 64, DateTime.UnixEpoch)).ToList();
@@ -60,7 +85,7 @@ public sealed class RunFolderTests : IDisposable
     }
 
     [Fact]
-    public async Task A_later_result_of_a_cell_replaces_the_earlier_one_here_and_on_disk()
+    public async Task A_later_result_replaces_the_earlier_one_in_memory_and_on_disk()
     {
         using (var folder = RunFolder.Create(_root, "run", s_campaign, 64, DateTime.UnixEpoch))
         {
@@ -71,13 +96,13 @@ public sealed class RunFolderTests : IDisposable
             folder.End("interrupted", 1);
         }
 
-        using var again = await RunFolder.OpenAsync(Path.Combine(_root, "run"), BuiltInComponents.Catalog);
-        Assert.Equal(299, again.Results.Count(r => r.Error is null));
-        Assert.Equal(299, Assert.Single(again.Results, r => r.Error is not null).Cell);
+        using var reopened = await RunFolder.OpenAsync(Path.Combine(_root, "run"), BuiltInComponents.Catalog);
+        Assert.Equal(299, reopened.Results.Count(r => r.Error is null));
+        Assert.Equal(299, Assert.Single(reopened.Results, r => r.Error is not null).Cell);
     }
 
     [Fact]
-    public async Task A_replaced_result_of_a_shard_that_is_not_whole_outlives_the_process()
+    public async Task A_replaced_result_in_an_incomplete_shard_survives_reopening()
     {
         using (var folder = RunFolder.Create(_root, "run", s_campaign, 64, DateTime.UnixEpoch))
         {
@@ -85,13 +110,13 @@ public sealed class RunFolderTests : IDisposable
             folder.Add([Good(3)]);
         }
 
-        using var again = await RunFolder.OpenAsync(Path.Combine(_root, "run"), BuiltInComponents.Catalog);
-        Assert.Equal([3L, 4L], again.Results.Select(r => r.Cell));
-        Assert.All(again.Results, r => Assert.Null(r.Error));
+        using var reopened = await RunFolder.OpenAsync(Path.Combine(_root, "run"), BuiltInComponents.Catalog);
+        Assert.Equal([3L, 4L], reopened.Results.Select(r => r.Cell));
+        Assert.All(reopened.Results, r => Assert.Null(r.Error));
     }
 
     [Fact]
-    public async Task A_damaged_record_of_a_journal_is_missing_and_takes_no_other_with_it()
+    public async Task A_damaged_journal_record_is_skipped_without_losing_the_others()
     {
         using (var folder = RunFolder.Create(_root, "run", s_campaign, 64, DateTime.UnixEpoch))
         {
@@ -102,16 +127,16 @@ public sealed class RunFolderTests : IDisposable
         var bytes = await File.ReadAllBytesAsync(journal);
         bytes[(int)(bytes.Length * 0.5)] ^= 1;
         await File.WriteAllBytesAsync(journal, bytes);
-        using var again = await RunFolder.OpenAsync(Path.Combine(_root, "run"), BuiltInComponents.Catalog);
-        Assert.Equal([0L, 1L, 3L, 4L], again.Results.Select(r => r.Cell));
-        again.Resume(DateTime.UnixEpoch);
-        again.Add([Good(2)]);
+        using var reopened = await RunFolder.OpenAsync(Path.Combine(_root, "run"), BuiltInComponents.Catalog);
+        Assert.Equal([0L, 1L, 3L, 4L], reopened.Results.Select(r => r.Cell));
+        reopened.Resume(DateTime.UnixEpoch);
+        reopened.Add([Good(2)]);
         using var last = await RunFolder.OpenAsync(Path.Combine(_root, "run"), BuiltInComponents.Catalog);
         Assert.Equal(5, last.Count);
     }
 
     [Fact]
-    public async Task A_damaged_part_of_a_large_run_is_told_when_it_is_read_and_missing_for_who_mends_it()
+    public async Task A_damaged_file_of_a_large_run_is_reported_on_reading_and_discarded_on_repair()
     {
         var path = Path.Combine(_root, "large");
         using (var folder = RunFolder.Create(
@@ -127,14 +152,14 @@ public sealed class RunFolderTests : IDisposable
         using var damaged = await RunFolder.OpenAsync(path, BuiltInComponents.Catalog);
         Assert.Throws<RunFolderException>(() => damaged.Read().Count());
         Assert.Throws<RunFolderException>(() => damaged.Files("cells"));
-        using var mended = await RunFolder.OpenAsync(path, BuiltInComponents.Catalog, isMended: true);
-        Assert.Equal(256, mended.Count);
-        mended.Resume(DateTime.UnixEpoch);
-        Assert.Equal(256, mended.Read().Count());
+        using var repaired = await RunFolder.OpenAsync(path, BuiltInComponents.Catalog, repair: true);
+        Assert.Equal(256, repaired.Count);
+        repaired.Resume(DateTime.UnixEpoch);
+        Assert.Equal(256, repaired.Read().Count());
     }
 
     [Fact]
-    public void The_same_results_again_change_no_byte()
+    public void Adding_identical_results_does_not_rewrite_the_file()
     {
         using var folder = RunFolder.Create(_root, "run", s_campaign, 64, DateTime.UnixEpoch);
         folder.Add([.. Enumerable.Range(256, 44).Select(c => Good(c))]);
@@ -145,7 +170,7 @@ public sealed class RunFolderTests : IDisposable
     }
 
     [Fact]
-    public async Task A_large_run_reads_what_a_small_one_keeps()
+    public async Task A_large_run_reads_its_results_from_disk()
     {
         var large = Read(RunFolder.KeptCellsMost + 1);
         using (var folder = RunFolder.Create(_root, "large", large, 64, DateTime.UnixEpoch))
@@ -156,14 +181,14 @@ public sealed class RunFolderTests : IDisposable
             folder.Add([Good(7)]);
         }
 
-        using var again = await RunFolder.OpenAsync(Path.Combine(_root, "large"), BuiltInComponents.Catalog);
-        Assert.Equal(258, again.Count);
-        Assert.Equal([.. Enumerable.Range(0, 256).Select(c => (long)c), 300L, 512L], again.Read().Select(r => r.Cell));
-        Assert.All(again.Read(), r => Assert.Equal(Good(r.Cell).ToBytes(), r.ToBytes()));
-        Assert.True(again.IsSettled(0));
+        using var reopened = await RunFolder.OpenAsync(Path.Combine(_root, "large"), BuiltInComponents.Catalog);
+        Assert.Equal(258, reopened.Count);
+        Assert.Equal([.. Enumerable.Range(0, 256).Select(c => (long)c), 300L, 512L], reopened.Read().Select(r => r.Cell));
+        Assert.All(reopened.Read(), r => Assert.Equal(Good(r.Cell).ToBytes(), r.ToBytes()));
+        Assert.True(reopened.IsSettled(0));
     }
 
-    private static CellResult Failed(long cell) => new(cell, [], "NOT_FINITE: a test says so");
+    private static CellResult Failed(long cell) => new(cell, [], "NOT_FINITE: simulated failure");
 
     private static CellResult Good(long cell)
     {

@@ -109,7 +109,7 @@ public static partial class QueryCommand
 
         // Opening a table verifies its checksum, so only the tables that the query mentions are opened. A query that
         // mentions none, such as "show tables", gets all of them.
-        string[] optionalTables = ["series", "loops", PathTable.Expected, PathTable.Others];
+        string[] optionalTables = ["series", FeedbackTable.Name, PathTable.Expected, PathTable.Others];
         bool IsMentioned(string name) => sql.Contains(name, StringComparison.OrdinalIgnoreCase);
         foreach (var name in optionalTables.Append("cells").Any(IsMentioned)
             ? optionalTables.Where(IsMentioned) : optionalTables)

@@ -33,7 +33,7 @@ public static class ResumeCommand
         {
             var count = CommonOptions.CheckWorkers(parsed.GetValue(workers));
             using var folder = await CommonOptions.OpenAsync(
-                parsed.GetValue(runs)!, parsed.GetValue(run)!, parsed.GetCatalog(), isMended: true);
+                parsed.GetValue(runs)!, parsed.GetValue(run)!, parsed.GetCatalog(), repair: true);
             var engine = EngineVersion.Compute(folder.Campaign.Catalog);
             if (!EngineVersion.Matches(folder.Manifest.Engine, folder.Campaign.Catalog))
             {

@@ -31,13 +31,13 @@ public class CostBenefitTests
         """;
 
     [Fact]
-    public void Causes_add_up_to_the_ledger_and_prices_over_time_are_for_the_whole_run()
+    public void Cost_items_add_up_to_the_total_and_annual_rates_are_scaled_to_the_horizon()
     {
         var campaign = TestCampaigns.Parse(Text);
-        var ends = SeriesRecorder.Record(new ScenarioPlan(campaign), 0, []).FinalValues;
-        double[] Of(string measure) => ends[campaign.IndexOfMeasure(measure)];
+        var values = SeriesRecorder.Record(new ScenarioPlan(campaign), 0, []).FinalValues;
+        double[] Of(string measure) => values[campaign.IndexOfMeasure(measure)];
 
-        // A fifth of a year.
+        // The horizon of 73 days is a fifth of a year.
         Assert.All(Of("capital"), c => Assert.Equal(0.05 * 300e6 / 5, c, 1e-3));
         Assert.All(Of("upkeep").Zip(Of("bridge.runningCost")),
             u => Assert.Equal(u.Second + 9 * 10_000 / 5.0, u.First, 1e-6));
@@ -46,12 +46,12 @@ public class CostBenefitTests
     }
 
     [Fact]
-    public void Change_to_the_choice_and_each_part_of_it_are_compared_path_by_path()
+    public void Each_cost_item_is_compared_path_by_path()
     {
         var campaign = TestCampaigns.Parse(Text);
-        double[][] Ends(long cell) => SeriesRecorder.Record(new ScenarioPlan(campaign), cell, []).FinalValues;
+        double[][] GetValues(long cell) => SeriesRecorder.Record(new ScenarioPlan(campaign), cell, []).FinalValues;
 
-        var change = CostBenefit.Of(campaign, 0, 3, Ends);
+        var change = CostBenefit.Of(campaign, 0, 3, GetValues);
 
         Assert.Equal(["thefts", "upkeep twice", "capital", "total cost"], change.Lines.Select(l => l.Cause));
         Assert.Equal(change.Lines.SkipLast(1).Sum(l => l.More.Value), change.Lines[^1].More.Value, 1e-3);
@@ -59,19 +59,19 @@ public class CostBenefitTests
         Assert.Equal((0, 0), (change.Lines[2].More.Value, change.Lines[2].More.StandardError));
     }
 
-    // security.md section 12, row CB-4: 25k USD a year save 80 % of five losses of 15k USD; the return is 1.4.
+    // Spending 25k USD a year prevents 80 % of five losses of 15k USD each, which is a return of 1.4.
     [Fact]
-    public void What_gets_dearer_stands_beside_what_gets_cheaper()
+    public void Added_costs_and_savings_give_the_return_on_security_investment()
     {
         var campaign = TestCampaigns.Parse(Text);
-        double[][] Ends(double losses, double upkeep) => [.. campaign.Measures.Select(m => m.Name switch
+        double[][] GetValues(double losses, double upkeep) => [.. campaign.Measures.Select(m => m.Name switch
         {
             "thefts" => new[] { losses, losses },
             "upkeep-twice" => [upkeep, upkeep],
             _ => [0.0, 0],
         })];
 
-        var change = CostBenefit.Of(campaign, 0, 1, cell => cell == 0 ? Ends(75_000, 0) : Ends(15_000, 25_000));
+        var change = CostBenefit.Of(campaign, 0, 1, cell => cell == 0 ? GetValues(75_000, 0) : GetValues(15_000, 25_000));
 
         Assert.Equal(1.4, (change.Cheaper - change.Dearer) / change.Dearer, 1e-12);
     }
@@ -81,7 +81,7 @@ public class CostBenefitTests
     [InlineData("thefts: 5k USD * bridge.stolen", "UNIT")]
     [InlineData("thefts: 5 EUR * bridge.signers", "UNIT")]
     [InlineData("thefts: bridge.stollen", "UNKNOWN_MEASURE")]
-    public void What_is_no_money_is_refused(string entry, string code)
+    public void A_cost_that_is_not_an_amount_in_dollars_is_rejected(string entry, string code)
     {
         var problems = new DiagnosticBag();
 

@@ -10,7 +10,7 @@ namespace ScenarioGrid.Tests.Analysis.Attribution;
 public class ServiceCurveTests
 {
     [Fact]
-    public void Whoever_watches_moves_no_bit()
+    public void Adding_the_monitor_changes_no_other_result()
     {
         var campaign = CampaignRuns.Read("coupled-crisis", "paths=8");
         var watched = ServiceCurve.AddMonitor(campaign);
@@ -20,7 +20,7 @@ public class ServiceCurveTests
     }
 
     [Fact]
-    public void A_campaign_with_a_service_level_of_its_own_keeps_it()
+    public void A_campaign_that_already_has_a_monitor_is_unchanged()
     {
         var campaign = CampaignRuns.Read("resilience");
         Assert.Same(campaign, ServiceCurve.AddMonitor(campaign));
@@ -28,7 +28,7 @@ public class ServiceCurveTests
     }
 
     [Fact]
-    public void Every_report_shows_how_well_the_whole_system_serves()
+    public void A_report_charts_the_service_level_of_the_whole_system()
     {
         var outcome = CampaignRuns.RunAllCells(TestCampaigns.Parse(TestCampaigns.ReadCase("loop-thin")));
         var service = DiagnosticReruns.Of(new ScenarioPlan(outcome.Campaign), outcome.Frontier, []).Service!;

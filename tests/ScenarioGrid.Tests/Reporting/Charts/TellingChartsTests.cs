@@ -8,14 +8,14 @@ namespace ScenarioGrid.Tests.Reporting.Charts;
 public class TellingChartsTests
 {
     [Fact]
-    public void A_map_of_zeros_is_not_drawn()
+    public void A_heat_map_of_constant_values_is_omitted()
     {
         Assert.NotNull(HeatMapChart.Of(With(e => e)));
         Assert.Null(HeatMapChart.Of(With(e => Estimate.Exact(0, e.Paths))));
     }
 
     [Fact]
-    public void One_extreme_cell_does_not_eat_the_colours()
+    public void An_outlier_switches_the_heat_map_to_a_logarithmic_scale()
     {
         var usual = Text(With(e => e));
         var extreme = Text(With(e => e with { Value = e.Value * 1e4 }, only: 7));
@@ -26,12 +26,12 @@ public class TellingChartsTests
     }
 
     [Fact]
-    public void What_never_moves_over_time_is_named_and_not_drawn()
+    public void A_constant_series_is_listed_in_a_note_instead_of_drawn()
     {
         var outcome = SampleOutcome.TwoAxes();
-        var still = outcome.Series.Select(s => s.Measure != "vaults.badDebt" ? s
+        var constant = outcome.Series.Select(s => s.Measure != "vaults.badDebt" ? s
             : s with { Quantiles = [.. s.Quantiles.Select(q => new double[q.Length])] });
-        var charts = FanChart.Of(new ReportData(outcome with { Series = [.. still] })).ToList();
+        var charts = FanChart.Of(new ReportData(outcome with { Series = [.. constant] })).ToList();
         Assert.All(charts, c => Assert.Equal(["equity"], c.Pickers[0].Choices));
         Assert.All(charts, c => Assert.Contains("unchanged: bad debt 0 USD", c.Notes));
     }

@@ -48,7 +48,7 @@ public class CsvReportTests
             r => r[at].StartsWith('-') && double.Parse(r[at], CultureInfo.InvariantCulture) < 0);
     }
 
-    /// <summary>Reads fields with quotes, as RFC 4180 says.</summary>
+    /// <summary>Parses the report according to RFC 4180.</summary>
     private static List<string[]> Rows(RunOutcome outcome)
     {
         var text = Encoding.UTF8.GetString(Samples.Bytes(ReportFormats.Find("csv"), outcome));

@@ -6,7 +6,7 @@ namespace ScenarioGrid.Tests.Reporting.Formatting;
 public class DisplayUnitTests
 {
     [Fact]
-    public void Unit_suits_the_largest_value()
+    public void The_unit_suits_the_largest_value()
     {
         Assert.Equal("M USD", DisplayUnit.Of(Usd.Info, [1, -2.5e6]).Name);
         Assert.Equal("h", DisplayUnit.Of(Second.Info, [60, 43_200]).Name);
@@ -19,7 +19,7 @@ public class DisplayUnitTests
     }
 
     [Fact]
-    public void Values_are_shown_in_their_unit_or_not_at_all()
+    public void Finite_values_are_converted_and_others_become_null()
     {
         var unit = DisplayUnit.Of(Usd.Info, [2.5e6]);
         Assert.Equal(-1.23457, unit.Show(-1_234_567.8));

@@ -6,7 +6,7 @@ namespace ScenarioGrid.Tests.Reporting.Formatting;
 public class QuantityFormatterTests
 {
     [Fact]
-    public void Amounts_are_rounded_as_a_person_rounds_them()
+    public void Amounts_are_rounded_to_two_significant_digits()
     {
         Assert.Equal("2.4M USD", QuantityFormatter.Text(2_412_345, Usd.Info));
         Assert.Equal("520k USD", QuantityFormatter.Text(522_500, Usd.Info));
@@ -19,7 +19,7 @@ public class QuantityFormatterTests
     }
 
     [Fact]
-    public void Settings_in_time_are_exact_and_in_words()
+    public void Durations_in_settings_are_exact_and_spelled_out()
     {
         Assert.Equal("1 day", QuantityFormatter.Time(86_400));
         Assert.Equal("54 hours", QuantityFormatter.Time(54 * 3600));
@@ -27,6 +27,6 @@ public class QuantityFormatterTests
     }
 
     [Fact]
-    public void Two_values_that_differ_are_told_apart() =>
+    public void Close_values_get_enough_digits_to_differ() =>
         Assert.Equal(("2.41M USD", "2.44M USD"), QuantityFormatter.Pair(2_410_000, 2_440_000, Usd.Info));
 }

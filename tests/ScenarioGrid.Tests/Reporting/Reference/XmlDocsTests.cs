@@ -26,7 +26,7 @@ public class XmlDocsTests
         "Symbol of the base unit, empty for pure numbers.", XmlDocs.Parameter(typeof(UnitInfo), "Symbol"));
 
     [Fact]
-    public void Ports_of_parts_that_are_alike_say_whose_they_are()
+    public void Ports_of_identical_parts_name_their_owner()
     {
         var router = BuiltInComponents.Catalog.Components["optimal-router"];
         Assert.Equal("Largest value that waited unfilled (orders of users).",
@@ -35,7 +35,7 @@ public class XmlDocsTests
     }
 
     [Fact]
-    public void No_two_measures_of_a_kind_read_the_same() => Assert.Empty(
+    public void No_two_measures_of_a_kind_have_the_same_summary() => Assert.Empty(
         from kind in BuiltInComponents.Catalog.Components.Values
         from alike in kind.Ports.Where(p => p.Aggregation != Aggregation.None).GroupBy(XmlDocs.Summary)
         where alike.Count() > 1
@@ -46,9 +46,9 @@ public class XmlDocsTests
     {
         var kinds = BuiltInComponents.Catalog.Components.Values.Concat(BuiltInComponents.Catalog.Shocks.Values)
             .ToList();
-        var silent = kinds.Where(k => XmlDocs.Summary(k.Type).Length == 0).Select(k => k.Name)
+        var undocumented = kinds.Where(k => XmlDocs.Summary(k.Type).Length == 0).Select(k => k.Name)
             .Concat(kinds.SelectMany(k => k.Parameters.Where(p => XmlDocs.Summary(p.Property).Length == 0)
                 .Select(p => $"{k.Name}.{p.Name}")));
-        Assert.Empty(silent);
+        Assert.Empty(undocumented);
     }
 }

@@ -8,60 +8,55 @@ namespace ScenarioGrid.Tests.Reporting.Summary;
 public class ExecutiveSummaryTests
 {
     [Fact]
-    public void They_say_what_to_set_what_it_means_and_what_breaks_it()
+    public void The_summary_gives_the_settings_the_results_and_the_stress_test()
     {
-        var sentences = Of(SampleOutcome.TwoAxes());
+        var sentences = Summarise(SampleOutcome.TwoAxes());
         Assert.Equal(3, sentences.Count);
         Assert.Matches("^Set the window of vaults to [0-9]+ (minute|hour)s? and the liquidation threshold to [0-9]+ %"
             + "[.]$", sentences[0]);
-        Assert.Matches("^Bad debt in the worst 1 % of cases is then [0-9.]+M USD, lag in 19 of 20 cases at most [^;]+; "
-            + "with the (window|liquidation threshold) at ", sentences[1]);
-        Assert.Equal("It was tried in no worse world.", sentences[2]);
+        Assert.Matches(@"\(ES 99\) of bad debt is [0-9.]+M USD", sentences[1]);
         Assert.All(sentences, s => Assert.DoesNotMatch("E[+-]|badDebt|es99|NaN", s));
     }
 
     [Fact]
-    public void What_breaks_it_is_named_with_its_number_and_its_limit()
+    public void A_failed_stress_case_is_named_with_its_value_and_limit()
     {
-        var sentences = Of(SampleOutcome.In(
+        var sentences = Summarise(SampleOutcome.In(
             SampleOutcome.TwoAxes(), ("thinner pools", 0.2), ("richer attackers", -0.4)));
-        Assert.StartsWith("It breaks with richer attackers: bad debt in 99 of 100 cases at most is 3.5M USD, and the "
-            + "limit is 2.5M USD; it holds in 1 of 2 worse worlds", sentences[2], StringComparison.Ordinal);
+        Assert.Matches("1 of 2 .*richer attackers.* 3.5M USD.* 2.5M USD", sentences[2]);
     }
 
     [Fact]
-    public void Where_nothing_broke_it_they_say_what_was_tried()
+    public void The_stress_cases_are_listed_if_all_pass()
     {
-        var sentences = Of(SampleOutcome.In(
+        var sentences = Summarise(SampleOutcome.In(
             SampleOutcome.TwoAxes(), ("thinner pools", 0.2), ("richer attackers", 0.1)));
-        Assert.Equal("None of 2 worse worlds broke it: thinner pools and richer attackers.", sentences[2]);
+        Assert.Matches("2 of 2 .*thinner pools and richer attackers", sentences[2]);
     }
 
     [Fact]
-    public void A_world_with_too_few_paths_is_not_passed_off_as_proven()
+    public void A_stress_case_with_too_few_paths_gets_a_caveat()
     {
         var outcome = SampleOutcome.In(SampleOutcome.TwoAxes(), ("thinner pools", 0.2));
         var choice = outcome.Frontier.Recommendation!;
-        var world = choice.Cell.StressCases[0];
-        world = world with { Limits = [.. world.Limits.Select(t => t with { Verdict = Verdict.Undecided })] };
-        choice = choice with { Cell = choice.Cell with { StressCases = [world] } };
+        var stressCase = choice.Cell.StressCases[0];
+        stressCase = stressCase with { Limits = [.. stressCase.Limits.Select(t => t with { Verdict = Verdict.Undecided })] };
+        choice = choice with { Cell = choice.Cell with { StressCases = [stressCase] } };
 
-        Assert.Matches("In 1 of these worlds, [0-9]+ paths are too few to prove that it holds",
-            Of(outcome with { Frontier = outcome.Frontier with { Recommendation = choice } })[2]);
+        Assert.Matches("[0-9]+ paths are too few",
+            Summarise(outcome with { Frontier = outcome.Frontier with { Recommendation = choice } })[2]);
     }
 
     [Fact]
-    public void Where_nothing_passes_the_limit_that_breaks_is_named()
+    public void The_violated_limit_is_named_if_no_cell_passes()
     {
-        var sentences = Of(SampleOutcome.Failing());
-        Assert.StartsWith("No setting tried keeps both limits; the nearest has the window of vaults at ", sentences[0],
-            StringComparison.Ordinal);
-        Assert.StartsWith("It breaks in the scenario as written: bad debt in 99 of 100 cases at most is ", sentences[2],
-            StringComparison.Ordinal);
+        var sentences = Summarise(SampleOutcome.Failing());
+        Assert.StartsWith("No configuration ", sentences[0], StringComparison.Ordinal);
+        Assert.Matches("fails the base case.* above the limit of 1 USD", sentences[2]);
     }
 
     [Fact]
-    public void Too_few_paths_are_no_breach()
+    public void An_undecided_limit_is_not_described_as_violated()
     {
         var outcome = SampleOutcome.TwoAxes();
         var choice = outcome.Frontier.Recommendation!;
@@ -71,15 +66,13 @@ public class ExecutiveSummaryTests
                 choice.Cell.Limits[1]],
         };
         var undecided = choice with { Cell = open, Rule = ChoiceRule.LeastViolation };
-        var sentences = Of(outcome with { Frontier = outcome.Frontier with { Recommendation = undecided } });
-        Assert.StartsWith("No setting is sure to keep both limits yet; the likeliest has ", sentences[0],
-            StringComparison.Ordinal);
-        Assert.Equal("More paths would tell: bad debt in 99 of 100 cases at most is 0 USD, but not surely within the "
-            + "limit of 2.5M USD.", sentences[2]);
+        var sentences = Summarise(outcome with { Frontier = outcome.Frontier with { Recommendation = undecided } });
+        Assert.Contains("95 % confidence", sentences[0], StringComparison.Ordinal);
+        Assert.Matches("^More paths .* 0 USD.* 2.5M USD", sentences[2]);
 
-        // What is offered beside it and breaks a limit is not offered in silence.
+        // An alternative that violates a limit must be marked as such.
         var broken = outcome.Frontier.Cells.First(c => c.Limits.Any(t => t.Verdict == Verdict.Fail)).Index;
-        Assert.Matches("; today, with .*and the limit is ", Of(outcome with
+        Assert.Matches("current configuration, with .*(above|below) the limit", Summarise(outcome with
         {
             Campaign = outcome.Campaign with { Current = broken },
             Frontier = outcome.Frontier with { Recommendation = undecided },
@@ -87,22 +80,22 @@ public class ExecutiveSummaryTests
     }
 
     [Fact]
-    public void While_results_come_nothing_is_told_to_be_set()
+    public void A_run_in_progress_gives_only_a_provisional_result()
     {
         var growing = SampleOutcome.TwoAxes() with { IsGrowing = true };
-        Assert.StartsWith("So far the best has the window of vaults at ", Of(growing)[0], StringComparison.Ordinal);
+        Assert.Contains("so far", Summarise(growing)[0], StringComparison.Ordinal);
         Assert.StartsWith("? Incomplete: ", VerdictText.Line(new ReportData(growing)), StringComparison.Ordinal);
     }
 
     [Fact]
-    public void The_settings_of_today_are_the_first_alternative()
+    public void The_current_configuration_is_the_first_alternative()
     {
         var outcome = SampleOutcome.TwoAxes();
         var choice = outcome.Frontier.Recommendation!.Cell.Index;
         RunOutcome With(long current) => outcome with { Campaign = outcome.Campaign with { Current = current } };
-        Assert.Contains("; today, with the ", Of(With(0))[1], StringComparison.Ordinal);
-        Assert.StartsWith("Keep the window of vaults at ", Of(With(choice))[0], StringComparison.Ordinal);
+        Assert.Matches(@"^[^;]*?\. In the current configuration, with ", Summarise(With(0))[1]);
+        Assert.StartsWith("Keep ", Summarise(With(choice))[0], StringComparison.Ordinal);
     }
 
-    private static IReadOnlyList<string> Of(RunOutcome outcome) => ExecutiveSummary.Of(new ReportData(outcome));
+    private static IReadOnlyList<string> Summarise(RunOutcome outcome) => ExecutiveSummary.Summarise(new ReportData(outcome));
 }

@@ -7,10 +7,10 @@ namespace ScenarioGrid.Tests.Reporting.Summary;
 public class VerdictTextTests
 {
     [Theory]
-    [InlineData("5 %", RunStatus.Fail, "\u2717 Fail: today's settings fail; 2 of 3 cells keep the threshold.")]
-    [InlineData("1 bps", RunStatus.Pass, "\u2713 Pass: today's settings pass; 2 of 3 cells keep the threshold.")]
-    [InlineData("2 bps", RunStatus.Pass, "\u2713 Pass: today's settings pass; 2 of 3 cells keep the threshold.")]
-    public void The_headline_is_about_the_current_configuration(string today, RunStatus status, string line)
+    [InlineData("5 %", RunStatus.Fail, "\u2717 Fail: the current configuration fails; 2 of 3 cells meet the limit.")]
+    [InlineData("1 bps", RunStatus.Pass, "\u2713 Pass: the current configuration passes; 2 of 3 cells meet the limit.")]
+    [InlineData("2 bps", RunStatus.Pass, "\u2713 Pass: the current configuration passes; 2 of 3 cells meet the limit.")]
+    public void The_headline_is_about_the_current_configuration(string fee, RunStatus status, string line)
     {
         var data = new ReportData(CampaignRuns.RunAllCells(TestCampaigns.Parse($$"""
             version: 1
@@ -23,7 +23,7 @@ public class VerdictTextTests
                 eth: {kind: gbm-market}
                 pool: {kind: constant-product-venue, market: eth}
             sweep: {pool.fee: [1 bps, 2 bps, 5 %]}
-            current: {pool.fee: {{today}}}
+            current: {pool.fee: {{fee}}}
             objectives: {near: minimise pool.mispricing.mean}
             limits: [pool.mispricing.mean < 0.005]
             """)));
@@ -31,7 +31,7 @@ public class VerdictTextTests
     }
 
     [Fact]
-    public void An_attack_that_cannot_work_earns_no_pass()
+    public void A_run_with_an_infeasible_attack_is_reported_as_not_tested()
     {
         var data = new ReportData(CampaignRuns.RunAllCells(CampaignRuns.Read("disarmed-venue")));
         Assert.Equal(RunStatus.NotTested, data.Assessment.Status);
