@@ -168,7 +168,7 @@ internal static class Parts
     }
 
     /// <summary>Returns an axis range that contains two values and has round ends and ticks.</summary>
-    public static AxisScale Nice(double low, double high)
+    public static AxisRange Nice(double low, double high)
     {
         var span = high > low ? high - low : Math.Max(Math.Abs(high), 1);
         var power = PowerBelow(span / 5);
@@ -177,7 +177,7 @@ internal static class Parts
         var step = power * multiples.FirstOrDefault(multiple => lead <= multiple, 10);
         var first = Math.Floor(low / step + 1e-9);
         var last = Math.Ceiling(high / step - 1e-9);
-        return new AxisScale(RemoveRoundingError(first * step), RemoveRoundingError(Math.Max(last, first + 1) * step), RemoveRoundingError(step));
+        return new AxisRange(RemoveRoundingError(first * step), RemoveRoundingError(Math.Max(last, first + 1) * step), RemoveRoundingError(step));
     }
 
     /// <summary>
@@ -210,4 +210,4 @@ internal static class Parts
 }
 
 /// <summary>The range of a numeric axis and the distance between its ticks.</summary>
-internal sealed record AxisScale(double Low, double High, double Step);
+internal sealed record AxisRange(double Low, double High, double Step);

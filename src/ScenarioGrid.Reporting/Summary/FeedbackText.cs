@@ -59,7 +59,7 @@ public static class FeedbackText
             return $"{subject} lower their own sale price. {badDebt}";
         }
 
-        var amplification = double.IsFinite(loop.FormatGain)
+        var amplification = double.IsFinite(loop.Gain)
             ? $"each dollar liquidated without price impact leads to {FormatGain(loop)} more"
             : "without price impact, nothing would be liquidated";
         return $"{subject} cause further liquidations: {amplification}. "
@@ -70,7 +70,7 @@ public static class FeedbackText
         ? data.StandingOf(cell)
         : data.Campaign.GetCellName(cell) ?? "for comparison";
 
-    private static string FormatGain(FeedbackAttribution loop) => QuantityFormatter.Text(Math.Round(loop.FormatGain, 2), null);
+    private static string FormatGain(FeedbackAttribution loop) => QuantityFormatter.Text(Math.Round(loop.Gain, 2), null);
 
     private static string FormatDollars(double value) => QuantityFormatter.Text(value, Usd.Info);
 }

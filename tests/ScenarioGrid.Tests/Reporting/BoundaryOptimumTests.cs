@@ -9,8 +9,8 @@ namespace ScenarioGrid.Tests.Reporting;
 public class BoundaryOptimumTests
 {
     [Theory]
-    [InlineData(0, Change.Worse, "window of vaults below 1 minute and the liquidation threshold of vaults below 70 %.")]
-    [InlineData(53, Change.Worse, "window of vaults above 12 hours and the liquidation threshold of vaults above 90 %.")]
+    [InlineData(0, Change.Worse, "below 1 minute and the liquidation threshold of vaults below 70 %.")]
+    [InlineData(53, Change.Worse, "above 12 hours and the liquidation threshold of vaults above 90 %.")]
     [InlineData(0, Change.WithinNoise, null)]
     [InlineData(0, Change.Better, null)]
     [InlineData(9, Change.Worse, null)]

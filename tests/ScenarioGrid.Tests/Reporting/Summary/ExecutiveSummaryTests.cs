@@ -97,5 +97,5 @@ public class ExecutiveSummaryTests
         Assert.StartsWith("Keep ", Summarise(With(choice))[0], StringComparison.Ordinal);
     }
 
-    private static IReadOnlyList<string> Summarise(RunOutcome outcome) => ExecutiveSummary.Summarise(new ReportData(outcome));
+    private static IReadOnlyList<string> Summarise(RunOutcome outcome) => ExecutiveSummary.Of(new ReportData(outcome));
 }
