@@ -16,13 +16,13 @@ internal sealed partial class ReferenceEntryPage(ReferenceIndex index)
         ["slots"] = ("Coupled to", "Other parts of the system that it names, and which kinds these can be.", true),
         ["measures"] = ("Measures", "What each simulated future comes to; objectives and thresholds are made of them.",
             true),
-        ["dials"] = ("Dials", "What shocks turn.", true),
+        ["stress inputs"] = ("Dials", "What shocks turn.", true),
         ["reference cases"] = ("Checked against", "Results that it reproduces: directly, or through a test oracle. An "
             + "oracle is an independent implementation that reaches the numbers, and with which tests compare the "
             + "model at a tolerance of their own.", false),
         ["ports"] = ("What goes in and out", "Quantities that it reads of others, or shows them.", false),
         ["roles"] = ("Roles", "Who can be struck: name a part of your system for each that it has.", true),
-        ["parts"] = ("What happens", "", true),
+        ["events"] = ("What happens", "", true),
         ["accepted"] = ("How it is written", "", true),
     };
 
@@ -129,7 +129,7 @@ internal sealed partial class ReferenceEntryPage(ReferenceIndex index)
             html.Raw(isOpen ? "" : "<details><summary>Show</summary>");
             html.Cards([.. table.Columns, .. more], table.Rows.Select((row, i) => new Row(
             [
-                .. row.Select((v, column) => (object)Cell(v, page.Subject, table.Name == "parts" && column == 0)),
+                .. row.Select((v, column) => (object)Cell(v, page.Subject, table.Name == "events" && column == 0)),
                 .. more.Select(_ => (object)Kinds(slots[i])),
             ], ids.Add(row[0].Text) ? $" id=\"{Html.Encode(row[0].Text)}\"" : "")));
             html.Raw(isOpen ? "" : "</details>");

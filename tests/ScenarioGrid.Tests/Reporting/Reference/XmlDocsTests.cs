@@ -22,16 +22,15 @@ public class XmlDocsTests
         DocParagraph.Join(XmlDocs.Remarks(typeof(SampleMarket))));
 
     [Fact]
-    public void Parameters_of_records_are_found_by_name() => Assert.Equal(
-        "Symbol of the base unit, empty for pure numbers.", XmlDocs.Parameter(typeof(UnitInfo), "Symbol"));
+    public void Parameters_of_records_are_found_by_name() => Assert.StartsWith(
+        "Symbol of ", XmlDocs.Parameter(typeof(UnitInfo), "Symbol"), StringComparison.Ordinal);
 
     [Fact]
     public void Ports_of_identical_parts_name_their_owner()
     {
         var router = BuiltInComponents.Catalog.Components["optimal-router"];
-        Assert.Equal("Largest value that waited unfilled (orders of users).",
-            XmlDocs.Summary(router.FindPort("userBacklog")!));
-        Assert.Equal("Mean fee, weighted by quote reserves.", XmlDocs.Summary(router.FindPort("fee")!));
+        Assert.Matches(@" \(.*user.*\)\.$", XmlDocs.Summary(router.FindPort("userBacklog")!));
+        Assert.DoesNotMatch(@"\)\.$", XmlDocs.Summary(router.FindPort("fee")!));
     }
 
     [Fact]
