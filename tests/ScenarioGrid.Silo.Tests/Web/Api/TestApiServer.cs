@@ -8,6 +8,7 @@ using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Grains.Hosting;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Liveness;
+using ScenarioGrid.Models;
 using ScenarioGrid.Silo.Hosting;
 using ScenarioGrid.Silo.Logging;
 using ScenarioGrid.Silo.Tests.Logging;
@@ -79,6 +80,7 @@ public sealed class TestApiServer : IAsyncDisposable
         builder.Services.AddSingleton(time ?? TimeProvider.System);
         builder.Services.AddSingleton<ICampaignService>(new FakeCampaignService());
         builder.Services.AddSingleton<ISiloHealth>(new FakeHealth());
+        builder.Services.AddSingleton(BuiltInComponents.Catalog);
         builder.Services.AddSingleton<SiloFence>();
         builder.Services.AddSingleton<IJobStore>(new MemoryStore(TimeProvider.System));
         builder.Services.AddSingleton<StoreProbe>();
