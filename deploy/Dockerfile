@@ -20,10 +20,11 @@ COPY src/ScenarioGrid.Web/ScenarioGrid.Web.csproj src/ScenarioGrid.Web/packages.
 COPY src/ScenarioGrid.Silo/ScenarioGrid.Silo.csproj src/ScenarioGrid.Silo/packages.lock.json src/ScenarioGrid.Silo/
 
 # The lock files name no runtime identifier, so that an ordinary restore downloads no runtime packs. Locked mode needs a
-# section for the target runtime. An empty one is enough, because no package has runtime-specific dependencies.
+# section for the target runtime. The sed command appends an empty one, which is enough because no package has
+# runtime-specific dependencies.
 RUN case "${TARGETARCH:-amd64}" in amd64) rid=linux-x64 ;; arm64) rid=linux-arm64 ;; *) exit 1 ;; esac \
     && echo "$rid" >rid \
-    && sed -i 's|^  "dependencies": {|& "net10.0/'"$rid"'": {},|' src/*/packages.lock.json \
+    && sed -i 's|^  }$|, "net10.0/'"$rid"'": {} }|' src/*/packages.lock.json \
     && dotnet restore --locked-mode -r "$rid" -p:SelfContained=false -p:PublishReadyToRun=true src/ScenarioGrid.Silo
 
 COPY src/ src/

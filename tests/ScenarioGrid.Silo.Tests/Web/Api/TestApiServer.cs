@@ -11,6 +11,7 @@ using ScenarioGrid.Grains.Liveness;
 using ScenarioGrid.Models;
 using ScenarioGrid.Silo.Hosting;
 using ScenarioGrid.Silo.Logging;
+using ScenarioGrid.Silo.Settings;
 using ScenarioGrid.Silo.Tests.Logging;
 using ScenarioGrid.Web.Hosting;
 using ScenarioGrid.Web.Security;
@@ -81,6 +82,7 @@ public sealed class TestApiServer : IAsyncDisposable
         builder.Services.AddSingleton<ICampaignService>(new FakeCampaignService());
         builder.Services.AddSingleton<ISiloHealth>(new FakeHealth());
         builder.Services.AddSingleton(BuiltInComponents.Catalog);
+        builder.Services.AddSingleton(SiloSettings.From(SettingSource.Read([], _ => null, "none")));
         builder.Services.AddSingleton<SiloFence>();
         builder.Services.AddSingleton<IJobStore>(new MemoryStore(TimeProvider.System));
         builder.Services.AddSingleton<StoreProbe>();
