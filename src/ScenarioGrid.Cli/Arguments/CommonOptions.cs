@@ -96,8 +96,8 @@ public static class CommonOptions
     /// <summary>Opens a run, given its id, a unique prefix of the id, or its path.</summary>
     /// <exception cref="CommandException">No run matches, or several do.</exception>
     public static async Task<RunFolder> OpenAsync(
-        string root, string id, ComponentCatalog catalog, bool isMended = false) =>
-        await RunFolder.OpenAsync(Need(root, id), catalog, isMended);
+        string root, string id, ComponentCatalog catalog, bool repair = false) =>
+        await RunFolder.OpenAsync(Need(root, id), catalog, repair);
 
     /// <summary>Returns the folder of a run, given its id, a unique prefix of the id, or its path.</summary>
     /// <exception cref="CommandException">No run matches, or several do.</exception>
