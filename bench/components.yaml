@@ -42,7 +42,7 @@ scenario:
     comet: {kind: compound-lending, oracle: both, router: router2, chain: chain, cohorts: 64}
     maker: {kind: maker-lending, oracle: both, router: router2, chain: chain, cohorts: 64}
     liquity: {kind: liquity-lending, oracle: both, router: router2, chain: chain, cohorts: 64}
-    deposits: {kind: deposit-desk, chain: miners}
+    deposits: {kind: exchange-deposits, chain: miners}
     council: {kind: security-council}
     prover: {kind: prover-fleet, chain: chain}
     optimistic: {kind: optimistic-rollup, chain: chain, prover: prover, council: council}
@@ -61,12 +61,12 @@ scenario:
     fund: {kind: insurance-fund, covered: [signers, aave], market: merton}
     providers: {kind: liquidity-network-bridge, chain: chain}
     custodian: {kind: custodian, market: merton}
-    surface: {kind: option-surface, market: merton}
+    surface: {kind: volatility-surface, market: merton}
     options: {kind: portfolio-margin, chain: chain, oracle: feed, surface: surface, router: constant}
     pool: {kind: pool-perpetuals, chain: chain, oracle: feed, market: merton}
     vault: {kind: option-vault, oracle: feed, surface: surface}
     hedger: {kind: delta-hedger, book: vault, chain: chain, router: constant}
-    makers: {kind: option-desk, market: merton, surface: surface}
+    makers: {kind: option-market-maker, market: merton, surface: surface}
     buyer: {kind: option-hedger, book: vault, desk: makers, chain: chain, router: constant}
     balanced: {kind: balanced-portfolio, oracle: feed, market: merton, router: constant, chain: chain}
     parity: {kind: risk-parity-portfolio, venues: [constant, constant2, weighted, concentrated], interval: 1h}

@@ -18,7 +18,7 @@ scenario:
     contracts: {kind: constant-product-venue, chain: perps.chain, market: eth, liquidity: 600M USD, fee: 5 bps}
     feed: {kind: push-feed, chain: perps.chain, market: eth}
     perps: {kind: perpetual-margin, chain: ethereum, oracle: feed, router: contracts, openInterest: 200M USD,
-            architecture: cross, leverage: 6}
+            marginMode: cross, leverage: 6}
   stress:
     - {name: fall, at: 2h, shock: price-jump, market: eth, size: -25 %, fall: 40m, recovery: 1d}
     - {at: 2h, shock: liquidity-flight, venue: contracts, fraction: 70 %, halfLife: 10m, for: 2h, recovery: 6h}

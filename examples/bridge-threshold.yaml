@@ -32,7 +32,7 @@ scenario:
       availability: 92 %
       outageTime: 12h
   stress:
-    - {at: 30d, attack: bridge-key-compromise, target: bridge, effort: 3 /yr, for: 90d, budget: 2M USD}
+    - {at: 30d, attack: bridge-key-compromise, target: bridge, addedBreachRate: 3 /yr, for: 90d, budget: 2M USD}
     - {at: 60d, shock: chain-halt, chain: ethereum, for: 5h}
 sweep:
   bridge.threshold: [7, 9, 10, 11, 12, 13, 14, 15, 16]
@@ -43,6 +43,6 @@ objectives:
   scalability: minimise bridge.delay.p95
   efficiency: minimise bridge.livenessCost.mean
 limits:
-  - bridge.isDrained.prob < 2 %
+  - bridge.isExploited.prob < 2 %
   - bridge.delay.p95 < 6h
   - bridge.downtime.mean < 2d

@@ -32,7 +32,7 @@ scenario:
     feed: {kind: push-feed, chain: ethereum, market: wrapped}
     vaults: {kind: cdp-lending, chain: ethereum, oracle: feed, router: pool, debt: 80M USD}
   stress:
-    - {name: thieves, at: 10d, attack: bridge-key-compromise, target: signers, effort: 4 /yr, for: 40d, budget: 2M USD}
+    - {name: thieves, at: 10d, attack: bridge-key-compromise, target: signers, addedBreachRate: 4 /yr, for: 40d, budget: 2M USD}
     - {name: censors, at: 10d, attack: challenge-censorship, target: watchers, budget: 20M USD, claim: 300M USD}
     - {at: 20d, shock: chain-halt, chain: ethereum, for: 5h}
     # A client bug takes most validators offline. Finality stops, users rush to withdraw, and finally a reorganisation
@@ -42,7 +42,7 @@ scenario:
     - {at: 30d, shock: liquidity-flight, venue: pool}
     - {at: 31d, shock: chain-reorganisation, chain: ethereum, blocks: 150 blocks}
 measures:
-  cost: wrapped.bridge.stolen + wrapped.bridge.undone + wrapped.bridge.runningCost + wrapped.bridge.livenessCost
+  cost: wrapped.bridge.stolen + wrapped.bridge.reorgLoss + wrapped.bridge.runningCost + wrapped.bridge.livenessCost
         + vaults.badDebt
 sweep:
   wrapped.bridge: [signers, watchers, light-client, proofs, providers-20m, providers-60m]
@@ -52,13 +52,13 @@ uncertainties:
   chain-reorganisation.blocks: [600 blocks]
   bridge-run.multiple: [30]
   # Without this stress case the multisig is recommended instead of the light client, with the same confirmations.
-  thieves.effort: [6 /yr]
+  thieves.addedBreachRate: [6 /yr]
   validators.attackRate: [0.3 /yr]
 objectives:
   robustness: minimise cost.mean
   scalability: minimise wrapped.bridge.delay.p95
 limits:
-  - wrapped.bridge.isDrained.prob < 2 %
-  - wrapped.bridge.undone.mean < 500k USD
+  - wrapped.bridge.isExploited.prob < 2 %
+  - wrapped.bridge.reorgLoss.mean < 500k USD
   - wrapped.bridge.expectedLoss.mean < 500k USD
   - wrapped.bridge.delayMax.p95 < 1d

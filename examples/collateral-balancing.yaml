@@ -20,7 +20,7 @@ scenario:
     pool: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 60M USD, fee: 30 bps}
     feed: {kind: push-feed, chain: ethereum, market: eth, osmDelay: 1h}
     vaults: {kind: maker-lending, chain: ethereum, oracle: feed, router: pool, debt: 100M USD, positionSize: 30k USD,
-             cohorts: 32, ratioDecay: 0.4, attentive: 70 %, borrowerCash: 60 %, reactionDelay: 30m,
+             cohorts: 32, ratioDecay: 0.4, responsiveShare: 70 %, borrowerCash: 60 %, reactionDelay: 30m,
              keeperCapital: 20M USD, hole: 1000M USD, staticBid: 3.1, policy: passive}
   stress:
     - {at: 4h, shock: price-path, market: eth, shape: black-thursday-2020}

@@ -25,7 +25,7 @@ scenario:
              cohorts: 32}
     region: {kind: shared-host}
     elsewhere: {kind: shared-host}
-    dao: {kind: token-governance, treasury: 20M USD, noticeTime: 12h}
+    dao: {kind: token-governance, treasury: 20M USD, detectionTime: 12h}
     guard: {kind: pause-guard, market: eth, oracle: twap, fall: 100 %, deviation: 10, reaction: 30m, targets: vaults}
     rollup: {kind: optimistic-rollup, chain: ethereum, host: region, tvl: 800M USD, window: 1d, airgap: 6h,
              stallTime: 10m, watchers: 2, availability: 85 %, detectionTime: 8h}
@@ -51,7 +51,7 @@ scenario:
        budget: 120M USD, collateral: 120M USD, targetMultiple: 1.4, holdTime: 0s}
     - {name: censorship, at: 50h, attack: challenge-censorship, target: rollup, budget: 200M USD, claim: 200M USD,
        defenderBudget: 2M USD}
-    - {name: key-theft, at: 1d, attack: bridge-key-compromise, target: bridge, effort: 40 /yr, for: 4d,
+    - {name: key-theft, at: 1d, attack: bridge-key-compromise, target: bridge, addedBreachRate: 40 /yr, for: 4d,
        spending: 100k USD/d}
 sweep:
   twap.window: [6m, 15m, 30m]

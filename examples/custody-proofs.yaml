@@ -16,7 +16,7 @@ scenario:
     own-token: {kind: merton-jump-market, spot: 25 USD, volatility: 100 %/yr}
     ethereum: {kind: proof-of-stake-chain}
     # The proof cost is assumed, and determines the interval. At 100k USD, 1h costs barely more overall than 6h.
-    custodian: {kind: custodian, market: own-token, owed: 1000M USD, proofCost: 200k USD}
+    custodian: {kind: custodian, market: own-token, liabilities: 1000M USD, proofCost: 200k USD}
     # Withdrawals close once the shortfall is detected, so there is no run. The token falls to its remaining backing.
     wrapped: {kind: peg-market, underlying: btc, bridge: custodian, par: 21000 USD, spot: 21000 USD, supply: 10k token,
               runSpeed: 0 /yr, pegReversion: 2000 /yr}
@@ -30,9 +30,9 @@ scenario:
     - {at: 20d, shock: liquidity-flight, venue: pool}
     - {at: 22d, shock: chain-halt, chain: ethereum, for: 5h}
 measures:
-  cost: custodian.missing + custodian.runningCost + vaults.badDebt
+  cost: custodian.reserveShortfall + custodian.runningCost + vaults.badDebt
 uncertainties:
-  custodian.ventured: [40 %]
+  custodian.misappropriatedShare: [40 %]
   price-jump.size: [-85 %]
 sweep:
   custodian.proofInterval: [1h, 6h, 1d, 7d, 30d, 90d]
@@ -43,4 +43,4 @@ objectives:
   efficiency: maximise vaults.capitalEfficiency.mean
 limits:
   - vaults.badDebt.mean < 1M USD
-  - custodian.missing.mean < 50M USD
+  - custodian.reserveShortfall.mean < 50M USD

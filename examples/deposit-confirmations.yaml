@@ -19,8 +19,8 @@ scenario:
     bitcoin: {kind: proof-of-work-chain, market: btc, rentableHash: 0.003, accidentRate: 0.12 /yr}
     ethereum: {kind: proof-of-stake-chain, market: eth, accidentRate: 0.3 /yr, accidentDepth: 7 blocks}
     # The only double spenders are the two attacks below, so there are no random ones.
-    btc-desk: {kind: deposit-desk, chain: bitcoin, inflow: 5M USD/d, depositSize: 10M USD, doubleSpends: 0 /yr}
-    eth-desk: {kind: deposit-desk, chain: ethereum, inflow: 5M USD/d, depositSize: 10M USD, depositLimit: 20M USD,
+    btc-desk: {kind: exchange-deposits, chain: bitcoin, inflow: 5M USD/d, depositSize: 10M USD, doubleSpends: 0 /yr}
+    eth-desk: {kind: exchange-deposits, chain: ethereum, inflow: 5M USD/d, depositSize: 10M USD, depositLimit: 20M USD,
                doubleSpends: 0 /yr}
   correlations:
     - {between: [btc, eth], correlation: 0.8}
@@ -44,7 +44,7 @@ objectives:
   robustness: minimise cost.mean
   scalability: minimise btc-desk.delay.mean
 limits:
-  - btc-desk.isRobbed.prob < 2 %
-  - eth-desk.isRobbed.prob < 2 %
+  - btc-desk.isExploited.prob < 2 %
+  - eth-desk.isExploited.prob < 2 %
   - loss.mean < 100k USD
   - btc-desk.delay.mean < 12h

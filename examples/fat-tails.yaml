@@ -22,7 +22,7 @@ scenario:
     venues: {kind: constant-product-venue, chain: rollup, market: eth, liquidity: 20B USD, fee: 5 bps,
              liquiditySpeed: 0 /yr}
     feed: {kind: push-feed, chain: rollup, market: eth}
-    surface: {kind: option-surface, market: eth}
+    surface: {kind: volatility-surface, market: eth}
     exchange: {kind: portfolio-margin, chain: rollup, oracle: feed, surface: surface, router: venues, expiries: 2,
                strikes: 6, riskInterval: 6h, makerInterval: 1h}
     # Analytical cross-check. With these jumps, a position's tail loss is 1.8 times that under a lognormal price.
@@ -32,10 +32,10 @@ scenario:
     - {at: 15d, shock: chain-halt, chain: rollup, for: 12h}
     - {at: 15d, shock: liquidity-flight, venue: venues, fraction: 60 %, for: 12h, recovery: 1d}
 sweep:
-  exchange.insuranceStart: [2M USD, 10M USD, 25M USD, 50M USD, 100M USD, 200M USD]
+  exchange.initialInsuranceFund: [2M USD, 10M USD, 25M USD, 50M USD, 100M USD, 200M USD]
 uncertainties:
   eth: [rare-jumps, jumps, many-jumps]
-current: {exchange.insuranceStart: 2M USD}
+current: {exchange.initialInsuranceFund: 2M USD}
 objectives:
   robustness: minimise exchange.socialisedLoss.mean
   efficiency: minimise exchange.capitalPerNotional.mean

@@ -17,22 +17,22 @@ scenario:
     venues: {kind: constant-product-venue, chain: rollup, market: eth, liquidity: 20B USD, fee: 5 bps,
              liquiditySpeed: 0 /yr}
     feed: {kind: push-feed, chain: rollup, market: eth}
-    surface: {kind: option-surface, market: eth, interval: 4h, premium: 30 %}
+    surface: {kind: volatility-surface, market: eth, interval: 4h, premium: 30 %}
     vault: {kind: option-vault, chain: rollup, oracle: feed, surface: surface, tenor: 14d, rollTime: 0s, capital: 4M USD}
-    makers: {kind: option-desk, market: eth, surface: surface, tenor: 14d}
+    makers: {kind: option-market-maker, market: eth, surface: surface, tenor: 14d}
     hedger: {kind: option-hedger, book: vault, desk: makers, chain: rollup, router: venues, interval: 8h,
              optionInterval: 7d}
   stress:
     - {at: 45d, shock: chain-halt, chain: rollup, for: 6h}
     - {at: 45d, shock: liquidity-flight, venue: venues, fraction: 60 %, halfLife: 10m, for: 6h, recovery: 1d}
 sweep:
-  hedger.cover: [0 %, 25 %, 50 %]
+  hedger.hedgeRatio: [0 %, 25 %, 50 %]
   vault.leverage: [0.8, 1, 1.2, 1.4, 2]
 uncertainties:
   eth.jumpMean: [-0.2]
   makers.spread: [0.5 %]
   surface.premium: [10 %]
-current: {hedger.cover: 0 %, vault.leverage: 2}
+current: {hedger.hedgeRatio: 0 %, vault.leverage: 2}
 objectives:
   efficiency: minimise vault.lost.mean
 limits:

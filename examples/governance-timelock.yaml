@@ -20,9 +20,9 @@ scenario:
                liquiditySpeed: 0 /yr}
     pool: {kind: constant-product-venue, chain: chain, market: luna, liquidity: 500M USD, fee: 25 bps}
     feed: {kind: push-feed, chain: chain, market: luna, minAnswer: 0.107 USD/token}
-    vaults: {kind: cdp-lending, chain: chain, oracle: feed, router: pool, debt: 1M USD, utilisationStart: 5 %,
+    vaults: {kind: cdp-lending, chain: chain, oracle: feed, router: pool, debt: 1M USD, initialUtilisation: 5 %,
              liquidationThreshold: 60 %, borrowGap: 5 %, liquidationBonus: 10 %, rateElasticity: 0}
-    dao: {kind: token-governance, votingDelay: 1h, answerTime: 1d, noticeTime: 12h, noticeStages: 3, treasury: 24M USD}
+    dao: {kind: token-governance, votingDelay: 1h, meanVotingTime: 1d, detectionTime: 12h, noticeStages: 3, treasury: 24M USD}
     council: {kind: security-council, signers: 8, threshold: 4, reactionTime: 5h}
     guard: {kind: pause-guard, oracle: feed, governance: dao, fall: 100 %, reaction: 1h, hold: 30d, targets: vaults}
   stress:
@@ -33,7 +33,7 @@ scenario:
 measures:
   loss: dao.stolen + vaults.badDebt
 uncertainties:
-  dao.noticeTime: [1d]
+  dao.detectionTime: [1d]
   council.reactionTime: [12h]
   buyer.budget: [120M USD]
 sweep:

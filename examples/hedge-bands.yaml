@@ -19,7 +19,7 @@ scenario:
     layer2: {kind: constant-product-venue, chain: rollup, market: eth, liquidity: 100M USD, fee: 30 bps,
              liquiditySpeed: 0 /yr}
     feed: {kind: push-feed, chain: ethereum, market: eth}
-    surface: {kind: option-surface, market: eth, interval: 1h}
+    surface: {kind: volatility-surface, market: eth, interval: 1h}
     vault: {kind: option-vault, chain: ethereum, oracle: feed, surface: surface, capital: 3.3M USD, leverage: 1.5,
             tenor: 28d, rollTime: 0s}
     hedger: {kind: delta-hedger, book: vault, router: mainnet, chain: hedger.router.chain}

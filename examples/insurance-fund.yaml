@@ -24,7 +24,7 @@ scenario:
     # Uninsured users lose 1.9M USD in six months. The premium is based on that, and is the same in the stress cases.
     fund: {kind: insurance-fund, covered: [bridge, vaults], market: eth, claimRate: 0.5 /yr, meanClaim: 8M USD}
   stress:
-    - {name: thieves, at: 30d, attack: bridge-key-compromise, target: bridge, effort: 2 /yr, for: 120d, budget: 3M USD}
+    - {name: thieves, at: 30d, attack: bridge-key-compromise, target: bridge, addedBreachRate: 2 /yr, for: 120d, budget: 3M USD}
 measures:
   cost: fund.unpaid + fund.coverCost
 sweep:
@@ -33,7 +33,7 @@ sweep:
 current: {fund.capital: 0 USD, fund.tokenShare: 0 %}
 uncertainties:
   eth.systemicMean: [-0.7]
-  thieves.effort: [3 /yr]
+  thieves.addedBreachRate: [3 /yr]
 objectives:
   robustness: minimise cost.es95
   efficiency: minimise cost.mean

@@ -15,7 +15,7 @@ scenario:
     ethereum: {kind: proof-of-stake-chain, market: eth, gasLimit: 10M gas, referenceBaseFee: 12 gwei}
     pool: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 80M USD, fee: 30 bps}
     feed: {kind: push-feed, chain: ethereum, market: eth, heartbeat: 1d}
-    vaults: {kind: cdp-lending, chain: ethereum, oracle: feed, router: pool, debt: 60M USD, utilisationStart: 60 %,
+    vaults: {kind: cdp-lending, chain: ethereum, oracle: feed, router: pool, debt: 60M USD, initialUtilisation: 60 %,
              cohorts: 16, liquidationsPerBlock: 28}
   stress:
     - {at: 1h, shock: price-path, market: eth, shape: black-thursday-2020}

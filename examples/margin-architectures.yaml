@@ -17,7 +17,7 @@ scenario:
     venues: {kind: constant-product-venue, chain: rollup, market: eth, liquidity: 20B USD, fee: 5 bps,
              liquiditySpeed: 0 /yr}
     feed: {kind: push-feed, chain: rollup, market: eth}
-    surface: {kind: option-surface, market: eth, interval: 10m}
+    surface: {kind: volatility-surface, market: eth, interval: 10m}
     exchange: {kind: portfolio-margin, chain: rollup, oracle: feed, surface: surface, router: venues}
   stress:
     - {name: fall, at: 1d, shock: price-jump, market: eth, size: -25 %, fall: 40m, recovery: 0s}
@@ -31,9 +31,9 @@ measures:
   others-loss: exchange.socialisedLoss + exchange.adlLoss
 sweep:
   exchange.marginModel: [isolated, cross, derive]
-  exchange.insuranceStart: [5M USD, 20M USD, 50M USD]
+  exchange.initialInsuranceFund: [5M USD, 20M USD, 50M USD]
   exchange.shortfall: [socialised, deleveraged]
-current: {exchange.marginModel: isolated, exchange.insuranceStart: 5M USD, exchange.shortfall: socialised}
+current: {exchange.marginModel: isolated, exchange.initialInsuranceFund: 5M USD, exchange.shortfall: socialised}
 objectives:
   robustness: minimise others-loss.mean
   efficiency: minimise exchange.capitalPerNotional.mean

@@ -17,11 +17,11 @@ scenario:
     venues: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 20B USD, fee: 5 bps,
              liquiditySpeed: 0 /yr}
     feed: {kind: push-feed, chain: ethereum, market: eth}
-    surface: {kind: option-surface, market: eth, interval: 30m}
+    surface: {kind: volatility-surface, market: eth, interval: 30m}
     pricer: {kind: on-chain-pricer, chain: ethereum, exchange: exchange, positionValue: 100k USD,
              makerPositions: 240}
     exchange: {kind: portfolio-margin, chain: ethereum, oracle: feed, surface: surface, router: venues, pricer: pricer,
-               insuranceStart: 20M USD}
+               initialInsuranceFund: 20M USD}
   stress:
     - {name: crash, at: 1d, shock: price-jump, market: eth, size: -16 %, fall: 3h, recovery: 0s}
     - {name: rush, at: 1d, shock: gas-demand, chain: ethereum, multiple: 2, for: 24h}

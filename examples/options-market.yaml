@@ -18,9 +18,9 @@ scenario:
     venues: {kind: constant-product-venue, chain: rollup, market: eth, liquidity: 20B USD, fee: 5 bps,
              liquiditySpeed: 0 /yr}
     feed: {kind: push-feed, chain: rollup, market: eth}
-    surface: {kind: option-surface, market: eth}
+    surface: {kind: volatility-surface, market: eth}
     exchange: {kind: portfolio-margin, chain: rollup, oracle: feed, surface: surface, router: venues,
-               insuranceStart: 20M USD}
+               initialInsuranceFund: 20M USD}
   stress:
     - {name: fall, at: 5d, shock: price-jump, market: eth, size: -25 %, fall: 40m, recovery: 0s}
     - {at: 5d, shock: volatility, market: eth, multiple: 1.8, for: 12h}
@@ -32,8 +32,8 @@ uncertainties:
 sweep:
   exchange.marginModel: [isolated, cross, grid-35, derive]
   exchange.makerInterval: [2m, 10m, 1h]
-  exchange.insuranceStart: [20M USD, 50M USD]
-current: {exchange.marginModel: derive, exchange.makerInterval: 1h, exchange.insuranceStart: 20M USD}
+  exchange.initialInsuranceFund: [20M USD, 50M USD]
+current: {exchange.marginModel: derive, exchange.makerInterval: 1h, exchange.initialInsuranceFund: 20M USD}
 objectives:
   robustness: minimise exchange.badDebt.es95
   makers: minimise exchange.makersClosed.mean

@@ -19,12 +19,12 @@ scenario:
     router: {kind: optimal-router, chain: ethereum, venues: [pool, book]}
     twap: {kind: twap-oracle, chain: ethereum, venue: pool, cadence: 15s}
     vaults: {kind: cdp-lending, chain: ethereum, oracle: twap, router: router, debt: 15M USD, positionSize: 20k USD,
-             utilisationStart: 60 %, cohorts: 32, liquidationThreshold: 78 %}
+             initialUtilisation: 60 %, cohorts: 32, liquidationThreshold: 78 %}
   stress:
     - {name: market-push, at: 2h, attack: twap-manipulation, target: twap, lending: vaults, chain: ethereum,
-       budget: 60M USD, collateral: 8M USD, targetMultiple: 1.7, holdTime: 0s, patience: 2h}
+       budget: 60M USD, collateral: 8M USD, targetMultiple: 1.7, holdTime: 0s, maxWait: 2h}
     - {name: proposer-push, at: 6h, attack: twap-manipulation, target: twap, lending: vaults, chain: ethereum,
-       regime: proposer-control, proposerShare: 10 %, patience: 2h, budget: 60M USD, collateral: 8M USD,
+       regime: proposer-control, proposerShare: 10 %, maxWait: 2h, budget: 60M USD, collateral: 8M USD,
        targetMultiple: 1.7, holdTime: 12s}
     - {name: crash, at: 10h, shock: price-jump, market: token, size: -45 %, fall: 2h, recovery: 0s}
 sweep:

@@ -32,12 +32,12 @@ scenario:
       transferSize: 50k USD
     guard: {kind: outflow-guard, watched: bridge, targets: bridge, reaction: 1h, hold: 12h}
   stress:
-    - {name: thieves, at: 30d, attack: bridge-key-compromise, target: bridge, effort: 2 /yr, for: 120d, budget: 3M USD}
+    - {name: thieves, at: 30d, attack: bridge-key-compromise, target: bridge, addedBreachRate: 2 /yr, for: 120d, budget: 3M USD}
     - {at: 60d, shock: chain-halt, chain: ethereum, for: 5h}
 measures:
   cost: bridge.stolen + bridge.keyCost + guard.guardCost
 uncertainties:
-  thieves.effort: [4 /yr]
+  thieves.addedBreachRate: [4 /yr]
   guard.reaction: [3h]
 sweep:
   guard.threshold: [3, 6, 25, 50, 200]

@@ -21,11 +21,11 @@ scenario:
     - {at: 1h, shock: price-jump, market: sol, size: -31 %, fall: 40m, recovery: 1d}
     - {at: 1h, shock: liquidity-flight, venue: contracts, fraction: 90 %, halfLife: 8m, for: 40m, recovery: 1h}
 sweep:
-  perps.architecture: [isolated, cross]
+  perps.marginMode: [isolated, cross]
   perps.initialMargin: [5 %, 10 %, 20 %]
   perps.maintenanceFraction: [30 %, 60 %, 90 %]
-  perps.insuranceStart: [1M USD, 5M USD]
-current: {perps.architecture: cross, perps.initialMargin: 10 %, perps.maintenanceFraction: 60 %, perps.insuranceStart: 1M USD}
+  perps.initialInsuranceFund: [1M USD, 5M USD]
+current: {perps.marginMode: cross, perps.initialMargin: 10 %, perps.maintenanceFraction: 60 %, perps.initialInsuranceFund: 1M USD}
 objectives:
   robustness: minimise perps.adlNotional.es95
   owners: minimise perps.longsClosed.mean

@@ -18,9 +18,9 @@ scenario:
     perpetuals: {kind: pool-perpetuals, chain: rollup, oracle: oracle, market: token, pool: 50M USD}
   stress:
     - {name: nudge, at: 1d, attack: twap-manipulation, target: oracle, perpetuals: perpetuals, targetMultiple: 1.01,
-       collateral: 0 USD, budget: 30M USD, patience: 5d, holdTime: 0s}
+       collateral: 0 USD, budget: 30M USD, maxWait: 5d, holdTime: 0s}
     - {name: push, at: 1d, attack: twap-manipulation, target: oracle, perpetuals: perpetuals, targetMultiple: 1.05,
-       collateral: 0 USD, budget: 30M USD, patience: 5d, holdTime: 0s}
+       collateral: 0 USD, budget: 30M USD, maxWait: 5d, holdTime: 0s}
 uncertainties:
   token.drift: [8 /yr]
 sweep:

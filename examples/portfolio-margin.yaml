@@ -17,9 +17,9 @@ scenario:
     venues: {kind: constant-product-venue, chain: rollup, market: eth, liquidity: 20B USD, fee: 5 bps,
              liquiditySpeed: 0 /yr}
     feed: {kind: push-feed, chain: rollup, market: eth}
-    surface: {kind: option-surface, market: eth, interval: 10m}
+    surface: {kind: volatility-surface, market: eth, interval: 10m}
     exchange: {kind: portfolio-margin, chain: rollup, oracle: feed, surface: surface, router: venues, marginModel: grid-35,
-               insuranceStart: 20M USD}
+               initialInsuranceFund: 20M USD}
   stress:
     # Volatility clusters, so the day can be more volatile than the previous day's surface implied.
     - {at: 6h, shock: volatility, market: eth, multiple: 1.2, for: 12h}

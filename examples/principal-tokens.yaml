@@ -22,17 +22,17 @@ scenario:
          dailyVolume: 5M USD}
     ether: {kind: merton-jump-market, spot: 3000 USD}
     ethereum: {kind: proof-of-stake-chain, market: ether}
-    pool: {kind: principal-token-venue, chain: ethereum, market: pt, liquidity: 40M USD, yieldMax: 80 %/yr,
+    pool: {kind: principal-token-venue, chain: ethereum, market: pt, liquidity: 40M USD, maxYield: 80 %/yr,
            liquiditySpeed: 0 /yr}
     of-hours: {kind: twap-oracle, chain: ethereum, venue: pool, window: 3h}
     of-a-week: {kind: twap-oracle, chain: ethereum, venue: pool, window: 7d, cadence: 3h}
-    linear: {kind: discount-oracle, feed: of-a-week, market: pt, yieldLimit: 15 %/yr}
-    prompt: {kind: discount-oracle, feed: of-hours, market: pt, discount: compound, yieldLimit: 500 %/yr}
-    weekly: {kind: discount-oracle, feed: of-a-week, market: pt, discount: compound, yieldLimit: 500 %/yr}
+    linear: {kind: discount-oracle, feed: of-a-week, market: pt, maxYield: 15 %/yr}
+    prompt: {kind: discount-oracle, feed: of-hours, market: pt, discount: compound, maxYield: 500 %/yr}
+    weekly: {kind: discount-oracle, feed: of-a-week, market: pt, discount: compound, maxYield: 500 %/yr}
     lender: {kind: cdp-lending, chain: ethereum, oracle: linear, router: pool, debt: 100M USD, ratioHigh: 1.5,
              ratioDecay: 4, cohorts: 16, positionSize: 200k USD, borrowGap: 2 %, liquidationBonus: 4 %}
   stress:
-    - {name: rates, at: 10d, shock: rate-jump, market: pt, rise: 30 %/yr, climb: 2d, halfLife: 14d}
+    - {name: rates, at: 10d, shock: rate-jump, market: pt, rise: 30 %/yr, riseTime: 2d, halfLife: 14d}
     - {name: depeg, at: 20d, shock: price-jump, market: asset, size: -20 %, fall: 5d, recovery: 0s, severity: 0}
 sweep:
   lender.liquidationThreshold: [70 %, 75 %, 80 %, 85 %, 90 %]

@@ -21,19 +21,19 @@ scenario:
     bridge: {kind: multisig-bridge, chain: ethereum, market: eth, tvl: 200M USD, signers: 9, threshold: 5,
              largestOrganisation: 4, limit: token-bucket, bucketRate: 200 USD/s, detectionTime: 6h, pauseTime: 12h}
     fund: {kind: insurance-fund, covered: [bridge, vaults], claimRate: 0.5 /yr, meanClaim: 10M USD}
-    market: {kind: service-level, parts: [rollup, pool, feed, vaults, bridge], hold: 6h, patience: 6h}
+    market: {kind: service-level, parts: [rollup, pool, feed, vaults, bridge], hold: 6h, toleratedDelay: 6h}
   stress:
     - {name: crash, at: 5d, shock: price-jump, market: eth, size: -35 %, fall: 12h, recovery: 20d}
     - {name: flight, at: 126h, shock: liquidity-flight, venue: pool, fraction: 70 %, halfLife: 36h}
     - {name: halt, at: 132h, shock: chain-halt, chain: rollup, for: 8h}
     - {name: run, at: 6d, shock: bridge-run, bridge: bridge, multiple: 6, for: 2d}
-    - {name: thieves, at: 5d, attack: bridge-key-compromise, target: bridge, effort: 35 /yr, for: 10d}
+    - {name: thieves, at: 5d, attack: bridge-key-compromise, target: bridge, addedBreachRate: 35 /yr, for: 10d}
 sweep:
   bridge.bucketCapacity: [5M USD, 10M USD, 20M USD, 40M USD, 80M USD]
   fund.capital: [0 USD, 10M USD, 20M USD, 40M USD, 80M USD]
 current: {bridge.bucketCapacity: 40M USD, fund.capital: 0 USD}
 uncertainties:
-  thieves.effort: [50 /yr]
+  thieves.addedBreachRate: [50 /yr]
   crash.size: [-50 %]
 objectives:
   robustness: minimise market.lost.mean

@@ -11,7 +11,7 @@ scenario:
   tick: 4h
   instances:
     # Volatility is stochastic and persistent, and sales move the price.
-    eth: {kind: heston-market, spot: 2500 USD, varianceStart: 0.3 /yr, varianceMean: 0.5 /yr, leverage: -0.6,
+    eth: {kind: heston-market, spot: 2500 USD, initialVariance: 0.3 /yr, varianceMean: 0.5 /yr, leverage: -0.6,
           feedback: 1, dailyVolume: 10B USD}
     rollup: {kind: proof-of-stake-chain, market: eth}
     # Several such funds share 20B USD of depth.
@@ -19,7 +19,7 @@ scenario:
              liquiditySpeed: 0 /yr, arbitrageTiming: next-tick}
     feed: {kind: push-feed, chain: rollup, market: eth}
     fund: {kind: balanced-portfolio, market: eth, oracle: feed, router: venues, chain: rollup, value: 200M USD,
-           volatilityGoal: 60 %/yr, interval: 4h, rule: band, width: 5 %}
+           targetVolatility: 60 %/yr, interval: 4h, rule: band, width: 5 %}
   stress:
     - {at: 100d, shock: price-jump, market: eth, size: -35 %, fall: 12h, recovery: 0s}
     - {at: 100d, shock: volatility, market: eth, multiple: 2.5, for: 10d}
@@ -28,12 +28,12 @@ uncertainties:
   price-jump.size: [-50 %]
   venues.liquidity: [2B USD]
 sweep:
-  fund.volatilityGoal: [20 %/yr, 30 %/yr, 40 %/yr, 50 %/yr]
+  fund.targetVolatility: [20 %/yr, 30 %/yr, 40 %/yr, 50 %/yr]
   fund.lookback: [1d, 10d, 60d]
   fund.leverageLimit: [0.5, 1, 2]
-current: {fund.volatilityGoal: 40 %/yr, fund.lookback: 60d, fund.leverageLimit: 2}
+current: {fund.targetVolatility: 40 %/yr, fund.lookback: 60d, fund.leverageLimit: 2}
 objectives:
-  efficiency: maximise fund.held.mean
+  efficiency: maximise fund.tokenWeight.mean
   cost: minimise fund.tradingCost.mean
 limits:
   - fund.isLiquidated.prob < 1 %

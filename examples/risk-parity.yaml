@@ -26,7 +26,7 @@ scenario:
     gold-pool: {kind: constant-product-venue, market: gold, liquidity: 200M USD, fee: 30 bps, liquiditySpeed: 0 /yr,
                arbitrageTiming: next-tick}
     fund: {kind: risk-parity-portfolio, venues: [btc-pool, eth-pool, sol-pool, gold-pool], value: 20M USD,
-           volatilityGoal: 25 %/yr, interval: 1d, correlationStart: 0.5}
+           targetVolatility: 25 %/yr, interval: 1d, initialCorrelation: 0.5}
   correlations:
     - {between: [btc, eth], correlation: 0.82}
     - {between: [btc, sol], correlation: 0.7}

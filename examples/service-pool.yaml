@@ -29,7 +29,7 @@ scenario:
       reportDelay: 100ms
       regions: 3
       regionSkew: 50 %
-      regionTrip: 20ms
+      interRegionRoundTrip: 20ms
       serverPrice: 1 USD/h
     book: {kind: order-book-venue, market: eth, gateway: gateway, makerLatency: 50ms}
   stress:

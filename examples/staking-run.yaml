@@ -30,7 +30,7 @@ sweep:
 current: {validators.unbondingTime: 1d, validators.slashedShare: 100 %, services.restakedShare: 5 %}
 uncertainties:
   price-jump.severity: [1.2]
-  validators.flight: [6 /yr]
+  validators.exitSensitivity: [6 /yr]
   # No large chain has been attacked by a third of its validators. The base case assumes one profitable attack a decade.
   validators.attackRate: [0.5 /yr]
 objectives:

@@ -14,9 +14,9 @@ scenario:
     ethereum: {kind: proof-of-stake-chain, market: eth}
     rollup: {kind: optimistic-rollup, chain: ethereum}
     # There is no volatility risk premium, so the arbitrageur's profit comes from pricing errors alone.
-    quotes: {kind: option-surface, market: eth, chain: ethereum, premium: 0 %}
+    quotes: {kind: volatility-surface, market: eth, chain: ethereum, premium: 0 %}
     # Every trade uses a current signed spot price. Only the surface can be stale.
-    taker: {kind: quote-taker, market: eth, surface: quotes, oracle: eth, chain: rollup, interval: 30m,
+    taker: {kind: volatility-arbitrageur, market: eth, surface: quotes, oracle: eth, chain: rollup, interval: 30m,
             depth: 1M USD/d}
   stress:
     - {at: 7d, shock: volatility, market: eth, multiple: 1.8, for: 1d}

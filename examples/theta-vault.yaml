@@ -17,7 +17,7 @@ scenario:
     venues: {kind: constant-product-venue, chain: rollup, market: eth, liquidity: 20B USD, fee: 5 bps,
              liquiditySpeed: 0 /yr}
     feed: {kind: push-feed, chain: rollup, market: eth}
-    surface: {kind: option-surface, market: eth, interval: 2h, premium: 30 %}
+    surface: {kind: volatility-surface, market: eth, interval: 2h, premium: 30 %}
     vault: {kind: option-vault, chain: rollup, oracle: feed, surface: surface, tenor: 14d}
     hedger: {kind: delta-hedger, book: vault, chain: rollup, router: venues, interval: 8h}
 sweep:

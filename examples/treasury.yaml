@@ -32,7 +32,7 @@ sweep:
   dao.runway: [0s, 182d, 365d, 730d]
 current: {dao.saleShare: 0 %, dao.runway: 0s}
 objectives:
-  robustness: minimise dao.isBroke.mean
+  robustness: minimise dao.isInsolvent.mean
   efficiency: minimise dao.saleCost.mean
 limits:
-  - dao.isBroke.prob < 5 %
+  - dao.isInsolvent.prob < 5 %

@@ -18,7 +18,7 @@ scenario:
     book: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 40M USD, fee: 5 bps}
     router: {kind: optimal-router, chain: ethereum, venues: [pool, book]}
     twap: {kind: twap-oracle, chain: ethereum, venue: pool, window: 30m}
-    vaults: {kind: cdp-lending, chain: ethereum, oracle: twap, router: router, debt: 120M USD, utilisationStart: 60 %,
+    vaults: {kind: cdp-lending, chain: ethereum, oracle: twap, router: router, debt: 120M USD, initialUtilisation: 60 %,
              cohorts: 32, liquidationsPerBlock: 28}
   stress:
     - {at: 1h, shock: price-path, market: eth, shape: black-thursday-2020}

@@ -13,4 +13,4 @@ sweep:
 objectives:
   robustness: minimise bridge.stolen.mean
 limits:
-  - bridge.isDrained.prob < 5 %
+  - bridge.isExploited.prob < 5 %

@@ -38,8 +38,8 @@ internal sealed class BlockedAttackRule : IFindingRule
         double? GetValue(long? inCell, string port, string statistic) =>
             context.GetValue(inCell, $"{attack.Name}.{port}", statistic);
 
-        var obstacle = (AttackBlocker)(int)(GetValue(cell, "obstacle", "p50") ?? 0);
-        var attemptRate = GetValue(cell, "engaged", "mean") ?? 0;
+        var obstacle = (AttackBlocker)(int)(GetValue(cell, "blockedBy", "p50") ?? 0);
+        var attemptRate = GetValue(cell, "attempted", "mean") ?? 0;
         if (attemptRate > 0 && obstacle < AttackBlocker.Unreachable)
         {
             return null;
@@ -50,7 +50,7 @@ internal sealed class BlockedAttackRule : IFindingRule
         return finding
             .With("attemptRate", attemptRate)
             .With("cost", GetValue(cell, "expectedCost", "p50"))
-            .With("potentialGain", GetValue(cell, "winnable", "p50"))
+            .With("potentialGain", GetValue(cell, "potentialGain", "p50"))
             .With("currentCost", GetValue(current, "expectedCost", "p50"))
             .With("currentSuccessRate", GetValue(current, "success", "mean"));
     }

@@ -18,7 +18,7 @@ internal sealed class LossAttributionRule : IFindingRule
 
         var attackBadDebts = context.Campaign.Instances
             .Select(lender =>
-                Measure(context, FindingCode.AttackBadDebt, lender.Name, $"{lender.Name}.badDebtOfAttacks", 1))
+                Measure(context, FindingCode.AttackBadDebt, lender.Name, $"{lender.Name}.attackBadDebt", 1))
             .Where(finding => GetSize(finding) >= MinBadDebt);
         return GetSums(context.Campaign).SelectMany(sum => GetTerms(context, sum)).Concat(attackBadDebts);
     }

@@ -27,7 +27,7 @@ public sealed record ServiceCurve(
 
     private const string MonitorKind = "service-level";
     private const string LevelPort = "level";
-    private const string DegradedTimePort = "lowTime";
+    private const string DegradedTimePort = "degradedTime";
     private const string RecoveryTimePort = "recoveryTime";
     private const string InstanceLevelPort = "partLevel";
 

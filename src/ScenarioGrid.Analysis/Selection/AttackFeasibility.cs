@@ -22,12 +22,12 @@ internal static class AttackFeasibility
             campaign.Statistics.ToList().IndexOf("p50"),
             campaign.Statistics.Count).Value;
 
-        var obstacle = (AttackBlocker)(int)GetMedian("obstacle");
+        var obstacle = (AttackBlocker)(int)GetMedian("blockedBy");
 
         // A budget that the analyst chose is part of the threat model. A default budget is not, so a profitable attack
         // that only the default budget prevents has not been tested.
         return obstacle is AttackBlocker.Arbitrage or AttackBlocker.Horizon
-            || (obstacle == AttackBlocker.InsufficientBudget && GetMedian("engaged") == 0 && !HasChosenBudget(
+            || (obstacle == AttackBlocker.InsufficientBudget && GetMedian("attempted") == 0 && !HasChosenBudget(
                 campaign, attack));
     }
 

@@ -9,14 +9,14 @@ public abstract class Attack : Component
     /// True once the attack has been attempted. Its mean is the probability of an attempt.
     /// </summary>
     [DisplayName("an attempted attack", IsEvent = true)]
-    public FlagLane Engaged { get; } = FlagLane.Output(false, Aggregation.Final);
+    public FlagLane Attempted { get; } = FlagLane.Output(false, Aggregation.Final);
 
     /// <summary>
     /// Reason why the attack was blocked when the attacker last evaluated it, as the numeric value of an
-    /// <see cref="Obstacle"/>.
+    /// <see cref="BlockedBy"/>.
     /// </summary>
     [Bounds(0, (int)AttackBlocker.Horizon)]
-    public Lane<Count> Obstacle { get; } = Lane.Output<Count>(0, Aggregation.Final);
+    public Lane<Count> BlockedBy { get; } = Lane.Output<Count>(0, Aggregation.Final);
 
     /// <summary>
     /// True if the attack achieved its goal. Its mean is the probability of success. An attack

@@ -20,6 +20,6 @@ public static class AttackHorizon
     {
         ArgumentNullException.ThrowIfNull(attack);
         var isBlocked = isUnfinished & !attack.Success[i];
-        attack.Obstacle[i] = Vec.Select(isBlocked, (int)AttackBlocker.Horizon, attack.Obstacle[i]);
+        attack.BlockedBy[i] = Vec.Select(isBlocked, (int)AttackBlocker.Horizon, attack.BlockedBy[i]);
     }
 }

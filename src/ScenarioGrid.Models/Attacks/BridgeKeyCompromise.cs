@@ -8,10 +8,10 @@ namespace ScenarioGrid.Models.Attacks;
 /// <remarks>
 /// <code>
 /// decision  At the onset, a rational attacker starts if P prize > cost of the funded time T.
-/// P      = min(P(Binomial(intact organisations, 1 - exp(-effort T)) >= breaches needed), 1 - exp(-T/mean time))
+/// P      = min(P(Binomial(intact organisations, 1 - exp(-r T)) >= breaches needed), 1 - exp(-T/mean time))
 ///          mean time until enough organisations are breached at once, given the bridge's key rotation
 /// The attack runs from the onset until its duration ends, the budget is spent or a theft occurs:
-/// paid   = min(spending h, budget - cost),  added breach rate = effort paid / (spending h)
+/// paid   = min(spending h, budget - cost),  applied breach rate = r paid / (spending h),  r = addedBreachRate
 /// profit = stolen since the onset - cost,     success if anything is stolen after the onset
 /// </code>
 /// <para>
@@ -32,7 +32,7 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
         /// <summary>
         /// Additional breaches per year of each organisation while the attack is fully funded (unverified).
         /// </summary>
-        [Bounds(0, 100_000), AttackResource] public Quantity<PerYear> Effort { get; init; } = new(5);
+        [Bounds(0, 100_000), AttackResource] public Quantity<PerYear> AddedBreachRate { get; init; } = new(5);
 
         /// <summary>Duration of the attack (unverified).</summary>
         [Bounds(0, 315_360_000)] public Quantity<Second> For { get; init; } = new(7_776_000);
@@ -51,10 +51,10 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
     [ExclusiveReader] public Lane<Usd> TargetStolen { get; } = Lane.Input<Usd>("target.stolen");
 
     /// <summary>Number of organisations with at least one uncompromised key.</summary>
-    public Lane<Count> TargetSound { get; } = Lane.Input<Count>("target.sound");
+    public Lane<Count> TargetIntactOrganisations { get; } = Lane.Input<Count>("target.intactOrganisations");
 
     /// <summary>Number of further breaches needed to reach the signature threshold.</summary>
-    public Lane<Count> TargetMissing { get; } = Lane.Input<Count>("target.breachesMissing");
+    public Lane<Count> TargetBreachesNeeded { get; } = Lane.Input<Count>("target.breachesNeeded");
 
     /// <summary>Key rotations per year of a breached organisation.</summary>
     public Lane<PerYear> TargetRenewals { get; } = Lane.Input<PerYear>("target.renewals");
@@ -102,11 +102,11 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
         }
 
         var stolen = TargetStolen[i] - StolenBefore[i];
-        var acts = !(stolen > 0) & Engaged[i];
+        var acts = !(stolen > 0) & Attempted[i];
         var price = isActive ? p.Spending * tick.Seconds : 0;
         var paid = Vec.Where(acts, Vec.Min(price, Vec.Max(p.Budget - Cost[i], 0)));
         var fundedShare = price > 0 ? paid / price : 1;
-        Hazard[i] = isActive ? Vec.Where(acts, p.Effort * fundedShare) : 0;
+        Hazard[i] = isActive ? Vec.Where(acts, p.AddedBreachRate * fundedShare) : 0;
         Cost[i] += paid;
         Profit[i] = stolen - Cost[i];
         Success[i] = stolen > 0;
@@ -119,9 +119,9 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
         // The added breach rate reaches the target one tick later, so even the shortest attack takes two ticks.
         var duration = Vec.Max(PaidTime + TargetDelay[i], 2 * tick.Seconds);
         var isCutShort = Onset + duration > tick.Count * tick.Seconds;
-        var holdsKeys = (TargetMissing[i] <= 0) & (TargetPrize[i] > 0);
-        var isOutOfReach = Vec.Equal(Obstacle[i], (int)AttackBlocker.Unreachable);
-        return Engaged[i] & (holdsKeys | (isCutShort & !isOutOfReach));
+        var holdsKeys = (TargetBreachesNeeded[i] <= 0) & (TargetPrize[i] > 0);
+        var isOutOfReach = Vec.Equal(BlockedBy[i], (int)AttackBlocker.Unreachable);
+        return Attempted[i] & (holdsKeys | (isCutShort & !isOutOfReach));
     }
 
     /// <summary>Decides once, at the onset, whether to attack.</summary>
@@ -133,8 +133,8 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
         var wouldPay = ExpectedGain(i, p.For) > p.Spending * p.For;
         var reason = Vec.Select(wouldPay, (int)AttackBlocker.InsufficientBudget, (int)AttackBlocker.Cost);
         var blocker = Vec.Where(!pays, reason);
-        Obstacle[i] = Vec.Select(expectedGain <= 0, (int)AttackBlocker.Unreachable, blocker);
-        Engaged[i] = pays | !p.Rational;
+        BlockedBy[i] = Vec.Select(expectedGain <= 0, (int)AttackBlocker.Unreachable, blocker);
+        Attempted[i] = pays | !p.Rational;
     }
 
     /// <summary>Returns the expected gain from an attack of the given duration.</summary>
@@ -143,7 +143,8 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
         Span<double> probability = stackalloc double[Vec.Width];
         for (var path = 0; path < Vec.Width; path++)
         {
-            probability[path] = SuccessProbability((int)TargetSound[i][path], (int)TargetMissing[i][path], p.Effort,
+            probability[path] = SuccessProbability(
+                (int)TargetIntactOrganisations[i][path], (int)TargetBreachesNeeded[i][path], p.AddedBreachRate,
                 TargetRenewals[i][path], seconds / Tick.SecondsPerYear);
         }
 

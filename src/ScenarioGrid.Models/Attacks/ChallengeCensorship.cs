@@ -74,13 +74,13 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     public Lane<Usd> TargetValue { get; } = Lane.Input<Usd>("target.claimable");
 
     /// <summary>Number of moves that the honest party must get included.</summary>
-    public Lane<Count> TargetMoves { get; } = Lane.Input<Count>("target.movesOwed");
+    public Lane<Count> TargetMoves { get; } = Lane.Input<Count>("target.movesToRefute");
 
     /// <summary>Time until a claim made now is final.</summary>
     public Lane<Second> TargetFinality { get; } = Lane.Input<Second>("target.finalityDelay");
 
     /// <summary>Probability that a fraudulent claim succeeds without censorship.</summary>
-    public Lane<Fraction> TargetOdds { get; } = Lane.Input<Fraction>("target.fraudOdds");
+    public Lane<Fraction> TargetFraudProbability { get; } = Lane.Input<Fraction>("target.fraudProbability");
 
     /// <summary>Number of blocks that the parent chain produces in a tick.</summary>
     public Lane<Block> Blocks { get; } = Lane.Input<Block>("target/chain.blocks");
@@ -116,7 +116,7 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     [Bounds(0)] public Lane<Usd> ExpectedCost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Potential gain when the attack was last evaluated.</summary>
-    [Bounds(0)] public Lane<Usd> Winnable { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    [Bounds(0)] public Lane<Usd> PotentialGain { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Value stolen since the onset, minus the cost.</summary>
     public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Aggregation.Final);
@@ -171,12 +171,12 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
         var wouldPay = IsProfitable(i, tick.Seconds, double.MaxValue);
         var blocker = Vec.Where(
             !pays, Vec.Select(wouldPay, (int)AttackBlocker.InsufficientBudget, (int)AttackBlocker.Cost));
-        Obstacle[i] = Vec.Select(waits, blocker, Obstacle[i]);
+        BlockedBy[i] = Vec.Select(waits, blocker, BlockedBy[i]);
         ExpectedCost[i] = Vec.Select(waits, Window(i, tick.Seconds) * BlockPrice(i), ExpectedCost[i]);
-        Winnable[i] = Vec.Select(waits, Vec.Min(p.Claim, TargetValue[i]), Winnable[i]);
+        PotentialGain[i] = Vec.Select(waits, Vec.Min(p.Claim, TargetValue[i]), PotentialGain[i]);
         var makes = p.Rational ? waits & pays : waits;
         Phase[i] = Vec.Select(waits, Vec.Select(makes, Claimed, Decided), Phase[i]);
-        Engaged[i] |= makes;
+        Attempted[i] |= makes;
         IsTooLate[i] |= makes & isLate;
         return makes;
     }
@@ -195,7 +195,7 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     {
         Span<double> gain = stackalloc double[Vec.Width];
         var value = TargetValue[i];
-        var baseProbability = TargetOdds[i];
+        var baseProbability = TargetFraudProbability[i];
         var window = Window(i, seconds);
         var prices = BlockPrice(i);
         var moves = TargetMoves[i];

@@ -52,14 +52,14 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
         [Bounds(0, 1e12)] public Quantity<Usd> OtherDeposits { get; init; } = new(0);
 
         /// <summary>Share of the withdrawn value that the attacker retains (assumed, not calibrated).</summary>
-        [Bounds(0, 1)] public Quantity<Fraction> Kept { get; init; } = new(0.9);
+        [Bounds(0, 1)] public Quantity<Fraction> RetainedShare { get; init; } = new(0.9);
     }
 
     /// <summary>Number of confirmations after which deposits are credited.</summary>
     public Lane<Block> Depth { get; } = Lane.Input<Block>("target.depth");
 
     /// <summary>Probability that the attacker can reorganise the confirmed blocks.</summary>
-    public Lane<Fraction> Odds { get; } = Lane.Input<Fraction>("target.odds");
+    public Lane<Fraction> SuccessProbability { get; } = Lane.Input<Fraction>("target.doubleSpendProbability");
 
     /// <summary>Maximum deposit that the exchange credits.</summary>
     public Lane<Usd> Prize { get; } = Lane.Input<Usd>("target.prize");
@@ -68,7 +68,7 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
     [ExclusiveReader] public Lane<Usd> Stolen { get; } = Lane.Input<Usd>("target.stolen");
 
     /// <summary>Share of all blocks that the attacker can produce.</summary>
-    public Lane<Fraction> RivalShare { get; } = Lane.Input<Fraction>("target/chain.rivalShare");
+    public Lane<Fraction> AttackerBlockShare { get; } = Lane.Input<Fraction>("target/chain.attackerBlockShare");
 
     /// <summary>Reward for producing a block.</summary>
     public Lane<Usd> BlockReward { get; } = Lane.Input<Usd>("target/chain.blockReward");
@@ -107,13 +107,13 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
     [Bounds(0)] public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Number of double spends attempted.</summary>
-    [Bounds(0)] public Lane<Count> Tries { get; } = Lane.Output<Count>(0, Aggregation.Total);
+    [Bounds(0)] public Lane<Count> Attempts { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <summary>Expected cost when the attack was last evaluated.</summary>
     [Bounds(0)] public Lane<Usd> ExpectedCost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Expected gain when the attack was last evaluated.</summary>
-    [Bounds(0)] public Lane<Usd> Winnable { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    [Bounds(0)] public Lane<Usd> PotentialGain { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Attacker's cash minus the initial budget.</summary>
     public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Aggregation.Final);
@@ -129,7 +129,7 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
 
     private void Act(in Tick tick, int i)
     {
-        Tries[i] = 0;
+        Attempts[i] = 0;
         DoubleSpent[i] = Reorg[i] = 0;
         if (tick.Start < Onset)
         {
@@ -139,7 +139,7 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
         // The exchange has now processed the branch that was published in the previous tick.
         var published = Vec.Equal(Phase[i], Publishing);
         var stolen = Vec.Where(published, Stolen[i] - StolenBefore[i]);
-        Cash[i] += Vec.Where(published, stolen * p.Kept + OtherGain[i]);
+        Cash[i] += Vec.Where(published, stolen * p.RetainedShare + OtherGain[i]);
         Success[i] |= stolen > 0;
         Phase[i] = Vec.Where(!published, Phase[i]);
         StolenBefore[i] = Stolen[i];
@@ -148,7 +148,7 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
         var isOver = Vec.Equal(Phase[i], Mining) & (BlocksLeft[i] <= 0);
         if (isOver.Any)
         {
-            var wins = isOver & (tick.Uniform(RaceDraw, i) < Odds[i]);
+            var wins = isOver & (tick.Uniform(RaceDraw, i) < SuccessProbability[i]);
             DoubleSpent[i] = Vec.Where(wins, Deposit[i]);
             Reorg[i] = Vec.Where(wins, Depth[i] + 1);
             Phase[i] = Vec.Select(isOver, Vec.Where(wins, Publishing), Phase[i]);
@@ -163,28 +163,28 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
     }
 
     /// <summary>Returns the paths on which not even the first race has finished.</summary>
-    private Mask IsUnfinished(int i) => Engaged[i] & !HasFinishedRace[i];
+    private Mask IsUnfinished(int i) => Attempted[i] & !HasFinishedRace[i];
 
     /// <summary>Starts an attempt on the paths where it is profitable.</summary>
     private void Decide(int i, Mask waits)
     {
-        var share = Vec.Min(RivalShare[i], MaxShare);
+        var share = Vec.Min(AttackerBlockShare[i], MaxShare);
         var earned = share / (1 - share) * Depth[i] * BlockReward[i];
         var cost = earned * p.Rent;
         var left = Vec.Max(Cash[i] - cost, 0);
         var value = Vec.Min(Prize[i], left);
-        var otherGain = earned + p.Kept * Vec.Min(p.OtherDeposits, left - value);
-        var gain = Odds[i] * (p.Kept * value + otherGain);
-        var maxGain = Odds[i] * (p.Kept * (Prize[i] + p.OtherDeposits) + earned);
+        var otherGain = earned + p.RetainedShare * Vec.Min(p.OtherDeposits, left - value);
+        var gain = SuccessProbability[i] * (p.RetainedShare * value + otherGain);
+        var maxGain = SuccessProbability[i] * (p.RetainedShare * (Prize[i] + p.OtherDeposits) + earned);
 
         var blocker = Vec.Where(gain <= cost, (int)AttackBlocker.InsufficientBudget);
         blocker = Vec.Select(maxGain > cost, Vec.Select(cost < Cash[i], blocker, (int)AttackBlocker.InsufficientBudget),
             (int)AttackBlocker.Cost);
-        blocker = Vec.Select(Odds[i] > 0, blocker, (int)AttackBlocker.Unreachable);
+        blocker = Vec.Select(SuccessProbability[i] > 0, blocker, (int)AttackBlocker.Unreachable);
         blocker = Vec.Select(Prize[i] > 0, blocker, (int)AttackBlocker.NoOpportunity);
-        Obstacle[i] = Vec.Where(!Success[i], Vec.Select(waits, blocker, Obstacle[i]));
+        BlockedBy[i] = Vec.Where(!Success[i], Vec.Select(waits, blocker, BlockedBy[i]));
         ExpectedCost[i] = Vec.Select(waits, cost, ExpectedCost[i]);
-        Winnable[i] = Vec.Select(waits, gain, Winnable[i]);
+        PotentialGain[i] = Vec.Select(waits, gain, PotentialGain[i]);
 
         var starts = waits & (blocker <= 0);
         Phase[i] = Vec.Select(starts, Mining, Phase[i]);
@@ -193,7 +193,7 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
         OtherGain[i] = Vec.Select(starts, otherGain, OtherGain[i]);
         Cash[i] -= Vec.Where(starts, cost);
         Cost[i] += Vec.Where(starts, cost);
-        Tries[i] = starts.ToIndicator();
-        Engaged[i] |= starts;
+        Attempts[i] = starts.ToIndicator();
+        Attempted[i] |= starts;
     }
 }

@@ -162,7 +162,7 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
         var taken = StrategicDefault.RemainingSupplyCapacity(i);
         var posted = StrategicDefault.Post(i, Vec.Where(pays, Vec.Min(Inventory[i], taken)), isActive);
         Inventory[i] -= posted;
-        Engaged[i] |= posted > 0;
+        Attempted[i] |= posted > 0;
         return taken - posted;
     }
 
@@ -206,8 +206,8 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
         Profit[i] = Funds[i] + Inventory[i] * FairPrice(i) + equity - p.Budget;
         Capital[i] = Vec.Max(p.Budget - Cash[i], 0);
         Borrowed[i] = StrategicDefault.Owed[i];
-        Success[i] = Engaged[i] & (Profit[i] > 0);
-        Obstacle[i] = Vec.Where(!Engaged[i], (int)AttackBlocker.NoOpportunity);
+        Success[i] = Attempted[i] & (Profit[i] > 0);
+        BlockedBy[i] = Vec.Where(!Attempted[i], (int)AttackBlocker.NoOpportunity);
     }
 
     /// <summary>Returns the market price, or the venue's spot price if there is no market.</summary>

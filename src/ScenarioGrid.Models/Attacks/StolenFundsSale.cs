@@ -29,7 +29,7 @@ namespace ScenarioGrid.Models.Attacks;
 /// </para>
 /// <para>Source: post-mortems of Ronin, Wormhole and Nomad. The equations are derived for this model.</para>
 /// </remarks>
-[Component("loot-sale", Family.Attacks)]
+[Component("stolen-funds-sale", Family.Attacks)]
 public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
 {
     private double _frozenShare;
@@ -161,7 +161,7 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
 
     /// <summary>Returns the paths on which the first theft came too late for a sale or a loan to pay.</summary>
     private Mask IsUnfinished(in Tick tick, int i) =>
-        Engaged[i] & (FirstTheftTick[i] + StrategicDefault.DelayTicks >= tick.Count);
+        Attempted[i] & (FirstTheftTick[i] + StrategicDefault.DelayTicks >= tick.Count);
 
     private Vec Available(int i) => Vec.Max(Held[i] - Sales.Open[i], 0);
 
@@ -171,8 +171,8 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
         Taken[i] = tick.Start >= Onset ? Vec.Max(TargetStolen[i] - StolenBefore[i], 0) / price : 0;
         Held[i] += Taken[i];
         StolenBefore[i] = TargetStolen[i];
-        FirstTheftTick[i] = Vec.Select(Engaged[i], FirstTheftTick[i], tick.Index);
-        Engaged[i] |= Taken[i] > 0;
-        Obstacle[i] = Vec.Where(!Engaged[i], (int)AttackBlocker.NoOpportunity);
+        FirstTheftTick[i] = Vec.Select(Attempted[i], FirstTheftTick[i], tick.Index);
+        Attempted[i] |= Taken[i] > 0;
+        BlockedBy[i] = Vec.Where(!Attempted[i], (int)AttackBlocker.NoOpportunity);
     }
 }

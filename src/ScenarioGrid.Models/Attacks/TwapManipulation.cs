@@ -77,7 +77,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         /// Maximum time after the onset for which the attacker waits for consecutive proposals or a profitable
         /// opportunity. With 0, the attack is considered only at the onset.
         /// </summary>
-        [Bounds(0, 31_536_000)] public Quantity<Second> Patience { get; init; } = new(0);
+        [Bounds(0, 31_536_000)] public Quantity<Second> MaxWait { get; init; } = new(0);
 
         /// <summary>Value of the tokens that the attacker can post as collateral, at the start.</summary>
         [Bounds(0, 1e11), AttackResource] public Quantity<Usd> Collateral { get; init; } = new(1e6);
@@ -144,7 +144,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// <summary>
     /// Value of the position that can be opened at the oracle price, or 0 without a perpetuals exchange.
     /// </summary>
-    public Lane<Usd> PositionRoom { get; } = Lane.Input<Usd>("perpetuals.room", fallback: 0);
+    public Lane<Usd> PositionRoom { get; } = Lane.Input<Usd>("perpetuals.openInterestLimit", fallback: 0);
 
     /// <summary>Fee for opening the perpetual position, and again for closing it.</summary>
     public Lane<Fraction> PositionFee { get; } = Lane.Input<Fraction>("perpetuals.fee", fallback: 0);
@@ -194,7 +194,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// <summary>
     /// Maximum gain if the oracle reaches the target multiple. This is the value that the oracle puts at risk.
     /// </summary>
-    public Lane<Usd> Winnable { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    public Lane<Usd> PotentialGain { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
     /// Expected cost divided by the potential gain, capped at 10^6. The attack is unprofitable above 1. It is defined
@@ -218,7 +218,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     protected override void BeginTick(in Tick tick)
     {
         _onsetTick = (int)Math.Ceiling(Onset / tick.Seconds);
-        _isWaiting = tick.Index <= _onsetTick + (int)Math.Ceiling(p.Patience / tick.Seconds);
+        _isWaiting = tick.Index <= _onsetTick + (int)Math.Ceiling(p.MaxWait / tick.Seconds);
         var hold = p.Push.HoldTime > 0 ? p.Push.HoldTime : OracleWindow.Span[0];
         _holdTicks = p.Push.Regime == ArbitrageRegime.SingleBlock
             ? 1 : Math.Max((int)Math.Ceiling(hold / tick.Seconds), 1);
@@ -264,7 +264,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     }
 
     /// <summary>Returns the paths on which the push began too late for the loan to arrive.</summary>
-    private Mask IsUnfinished(in Tick tick, int i) => Engaged[i] & (StartTick[i] > GetLastStart(tick));
+    private Mask IsUnfinished(in Tick tick, int i) => Attempted[i] & (StartTick[i] > GetLastStart(tick));
 
     /// <summary>Returns the last tick in which a push can begin and still finish. The loan is requested in the last
     /// tick of the hold or in the next one, and is read two ticks later.</summary>
@@ -325,13 +325,13 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
             blocker = _onsetTick > lastStart ? (int)AttackBlocker.Horizon : lateObstacle;
         }
 
-        Obstacle[i] = Vec.Select(waits, blocker, Obstacle[i]);
+        BlockedBy[i] = Vec.Select(waits, blocker, BlockedBy[i]);
         PublishEstimate(i, waits, reachable, q, blocks, cost, gain);
         ChosenMultiple[i] = Vec.Select(waits, multiple, ChosenMultiple[i]);
         SpotManipulation.SpotMultiple[i] = Vec.Select(waits, q, SpotManipulation.SpotMultiple[i]);
         StartTick[i] = Vec.Select(starts, tick.Index, StartTick[i]);
         Position[i] = Vec.Select(starts, PositionRoom[i] / price, Position[i]);
-        Engaged[i] |= starts;
+        Attempted[i] |= starts;
     }
 
     /// <summary>Estimates the cost and the gain of pushing the oracle to a multiple of the fair price.</summary>
@@ -366,7 +366,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         var ratio = Vec.Min(cost / Vec.Select(wins, gain, 1), MaxSecurityMargin);
         var perSide = blocks * ManipulationLoss.PerBlock(1, q);
         ExpectedCost[i] = Vec.Select(waits, cost, ExpectedCost[i]);
-        Winnable[i] = Vec.Select(waits, gain, Winnable[i]);
+        PotentialGain[i] = Vec.Select(waits, gain, PotentialGain[i]);
         var margin = Vec.Select(wins & reachable, ratio, MaxSecurityMargin);
         SecurityMargin[i] = Vec.Select(waits, margin, SecurityMargin[i]);
         MinimumLiquidity[i] = Vec.Select(waits, Vec.Where(reachable, gain / perSide), MinimumLiquidity[i]);
@@ -427,7 +427,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
 
     private void UpdateMeasures(int i, Vec price, Mask isOn, in Tick tick)
     {
-        var engaged = Engaged[i];
+        var engaged = Attempted[i];
         var interest = SpotManipulation.Close(tick, i, price, engaged);
         Cost[i] = Cost[i] + SpotManipulation.TradingLoss[i] + interest;
         Profit[i] = Gain[i] - Cost[i];

@@ -35,7 +35,7 @@ public sealed class ValidatorBribery(ValidatorBribery.Parameters p) : Attack
         /// Share of the stolen value that the attacker retains after freezes and sale discounts (assumed, not
         /// calibrated).
         /// </summary>
-        [Bounds(0, 1)] public Quantity<Fraction> Kept { get; init; } = new(0.5);
+        [Bounds(0, 1)] public Quantity<Fraction> RetainedShare { get; init; } = new(0.5);
     }
 
     /// <summary>Slashing loss of a third of the stake.</summary>
@@ -54,7 +54,7 @@ public sealed class ValidatorBribery(ValidatorBribery.Parameters p) : Attack
     [Bounds(0)] public Lane<Usd> ExpectedCost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Expected gain when the attack was last evaluated.</summary>
-    [Bounds(0)] public Lane<Usd> Winnable { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    [Bounds(0)] public Lane<Usd> PotentialGain { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Attacker's net profit.</summary>
     public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Aggregation.Final);
@@ -71,23 +71,23 @@ public sealed class ValidatorBribery(ValidatorBribery.Parameters p) : Attack
     private void Act(in Tick tick, int i)
     {
         Bribed[i] = false;
-        var waits = !Engaged[i];
+        var waits = !Attempted[i];
         Success[i] = (Stolen[i] > 0) & !waits;
-        Profit[i] = Success[i].ToIndicator() * (p.Kept * Stolen[i] - ExpectedCost[i]);
+        Profit[i] = Success[i].ToIndicator() * (p.RetainedShare * Stolen[i] - ExpectedCost[i]);
         if (tick.Start < Onset || waits.None)
         {
             return;
         }
 
         var cost = TargetCost[i] * (1 + p.Margin);
-        var gain = Prize[i] * p.Kept;
+        var gain = Prize[i] * p.RetainedShare;
         var blocker = Vec.Where(cost > p.Budget, (int)AttackBlocker.InsufficientBudget);
         blocker = Vec.Select(gain > cost, blocker, (int)AttackBlocker.Cost);
-        Obstacle[i] = Vec.Select(waits, blocker, Obstacle[i]);
+        BlockedBy[i] = Vec.Select(waits, blocker, BlockedBy[i]);
         ExpectedCost[i] = Vec.Select(waits, cost, ExpectedCost[i]);
-        Winnable[i] = Vec.Select(waits, gain, Winnable[i]);
+        PotentialGain[i] = Vec.Select(waits, gain, PotentialGain[i]);
         var starts = waits & (blocker <= 0);
-        Engaged[i] |= starts;
+        Attempted[i] |= starts;
         Bribed[i] = starts;
     }
 

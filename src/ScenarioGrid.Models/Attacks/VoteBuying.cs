@@ -21,7 +21,7 @@ public enum VoteSource
 /// <remarks>
 /// <para>
 /// Here needed is (1 + margin) times the votes that pass a proposal at median turnout. P is the token price, phi the
-/// venue's fee and c the governance component's passChance.
+/// venue's fee and c the governance component's passProbability.
 /// </para>
 /// <code>
 /// gain      = c kept treasury                          borrowed: 0 unless votes count immediately
@@ -78,7 +78,7 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         [Bounds(0.001, 1)] public Quantity<Fraction> VolumeShare { get; init; } = new(0.2);
 
         /// <summary>Maximum time that the attacker allows for acquiring the votes (assumed, not calibrated).</summary>
-        [Bounds(0, 315_360_000)] public Quantity<Second> Patience { get; init; } = new(2_592_000);
+        [Bounds(0, 315_360_000)] public Quantity<Second> MaxWait { get; init; } = new(2_592_000);
 
         /// <summary>Flash loan fee (Aave: 0.05 %).</summary>
         [Bounds(0, 0.1)] public Quantity<Fraction> LoanFee { get; init; } = new(0.0005);
@@ -92,7 +92,7 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         /// <summary>
         /// Share of the treasury's value that the attacker retains after selling it (assumed, not calibrated).
         /// </summary>
-        [Bounds(0, 1)] public Quantity<Fraction> Kept { get; init; } = new(0.8);
+        [Bounds(0, 1)] public Quantity<Fraction> RetainedShare { get; init; } = new(0.8);
     }
 
     /// <summary>Cost assigned to a purchase that is not possible.</summary>
@@ -122,7 +122,7 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
     public FlagLane CountsAtOnce { get; } = FlagLane.Input("governance.countsAtOnce");
 
     /// <summary>Probability that a malicious proposal is not stopped.</summary>
-    public Lane<Fraction> PassChance { get; } = Lane.Input<Fraction>("governance.passChance");
+    public Lane<Fraction> PassProbability { get; } = Lane.Input<Fraction>("governance.passProbability");
 
     /// <summary>Time from a proposal to its execution.</summary>
     public Lane<Second> ExecutionDelay { get; } = Lane.Input<Second>("governance.executionDelay");
@@ -170,7 +170,7 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
     public Lane<Usd> ExpectedCost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Expected gain when the attack was last evaluated.</summary>
-    public Lane<Usd> Winnable { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    public Lane<Usd> PotentialGain { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Attacker's wealth at the market price, minus the budget.</summary>
     public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Aggregation.Final);
@@ -197,7 +197,7 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
 
         // The governance component has now processed the votes of the previous tick.
         var ends = Vec.Equal(Phase[i], Proposing) & !IsPending[i];
-        var proceeds = Vec.Where(ends, Stolen[i]) * p.Kept;
+        var proceeds = Vec.Where(ends, Stolen[i]) * p.RetainedShare;
         Trader.Earn(i, proceeds);
         Success[i] |= proceeds > 0;
         Phase[i] = Vec.Select(ends, Selling, Phase[i]);
@@ -246,7 +246,7 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         var deviation = MarketVolatility[i] / Math.Sqrt(365);
         Mask votesCount = true;
         var singleOrderCost = SingleOrderCost(i, needed);
-        var gradualCost = Vec.Select(days * Day > p.Patience * p.VolumeShare, Unaffordable,
+        var gradualCost = Vec.Select(days * Day > p.MaxWait * p.VolumeShare, Unaffordable,
             GradualCost(needed, Trader.Sales.Spot[i], days, deviation, 1 - fee) * (1 + p.BuyImpact));
         var capital = Vec.Min(singleOrderCost, gradualCost);
         var cost = capital - value * (1 - p.Fall) * (1 - fee) / (1 + p.BuyImpact);
@@ -261,16 +261,16 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
             capital = cost = value * p.Bribe;
         }
 
-        var gain = PassChance[i] * p.Kept * Prize[i];
+        var gain = PassProbability[i] * p.RetainedShare * Prize[i];
         var blocker = Vec.Where(capital > Trader.Cash[i], (int)AttackBlocker.InsufficientBudget);
         blocker = Vec.Select(gain > cost, blocker, (int)AttackBlocker.Cost);
         blocker = Vec.Select(votesCount, blocker, (int)AttackBlocker.Unreachable);
-        Obstacle[i] = Vec.Select(waits, blocker, Obstacle[i]);
+        BlockedBy[i] = Vec.Select(waits, blocker, BlockedBy[i]);
         ExpectedCost[i] = Vec.Select(waits, cost, ExpectedCost[i]);
-        Winnable[i] = Vec.Select(waits, gain, Winnable[i]);
+        PotentialGain[i] = Vec.Select(waits, gain, PotentialGain[i]);
         var starts = waits & (blocker <= 0);
         Phase[i] = Vec.Select(starts, Acquiring, Phase[i]);
-        Engaged[i] |= starts;
+        Attempted[i] |= starts;
         Capital[i] = Vec.Select(starts, capital, Capital[i]);
         IsSingleOrder[i] = Mask.Select(starts, singleOrderCost < gradualCost, IsSingleOrder[i]);
         Deviation[i] = Vec.Select(starts, deviation, Deviation[i]);

@@ -8,7 +8,7 @@ namespace ScenarioGrid.Models.Balancers;
 /// <remarks>
 /// <para>
 /// The equations apply per path and tick of h seconds, over the V venues that are up. T_v is the value of a venue's
-/// reserves. Its demand f_v is the orders and volume of a tick, smoothed with half-life demandMemory. The
+/// reserves. Its demand f_v is the orders and volume of a tick, smoothed with half-life demandHalfLife. The
 /// root-mean-square target smooths the squared demand instead:
 /// </para>
 /// <code>
@@ -70,7 +70,7 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
         /// <summary>
         /// Fraction k of an equal share that a venue keeps regardless of its demand (assumed, not calibrated).
         /// </summary>
-        [Bounds(0, 1)] public Quantity<Fraction> LeastShare { get; init; } = new(0.2);
+        [Bounds(0, 1)] public Quantity<Fraction> MinShare { get; init; } = new(0.2);
 
         /// <summary>
         /// Rate at which a gap to the target is closed. The default is 24 per day (assumed, not calibrated).
@@ -89,7 +89,7 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
         [Bounds(0, 2_592_000)] public Quantity<Second> Delay { get; init; } = new(900);
 
         /// <summary>Cap on the total transfer time, including the delay of the bridge.</summary>
-        [Bounds(1, 2_592_000)] public Quantity<Second> DelayMax { get; init; } = new(14_400);
+        [Bounds(1, 2_592_000)] public Quantity<Second> MaxDelay { get; init; } = new(14_400);
 
         /// <summary>Largest share of a venue's liquidity that is withdrawn in one tick.</summary>
         [Bounds(0, 0.9)] public Quantity<Fraction> OutflowLimit { get; init; } = new(0.2);
@@ -102,14 +102,14 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
         public Quantity<Second> Horizon { get; init; } = new(Quantity.None);
 
         /// <summary>Half-life of the moving average of demand.</summary>
-        [Bounds(1, 2_592_000)] public Quantity<Second> DemandMemory { get; init; } = new(3600);
+        [Bounds(1, 2_592_000)] public Quantity<Second> DemandHalfLife { get; init; } = new(3600);
 
         public IEnumerable<(string Parameter, string Message)> Check()
         {
-            if (Delay > DelayMax)
+            if (Delay > MaxDelay)
             {
                 yield return ("delay", FormattableString.Invariant(
-                    $"delay is {Delay.Value} s; it must not be above delayMax, {DelayMax.Value} s"));
+                    $"delay is {Delay.Value} s; it must not be above maxDelay, {MaxDelay.Value} s"));
             }
         }
     }
@@ -160,10 +160,10 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
     public Lane<Usd> Offered { get; } = Lane.State<Usd>();
 
     /// <summary>Value withdrawn from venues.</summary>
-    [Inflow("usd")] public Lane<Usd> Taken { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+    [Inflow("usd")] public Lane<Usd> Withdrawn { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Value deposited in venues.</summary>
-    [Outflow("usd")] public Lane<Usd> Placed { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+    [Outflow("usd")] public Lane<Usd> Deposited { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Total transfer cost.</summary>
     [Outflow("usd")] public Lane<Usd> MovingCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
@@ -173,9 +173,9 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
 
     protected override void BeginTick(in Tick tick)
     {
-        _demandWeight = -LaneMath.Expm1(-LaneMath.Log(2) * tick.Seconds / p.DemandMemory);
+        _demandWeight = -LaneMath.Expm1(-LaneMath.Log(2) * tick.Seconds / p.DemandHalfLife);
         _closeShare = -LaneMath.Expm1(-p.Speed * tick.Years);
-        _slotSeconds = Math.Max(tick.Seconds, p.DelayMax / (Slots - 1));
+        _slotSeconds = Math.Max(tick.Seconds, p.MaxDelay / (Slots - 1));
         InTransit.Begin(tick, _slotSeconds);
     }
 
@@ -206,9 +206,9 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
             totalDeposited += Vec.Max(Vec.Min(flow, moved), 0);
         }
 
-        Taken[i] = totalWithdrawn;
+        Withdrawn[i] = totalWithdrawn;
         MovingCost[i] = totalWithdrawn * p.Cost;
-        Placed[i] = totalDeposited;
+        Deposited[i] = totalDeposited;
         if ((InFlight[i] + totalWithdrawn > 0).None)
         {
             return 0;
@@ -266,7 +266,7 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
             // If there is no demand at all, the venues get equal weights.
             var equal = 1 / count;
             var weight = Vec.Select(weights > 0, gap[v] / weights, equal);
-            weight += p.LeastShare * (equal - weight);
+            weight += p.MinShare * (equal - weight);
             var target = total * weight;
             gap[v] = Vec.Where(IsUp(v, i), target - value[v]);
             maxRelativeGap = Vec.Max(maxRelativeGap, Vec.Where(target > 0, Vec.Abs(gap[v]) / target));

@@ -16,7 +16,7 @@ namespace ScenarioGrid.Models.Balancers;
 /// with its reserves, unless it publishes <c>curve</c> 1. In that case its depth ladder is used:
 /// </para>
 /// <code>
-/// order     = new + retry * backlog                          the backlog is retried with probability retryChance
+/// order     = new + retry * backlog                          the backlog is retried with probability retryProbability
 /// split     = policy(order; quotes of the last refresh)      optimal: equal marginal prices (see OptimalSplit)
 /// leg       = min(leg, size at which its marginal price is (1 - slippageLimit) of the best pre-trade quote,
 ///                 capacity * inclusion of the venue's chain)
@@ -77,7 +77,7 @@ public sealed class OptimalRouter : Component
         [Bounds(0, 1)] public Quantity<Fraction> Retry { get; init; } = new(1);
 
         /// <summary>Probability that the backlog is retried in a given tick.</summary>
-        [Bounds(0, 1)] public Quantity<Fraction> RetryChance { get; init; } = new(1);
+        [Bounds(0, 1)] public Quantity<Fraction> RetryProbability { get; init; } = new(1);
 
         /// <summary>
         /// Mean time until a user cancels a waiting order (assumed to be 30 min). Use 0 for immediate cancellation, or
@@ -273,7 +273,8 @@ public sealed class OptimalRouter : Component
     private void Route(in OptimalSplit split, in Tick tick, int i)
     {
         var isUp = ChainIsUp[i];
-        Vec retry = _p.RetryChance < 1 ? Vec.Where(tick.Uniform(RetryDraw, i) < _p.RetryChance, _p.Retry) : _p.Retry;
+        Vec retry = _p.RetryProbability < 1
+            ? Vec.Where(tick.Uniform(RetryDraw, i) < _p.RetryProbability, _p.Retry) : _p.Retry;
         CancelUserOrders(tick, i);
         var (sell, buy) = RoutedOrders.AmountsToSend(i, isUp, retry);
         var (userSell, userBuy) = User.AmountsToSend(i, isUp, retry);

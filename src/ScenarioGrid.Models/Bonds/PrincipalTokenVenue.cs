@@ -64,7 +64,7 @@ public sealed class PrincipalTokenVenue : Venue
         /// Yield at which principal tokens make up 90 % of the pool. Above it, little of the asset remains to sell them
         /// for.
         /// </summary>
-        [Bounds(0.001, 10)] public Quantity<PerYear> YieldMax { get; init; } = new(0.3);
+        [Bounds(0.001, 10)] public Quantity<PerYear> MaxYield { get; init; } = new(0.3);
 
         /// <summary>Share of the fee that goes to the protocol instead of the pool (Pendle).</summary>
         [Bounds(0, 1)] public Quantity<Fraction> ReserveShare { get; init; } = new(0.8);
@@ -110,7 +110,7 @@ public sealed class PrincipalTokenVenue : Venue
         PreviousAssetValue[i] = AssetValue[i];
         AssetRevaluation[i] = 0;
         ImpliedYield[i] = -LaneMath.Log(discountFactor) / years;
-        ScalarRoot[i] = NotionalCurve.ComputeScalarRoot(1 / discountFactor, LaneMath.Exp(_p.YieldMax * years), years);
+        ScalarRoot[i] = NotionalCurve.ComputeScalarRoot(1 / discountFactor, LaneMath.Exp(_p.MaxYield * years), years);
         VenuePorts.ReserveQuote[i] = HeldQuote[i] = _p.Liquidity / (1 + discountFactor);
         VenuePorts.ReserveBase[i] = HeldBase[i] = VenuePorts.ReserveQuote[i] / FaceValue[i];
         LiquidityPool.Start(i, new Curve(this, i) { Gamma = 1 - _p.Fee });

@@ -12,7 +12,7 @@ namespace ScenarioGrid.Models.Bridges;
 /// <code>
 /// V         = V P / previous P
 /// shortfall = max(L - S - V, 0)
-/// chased    = min(S, chase shortfall D)                 moved from S to V in an attempt to recover losses
+/// chased    = min(S, lossChasingRate shortfall D)       moved from S to V in an attempt to recover losses
 /// omitted   = shortfall / largestAccount                accounts that a proof must omit to hide the shortfall
 /// P(detect) = 1 - (1 - checkers)^omitted                per proof
 /// detected  by a proof in the tick, or by a leak with probability 1 - exp(-leakRate D)
@@ -38,7 +38,7 @@ public sealed class Custodian(Custodian.Parameters p) : Component
     private const int ProofDraw = 0;
     private const int LeakDraw = 1;
 
-    private readonly double _logUnverifiedShare = LaneMath.Log(Math.Max(1 - p.Checkers, 1e-300));
+    private readonly double _logUnverifiedShare = LaneMath.Log(Math.Max(1 - p.VerifyingShare, 1e-300));
 
     private double _proofs;
     private double _leakProbability;
@@ -46,23 +46,23 @@ public sealed class Custodian(Custodian.Parameters p) : Component
     public sealed record Parameters
     {
         /// <summary>Total liabilities to customers.</summary>
-        [Bounds(1, 1e13)] public Quantity<Usd> Owed { get; init; } = new(1e9);
+        [Bounds(1, 1e13)] public Quantity<Usd> Liabilities { get; init; } = new(1e9);
 
         /// <summary>Share of customer funds misappropriated at the start (assumed; more than half at FTX).</summary>
         [Bounds(0, 1), Uncertain("bolder custodians", AdverseDirection.Higher)]
-        public Quantity<Fraction> Ventured { get; init; } = new(0.2);
+        public Quantity<Fraction> MisappropriatedShare { get; init; } = new(0.2);
 
         /// <summary>
         /// Further funds misappropriated per year and per dollar of shortfall, in an attempt to recover losses
         /// (assumed, not calibrated).
         /// </summary>
-        [Bounds(0, 1000)] public Quantity<PerYear> Chase { get; init; } = new(12);
+        [Bounds(0, 1000)] public Quantity<PerYear> LossChasingRate { get; init; } = new(12);
 
         /// <summary>Time between proofs.</summary>
         [Bounds(3600, 315_360_000)] public Quantity<Second> ProofInterval { get; init; } = new(2_592_000);
 
         /// <summary>Share of account owners who verify a proof (assumed, not calibrated).</summary>
-        [Bounds(0, 1)] public Quantity<Fraction> Checkers { get; init; } = new(0.01);
+        [Bounds(0, 1)] public Quantity<Fraction> VerifyingShare { get; init; } = new(0.01);
 
         /// <summary>
         /// Value of each account that the custodian would omit from a proof (assumed, not calibrated).
@@ -88,19 +88,19 @@ public sealed class Custodian(Custodian.Parameters p) : Component
     [Bounds(0)] public Lane<Usd> SafeFunds { get; } = Lane.State<Usd>();
 
     /// <summary>Current value of the misappropriated funds.</summary>
-    [Bounds(0)] public Lane<Usd> Ventured { get; } = Lane.Output<Usd>(0, Aggregation.Max);
+    [Bounds(0)] public Lane<Usd> Misappropriated { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Liabilities minus assets, whether or not the shortfall has been detected.</summary>
     [DisplayName("customers' money missing")]
-    [Bounds(0)] public Lane<Usd> Missing { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    [Bounds(0)] public Lane<Usd> ReserveShortfall { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Probability that the next proof reveals the shortfall.</summary>
     [DisplayName("probability that a proof reveals the shortfall")]
-    [Bounds(0, 1)] public Lane<Fraction> Odds { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
+    [Bounds(0, 1)] public Lane<Fraction> DetectionProbability { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>True once the shortfall has been detected.</summary>
     [DisplayName("a detected shortfall", IsEvent = true)]
-    public FlagLane IsFound { get; } = FlagLane.Output(false, Aggregation.Final);
+    public FlagLane IsDetected { get; } = FlagLane.Output(false, Aggregation.Final);
 
     /// <summary>Customers' loss once the shortfall has been detected.</summary>
     [Loss] [DisplayName("customers' money lost")]
@@ -119,8 +119,8 @@ public sealed class Custodian(Custodian.Parameters p) : Component
     protected override void Start(in Tick tick, int i)
     {
         PreviousPrice[i] = MarketPrice[i];
-        Ventured[i] = p.Owed * p.Ventured;
-        SafeFunds[i] = p.Owed * (1 - p.Ventured);
+        Misappropriated[i] = p.Liabilities * p.MisappropriatedShare;
+        SafeFunds[i] = p.Liabilities * (1 - p.MisappropriatedShare);
     }
 
     protected override void BeginTick(in Tick tick)
@@ -131,26 +131,26 @@ public sealed class Custodian(Custodian.Parameters p) : Component
 
     protected override void Step(in Tick tick, int i)
     {
-        Ventured[i] *= MarketPrice[i] / Vec.Max(PreviousPrice[i], 1e-300);
+        Misappropriated[i] *= MarketPrice[i] / Vec.Max(PreviousPrice[i], 1e-300);
         PreviousPrice[i] = MarketPrice[i];
-        var shortfall = Vec.Max(p.Owed - SafeFunds[i] - Ventured[i], 0);
-        var isHidden = (shortfall > 0) & !IsFound[i];
-        var chased = Vec.Where(isHidden, Vec.Min(SafeFunds[i], shortfall * (p.Chase * tick.Years)));
+        var shortfall = Vec.Max(p.Liabilities - SafeFunds[i] - Misappropriated[i], 0);
+        var isHidden = (shortfall > 0) & !IsDetected[i];
+        var chased = Vec.Where(isHidden, Vec.Min(SafeFunds[i], shortfall * (p.LossChasingRate * tick.Years)));
         SafeFunds[i] -= chased;
-        Ventured[i] += chased;
+        Misappropriated[i] += chased;
 
         var logUndetected = shortfall * (_logUnverifiedShare / p.LargestAccount);
-        Odds[i] = Vec.Where(isHidden, -LaneMath.Expm1(logUndetected));
+        DetectionProbability[i] = Vec.Where(isHidden, -LaneMath.Expm1(logUndetected));
         var isRevealedByProof = tick.Uniform(ProofDraw, i) < -LaneMath.Expm1(logUndetected * _proofs);
         var isLeaked = tick.Uniform(LeakDraw, i) < _leakProbability;
         var isDetected = isHidden & (isRevealedByProof | isLeaked);
-        IsFound[i] |= isDetected;
-        SafeFunds[i] += Vec.Where(isDetected, Ventured[i]);
-        Ventured[i] = Vec.Where(!isDetected, Ventured[i]);
-        Missing[i] = Vec.Max(p.Owed - SafeFunds[i] - Ventured[i], 0);
-        Lost[i] = Vec.Where(IsFound[i], Missing[i]);
-        Backing[i] = 1 - Vec.Min(Missing[i] / p.Owed, 1);
-        KnownBacking[i] = 1 - Vec.Min(Lost[i] / p.Owed, 1);
-        RunningCost[i] = Vec.Where(!IsFound[i], _proofs * p.ProofCost);
+        IsDetected[i] |= isDetected;
+        SafeFunds[i] += Vec.Where(isDetected, Misappropriated[i]);
+        Misappropriated[i] = Vec.Where(!isDetected, Misappropriated[i]);
+        ReserveShortfall[i] = Vec.Max(p.Liabilities - SafeFunds[i] - Misappropriated[i], 0);
+        Lost[i] = Vec.Where(IsDetected[i], ReserveShortfall[i]);
+        Backing[i] = 1 - Vec.Min(ReserveShortfall[i] / p.Liabilities, 1);
+        KnownBacking[i] = 1 - Vec.Min(Lost[i] / p.Liabilities, 1);
+        RunningCost[i] = Vec.Where(!IsDetected[i], _proofs * p.ProofCost);
     }
 }

@@ -18,9 +18,10 @@ namespace ScenarioGrid.Models.Bridges;
 /// effort      = z R q/(1 - q) (1 - P)                        hash power for z blocks, net of rewards on success
 /// thefts      = doubleSpends P / (1 + (effort / (P L))^4)
 /// expected    = h L thefts / (1 + thefts pauseTime)          deposits are paused after each theft
-///             + h accidents exp(-z/m) undetected respent L   m = mean depth of an accidental reorg
+///             + h accidents exp(-z/m) undetected accidentalDoubleSpendShare L
+///               m = mean depth of an accidental reorg
 ///             + losses to the scenario's attacks and shocks, as simulated on the path
-/// undetected  = exp(-z d/noticeTime)                         probability that a fork is still unnoticed
+/// undetected  = exp(-z d/detectionTime)                         probability that a fork is still unnoticed
 /// stolen      the value double spent by attackers in a reorg of z blocks. Deposits are then paused.
 /// reorg loss  respent L, in an undetected accidental reorg of z blocks, when some users spend on both branches
 /// secured     = 1.5 t(1.5, z) R                              cost of an attack with 1.5 times the honest hash power
@@ -32,7 +33,7 @@ namespace ScenarioGrid.Models.Bridges;
 /// </para>
 /// <para>Sources: <see cref="BlockRace"/>. Effort is compared with gain in the same way as for key thefts.</para>
 /// </remarks>
-[Component("deposit-desk", Family.Bridges)]
+[Component("exchange-deposits", Family.Bridges)]
 public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
 {
     private const int DepositDraw = 0;
@@ -73,13 +74,13 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
         /// Share of the limit that is double spent during an undetected accidental fork (assumed; in March 2013 one
         /// user did so as a demonstration).
         /// </summary>
-        [Bounds(0, 1)] public Quantity<Fraction> Respent { get; init; } = new(0.1);
+        [Bounds(0, 1)] public Quantity<Fraction> AccidentalDoubleSpendShare { get; init; } = new(0.1);
 
         /// <summary>
         /// Mean time until the exchange detects a fork and suspends deposits (assumed; BIP 50 describes the response as
         /// very quick).
         /// </summary>
-        [Bounds(1, 31_536_000)] public Quantity<Second> NoticeTime { get; init; } = new(3600);
+        [Bounds(1, 31_536_000)] public Quantity<Second> DetectionTime { get; init; } = new(3600);
 
         /// <summary>Duration of the pause after a theft (assumed, not calibrated).</summary>
         [Bounds(0, 315_360_000)] public Quantity<Second> PauseTime { get; init; } = new(604_800);
@@ -98,13 +99,13 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
     public Lane<Block> ReorgDepth { get; } = Lane.Input<Block>("chain.reorgDepth");
 
     /// <summary>Blocks that are not final.</summary>
-    public Lane<Block> Undoable { get; } = Lane.Input<Block>("chain.undoable");
+    public Lane<Block> UnfinalisedBlocks { get; } = Lane.Input<Block>("chain.unfinalisedBlocks");
 
     /// <summary>Share of all blocks that an attacker can produce.</summary>
-    public Lane<Fraction> RivalShare { get; } = Lane.Input<Fraction>("chain.rivalShare");
+    public Lane<Fraction> AttackerBlockShare { get; } = Lane.Input<Fraction>("chain.attackerBlockShare");
 
     /// <summary>Number of blocks that the attacker can reorganise with certainty.</summary>
-    public Lane<Block> SureDepth { get; } = Lane.Input<Block>("chain.sureDepth");
+    public Lane<Block> CertainReorgDepth { get; } = Lane.Input<Block>("chain.certainReorgDepth");
 
     /// <summary>Reward for producing a block.</summary>
     public Lane<Usd> BlockReward { get; } = Lane.Input<Usd>("chain.blockReward");
@@ -141,7 +142,7 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
 
     /// <summary>Probability that a double spend succeeds.</summary>
     [DisplayName("probability that a double spend succeeds")]
-    [Bounds(0, 1)] public Lane<Fraction> Odds { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
+    [Bounds(0, 1)] public Lane<Fraction> DoubleSpendProbability { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>
     /// Expected value lost to double spends and reorgs. Random events are counted at their rates, and the scenario's
@@ -171,11 +172,11 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
 
     /// <summary>True once a double spend has succeeded.</summary>
     [DisplayName("a double spend", IsEvent = true)]
-    public FlagLane IsRobbed { get; } = FlagLane.Output(false, Aggregation.Final);
+    public FlagLane IsExploited { get; } = FlagLane.Output(false, Aggregation.Final);
 
     /// <summary>Value of deposits that were double spent during an accidental fork.</summary>
     [Loss] [DisplayName("deposits lost to accidental reorgs")] [Bounds(0)]
-    public Lane<Usd> Undone { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    public Lane<Usd> ReorgLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     protected override void Step(in Tick tick, int i)
     {
@@ -210,34 +211,34 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
 
         var stolen = Vec.Where(isDeep, Vec.Min(DoubleSpent[i], Prize[i]));
         IsDraining[i] = stolen > 0;
-        IsRobbed[i] |= IsDraining[i];
+        IsExploited[i] |= IsDraining[i];
         Stolen[i] += stolen;
         PauseRemaining[i] = Vec.Select(stolen > 0, p.PauseTime, PauseRemaining[i]);
 
         var isUndetected = tick.Uniform(NoticeDraw, i) < UndetectedProbability(i);
         var isMissed = isDeep & (Prize[i] > 0) & (DoubleSpent[i] <= 0) & isUndetected;
-        var reorgLoss = Vec.Where(isMissed, p.Respent * p.DepositLimit);
-        Undone[i] += reorgLoss;
+        var reorgLoss = Vec.Where(isMissed, p.AccidentalDoubleSpendShare * p.DepositLimit);
+        ReorgLoss[i] += reorgLoss;
         return stolen + Vec.Where(!IsAccident[i], reorgLoss);
     }
 
     /// <summary>Returns the probability that a fork is still undetected when its deposits are credited.</summary>
-    private Vec UndetectedProbability(int i) => LaneMath.Exp(BlockInterval[i] * (-_depth / p.NoticeTime));
+    private Vec UndetectedProbability(int i) => LaneMath.Exp(BlockInterval[i] * (-_depth / p.DetectionTime));
 
     /// <summary>Computes the expected loss and the cost of a majority attack.</summary>
     private void EstimateRisk(in Tick tick, int i, Mask isOpen)
     {
-        var isReversible = Undoable[i] > _depth;
-        var q = Vec.Min(RivalShare[i], Majority / (1 + Majority));
+        var isReversible = UnfinalisedBlocks[i] > _depth;
+        var q = Vec.Min(AttackerBlockShare[i], Majority / (1 + Majority));
         var reward = BlockReward[i];
-        var catchUpProbability = Vec.Select(SureDepth[i] >= _depth, 1, BlockRace.SuccessProbability(q, _depth));
-        var probability = Odds[i] = Vec.Where(isReversible, catchUpProbability);
+        var catchUpProbability = Vec.Select(CertainReorgDepth[i] >= _depth, 1, BlockRace.SuccessProbability(q, _depth));
+        var probability = DoubleSpendProbability[i] = Vec.Where(isReversible, catchUpProbability);
         var gain = probability * p.DepositLimit;
         var effort = q / (1 - q) * reward * (1 - probability) * _depth;
         var thefts = p.DoubleSpends * LogitAttackChoice.Share(effort, gain) * probability;
         var taken = thefts / (1 + thefts * (p.PauseTime / Tick.SecondsPerYear)) * p.DepositLimit;
         var reorgLoss = Accidents[i] * LaneMath.Exp(-_depth / AccidentBlocks[i]) * UndetectedProbability(i)
-            * (p.Respent * p.DepositLimit);
+            * (p.AccidentalDoubleSpendShare * p.DepositLimit);
         ExpectedLoss[i] = Vec.Where(isOpen & isReversible, taken + reorgLoss) * tick.Years;
         SecuredValue[i] = reward * _work;
     }

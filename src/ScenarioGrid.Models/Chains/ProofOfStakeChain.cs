@@ -77,7 +77,7 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
         p.Gas.DemandElasticity, p.Gas.ReferenceBaseFee, p.Gas.BacklogRetention);
 
     private readonly BlobMarket _blobs = new(
-        p.BlobTarget, p.BlobMax, p.BlobUpdateFraction, p.BlobElasticity, p.ReferenceBlobFee);
+        p.BlobTarget, p.MaxBlobs, p.BlobUpdateFraction, p.BlobElasticity, p.ReferenceBlobFee);
 
     private readonly double _logMultiple = LaneMath.Log(p.BidMultiple);
 
@@ -149,7 +149,7 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
         [Bounds(1, 128)] public Quantity<Count> BlobTarget { get; init; } = new(6);
 
         /// <summary>Maximum number of blobs per block (EIP-7691; 6 in EIP-4844).</summary>
-        [Bounds(2, 256)] public Quantity<Count> BlobMax { get; init; } = new(9);
+        [Bounds(2, 256)] public Quantity<Count> MaxBlobs { get; init; } = new(9);
 
         /// <summary>Excess blob gas that multiplies the blob fee by e (EIP-7691; 3 338 477 in EIP-4844).</summary>
         [Bounds(100_000, 1e9)] public Quantity<Gas> BlobUpdateFraction { get; init; } = new(5_007_716);
@@ -171,9 +171,9 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
         /// <inheritdoc/>
         public IEnumerable<(string Parameter, string Message)> Check()
         {
-            if (BlobMax <= BlobTarget)
+            if (MaxBlobs <= BlobTarget)
             {
-                yield return ("blobMax", $"blobMax is {BlobMax.Value:0.####}; it must be above blobTarget, which is "
+                yield return ("maxBlobs", $"maxBlobs is {MaxBlobs.Value:0.####}; it must be above blobTarget, which is "
                     + $"{BlobTarget.Value:0.####}");
             }
         }
@@ -253,8 +253,8 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
         ChainPorts.Delay[i] = ChainPorts.DelayMax[i] =
             Math.Min(ChainPorts.MaxDelay, p.Gas.Slot / (p.Participation * (1 - p.AttackerShare)));
         ChainPorts.FinalityDelay[i] = (p.FinalityEpochs + 0.5) * EpochSeconds;
-        Reorgs.Undoable[i] = (p.FinalityEpochs + 0.5) * p.EpochSlots;
-        Reorgs.SureDepth[i] = p.AttackerShare < 0.5
+        Reorgs.UnfinalisedBlocks[i] = (p.FinalityEpochs + 0.5) * p.EpochSlots;
+        Reorgs.CertainReorgDepth[i] = p.AttackerShare < 0.5
             ? (ProposerBoost + p.AttackerShare) / (1 - 2 * p.AttackerShare) : Reorgs.Unlimited;
         ChainPorts.NativePrice[i] = GasMarket.MarketPrice[i];
         QuorumTime[i] = p.FinalityEpochs * EpochSeconds;
@@ -337,7 +337,7 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
         StallTime[i] = late;
         IsStalled[i] = late > 0;
         ChainPorts.FinalityDelay[i] = needed + 0.5 * EpochSeconds + late;
-        Reorgs.Undoable[i] = ChainPorts.FinalityDelay[i] * (1 / p.Gas.Slot);
+        Reorgs.UnfinalisedBlocks[i] = ChainPorts.FinalityDelay[i] * (1 / p.Gas.Slot);
     }
 
     private void SetInclusion(int i, Mask up, Vec proposing, Vec used, Vec demanded)

@@ -15,7 +15,7 @@ namespace ScenarioGrid.Models.Chains;
 /// interval  = blockTime D/H,    blocks = h / interval
 /// D'        = D target time / time taken                after every 2016 blocks, by a factor of 4 at most
 /// q         = R / (R + H / (1 + networkDelay/interval)) R = hash power available to an attacker
-/// final     = interval (least z with P(reorg | q, z) below finalityOdds)      10^6 blocks if 1,000 are not enough
+/// final     = interval (least z with P(reorg | q, z) below maxReorgProbability)      10^6 blocks if 1,000 are not enough
 /// </code>
 /// <para>A byte of a block counts as a unit of gas, and one satoshi a byte is 10 gwei.</para>
 /// <para>
@@ -104,7 +104,7 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
         [Bounds(60, 31_536_000)] public Quantity<Second> HashResponse { get; init; } = new(1_209_600);
 
         /// <summary>Reorg probability below which a block counts as final (Nakamoto's example).</summary>
-        [Bounds(1e-9, 0.5)] public Quantity<Fraction> FinalityOdds { get; init; } = new(0.001);
+        [Bounds(1e-9, 0.5)] public Quantity<Fraction> MaxReorgProbability { get; init; } = new(0.001);
 
         /// <summary>Accidental reorgs.</summary>
         public ReorgParameters Reorgs { get; init; } = new() { AccidentDepth = new(24) };
@@ -196,7 +196,7 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
         var interval = ChainPorts.BlockInterval[i] = p.BlockTime / pace;
         ChainPorts.Delay[i] = Vec.Min(interval * (1 / p.BidConfidence), ChainPorts.MaxDelay);
         var share = p.RentableHash / (p.RentableHash + HashPower[i]);
-        var attackerShare = Reorgs.RivalShare[i] = BlockRace.EffectiveShare(share, p.NetworkDelay / interval);
+        var attackerShare = Reorgs.AttackerBlockShare[i] = BlockRace.EffectiveShare(share, p.NetworkDelay / interval);
         var isFinal = attackerShare <= SafeShare(MaxConfirmations);
         Vec blocks = 1;
         for (var z = 1; (isFinal & (attackerShare > SafeShare(z))).Any; z++)
@@ -214,7 +214,7 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
             return _safeShares[blocks];
         }
 
-        _safeShares[blocks] = BlockRace.MaxToleratedShare(blocks, p.FinalityOdds);
+        _safeShares[blocks] = BlockRace.MaxToleratedShare(blocks, p.MaxReorgProbability);
         return _safeShares[blocks];
     }
 

@@ -19,7 +19,7 @@ namespace ScenarioGrid.Models.Chains;
 /// b, Q    = on each shard by EIP-1559 with elastic demand load(s) and a backlog
 /// waits   = want/used of a shard, in slots               waitsAll is its load-weighted mean
 /// x       = slot (rounds + waitsAll)                                    a message to another shard
-/// cross   = (calls + (1 - calls) spread) (1 - 1/S)                      spread: share of traffic that is split
+/// cross   = (crossAppShare + (1 - crossAppShare) spread) (1 - 1/S)      spread: share of traffic that is split
 /// f       = 1 - (1 - failure) (1 - mean by load of (1 - 1/waits)^timeout)
 /// delay   = (slot waits(home) + cross x) / (1 - cross f)                failed transactions are retried
 /// inclusion = slot / delay,   broken = transactions cross f
@@ -95,7 +95,7 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
         public Quantity<Fraction> Load { get; init; } = new(0.5);
 
         /// <summary>Share of transactions that call another app, on any shard (assumed, not calibrated).</summary>
-        [Bounds(0, 1)] public Quantity<Fraction> Calls { get; init; } = new(0.3);
+        [Bounds(0, 1)] public Quantity<Fraction> CrossAppShare { get; init; } = new(0.3);
 
         /// <summary>
         /// Slots that a cross-shard message takes, in addition to its inclusion on the destination shard (assumed: one
@@ -205,7 +205,7 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
     public Lane<Fraction> CrossShardShare { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Transactions in this tick that succeeded on one shard and failed on the other, on all shards.</summary>
-    [Bounds(0)] public Lane<Count> BrokenMessages { get; } = Lane.Output<Count>(0, Aggregation.Total);
+    [Bounds(0)] public Lane<Count> FailedMessages { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     protected override void Start(in Tick tick, int i)
     {
@@ -253,7 +253,7 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
         var traffic = ShardBalancer.ComputeTraffic(i, Demand(i), HotAppMultiple[i] * Hot.Multiple(i));
         var extremes = ShardBalancer.FindExtremes(i, traffic);
         ShardBalancer.Publish(i, extremes, traffic);
-        DroppedTransactions[i] = BrokenMessages[i] = 0;
+        DroppedTransactions[i] = FailedMessages[i] = 0;
         var protocols = GasMarket.TakeProtocolGas(
             i, ChainPorts.ProtocolGas[i], GasMarket.BaseFee[i], p.GasLimit / p.Gas.Elasticity);
         if (GasMarket.Slots > 0)
@@ -354,7 +354,7 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
         var late = Vec.Where(hasLoad, sums.Late / sums.Load);
         var fails = 1 - (1 - p.Failure) * (1 - late);
         var spread = Vec.Where(hasLoad, traffic.Even * _shards / traffic.Sum);
-        var cross = (p.Calls + (1 - p.Calls) * Vec.Min(spread, 1)) * (1 - 1.0 / _shards);
+        var cross = (p.CrossAppShare + (1 - p.CrossAppShare) * Vec.Min(spread, 1)) * (1 - 1.0 / _shards);
         var crossShardDelay = p.Gas.Slot * (p.Rounds + waits);
         var attemptDelay = p.Gas.Slot * Waits(sums.HomeUsed, sums.HomeDemand) + cross * crossShardDelay;
         ChainPorts.Delay[i] = Vec.Min(attemptDelay / (1 - cross * fails), ChainPorts.MaxDelay);
@@ -363,6 +363,6 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
         CrossShardShare[i] = cross;
         Executed[i] = sums.Used * _transactionsPerTarget;
         Messages[i] = Executed[i] * cross;
-        BrokenMessages[i] = Messages[i] * fails;
+        FailedMessages[i] = Messages[i] * fails;
     }
 }

@@ -97,7 +97,7 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
     public Lane<Second> RepairRemaining { get; } = Lane.State<Second>();
 
     /// <summary>Time needed to fix a break.</summary>
-    public Lane<Second> MendingTime { get; } = Lane.Output<Second>(p.RepairTime);
+    public Lane<Second> RepairTime { get; } = Lane.Output<Second>(p.RepairTime);
 
     /// <summary>
     /// Total gas that rollups submitted for proving in the last tick, used to split the cost between them.

@@ -137,30 +137,30 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
     /// Closed-form probability that the fund is ever ruined, assuming independent exponential claims.
     /// </summary>
     [DisplayName("closed-form probability of ruin")] [Bounds(0, 1)]
-    public Lane<Fraction> RuinOdds { get; } =
+    public Lane<Fraction> RuinProbability { get; } =
         Lane.Output<Fraction>(ComputeRuinProbability(p.Capital, p.MeanClaim, PremiumRatio(p) - 1), Aggregation.Final);
 
     /// <summary>
     /// Capital that keeps the closed-form probability of ruin at the target, or 1e15 if no amount does.
     /// </summary>
     [DisplayName("closed-form required capital")] [Bounds(0, UnboundedCapital)]
-    public Lane<Usd> CapitalNeeded { get; } =
+    public Lane<Usd> RequiredCapital { get; } =
         Lane.Output<Usd>(Math.Min(ComputeRequiredCapital(p.RuinTarget, p.MeanClaim, p.Loading), UnboundedCapital),
             Aggregation.Final);
 
     /// <summary>Capital that covers one year's claims with a probability of 1 minus ruinTarget.</summary>
     [DisplayName("closed-form capital for one year")] [Bounds(0)]
-    public Lane<Usd> YearNeeded { get; } = Lane.Output<Usd>(
+    public Lane<Usd> AnnualRequiredCapital { get; } = Lane.Output<Usd>(
         AnnualClaims(p).Quantile(1 - p.RuinTarget), Aggregation.Final);
 
     /// <summary>Probability that one year's claims exceed capital plus premiums.</summary>
     [DisplayName("closed-form probability of a shortfall in one year")] [Bounds(0, 1)]
-    public Lane<Fraction> YearShort { get; } =
+    public Lane<Fraction> AnnualShortfallProbability { get; } =
         Lane.Output<Fraction>(Math.Max(1 - AnnualClaims(p).Cdf(AnnualResources(p)), 0), Aggregation.Final);
 
     /// <summary>Expected amount by which one year's claims exceed capital plus premiums.</summary>
     [DisplayName("closed-form unpaid claims per year")] [Bounds(0)]
-    public Lane<Usd> YearUnpaid { get; } = Lane.Output<Usd>(
+    public Lane<Usd> AnnualExpectedDeficit { get; } = Lane.Output<Usd>(
         Math.Max(AnnualClaims(p).ExpectedExcess(AnnualResources(p)), 0), Aggregation.Final);
 
     protected override void Start(in Tick tick, int i)

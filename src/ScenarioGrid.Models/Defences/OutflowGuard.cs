@@ -54,7 +54,7 @@ public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component
         [Bounds(0, 5)] public Quantity<Number> Slack { get; init; } = new(0.5);
 
         /// <summary>Period over which the normal outflow is averaged (assumed, not calibrated).</summary>
-        [Bounds(60, 31_536_000)] public Quantity<Second> Memory { get; init; } = new(604_800);
+        [Bounds(60, 31_536_000)] public Quantity<Second> AveragingPeriod { get; init; } = new(604_800);
 
         /// <summary>Guardians that respond to an alarm.</summary>
         public ResponderParameters Responders { get; init; } = new();
@@ -99,8 +99,8 @@ public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component
     protected override void BeginTick(in Tick tick)
     {
         // Use a simple mean until the averaging period is full, so that the first ticks are not overweighted.
-        _weight = Math.Max(1 / (tick.Index + 1.0), -LaneMath.Expm1(-tick.Seconds / p.Memory));
-        _warmUpFlag = tick.Start < 0.1 * p.Memory ? 1 : 0;
+        _weight = Math.Max(1 / (tick.Index + 1.0), -LaneMath.Expm1(-tick.Seconds / p.AveragingPeriod));
+        _warmUpFlag = tick.Start < 0.1 * p.AveragingPeriod ? 1 : 0;
         Responders.Begin(tick);
     }
 

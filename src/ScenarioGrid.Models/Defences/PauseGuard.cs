@@ -6,7 +6,7 @@ namespace ScenarioGrid.Models.Defences;
 /// <remarks>
 /// <para>The alarm is evaluated on each path in every tick:</para>
 /// <code>
-/// average = exponential moving average of the price, with the half-life memory
+/// average = exponential moving average of the price, with the half-life priceHalfLife
 /// alarm   = price below average (1 - fall), or |ln(oracle / market)| above deviation while the oracle is valid
 /// </code>
 /// <para>
@@ -27,7 +27,7 @@ public sealed class PauseGuard(PauseGuard.Parameters p) : Component
         [Bounds(0.001, 1)] public Quantity<Fraction> Fall { get; init; } = new(0.2);
 
         /// <summary>Half-life of past prices in the moving average.</summary>
-        [Bounds(1, 31_536_000)] public Quantity<Second> Memory { get; init; } = new(3600);
+        [Bounds(1, 31_536_000)] public Quantity<Second> PriceHalfLife { get; init; } = new(3600);
 
         /// <summary>Absolute log deviation of the oracle from the market price that raises the alarm.</summary>
         [Bounds(0.001, 10)] public Quantity<Number> Deviation { get; init; } = new(0.1);
@@ -60,7 +60,7 @@ public sealed class PauseGuard(PauseGuard.Parameters p) : Component
 
     protected override void BeginTick(in Tick tick)
     {
-        _updateWeight = -LaneMath.Expm1(-LaneMath.Log(2) * tick.Seconds / p.Memory);
+        _updateWeight = -LaneMath.Expm1(-LaneMath.Log(2) * tick.Seconds / p.PriceHalfLife);
         Responders.Begin(tick);
     }
 

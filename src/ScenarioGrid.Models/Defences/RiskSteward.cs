@@ -9,9 +9,9 @@ namespace ScenarioGrid.Models.Defences;
 /// <remarks>
 /// <code>
 /// depth   = value of the tokens whose sale lowers the spot by 10 %, divided by its initial value
-/// target  = clip(depth, leastShare, 1)       share of the caps that the depth supports
-/// share'  = share (1 - largestStep)          if target is at or below this value
-///         = min(share (1 + largestStep), 1)  if target is at or above this value
+/// target  = clip(depth, minShare, 1)       share of the caps that the depth supports
+/// share'  = share (1 - maxStep)          if target is at or below this value
+///         = min(share (1 + maxStep), 1)  if target is at or above this value
 /// timing  : at most one step per minimumDelay. With governance, a step takes effect after the vote.
 /// </code>
 /// <para>
@@ -33,13 +33,13 @@ public sealed class RiskSteward(RiskSteward.Parameters p) : Component
     public sealed record Parameters
     {
         /// <summary>Maximum relative change of a cap in one step (Aave 30 %).</summary>
-        [Bounds(0.01, 0.99)] public Quantity<Fraction> LargestStep { get; init; } = new(0.3);
+        [Bounds(0.01, 0.99)] public Quantity<Fraction> MaxStep { get; init; } = new(0.3);
 
         /// <summary>Minimum time between two changes (Aave 3 days).</summary>
         [Bounds(0, 31_536_000)] public Quantity<Second> MinimumDelay { get; init; } = new(259_200);
 
         /// <summary>Minimum share of its initial value to which a cap can be lowered (Aave 30 %).</summary>
-        [Bounds(0, 1)] public Quantity<Fraction> LeastShare { get; init; } = new(0.3);
+        [Bounds(0, 1)] public Quantity<Fraction> MinShare { get; init; } = new(0.3);
     }
 
     /// <summary>Token reserve of the monitored venue.</summary>
@@ -89,9 +89,9 @@ public sealed class RiskSteward(RiskSteward.Parameters p) : Component
         Wait[i] = Vec.Max(Wait[i] - tick.Seconds, 0);
         Pending[i] = Vec.Max(Pending[i] - tick.Seconds, 0);
         ApplyDecision(i);
-        var target = Vec.Clamp(Depth(i) / Vec.Max(InitialDepth[i], 1e-12), p.LeastShare, 1);
-        var lower = Share[i] * (1 - p.LargestStep);
-        var higher = Vec.Min(Share[i] * (1 + p.LargestStep), 1);
+        var target = Vec.Clamp(Depth(i) / Vec.Max(InitialDepth[i], 1e-12), p.MinShare, 1);
+        var lower = Share[i] * (1 - p.MaxStep);
+        var higher = Vec.Min(Share[i] * (1 + p.MaxStep), 1);
         var canChange = (Wait[i] <= 0) & (Pending[i] <= 0);
         var cuts = canChange & (target <= lower);
         var raises = canChange & (target >= higher) & (Share[i] < 1);

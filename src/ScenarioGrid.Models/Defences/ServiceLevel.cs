@@ -10,7 +10,7 @@ namespace ScenarioGrid.Models.Defences;
 /// </para>
 /// <code>
 /// part    = min(1, is up, price is fresh and accurate, share answered, backing, 1 - haircut,
-///               depth / (depthNeeded depth0),  (wait0 + patience) / wait)     using the outputs that the part has
+///               depth / (depthNeeded depth0),  (wait0 + toleratedDelay) / wait)  using the outputs that the part has
 /// q       = minimum over all parts                                            the system's service level
 /// lost    = sum (1 - q) h                                                     the area above the curve of q
 /// an outage starts when q &lt; fullService, and ends once q &gt;= fullService has lasted for hold
@@ -46,7 +46,7 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
         /// Additional delay, beyond the initial one, that a transfer may have and still count as on time (assumed, not
         /// calibrated).
         /// </summary>
-        [Bounds(1, 31_536_000)] public Quantity<Second> Patience { get; init; } = new(3600);
+        [Bounds(1, 31_536_000)] public Quantity<Second> ToleratedDelay { get; init; } = new(3600);
 
         /// <summary>Service level below which a part has failed.</summary>
         [Bounds(0, 1)] public Quantity<Fraction> Failure { get; init; } = new(0.5);
@@ -111,20 +111,20 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
 
     /// <summary>Time below full service.</summary>
     [DisplayName("time below full service")] [Bounds(0)]
-    public Lane<Second> LowTime { get; } = Lane.Output<Second>(0, Aggregation.Total);
+    public Lane<Second> DegradedTime { get; } = Lane.Output<Second>(0, Aggregation.Total);
 
     /// <summary>
     /// Time from the start of the longest outage to a lasting recovery. It is 0 if there was no outage, and infinite if
     /// service has not recovered by the end of the run.
     /// </summary>
-    [DisplayName("time until service is back")] [CensoredWhen(nameof(IsLow))] [Bounds(0)]
+    [DisplayName("time until service is back")] [CensoredWhen(nameof(IsDegraded))] [Bounds(0)]
     public Lane<Second> RecoveryTime { get; } = Lane.Output<Second>(0, Aggregation.Final);
 
     /// <summary>
     /// True during an outage. Its mean at the end of the run is the probability that service has not recovered.
     /// </summary>
     [DisplayName("service that is not back", IsEvent = true)]
-    public FlagLane IsLow { get; } = FlagLane.Output(false, Aggregation.Final);
+    public FlagLane IsDegraded { get; } = FlagLane.Output(false, Aggregation.Final);
 
     /// <summary>Number of parts that have failed.</summary>
     [Bounds(0)] public Lane<Count> Failures { get; } = Lane.Output<Count>(0, Aggregation.Final);
@@ -160,14 +160,14 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
 
         var isFull = minLevel >= p.FullService;
         Lost[i] = (1 - minLevel) * tick.Seconds;
-        LowTime[i] = Vec.Where(!isFull, tick.Seconds);
+        DegradedTime[i] = Vec.Where(!isFull, tick.Seconds);
         OutageTime[i] = Vec.Where(!isFull | (OutageTime[i] > 0), OutageTime[i] + tick.Seconds);
         FullTime[i] = Vec.Where(isFull, FullTime[i] + tick.Seconds);
         var hasRecovered = isFull & (FullTime[i] >= p.Hold);
         LongestOutage[i] = Vec.Select(
             hasRecovered, Vec.Max(LongestOutage[i], OutageTime[i] - FullTime[i]), LongestOutage[i]);
         OutageTime[i] = Vec.Where(!hasRecovered, OutageTime[i]);
-        IsLow[i] = OutageTime[i] > 0;
+        IsDegraded[i] = OutageTime[i] > 0;
         RecoveryTime[i] = Vec.Max(LongestOutage[i], OutageTime[i]);
     }
 
@@ -186,7 +186,7 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
         var isOpen = Vec.Min((IsUp[part][i] & hasGoodPrice).ToIndicator(), Availability[part][i]);
         var isSolvent = Vec.Min(Backing[part][i], 1 - Haircut[part][i]);
         var isDeep = Vec.Select(depth < needed, depth / needed, 1);
-        var isInTime = Vec.Min((InitialDelay[part][i] + p.Patience) / Vec.Max(wait, 1), 1);
+        var isInTime = Vec.Min((InitialDelay[part][i] + p.ToleratedDelay) / Vec.Max(wait, 1), 1);
         return Vec.Clamp(Vec.Min(Vec.Min(isOpen, isSolvent), Vec.Min(isDeep, isInTime)), 0, 1);
     }
 }

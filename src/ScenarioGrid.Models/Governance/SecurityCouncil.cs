@@ -35,7 +35,7 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
     private const int NoticeDraw = 1;
 
     private readonly double _successProbability = InterventionWindow.SuccessProbability(
-        p.UpgradeDelay, p.ReactionTime, p.Blindness)[0];
+        p.UpgradeDelay, p.ReactionTime, p.MissProbability)[0];
 
     public sealed record Parameters
     {
@@ -52,7 +52,7 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
         /// <summary>
         /// Probability that an incident is never detected in time, however long the delay (assumed, not calibrated).
         /// </summary>
-        [Bounds(0, 1)] public Quantity<Fraction> Blindness { get; init; } = new(0.01);
+        [Bounds(0, 1)] public Quantity<Fraction> MissProbability { get; init; } = new(0.01);
     }
 
     /// <summary>The k-of-n upgrade keys.</summary>
@@ -85,7 +85,7 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
     public Lane<Second> DecisionTime { get; } = Lane.Output<Second>(p.ReactionTime);
 
     /// <summary>Probability that the council misses an incident.</summary>
-    public Lane<Fraction> Overlooks { get; } = Lane.Output<Fraction>(p.Blindness);
+    public Lane<Fraction> MissProbability { get; } = Lane.Output<Fraction>(p.MissProbability);
 
     /// <summary>
     /// Successful hostile upgrades per year, excluding the scenario's attacks. The measure captures includes them.
@@ -122,7 +122,8 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
         var starts = KeyHolders.CanSign(i) & !HostileUpgrade.IsPending[i];
         if (starts.Any)
         {
-            HostileUpgrade.Begin(i, starts, p.UpgradeDelay, p.ReactionTime, p.Blindness, tick.Uniform(NoticeDraw, i));
+            HostileUpgrade.Begin(
+                i, starts, p.UpgradeDelay, p.ReactionTime, p.MissProbability, tick.Uniform(NoticeDraw, i));
             IsAttackUpgrade[i] = Mask.Select(starts, KeyHolders.IsAttacked[i], IsAttackUpgrade[i]);
         }
 

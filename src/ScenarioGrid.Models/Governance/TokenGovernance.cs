@@ -10,13 +10,13 @@ namespace ScenarioGrid.Models.Governance;
 /// <para>Per path; D = votingDelay, V = votingPeriod, L = timelock, all in seconds:</para>
 /// <code>
 /// against    = honestVotes exp(turnoutSpread Z) answered                     votes against a malicious proposal
-/// answered   = share of delegates who vote in time, each with probability 1 - exp(-(D + V) / answerTime)
+/// answered   = share of delegates who vote in time, each with probability 1 - exp(-(D + V) / meanVotingTime)
 /// counted    the tokens held at the end of D. If D = 0, the tokens held at the moment of the proposal.
 /// passed     after D + V, if counted is at least quorum and exceeds against
-/// noticed    after noticeStages exponential stages with total mean noticeTime, during the guardians' term
+/// noticed    after noticeStages exponential stages with total mean detectionTime, during the guardians' term
 /// vetoed     once noticed and signed by k of n guardians, as soon as k are online
 /// executed   after D + V + L. The treasury is stolen, except for exitLimit L.
-/// passChance = P(noticed + gathered > D + V + L)                              1 without guardians
+/// passProbability = P(noticed + gathered > D + V + L)                              1 without guardians
 /// gathered   = 0 if k guardians are online, otherwise exponential with the mean time until they are
 /// </code>
 /// <para>
@@ -26,8 +26,8 @@ namespace ScenarioGrid.Models.Governance;
 /// </para>
 /// <para>
 /// Shapes: every lane is [paths]. Only one malicious proposal is open at a time. Honest holders are assumed to
-/// recognise a malicious proposal, and vetoes are never abused. The measure passChance ignores the time that guardians
-/// take to sign.
+/// recognise a malicious proposal, and vetoes are never abused. The measure passProbability ignores the time that
+/// guardians take to sign.
 /// </para>
 /// <para>
 /// Sources: Compound's governor (delay 13,140 blocks, period 19,710, quorum 400,000, timelock 2 days); its guardians, 4
@@ -49,7 +49,7 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
 
     private readonly double _executionDelay = p.VotingDelay + p.VotingPeriod + p.Timelock;
     private readonly double _votingProbability = VotingProbability(p);
-    private readonly double _stage = p.NoticeTime / p.NoticeStages;
+    private readonly double _stage = p.DetectionTime / p.NoticeStages;
     private readonly double _gathering = MeanTimeToQuorum(p);
 
     private readonly double _quorumOnlineProbability =
@@ -91,7 +91,7 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
 
         /// <summary>Mean time from a proposal until a delegate votes. With 0, all delegates vote in time.</summary>
         [Bounds(0, 31_536_000), Uncertain("slower delegates", AdverseDirection.Higher)]
-        public Quantity<Second> AnswerTime { get; init; } = new(0);
+        public Quantity<Second> MeanVotingTime { get; init; } = new(0);
 
         /// <summary>Value that a malicious proposal can steal.</summary>
         [Bounds(0, 1e12)] public Quantity<Usd> Treasury { get; init; } = new(24e6);
@@ -109,7 +109,7 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
 
         /// <summary>Mean time until the guardians recognise a malicious proposal (assumed, not calibrated).</summary>
         [Bounds(1, 31_536_000), Uncertain("slower guardians", AdverseDirection.Higher)]
-        public Quantity<Second> NoticeTime { get; init; } = new(86_400);
+        public Quantity<Second> DetectionTime { get; init; } = new(86_400);
 
         /// <summary>
         /// Number of sequential stages in recognising a malicious proposal, such as seeing it, understanding it and
@@ -160,7 +160,7 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
 
     /// <summary>Probability that enough of the active delegates vote in time to reach the quorum.</summary>
     [DisplayName("probability that a vote reaches its quorum")] [Bounds(0, 1)]
-    public Lane<Fraction> QuorumChance { get; } = Lane.Output<Fraction>(
+    public Lane<Fraction> QuorumProbability { get; } = Lane.Output<Fraction>(
         CreateDelegates(p).AtLeast(Math.Min(p.Quorum / Math.Max(p.HonestVotes, 1), 1)), Aggregation.Final);
 
     /// <summary>True if tokens held only at the moment of the proposal can vote.</summary>
@@ -176,7 +176,7 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
 
     /// <summary>Probability that a malicious proposal made now is executed before the guardians stop it.</summary>
     [DisplayName("probability that a malicious proposal goes unnoticed")]
-    [Bounds(0, 1)] public Lane<Fraction> PassChance { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
+    [Bounds(0, 1)] public Lane<Fraction> PassProbability { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>Value that a malicious proposal can still steal.</summary>
     [Bounds(0)] public Lane<Usd> Prize { get; } = Lane.Output<Usd>(Math.Max(p.Treasury - p.ExitLimit * p.Timelock, 0));
@@ -204,15 +204,15 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
 
         Against[i] = turnout * (answered / DelegateTurnout.TotalWeight);
         SignerAvailability.Start(tick, i, AttendanceDraw, ClockDraw);
-        var useful = (p.VotingDelay + p.VotingPeriod) / Vec.Max(QuorumChance[i], 1e-9) + p.Timelock;
+        var useful = (p.VotingDelay + p.VotingPeriod) / Vec.Max(QuorumProbability[i], 1e-9) + p.Timelock;
         DecisionTime[i] = Vec.Min(Vec.Select(turnout >= p.Quorum, useful, TenYears), TenYears);
-        PassChance[i] = PassProbabilityAt(0);
+        PassProbability[i] = PassProbabilityAt(0);
     }
 
     protected override void Step(in Tick tick, int i)
     {
         SignerAvailability.Step(tick, i);
-        PassChance[i] = PassProbabilityAt(tick.Start);
+        PassProbability[i] = PassProbabilityAt(tick.Start);
         Vetoes[i] = 0;
         var begins = (AttackVotes[i] > 0) & !IsPending[i] & (Prize[i] > 0);
         var pending = begins | IsPending[i];
@@ -283,7 +283,7 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
 
     /// <summary>Returns the probability that a delegate votes in time.</summary>
     private static double VotingProbability(Parameters p) =>
-        p.AnswerTime > 0 ? -LaneMath.Expm1(-(p.VotingDelay + p.VotingPeriod) / p.AnswerTime) : 1;
+        p.MeanVotingTime > 0 ? -LaneMath.Expm1(-(p.VotingDelay + p.VotingPeriod) / p.MeanVotingTime) : 1;
 
     private static DelegateTurnout CreateDelegates(Parameters p) =>
         new(Zipf.Shares((int)p.Delegates, p.DelegateSkew), VotingProbability(p));

@@ -22,7 +22,7 @@ namespace ScenarioGrid.Models.Lending;
 /// redeem        while c &lt; (1 - feeFloor - base) min(M, spot) / P - margin - flash fee, each coin is redeemed for
 ///               1 / P tokens, lowest ratio first, until the rising fee removes the profit:
 ///               base' = base d^minutes + redeemed/(beta supply)
-/// borrow        a new loan L adds L (1 + min(feeFloor + base, borrowingFeeMax)) to the debt, or L in recovery mode
+/// borrow        a new loan L adds L (1 + min(feeFloor + base, maxBorrowingFee)) to the debt, or L in recovery mode
 /// </code>
 /// <para>
 /// Cash is the remaining capacity to mint coins. Borrowing fees are minted in addition and paid to stakers, who hold
@@ -86,7 +86,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         [Bounds(0, 0.5)] public Quantity<Fraction> FeeFloor { get; init; } = new(0.005);
 
         /// <summary>Maximum fee rate for new loans (5 %).</summary>
-        [Bounds(0, 0.5)] public Quantity<Fraction> BorrowingFeeMax { get; init; } = new(0.05);
+        [Bounds(0, 0.5)] public Quantity<Fraction> MaxBorrowingFee { get; init; } = new(0.05);
 
         /// <summary>
         /// Divisor of the fee increase: the base rate rises by the redeemed share of the supply divided by this value
@@ -107,11 +107,11 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
 
         /// <summary>
         /// Loan parameters, with no insurance fund and no interest. Liquity has no debt ceiling, so the minting
-        /// capacity is the largest that utilisationStart allows: 19 times the debt.
+        /// capacity is the largest that initialUtilisation allows: 19 times the debt.
         /// </summary>
         public Loans.Parameters Loans { get; init; } = new()
         {
-            LoanPool = new() { InsuranceStart = new(0), UtilisationStart = new(0.05) }, RateElsewhere = new(0),
+            LoanPool = new() { InitialInsuranceFund = new(0), InitialUtilisation = new(0.05) }, ExternalRate = new(0),
         };
 
         internal LoanRules Rules => new(1 / MinimumRatio, 1 / MinimumRatio, MinimumRatio - 1, RateCurve.Flat(0))
@@ -246,7 +246,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
     }
 
     private Vec LoanFee(int i) =>
-        Vec.Where(!RecoveryMode[i], FeeAt(BaseRate[i], p.FeeFloor, p.BorrowingFeeMax));
+        Vec.Where(!RecoveryMode[i], FeeAt(BaseRate[i], p.FeeFloor, p.MaxBorrowingFee));
 
     /// <summary>Returns the total debt and the value of all collateral at the oracle price.</summary>
     private (Vec Debt, Vec Value) GetSystemTotals(int i) =>

@@ -18,7 +18,7 @@ namespace ScenarioGrid.Models.Lending;
 /// Maker does not check the age of a price.
 /// </para>
 /// <para>
-/// To model Maker in 2020, set auction to flip, hole to 1e12 and insuranceStart to 500k USD. The defaults model
+/// To model Maker in 2020, set auction to flip, hole to 1e12 and initialInsuranceFund to 500k USD. The defaults model
 /// LIQ-2.0.
 /// </para>
 /// <para>Source: dss, cat.sol and dog.sol.</para>
@@ -53,7 +53,8 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component
         {
             Borrowers = new() { RatioHigh = new(8) },
             Liquidators = new() { GasPolicy = KeeperGasPolicy.Static },
-            LoanPool = new() { InsuranceStart = new(500_000), UtilisationStart = new(0.8), MintCapacity = new(300e6) },
+            LoanPool = new() { InitialInsuranceFund = new(500_000), InitialUtilisation = new(0.8),
+                MintCapacity = new(300e6) },
         };
 
         internal LoanRules Rules =>

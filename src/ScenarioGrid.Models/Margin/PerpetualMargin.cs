@@ -16,7 +16,7 @@ namespace ScenarioGrid.Models.Margin;
 /// and f the maintenance margin rate, which is a share of the initial margin rate:
 /// </para>
 /// <code>
-/// equity        E = Q + s (P - F). Margin is called if E &lt; callLevel f |s| P, and liquidated if E &lt; f |s| P.
+/// equity        E = Q + s (P - F). Margin is called if E &lt; marginCallRatio f |s| P, and liquidated if E &lt; f |s| P.
 /// leverage      clip(leverage exp(spread Z), 1, 1 / initialMargin), with Z at equally spaced normal quantiles
 /// isolated      only the position's margin is at risk. A trader meets a call with max(initialMargin |s| P - E, 0).
 /// cross         the trader's whole balance at the exchange is at risk from the start
@@ -73,7 +73,7 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
     public sealed record Parameters
     {
         /// <summary>Margin mode, which determines how much of a trader's money backs a position.</summary>
-        public MarginMode Architecture { get; init; }
+        public MarginMode MarginMode { get; init; }
 
         /// <summary>Number of cohorts of identical positions on each side.</summary>
         [Bounds(2, 32, IsInteger = true)] public Quantity<Count> Cohorts { get; init; } = new(16);
@@ -123,13 +123,13 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
         [Bounds(0.05, 10)] public Quantity<Number> FillSpread { get; init; } = new(1.5);
 
         /// <summary>Initial balance of the insurance fund (assumed: 1 % of the open interest).</summary>
-        [Bounds(0, 1e12)] public Quantity<Usd> InsuranceStart { get; init; } = new(5e6);
+        [Bounds(0, 1e12)] public Quantity<Usd> InitialInsuranceFund { get; init; } = new(5e6);
 
         /// <summary>
         /// Initial balance of a backstop vault that pays after the insurance fund, as at Hyperliquid (assumed to be
         /// zero).
         /// </summary>
-        [Bounds(0, 1e12)] public Quantity<Usd> BackstopStart { get; init; } = new(0);
+        [Bounds(0, 1e12)] public Quantity<Usd> InitialBackstop { get; init; } = new(0);
 
         /// <summary>
         /// Funding rate that longs pay shorts when the contract trades at the mark price (1.25e-5 per hour).
@@ -143,15 +143,15 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
         /// Multiple of the maintenance margin below which traders receive a margin call (exchanges warn at a margin
         /// ratio of 80 %, unverified).
         /// </summary>
-        [Bounds(1, 5)] public Quantity<Number> CallLevel { get; init; } = new(1.25);
+        [Bounds(1, 5)] public Quantity<Number> MarginCallRatio { get; init; } = new(1.25);
 
         /// <summary>
         /// Probability that a cohort with isolated margin responds to margin calls, drawn once per path (assumed).
         /// </summary>
-        [Bounds(0, 1)] public Quantity<Fraction> Attentive { get; init; } = new(0.3);
+        [Bounds(0, 1)] public Quantity<Fraction> ResponsiveShare { get; init; } = new(0.3);
 
         /// <summary>Traders' free collateral at the exchange, as a share of their margin (assumed).</summary>
-        [Bounds(0, 10)] public Quantity<Fraction> OwnerCash { get; init; } = new(0.5);
+        [Bounds(0, 10)] public Quantity<Fraction> FreeCollateralShare { get; init; } = new(0.5);
 
         /// <summary>Mean time until a responsive cohort meets a margin call (assumed).</summary>
         [Bounds(0, 604_800)] public Quantity<Second> ReactionDelay { get; init; } = new(600);
@@ -183,7 +183,7 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
     public PriceCheck PriceCheck { get; } = new(p.PriceCheck);
 
     public MarginCalls MarginCalls { get; } =
-        new(2 * (int)p.Cohorts, p.InitialMargin * p.MaintenanceFraction * p.CallLevel, p.InitialMargin);
+        new(2 * (int)p.Cohorts, p.InitialMargin * p.MaintenanceFraction * p.MarginCallRatio, p.InitialMargin);
 
     /// <summary>Share of the insurance fund that is permanently lost to an external event, such as theft.</summary>
     public Lane<Fraction> ReserveLoss { get; } = Lane.StressInput<Fraction>(0);
@@ -225,22 +225,23 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
 
     protected override void Start(in Tick tick, int i)
     {
-        var isCross = p.Architecture == MarginMode.Cross;
+        var isCross = p.MarginMode == MarginMode.Cross;
         var margins = 0.0;
         for (var row = 0; row < 2 * _cohorts; row++)
         {
             var z = Gaussian.Inverse((_cohorts - row % _cohorts - 0.5) / _cohorts);
             var targetLeverage = p.Leverage * LaneMath.Exp(p.LeverageSpread * z);
             var value = p.OpenInterest / _cohorts;
-            var margin = value * Math.Clamp(1 / targetLeverage, p.InitialMargin, 1) * (isCross ? 1 + p.OwnerCash : 1);
+            var margin = value * Math.Clamp(
+                1 / targetLeverage, p.InitialMargin, 1) * (isCross ? 1 + p.FreeCollateralShare : 1);
             margins += row < _cohorts ? margin : 0;
             Accounts.Open(row, value, margin, i);
             MarginCalls.CohortCash[row, i] = Vec.Where(
-                tick.PathUniform(row, i) < (isCross ? 0 : p.Attentive), margin * p.OwnerCash);
+                tick.PathUniform(row, i) < (isCross ? 0 : p.ResponsiveShare), margin * p.FreeCollateralShare);
         }
 
-        InsuranceFund[i] = p.InsuranceStart;
-        Accounts.Waterfall.Fund[i] = p.BackstopStart;
+        InsuranceFund[i] = p.InitialInsuranceFund;
+        Accounts.Waterfall.Fund[i] = p.InitialBackstop;
         MarginPerNotional[i] = margins / p.OpenInterest;
     }
 
@@ -278,13 +279,14 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
 
         Accounts.PublishMeasures(_maintenance, p.OpenInterest, i);
         MarginPerNotional[i] += MarginCalls.MarginAdded[i] * (0.5 / p.OpenInterest);
-        CapitalPerNotional[i] = MarginPerNotional[i] + (p.InsuranceStart + p.BackstopStart) * (0.5 / p.OpenInterest);
+        CapitalPerNotional[i] = MarginPerNotional[i]
+            + (p.InitialInsuranceFund + p.InitialBackstop) * (0.5 / p.OpenInterest);
         if (tick.IsLast)
         {
             Accounts.MarkToMarket(Accounts.SaleValue(Sales, i) - Accounts.Funding[i], ref InsuranceFund[i], i);
         }
 
-        FundEmptyTime[i] = Vec.Where(InsuranceFund[i] <= 0.01 * p.InsuranceStart, tick.Seconds);
+        FundEmptyTime[i] = Vec.Where(InsuranceFund[i] <= 0.01 * p.InitialInsuranceFund, tick.Seconds);
     }
 
     /// <summary>

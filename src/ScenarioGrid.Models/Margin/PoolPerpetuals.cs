@@ -133,7 +133,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
     /// <summary>
     /// Maximum open interest per side. A single trader can hold this much after the others have closed.
     /// </summary>
-    [Bounds(0)] public Lane<Usd> Room { get; } = Lane.Output<Usd>();
+    [Bounds(0)] public Lane<Usd> OpenInterestLimit { get; } = Lane.Output<Usd>();
 
     /// <summary>Fee for opening or closing a position.</summary>
     [Bounds(0, 0.05)] public Lane<Fraction> Fee { get; } = Lane.Output<Fraction>(p.TradeFee);
@@ -149,11 +149,11 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
     public Lane<Fraction> ProviderLoss { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Value of the positions that traders requested to open.</summary>
-    [Bounds(0)] public Lane<Usd> Asked { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+    [Bounds(0)] public Lane<Usd> RequestedVolume { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Share of the requested volume that was rejected because of the caps.</summary>
-    [DisplayName("share of trades rejected")] [MeanOver(nameof(Asked))]
-    [Bounds(0, 1)] public Lane<Fraction> RefusedShare { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
+    [DisplayName("share of trades rejected")] [MeanOver(nameof(RequestedVolume))]
+    [Bounds(0, 1)] public Lane<Fraction> RejectedShare { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Fees that the pool earned.</summary>
     [Bounds(0)] public Lane<Usd> Fees { get; } = Lane.Output<Usd>(0, Aggregation.Total);
@@ -166,7 +166,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
     /// Value that the pool paid to latency arbitrageurs, who saw the market price before the oracle did.
     /// </summary>
     [Loss] [DisplayName("loss to latency arbitrage")]
-    [Bounds(0)] public Lane<Usd> Sniped { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+    [Bounds(0)] public Lane<Usd> LatencyArbitrageLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Profits that the pool could not pay.</summary>
     [Loss] [Bounds(0)] public Lane<Usd> Unpaid { get; } = Lane.Output<Usd>(0, Aggregation.Final);
@@ -178,7 +178,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
     {
         Pool[i] = p.Pool;
         PreviousPrice[i] = Valuation.MarketPrice(OraclePrice[i], i);
-        Room[i] = MaxOpenInterest(i);
+        OpenInterestLimit[i] = MaxOpenInterest(i);
     }
 
     protected override void BeginTick(in Tick tick)
@@ -200,7 +200,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
             * LaneMath.Exp(p.Burst * tick.Normal(DemandDraw, i) - 0.5 * p.Burst * p.Burst);
         var longs = Vec.Clamp(0.5 + p.Momentum * Trend[i], 0, 1);
 
-        Asked[i] = Vec.Where(isOpen, wanted);
+        RequestedVolume[i] = Vec.Where(isOpen, wanted);
         Fees[i] = 0;
         Vec paid = 0;
         Vec rejected = 0;
@@ -210,7 +210,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
             var marketEquity = UncappedProfit(i, side, marketPrice) + Entry[side, i] / p.Leverage;
             ForcedClosures.Record(Vec.Where(isWiped, Size[side, i] * marketPrice), marketEquity, marketEquity > 0, i);
             paid += Close(i, side, price, Vec.Select(isWiped, 1, Vec.Where(isOpen, _closedShare)));
-            var requested = Asked[i] * (side == Long ? longs : 1 - longs);
+            var requested = RequestedVolume[i] * (side == Long ? longs : 1 - longs);
             var opened = Vec.Min(requested, RemainingCapacity(i, side));
             rejected += requested - opened;
             Size[side, i] += opened / price;
@@ -221,7 +221,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
         var arbitrageMargin = Vec.Abs(marketPrice / price - 1) - 2 * p.TradeFee;
         var arbitrageVolume = Vec.Min(p.InformedVolume * tick.Seconds, MaxOpenInterest(i));
         var arbitrageProfit = Vec.Where(isOpen, arbitrageVolume * Vec.Max(arbitrageMargin, 0));
-        RefusedShare[i] = Vec.Where(Asked[i] > 0, Vec.Min(rejected / Asked[i], 1));
+        RejectedShare[i] = Vec.Where(RequestedVolume[i] > 0, Vec.Min(rejected / RequestedVolume[i], 1));
         Settle(i, paid, arbitrageProfit);
         Publish(i, marketPrice);
     }
@@ -254,7 +254,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
         var claims = Vec.Max(traderProfit, 0) + arbitrageProfit + AttackGain[i];
         var paidShare = Vec.Max(1 - Vec.Where(unpaid > 0, unpaid / claims), 0);
         Unpaid[i] += unpaid;
-        Sniped[i] = arbitrageProfit * paidShare;
+        LatencyArbitrageLoss[i] = arbitrageProfit * paidShare;
         Manipulated[i] += AttackGain[i] * paidShare;
         Pool[i] -= payout;
         Earned[i] = -payout;
@@ -265,7 +265,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
         var longs = Size[Long, i] * price;
         var shorts = Size[Short, i] * price;
         OpenInterest[i] = Vec.Max(longs, shorts);
-        Room[i] = MaxOpenInterest(i);
+        OpenInterestLimit[i] = MaxOpenInterest(i);
         Haircut[i] = Unpaid[i] / (Unpaid[i] + p.Pool);
         var equity = Pool[i] - CappedProfit(i, Long, price) - CappedProfit(i, Short, price);
         ProviderLoss[i] = 1 - Vec.Max(equity, 0) / p.Pool;

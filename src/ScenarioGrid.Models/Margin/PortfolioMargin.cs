@@ -157,7 +157,7 @@ public sealed class PortfolioMargin : Component
         Span<Vec> collateral = stackalloc Vec[Maintenance.Rows];
         OpenAccounts(i, collateral);
 
-        Vec capital = _p.Accounts.InsuranceStart;
+        Vec capital = _p.Accounts.InitialInsuranceFund;
         var makers = Vec.Zero;
         for (var a = 0; a < collateral.Length; a++)
         {

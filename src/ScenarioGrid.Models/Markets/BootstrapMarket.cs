@@ -113,7 +113,7 @@ public sealed class BootstrapMarket(BootstrapMarket.Parameters p) : Market(new(p
 
         var (x, v, z) = MarketPrice.BeginStep(tick, i);
         MarketPrice.Publish(tick, i, x - v * (_mean + v * _convexity) + RecordedBars.Move(i, v, z), z);
-        MarketPrice.VarianceNow[i] = MarketPrice.Variance[i];
+        MarketPrice.CurrentVariance[i] = MarketPrice.Variance[i];
     }
 
     private Vec NextBar(in Tick tick, int i, Vec bar, int number)

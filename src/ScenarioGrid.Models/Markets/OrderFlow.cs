@@ -44,12 +44,12 @@ public sealed class OrderFlow(OrderFlow.Parameters p) : Component
         /// Sell imbalance: the share by which sells exceed, and buys fall short of, the mean of both sides. A negative
         /// value means more buys than sells.
         /// </summary>
-        [Bounds(-1, 1)] public Quantity<Fraction> Lean { get; init; } = new(0);
+        [Bounds(-1, 1)] public Quantity<Fraction> SellImbalance { get; init; } = new(0);
 
         /// <summary>
         /// Increase in the sell imbalance per unit of drawdown from the price peak (assumed, not calibrated).
         /// </summary>
-        [Bounds(0, 10)] public Quantity<Number> Panic { get; init; } = new(0.5);
+        [Bounds(0, 10)] public Quantity<Number> DrawdownSensitivity { get; init; } = new(0.5);
 
         /// <summary>Parameters of the traders' order sizes and arrival times.</summary>
         public NoiseTraderParameters NoiseTraders { get; init; } = new();
@@ -94,7 +94,7 @@ public sealed class OrderFlow(OrderFlow.Parameters p) : Component
     public Lane<UsdPerToken> PreviousPrices { get; } = Lane.State<UsdPerToken>(rows: 2);
 
     /// <summary>Value of the orders that the traders send.</summary>
-    [Bounds(0)] public Lane<Usd> Wanted { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+    [Bounds(0)] public Lane<Usd> RequestedVolume { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Value of the orders that were filled.</summary>
     [Bounds(0)] public Lane<Usd> Traded { get; } = Lane.Output<Usd>(0, Aggregation.Total);
@@ -113,13 +113,13 @@ public sealed class OrderFlow(OrderFlow.Parameters p) : Component
     protected override void Step(in Tick tick, int i)
     {
         Settle(i);
-        var imbalance = Vec.Clamp(p.Lean + p.Panic * Drawdown[i], -1.0, 1);
+        var imbalance = Vec.Clamp(p.SellImbalance + p.DrawdownSensitivity * Drawdown[i], -1.0, 1);
         var trades = NoiseTraders.DrawOrders(
             tick, i, !default(Mask), MarketVolatility[i], out var bought, out var sold, imbalance);
         GasUsed[i] = trades * p.TradeGas;
         Buy[i] = bought;
         Sell[i] = sold / MarketPrice[i];
-        Wanted[i] = bought + sold;
+        RequestedVolume[i] = bought + sold;
     }
 
     /// <summary>Records the volume and cost of the fills of earlier orders.</summary>

@@ -11,7 +11,7 @@ public enum PegBackingType
     Reserve,
 
     /// <summary>A seigniorage (sister) token, such as LUNA, that is minted and sold for every redemption.</summary>
-    Sister,
+    SeigniorageToken,
 }
 
 /// <summary>
@@ -126,24 +126,24 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
         [Bounds(0, 1)] public Quantity<Fraction> BridgedShare { get; init; } = new(1);
 
         /// <summary>Type of backing of the token.</summary>
-        public PegBackingType Support { get; init; } = PegBackingType.Reserve;
+        public PegBackingType BackingType { get; init; } = PegBackingType.Reserve;
 
         /// <summary>Initial price of the seigniorage token. The default is LUNA on 7 May 2022 (unverified).</summary>
-        [Bounds(1e-9, 1e9)] public Quantity<UsdPerToken> SisterPriceStart { get; init; } = new(77);
+        [Bounds(1e-9, 1e9)] public Quantity<UsdPerToken> SeigniorageTokenInitialPrice { get; init; } = new(77);
 
         /// <summary>Initial supply of the seigniorage token. The default is LUNA on 7 May 2022 (unverified).</summary>
-        [Bounds(1, 1e15)] public Quantity<Token> SisterSupplyStart { get; init; } = new(345e6);
+        [Bounds(1, 1e15)] public Quantity<Token> SeigniorageTokenInitialSupply { get; init; } = new(345e6);
 
         /// <summary>
         /// Annualised volatility of the seigniorage token, excluding redemptions (assumed, not calibrated).
         /// </summary>
-        [Bounds(0, 10)] public Quantity<Volatility> SisterVolatility { get; init; } = new(1.2);
+        [Bounds(0, 10)] public Quantity<Volatility> SeigniorageTokenVolatility { get; init; } = new(1.2);
 
         /// <summary>
         /// Fall in the log price of the seigniorage token per share of its supply that is minted and sold. The default
         /// is assumed, not calibrated: an impact of 0.3 per daily volume, with a daily volume of 7 % of the supply.
         /// </summary>
-        [Bounds(1, 100)] public Quantity<Number> SisterImpact { get; init; } = new(4.3);
+        [Bounds(1, 100)] public Quantity<Number> SeigniorageTokenImpact { get; init; } = new(4.3);
     }
 
     private const int JumpDraw = 0;
@@ -210,13 +210,15 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     [Bounds(0)] public Lane<Second> DepegTime { get; } = Lane.Output<Second>(0, Aggregation.Total);
 
     /// <summary>Price of the seigniorage token. With reserve backing, it stays at its initial value.</summary>
-    [Bounds(0)] public Lane<UsdPerToken> SisterPrice { get; } = Lane.Output<UsdPerToken>(0, Aggregation.Final);
+    [Bounds(0)]
+    public Lane<UsdPerToken> SeigniorageTokenPrice { get; } = Lane.Output<UsdPerToken>(0, Aggregation.Final);
 
     /// <summary>Outstanding supply of the seigniorage token.</summary>
-    [Balance("sister")] [Bounds(0)] public Lane<Token> SisterSupply { get; } = Lane.Output<Token>(0, Aggregation.Final);
+    [Balance("seigniorage-token")] [Bounds(0)]
+    public Lane<Token> SeigniorageTokenSupply { get; } = Lane.Output<Token>(0, Aggregation.Final);
 
     /// <summary>Seigniorage tokens minted in this tick.</summary>
-    [Inflow("sister")] public Lane<Token> Minted { get; } = Lane.State<Token>();
+    [Inflow("seigniorage-token")] public Lane<Token> Minted { get; } = Lane.State<Token>();
 
     private ProcessRisk Risk => new(p.PegVolatility * p.PegVolatility + p.JumpIntensity * _jumps.Variance);
 
@@ -224,8 +226,8 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     {
         MarketPrice.Start(i, Risk);
         Supply[i] = p.Supply;
-        SisterPrice[i] = p.SisterPriceStart;
-        SisterSupply[i] = p.SisterSupplyStart;
+        SeigniorageTokenPrice[i] = p.SeigniorageTokenInitialPrice;
+        SeigniorageTokenSupply[i] = p.SeigniorageTokenInitialSupply;
         InitialUnderlyingPrice[i] = UnderlyingPrice[i];
         PegRatio[i] = p.Market.Spot / p.Par;
         Backing[i] = ComputeBacking(i, p.Par * UnderlyingPrice[i] / InitialUnderlyingPrice[i]);
@@ -284,23 +286,23 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     /// <summary>Pays redemptions as far as the backing allows, and returns the number of tokens redeemed.</summary>
     private Vec Redeem(in Tick tick, int i, Vec due, Vec par)
     {
-        if (p.Support == PegBackingType.Reserve)
+        if (p.BackingType == PegBackingType.Reserve)
         {
             var paid = Vec.Min(due, AvailableReserve(i));
             Reserve[i] = Vec.Max(Reserve[i] - paid, 0);
             return paid;
         }
 
-        var marketCap = SisterPrice[i] * SisterSupply[i] / par;
+        var marketCap = SeigniorageTokenPrice[i] * SeigniorageTokenSupply[i] / par;
         var canMint = marketCap > MinMintingBacking * Supply[i];
-        var absorbed = Vec.Where(canMint, Vec.Min(due, MintSpiral.MaxPressure / p.SisterImpact * marketCap));
-        var fall = MintSpiral.LogPriceChange(Vec.Where(canMint, p.SisterImpact * absorbed / marketCap));
-        var salePrice = SisterPrice[i] * LaneMath.Exp(fall);
-        var deviation = p.SisterVolatility * _sqrtYears;
+        var absorbed = Vec.Where(canMint, Vec.Min(due, MintSpiral.MaxPressure / p.SeigniorageTokenImpact * marketCap));
+        var fall = MintSpiral.LogPriceChange(Vec.Where(canMint, p.SeigniorageTokenImpact * absorbed / marketCap));
+        var salePrice = SeigniorageTokenPrice[i] * LaneMath.Exp(fall);
+        var deviation = p.SeigniorageTokenVolatility * _sqrtYears;
         var move = LaneMath.Exp(deviation * tick.Normal(SeigniorageDraw, i) - 0.5 * deviation * deviation);
         Minted[i] = absorbed * par / salePrice;
-        SisterSupply[i] += Minted[i];
-        SisterPrice[i] = Vec.Clamp(salePrice * move, MinValue, 1 / MinValue);
+        SeigniorageTokenSupply[i] += Minted[i];
+        SeigniorageTokenPrice[i] = Vec.Clamp(salePrice * move, MinValue, 1 / MinValue);
         return absorbed;
     }
 
@@ -316,8 +318,8 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
 
     private Vec ComputeBacking(int i, Vec par)
     {
-        var support = p.Support == PegBackingType.Reserve
-            ? AvailableReserve(i) : SisterPrice[i] * SisterSupply[i] / par;
+        var support = p.BackingType == PegBackingType.Reserve
+            ? AvailableReserve(i) : SeigniorageTokenPrice[i] * SeigniorageTokenSupply[i] / par;
         return Vec.Min(support / Vec.Max(Supply[i], 1e-9), 1)
             * (1 - p.BridgedShare * (1 - Vec.Clamp(BridgeBacking[i], 0, 1)));
     }

@@ -49,7 +49,8 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Marke
     private const int SharedStart = 8005;
 
     private readonly double[] _rates =
-        [0, p.CalmToBusy, p.CalmToWild, p.BusyToCalm, 0, p.BusyToWild, p.WildToCalm, p.WildToBusy, 0];
+        [0, p.CalmToElevated, p.CalmToTurbulent, p.ElevatedToCalm, 0, p.ElevatedToTurbulent, p.TurbulentToCalm,
+            p.TurbulentToElevated, 0];
 
     private readonly double[] _stationary = new double[States];
     private readonly double[] _transition = new double[States * States];
@@ -66,22 +67,22 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Marke
         public MarketParameters Market { get; init; } = new();
 
         /// <summary>Transition rate from the calm to the elevated regime.</summary>
-        [Bounds(0.01, 1e6)] public Quantity<PerYear> CalmToBusy { get; init; } = new(958);
+        [Bounds(0.01, 1e6)] public Quantity<PerYear> CalmToElevated { get; init; } = new(958);
 
         /// <summary>Transition rate from the calm to the turbulent regime.</summary>
-        [Bounds(0, 1e6)] public Quantity<PerYear> CalmToWild { get; init; } = new(6.4);
+        [Bounds(0, 1e6)] public Quantity<PerYear> CalmToTurbulent { get; init; } = new(6.4);
 
         /// <summary>Transition rate from the elevated to the calm regime.</summary>
-        [Bounds(0.01, 1e6)] public Quantity<PerYear> BusyToCalm { get; init; } = new(681);
+        [Bounds(0.01, 1e6)] public Quantity<PerYear> ElevatedToCalm { get; init; } = new(681);
 
         /// <summary>Transition rate from the elevated to the turbulent regime.</summary>
-        [Bounds(0, 1e6)] public Quantity<PerYear> BusyToWild { get; init; } = new(266);
+        [Bounds(0, 1e6)] public Quantity<PerYear> ElevatedToTurbulent { get; init; } = new(266);
 
         /// <summary>Transition rate from the turbulent to the calm regime.</summary>
-        [Bounds(0, 1e6)] public Quantity<PerYear> WildToCalm { get; init; } = new(0);
+        [Bounds(0, 1e6)] public Quantity<PerYear> TurbulentToCalm { get; init; } = new(0);
 
         /// <summary>Transition rate from the turbulent to the elevated regime.</summary>
-        [Bounds(0.01, 1e6)] public Quantity<PerYear> WildToBusy { get; init; } = new(1514);
+        [Bounds(0.01, 1e6)] public Quantity<PerYear> TurbulentToElevated { get; init; } = new(1514);
 
         /// <summary>
         /// Whether the regime is shared. If true, all markets with the same transition rates are always in the same
@@ -93,19 +94,19 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Marke
         [Bounds(0, 20)] public Quantity<Volatility> CalmVolatility { get; init; } = new(0.294);
 
         /// <summary>Annualised volatility in the elevated regime.</summary>
-        [Bounds(0, 20)] public Quantity<Volatility> BusyVolatility { get; init; } = new(0.803);
+        [Bounds(0, 20)] public Quantity<Volatility> ElevatedVolatility { get; init; } = new(0.803);
 
         /// <summary>Annualised volatility in the turbulent regime.</summary>
-        [Bounds(0, 20)] public Quantity<Volatility> WildVolatility { get; init; } = new(2.242);
+        [Bounds(0, 20)] public Quantity<Volatility> TurbulentVolatility { get; init; } = new(2.242);
 
         /// <summary>Expected number of asset-specific jumps per year in the calm regime.</summary>
         [Bounds(0, 10_000)] public Quantity<PerYear> CalmJumpIntensity { get; init; } = new(0);
 
         /// <summary>Expected number of asset-specific jumps per year in the elevated regime.</summary>
-        [Bounds(0, 10_000)] public Quantity<PerYear> BusyJumpIntensity { get; init; } = new(0);
+        [Bounds(0, 10_000)] public Quantity<PerYear> ElevatedJumpIntensity { get; init; } = new(0);
 
         /// <summary>Expected number of asset-specific jumps per year in the turbulent regime.</summary>
-        [Bounds(0, 10_000)] public Quantity<PerYear> WildJumpIntensity { get; init; } = new(0);
+        [Bounds(0, 10_000)] public Quantity<PerYear> TurbulentJumpIntensity { get; init; } = new(0);
 
         /// <summary>Mean log size of an asset-specific jump.</summary>
         [Bounds(-5, 2)] public Quantity<Number> JumpMean { get; init; } = new(-0.05);
@@ -117,19 +118,19 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Marke
         [Bounds(0.001, 100)] public Quantity<Number> CalmLiquidity { get; init; } = new(1);
 
         /// <summary>Multiplier on venue liquidity in the elevated regime.</summary>
-        [Bounds(0.001, 100)] public Quantity<Number> BusyLiquidity { get; init; } = new(0.8);
+        [Bounds(0.001, 100)] public Quantity<Number> ElevatedLiquidity { get; init; } = new(0.8);
 
         /// <summary>Multiplier on venue liquidity in the turbulent regime.</summary>
-        [Bounds(0.001, 100)] public Quantity<Number> WildLiquidity { get; init; } = new(0.4);
+        [Bounds(0.001, 100)] public Quantity<Number> TurbulentLiquidity { get; init; } = new(0.4);
 
         /// <summary>Multiplier on the demand for block space in the calm regime.</summary>
         [Bounds(0.001, 1000)] public Quantity<Number> CalmDemand { get; init; } = new(1);
 
         /// <summary>Multiplier on the demand for block space in the elevated regime.</summary>
-        [Bounds(0.001, 1000)] public Quantity<Number> BusyDemand { get; init; } = new(1.3);
+        [Bounds(0.001, 1000)] public Quantity<Number> ElevatedDemand { get; init; } = new(1.3);
 
         /// <summary>Multiplier on the demand for block space in the turbulent regime.</summary>
-        [Bounds(0.001, 1000)] public Quantity<Number> WildDemand { get; init; } = new(3);
+        [Bounds(0.001, 1000)] public Quantity<Number> TurbulentDemand { get; init; } = new(3);
 
         /// <summary>
         /// Weight that shifts correlations towards 1 in the calm regime. The default of 0 is assumed, not calibrated.
@@ -140,13 +141,13 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Marke
         /// Weight that shifts correlations towards 1 in the elevated regime. The default of 0 is assumed, not
         /// calibrated.
         /// </summary>
-        [Bounds(0, 1)] public Quantity<Fraction> BusyStress { get; init; } = new(0);
+        [Bounds(0, 1)] public Quantity<Fraction> ElevatedStress { get; init; } = new(0);
 
         /// <summary>
         /// Weight that shifts correlations towards 1 in the turbulent regime. The default of 0.17 raises a correlation
         /// of 0.84 to 0.865, as on the worst days of BTC.
         /// </summary>
-        [Bounds(0, 1)] public Quantity<Fraction> WildStress { get; init; } = new(0.17);
+        [Bounds(0, 1)] public Quantity<Fraction> TurbulentStress { get; init; } = new(0.17);
     }
 
     /// <summary>Regime in this tick: 0 for calm, 1 for elevated and 2 for turbulent.</summary>
@@ -156,7 +157,7 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Marke
     /// True in the turbulent regime. Its mean is the share of time spent in that regime.
     /// </summary>
     [DisplayName("share of time in the turbulent regime")]
-    public FlagLane IsWild { get; } = FlagLane.Output(false, Aggregation.Mean);
+    public FlagLane IsTurbulent { get; } = FlagLane.Output(false, Aggregation.Mean);
 
     protected override void Start(in Tick tick, int i)
     {
@@ -177,11 +178,12 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Marke
         var t = _transition;
         var u = p.IsShared ? tick.SharedUniform(SharedState, i) : tick.Uniform(StateDraw, i);
         SetRegime(i, u, ByRegime(i, t[0], t[3], t[6]), ByRegime(i, t[0] + t[1], t[3] + t[4], t[6] + t[7]));
-        var stress = ByRegime(i, p.CalmStress, p.BusyStress, p.WildStress);
+        var stress = ByRegime(i, p.CalmStress, p.ElevatedStress, p.TurbulentStress);
         var (x, v, z) = MarketPrice.BeginStep(
             tick, i, 1 - (1 - Vec.Clamp(MarketPrice.CorrelationStress[i], 0, 1)) * (1 - stress));
-        var deviation = v * (ByRegime(i, p.CalmVolatility, p.BusyVolatility, p.WildVolatility) * _sqrtYears);
-        var count = v * v * (ByRegime(i, p.CalmJumpIntensity, p.BusyJumpIntensity, p.WildJumpIntensity) * _years);
+        var deviation = v * (ByRegime(i, p.CalmVolatility, p.ElevatedVolatility, p.TurbulentVolatility) * _sqrtYears);
+        var count =
+            v * v * (ByRegime(i, p.CalmJumpIntensity, p.ElevatedJumpIntensity, p.TurbulentJumpIntensity) * _years);
         var n = (count > 0).Any ? NormalJumps.DrawSharedCount(tick, i, count) : 0;
         MarketPrice.Publish(
             tick, i, x + _jumps.LogReturn(deviation, n, z) - 0.5 * deviation * deviation - count * _growth, z);
@@ -194,12 +196,12 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Marke
     private void SetRegime(int i, Vec u, Vec first, Vec second)
     {
         State[i] = (u > first).ToIndicator() + (u > second).ToIndicator();
-        IsWild[i] = State[i] >= 1.5;
-        MarketPrice.LiquidityScale[i] = ByRegime(i, p.CalmLiquidity, p.BusyLiquidity, p.WildLiquidity);
-        MarketPrice.DemandScale[i] = ByRegime(i, p.CalmDemand, p.BusyDemand, p.WildDemand);
-        var volatility = ByRegime(i, p.CalmVolatility, p.BusyVolatility, p.WildVolatility);
-        MarketPrice.VarianceNow[i] = volatility * volatility
-            + ByRegime(i, p.CalmJumpIntensity, p.BusyJumpIntensity, p.WildJumpIntensity) * _jumps.Variance
+        IsTurbulent[i] = State[i] >= 1.5;
+        MarketPrice.LiquidityScale[i] = ByRegime(i, p.CalmLiquidity, p.ElevatedLiquidity, p.TurbulentLiquidity);
+        MarketPrice.DemandScale[i] = ByRegime(i, p.CalmDemand, p.ElevatedDemand, p.TurbulentDemand);
+        var volatility = ByRegime(i, p.CalmVolatility, p.ElevatedVolatility, p.TurbulentVolatility);
+        MarketPrice.CurrentVariance[i] = volatility * volatility
+            + ByRegime(i, p.CalmJumpIntensity, p.ElevatedJumpIntensity, p.TurbulentJumpIntensity) * _jumps.Variance
             + MarketPrice.SystemicVariance;
     }
 
@@ -222,10 +224,10 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Marke
         MarkovGenerator.Transition(_rates, States, _years, _transition);
         MarkovGenerator.Stationary(_rates, States, _stationary);
         var calm = (double)p.CalmVolatility;
-        var elevated = (double)p.BusyVolatility;
-        var turbulent = (double)p.WildVolatility;
+        var elevated = (double)p.ElevatedVolatility;
+        var turbulent = (double)p.TurbulentVolatility;
         var variance = Mean(calm * calm, elevated * elevated, turbulent * turbulent)
-            + Mean(p.CalmJumpIntensity, p.BusyJumpIntensity, p.WildJumpIntensity) * _jumps.Variance;
+            + Mean(p.CalmJumpIntensity, p.ElevatedJumpIntensity, p.TurbulentJumpIntensity) * _jumps.Variance;
 
         // The variance reverts to its mean at roughly the mean rate at which regimes end.
         var exitRate = Mean(_rates[1] + _rates[2], _rates[3] + _rates[5], _rates[6] + _rates[7]);

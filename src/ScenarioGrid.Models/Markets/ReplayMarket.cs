@@ -99,7 +99,7 @@ public sealed class ReplayMarket(ReplayMarket.Parameters p) : Market(new(p.Marke
 
         var (x, v, z) = MarketPrice.BeginStep(tick, i);
         MarketPrice.Publish(tick, i, x + RecordedBars.Move(i, v, z), z);
-        MarketPrice.VarianceNow[i] = MarketPrice.Variance[i];
+        MarketPrice.CurrentVariance[i] = MarketPrice.Variance[i];
     }
 
     private Vec NextBar(in Tick tick, int i, Vec bar, int number)

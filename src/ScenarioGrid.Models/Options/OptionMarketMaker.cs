@@ -14,7 +14,7 @@ namespace ScenarioGrid.Models.Options;
 /// contract. The market makers never default. Source: Derive for the fee. The other values are assumed, not calibrated.
 /// </para>
 /// </remarks>
-[Component("option-desk", Family.Options)]
+[Component("option-market-maker", Family.Options)]
 [SameInstance("surface/market", "market")]
 public sealed class OptionMarketMaker(OptionMarketMaker.Parameters p) : Component
 {
@@ -68,7 +68,7 @@ public sealed class OptionMarketMaker(OptionMarketMaker.Parameters p) : Componen
     [Bounds(-1, 1)] public Lane<Number> Delta { get; } = Lane.Output<Number>(rows: p.Book.Contracts);
 
     /// <summary>Gamma of each contract multiplied by the price: the change in delta per 100 % price move.</summary>
-    [Bounds(0)] public Lane<Number> Bend { get; } = Lane.Output<Number>(rows: p.Book.Contracts);
+    [Bounds(0)] public Lane<Number> RelativeGamma { get; } = Lane.Output<Number>(rows: p.Book.Contracts);
 
     /// <summary>Vega of each contract: the change in value per unit of volatility.</summary>
     [Bounds(0)] public Lane<UsdPerToken> Vega { get; } = Lane.Output<UsdPerToken>(rows: p.Book.Contracts);
@@ -80,10 +80,10 @@ public sealed class OptionMarketMaker(OptionMarketMaker.Parameters p) : Componen
     [Bounds(0)] public Lane<Token> Offered { get; } = Lane.Output<Token>(rows: p.Book.Contracts);
 
     /// <summary>True for a contract that expired and was relisted in this tick.</summary>
-    public FlagLane HasEnded { get; } = FlagLane.Output(rows: p.Book.Contracts);
+    public FlagLane HasExpired { get; } = FlagLane.Output(rows: p.Book.Contracts);
 
     /// <summary>Settlement value of each contract at its latest expiry.</summary>
-    [Bounds(0)] public Lane<UsdPerToken> Paid { get; } = Lane.Output<UsdPerToken>(rows: p.Book.Contracts);
+    [Bounds(0)] public Lane<UsdPerToken> SettlementValue { get; } = Lane.Output<UsdPerToken>(rows: p.Book.Contracts);
 
     /// <summary>Notional value of the options traded.</summary>
     [DisplayName("options traded")]
@@ -123,7 +123,7 @@ public sealed class OptionMarketMaker(OptionMarketMaker.Parameters p) : Componen
 
         for (var c = 0; c < Book.Contracts; c++)
         {
-            HasEnded[c, i] = Book.Ends(Book.ExpiryOf(c));
+            HasExpired[c, i] = Book.Ends(Book.ExpiryOf(c));
             var taken = Vec.Abs(Orders[c, i]);
             Traded[i] += taken * MarketPrice[i];
             Offered[c, i] = Vec.Max(Offered[c, i] + (FullQuoteSize(i) - Offered[c, i]) * _refill - taken, 0);
@@ -135,7 +135,7 @@ public sealed class OptionMarketMaker(OptionMarketMaker.Parameters p) : Componen
     {
         for (var c = expiry * Book.Strikes; c < (expiry + 1) * Book.Strikes; c++)
         {
-            Paid[c, i] = Book.Mark[c, i];
+            SettlementValue[c, i] = Book.Mark[c, i];
         }
     }
 
@@ -148,7 +148,7 @@ public sealed class OptionMarketMaker(OptionMarketMaker.Parameters p) : Componen
         var price = MarketPrice[i];
         Mark[c, i] = Vec.Max(Book.Mark[c, i], 0);
         Delta[c, i] = Book.Delta[c, i];
-        Bend[c, i] = density / stdDev;
+        RelativeGamma[c, i] = density / stdDev;
         Vega[c, i] = price * density * Math.Sqrt(Book.YearsToExpiry(Book.ExpiryOf(c)));
         Cost[c, i] = price * (p.Fee + p.Spread * stdDev * density);
     }

@@ -12,7 +12,8 @@ namespace ScenarioGrid.Models.Options;
 /// equity   = cash + hedging profit - size (put + call)
 /// roll     : the options settle at expiry, or are bought back rollTime earlier at the market price plus spread.
 ///            New options with size = leverage equity / P are auctioned at (1 - spread) of the market price.
-///            With probability faultShare the auction fails and the best bid is lowBid of the market price.
+///            With probability failedAuctionShare the auction fails and the best bid is
+///            failedAuctionPriceRatio of the market price.
 ///            Nothing is sold below reservePrice.
 /// gamma    = size (gamma of put + call) P^2 / equity. Any excess over gammaLimit is bought back.
 /// ruined   : equity is below the maintenance margin. All options are bought back and no more are sold.
@@ -85,10 +86,10 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
 
         /// <summary>Probability that an auction fails to attract competitive bids.</summary>
         [Bounds(0, 1), Uncertain("auctions that fail more often", AdverseDirection.Higher)]
-        public Quantity<Fraction> FaultShare { get; init; } = new(0.02);
+        public Quantity<Fraction> FailedAuctionShare { get; init; } = new(0.02);
 
         /// <summary>Best bid in a failed auction, as a share of the market price.</summary>
-        [Bounds(0, 1)] public Quantity<Fraction> LowBid { get; init; } = new(0.35);
+        [Bounds(0, 1)] public Quantity<Fraction> FailedAuctionPriceRatio { get; init; } = new(0.35);
 
         /// <summary>Minimum price at which the vault sells, as a share of the market price.</summary>
         [Bounds(0, 1)] public Quantity<Fraction> ReservePrice { get; init; } = new(0);
@@ -138,7 +139,7 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
     /// <summary>
     /// Gamma per option or put-call pair, multiplied by the price: the change in delta per 100 % price move.
     /// </summary>
-    [Bounds(0)] public Lane<Number> Bend { get; } = Lane.Output<Number>();
+    [Bounds(0)] public Lane<Number> RelativeGamma { get; } = Lane.Output<Number>();
 
     /// <summary>Loss on the vault's options per unit increase in volatility.</summary>
     [Bounds(0)] public Lane<Usd> Vega { get; } = Lane.Output<Usd>();
@@ -158,7 +159,7 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
 
     /// <summary>Market value of the options sold, less the auction proceeds.</summary>
     [Loss] [DisplayName("loss from auction discounts")]
-    [Bounds(0)] public Lane<Usd> GivenAway { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+    [Bounds(0)] public Lane<Usd> AuctionDiscountLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Number of auctions in which nothing was sold.</summary>
     [DisplayName("auctions without a sale")]
@@ -173,7 +174,7 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
         Cash[i] = p.Capital;
         Size[i] = 0;
         IsRuined[i] = false;
-        Premium[i] = GivenAway[i] = Unsold[i] = 0;
+        Premium[i] = AuctionDiscountLoss[i] = Unsold[i] = 0;
         Performance.Start(i);
         Book.Open(tick, i, MarketPrice(i));
         var all = Vec.Zero <= 0;
@@ -188,7 +189,7 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
         // The initial sale is reported in the first tick.
         if (tick.Index > 0)
         {
-            Premium[i] = GivenAway[i] = Unsold[i] = 0;
+            Premium[i] = AuctionDiscountLoss[i] = Unsold[i] = 0;
         }
 
         PriceCheck.Update(tick, i);
@@ -202,7 +203,7 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
             BuyBack(i, Size[i], isBoughtBack ? p.Spread : 0);
             Book.List(i, 0, marketPrice);
             Book.Value(i, 0, marketPrice);
-            RunAuction(i, isOpen, tick.Uniform(AuctionFailureDraw, i) >= p.FaultShare);
+            RunAuction(i, isOpen, tick.Uniform(AuctionFailureDraw, i) >= p.FailedAuctionShare);
         }
 
         Book.Value(i, 0, OraclePrice[i]);
@@ -247,13 +248,13 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
     /// </summary>
     private void RunAuction(int i, Mask isOpen, Mask isCompetitive)
     {
-        var bid = Vec.Select(isCompetitive, 1 - p.Spread, Math.Min(p.LowBid, 1 - p.Spread));
+        var bid = Vec.Select(isCompetitive, 1 - p.Spread, Math.Min(p.FailedAuctionPriceRatio, 1 - p.Spread));
         var offered = Vec.Where(!IsRuined[i] & (Cash[i] > 0), p.Leverage * Cash[i] / MarketPrice(i));
         var isSold = isOpen & (bid >= p.ReservePrice);
         Size[i] = Vec.Where(isSold, offered);
         var marketValue = Size[i] * SumOverLegs(i, Book.Mark);
         Premium[i] += marketValue * bid;
-        GivenAway[i] += marketValue * (1 - bid);
+        AuctionDiscountLoss[i] += marketValue * (1 - bid);
         Unsold[i] += Vec.Where(offered > 0, (!isSold).ToIndicator());
         Cash[i] += marketValue * bid;
     }
@@ -265,17 +266,17 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
         var years = Book.YearsToExpiry(0);
         var theta = Vec.Zero;
         var price = MarketPrice(i);
-        Bend[i] = Vega[i] = 0;
+        RelativeGamma[i] = Vega[i] = 0;
         for (var c = 0; c < _sold.Length; c++)
         {
             var greeks = OptionGreeks.Compute(price, Book.Strike[c, i], years,
                 Book.StdDev[c, i] / Math.Sqrt(years), 0, 0, Book.CallPutSign(c));
-            Bend[i] += _sold[c] * greeks.Gamma * price;
+            RelativeGamma[i] += _sold[c] * greeks.Gamma * price;
             Vega[i] += Size[i] * _sold[c] * greeks.Vega;
             theta += _sold[c] * greeks.Theta;
         }
 
         Decay[i] = Size[i] * Vec.Max(-theta, 0) * tick.Years;
-        Gamma[i] = Size[i] * price * Bend[i] / Vec.Max(Performance.Worth[i], 0.01 * p.Capital);
+        Gamma[i] = Size[i] * price * RelativeGamma[i] / Vec.Max(Performance.NetAssetValue[i], 0.01 * p.Capital);
     }
 }

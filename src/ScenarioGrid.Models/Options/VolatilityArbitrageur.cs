@@ -28,7 +28,7 @@ namespace ScenarioGrid.Models.Options;
 /// Sources: D. Bates, "Jumps and stochastic volatility" (1996). The trading rule is derived for this model.
 /// </para>
 /// </remarks>
-[Component("quote-taker", Family.Options)]
+[Component("volatility-arbitrageur", Family.Options)]
 public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : Component
 {
     private const int Expiries = 2;
@@ -105,7 +105,7 @@ public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : 
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price");
 
     /// <summary>Variance per year of the market, jumps included.</summary>
-    public Lane<PerYear> MarketVariance { get; } = Lane.Input<PerYear>("market.varianceNow");
+    public Lane<PerYear> MarketVariance { get; } = Lane.Input<PerYear>("market.currentVariance");
 
     /// <summary>Volatility multiplier applied by shocks.</summary>
     public Lane<Number> MarketStress { get; } = Lane.Input<Number>("market.volatilityStress");

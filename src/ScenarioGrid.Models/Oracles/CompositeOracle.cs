@@ -11,7 +11,7 @@ namespace ScenarioGrid.Models.Oracles;
 /// p is the price of the first source and q that of the second. A missing second source counts as broken.
 /// </para>
 /// <code>
-/// median     of the live sources' prices (mean of the middle two); requires at least sourcesMin live sources
+/// median     of the live sources' prices (mean of the middle two); requires at least minSources live sources
 /// fallback   p while live; else q while live and |q/p - 1| at most agreement; else frozen
 /// liquity    0 p works          broken  -> 1 (2 if q is broken)          frozen -> 3 (4 if q is broken)
 ///                               jumped  -> 0 if q agrees, 1 if not or q frozen, 2 if q is broken;  q broken -> 4
@@ -66,7 +66,7 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
         /// <summary>
         /// Minimum number of live sources for a median. If there are fewer sources than this, all must be live.
         /// </summary>
-        [Bounds(1, 16, IsInteger = true)] public Quantity<Count> SourcesMin { get; init; } = new(2);
+        [Bounds(1, 16, IsInteger = true)] public Quantity<Count> MinSources { get; init; } = new(2);
 
         /// <summary>Price age above which a source counts as frozen. The default is Liquity's 14,400 s.</summary>
         [Bounds(1, 2_592_000)] public Quantity<Second> FreezeAge { get; init; } = new(14_400);
@@ -208,7 +208,7 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
             upper = Vec.Select(upperAt >= k, prices[k], upper);
         }
 
-        var needed = Math.Min(p.SourcesMin, prices.Length);
+        var needed = Math.Min(p.MinSources, prices.Length);
         return new Selection(0.5 * (lower + upper), oldest, live >= needed, default);
     }
 

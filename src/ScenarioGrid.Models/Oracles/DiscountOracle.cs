@@ -12,7 +12,7 @@ namespace ScenarioGrid.Models.Oracles;
 /// </para>
 /// <code>
 /// implied = -ln(P / face) / (T + W/2)               mean implied yield of the pool over the window
-/// yield   = min(implied, yieldLimit)                set once every updateInterval
+/// yield   = min(implied, maxYield)                set once every updateInterval
 /// linear    price = face (1 - yield T)              compound  price = face exp(-yield T)
 /// face    = current redemption value of the token, or its initial redemption value if isPegged
 /// valid, fresh = as for the feed; a linear discount does not need the feed between updates
@@ -56,7 +56,7 @@ public sealed class DiscountOracle(DiscountOracle.Parameters p) : Component
         public bool IsPegged { get; init; }
 
         /// <summary>Cap on the yield used for discounting (assumed, not calibrated).</summary>
-        [Bounds(0, 10)] public Quantity<PerYear> YieldLimit { get; init; } = new(0.3);
+        [Bounds(0, 10)] public Quantity<PerYear> MaxYield { get; init; } = new(0.3);
 
         /// <summary>
         /// Time between updates of the yield. If a tick is longer than this, the yield is updated in every tick.
@@ -129,7 +129,7 @@ public sealed class DiscountOracle(DiscountOracle.Parameters p) : Component
     private Vec ImpliedYield(int i)
     {
         var years = (TimeLeft[i] + 0.5 * FeedWindow[i]) / Tick.SecondsPerYear;
-        return Vec.Clamp(-LaneMath.Log(FeedPrice[i] / FaceValue[i]) / Vec.Max(years, MinYears), 0, p.YieldLimit);
+        return Vec.Clamp(-LaneMath.Log(FeedPrice[i] / FaceValue[i]) / Vec.Max(years, MinYears), 0, p.MaxYield);
     }
 
     private Vec Price(int i)

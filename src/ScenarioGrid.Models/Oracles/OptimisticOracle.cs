@@ -125,15 +125,15 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
 
         var draws = tick.Words(TickDraw, i);
         Disputes.Open(tick, i, draws.Uniform0, Tvl[i], 0);
-        Asserted[i] = Vec.Select(Disputes.FalseClaims[i] > 0, MarketPrice[i] * p.FalseMultiple, Asserted[i]);
-        var isFalse = Disputes.ClaimIsLive[i];
+        Asserted[i] = Vec.Select(Disputes.FraudulentClaims[i] > 0, MarketPrice[i] * p.FalseMultiple, Asserted[i]);
+        var isReportingFalseData = Disputes.ClaimIsLive[i];
         Disputes.StepGriefing(i, draws.Uniform1, running);
         var falseClaimSettles = Disputes.SimulateDispute(tick, i, up);
         Disputes.Publish(i);
 
-        var disputed = Disputes.IsGriefed[i] | (isFalse & !falseClaimSettles & !Disputes.ClaimIsLive[i]);
-        AssertionAge[i] += Vec.Where(!isFalse, running);
-        var settles = falseClaimSettles | (!isFalse & !disputed & (AssertionAge[i] >= p.Disputes.Window));
+        var disputed = Disputes.IsGriefed[i] | (isReportingFalseData & !falseClaimSettles & !Disputes.ClaimIsLive[i]);
+        AssertionAge[i] += Vec.Where(!isReportingFalseData, running);
+        var settles = falseClaimSettles | (!isReportingFalseData & !disputed & (AssertionAge[i] >= p.Disputes.Window));
         var status = new OracleStatus { Updates = settles, IsFresh = up & (OracleAnswer.Age[i] <= p.StaleAge) };
         OracleAnswer.Publish(tick, i, Asserted[i], p.Disputes.Window, status, MarketPrice[i]);
         FalseAccepted[i] |= falseClaimSettles;

@@ -109,7 +109,7 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
 
         /// <summary>Gas price above which nodes do not push. Use none for no limit.</summary>
         [Bounds(0, 1e6, AllowsNone = true)]
-        public Quantity<Gwei> GasPriceMax { get; init; } = new(Quantity.None);
+        public Quantity<Gwei> MaxGasPrice { get; init; } = new(Quantity.None);
 
         /// <summary>Gas used by one push (unverified).</summary>
         [Bounds(0, 1e8)] public Quantity<Gas> PushGas { get; init; } = new(300_000);
@@ -315,9 +315,9 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
 
     private void Push(in Tick tick, int i, Vec report, Mask canSend, Mask canInclude)
     {
-        if (!p.GasPriceMax.IsNone)
+        if (!p.MaxGasPrice.IsNone)
         {
-            canInclude &= GasCost.GasPrice[i] <= p.GasPriceMax;
+            canInclude &= GasCost.GasPrice[i] <= p.MaxGasPrice;
         }
 
         var since = TimeSinceSent[i] + tick.Seconds;

@@ -9,8 +9,8 @@ namespace ScenarioGrid.Models.Oracles;
 /// </summary>
 /// <remarks>
 /// <code>
-/// varianceNow, varianceLater = (1 + premium) times the market's values at the last publication
-/// varianceAdded              = (1 + premium) varianceNow of the market (stress^2 - 1)
+/// currentVariance, longRunVariance = (1 + premium) times the market's values at the last publication
+/// varianceAdded              = (1 + premium) currentVariance of the market (stress^2 - 1)
 /// </code>
 /// <para>
 /// The variance that a shock adds decays with time constant shockTime. For example, half a day at 1.8 times the usual
@@ -25,7 +25,7 @@ namespace ScenarioGrid.Models.Oracles;
 /// (calculated for ScenarioGrid).
 /// </para>
 /// </remarks>
-[Component("option-surface", Family.Oracles)]
+[Component("volatility-surface", Family.Oracles)]
 public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Component
 {
     private const double MonthInYears = 30.0 / 365;
@@ -71,13 +71,13 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
     }
 
     /// <summary>Current annualised variance of the market.</summary>
-    public Lane<PerYear> MarketCurrentVariance { get; } = Lane.Input<PerYear>("market.varianceNow");
+    public Lane<PerYear> MarketCurrentVariance { get; } = Lane.Input<PerYear>("market.currentVariance");
 
     /// <summary>Long-run annualised variance of the market.</summary>
-    public Lane<PerYear> MarketLongRunVariance { get; } = Lane.Input<PerYear>("market.varianceLater");
+    public Lane<PerYear> MarketLongRunVariance { get; } = Lane.Input<PerYear>("market.longRunVariance");
 
     /// <summary>Mean-reversion speed of the market's variance.</summary>
-    public Lane<PerYear> MarketMeanReversion { get; } = Lane.Input<PerYear>("market.varianceReturn");
+    public Lane<PerYear> MarketMeanReversion { get; } = Lane.Input<PerYear>("market.varianceReversionSpeed");
 
     /// <summary>Multiplier that shocks apply to the market's volatility.</summary>
     public Lane<Number> MarketStress { get; } = Lane.Input<Number>("market.volatilityStress");
@@ -92,13 +92,13 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
     public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Annualised implied variance over the next few hours.</summary>
-    [Bounds(1e-6, 1e6)] public Lane<PerYear> VarianceNow { get; } = Lane.Output<PerYear>();
+    [Bounds(1e-6, 1e6)] public Lane<PerYear> CurrentVariance { get; } = Lane.Output<PerYear>();
 
     /// <summary>Long-run annualised implied variance.</summary>
-    [Bounds(1e-6, 1e6)] public Lane<PerYear> VarianceLater { get; } = Lane.Output<PerYear>();
+    [Bounds(1e-6, 1e6)] public Lane<PerYear> LongRunVariance { get; } = Lane.Output<PerYear>();
 
     /// <summary>Mean-reversion speed of the implied variance.</summary>
-    [Bounds(1e-3, 1e7)] public Lane<PerYear> VarianceReturn { get; } = Lane.Output<PerYear>();
+    [Bounds(1e-3, 1e7)] public Lane<PerYear> VarianceReversionSpeed { get; } = Lane.Output<PerYear>();
 
     /// <summary>Annualised variance that a shock adds.</summary>
     [Bounds(0, 1e6)] public Lane<PerYear> VarianceAdded { get; } = Lane.Output<PerYear>();
@@ -145,13 +145,14 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
 
         Vec premiumFactor = 1 + p.Premium;
         var stress = MarketStress[i];
-        Update(VarianceNow, premiumFactor * MarketCurrentVariance[i], 1e-6);
-        Update(VarianceLater, premiumFactor * MarketLongRunVariance[i], 1e-6);
-        Update(VarianceReturn, MarketMeanReversion[i], 1e-3);
+        Update(CurrentVariance, premiumFactor * MarketCurrentVariance[i], 1e-6);
+        Update(LongRunVariance, premiumFactor * MarketLongRunVariance[i], 1e-6);
+        Update(VarianceReversionSpeed, MarketMeanReversion[i], 1e-3);
         Update(VarianceAdded, premiumFactor * MarketCurrentVariance[i] * (stress * stress - 1), 0);
         ShockFading[i] = Tick.SecondsPerYear / p.ShockTime;
         var totalVariance = Smile.AtTheMoney(
-            VarianceNow[i], VarianceLater[i], VarianceReturn[i], VarianceAdded[i], ShockFading[i], MonthInYears);
+            CurrentVariance[i], LongRunVariance[i], VarianceReversionSpeed[i], VarianceAdded[i], ShockFading[i],
+            MonthInYears);
         MonthVolatility[i] = Vec.Sqrt(totalVariance / MonthInYears);
     }
 }

@@ -11,7 +11,7 @@ namespace ScenarioGrid.Models.Portfolios;
 /// <remarks>
 /// <code>
 /// target     w* = weight
-///            or min(volatilityGoal / s, leverageLimit)                             unless volatilityGoal is none
+///            or min(targetVolatility / s, leverageLimit)                             unless targetVolatility is none
 ///               s^2 = L s^2 + (1 - L) r^2 / h,   r = log return in the tick,   L = 2^(-h / lookback)
 ///            or min(multiplier (value - floor initial value) / value, leverageLimit)    if floor is above 0
 /// gap        w* - w,   w = tokens P / value.   The optimal band uses the weight's price sensitivity w* (1 - w*).
@@ -44,7 +44,7 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
         /// volatility.
         /// </summary>
         [Bounds(0, 5, AllowsNone = true)]
-        public Quantity<Volatility> VolatilityGoal { get; init; } = new(Quantity.None);
+        public Quantity<Volatility> TargetVolatility { get; init; } = new(Quantity.None);
 
         /// <summary>Half-life of past returns in the volatility estimate.</summary>
         [Bounds(60, 31_536_000)] public Quantity<Second> Lookback { get; init; } = new(7 * 86_400);
@@ -108,7 +108,7 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
 
     /// <summary>Value of the tokens divided by the value of the portfolio, until the portfolio is liquidated.</summary>
     [DisplayName("token weight in the portfolio")] [MeanOver(nameof(IsActive))]
-    [Bounds(0, 100)] public Lane<Number> Held { get; } = Lane.Output<Number>(0, Aggregation.Mean);
+    [Bounds(0, 100)] public Lane<Number> TokenWeight { get; } = Lane.Output<Number>(0, Aggregation.Mean);
 
     /// <summary>Annualised standard deviation of the portfolio's returns relative to the target's returns.</summary>
     [Bounds(0)] public Lane<Volatility> TrackingError { get; } = Lane.Output<Volatility>(0, Aggregation.Final);
@@ -118,7 +118,7 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
     public FlagLane IsLiquidated { get; } = FlagLane.Output(false, Aggregation.Final);
 
     /// <summary>Long-run annual variance of the market, used as the initial estimate.</summary>
-    public Lane<PerYear> MarketVariance { get; } = Lane.Input<PerYear>("market.varianceLater", fallback: 0.64);
+    public Lane<PerYear> MarketVariance { get; } = Lane.Input<PerYear>("market.longRunVariance", fallback: 0.64);
 
     protected override void Start(in Tick tick, int i)
     {
@@ -148,11 +148,11 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
         var logReturn = LaneMath.Log(price / PreviousPrice[i]);
         PreviousPrice[i] = price;
         Variance[i] = _varianceDecay * Variance[i] + (1 - _varianceDecay) / tick.Years * logReturn * logReturn;
-        var before = Performance.Worth[i];
+        var before = Performance.NetAssetValue[i];
         var value = cash + tokens * price;
         Performance.Update(i, value);
         IsActive[i] = (value > 0) & !IsLiquidated[i];
-        Held[i] = Vec.Where(value > 0, Vec.Clamp(tokens * price / value, 0, 100));
+        TokenWeight[i] = Vec.Where(value > 0, Vec.Clamp(tokens * price / value, 0, 100));
         var activeReturn = value / before - 1 - Target[i] * LaneMath.Expm1(logReturn);
         SquaredTrackingError[i] += Vec.Where(value > 0, activeReturn * activeReturn);
         TrackingError[i] = Vec.Sqrt(SquaredTrackingError[i] / ((tick.Index + 1) * tick.Years));
@@ -163,12 +163,12 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
 
     private Vec ComputeTargetWeight(int i)
     {
-        if (!p.VolatilityGoal.IsNone)
+        if (!p.TargetVolatility.IsNone)
         {
-            return Vec.Min(p.VolatilityGoal / Vec.Sqrt(Vec.Max(Variance[i], 1e-12)), p.LeverageLimit);
+            return Vec.Min(p.TargetVolatility / Vec.Sqrt(Vec.Max(Variance[i], 1e-12)), p.LeverageLimit);
         }
 
-        var value = Vec.Max(Performance.Worth[i], 1e-9);
+        var value = Vec.Max(Performance.NetAssetValue[i], 1e-9);
         return p.Floor > 0
             ? Vec.Clamp(p.Multiplier * (1 - p.Floor * p.Value / value), 0, p.LeverageLimit)
             : p.Weight;
@@ -176,7 +176,7 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
 
     private void Trade(int i, Vec price)
     {
-        var value = Performance.Worth[i];
+        var value = Performance.NetAssetValue[i];
         var target = Target[i];
         var held = Rebalancer.TokensAfterOpenOrders(i, price);
         var equityAtOracle = Rebalancer.Cash[i] + Rebalancer.Tokens[i] * OraclePrice[i];

@@ -24,7 +24,7 @@ public sealed class DeltaHedger(DeltaHedger.Parameters p) : Component
         /// <summary>Rebalancing rule.</summary>
         public RebalancerParameters Rebalancing { get; init; } = new()
         {
-            Rule = RebalancingRule.Interval, Interval = new(3600), Aversion = new(100),
+            Rule = RebalancingRule.Interval, Interval = new(3600), RiskAversion = new(100),
         };
     }
 
@@ -40,7 +40,7 @@ public sealed class DeltaHedger(DeltaHedger.Parameters p) : Component
     /// <summary>
     /// Gamma per option in the book, multiplied by the price: the change in delta per 100 % price move.
     /// </summary>
-    public Lane<Number> BookRelativeGamma { get; } = Lane.Input<Number>("book.bend");
+    public Lane<Number> BookRelativeGamma { get; } = Lane.Input<Number>("book.relativeGamma");
 
     /// <summary>Hedging profit in this tick.</summary>
     public Lane<Usd> Profit { get; } = Lane.Push<Usd>("book.hedgeProfit", Aggregation.Total);

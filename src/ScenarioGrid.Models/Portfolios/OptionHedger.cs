@@ -11,7 +11,7 @@ namespace ScenarioGrid.Models.Portfolios;
 /// g, v  = cover (gamma, vega of the book) - gamma, vega of the options held
 /// x, y  : amounts of options a and b with gamma_a x + gamma_b y = g and vega_a x + vega_b y = v,
 ///         or a single option that matches g only
-/// choice: the pair or single option that minimises cost_a |x| + cost_b |y| + vegaFear volatility |residual vega|
+/// choice: the pair or single option that minimises cost_a |x| + cost_b |y| + volatilityStress volatility |residual vega|
 /// </code>
 /// <para>
 /// Three options are never cheaper, because a linear programme with two equality constraints has an optimal solution
@@ -40,13 +40,13 @@ public sealed class OptionHedger : Component
     public sealed record Parameters
     {
         /// <summary>Share of the book's gamma and vega to hedge.</summary>
-        [Bounds(0, 1)] public Quantity<Fraction> Cover { get; init; } = new(0.5);
+        [Bounds(0, 1)] public Quantity<Fraction> HedgeRatio { get; init; } = new(0.5);
 
         /// <summary>
         /// Relative move in implied volatility used to weigh unhedged vega against trading costs. With 0 only gamma is
         /// hedged (assumed, not calibrated).
         /// </summary>
-        [Bounds(0, 10)] public Quantity<Number> VegaFear { get; init; } = new(0.5);
+        [Bounds(0, 10)] public Quantity<Number> VolatilityStress { get; init; } = new(0.5);
 
         /// <summary>
         /// Maximum position per contract, as a multiple of the book's size. It prevents unlimited positions in options
@@ -63,7 +63,7 @@ public sealed class OptionHedger : Component
         /// <summary>Rebalancing rule for the token hedge.</summary>
         public RebalancerParameters Rebalancing { get; init; } = new()
         {
-            Rule = RebalancingRule.Interval, Interval = new(3600), Aversion = new(100),
+            Rule = RebalancingRule.Interval, Interval = new(3600), RiskAversion = new(100),
         };
     }
 
@@ -79,7 +79,7 @@ public sealed class OptionHedger : Component
     /// <summary>
     /// Gamma per option in the book, multiplied by the price: the change in delta per 100 % price move.
     /// </summary>
-    public Lane<Number> BookRelativeGamma { get; } = Lane.Input<Number>("book.bend");
+    public Lane<Number> BookRelativeGamma { get; } = Lane.Input<Number>("book.relativeGamma");
 
     /// <summary>Loss on the book per unit increase in volatility.</summary>
     public Lane<Usd> BookVega { get; } = Lane.Input<Usd>("book.vega");
@@ -94,7 +94,7 @@ public sealed class OptionHedger : Component
     public Lane<Number> ContractDelta { get; } = Lane.InputTable<Number>("desk.delta");
 
     /// <summary>Gamma of each contract multiplied by the price: the change in delta per 100 % price move.</summary>
-    public Lane<Number> ContractRelativeGamma { get; } = Lane.InputTable<Number>("desk.bend");
+    public Lane<Number> ContractRelativeGamma { get; } = Lane.InputTable<Number>("desk.relativeGamma");
 
     /// <summary>Vega of each contract: the change in value per unit of volatility.</summary>
     public Lane<UsdPerToken> ContractVega { get; } = Lane.InputTable<UsdPerToken>("desk.vega");
@@ -106,10 +106,10 @@ public sealed class OptionHedger : Component
     public Lane<Token> Offered { get; } = Lane.InputTable<Token>("desk.offered");
 
     /// <summary>True for a contract that has just expired.</summary>
-    public FlagLane HasExpired { get; } = FlagLane.InputTable("desk.hasEnded");
+    public FlagLane HasExpired { get; } = FlagLane.InputTable("desk.hasExpired");
 
     /// <summary>Settlement value of each contract at its latest expiry.</summary>
-    public Lane<UsdPerToken> SettlementValue { get; } = Lane.InputTable<UsdPerToken>("desk.paid");
+    public Lane<UsdPerToken> SettlementValue { get; } = Lane.InputTable<UsdPerToken>("desk.settlementValue");
 
     /// <summary>Implied volatility at the money, 30 days from expiry.</summary>
     public Lane<Volatility> Volatility { get; } = Lane.Input<Volatility>("desk/surface.monthVolatility");
@@ -162,7 +162,7 @@ public sealed class OptionHedger : Component
         var isOpen = DeskIsUp[i] & Rebalancer.ChainIsUp[i] & !Rebalancer.Halted.IsOn(i);
         if (_isDue && isOpen.Any)
         {
-            Trade(i, isOpen, _p.Cover * gamma - offset, _p.Cover * BookVega[i] - vega);
+            Trade(i, isOpen, _p.HedgeRatio * gamma - offset, _p.HedgeRatio * BookVega[i] - vega);
         }
 
         var price = Rebalancer.Sales.Spot[i];
@@ -189,7 +189,7 @@ public sealed class OptionHedger : Component
     /// <summary>Buys the options that offset a gamma and a vega at the lowest cost.</summary>
     private void Trade(int i, Mask isOpen, Vec gamma, Vec vega)
     {
-        var vegaPenalty = _p.VegaFear * Volatility[i];
+        var vegaPenalty = _p.VolatilityStress * Volatility[i];
         Vec minCost = double.MaxValue;
         Vec first = 0;
         Vec second = 0;

@@ -13,7 +13,7 @@ namespace ScenarioGrid.Models.Portfolios;
 /// <code>
 /// covariance S' = L S + (1 - L) r r' / h,   L = 2^(-h / lookback)
 /// weights    w  = 1/n,  or proportional to 1/sqrt(S_ii),  or such that all w_i (Sw)_i are equal (see RiskBudget)
-/// exposure   min(1, volatilityGoal / sqrt(w'Sw)), or 1 if volatilityGoal is none. The remainder is dollars.
+/// exposure   min(1, targetVolatility / sqrt(w'Sw)), or 1 if targetVolatility is none. The remainder is dollars.
 /// interval   sells holdings above exposure w, then in the next tick buys those below it with the available cash
 /// </code>
 /// <para>
@@ -60,7 +60,7 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
         /// with none it is always fully invested.
         /// </summary>
         [Bounds(0, 5, AllowsNone = true)]
-        public Quantity<Volatility> VolatilityGoal { get; init; } = new(0.3);
+        public Quantity<Volatility> TargetVolatility { get; init; } = new(0.3);
 
         /// <summary>Half-life of past returns in the covariance estimate.</summary>
         [Bounds(60, 31_536_000)] public Quantity<Second> Lookback { get; init; } = new(30 * 86_400);
@@ -68,7 +68,7 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
         /// <summary>
         /// Initial estimate of the correlation between every pair of tokens (assumed, not calibrated).
         /// </summary>
-        [Bounds(0, 1)] public Quantity<Fraction> CorrelationStart { get; init; } = new(0.7);
+        [Bounds(0, 1)] public Quantity<Fraction> InitialCorrelation { get; init; } = new(0.7);
 
         /// <summary>Time between rebalancings.</summary>
         [Bounds(1, 31_536_000)] public Quantity<Second> Interval { get; init; } = new(7 * 86_400);
@@ -87,7 +87,7 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
     public LaneList<UsdPerToken> Prices { get; } = Lane.Inputs<UsdPerToken>("venues/market.price");
 
     /// <summary>Long-run annual variance of each market, used as the initial estimate.</summary>
-    public LaneList<PerYear> MarketVariances { get; } = Lane.Inputs<PerYear>("venues/market.varianceLater");
+    public LaneList<PerYear> MarketVariances { get; } = Lane.Inputs<PerYear>("venues/market.longRunVariance");
 
     /// <summary>Holding of each token.</summary>
     public Lane<Token> Tokens { get; } = Lane.State<Token>(rows: MaxTokens);
@@ -124,7 +124,7 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
         Span<Vec> covariance = stackalloc Vec[n * n];
         for (var k = 0; k < n * n; k++)
         {
-            covariance[k] = Covariances[k, i] = (k % (n + 1) == 0 ? 1 : p.CorrelationStart)
+            covariance[k] = Covariances[k, i] = (k % (n + 1) == 0 ? 1 : p.InitialCorrelation)
                 * Vec.Max(Vec.Sqrt(MarketVariances[k / n][i] * MarketVariances[k % n][i]), MinVariance);
             Targets[k / n, i] = 1;
         }
@@ -203,7 +203,7 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
         }
 
         Performance.Update(i, Cash[i] + invested);
-        Exposure[i] = invested / Performance.Worth[i];
+        Exposure[i] = invested / Performance.NetAssetValue[i];
         LargestRisk[i] = RiskBudget.MaxRiskContribution(covariance, held);
     }
 
@@ -225,8 +225,8 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
         }
 
         var sum = VecReduce.Sum(weights);
-        var exposure = p.VolatilityGoal.IsNone
-            ? 1 : Vec.Min(p.VolatilityGoal * sum / RiskBudget.Volatility(covariance, weights), 1);
+        var exposure = p.TargetVolatility.IsNone
+            ? 1 : Vec.Min(p.TargetVolatility * sum / RiskBudget.Volatility(covariance, weights), 1);
         for (var a = 0; a < n; a++)
         {
             Targets[a, i] = exposure * weights[a] / sum;
@@ -238,7 +238,7 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
         var totalPurchases = Vec.Zero;
         for (var a = 0; a < Prices.Count; a++)
         {
-            var gap = Targets[a, i] * Performance.Worth[i] - Tokens[a, i] * Prices[a][i];
+            var gap = Targets[a, i] * Performance.NetAssetValue[i] - Tokens[a, i] * Prices[a][i];
             Sales.Order[a][i] = _sells ? Vec.Max(-gap, 0) / Prices[a][i] : 0;
             Purchases.Order[a][i] = _buys ? Vec.Max(gap, 0) : 0;
             totalPurchases += Purchases.Order[a][i];

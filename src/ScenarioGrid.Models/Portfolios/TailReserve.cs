@@ -21,9 +21,10 @@ namespace ScenarioGrid.Models.Portfolios;
 public sealed class TailReserve(TailReserve.Parameters p) : Component
 {
     private readonly double _multiple = new JumpTail(p.Period / Tick.SecondsPerYear, p.Volatility, p.JumpIntensity,
-        new NormalJumps(p.JumpMean, p.JumpVolatility)).ShortfallRatio(p.WorstShare);
+        new NormalJumps(p.JumpMean, p.JumpVolatility)).ShortfallRatio(p.TailProbability);
 
-    private readonly double _normalShortfall = Gaussian.Density(Gaussian.Inverse(p.WorstShare))[0] / p.WorstShare;
+    private readonly double _normalShortfall = Gaussian.Density(
+        Gaussian.Inverse(p.TailProbability))[0] / p.TailProbability;
 
     private bool _ends;
 
@@ -38,7 +39,7 @@ public sealed class TailReserve(TailReserve.Parameters p) : Component
         /// <summary>
         /// Tail probability of the expected shortfall. The reserve equals the mean loss in this share of worst periods.
         /// </summary>
-        [Bounds(1e-4, 0.2)] public Quantity<Fraction> WorstShare { get; init; } = new(0.01);
+        [Bounds(1e-4, 0.2)] public Quantity<Fraction> TailProbability { get; init; } = new(0.01);
 
         /// <summary>Volatility of the diffusion alone.</summary>
         [Bounds(0.01, 10)] public Quantity<Volatility> Volatility { get; init; } = new(0.69);
@@ -57,7 +58,7 @@ public sealed class TailReserve(TailReserve.Parameters p) : Component
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price");
 
     /// <summary>Annual variance of the price.</summary>
-    public Lane<PerYear> MarketVariance { get; } = Lane.Input<PerYear>("market.varianceNow");
+    public Lane<PerYear> MarketVariance { get; } = Lane.Input<PerYear>("market.currentVariance");
 
     /// <summary>Price at the start of the period.</summary>
     public Lane<UsdPerToken> OpeningPrice { get; } = Lane.State<UsdPerToken>(1);

@@ -83,21 +83,21 @@ public sealed class Treasury(Treasury.Parameters p) : Component
 
     /// <summary>True once dollars and ether were not enough to pay the expenses due.</summary>
     [DisplayName("treasury out of dollars and ether", IsEvent = true)]
-    public FlagLane IsBroke { get; } = FlagLane.Output(false, Aggregation.Final);
+    public FlagLane IsInsolvent { get; } = FlagLane.Output(false, Aggregation.Final);
 
     /// <summary>Time until dollars and ether run out, or the length of the run if they do not.</summary>
     [DisplayName("time that dollars and ether last")]
-    [Bounds(0)] public Lane<Second> Lasted { get; } = Lane.Output<Second>(0, Aggregation.Final);
+    [Bounds(0)] public Lane<Second> SurvivalTime { get; } = Lane.Output<Second>(0, Aggregation.Final);
 
     /// <summary>Fees and price impact paid on sales.</summary>
     [DisplayName("cost of selling")]
     [Bounds(0)] public Lane<Usd> SaleCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Value of dollars, ether and native tokens at the venues' prices.</summary>
-    [Bounds(0)] public Lane<Usd> Worth { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    [Bounds(0)] public Lane<Usd> NetAssetValue { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Value of dollars and ether, excluding native tokens.</summary>
-    [Bounds(0)] public Lane<Usd> HardWorth { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    [Bounds(0)] public Lane<Usd> LiquidReserves { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     protected override void Start(in Tick tick, int i)
     {
@@ -126,10 +126,10 @@ public sealed class Treasury(Treasury.Parameters p) : Component
         Cash[i] += arrived;
 
         Pay(i);
-        Lasted[i] += Vec.Where(!IsBroke[i], tick.Seconds);
+        SurvivalTime[i] += Vec.Where(!IsInsolvent[i], tick.Seconds);
         Sell(i);
-        HardWorth[i] = Cash[i] + InTransit[i] + EtherHeld[i] * EtherSales.Spot[i];
-        Worth[i] = HardWorth[i] + NativeHeld[i] * NativeSales.Spot[i];
+        LiquidReserves[i] = Cash[i] + InTransit[i] + EtherHeld[i] * EtherSales.Spot[i];
+        NetAssetValue[i] = LiquidReserves[i] + NativeHeld[i] * NativeSales.Spot[i];
     }
 
     /// <summary>Pays expenses from cash. Any unpaid amount is carried forward until sale proceeds arrive.</summary>
@@ -140,7 +140,7 @@ public sealed class Treasury(Treasury.Parameters p) : Component
         Cash[i] -= paid;
         Unpaid[i] = owed - paid;
         var isShort = Unpaid[i] > InTransit[i] + EtherHeld[i] * EtherSales.Spot[i] + 1;
-        IsBroke[i] |= isShort;
+        IsInsolvent[i] |= isShort;
     }
 
     private void Sell(int i)
@@ -154,7 +154,7 @@ public sealed class Treasury(Treasury.Parameters p) : Component
 
         // In addition to the planned sale, native tokens are sold to pay expenses that nothing else covers.
         var left = NativeHeld[i] - NativeSales.Open[i];
-        var forced = Vec.Where(IsBroke[i], Unpaid[i] / Vec.Max(NativeSales.Spot[i], 1e-12) - NativeSales.Open[i]);
+        var forced = Vec.Where(IsInsolvent[i], Unpaid[i] / Vec.Max(NativeSales.Spot[i], 1e-12) - NativeSales.Open[i]);
         NativeSales.Send(i, Vec.Where(isOpen, Vec.Min(_share * InitialNativeTokens[i] + Vec.Max(forced, 0), left)));
         SaleCost[i] = EtherSales.Order[i] * EtherSales.Spot[i] * EtherSales.RelativeCost(i)
             + NativeSales.Order[i] * NativeSales.Spot[i] * NativeSales.RelativeCost(i);

@@ -155,7 +155,7 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
     /// <summary>
     /// Profit of the solver: its margin plus the venues' output in excess of the quotes. A negative value is a loss.
     /// </summary>
-    public Lane<Usd> Result { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    public Lane<Usd> SolverProfit { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
     /// The solver's base inventory, including amounts in flight to a venue. A negative value is a short position.
@@ -238,7 +238,7 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
         var volume = SecondVolume[i];
         BaseToClose[i] = Vec.Where(Vec.Abs(coinValue) > Dust, BaseInventory[i]);
         IntermediateToClose[i] = Vec.Where(Vec.Abs(middleValue) > Dust, IntermediateInventory[i]);
-        Result[i] = Cash[i] + coinValue + middleValue;
+        SolverProfit[i] = Cash[i] + coinValue + middleValue;
         HubShare[i] = Vec.Where(volume > 0, Vec.Clamp((proceeds + paid) / volume, 0, 1));
         var unfilled = (FirstSales.Order[i] - sold) * market + (FirstPurchases.Order[i] - spent)
             + (SecondSales.Order[i] - middleSold) * price + (SecondPurchases.Order[i] - paid);

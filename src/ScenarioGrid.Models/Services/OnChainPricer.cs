@@ -77,10 +77,10 @@ public sealed class OnChainPricer(OnChainPricer.Parameters p) : Component
     [Bounds(0)] public Lane<Usd> LiquidationCost { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>True if the liquidation of an account fits within the transaction gas limit.</summary>
-    public FlagLane Fits { get; } = FlagLane.Output(true, Aggregation.Final);
+    public FlagLane FitsGasLimit { get; } = FlagLane.Output(true, Aggregation.Final);
 
     /// <summary>Share of liquidations that are included on chain within a tick.</summary>
-    [Reserve] [Bounds(0, 1)] public Lane<Fraction> Reach { get; } = Lane.Output<Fraction>(1, Aggregation.Min);
+    [Reserve] [Bounds(0, 1)] public Lane<Fraction> InclusionShare { get; } = Lane.Output<Fraction>(1, Aggregation.Min);
 
     /// <summary>Cost of gas and pricing error to the liquidator, as a share of the account's notional value.</summary>
     [Bounds(0)] public Lane<Fraction> CostShare { get; } = Lane.Output<Fraction>();
@@ -88,7 +88,7 @@ public sealed class OnChainPricer(OnChainPricer.Parameters p) : Component
     /// <summary>
     /// Margin of a market maker's book split across several accounts, as a multiple of its margin in a single account.
     /// </summary>
-    [Bounds(1, 100)] public Lane<Number> SplitCost { get; } =
+    [Bounds(1, 100)] public Lane<Number> SplitMarginMultiple { get; } =
         Lane.Output<Number>(Math.Sqrt(Math.Max(p.MakerPositions / Math.Max(p.Positions, 1), 1)), Aggregation.Final);
 
     protected override void BeginTick(in Tick tick) => _error = OnChainBlack76.MaxError(p.Library) * _accountValue;
@@ -98,8 +98,8 @@ public sealed class OnChainPricer(OnChainPricer.Parameters p) : Component
         var headroom = 1 - _accountGas / p.GasLimit;
         AccountGas[i] = _accountGas;
         PriceError[i] = _error;
-        Fits[i] = headroom > 0;
-        Reach[i] = Vec.Where(Keepers.IsOpen(i), Keepers.ReactionProbability(tick.Seconds, i)
+        FitsGasLimit[i] = headroom > 0;
+        InclusionShare[i] = Vec.Where(Keepers.IsOpen(i), Keepers.ReactionProbability(tick.Seconds, i)
             * Keepers.InclusionProbability(Keepers.Blocks[i] * Math.Max(headroom, 0), i));
         LiquidationCost[i] = Keepers.GasCost.Compute(i, _accountGas);
         CostShare[i] = (LiquidationCost[i] + _error) / _accountValue;

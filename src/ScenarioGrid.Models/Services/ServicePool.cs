@@ -156,7 +156,7 @@ public sealed class ServicePool : Component
     [Balance("requests")] [Bounds(0)] public Lane<Count> Waiting { get; } = Lane.Output<Count>(0, Aggregation.Max);
 
     /// <summary>Number of attempts in the tick, including retries.</summary>
-    [Inflow("requests")] [Bounds(0)] public Lane<Count> Tries { get; } = Lane.Output<Count>(0, Aggregation.Total);
+    [Inflow("requests")] [Bounds(0)] public Lane<Count> Attempts { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <summary>Number of attempts completed in the tick, including those whose clients had timed out.</summary>
     [Outflow("requests")] [Bounds(0)] public Lane<Count> Served { get; } = Lane.Output<Count>(0, Aggregation.Total);
@@ -216,11 +216,11 @@ public sealed class ServicePool : Component
     public Lane<Fraction> CriticalRejectShare { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Share of attempts that are rejected.</summary>
-    [Bounds(0, 1)] [MeanOver(nameof(Tries))]
+    [Bounds(0, 1)] [MeanOver(nameof(Attempts))]
     public Lane<Fraction> RejectShare { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Share of attempts that time out, because the answer is late or never arrives.</summary>
-    [Bounds(0, 1)] [MeanOver(nameof(Tries))]
+    [Bounds(0, 1)] [MeanOver(nameof(Attempts))]
     public Lane<Fraction> TimeoutShare { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>
@@ -235,14 +235,14 @@ public sealed class ServicePool : Component
     public FlagLane IsUp { get; } = FlagLane.Output(true, Aggregation.Mean);
 
     /// <summary>Share of attempts that are answered before the timeout.</summary>
-    [Bounds(0, 1)] [MeanOver(nameof(Tries))]
+    [Bounds(0, 1)] [MeanOver(nameof(Attempts))]
     public Lane<Fraction> Availability { get; } = Lane.Output<Fraction>(1, Aggregation.Mean);
 
     /// <summary>
     /// Requests sent to the busiest server during the counting window, as a multiple of the mean over the servers in
     /// use.
     /// </summary>
-    [Bounds(0)] public Lane<Number> Fairness { get; } = Lane.Output<Number>(1, Aggregation.Mean);
+    [Bounds(0)] public Lane<Number> LoadImbalance { get; } = Lane.Output<Number>(1, Aggregation.Mean);
 
     /// <summary>
     /// Standard deviation of the queue lengths, relative to that of independent queues with the same mean. Values above
@@ -259,7 +259,7 @@ public sealed class ServicePool : Component
     /// <summary>
     /// Loop gain of retries, which is the number of retries that one extra attempt causes by delaying other attempts.
     /// </summary>
-    [Bounds(0)] public Lane<Number> RetryGain { get; } = Lane.Output<Number>(0, Aggregation.Max);
+    [Bounds(0)] public Lane<Number> RetryLoopGain { get; } = Lane.Output<Number>(0, Aggregation.Max);
 
     /// <summary>
     /// True during a metastable failure, in which retries still exceed 10 % of new requests ten minutes or more after
@@ -273,7 +273,7 @@ public sealed class ServicePool : Component
     [Bounds(0, MaxDelay)] public Lane<Second> DrainTime { get; } = Lane.Output<Second>(0, Aggregation.Max);
 
     /// <summary>Number of requests in the tick that were served by a compromised server.</summary>
-    [Bounds(0)] public Lane<Count> Tainted { get; } = Lane.Output<Count>(0, Aggregation.Total);
+    [Bounds(0)] public Lane<Count> CompromisedRequests { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <summary>
     /// Mean price move while a critical request is in progress, which is the expected loss on a stale quote.
@@ -287,7 +287,7 @@ public sealed class ServicePool : Component
         ServerFleet.Start(i, Utilisation[i]);
         Arrivals[i] = _p.Traffic.BaseLoad;
         P50[i] = P99[i] = CriticalP99[i] = CriticalP99Max[i] = CriticalDelay[i] = Delay[i] =
-            Math.Min(1 / _p.Serving.ServiceRate + _p.Dispatch.LocalTrip, MaxDelay);
+            Math.Min(1 / _p.Serving.ServiceRate + _p.Dispatch.LocalRoundTrip, MaxDelay);
     }
 
     protected override void BeginTick(in Tick tick)
@@ -366,16 +366,16 @@ public sealed class ServicePool : Component
 
     private void RecordCounts(in Tick tick, int i, in ServiceFlow flow)
     {
-        Tries[i] = flow.Attempts;
+        Attempts[i] = flow.Attempts;
         Served[i] = flow.Served;
         Rejected[i] = flow.Rejected;
         LostInFlight[i] = flow.Lost;
         Capacity[i] = flow.Capacity;
         Answered[i] = Vec.Max(flow.Attempts - flow.Rejected - flow.Lost, 0);
         Retries[i] = flow.Retries;
-        Tainted[i] = flow.Compromised;
+        CompromisedRequests[i] = flow.Compromised;
         Utilisation[i] = flow.Busy;
-        Fairness[i] = flow.LoadImbalance;
+        LoadImbalance[i] = flow.LoadImbalance;
         HerdIndex[i] = flow.HerdIndex;
         Arrivals[i] = flow.Attempts * (1 / tick.Seconds);
         var perAttempt = 1 / Vec.Max(flow.Attempts, 1e-9);
@@ -385,7 +385,7 @@ public sealed class ServicePool : Component
 
         // Once the retry budget is exhausted, an extra failure causes no further retry.
         var gain = RetryQueue.LoopGain(flow.Rate / Vec.Max(flow.Capacity, 1), TimeoutShare[i]);
-        RetryGain[i] = Vec.Where(RetryQueue.Budget[i] >= 1, gain);
+        RetryLoopGain[i] = Vec.Where(RetryQueue.Budget[i] >= 1, gain);
     }
 
     /// <summary>Updates the latency measures. They keep their previous values in a tick without requests.</summary>

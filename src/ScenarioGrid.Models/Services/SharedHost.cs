@@ -9,7 +9,7 @@ namespace ScenarioGrid.Models.Services;
 /// <remarks>
 /// <code>
 /// outage      starts at rate outageRate and lasts an exponential time with mean outageTime
-/// compromise  starts at rate takeoverRate and lasts an exponential time with mean noticeTime
+/// compromise  starts at rate takeoverRate and lasts an exponential time with mean detectionTime
 /// </code>
 /// <para>
 /// A compromised host reports prices with the log error priceError, and reports transfers that never happened. It
@@ -46,7 +46,7 @@ public sealed class SharedHost(SharedHost.Parameters p) : Component
         public Quantity<PerYear> TakeoverRate { get; init; } = new(0.02);
 
         /// <summary>Mean time until a compromise is detected and ended (assumed, not calibrated).</summary>
-        [Bounds(1, 31_536_000)] public Quantity<Second> NoticeTime { get; init; } = new(7200);
+        [Bounds(1, 31_536_000)] public Quantity<Second> DetectionTime { get; init; } = new(7200);
 
         /// <summary>
         /// Log error of the prices that a compromised host reports (assumed, not calibrated). A positive error makes
@@ -68,7 +68,7 @@ public sealed class SharedHost(SharedHost.Parameters p) : Component
     public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Switch that hands the host to an attacker.</summary>
-    public Lane<Fraction> Overtaken { get; } = Lane.StressInput<Fraction>(0);
+    public Lane<Fraction> Compromised { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>True during a random outage, as opposed to one caused by a shock.</summary>
     public FlagLane IsInOutage { get; } = FlagLane.State();
@@ -77,14 +77,14 @@ public sealed class SharedHost(SharedHost.Parameters p) : Component
     public FlagLane IsRandomlyCompromised { get; } = FlagLane.State();
 
     /// <summary>Random identifier that distinguishes this host from other hosts.</summary>
-    public Lane<Number> Mark { get; } = Lane.Output<Number>();
+    public Lane<Number> HostId { get; } = Lane.Output<Number>();
 
     /// <summary>True while the host is up.</summary>
     [DisplayName("share of time up")] public FlagLane IsUp { get; } = FlagLane.Output(true, Aggregation.Mean);
 
     /// <summary>True while the host reports false data.</summary>
     [DisplayName("share of time with false data")]
-    public FlagLane IsFalse { get; } = FlagLane.Output(false, Aggregation.Mean);
+    public FlagLane IsReportingFalseData { get; } = FlagLane.Output(false, Aggregation.Mean);
 
     /// <summary>True while the host is up and compromised by a shock of the scenario.</summary>
     public FlagLane IsAttacked { get; } = FlagLane.Output();
@@ -96,8 +96,9 @@ public sealed class SharedHost(SharedHost.Parameters p) : Component
     public Lane<PerYear> Takeovers { get; } = Lane.Output<PerYear>(p.TakeoverRate);
 
     /// <summary>Expected share of time in which the host reports false data.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> FalseShare { get; } =
-        Lane.Output<Fraction>(p.TakeoverRate * p.NoticeTime / (Tick.SecondsPerYear + p.TakeoverRate * p.NoticeTime));
+    [Bounds(0, 1)] public Lane<Fraction> FalseDataShare { get; } =
+        Lane.Output<Fraction>(
+            p.TakeoverRate * p.DetectionTime / (Tick.SecondsPerYear + p.TakeoverRate * p.DetectionTime));
 
     /// <summary>Fee that each dependent system pays in one tick.</summary>
     public Lane<Usd> Price { get; } = Lane.Output<Usd>();
@@ -105,7 +106,7 @@ public sealed class SharedHost(SharedHost.Parameters p) : Component
     protected override void Start(in Tick tick, int i)
     {
         Clock.Start(tick, i, ClockDraw);
-        Mark[i] = tick.PathUniform(IdDraw, i);
+        HostId[i] = tick.PathUniform(IdDraw, i);
     }
 
     protected override void Step(in Tick tick, int i)
@@ -115,7 +116,7 @@ public sealed class SharedHost(SharedHost.Parameters p) : Component
         {
             // The host is in exactly one of three states: healthy, down or compromised.
             var recoveryRate = IsInOutage[i].ToIndicator() * (Tick.SecondsPerYear / p.OutageTime)
-                + IsRandomlyCompromised[i].ToIndicator() * (Tick.SecondsPerYear / p.NoticeTime);
+                + IsRandomlyCompromised[i].ToIndicator() * (Tick.SecondsPerYear / p.DetectionTime);
             var isHealthy = recoveryRate <= 0;
             var hazard = Vec.Select(isHealthy, p.OutageRate + p.TakeoverRate, recoveryRate);
             var fires = Clock.NextEvent(tick, i, draw, hazard, ref remaining, out var selector);
@@ -130,9 +131,9 @@ public sealed class SharedHost(SharedHost.Parameters p) : Component
         }
 
         IsUp[i] = !IsInOutage[i] & !Halted.IsOn(i);
-        IsFalse[i] = (IsRandomlyCompromised[i] | Overtaken.IsOn(i)) & IsUp[i];
-        IsAttacked[i] = IsUp[i] & Overtaken.IsOn(i);
-        PriceError[i] = IsFalse[i].ToIndicator() * p.PriceError;
+        IsReportingFalseData[i] = (IsRandomlyCompromised[i] | Compromised.IsOn(i)) & IsUp[i];
+        IsAttacked[i] = IsUp[i] & Compromised.IsOn(i);
+        PriceError[i] = IsReportingFalseData[i].ToIndicator() * p.PriceError;
         Price[i] = p.Fee * tick.Seconds;
     }
 }

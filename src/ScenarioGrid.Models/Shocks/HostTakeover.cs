@@ -8,7 +8,7 @@ namespace ScenarioGrid.Models.Shocks;
 /// <para>Severity scales the time until the compromise is detected.</para>
 /// <para>Source: assumed, not calibrated.</para>
 /// </remarks>
-[Shock("host-takeover", "host", "overtaken")]
+[Shock("host-takeover", "host", "compromised")]
 public sealed class HostTakeover(HostTakeover.Parameters p) : Shock
 {
     public sealed record Parameters

@@ -22,13 +22,13 @@ public sealed class RateJump(RateJump.Parameters p) : Shock
         [Bounds(-2, 10)] public Quantity<PerYear> Rise { get; init; } = new(0.2);
 
         /// <summary>Time from the onset to the peak. 0 means an instantaneous jump.</summary>
-        [Bounds(0, 31_536_000)] public Quantity<Second> Climb { get; init; } = new(86_400);
+        [Bounds(0, 31_536_000)] public Quantity<Second> RiseTime { get; init; } = new(86_400);
 
         /// <summary>Half-life with which the increase decays after the peak. 0 makes it permanent.</summary>
         [Bounds(0, 315_360_000)] public Quantity<Second> HalfLife { get; init; } = new(1_209_600);
     }
 
     public override double ValueAt(double seconds, double severity) => severity * p.Rise
-        * (seconds < p.Climb
-            ? Decay.Ramp(seconds, p.Climb) : Decay.RemainingOrPermanent(seconds - p.Climb, p.HalfLife));
+        * (seconds < p.RiseTime
+            ? Decay.Ramp(seconds, p.RiseTime) : Decay.RemainingOrPermanent(seconds - p.RiseTime, p.HalfLife));
 }

@@ -49,7 +49,7 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
 
         /// <summary>Number of operators per service (assumed, not calibrated).</summary>
         [Bounds(1, RestakingGraph.MaxOperators, IsInteger = true)]
-        public Quantity<Count> Breadth { get; init; } = new(4);
+        public Quantity<Count> OperatorsPerService { get; init; } = new(4);
 
         /// <summary>Share of a service's stake needed to attack it.</summary>
         [Bounds(0.01, 1)] public Quantity<Fraction> Threshold { get; init; } = new(0.5);
@@ -73,8 +73,9 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
         [Bounds(0, 1000), Uncertain("more attackers", AdverseDirection.Higher)]
         public Quantity<PerYear> AttackRate { get; init; } = new(0.1);
 
-        public IEnumerable<(string Parameter, string Message)> Check() => Breadth > Operators
-            ? [("breadth", $"breadth is {Breadth.Value}, but there are {Operators.Value} operators")]
+        public IEnumerable<(string Parameter, string Message)> Check() => OperatorsPerService > Operators
+            ? [("operatorsPerService",
+                $"operatorsPerService is {OperatorsPerService.Value}, but there are {Operators.Value} operators")]
             : [];
     }
 
@@ -181,7 +182,7 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
             .Select(service => new RestakedService(1.0 / services, p.Threshold.Value, OperatorMask(service)))]);
 
         // Returns one bit for each operator of the service.
-        int OperatorMask(int service) => Enumerable.Range(0, (int)p.Breadth)
+        int OperatorMask(int service) => Enumerable.Range(0, (int)p.OperatorsPerService)
             .Aggregate(0, (mask, next) => mask | 1 << (service * operators / services + next) % operators);
     }
 }

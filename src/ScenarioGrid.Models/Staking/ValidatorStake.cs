@@ -101,7 +101,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
         /// % (assumed, not calibrated).
         /// </summary>
         [Bounds(0, 10_000), Uncertain("faster runs", AdverseDirection.Higher)]
-        public Quantity<PerYear> Flight { get; init; } = new(4);
+        public Quantity<PerYear> ExitSensitivity { get; init; } = new(4);
 
         /// <summary>
         /// Annual discount rate that holders apply to time spent waiting to unstake (assumed, not calibrated).
@@ -275,7 +275,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
         var stolen = Slash(tick, i);
         MeanPrice[i] += (MarketPrice[i] - MeanPrice[i]) * _averageWeight;
         var fall = Vec.Max(1 - MarketPrice[i] / MeanPrice[i], 0);
-        Leaving[i] += (Staked[i] - Leaving[i]) * -LaneMath.Expm1(fall * (-p.Flight * tick.Years));
+        Leaving[i] += (Staked[i] - Leaving[i]) * -LaneMath.Expm1(fall * (-p.ExitSensitivity * tick.Years));
         var left = Vec.Min(Leaving[i] * _release, Staked[i] * Math.Min(p.ExitLimit * tick.Years, 1));
         var gain = (Yield[i] + ServiceReward[i]) / HurdleYield - 1;
         var joined = Staked[i] * Vec.Max(gain, 0) * (1 - fall) * tick.Years;

@@ -21,7 +21,7 @@ namespace ScenarioGrid.Models.Venues;
 /// uncross    the book trades against the pool; the profit goes to the protocol (for the providers) or to searchers
 /// arbitrage  moves the pool into the band [g p', p'/g] around the market price p' if the profit covers the gas cost
 /// loss       ammLvr = loss to arbitrage and uncrossing, at the market price, before fees
-/// flight     x, y, a, b *= (multiple(t)/multiple(t-1))^ammFlight
+/// flight     x, y, a, b *= (multiple(t)/multiple(t-1))^ammLiquidityElasticity
 /// </code>
 /// <para>
 /// With ammQuoting: orders, the pool trades only through posted orders (see <c>PostedOrders</c>). It posts ammOrders
@@ -104,13 +104,13 @@ public sealed class HybridVenue : Venue
         /// Exponent with which the pool's liquidity follows the liquidity multiplier of shocks and regimes. At 0, the
         /// pool's providers never withdraw (assumed, not calibrated).
         /// </summary>
-        [Bounds(0, 1)] public Quantity<Number> AmmFlight { get; init; } = new(0);
+        [Bounds(0, 1)] public Quantity<Number> AmmLiquidityElasticity { get; init; } = new(0);
 
         /// <summary>Gas used by one arbitrage trade. The default is 120k, for a two-leg swap.</summary>
         [Bounds(0, 1e7)] public Quantity<Gas> ArbitrageGas { get; init; } = new(120_000);
 
         /// <summary>Recipient of the profit from trades between the book and the pool.</summary>
-        public UncrossBeneficiary UncrossGain { get; init; } = UncrossBeneficiary.Protocol;
+        public UncrossBeneficiary UncrossBeneficiary { get; init; } = UncrossBeneficiary.Protocol;
 
         /// <inheritdoc/>
         public override IEnumerable<(string Parameter, string Message)> Check()
@@ -249,7 +249,7 @@ public sealed class HybridVenue : Venue
     /// <summary>Scales the pool's reserves when the liquidity multiplier changes.</summary>
     private void ScaleLiquidity(int i)
     {
-        if (_p.AmmFlight == 0)
+        if (_p.AmmLiquidityElasticity == 0)
         {
             return;
         }
@@ -262,7 +262,8 @@ public sealed class HybridVenue : Venue
         }
 
         ref var pool = ref OrderBook.Pool;
-        var factor = Vec.Select(isSame, 1, LaneMath.Pow(targetMultiple / AppliedMultiple[i], _p.AmmFlight));
+        var factor = Vec.Select(
+            isSame, 1, LaneMath.Pow(targetMultiple / AppliedMultiple[i], _p.AmmLiquidityElasticity));
         OrderBook.Flows.AddBase(pool.Base * factor - pool.Base);
         OrderBook.Flows.AddQuote(pool.Quote * factor - pool.Quote);
         pool.Base *= factor;
@@ -334,7 +335,7 @@ public sealed class HybridVenue : Venue
         AmmShare[i] = Vec.Where(all > 0, Filled[0, i] / all);
         UncrossProfit[i] = pool.UncrossProfit;
         AmmLvr[i] = pool.Loss;
-        AmmFees[i] = _p.UncrossGain == UncrossBeneficiary.Protocol ? pool.Fees + pool.UncrossProfit : pool.Fees;
+        AmmFees[i] = _p.UncrossBeneficiary == UncrossBeneficiary.Protocol ? pool.Fees + pool.UncrossProfit : pool.Fees;
         AmmProfit[i] = AmmFees[i] - pool.Loss;
     }
 }

@@ -123,7 +123,7 @@ public sealed class StableswapVenue : Venue
     /// Loop gain of a depeg: the price fall, as a share of the peg, per unit rise in the base coin's share of the pool.
     /// At 1 or above, sales move the price by more than they shift the pool's balance.
     /// </summary>
-    [Bounds(0)] public Lane<Number> DepegGain { get; } = Lane.Output<Number>(0, Aggregation.Max);
+    [Bounds(0)] public Lane<Number> DepegLoopGain { get; } = Lane.Output<Number>(0, Aggregation.Max);
 
     /// <summary>Gain or loss on the quote reserve from changes in the quote coin's price.</summary>
     [Inflow("usd")] public Lane<Usd> Revalued { get; } = Lane.State<Usd>();
@@ -324,7 +324,7 @@ public sealed class StableswapVenue : Venue
             venue.LiquidityPool.Tvl[i] = value * _d;
             venue.LiquidityPool.ImpermanentLoss[i] = Vec.Clamp(value / hold - 1, -1.0, 0);
             venue.Imbalance[i] = held / (held + Quote);
-            venue.DepegGain[i] = _curve.PricePerShare(x, y, price);
+            venue.DepegLoopGain[i] = _curve.PricePerShare(x, y, price);
             Vec ratio = 1;
             Vec ratioUp = 1;
             for (var point = 0; point < LiquidityLadder.ExtendedBins; point++)

@@ -213,7 +213,7 @@ public sealed class PathTimeline
     /// <summary>Finds the start of an attack and its final profit or loss.</summary>
     private IEnumerable<PathEvent> FindAttack(Source source)
     {
-        if (source.Port.Name != "engaged" || source.Track.FindIntervals(v => v > 0) is not [var (from, _), ..])
+        if (source.Port.Name != "attempted" || source.Track.FindIntervals(v => v > 0) is not [var (from, _), ..])
         {
             yield break;
         }

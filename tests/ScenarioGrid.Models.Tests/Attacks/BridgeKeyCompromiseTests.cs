@@ -12,7 +12,7 @@ public class BridgeKeyCompromiseTests
     {
         var p = new BridgeKeyCompromise.Parameters
         {
-            Effort = new(8), For = new(10 * Day), Spending = new(1000 / Day), Budget = new(3500),
+            AddedBreachRate = new(8), For = new(10 * Day), Spending = new(1000 / Day), Budget = new(3500),
             Rational = false,
         };
         var attack = new BridgeKeyCompromise(p) { Onset = 2 * Day };
@@ -62,12 +62,13 @@ public class BridgeKeyCompromiseTests
     {
         var attack = new BridgeKeyCompromise(new()
         {
-            Effort = new(10), For = new(10 * Day), Spending = new(1000 / Day), Budget = new(1e9),
+            AddedBreachRate = new(10), For = new(10 * Day), Spending = new(1000 / Day), Budget = new(1e9),
         });
-        var harness = new Harness(attack, 8, Day).Set(attack.TargetSound, 10).Set(attack.TargetMissing, 1);
+        var harness = new Harness(attack, 8, Day).Set(attack.TargetIntactOrganisations, 10).Set(
+            attack.TargetBreachesNeeded, 1);
         harness.Set(attack.TargetPrize, prize).Step(20);
 
-        Assert.Equal(begins, attack.Engaged.Span[0]);
+        Assert.Equal(begins, attack.Attempted.Span[0]);
         Assert.Equal(10_000 * begins, attack.Cost.Span[0], 1e-6);
     }
 
@@ -85,7 +86,7 @@ public class BridgeKeyCompromiseTests
             Escrow = new() { Inflow = new(0), Outflow = new(0) },
         });
         var attack = new BridgeKeyCompromise(
-            new() { Effort = new(15), For = new(Days * Day), Budget = new(1e9), Rational = false });
+            new() { AddedBreachRate = new(15), For = new(Days * Day), Budget = new(1e9), Rational = false });
         var bridgeTicks = new Harness(bridge, Paths, Day)
             .Set(bridge.Escrow.ChainIsUp, 1).Set(bridge.Escrow.Price, 1).Start();
         var attackTicks = new Harness(attack, Paths, Day);

@@ -106,7 +106,8 @@ public class ChallengeCensorshipTests
                 {
                     Window = new(Window * Slot), Moves = new(Moves), ClockExtension = new(0), StallTime = new(0),
                     Watchers = new(1), Availability = new(availability), CommonCause = new(0), DetectionTime = new(0),
-                    Bug = new(0), CensorshipOnset = new(0), FraudRate = new(0), GriefRate = new(0), Bond = new(7e6),
+                    DisputeErrorProbability = new(0), CensorshipOnset = new(0), FraudRate = new(0), GriefRate = new(
+                        0), Bond = new(7e6),
                 },
                 Airgap = new(0),
             });
@@ -133,7 +134,7 @@ public class ChallengeCensorshipTests
                 Rollup.Withdrawals.Stolen.Span.CopyTo(Attack.TargetStolen.Span);
                 Rollup.Disputes.Slashed.Span.CopyTo(Attack.TargetSlashed.Span);
                 Rollup.Withdrawals.Tvl.Span.CopyTo(Attack.TargetValue.Span);
-                Rollup.Disputes.FraudOdds.Span.CopyTo(Attack.TargetOdds.Span);
+                Rollup.Disputes.FraudProbability.Span.CopyTo(Attack.TargetFraudProbability.Span);
                 Rollup.Sequencer.ChainPorts.FinalityDelay.Span.CopyTo(Attack.TargetFinality.Span);
                 _attack.Step();
                 Attack.Censorship.Span.CopyTo(Rollup.Disputes.Censorship.Span);

@@ -22,7 +22,7 @@ public class DoubleSpendTests
         int depth, double probability, double engaged, AttackBlocker obstacle)
     {
         var (attack, _) = Run(new() { Rent = new(1) }, depth, probability);
-        Assert.Equal((engaged, (double)(int)obstacle), (Value(attack.Engaged), Value(attack.Obstacle)));
+        Assert.Equal((engaged, (double)(int)obstacle), (Value(attack.Attempted), Value(attack.BlockedBy)));
         Assert.Equal(depth * Reward / 9, Value(attack.ExpectedCost), 1e-6);
     }
 
@@ -30,14 +30,14 @@ public class DoubleSpendTests
     [InlineData(10_000, AttackBlocker.InsufficientBudget)]
     [InlineData(15e6, AttackBlocker.None)]
     public void The_attacker_needs_capital_for_the_deposit(double budget, AttackBlocker obstacle) => Assert.Equal(
-        (int)obstacle, Value(Run(new() { Budget = new(budget), Rent = new(1) }, 3, 0.01712).Attack.Obstacle));
+        (int)obstacle, Value(Run(new() { Budget = new(budget), Rent = new(1) }, 3, 0.01712).Attack.BlockedBy));
 
     [Fact]
     public void Deposits_at_other_venues_can_make_the_attack_profitable()
     {
         var alone = new DoubleSpend.Parameters { Budget = new(400e6), Rent = new(1) };
-        Assert.Equal(0, Value(Run(alone, 6, 5.9141216e-4).Attack.Engaged));
-        Assert.Equal(1, Value(Run(alone with { OtherDeposits = new(300e6) }, 6, 5.9141216e-4).Attack.Engaged));
+        Assert.Equal(0, Value(Run(alone, 6, 5.9141216e-4).Attack.Attempted));
+        Assert.Equal(1, Value(Run(alone with { OtherDeposits = new(300e6) }, 6, 5.9141216e-4).Attack.Attempted));
     }
 
     [Trait("Length", "Long")]
@@ -72,8 +72,8 @@ public class DoubleSpendTests
         const double Proceeds = 5.6e6;
         const double Block = 3.2 * 7.14;
         const double PerBlock = 12_028 * 13.1 / 3600;
-        var attack = new DoubleSpend(new() { Kept = new(1), Rent = new(PerBlock / Block) });
-        var harness = Prepare(attack, 3693, 1, 8).Set(attack.RivalShare, 0.51).Set(attack.BlockReward, Block)
+        var attack = new DoubleSpend(new() { RetainedShare = new(1), Rent = new(PerBlock / Block) });
+        var harness = Prepare(attack, 3693, 1, 8).Set(attack.AttackerBlockShare, 0.51).Set(attack.BlockReward, Block)
             .Set(attack.Prize, Proceeds).Set(attack.Blocks, 3693).Start().Step(2);
         Assert.Equal((Proceeds, 3694), (Value(attack.DoubleSpent), Value(attack.Reorg)));
         Assert.Equal(204_000, Value(attack.Cost), 0.25 * 204_000);
@@ -92,6 +92,7 @@ public class DoubleSpendTests
     }
 
     private static Harness Prepare(DoubleSpend attack, double depth, double probability, int paths) =>
-        new Harness(attack, paths, 3600).Set(attack.Depth, depth).Set(attack.Odds, probability).Set(attack.Prize, 10e6)
-            .Set(attack.RivalShare, 0.1).Set(attack.BlockReward, Reward).Set(attack.Blocks, 6);
+        new Harness(attack, paths, 3600).Set(attack.Depth, depth).Set(attack.SuccessProbability, probability).Set(
+            attack.Prize, 10e6)
+            .Set(attack.AttackerBlockShare, 0.1).Set(attack.BlockReward, Reward).Set(attack.Blocks, 6);
 }

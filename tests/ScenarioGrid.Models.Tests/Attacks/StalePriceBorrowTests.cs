@@ -26,7 +26,7 @@ public class StalePriceBorrowTests
     {
         var scene = new Scene(Fast, oracle, cash: 1e7);
         scene.Step(5);
-        Assert.Equal(acts, Value(scene.Attack.Engaged));
+        Assert.Equal(acts, Value(scene.Attack.Attempted));
     }
 
     // LUNA at Venus: borrowing 11.2M USD at 0.107 USD and 55 % LTV needs 190M tokens, which cost 1.9M USD at 0.01 USD.

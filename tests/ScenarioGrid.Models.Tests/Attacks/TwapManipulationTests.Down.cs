@@ -29,7 +29,7 @@ public partial class TwapManipulationTests
         var scene = new Scene(Down with { Exposure = new(100) }, TwapOracle.Average.Geometric);
         scene.Lend(1e8, 0.8);
         scene.Step(1);
-        Assert.Equal(100 * 0.05 * Price, Value(scene.Attack.Winnable), 1e-9 * Price);
+        Assert.Equal(100 * 0.05 * Price, Value(scene.Attack.PotentialGain), 1e-9 * Price);
         scene.Step(10);
         Assert.Equal(100 * 0.05 * Price, Value(scene.Attack.Gain), 1e-6 * Price);
         Assert.Equal(0, Value(scene.Attack.LenderPorts.AttackDebt));
@@ -46,7 +46,7 @@ public partial class TwapManipulationTests
             Down with { Rational = true, Exposure = new(exposure), Push = Down.Push with { Budget = new(budget) } },
             TwapOracle.Average.Geometric);
         scene.Step(1);
-        Assert.Equal(engaged, Value(scene.Attack.Engaged));
+        Assert.Equal(engaged, Value(scene.Attack.Attempted));
     }
 
     [Fact]
@@ -56,7 +56,7 @@ public partial class TwapManipulationTests
             Down with { TargetMultiple = new(0.9), Rational = true, Exposure = new(1e6) },
             TwapOracle.Average.Arithmetic);
         scene.Step(20);
-        Assert.Equal((0, 1e6), (Value(scene.Attack.Engaged), Value(scene.Attack.SecurityMargin)));
+        Assert.Equal((0, 1e6), (Value(scene.Attack.Attempted), Value(scene.Attack.SecurityMargin)));
     }
 
     [Fact]

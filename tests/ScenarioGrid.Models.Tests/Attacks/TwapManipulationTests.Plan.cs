@@ -19,7 +19,7 @@ public partial class TwapManipulationTests
         const int Horizon = 32;
         var (attack, harness) = CreateProposer(share, 12 * (run - 1));
         harness.Step(Horizon - run + 1);
-        var early = attack.Engaged.Span.ToArray().Average();
+        var early = attack.Attempted.Span.ToArray().Average();
         var probability = SuccessRuns.Probability(share, run, Horizon);
         Assert.Equal(probability, early, 4 * Math.Sqrt(probability * (1 - probability) / Paths));
         harness.Step(3000);
@@ -49,7 +49,7 @@ public partial class TwapManipulationTests
         };
         scene = new Scene(tooShort, TwapOracle.Average.Median);
         scene.Step(77);
-        Assert.Equal((0, 1e6), (Value(scene.Attack.Engaged), Value(scene.Attack.SecurityMargin)));
+        Assert.Equal((0, 1e6), (Value(scene.Attack.Attempted), Value(scene.Attack.SecurityMargin)));
     }
 
     [Fact]
@@ -71,7 +71,7 @@ public partial class TwapManipulationTests
         scene.Step(1);
         var q = Formula.GeometricSpot(1.1, 150, 10);
         var gain = 1000 * 0.1 * Price;
-        Assert.Equal(gain, Value(scene.Attack.Winnable), 1e-9 * gain);
+        Assert.Equal(gain, Value(scene.Attack.PotentialGain), 1e-9 * gain);
         Assert.Equal(Value(scene.Attack.ExpectedCost) / gain, Value(scene.Attack.SecurityMargin), 1e-12);
         Assert.Equal(Formula.RequiredReserve(gain / 10, q), Value(scene.Attack.MinimumLiquidity), 1e-9 * gain);
         Assert.True(Value(scene.Attack.ExpectedCost) >= 10 * Formula.Loss(Quote, q));
@@ -81,15 +81,15 @@ public partial class TwapManipulationTests
     public void The_attacker_waits_until_the_attack_is_feasible()
     {
         var scene = new Scene(
-            Unconditional with { Rational = true, Exposure = new(1e5), Patience = new(1200) },
+            Unconditional with { Rational = true, Exposure = new(1e5), MaxWait = new(1200) },
             TwapOracle.Average.Geometric);
         scene.Attack.Onset = 0;
         scene.SetBudget(0);
         scene.Step(30);
-        Assert.Equal(0, Value(scene.Attack.Engaged));
+        Assert.Equal(0, Value(scene.Attack.Attempted));
         scene.SetBudget(1e9);
         scene.Step(1);
-        Assert.Equal((1, 30), (Value(scene.Attack.Engaged), Value(scene.Attack.StartTick)));
+        Assert.Equal((1, 30), (Value(scene.Attack.Attempted), Value(scene.Attack.StartTick)));
     }
 
     [Fact]
@@ -143,7 +143,7 @@ public partial class TwapManipulationTests
         {
             var (attack, harness) = CreateProposer(0.5, 60, seconds);
             harness.Step((int)(1200 / seconds));
-            return attack.Engaged.Span.ToArray().Average();
+            return attack.Attempted.Span.ToArray().Average();
         }
 
         // The probability that six consecutive proposals start within 100 slots is just over 1 - (1 - s^6)(1 - s^7)^99.
@@ -162,7 +162,7 @@ public partial class TwapManipulationTests
             {
                 Regime = ArbitrageRegime.ProposerControl, ProposerShare = new(share), HoldTime = new(hold),
             },
-            Patience = new(1e6),
+            MaxWait = new(1e6),
         });
         var harness = new Harness(attack, Paths, seconds);
         var push = attack.SpotManipulation;

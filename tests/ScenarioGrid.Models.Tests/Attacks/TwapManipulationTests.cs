@@ -134,7 +134,7 @@ public partial class TwapManipulationTests
                 },
                 TwapOracle.Average.Geometric);
             scene.Step(12);
-            return Value(scene.Attack.Engaged) == 1;
+            return Value(scene.Attack.Attempted) == 1;
         }
 
         Assert.False(Engages(0.99, 1e9));
@@ -161,7 +161,7 @@ public partial class TwapManipulationTests
     {
         var scene = new Scene(Unconditional, TwapOracle.Average.Geometric, onset: 600);
         scene.Step(50);
-        Assert.Equal(0, Value(scene.Attack.SpotManipulation.Trader.Purchases.Order) + Value(scene.Attack.Engaged));
+        Assert.Equal(0, Value(scene.Attack.SpotManipulation.Trader.Purchases.Order) + Value(scene.Attack.Attempted));
         scene.Step(1);
         Assert.True(Value(scene.Attack.SpotManipulation.Trader.Purchases.Order) > 0);
     }

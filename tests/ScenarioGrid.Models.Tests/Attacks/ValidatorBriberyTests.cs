@@ -15,7 +15,7 @@ public class ValidatorBriberyTests
         var (attack, harness) = Run(new() { Budget = new(budget) }, value);
         var bribes = obstacle == AttackBlocker.None ? 1 : 0;
         Assert.Equal(((double)(int)obstacle, bribes, bribes),
-            (Value(attack.Obstacle), Value(attack.Engaged), Value(attack.Bribed)));
+            (Value(attack.BlockedBy), Value(attack.Attempted), Value(attack.Bribed)));
         harness.Set(attack.Stolen, bribes * value).Step();
         Assert.Equal((bribes, 0), (Value(attack.Success), Value(attack.Bribed)));
         Assert.Equal(bribes * (0.5 * value - 2.2e9), Value(attack.Profit), 1);

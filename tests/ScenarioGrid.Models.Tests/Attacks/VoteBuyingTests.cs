@@ -11,7 +11,7 @@ public class VoteBuyingTests
 
     private static readonly VoteBuying.Parameters Buyer = new()
     {
-        Margin = new(0), Kept = new(1), BuyImpact = new(0.0001), Budget = new(40e6),
+        Margin = new(0), RetainedShare = new(1), BuyImpact = new(0.0001), Budget = new(40e6),
     };
 
     [Fact]
@@ -20,30 +20,30 @@ public class VoteBuyingTests
         var (attack, _) = Run(Buyer);
         Assert.Equal(30.5e6, Value(attack.Capital), 0.01 * 30.5e6);
         Assert.InRange(Value(attack.ExpectedCost), 1e6, 4e6);
-        Assert.True(Value(attack.Capital) > Value(attack.Winnable));
-        Assert.Equal(1, Value(attack.Engaged));
+        Assert.True(Value(attack.Capital) > Value(attack.PotentialGain));
+        Assert.Equal(1, Value(attack.Attempted));
     }
 
     /// <summary>An attacker who targets a treasury of 60M USD and retains 80 % of it.</summary>
     private static readonly VoteBuying.Parameters Attacker = new()
     {
-        Margin = new(0), Kept = new(0.8), BuyImpact = new(0), Budget = new(60e6), DailyVolume = new(200_000),
+        Margin = new(0), RetainedShare = new(0.8), BuyImpact = new(0), Budget = new(60e6), DailyVolume = new(200_000),
     };
 
     [Theory]
     [InlineData(0.05, 0, AttackBlocker.Cost)]
     [InlineData(0.2, 1, AttackBlocker.None)]
     public void The_attack_is_profitable_only_if_guardians_are_likely_to_miss_it(
-        double passChance, double engaged, AttackBlocker obstacle)
+        double passProbability, double engaged, AttackBlocker obstacle)
     {
-        var (attack, _) = Run(Buyer, passChance);
-        Assert.Equal((engaged, (double)(int)obstacle), (Value(attack.Engaged), Value(attack.Obstacle)));
+        var (attack, _) = Run(Buyer, passProbability);
+        Assert.Equal((engaged, (double)(int)obstacle), (Value(attack.Attempted), Value(attack.BlockedBy)));
     }
 
     [Fact]
     public void The_attack_does_not_start_if_the_votes_exceed_the_budget() =>
         Assert.Equal(
-            (int)AttackBlocker.InsufficientBudget, Value(Run(Buyer with { Budget = new(30e6) }).Attack.Obstacle));
+            (int)AttackBlocker.InsufficientBudget, Value(Run(Buyer with { Budget = new(30e6) }).Attack.BlockedBy));
 
     [Theory]
     [InlineData(1, AttackBlocker.None, Votes)]
@@ -53,7 +53,7 @@ public class VoteBuyingTests
     {
         var (attack, harness) = Run(Buyer with { Source = VoteSource.Borrowed, Budget = new(1e6) }, 1, atOnce);
         Assert.Equal(((double)(int)obstacle, votes, 0),
-            (Value(attack.Obstacle), Value(attack.AttackVotes), Value(attack.Capital)));
+            (Value(attack.BlockedBy), Value(attack.AttackVotes), Value(attack.Capital)));
         harness.Step();
         Assert.Equal(0, Value(attack.AttackVotes));
     }
@@ -62,12 +62,12 @@ public class VoteBuyingTests
     public void Bribed_votes_cost_the_price_fall_that_their_holders_expect()
     {
         var (attack, harness) = Run(Buyer with { Source = VoteSource.Bribed, Bribe = new(0.06), Budget = new(2e6) });
-        Assert.Equal((Votes, 1), (Value(attack.AttackVotes), Value(attack.Engaged)));
+        Assert.Equal((Votes, 1), (Value(attack.AttackVotes), Value(attack.Attempted)));
         Assert.Equal(-0.06 * Votes * Price, Value(attack.Profit), 1e-6);
         harness.Set(attack.IsPending, 1).Step(10);
         Assert.Equal(Votes, Value(attack.AttackVotes));
         var (poor, _) = Run(Buyer with { Source = VoteSource.Bribed, Budget = new(1.8e6) });
-        Assert.Equal((int)AttackBlocker.InsufficientBudget, Value(poor.Obstacle));
+        Assert.Equal((int)AttackBlocker.InsufficientBudget, Value(poor.BlockedBy));
     }
 
     [Fact]
@@ -97,10 +97,10 @@ public class VoteBuyingTests
     public void The_cheapest_timely_purchase_method_is_chosen(double days, double price, double left, double gain)
     {
         var fall = 1 - left * price / (400_000 * 50 * 0.997);
-        var parameters = Attacker with { Fall = new(fall), Patience = new(days * 86_400) };
+        var parameters = Attacker with { Fall = new(fall), MaxWait = new(days * 86_400) };
         var (attack, harness) = Run(parameters, set: SetUpMarket);
         Assert.Equal(price, Value(attack.Capital), 1e-3);
-        Assert.Equal(gain, Value(attack.Winnable) - Value(attack.ExpectedCost), 1e-3);
+        Assert.Equal(gain, Value(attack.PotentialGain) - Value(attack.ExpectedCost), 1e-3);
         Fill(attack, harness, 1);
         Assert.Equal(days < 10, Value(attack.Trader.Cash) < 60e6 - 33e6);
     }
@@ -149,13 +149,13 @@ public class VoteBuyingTests
     }
 
     private static (VoteBuying Attack, Harness Harness) Run(
-        VoteBuying.Parameters p, double passChance = 1, double atOnce = 0, Action<VoteBuying, Harness>? set = null)
+        VoteBuying.Parameters p, double passProbability = 1, double atOnce = 0, Action<VoteBuying, Harness>? set = null)
     {
         var attack = new VoteBuying(p);
         var harness = new Harness(attack, seconds: 3600);
         foreach (var (lane, value) in new (Lane, double)[]
         {
-            (attack.VotesNeeded, Votes), (attack.PassChance, passChance), (attack.CountsAtOnce, atOnce),
+            (attack.VotesNeeded, Votes), (attack.PassProbability, passProbability), (attack.CountsAtOnce, atOnce),
             (attack.Prize, Treasury), (attack.Trader.Sales.Spot, Price), (attack.Trader.Sales.IsUp, 1),
             (attack.Trader.Sales.Reserve, 1e6), (attack.Trader.Purchases.Reserve, 1e6 * Price),
             (attack.Trader.Sales.Latency, 1), (attack.Trader.Purchases.AveragePrice, Price),

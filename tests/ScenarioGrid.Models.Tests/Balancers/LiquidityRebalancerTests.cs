@@ -8,7 +8,7 @@ public class LiquidityRebalancerTests
     private static readonly Parameters Immediate = new()
     {
         Target = LiquidityRebalancer.Rule.Equal, Speed = new(1e6), Cost = new(0), Band = new(0.2), Delay = new(0),
-        OutflowLimit = new(0.9), LeastShare = new(0),
+        OutflowLimit = new(0.9), MinShare = new(0),
     };
 
     [Fact]
@@ -22,7 +22,7 @@ public class LiquidityRebalancerTests
         {
             var fixture = new Fixture(Immediate with
             {
-                Target = rule, Cost = new(cost), Delay = new(delay), DelayMax = new(600), Speed = new(speed),
+                Target = rule, Cost = new(cost), Delay = new(delay), MaxDelay = new(600), Speed = new(speed),
             }, start);
             var paid = 0.0;
             for (var tick = 0; tick < 60; tick++)
@@ -66,7 +66,7 @@ public class LiquidityRebalancerTests
     public void Demand_that_follows_liquidity_empties_no_venue()
     {
         // Orders prefer the deepest venue. Without a minimum share, it would end up with all the liquidity.
-        var fixture = new Fixture(Immediate with { Target = LiquidityRebalancer.Rule.Demand, LeastShare = new(0.2) },
+        var fixture = new Fixture(Immediate with { Target = LiquidityRebalancer.Rule.Demand, MinShare = new(0.2) },
             60e6, 30e6, 20e6);
         for (var tick = 0; tick < 5000; tick++)
         {
@@ -83,7 +83,7 @@ public class LiquidityRebalancerTests
         // Both venues have the same mean demand. The second gets it all in every fourth tick, which doubles its root
         // mean square.
         var fixture = new Fixture(Immediate with
-            { Target = LiquidityRebalancer.Rule.RootMeanSquare, DemandMemory = new(36_000), Band = new(0.02) },
+            { Target = LiquidityRebalancer.Rule.RootMeanSquare, DemandHalfLife = new(36_000), Band = new(0.02) },
             5e7, 5e7);
         for (var tick = 0; tick < 4000; tick++)
         {
@@ -108,7 +108,7 @@ public class LiquidityRebalancerTests
     [Fact]
     public void Liquidity_stays_in_transit_for_the_delay()
     {
-        var fixture = new Fixture(Immediate with { Delay = new(120), DelayMax = new(564) }, 3e6, 1e6);
+        var fixture = new Fixture(Immediate with { Delay = new(120), MaxDelay = new(564) }, 3e6, 1e6);
         fixture.Rebalancer.BridgeDelay.Span.Fill(60);
         fixture.Step();
         var taken = 3e6 - fixture.Values[0];
@@ -134,7 +134,7 @@ public class LiquidityRebalancerTests
         for (var tick = 0; tick < 300; tick++)
         {
             fixture.Step();
-            taken += fixture[fixture.Rebalancer.Taken];
+            taken += fixture[fixture.Rebalancer.Withdrawn];
             cost += fixture[fixture.Rebalancer.MovingCost];
         }
 
@@ -152,7 +152,7 @@ public class LiquidityRebalancerTests
         {
             var fixture = new Fixture(Immediate with
             {
-                Cost = new(0.05), Horizon = new(horizon), DemandMemory = new(1),
+                Cost = new(0.05), Horizon = new(horizon), DemandHalfLife = new(1),
             }, 1e6, 3e6)
             {
                 Demand = [1e5, 1e5],
@@ -174,12 +174,12 @@ public class LiquidityRebalancerTests
 
     [Fact]
     public void A_delay_above_the_maximum_is_rejected() =>
-        Assert.Equal("delay", (Immediate with { Delay = new(100), DelayMax = new(50) }).Check().Single().Parameter);
+        Assert.Equal("delay", (Immediate with { Delay = new(100), MaxDelay = new(50) }).Check().Single().Parameter);
 
     [Fact]
     public void A_fixed_seed_gives_the_pinned_result()
     {
-        var fixture = new Fixture(new() { LeastShare = new(0) }, 4e6, 2e6, 1e6) { Demand = [1e5, 3e5, 2e5] };
+        var fixture = new Fixture(new() { MinShare = new(0) }, 4e6, 2e6, 1e6) { Demand = [1e5, 3e5, 2e5] };
         fixture.Step(500);
         Assert.Equal([1701697.1380318273, 3146408.3532239543, 2019106.8023811015], fixture.Values);
     }

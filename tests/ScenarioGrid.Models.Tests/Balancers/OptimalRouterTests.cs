@@ -190,7 +190,7 @@ public class OptimalRouterTests
     public void The_backlog_is_retried_with_the_configured_probability()
     {
         const int Paths = 4096;
-        var (router, harness) = Make(NoSlippageLimit with { RetryChance = new(0.3) }, Paths, ThreePools);
+        var (router, harness) = Make(NoSlippageLimit with { RetryProbability = new(0.3) }, Paths, ThreePools);
         harness.Set(router.ChainIsUp, 0).Set(router.RoutedOrders.Sell, 10).Step();
         harness.Set(router.ChainIsUp, 1).Set(router.RoutedOrders.Sell, 0).Step();
         var tried = router.RoutedOrders.InFlightBase.Span.ToArray().Count(f => f > 0) / (double)Paths;

@@ -81,7 +81,7 @@ public class PrincipalTokenVenueTests
     {
         double Proceeds(double yield)
         {
-            var (venue, harness) = Create(Quiet with { YieldMax = new(0.3), Liquidity = new(10e6) }, Day, 180 * Day);
+            var (venue, harness) = Create(Quiet with { MaxYield = new(0.3), Liquidity = new(10e6) }, Day, 180 * Day);
             harness.Set(venue.VenuePorts.MarketPrice, Math.Exp(-yield * 180 / 365)).Step();
             harness.Set(venue.VenuePorts.Sell, 1e9).Step();
             return Value(venue.VenuePorts.Proceeds);

@@ -18,7 +18,7 @@ public class ExchangeDepositsTests
     public void The_success_probability_matches_Rosenfeld_BC_3(double share, int confirmations, double expected)
     {
         var (desk, _) = Run(new() { Confirmations = new(confirmations) }, share);
-        Assert.Equal(expected, Value(desk.Odds), 1e-10 * expected);
+        Assert.Equal(expected, Value(desk.DoubleSpendProbability), 1e-10 * expected);
     }
 
     /// <summary>
@@ -70,10 +70,10 @@ public class ExchangeDepositsTests
     public void Final_blocks_are_safe_from_attackers_and_accidents()
     {
         var (desk, harness) = Run(new() { Confirmations = new(80) }, 0.4);
-        harness.Set(desk.Accidents, 10).Set(desk.Undoable, 81).Step();
+        harness.Set(desk.Accidents, 10).Set(desk.UnfinalisedBlocks, 81).Step();
         Assert.True(Value(desk.ExpectedLoss) > 0);
-        harness.Set(desk.Undoable, 80).Step();
-        Assert.Equal((0, 0), (Value(desk.ExpectedLoss), Value(desk.Odds)));
+        harness.Set(desk.UnfinalisedBlocks, 80).Step();
+        Assert.Equal((0, 0), (Value(desk.ExpectedLoss), Value(desk.DoubleSpendProbability)));
     }
 
     [Theory]
@@ -83,7 +83,7 @@ public class ExchangeDepositsTests
     {
         var (desk, harness) = Run(new() { PauseTime = new(24 * Hour) }, 0.1);
         harness.Set(desk.ReorgDepth, depth).Set(desk.DoubleSpent, 2e6).Step();
-        Assert.Equal((stolen, stolen > 0 ? 1 : 0), (Value(desk.Stolen), Value(desk.IsRobbed)));
+        Assert.Equal((stolen, stolen > 0 ? 1 : 0), (Value(desk.Stolen), Value(desk.IsExploited)));
         harness.Set(desk.DoubleSpent, 0).Set(desk.ReorgDepth, 0).Step();
         Assert.Equal(stolen > 0 ? 0 : 10e6, Value(desk.Prize));
         harness.Step(30);
@@ -106,9 +106,9 @@ public class ExchangeDepositsTests
     public void An_accidental_reorg_causes_a_loss_if_it_is_not_detected_in_time()
     {
         const int Paths = 8192;
-        var (desk, harness) = Run(new() { NoticeTime = new(Hour) }, 0, Paths);
+        var (desk, harness) = Run(new() { DetectionTime = new(Hour) }, 0, Paths);
         harness.Set(desk.ReorgDepth, 24).Step();
-        var lost = desk.Undone.Span.ToArray();
+        var lost = desk.ReorgLoss.Span.ToArray();
         Assert.All(lost, x => Assert.True(x is 0 or 1e6));
         Assert.Equal(Math.Exp(-1) * 1e6, lost.Average(), 4 * 1e6 * 0.49 / Math.Sqrt(Paths));
     }
@@ -133,7 +133,7 @@ public class ExchangeDepositsTests
     {
         var desk = new ExchangeDeposits(p);
         var harness = new Harness(desk, paths, Hour).Set(desk.BlockInterval, 600).Set(desk.ChainDelay, 500)
-            .Set(desk.Undoable, 1e12).Set(desk.RivalShare, share).Set(desk.BlockReward, 200_000)
+            .Set(desk.UnfinalisedBlocks, 1e12).Set(desk.AttackerBlockShare, share).Set(desk.BlockReward, 200_000)
             .Set(desk.AccidentBlocks, 24);
         return (desk, harness.Start().Step());
     }

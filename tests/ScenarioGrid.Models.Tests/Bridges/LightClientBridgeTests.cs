@@ -53,7 +53,7 @@ public class LightClientBridgeTests
         harness.Set(bridge.ForgedProofs.RollupTrustAssumptions.ProvingTime, 600).Set(
             bridge.ForgedProofs.RollupTrustAssumptions.ForgeryCost, 1e20)
             .Set(bridge.ForgedProofs.RollupTrustAssumptions.ProvingCost, 14).Set(
-                bridge.ForgedProofs.RollupTrustAssumptions.AllWork, 6 * 600_000).Step();
+                bridge.ForgedProofs.RollupTrustAssumptions.ProverLoad, 6 * 600_000).Step();
         Assert.Equal(7, bridge.Escrow.RunningCost.Span[0]);
         Assert.Equal(3 * 600_000, bridge.ForgedProofs.RollupTrustAssumptions.Work.Span[0], tolerance: 1e-6);
     }
@@ -61,7 +61,8 @@ public class LightClientBridgeTests
     [Fact]
     public void A_broken_proof_system_or_a_hostile_upgrade_drains_the_bridge()
     {
-        var (broken, harness) = Run(Quiet with { Forgeries = Quiet.Forgeries with { FalseBlocks = new(100_000) } });
+        var (broken, harness) = Run(
+            Quiet with { Forgeries = Quiet.Forgeries with { FraudulentBlockRate = new(100_000) } });
         harness.Set(broken.ForgedProofs.RollupTrustAssumptions.ProvingTime, 600).Step(2);
         Assert.Equal(300e6, broken.StolenFunds.Stolen.Span[0]);
 
@@ -74,7 +75,8 @@ public class LightClientBridgeTests
     public void A_forgery_takes_its_share_and_corrupt_validators_take_all()
     {
         var (bridge, harness) =
-            Run(Quiet with { Forgeries = Quiet.Forgeries with { FalseBlocks = new(100_000), ClaimShare = new(0.01) } });
+            Run(Quiet with { Forgeries = Quiet.Forgeries with { FraudulentBlockRate = new(100_000),
+                ClaimShare = new(0.01) } });
         harness.Set(bridge.ForgedProofs.RollupTrustAssumptions.ProvingTime, 600).Step(2);
         Assert.Equal(3e6, bridge.StolenFunds.Stolen.Span[0]);
         harness.Set(bridge.IsCorrupted, 1).Step(5);

@@ -27,7 +27,7 @@ public class LiquidityNetworkBridgeTests
                 earned += bridge.Deposited.Span[0] * p.Fee.Value;
             }
 
-            var lost = bridge.StolenFunds.Stolen.Span[0] + bridge.Confirmations.Undone.Span[0];
+            var lost = bridge.StolenFunds.Stolen.Span[0] + bridge.Confirmations.ReorgLoss.Span[0];
             var held = bridge.Liquid.Span[0] + bridge.InTransit.Span[0] + lost;
             Assert.Equal(liquidity + earned, held, tolerance: 1e-9 * (liquidity + outflow * 100 * Hour));
         }, iter: 50);
@@ -75,7 +75,7 @@ public class LiquidityNetworkBridgeTests
             var p = Calm with { Liquidity = new(1e7), Confirmations = new() { Confirmations = new(confirmations) } };
             var bridge = new LiquidityNetworkBridge(p);
             Run(bridge).Set(bridge.Confirmations.ReorgDepth, 32).Start().Step();
-            return bridge.Confirmations.Undone.Span[0];
+            return bridge.Confirmations.ReorgLoss.Span[0];
         }
 
         Assert.Equal((5.6e6, 0), (Undone(32), Undone(33)));

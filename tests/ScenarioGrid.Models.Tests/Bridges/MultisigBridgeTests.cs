@@ -56,7 +56,7 @@ public class MultisigBridgeTests
     {
         var p = SingleKey with { Theft = SingleKey.Theft with { DetectionTime = new(0), ResponseTime = new(0) } };
         var bridge = new Run(p, 600, 8).CompromiseAllKeys().Bridge;
-        Assert.Equal((1, 1, 0), (bridge.Theft.StolenFunds.IsDrained.Span[0], bridge.Escrow.IsPaused.Span[0],
+        Assert.Equal((1, 1, 0), (bridge.Theft.StolenFunds.IsExploited.Span[0], bridge.Escrow.IsPaused.Span[0],
             bridge.KeyHolders.KeysCompromised.Span[0]));
     }
 
@@ -152,7 +152,7 @@ public class MultisigBridgeTests
         {
             var minted = bridge.Escrow.Minted.Span[path];
             var locked = bridge.Escrow.Locked.Span[path];
-            var lost = bridge.Theft.StolenFunds.Stolen.Span[path] + bridge.Escrow.Confirmations.Undone.Span[path];
+            var lost = bridge.Theft.StolenFunds.Stolen.Span[path] + bridge.Escrow.Confirmations.ReorgLoss.Span[path];
             Assert.True(locked <= minted * (1 + 1e-12) && (lost > 0 || locked == minted), $"{locked:R} for {minted:R}");
             Assert.True(
                 bridge.Escrow.AwaitingLimiter.Span[path] >= 0 && bridge.Escrow.OutflowLimit.Tokens.Span[path] >= 0);

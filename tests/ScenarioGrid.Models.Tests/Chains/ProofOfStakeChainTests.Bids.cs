@@ -89,8 +89,8 @@ public partial class ProofOfStakeChainTests
     public void The_blob_maximum_must_exceed_the_blob_target()
     {
         Assert.Empty(new ProofOfStakeChain.Parameters().Check());
-        var broken = new ProofOfStakeChain.Parameters { BlobMax = new(6) }.Check();
-        Assert.Equal(("blobMax", "blobMax is 6; it must be above blobTarget, which is 6"), broken.Single());
+        var broken = new ProofOfStakeChain.Parameters { MaxBlobs = new(6) }.Check();
+        Assert.Equal(("maxBlobs", "maxBlobs is 6; it must be above blobTarget, which is 6"), broken.Single());
     }
 
     [Fact]

@@ -21,8 +21,8 @@ public class ProofOfWorkChainTests
     [InlineData(0.2, 1e-4, 18)]
     public void Finality_is_the_time_until_a_reorg_is_unlikely_BC_4(double share, double risk, int blocks)
     {
-        var (chain, _) = Run(Calm with { RentableHash = new(share / (1 - share)), FinalityOdds = new(risk) });
-        Assert.Equal(share, Value(chain.Reorgs.RivalShare), 1e-12);
+        var (chain, _) = Run(Calm with { RentableHash = new(share / (1 - share)), MaxReorgProbability = new(risk) });
+        Assert.Equal(share, Value(chain.Reorgs.AttackerBlockShare), 1e-12);
         Assert.Equal(blocks * 600, Value(chain.ChainPorts.FinalityDelay), 1e-6);
     }
 
@@ -42,7 +42,7 @@ public class ProofOfWorkChainTests
         {
             RentableHash = new(Tolerated / (1 - Tolerated)), NetworkDelay = new(600),
         });
-        Assert.Equal(0.5, Value(chain.Reorgs.RivalShare), 1e-11);
+        Assert.Equal(0.5, Value(chain.Reorgs.AttackerBlockShare), 1e-11);
     }
 
     [Fact]
@@ -50,13 +50,13 @@ public class ProofOfWorkChainTests
     {
         var (chain, harness) = Run(Calm with { RentableHash = new(0.2), HashElasticity = new(1) });
         var reward = Value(chain.Reorgs.BlockReward);
-        var share = Value(chain.Reorgs.RivalShare);
+        var share = Value(chain.Reorgs.AttackerBlockShare);
         harness.Set(chain.MarketPrice, 30_000).Step(24 * 10);
         Assert.InRange(Value(chain.HashPower), 0.5, 0.8);
         Assert.Equal(600 * Value(chain.Difficulty) / Value(chain.HashPower), Value(chain.ChainPorts.BlockInterval),
             1e-6);
         Assert.True(Value(chain.ChainPorts.BlockInterval) > 700);
-        Assert.True(Value(chain.Reorgs.RivalShare) > 1.2 * share);
+        Assert.True(Value(chain.Reorgs.AttackerBlockShare) > 1.2 * share);
         Assert.True(Value(chain.Reorgs.BlockReward) < 0.6 * reward);
 
         // The difficulty adjusts every 2016 blocks, so the block time eventually returns to ten minutes.

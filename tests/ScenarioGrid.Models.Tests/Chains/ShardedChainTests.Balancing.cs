@@ -86,7 +86,7 @@ public partial class ShardedChainTests
         var chain = new ShardedChain(Exact with
         {
             Balancer = Exact.Balancer with { Shards = new(shards) },
-            Calls = new(0.5),
+            CrossAppShare = new(0.5),
             Rounds = new(3),
             Failure = new(0.01),
         });
@@ -100,7 +100,7 @@ public partial class ShardedChainTests
 
         // 100 transactions fill the target of a block of 30 M gas.
         var transactions = chain.Throughput.Span[0] * 2 * shards * 100;
-        Assert.Equal(transactions * share * 0.01, chain.BrokenMessages.Span[0], 1e-9);
+        Assert.Equal(transactions * share * 0.01, chain.FailedMessages.Span[0], 1e-9);
     }
 
     [Fact]
@@ -124,7 +124,7 @@ public partial class ShardedChainTests
         var late = Run(200);
         Assert.Equal(soon.CrossShardDelay.Span.ToArray(), late.CrossShardDelay.Span.ToArray());
         Assert.True(soon.CrossShardDelay.Span[0] > 3 * 12);
-        Assert.True(soon.BrokenMessages.Span[0] > 10 * late.BrokenMessages.Span[0]);
+        Assert.True(soon.FailedMessages.Span[0] > 10 * late.FailedMessages.Span[0]);
         Assert.True(soon.ChainPorts.Delay.Span[0] > late.ChainPorts.Delay.Span[0]);
 
         static ShardedChain Run(int timeout)

@@ -87,13 +87,13 @@ public class InsuranceFundTests
     {
         // A capital of ten mean claims covers all but exp(-10) of the expected claim.
         var (fund, _) = Run(Calm with { Capital = new(10), Loading = new(0.2), ClaimRate = new(3) });
-        Reference.AssertClose(0.157396335698, fund.RuinOdds.Span[0], 5e-4);
-        Reference.AssertClose(10.7063757046, fund.YearNeeded.Span[0], 1e-11);
+        Reference.AssertClose(0.157396335698, fund.RuinProbability.Span[0], 5e-4);
+        Reference.AssertClose(10.7063757046, fund.AnnualRequiredCapital.Span[0], 1e-11);
         (fund, _) = Run(Calm with { MeanClaim = new(5), Loading = new(0.25) });
-        Reference.AssertClose(109.550665867, fund.CapitalNeeded.Span[0], 1e-11);
+        Reference.AssertClose(109.550665867, fund.RequiredCapital.Span[0], 1e-11);
         (fund, _) = Run(Calm with { Capital = new(5), Limit = new(0), ClaimRate = new(3) });
-        Reference.AssertClose(1 - 0.814938772487, fund.YearShort.Span[0], 1e-11);
-        Reference.AssertClose(0.378085256071, fund.YearUnpaid.Span[0], 1e-11);
+        Reference.AssertClose(1 - 0.814938772487, fund.AnnualShortfallProbability.Span[0], 1e-11);
+        Reference.AssertClose(0.378085256071, fund.AnnualExpectedDeficit.Span[0], 1e-11);
     }
 
     /// <summary>
@@ -125,7 +125,7 @@ public class InsuranceFundTests
             harness.Step();
         }
 
-        var expected = fund.RuinOdds.Span[0];
+        var expected = fund.RuinProbability.Span[0];
         Assert.Equal(expected, fund.IsRuined.Mean(), 4 * Math.Sqrt(expected * (1 - expected) / Paths));
     }
 

@@ -8,7 +8,7 @@ public class OutflowGuardTests
 
     private static readonly OutflowGuard.Parameters Prompt = new()
     {
-        Memory = new(200 * Hour), Responders = new() { Reaction = new(0), Hold = new(3 * Hour) },
+        AveragingPeriod = new(200 * Hour), Responders = new() { Reaction = new(0), Hold = new(3 * Hour) },
     };
 
     [Fact]

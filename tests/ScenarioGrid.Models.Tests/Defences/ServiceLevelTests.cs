@@ -12,8 +12,8 @@ public class ServiceLevelTests
     public void No_service_is_lost_without_a_shock()
     {
         var result = Simulate(Patient, 100, _ => 1);
-        Assert.Equal((1, 0, 0), (result.Lowest, result.Lost, result.LowTime));
-        Assert.Equal((0, 0, 0), (result.Recovery, result.IsLow, result.Failures));
+        Assert.Equal((1, 0, 0), (result.Lowest, result.Lost, result.DegradedTime));
+        Assert.Equal((0, 0, 0), (result.Recovery, result.IsDegraded, result.Failures));
     }
 
     /// <summary>The curves are piecewise linear, so the expected areas are sums of triangles and rectangles.</summary>
@@ -62,10 +62,10 @@ public class ServiceLevelTests
     [Fact]
     public void A_recovery_that_has_not_lasted_for_the_hold_time_at_the_end_does_not_count()
     {
-        foreach (var (back, recovery, isLow) in new[] { (50.0, 10, 1), (38, 10, 1), (36, 6, 0) })
+        foreach (var (back, recovery, isDegraded) in new[] { (50.0, 10, 1), (38, 10, 1), (36, 6, 0) })
         {
             var result = Simulate(Patient, 40, t => t >= 30 && t < back ? 0 : 1);
-            Assert.Equal((recovery, isLow), (Math.Round(result.Recovery, 6), result.IsLow));
+            Assert.Equal((recovery, isDegraded), (Math.Round(result.Recovery, 6), result.IsDegraded));
         }
     }
 
@@ -109,7 +109,8 @@ public class ServiceLevelTests
     /// <summary>
     /// Simulates a service level that follows a curve, sampled at the middle of 36 s ticks. Times are in hours.
     /// </summary>
-    private static (double Lowest, double Lost, double LowTime, double Recovery, double IsLow, double Failures)
+    private static (double Lowest, double Lost, double DegradedTime, double Recovery, double IsDegraded,
+        double Failures)
         Simulate(ServiceLevel.Parameters p, double hours, Func<double, double> curve)
     {
         const double Tick = 0.01;
@@ -124,11 +125,11 @@ public class ServiceLevelTests
             harness.Set(monitor.Backing[0], curve((tick + 0.5) * Tick)).Step();
             lowest = Math.Min(lowest, monitor.Level.Span[0]);
             lost = lost + monitor.Lost.Span[0] / Hour;
-            low = low + monitor.LowTime.Span[0] / Hour;
+            low = low + monitor.DegradedTime.Span[0] / Hour;
         }
 
         var recovery = monitor.RecoveryTime.Span[0] / Hour;
-        return (lowest, lost, low, recovery, monitor.IsLow.Span[0], monitor.Failures.Span[0]);
+        return (lowest, lost, low, recovery, monitor.IsDegraded.Span[0], monitor.Failures.Span[0]);
     }
 
     private static Harness Calm(ServiceLevel monitor, double seconds, int ticks = 1000, int parts = 2)

@@ -11,7 +11,7 @@ public class SecurityCouncilTests
     private static readonly SecurityCouncil.Parameters Weak = new()
     {
         Keys = new() { Signers = new(12), Threshold = new(9), KeyCompromise = new(0), CommonCause = new(1) },
-        Blindness = new(0),
+        MissProbability = new(0),
     };
 
     [Theory]
@@ -43,7 +43,7 @@ public class SecurityCouncilTests
     [Fact]
     public void A_missed_upgrade_succeeds_regardless_of_the_delay()
     {
-        var council = new SecurityCouncil(Weak with { UpgradeDelay = new(1e7), Blindness = new(0.2) });
+        var council = new SecurityCouncil(Weak with { UpgradeDelay = new(1e7), MissProbability = new(0.2) });
         new Harness(council).Start();
         Assert.Equal(0.2, council.CaptureRate.Span[0], 1e-12);
     }
@@ -51,7 +51,7 @@ public class SecurityCouncilTests
     [Fact]
     public void The_prize_is_the_secured_value_times_the_success_probability()
     {
-        var council = new SecurityCouncil(Weak with { UpgradeDelay = new(5 * Hour), Blindness = new(0.01) });
+        var council = new SecurityCouncil(Weak with { UpgradeDelay = new(5 * Hour), MissProbability = new(0.01) });
         var harness = new Harness(council, seconds: Hour).Set(council.Secured, 3e9);
         harness.Start().Step();
         Assert.Equal(3e9 * (0.01 + 0.99 * Math.Exp(-1)), council.Prize.Span[0], 1e-3);

@@ -53,10 +53,10 @@ public class TokenGovernanceTests
         const int Paths = 8192;
         var (dao, harness) = Run(Days with
         {
-            Guardians = new(8), VetoThreshold = new(needed), NoticeTime = new(12 * Hour),
+            Guardians = new(8), VetoThreshold = new(needed), DetectionTime = new(12 * Hour),
             Attendance = new() { Availability = new(0.6), SigningTime = new(0) },
         }, Paths);
-        var predicted = dao.PassChance.Span[0];
+        var predicted = dao.PassProbability.Span[0];
         harness.Set(dao.AttackVotes, 1e6).Step(80);
         Assert.Equal(predicted, dao.IsCaptured.Mean(), tolerance: 0.03 + 0.15 * predicted);
     }
@@ -94,9 +94,9 @@ public class TokenGovernanceTests
         var (dao, harness) = Run(Days with
         {
             VotingDelay = new(0), VotingPeriod = new(0), Timelock = new(hours * Hour), Guardians = new(8),
-            NoticeTime = new(5 * Hour),
+            DetectionTime = new(5 * Hour),
         }, Paths);
-        Assert.Equal(expected, dao.PassChance.Span[0], 1e-12);
+        Assert.Equal(expected, dao.PassProbability.Span[0], 1e-12);
         harness.Set(dao.AttackVotes, 1e6).Step().Set(dao.AttackVotes, 0).Step(22);
         var share = dao.IsCaptured.Span.ToArray().Average();
         Assert.Equal(expected, share, 4 * Math.Sqrt(expected * (1 - expected) / Paths));
@@ -115,7 +115,7 @@ public class TokenGovernanceTests
         var (dao, harness) = Run(Days with
         {
             VotingDelay = new(0), VotingPeriod = new(0), Timelock = new(hours * Hour), Guardians = new(8),
-            NoticeTime = new(1), Attendance = new() { Availability = new(1), SigningTime = new(24 * Hour) },
+            DetectionTime = new(1), Attendance = new() { Availability = new(1), SigningTime = new(24 * Hour) },
         });
         harness.Set(dao.AttackVotes, 1e6).Step().Set(dao.AttackVotes, 0).Step(20);
         Assert.Equal(captured, dao.IsCaptured.Span[0]);
@@ -136,9 +136,9 @@ public class TokenGovernanceTests
         var (dao, harness) = Run(Days with
         {
             VotingDelay = new(0), VotingPeriod = new(0), Timelock = new(days * 24 * Hour), Guardians = new(8),
-            NoticeTime = new(stages * each * 24 * Hour), NoticeStages = new(stages),
+            DetectionTime = new(stages * each * 24 * Hour), NoticeStages = new(stages),
         }, Paths);
-        Assert.Equal(1 - expected, dao.PassChance.Span[0], 1e-11);
+        Assert.Equal(1 - expected, dao.PassProbability.Span[0], 1e-11);
         harness.Set(dao.AttackVotes, 1e6).Step().Set(dao.AttackVotes, 0).Step((int)days * 24 + 1);
         Assert.Equal(1 - expected, dao.IsCaptured.Mean(), 4 * Math.Sqrt(expected * (1 - expected) / Paths));
     }
@@ -150,10 +150,10 @@ public class TokenGovernanceTests
         const int Paths = 8192;
         var (dao, harness) = Run(Days with
         {
-            Guardians = new(8), VetoThreshold = new(6), NoticeTime = new(24 * Hour), NoticeStages = new(2),
+            Guardians = new(8), VetoThreshold = new(6), DetectionTime = new(24 * Hour), NoticeStages = new(2),
             Attendance = new() { Availability = new(0.6), SigningTime = new(0) },
         }, Paths);
-        var predicted = dao.PassChance.Span[0];
+        var predicted = dao.PassProbability.Span[0];
         harness.Set(dao.AttackVotes, 1e6).Step(80);
         Assert.Equal(predicted, dao.IsCaptured.Mean(), tolerance: 0.03 + 0.15 * predicted);
     }
@@ -168,12 +168,12 @@ public class TokenGovernanceTests
         const int Paths = 20_000;
         var (dao, _) = Run(Days with
         {
-            Delegates = new(4), DelegateSkew = new(0), AnswerTime = new(48 * Hour), HonestVotes = new(1000),
+            Delegates = new(4), DelegateSkew = new(0), MeanVotingTime = new(48 * Hour), HonestVotes = new(1000),
             Quorum = new(750),
         }, Paths);
         var answers = 1 - Math.Exp(-1);
         var expected = Math.Pow(answers, 4) + 4 * Math.Pow(answers, 3) * (1 - answers);
-        Assert.Equal(expected, dao.QuorumChance.Span[0], 1e-12);
+        Assert.Equal(expected, dao.QuorumProbability.Span[0], 1e-12);
         var enough = dao.Against.Span.ToArray().Average(votes => votes >= 750 ? 1 : 0);
         Assert.Equal(expected, enough, 4 * Math.Sqrt(expected * (1 - expected) / Paths));
         Assert.Equal((48 / expected + 24) * Hour, dao.DecisionTime.Span[0], 1e-6);
@@ -185,10 +185,10 @@ public class TokenGovernanceTests
     {
         var (dao, harness) = Run(Days with
         {
-            Guardians = new(8), NoticeTime = new(60), GuardianTerm = new(100 * Hour),
+            Guardians = new(8), DetectionTime = new(60), GuardianTerm = new(100 * Hour),
         });
         harness.Set(dao.AttackVotes, 1e6).Step(2).Set(dao.AttackVotes, 0).Step(100);
-        Assert.Equal((0, 1), (dao.IsCaptured.Span[0], dao.PassChance.Span[0]));
+        Assert.Equal((0, 1), (dao.IsCaptured.Span[0], dao.PassProbability.Span[0]));
         harness.Set(dao.AttackVotes, 1e6).Step(80);
         Assert.Equal(1, dao.IsCaptured.Span[0]);
     }

@@ -46,7 +46,7 @@ public class CdpLendingCrashTests
         var passive = Run(new CdpLending.Parameters().With(new { Policy = BorrowerPolicy.Passive }));
         foreach (var policy in new[] { BorrowerPolicy.TopUp, BorrowerPolicy.Repay, BorrowerPolicy.Band })
         {
-            var changes = new { Policy = policy, Attentive = 0.8, ReactionDelay = 300 };
+            var changes = new { Policy = policy, ResponsiveShare = 0.8, ReactionDelay = 300 };
             var active = Run(new CdpLending.Parameters().With(changes));
             Assert.True(active.TotalLiquidated.Sum() < passive.TotalLiquidated.Sum(), $"{policy}");
             Assert.True(active.BonusPaid < passive.BonusPaid, $"{policy}");

@@ -7,7 +7,7 @@ public class CdpLendingKeeperTests
 {
     private static readonly CdpLending.Parameters Fixed = Unconstrained.With(new
     {
-        RateSlope = 0, RateSlopeHigh = 0, CloseFactor = 0.5, RatioHeadroom = 1.001,
+        RateSlope = 0, RateSlopeHigh = 0, CloseFactor = 0.5, MinInitialHealthFactor = 1.001,
     });
 
     [Fact]

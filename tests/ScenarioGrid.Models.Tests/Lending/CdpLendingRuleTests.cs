@@ -74,7 +74,7 @@ public class CdpLendingRuleTests
     {
         var bad = new CdpLending.Parameters().With(new
         {
-            LiquidationThreshold = 0.95, LiquidationBonus = 0.1, ActHealth = 1.3,
+            LiquidationThreshold = 0.95, LiquidationBonus = 0.1, TopUpHealthFactor = 1.3,
         });
         var problems = ((IConstrainedParameters)bad).Check().ToArray();
         Assert.Equal(["liquidationBonus", "targetHealth"], problems.Select(x => x.Parameter));

@@ -88,7 +88,7 @@ public class CdpLendingTests
             var rig = new LendingRig(
                 Unconstrained.With(new
                 {
-                    LiquidationThreshold = threshold, LiquidationBonus = bonus, RatioHeadroom = 1.001,
+                    LiquidationThreshold = threshold, LiquidationBonus = bonus, MinInitialHealthFactor = 1.001,
                 }),
                 poolQuote: 1e12, count: 2);
             rig.Set(rig.Lending.Liquidators.Keepers.Inclusion, 1);
@@ -141,7 +141,7 @@ public class CdpLendingTests
             Debt = 2 * one.Loans.Borrowers.Debt,
             PositionSize = 2 * one.Loans.Borrowers.PositionSize,
             KeeperCapital = 2 * one.Loans.Liquidators.KeeperCapital,
-            InsuranceStart = 2 * one.Loans.LoanPool.InsuranceStart,
+            InitialInsuranceFund = 2 * one.Loans.LoanPool.InitialInsuranceFund,
         });
         LendingRig single = new(one, 200, 20e6, count: 60);
         LendingRig twice = new(two, 400, 40e6, count: 60);

@@ -9,13 +9,13 @@ public class CompoundLendingTests
     private static readonly CompoundLending.Parameters Plain = new CompoundLending.Parameters().With(new
     {
         Policy = BorrowerPolicy.Passive, KeeperLatency = 0, RateElasticity = 0, KeeperCapital = 1e12,
-        LiquidationsPerBlock = 10_000, RatioHeadroom = 1.001,
+        LiquidationsPerBlock = 10_000, MinInitialHealthFactor = 1.001,
     });
 
     [Fact]
     public void An_absorbed_account_is_credited_as_in_Comet()
     {
-        var lending = new CompoundLending(Plain.With(new { TargetReserves = 0, InsuranceStart = 1e9 }));
+        var lending = new CompoundLending(Plain.With(new { TargetReserves = 0, InitialInsuranceFund = 1e9 }));
         var rig = new LendingRig(lending, poolQuote: 1e12);
         rig.Set(rig.Lending.Liquidators.Keepers.Inclusion, 1);
         var before = Positions(lending.Loans);
@@ -116,7 +116,7 @@ public class CompoundLendingTests
     [Fact]
     public void Suppliers_earn_the_supply_curve_and_the_reserve_earns_the_spread()
     {
-        var lending = new CompoundLending(Plain.With(new { UtilisationStart = 0.5 }));
+        var lending = new CompoundLending(Plain.With(new { InitialUtilisation = 0.5 }));
         var rig = new LendingRig(lending, seconds: 86_400);
         for (var day = 0; day < 30; day++)
         {

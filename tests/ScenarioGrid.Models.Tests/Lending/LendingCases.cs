@@ -15,14 +15,14 @@ internal static class LendingCases
     public static CdpLending.Parameters Unconstrained { get; } = new CdpLending.Parameters().With(new
     {
         Policy = BorrowerPolicy.Passive, RateElasticity = 0, KeeperLatency = 0, KeeperCapital = 1e12,
-        LiquidationsPerBlock = 10_000, CloseFactor = 1, InsuranceStart = 0,
+        LiquidationsPerBlock = 10_000, CloseFactor = 1, InitialInsuranceFund = 0,
     });
 
     /// <summary>A Maker market with passive borrowers, instant keepers and Dutch auctions.</summary>
     public static MakerLending.Parameters Clip { get; } = new MakerLending.Parameters().With(new
     {
         Policy = BorrowerPolicy.Passive, GasPolicy = KeeperGasPolicy.Dynamic, KeeperLatency = 0,
-        InsuranceStart = 0, MintCapacity = 0, RateElasticity = 0, StabilityFee = 0, Hole = 1e12,
+        InitialInsuranceFund = 0, MintCapacity = 0, RateElasticity = 0, StabilityFee = 0, Hole = 1e12,
         Debt = 100e6,
     });
 
@@ -47,9 +47,9 @@ internal static class LendingCases
             new CdpLending.Parameters().With(new
             {
                 LiquidationThreshold = threshold, LiquidationBonus = bonus, Cohorts = cohorts,
-                Policy = (BorrowerPolicy)policy, ToxicStop = (ToxicRule)rule, Attentive = attentive,
+                Policy = (BorrowerPolicy)policy, ToxicStop = (ToxicRule)rule, ResponsiveShare = attentive,
                 KeeperLatency = latency, KeeperCapital = Math.Pow(10, scarcity),
-                UtilisationStart = utilisation, BoostHealth = boost, SentinelGrace = 600,
+                InitialUtilisation = utilisation, ReleverageHealthFactor = boost, SentinelGrace = 600,
                 RateElasticity = 20,
             }),
             depth, frequency, gas);

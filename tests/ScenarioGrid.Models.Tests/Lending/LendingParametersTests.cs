@@ -31,9 +31,9 @@ public class LendingParametersTests
     {
         var problems = new MakerLending.Parameters().With(new
         {
-            LiquidationRatio = 3, RatioHigh = 3, ActHealth = 1.5, BoostHealth = 1.2,
+            LiquidationRatio = 3, RatioHigh = 3, TopUpHealthFactor = 1.5, ReleverageHealthFactor = 1.2,
         }).Check().ToArray();
-        Assert.Equal(["ratioHigh", "targetHealth", "boostHealth"], problems.Select(q => q.Parameter));
+        Assert.Equal(["ratioHigh", "targetHealth", "releverageHealthFactor"], problems.Select(q => q.Parameter));
         Assert.Contains("3.06", problems[0].Message, StringComparison.Ordinal);
     }
 

@@ -9,7 +9,7 @@ public class LiquityLendingTests
     private static readonly LiquityLending.Parameters Plain = new LiquityLending.Parameters().With(new
     {
         Policy = BorrowerPolicy.Passive, KeeperLatency = 0, RateElasticity = 0, KeeperCapital = 1e12,
-        LiquidationsPerBlock = 10_000, RatioHeadroom = 1.001, CoinVolatility = 0, PoolRefill = 0,
+        LiquidationsPerBlock = 10_000, MinInitialHealthFactor = 1.001, CoinVolatility = 0, PoolRefill = 0,
         CriticalRatio = 1.1,
     });
 
@@ -174,7 +174,7 @@ public class LiquityLendingTests
     [InlineData(0.015, 1, 0)]
     public void The_borrowing_fee_is_added_to_a_new_loan(double baseRate, double recovery, double fee)
     {
-        var lending = new LiquityLending(Plain.With(new { RateElasticity = 10, RateElsewhere = 1 }));
+        var lending = new LiquityLending(Plain.With(new { RateElasticity = 10, ExternalRate = 1 }));
         var rig = new LendingRig(lending, poolQuote: 1e12);
         rig.Set(lending.BaseRate, baseRate);
         rig.Set(lending.RecoveryMode, recovery);
@@ -210,8 +210,8 @@ public class LiquityLendingTests
     {
         var bots = Plain.With(new
         {
-            Policy = BorrowerPolicy.Band, Attentive = 1, ReactionDelay = 0, BoostHealth = 4,
-            TargetHealth = 2, RatioHeadroom = 1.2,
+            Policy = BorrowerPolicy.Band, ResponsiveShare = 1, ReactionDelay = 0, ReleverageHealthFactor = 4,
+            TargetHealth = 2, MinInitialHealthFactor = 1.2,
         });
         var (lending, _) = Run(bots, 1e12, 210, 210);
         var lent = 19 * 100e6 - lending.Loans.LoanPool.Cash.Span[0];

@@ -15,7 +15,7 @@ internal sealed class MarginRig
     {
         Cohorts = new(2), OpenInterest = new(100e6), Leverage = new(10), LeverageSpread = new(0),
         InitialMargin = new(0.1), MaintenanceFraction = new(0.5), ClosePerBlock = new(1), RestoredMargin = new(100),
-        Attentive = new(0), FundingInterest = new(0), FundingCap = new(0),
+        ResponsiveShare = new(0), FundingInterest = new(0), FundingCap = new(0),
         LiquidationFee = new(0.01), Keepers = new() { KeeperLatency = new(0), LiquidationGas = new(0) },
     };
 

@@ -17,8 +17,8 @@ public partial class PerpetualMarginTests
             {
                 var parameters = new PerpetualMargin.Parameters
                 {
-                    Leverage = new(8), MaintenanceFraction = new(0.3), InsuranceStart = new(fund),
-                    BackstopStart = new(fund / 2),
+                    Leverage = new(8), MaintenanceFraction = new(0.3), InitialInsuranceFund = new(fund),
+                    InitialBackstop = new(fund / 2),
                 };
                 var rig = new MarginRig(parameters, depth: depth, slippage: slippage);
                 rig.Set(rig.ClearingHouse.Keepers.GasCost.GasPrice, 100);
@@ -71,7 +71,7 @@ public partial class PerpetualMarginTests
     public void Buy_orders_stop_at_the_fillable_price_and_buy_exactly_the_size_to_close()
     {
         // At 112 a short has lost 12 on a margin of 10. It can be bought back at up to 1.5 * 5 % above the mark price.
-        var rig = new MarginRig(Plain with { InsuranceStart = new(1e9) }, depth: 10e6).Step(112);
+        var rig = new MarginRig(Plain with { InitialInsuranceFund = new(1e9) }, depth: 10e6).Step(112);
         var tokens = rig.ClearingHouse.InFlight.Span[0];
         var quote = rig.ClearingHouse.Purchases.Order.Span[0];
         var x = 10e6 / 112;
@@ -97,7 +97,7 @@ public partial class PerpetualMarginTests
     [Fact]
     public void A_deeper_fall_never_causes_less_bad_debt()
     {
-        var rig = new MarginRig(new() { Leverage = new(6), Attentive = new(0) }, paths: 64);
+        var rig = new MarginRig(new() { Leverage = new(6), ResponsiveShare = new(0) }, paths: 64);
         rig.Step(100).Step(path => 100 * Math.Exp(-0.01 * path), ticks: 10);
         Assert.Equal(rig.ClearingHouse.Accounts.Waterfall.BadDebt.Span.ToArray().Order(),
             rig.ClearingHouse.Accounts.Waterfall.BadDebt.Span.ToArray());
@@ -107,7 +107,7 @@ public partial class PerpetualMarginTests
     [Fact]
     public void Traders_that_meet_a_margin_call_keep_their_positions()
     {
-        var answering = Plain with { Attentive = new(1), OwnerCash = new(1), ReactionDelay = new(0) };
+        var answering = Plain with { ResponsiveShare = new(1), FreeCollateralShare = new(1), ReactionDelay = new(0) };
         var rig = new MarginRig(answering).Step(95.5).Step(92);
         Assert.Equal(0, rig.Totals[rig.ClearingHouse.Liquidated]);
 
@@ -120,7 +120,7 @@ public partial class PerpetualMarginTests
     public void With_cross_margin_the_whole_balance_backs_the_position()
     {
         // The margin is 15 per token instead of 10, so the trigger is 85 / 0.95 instead of 90 / 0.95.
-        var cross = Plain with { Architecture = PerpetualMargin.MarginMode.Cross, OwnerCash = new(0.5) };
+        var cross = Plain with { MarginMode = PerpetualMargin.MarginMode.Cross, FreeCollateralShare = new(0.5) };
         var rig = new MarginRig(cross).Step(85 / 0.95 + 0.01, ticks: 5);
         Assert.Equal(0, rig.Totals[rig.ClearingHouse.Liquidated]);
         Assert.Equal(0.15, rig.ClearingHouse.MarginPerNotional.Span[0], tolerance: 1e-12);
@@ -155,7 +155,7 @@ public partial class PerpetualMarginTests
     [Fact]
     public void An_external_loss_reduces_the_amount_that_the_fund_can_pay()
     {
-        var rig = new MarginRig(Plain with { InsuranceStart = new(8e6) });
+        var rig = new MarginRig(Plain with { InitialInsuranceFund = new(8e6) });
         rig.Set(rig.ClearingHouse.ReserveLoss, 0.25);
         rig.Step(100, ticks: 3);
         Assert.Equal(6e6, rig.ClearingHouse.InsuranceFund.Span[0], tolerance: 1e-3);
@@ -196,7 +196,7 @@ public partial class PerpetualMarginTests
         var parameters = Plain with
         {
             OpenInterest = new(60_000), InitialMargin = new(0.025), MaintenanceFraction = new(0.5),
-            InsuranceStart = new(1e9), PositionSize = new(60_000), FillSpread = new(10),
+            InitialInsuranceFund = new(1e9), PositionSize = new(60_000), FillSpread = new(10),
         };
         var rig = new MarginRig(parameters, price: 60_000, paths: Paths, seconds: Seconds);
         rig.Step(Trigger * (1 - 1e-6));
@@ -214,7 +214,8 @@ public partial class PerpetualMarginTests
     [Fact]
     public void A_fixed_crash_gives_the_pinned_result()
     {
-        var rig = new MarginRig(new() { Leverage = new(8), InsuranceStart = new(1e6) }, depth: 50e6, slippage: 0.01);
+        var rig = new MarginRig(
+            new() { Leverage = new(8), InitialInsuranceFund = new(1e6) }, depth: 50e6, slippage: 0.01);
         for (var tick = 0; tick < 60; tick++)
         {
             rig.Step(100 - 0.5 * tick);

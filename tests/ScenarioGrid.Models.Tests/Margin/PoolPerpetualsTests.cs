@@ -19,7 +19,7 @@ public class PoolPerpetualsTests
         var (exchange, harness) = Run(Calm);
         harness.Step(30);
         Assert.Equal(10e6, Value(exchange.OpenInterest), 1e4);
-        Assert.InRange(Value(exchange.RefusedShare), 0.99, 1);
+        Assert.InRange(Value(exchange.RejectedShare), 0.99, 1);
         harness.Set(exchange.CapMultiple, 2).Step(30);
         Assert.Equal(20e6, Value(exchange.OpenInterest), 1e4);
     }
@@ -54,9 +54,9 @@ public class PoolPerpetualsTests
     {
         var (exchange, harness) = Run(Calm with { TradeFee = new(0.001), InformedVolume = new(1e6 / Hour) });
         harness.Set(exchange.Valuation.NamedMarketPrice, 1.02).Step();
-        Assert.Equal(1e6 * (0.02 - 0.002), Value(exchange.Sniped), 1e-3);
+        Assert.Equal(1e6 * (0.02 - 0.002), Value(exchange.LatencyArbitrageLoss), 1e-3);
         harness.Set(exchange.Valuation.NamedMarketPrice, 1.0015).Step();
-        Assert.Equal(0, Value(exchange.Sniped));
+        Assert.Equal(0, Value(exchange.LatencyArbitrageLoss));
     }
 
     [Fact]
@@ -76,7 +76,7 @@ public class PoolPerpetualsTests
         // Latency arbitrageurs claim 300M and a manipulator claims 100M from a pool of 100M.
         harness.Set(exchange.Valuation.NamedMarketPrice, 301).Set(exchange.AttackGain, 100e6).Step();
 
-        Assert.Equal(75e6, Value(exchange.Sniped), 1.0);
+        Assert.Equal(75e6, Value(exchange.LatencyArbitrageLoss), 1.0);
         Assert.Equal(25e6, Value(exchange.Manipulated), 1.0);
         Assert.Equal(300e6, Value(exchange.Unpaid), 1.0);
         Assert.Equal(1, Value(exchange.ProviderLoss));
@@ -90,7 +90,7 @@ public class PoolPerpetualsTests
 
         harness.Set(exchange.OraclePrice, 20).Step();
 
-        Assert.Equal(0, Value(exchange.RefusedShare));
+        Assert.Equal(0, Value(exchange.RejectedShare));
     }
 
     private static double Value(Lane lane) => lane.Span[0];

@@ -51,7 +51,7 @@ public class PortfolioMarginTests
     [InlineData(1e6, true)]
     public void A_late_liquidation_costs_the_fund_first_and_then_all_accounts(double fund, bool isShared)
     {
-        var (exchange, harness) = Run(new() { Accounts = new() { InsuranceStart = new(fund) } }, (1, Start));
+        var (exchange, harness) = Run(new() { Accounts = new() { InitialInsuranceFund = new(fund) } }, (1, Start));
         harness.Set(exchange.ChainIsUp, 0);
         Step(exchange, harness, 10, 0.75 * Start);
         Assert.Equal(0, Value(exchange.OptionAccounts.Waterfall.BadDebt));

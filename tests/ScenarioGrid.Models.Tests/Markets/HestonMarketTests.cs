@@ -67,7 +67,7 @@ public class HestonMarketTests
     [Fact]
     public void A_fixed_seed_gives_the_pinned_prices()
     {
-        var p = new HestonMarket.Parameters { Variance = new() { VarianceStart = new(0.02),
+        var p = new HestonMarket.Parameters { Variance = new() { InitialVariance = new(0.02),
             VolatilityOfVariance = new(8) } };
         var (market, _) = MarketRig.Run(new HestonMarket(p), 50, 4, 3600);
 

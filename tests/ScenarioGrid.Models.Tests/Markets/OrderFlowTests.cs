@@ -9,7 +9,8 @@ public class OrderFlowTests
     private const double Tick = 600;
     private const int Paths = 512;
 
-    private static readonly OrderFlow.Parameters Calm = new() { Volume = new(20e6 / Day), Panic = new(0) };
+    private static readonly OrderFlow.Parameters Calm = new() { Volume = new(20e6 / Day),
+        DrawdownSensitivity = new(0) };
 
     [Fact]
     public void A_calm_day_splits_the_volume_equally_between_buys_and_sells()
@@ -22,10 +23,10 @@ public class OrderFlowTests
     [Fact]
     public void A_drawdown_shifts_volume_from_buys_to_sells()
     {
-        var (buys, sells) = Traded(Calm with { Panic = new(0.5) }, drawdown: 0.4);
+        var (buys, sells) = Traded(Calm with { DrawdownSensitivity = new(0.5) }, drawdown: 0.4);
         Assert.Equal(0.8 * 10e6, buys, 0.01 * 10e6);
         Assert.Equal(1.2 * 10e6, sells, 0.01 * 10e6);
-        Assert.Equal(0, Traded(Calm with { Lean = new(1) }, 0).Buys);
+        Assert.Equal(0, Traded(Calm with { SellImbalance = new(1) }, 0).Buys);
     }
 
     [Fact]

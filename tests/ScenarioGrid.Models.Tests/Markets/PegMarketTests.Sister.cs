@@ -11,7 +11,8 @@ public partial class PegMarketTests
     /// </summary>
     private static readonly PegMarket.Parameters Terra = NoNoise with
     {
-        Supply = new(18.5e9), Support = PegBackingType.Sister, SisterVolatility = new(0), SellShare = new(0),
+        Supply = new(18.5e9), BackingType = PegBackingType.SeigniorageToken, SeigniorageTokenVolatility = new(
+            0), SellShare = new(0),
         RedemptionCapacity = new(1e6),
     };
 
@@ -19,16 +20,16 @@ public partial class PegMarketTests
     public void Redemptions_are_paid_in_seigniorage_tokens_at_the_clearing_price()
     {
         var (market, harness) = Run(Terra, 1, 8, Hour, (m, h) => h.Set(m.MarketPrice.LogShift, Math.Log(0.9)));
-        var price = market.SisterPrice.Span[0];
-        var supply = market.SisterSupply.Span[0];
+        var price = market.SeigniorageTokenPrice.Span[0];
+        var supply = market.SeigniorageTokenSupply.Span[0];
         harness.Step();
 
         var paid = market.Redeemed.Span[0];
-        var after = market.SisterPrice.Span[0];
+        var after = market.SeigniorageTokenPrice.Span[0];
         Assert.True(paid > 1e6);
         Assert.Equal(MintSpiral.LogPriceChange(4.3 * paid / (price * supply))[0], Math.Log(after / price), 1e-12);
         Assert.Equal(paid, market.Minted.Span[0] * after, 1e-6 * paid);
-        Assert.Equal(supply + market.Minted.Span[0], market.SisterSupply.Span[0], 1e-3);
+        Assert.Equal(supply + market.Minted.Span[0], market.SeigniorageTokenSupply.Span[0], 1e-3);
     }
 
     [Fact]
@@ -45,20 +46,20 @@ public partial class PegMarketTests
 
         static (double Price, double Ratio) ApplyShock(double price)
         {
-            var market = new PegMarket(Terra with { SisterPriceStart = new(price) });
+            var market = new PegMarket(Terra with { SeigniorageTokenInitialPrice = new(price) });
             var harness = new Harness(market, 8, 600).Set(market.UnderlyingPrice, 1).Set(market.BridgeBacking, 1)
                 .Start().Set(market.MarketPrice.LogShift, -0.05).Step(72).Set(market.MarketPrice.LogShift, 0)
                     .Step(6 * 24 * 9);
-            return (market.SisterPrice.Span[0], market.PegRatio.Span[0]);
+            return (market.SeigniorageTokenPrice.Span[0], market.PegRatio.Span[0]);
         }
     }
 
     [Fact]
     public void Without_redemptions_the_seigniorage_token_is_a_martingale()
     {
-        var p = Terra with { RunThreshold = new(1), SisterVolatility = new(1.2) };
+        var p = Terra with { RunThreshold = new(1), SeigniorageTokenVolatility = new(1.2) };
         var (market, _) = Run(p, 20, 20_000, 86_400);
 
-        MarketRig.AssertMean(77, market.SisterPrice.Span.ToArray());
+        MarketRig.AssertMean(77, market.SeigniorageTokenPrice.Span.ToArray());
     }
 }

@@ -65,7 +65,7 @@ public class RegimeMarketTests
             Assert.All(paths, i => Assert.Equal(
                 (liquidity[state], demand[state], state == 2 ? 1.0 : 0),
                 (market.MarketPrice.LiquidityScale.Span[i], market.MarketPrice.DemandScale.Span[i],
-                    market.IsWild.Span[i])));
+                    market.IsTurbulent.Span[i])));
         }
     }
 
@@ -74,7 +74,8 @@ public class RegimeMarketTests
     {
         var p = Independent with
         {
-            WildJumpIntensity = new(2000), CalmVolatility = new(0), BusyVolatility = new(0), WildVolatility = new(0),
+            TurbulentJumpIntensity = new(2000), CalmVolatility = new(0), ElevatedVolatility = new(
+                0), TurbulentVolatility = new(0),
         };
         var (market, harness) = MarketRig.Run(new RegimeMarket(p), 1, 20_000, Hour);
         for (var i = 0; i < harness.Paths; i++)
@@ -110,7 +111,7 @@ public class RegimeMarketTests
     public void The_turbulent_regime_raises_the_correlation()
     {
         // With a weight of 1 in the turbulent regime, two independent markets move identically in that regime only.
-        var p = new RegimeMarket.Parameters { WildStress = new(1) };
+        var p = new RegimeMarket.Parameters { TurbulentStress = new(1) };
         var a = Returns(p, 1, out var state);
         var b = Returns(p, 2, out _);
         for (var i = 0; i < a.Length; i++)
@@ -131,7 +132,7 @@ public class RegimeMarketTests
     [Fact]
     public void A_fixed_seed_gives_the_pinned_prices()
     {
-        var p = Independent with { WildJumpIntensity = new(500) };
+        var p = Independent with { TurbulentJumpIntensity = new(500) };
         var (market, _) = MarketRig.Run(new RegimeMarket(p), 50, 4, Hour);
 
         Assert.Equal(Pinned, market.MarketPrice.Price.Span[..4].ToArray());

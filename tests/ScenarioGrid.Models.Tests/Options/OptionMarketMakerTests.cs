@@ -24,7 +24,7 @@ public class OptionMarketMakerTests
                 c % 2 == 0 ? -1 : 1);
             Assert.Equal(expected.Value[0], Value(maker.Mark, c), 1e-9);
             Assert.Equal(expected.Delta[0], Value(maker.Delta, c), 1e-12);
-            Assert.Equal(expected.Gamma[0] * 2000, Value(maker.Bend, c), 1e-9);
+            Assert.Equal(expected.Gamma[0] * 2000, Value(maker.RelativeGamma, c), 1e-9);
             Assert.Equal(expected.Vega[0], Value(maker.Vega, c), 1e-9);
             Assert.Equal(2000 * 0.0003 + 0.015 * 0.8 * expected.Vega[0], Value(maker.Cost, c), 1e-9);
         }
@@ -54,11 +54,11 @@ public class OptionMarketMakerTests
         var (maker, harness) = Run(Flat);
         var strike = Value(maker.Book.Strike, 0);
         harness.Set(maker.MarketPrice, 1000).Step(24);
-        Assert.Equal([1, 1, 0, 0], Rows(maker.HasEnded));
-        Assert.Equal(strike - 1000, Value(maker.Paid, 0), 1e-9);
+        Assert.Equal([1, 1, 0, 0], Rows(maker.HasExpired));
+        Assert.Equal(strike - 1000, Value(maker.SettlementValue, 0), 1e-9);
         Assert.Equal(strike / 2, Value(maker.Book.Strike, 0), 1e-9);
         harness.Step();
-        Assert.Equal([0, 0, 0, 0], Rows(maker.HasEnded));
+        Assert.Equal([0, 0, 0, 0], Rows(maker.HasExpired));
     }
 
     private static double Value(Lane lane, int row) => lane.Row(row)[0];

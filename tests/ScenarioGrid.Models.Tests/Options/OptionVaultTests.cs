@@ -16,17 +16,18 @@ public class OptionVaultTests
     {
         Sells = OptionVault.Side.Puts, Tenor = new(6.87 * Day), RollTime = new(0),
         StrikeDistance = new(2 * Math.Log(2900 / 2600.0) / Math.Sqrt(6.87 / 30)), Capital = new(29_790.664 * 2900),
-        Leverage = new(1), Spread = new(0), FaultShare = new(1), LowBid = new(196_882 / 560_052.0),
+        Leverage = new(1), Spread = new(0), FailedAuctionShare = new(1), FailedAuctionPriceRatio = new(
+            196_882 / 560_052.0),
     };
 
     [Fact]
     public void A_failed_auction_loses_two_thirds_of_the_premium()
     {
         var (vault, harness) = Run(Ribbon, 2900, 0.725, 6.87 * Day);
-        Assert.Equal(560_052, Value(vault.Premium) + Value(vault.GivenAway), 0.01 * 560_052);
+        Assert.Equal(560_052, Value(vault.Premium) + Value(vault.AuctionDiscountLoss), 0.01 * 560_052);
 
         // The first auction succeeds, and all later ones fail.
-        Assert.Equal(0, Value(vault.GivenAway));
+        Assert.Equal(0, Value(vault.AuctionDiscountLoss));
         harness.Step(2);
         Assert.Equal(363_170 / 560_052.0, DiscountShare(vault), 1e-3);
         Assert.Equal(0.546, ImpliedVolatilityAt(vault, 0.3515), 1e-3);
@@ -40,7 +41,7 @@ public class OptionVaultTests
     {
         var (vault, harness) = Run(Ribbon with { ReservePrice = new(0.8) }, 2900, 0.725, 6.87 * Day);
         harness.Step(2);
-        Assert.Equal((1, 0, 0), (Value(vault.Unsold), Value(vault.Size), Value(vault.GivenAway)));
+        Assert.Equal((1, 0, 0), (Value(vault.Unsold), Value(vault.Size), Value(vault.AuctionDiscountLoss)));
     }
 
     /// <summary>At a constant price, the vault has earned the whole premium by expiry.</summary>
@@ -49,11 +50,12 @@ public class OptionVaultTests
     {
         var p = new OptionVault.Parameters
         {
-            Tenor = new(14 * Day), RollTime = new(0), Spread = new(0), FaultShare = new(0), StrikeDistance = new(0.3),
+            Tenor = new(14 * Day), RollTime = new(0), Spread = new(0), FailedAuctionShare = new(
+                0), StrikeDistance = new(0.3),
         };
         var (vault, harness) = Run(p, 2000, 0.8, 3600);
         var premium = Value(vault.Premium);
-        Assert.Equal(p.Capital, Value(vault.Performance.Worth), 1e-3);
+        Assert.Equal(p.Capital, Value(vault.Performance.NetAssetValue), 1e-3);
         var decay = 0.0;
         for (var hour = 0; hour < 14 * 24; hour++)
         {
@@ -62,7 +64,7 @@ public class OptionVaultTests
         }
 
         // The last day is excluded because instantaneous theta no longer approximates the hourly decay.
-        Assert.Equal(p.Capital + premium, Value(vault.Performance.Worth), 1e-3);
+        Assert.Equal(p.Capital + premium, Value(vault.Performance.NetAssetValue), 1e-3);
         Assert.InRange(decay, 0.8 * premium, premium);
     }
 
@@ -102,7 +104,7 @@ public class OptionVaultTests
     }
 
     private static double DiscountShare(OptionVault vault) =>
-        Value(vault.GivenAway) / (Value(vault.GivenAway) + Value(vault.Premium));
+        Value(vault.AuctionDiscountLoss) / (Value(vault.AuctionDiscountLoss) + Value(vault.Premium));
 
     /// <summary>
     /// Returns the volatility at which the put is worth a given share of its value at the vault's volatility.

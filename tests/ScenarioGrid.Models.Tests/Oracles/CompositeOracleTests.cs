@@ -29,7 +29,7 @@ public class CompositeOracleTests
     public void The_median_uses_only_the_live_sources() =>
         Gen.Select(Gen.Double[1, 100].Array[5], Gen.Bool.Array[5]).Sample((prices, fresh) =>
         {
-            var fixture = new Fixture(new() { SourcesMin = new(1) }, 5);
+            var fixture = new Fixture(new() { MinSources = new(1) }, 5);
             for (var source = 0; source < 5; source++)
             {
                 fixture.SetSource(source, prices[source], fresh[source]);

@@ -26,7 +26,7 @@ public class DiscountOracleTests
     [Fact]
     public void A_linear_discount_follows_the_yield_up_to_its_limit()
     {
-        var p = new Parameters { YieldLimit = new(0.25) };
+        var p = new Parameters { MaxYield = new(0.25) };
         Assert.Equal(1 - 0.2 * 90 / 365, Make(p, 0.2, 90 * Day).Oracle.OracleAnswer.Price.Span[0], 1e-12);
         Assert.Equal(1 - 0.25 * 90 / 365, Make(p, 0.6, 90 * Day).Oracle.OracleAnswer.Price.Span[0], 1e-12);
     }

@@ -135,7 +135,7 @@ public class PushFeedTests
     [Fact]
     public void Nodes_stop_pushing_while_gas_is_above_their_maximum_price()
     {
-        var (feed, harness) = Make(IdealNode with { GasPriceMax = new(100), PushGas = new(1e6) });
+        var (feed, harness) = Make(IdealNode with { MaxGasPrice = new(100), PushGas = new(1e6) });
         harness.Set(feed.GasCost.GasPrice, 300).Set(feed.GasCost.NativePrice, 1000).Set(feed.MarketPrice, 0.7
             * Price).Step(50);
         Assert.Equal((Price, 0), (feed.OracleAnswer.Price.Span[0], feed.PushCost.Span[0]));

@@ -17,11 +17,11 @@ public class VolatilitySurfaceTests
         harness.Set(surface.MarketCurrentVariance, 2.56).Step(9);
         Assert.Equal(0.8, surface.MonthVolatility.Span[0], 1e-12);
         harness.Step();
-        Assert.Equal(2.56, surface.VarianceNow.Span[0]);
+        Assert.Equal(2.56, surface.CurrentVariance.Span[0]);
         Assert.InRange(surface.MonthVolatility.Span[0], 1.4, 1.6);
 
         harness.Set(surface.MarketCurrentVariance, 0.64).Set(surface.Halted, 1).Step(10);
-        Assert.Equal(2.56, surface.VarianceNow.Span[0]);
+        Assert.Equal(2.56, surface.CurrentVariance.Span[0]);
     }
 
     /// <summary>
@@ -52,7 +52,7 @@ public class VolatilitySurfaceTests
         harness.Step();
         Assert.Equal(30, surface.GasPaid.Span[0], 1e-9);
         harness.Set(surface.ChainIsUp, 0).Set(surface.MarketCurrentVariance, 1).Step(2);
-        Assert.Equal((0, 0.64 * 1.1), (surface.GasPaid.Span[0], surface.VarianceNow.Span[0]));
+        Assert.Equal((0, 0.64 * 1.1), (surface.GasPaid.Span[0], surface.CurrentVariance.Span[0]));
     }
 
     /// <summary>
@@ -70,9 +70,11 @@ public class VolatilitySurfaceTests
         var quoted = new VolatilitySurface.Parameters();
         var years = days / 365;
         var option = new HestonOption(years, new(market.Variance.MeanReversion, market.Variance.VarianceMean,
-            market.Variance.VolatilityOfVariance, market.Variance.Leverage), 0, default, market.Variance.VarianceStart);
+            market.Variance.VolatilityOfVariance, market.Variance.Leverage), 0, default,
+                market.Variance.InitialVariance);
         var atTheMoney = Smile.AtTheMoney(
-            market.Variance.VarianceStart, market.Variance.VarianceMean, market.Variance.MeanReversion, 0, 365, years);
+            market.Variance.InitialVariance, market.Variance.VarianceMean, market.Variance.MeanReversion, 0, 365,
+            years);
         var phi = quoted.Curvature / (LaneMath.Pow(atTheMoney, quoted.Decay)
             * LaneMath.Pow(1 + atTheMoney, 1 - quoted.Decay));
         var slice = new SmileSlice(atTheMoney, phi, quoted.Skew);
@@ -80,7 +82,7 @@ public class VolatilitySurfaceTests
         {
             var strike = Math.Exp(z * Math.Sqrt(atTheMoney[0]));
             var implied = ImpliedVolatility.ComputeStdDev(
-                option.Price(1, strike, market.Variance.VarianceStart, z < 0 ? -1 : 1), 1, strike, z < 0 ? -1 : 1)[0];
+                option.Price(1, strike, market.Variance.InitialVariance, z < 0 ? -1 : 1), 1, strike, z < 0 ? -1 : 1)[0];
             Assert.Equal(implied / Math.Sqrt(years),
                 Math.Sqrt(slice.Variance(Math.Log(strike))[0] / years), 0.026);
         }

@@ -67,7 +67,7 @@ public class BalancedPortfolioTests
     {
         var hourly = Half with { Rebalancing = Half.Rebalancing with { Interval = new(Hour) } };
         var portfolio = RunYear(hourly, 0.8, _ => { });
-        var gains = portfolio.Performance.Worth.Span.ToArray().Zip(portfolio.OraclePrice.Span.ToArray(),
+        var gains = portfolio.Performance.NetAssetValue.Span.ToArray().Zip(portfolio.OraclePrice.Span.ToArray(),
             (value, price) => Math.Log(value / 100) - 0.5 * Math.Log(price / 100));
         Assert.Equal(0.08, gains.Average(), 4e-4);
     }
@@ -81,7 +81,7 @@ public class BalancedPortfolioTests
     {
         var p = Half with
         {
-            VolatilityGoal = new(0.15), LeverageLimit = new(2),
+            TargetVolatility = new(0.15), LeverageLimit = new(2),
             Lookback = new(Day * Math.Log(2) / -Math.Log(0.94)),
         };
         var portfolio = new BalancedPortfolio(p);
@@ -99,7 +99,7 @@ public class BalancedPortfolioTests
     [Fact]
     public void A_leveraged_portfolio_is_liquidated_after_a_large_fall()
     {
-        var p = Half with { VolatilityGoal = new(3), LeverageLimit = new(3), BorrowRate = new(0) };
+        var p = Half with { TargetVolatility = new(3), LeverageLimit = new(3), BorrowRate = new(0) };
         var portfolio = new BalancedPortfolio(p);
         var harness = new Harness(portfolio, seconds: Day).Set(portfolio.MarketVariance, 0.25);
         SetVenue(portfolio, harness, 100).Start();
@@ -122,7 +122,7 @@ public class BalancedPortfolioTests
         var (portfolio, harness) = Run(Half with { Floor = new(0.8), Multiplier = new(4) }, 100);
         Assert.Equal(0.8, Value(portfolio.Rebalancer.Tokens), 1e-12);
         StepAt(portfolio, harness, 100 * move, 2);
-        Assert.Equal(value, Value(portfolio.Performance.Worth), 1e-9);
+        Assert.Equal(value, Value(portfolio.Performance.NetAssetValue), 1e-9);
         Assert.Equal(0, Value(portfolio.Rebalancer.Tokens), 1e-12);
     }
 

@@ -40,7 +40,7 @@ public class DeltaHedgerTests
     {
         double Held(double gamma)
         {
-            var (hedger, harness) = Run(IntervalRule with { Rule = RebalancingRule.Optimal, Aversion = new(100) });
+            var (hedger, harness) = Run(IntervalRule with { Rule = RebalancingRule.Optimal, RiskAversion = new(100) });
             harness.Set(hedger.BookRelativeGamma, gamma).Step(2);
             return Value(hedger.Rebalancer.Tokens);
         }
@@ -81,7 +81,7 @@ public class DeltaHedgerTests
     [Fact]
     public void The_optimal_band_has_less_risk_than_interval_hedging_at_equal_cost()
     {
-        var profit = Hedge(new() { Rule = RebalancingRule.Optimal, Aversion = new(100) }, 240, 0.001, new());
+        var profit = Hedge(new() { Rule = RebalancingRule.Optimal, RiskAversion = new(100) }, 240, 0.001, new());
         Assert.Equal((-0.2790, 0.8398), (profit.Mean, profit.Deviation), Near);
         Assert.Equal(93, profit.Trades, 3.0);
     }

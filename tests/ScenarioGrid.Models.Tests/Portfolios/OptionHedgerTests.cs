@@ -4,7 +4,7 @@ namespace ScenarioGrid.Models.Tests.Portfolios;
 
 public class OptionHedgerTests
 {
-    private static readonly OptionHedger.Parameters Full = new() { Cover = new(1), OptionInterval = new(3600) };
+    private static readonly OptionHedger.Parameters Full = new() { HedgeRatio = new(1), OptionInterval = new(3600) };
 
     /// <summary>
     /// J. Hull's portfolio has a gamma of -5000 and a vega of -8000. The two options have gammas of 0.5 and 0.8, vegas
@@ -23,7 +23,7 @@ public class OptionHedgerTests
     [Fact]
     public void A_gamma_only_hedge_uses_the_cheapest_option()
     {
-        var (hedger, _) = Run(Full with { VegaFear = new(0) });
+        var (hedger, _) = Run(Full with { VolatilityStress = new(0) });
         Assert.Equal([0, 6250, 0, 0], Rows(hedger.Held), Near);
     }
 

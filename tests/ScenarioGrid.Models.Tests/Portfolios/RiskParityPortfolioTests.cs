@@ -9,7 +9,7 @@ public class RiskParityPortfolioTests
 
     private static readonly Parameters Plain = new()
     {
-        Value = new(100), Interval = new(Day), VolatilityGoal = new(Quantity.None), CorrelationStart = new(0.5),
+        Value = new(100), Interval = new(Day), TargetVolatility = new(Quantity.None), InitialCorrelation = new(0.5),
     };
 
     /// <summary>
@@ -33,7 +33,7 @@ public class RiskParityPortfolioTests
     [Fact]
     public void The_portfolio_holds_dollars_when_volatility_exceeds_the_target()
     {
-        var p = Plain with { VolatilityGoal = new(0.15), CorrelationStart = new(1) };
+        var p = Plain with { TargetVolatility = new(0.15), InitialCorrelation = new(1) };
         var (portfolio, _) = Run(p, 0.62 * 0.62, 0.62 * 0.62);
         Assert.Equal(1 - 0.241935483871, portfolio.Cash[0][0] / 100, 1e-7);
     }
@@ -54,7 +54,7 @@ public class RiskParityPortfolioTests
         Assert.Equal(12.5 * 0.003, portfolio.TradingCost[0][0], 1e-12);
         harness.Step();
         Assert.Equal(0, portfolio.Cash[0][0], 1e-12);
-        Assert.Equal(125 - 12.5 * 0.003, portfolio.Performance.Worth[0][0], 1e-12);
+        Assert.Equal(125 - 12.5 * 0.003, portfolio.Performance.NetAssetValue[0][0], 1e-12);
     }
 
     /// <summary>
@@ -68,8 +68,8 @@ public class RiskParityPortfolioTests
         var (portfolio, harness) = Run(p, 40 * 40, 60 * 60);
         harness.Set(portfolio.Prices[0], 1.25).Set(portfolio.Sales.AveragePrice[0], 1.25 * 0.997);
         harness.Set(portfolio.Prices[1], 0.9).Set(portfolio.Purchases.AveragePrice[1], 0.9 / 0.997).Step(4);
-        Assert.Equal(110.94957, portfolio.Performance.Worth[0][0], 1e-3);
-        Assert.Equal(0.6, portfolio.Tokens[0, 0][0] * 1.25 / portfolio.Performance.Worth[0][0], 1e-3);
+        Assert.Equal(110.94957, portfolio.Performance.NetAssetValue[0][0], 1e-3);
+        Assert.Equal(0.6, portfolio.Tokens[0, 0][0] * 1.25 / portfolio.Performance.NetAssetValue[0][0], 1e-3);
     }
 
     /// <summary>
@@ -78,7 +78,7 @@ public class RiskParityPortfolioTests
     [Fact]
     public void A_joint_fall_raises_the_estimated_covariance()
     {
-        var p = Plain with { CorrelationStart = new(0), Lookback = new(Day * Math.Log(2) / -Math.Log(0.94)) };
+        var p = Plain with { InitialCorrelation = new(0), Lookback = new(Day * Math.Log(2) / -Math.Log(0.94)) };
         var (portfolio, harness) = Run(p, 0.04, 0.04);
         harness.Set(portfolio.Prices[0], 0.9).Set(portfolio.Prices[1], 0.9).Step();
         var added = 0.06 * 365 * Math.Log(0.9) * Math.Log(0.9);

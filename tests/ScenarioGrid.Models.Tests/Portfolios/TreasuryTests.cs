@@ -17,10 +17,10 @@ public class TreasuryTests
     {
         var (treasury, harness) = Run(LowReserves);
         harness.Step(190);
-        Assert.Equal((0, 0), (Value(treasury.IsBroke), treasury.Unpaid.Span[0] > 1 ? 1 : 0));
+        Assert.Equal((0, 0), (Value(treasury.IsInsolvent), treasury.Unpaid.Span[0] > 1 ? 1 : 0));
         harness.Step(40);
-        Assert.Equal(1, Value(treasury.IsBroke));
-        Assert.Equal(7 * 365 / 12.0 * Day, Value(treasury.Lasted), 1.01 * Day);
+        Assert.Equal(1, Value(treasury.IsInsolvent));
+        Assert.Equal(7 * 365 / 12.0 * Day, Value(treasury.SurvivalTime), 1.01 * Day);
     }
 
     [Fact]
@@ -40,7 +40,7 @@ public class TreasuryTests
         {
             var (treasury, harness) = Run(LowReserves with { Ether = new(12e6), Runway = new(runway) });
             harness.Step(30).Set(treasury.EtherSales.Spot, 0.3).Set(treasury.EtherSales.AveragePrice, 0.3).Step(330);
-            return Value(treasury.Lasted) / Day;
+            return Value(treasury.SurvivalTime) / Day;
         }
 
         Assert.True(Lasted(365 * Day) >= 360 && Lasted(0) < 150, $"{Lasted(365 * Day)} and {Lasted(0)}");

@@ -65,11 +65,12 @@ public class MerkleSumTreeTests
 
         var custodian = new Custodian(new()
         {
-            Owed = new(Accounts * 1e6), Ventured = new(Omitted / (double)Accounts), Chase = new(0), Checkers = new(0.1),
+            Liabilities = new(Accounts * 1e6), MisappropriatedShare = new(
+                Omitted / (double)Accounts), LossChasingRate = new(0), VerifyingShare = new(0.1),
             LargestAccount = new(1e6), LeakRate = new(0),
         });
         new Harness(custodian).Set(custodian.MarketPrice, 1).Start().Set(custodian.MarketPrice, 0).Step();
-        var risk = custodian.Odds.Span[0];
+        var risk = custodian.DetectionProbability.Span[0];
         Assert.Equal(1 - Math.Pow(0.9, Omitted), risk, 1e-12);
         Assert.Equal(risk, (double)found / Proofs, 4 * Math.Sqrt(risk * (1 - risk) / Proofs));
     }

@@ -12,7 +12,8 @@ public class OptimisticRollupTests
     {
         Airgap = new(0),
         Disputes = new() { Moves = new(1), ClockExtension = new(0), StallTime = new(0), Watchers = new(1),
-            Availability = new(1), CommonCause = new(0), DetectionTime = new(0), Bug = new(0), CensorshipOnset =
+            Availability = new(1), CommonCause = new(0), DetectionTime = new(0), DisputeErrorProbability = new(
+                0), CensorshipOnset =
                 new(0), FraudRate = new(0), GriefRate = new(0) },
     };
 
@@ -238,7 +239,7 @@ public class OptimisticRollupTests
         var p = Bare with { Disputes = Bare.Disputes with { Window = new(3600), Watchers = new(0) } };
         var run = new Run(p, 600, 1, Paths);
         run.Harness.Set(run.Rollup.RollupTrustAssumptions.Reaction, 3600).Set(
-            run.Rollup.RollupTrustAssumptions.Overlooked, 0);
+            run.Rollup.RollupTrustAssumptions.CouncilMissProbability, 0);
         AssertShare(Math.Exp(-1), run.Attack(1e6).Resolve().Fraud, Paths);
     }
 

@@ -27,10 +27,11 @@ public class ValidityRollupTests
         const int Paths = 20_000;
         var p = NoFlows with 
         {
-            Forgeries = NoFlows.Forgeries with { ExecutionDelay = new(hours * Hour), FalseBlocks = new(100_000) },
+            Forgeries = NoFlows.Forgeries with { ExecutionDelay = new(hours * Hour),
+                FraudulentBlockRate = new(100_000) },
         };
         var (rollup, harness) = Run(p, Paths);
-        Assert.Equal(expected, rollup.ForgedProofs.FraudOdds.Span[0], 1e-9 * expected);
+        Assert.Equal(expected, rollup.ForgedProofs.FraudProbability.Span[0], 1e-9 * expected);
         harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.ForgeryCost, 0).Step((int)hours + 4);
         AssertShare(expected, rollup.Withdrawals.FraudAccepted.Mean(), Paths);
         Assert.Equal(Tvl * rollup.Withdrawals.FraudAccepted.Mean(), rollup.Withdrawals.Stolen.Mean(), 1.0);
@@ -55,7 +56,7 @@ public class ValidityRollupTests
     {
         var (rollup, harness) = Run(NoFlows with 
         {
-            Forgeries = NoFlows.Forgeries with { FalseBlocks = new(100_000), Rationality = new(32) },
+            Forgeries = NoFlows.Forgeries with { FraudulentBlockRate = new(100_000), Rationality = new(32) },
         }, 64);
         harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.ForgeryCost, 1e9).Set(
             rollup.ForgedProofs.RollupTrustAssumptions.Reaction, Hour).Step(100);
@@ -67,7 +68,7 @@ public class ValidityRollupTests
     {
         var (rollup, harness) = Run(new() 
         {
-            Forgeries = new() { FalseBlocks = new(100_000), ExecutionDelay = new(10 * Hour) },
+            Forgeries = new() { FraudulentBlockRate = new(100_000), ExecutionDelay = new(10 * Hour) },
         });
         harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.Reaction, 1).Set(
             rollup.ForgedProofs.RollupTrustAssumptions.UpgradeWait, 48 * Hour);
@@ -111,7 +112,7 @@ public class ValidityRollupTests
         const int Ticks = 400;
         var (rollup, harness) = Run(NoFlows with 
         {
-            Forgeries = NoFlows.Forgeries with { FalseBlocks = new(40), ClaimShare = new(0.01) },
+            Forgeries = NoFlows.Forgeries with { FraudulentBlockRate = new(40), ClaimShare = new(0.01) },
         }, Paths);
         harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.ForgeryCost, 1e-9).Set(
             rollup.ForgedProofs.RollupTrustAssumptions.Reaction,
@@ -129,7 +130,8 @@ public class ValidityRollupTests
         var harness = new Harness(rollup, paths, Hour);
         harness.Set(rollup.Sequencer.ChainIsUp, 1).Set(rollup.Sequencer.ChainFinality, 960);
         harness.Set(trust.ForgeryCost, 1e20).Set(trust.ProvingTime, 600);
-        harness.Set(trust.Reaction, 5 * Hour).Set(trust.Overlooked, 0).Set(rollup.Withdrawals.ExitMultiple, 1);
+        harness.Set(trust.Reaction, 5 * Hour).Set(trust.CouncilMissProbability, 0).Set(
+            rollup.Withdrawals.ExitMultiple, 1);
         return (rollup, harness.Start());
     }
 }

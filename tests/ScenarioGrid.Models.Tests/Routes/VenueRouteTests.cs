@@ -87,7 +87,7 @@ public class VenueRouteTests
         harness.Set(route.SecondSales.AveragePrice, (promised + 100) / intermediate).Step();
         Assert.Equal(4, Value(route.FirstSales.Order), 1e-12);
         Assert.Equal(0.4 * intermediate / Gamma * 30_000, Value(route.SecondPurchases.Order), 1e-6);
-        Assert.Equal(100 + 4 * 3000 - 0.4 * intermediate * Middle, Value(route.Result), 1e-6);
+        Assert.Equal(100 + 4 * 3000 - 0.4 * intermediate * Middle, Value(route.SolverProfit), 1e-6);
     }
 
     /// <summary>The second venue is a book with bids for 50 intermediate coins and asks worth 1.5M USD.</summary>

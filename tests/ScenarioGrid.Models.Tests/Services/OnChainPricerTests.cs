@@ -24,7 +24,7 @@ public class OnChainPricerTests
     public void The_largest_account_depends_on_the_library()
     {
         int Largest(OnChainLibrary library) => Enumerable.Range(1, 300).Last(n =>
-            Create(new() { Library = library, Positions = new(n) }).Pricer.Fits.Span[0] > 0);
+            Create(new() { Library = library, Positions = new(n) }).Pricer.FitsGasLimit.Span[0] > 0);
 
         Assert.Equal((93, 128, 23), (Largest(OnChainLibrary.LyraUtils), Largest(OnChainLibrary.Solady),
             Largest(OnChainLibrary.Premia)));
@@ -38,7 +38,7 @@ public class OnChainPricerTests
             var (pricer, harness) = Create(
                 new() { Positions = new(positions), Keepers = new() { KeeperLatency = new(0) } });
             harness.Set(pricer.Keepers.Inclusion, 0.5).Set(pricer.Keepers.Blocks, blocks).Step();
-            return pricer.Reach.Span[0];
+            return pricer.InclusionShare.Span[0];
         }
 
         Assert.Equal(0, Reach(94, 300));
@@ -62,7 +62,7 @@ public class OnChainPricerTests
 
     [Fact]
     public void A_book_in_four_accounts_needs_twice_the_margin() =>
-        Assert.Equal(2, Create(new() { Positions = new(30) }).Pricer.SplitCost.Span[0]);
+        Assert.Equal(2, Create(new() { Positions = new(30) }).Pricer.SplitMarginMultiple.Span[0]);
 
     private static (OnChainPricer Pricer, Harness Harness) Create(Parameters p)
     {

@@ -15,7 +15,8 @@ internal static class PoolRig
         Fleet = new() { Servers = new(4), Mtbf = new(3.2e9), CompromiseRate = new(0) },
         Serving = new() { ServiceRate = new(1), QueueLimit = new(10_000), Priority = QueueDiscipline.Fifo },
         Traffic = new() { BaseLoad = new(3.2), BurstMultiple = new(1) },
-        Dispatch = new() { ReportDelay = new(0), LocalTrip = new(0), RegionTrip = new(0), Regions = new(1) },
+        Dispatch = new() { ReportDelay = new(0), LocalRoundTrip = new(0), InterRegionRoundTrip = new(0),
+            Regions = new(1) },
         Retry = new() { Timeout = new(3600), Retries = new(0) },
         Resolution = ServicePool.QueueModel.Exact,
     };

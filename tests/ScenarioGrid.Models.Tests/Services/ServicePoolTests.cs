@@ -106,7 +106,7 @@ public class ServicePoolTests
         harness.Set(pool.ServerFleet.ServersDown, 0.5).Step();
         for (var path = 0; path < 8; path++)
         {
-            var answered = 1 - Math.Min(pool.LostInFlight.Span[path] / pool.Tries.Span[path], 1);
+            var answered = 1 - Math.Min(pool.LostInFlight.Span[path] / pool.Attempts.Span[path], 1);
             Assert.InRange(answered, 0, 0.8);
             Assert.Equal(answered, pool.Availability.Span[path], 1e-9);
         }
@@ -131,7 +131,7 @@ public class ServicePoolTests
             for (var tick = 0; tick < 60; tick++)
             {
                 harness.Set(pool.ServerFleet.ServersDown, tick is > 20 and < 40 ? down : 0).Step();
-                arrived += pool.Tries.Span[3];
+                arrived += pool.Attempts.Span[3];
                 departed += pool.Served.Span[3] + pool.Rejected.Span[3] + pool.LostInFlight.Span[3];
                 Assert.True(pool.Served.Span[3] <= 160 + 5 * Math.Sqrt(160), "served requests exceed the capacity");
             }

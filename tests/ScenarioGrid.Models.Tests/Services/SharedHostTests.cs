@@ -14,7 +14,7 @@ public class SharedHostTests
         var host = new SharedHost(new()
         {
             OutageRate = new(10), OutageTime = new(Tick.SecondsPerYear / 100), TakeoverRate = new(20),
-            NoticeTime = new(Tick.SecondsPerYear / 50),
+            DetectionTime = new(Tick.SecondsPerYear / 50),
         });
         const int Paths = 512;
         var ticks = (int)(4 * Tick.SecondsPerYear / seconds / 8);
@@ -25,7 +25,7 @@ public class SharedHostTests
         {
             harness.Step();
             down += 1 - host.IsUp.Mean();
-            compromised += host.IsFalse.Mean();
+            compromised += host.IsReportingFalseData.Mean();
         }
 
         Assert.Equal(10 / 100.0 / (1 + 0.1 + 0.4), down / ticks, tolerance: 0.006);
@@ -37,10 +37,10 @@ public class SharedHostTests
     {
         var host = new SharedHost(new() { OutageRate = new(0), TakeoverRate = new(0), PriceError = new(-0.5) });
         var harness = new Harness(host, seconds: 3600).Start().Step(100);
-        Assert.Equal((1, 0, 0), (host.IsUp.Span[0], host.IsFalse.Span[0], host.PriceError.Span[0]));
-        harness.Set(host.Overtaken, 1).Step();
-        Assert.Equal((1, 1, -0.5), (host.IsUp.Span[0], host.IsFalse.Span[0], host.PriceError.Span[0]));
+        Assert.Equal((1, 0, 0), (host.IsUp.Span[0], host.IsReportingFalseData.Span[0], host.PriceError.Span[0]));
+        harness.Set(host.Compromised, 1).Step();
+        Assert.Equal((1, 1, -0.5), (host.IsUp.Span[0], host.IsReportingFalseData.Span[0], host.PriceError.Span[0]));
         harness.Set(host.Halted, 1).Step();
-        Assert.Equal((0, 0, 0), (host.IsUp.Span[0], host.IsFalse.Span[0], host.PriceError.Span[0]));
+        Assert.Equal((0, 0, 0), (host.IsUp.Span[0], host.IsReportingFalseData.Span[0], host.PriceError.Span[0]));
     }
 }

@@ -10,7 +10,7 @@ public class RateJumpTests
     [Fact]
     public void The_yield_rises_linearly_and_decays_with_the_given_half_life()
     {
-        var shock = new RateJump(new() { Rise = new(0.4), Climb = new(100), HalfLife = new(50) });
+        var shock = new RateJump(new() { Rise = new(0.4), RiseTime = new(100), HalfLife = new(50) });
 
         Assert.Equal(0.1, shock.ValueAt(25, 1), 1e-15);
         Assert.Equal(0.4, shock.ValueAt(100, 1), 1e-15);

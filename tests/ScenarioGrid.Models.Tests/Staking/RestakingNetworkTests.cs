@@ -62,7 +62,8 @@ public class RestakingNetworkTests
 
     [Fact]
     public void More_operators_per_service_than_exist_are_rejected() => Assert.Equal(
-        ["breadth"], new RestakingNetwork.Parameters { Operators = new(3) }.Check().Select(c => c.Parameter));
+        ["operatorsPerService"], new RestakingNetwork.Parameters { Operators = new(3) }.Check().Select(
+            c => c.Parameter));
 
     private static double Value(Lane lane) => lane.Span[0];
 

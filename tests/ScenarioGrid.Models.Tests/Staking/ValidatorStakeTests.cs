@@ -37,7 +37,7 @@ public class ValidatorStakeTests
     [Fact]
     public void Stake_covers_the_secured_value_down_to_the_cover_price()
     {
-        var (stake, harness) = Run(Calm with { Flight = new(0) });
+        var (stake, harness) = Run(Calm with { ExitSensitivity = new(0) });
         Assert.Equal(30_737_102.4 / 3 * Price, Value(stake.Cost), 1e3);
         Assert.Equal(5e9 / (30_737_102.4 / 3), Value(stake.CoverPrice), 1e-3);
         harness.Set(stake.MarketPrice, 489).Step();
@@ -60,7 +60,7 @@ public class ValidatorStakeTests
     {
         double Cost(double flight)
         {
-            var p = Calm with { Flight = new(flight), UnbondingTime = new(Day), EvidenceTime = new(Day) };
+            var p = Calm with { ExitSensitivity = new(flight), UnbondingTime = new(Day), EvidenceTime = new(Day) };
             var (stake, harness) = Run(p);
             harness.Set(stake.MarketPrice, 0.4 * Price).Step(20);
             return Value(stake.Cost);
@@ -92,7 +92,7 @@ public class ValidatorStakeTests
         const double PerDay = 256 * 225;
         var (stake, harness) = Run(Calm with
         {
-            UnbondingTime = new(0), ExitLimit = new(PerDay * 365 / 30_737_102.4), Flight = new(0),
+            UnbondingTime = new(0), ExitLimit = new(PerDay * 365 / 30_737_102.4), ExitSensitivity = new(0),
         });
         stake.Leaving.Span.Fill(1e6 + PerDay);
         harness.Step();

@@ -43,8 +43,8 @@ public partial class HybridVenueTests
     [Fact]
     public void The_uncrossing_profit_goes_to_the_configured_recipient()
     {
-        var (protocol, first) = Make(Quiet with { UncrossGain = HybridVenue.UncrossBeneficiary.Protocol });
-        var (searchers, second) = Make(Quiet with { UncrossGain = HybridVenue.UncrossBeneficiary.Searchers });
+        var (protocol, first) = Make(Quiet with { UncrossBeneficiary = HybridVenue.UncrossBeneficiary.Protocol });
+        var (searchers, second) = Make(Quiet with { UncrossBeneficiary = HybridVenue.UncrossBeneficiary.Searchers });
         first.Set(protocol.VenuePorts.MarketPrice, 1.01 * Price).Step();
         second.Set(searchers.VenuePorts.MarketPrice, 1.01 * Price).Step();
         Assert.True(Value(protocol.UncrossProfit) > 0);
@@ -84,7 +84,7 @@ public partial class HybridVenueTests
     [Fact]
     public void Pool_liquidity_follows_the_multiplier_with_the_configured_exponent()
     {
-        var (venue, harness) = Make(Quiet with { AmmFlight = new(0.5) });
+        var (venue, harness) = Make(Quiet with { AmmLiquidityElasticity = new(0.5) });
         harness.Set(venue.VenuePorts.LiquidityMultiple, 0.04).Step();
         Assert.Equal(0.2 * 0.2 * 25e6, Value(venue.PoolQuote), 1e-3);
         harness.Set(venue.VenuePorts.LiquidityMultiple, 1).Step();

@@ -53,7 +53,7 @@ public class ConsistencyTests
         {
             var campaign = CampaignRuns.Read("bridge-threshold", "scenario.tick=" + tick) with { Paths = Paths };
             return CampaignRuns.RunMeans(campaign, ("bridge.threshold", 7), ("bridge.dailyLimit", 30e6))(
-                "bridge.isDrained");
+                "bridge.isExploited");
         }
 
         var coarse = TheftProbability("2h");

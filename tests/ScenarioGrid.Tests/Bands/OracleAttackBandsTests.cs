@@ -87,10 +87,10 @@ public class OracleAttackBandsTests
         var lender = published.Instances.Single(i => i.Name == incident.Lender);
         var debt = lender.Values[lender.Kind.IndexOf("debt")];
         var capped = incident.Read(FormattableString.Invariant(
-            $"{incident.Lender}.utilisationStart={100 * debt / (debt + cost):R} %"));
+            $"{incident.Lender}.initialUtilisation={100 * debt / (debt + cost):R} %"));
         var forced = incident.Run(capped, incident.Window, incident.Multiple, incident.Hold, forced: true);
         Assert.True(forced(incident.Attack("profit")) < 0);
         var rational = incident.Run(capped, incident.Window, incident.Multiple, incident.Hold, forced: false);
-        Assert.Equal(0, rational(incident.Attack("engaged")));
+        Assert.Equal(0, rational(incident.Attack("attempted")));
     }
 }

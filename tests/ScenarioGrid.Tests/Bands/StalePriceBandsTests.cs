@@ -21,7 +21,7 @@ public class StalePriceBandsTests
         Assert.True(clamped("thieves.profit") > 0);
         var free = CampaignRuns.RunMeans(campaign, ("feed.minAnswer", 0));
         Assert.InRange(free("venus.badDebt") / (LoanToValue * cash), 0, 0.01);
-        Assert.Equal(0, free("thieves.engaged"));
+        Assert.Equal(0, free("thieves.attempted"));
     }
 
     [Fact]

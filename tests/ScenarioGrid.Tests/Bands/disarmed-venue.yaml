@@ -18,6 +18,6 @@ scenario:
 sweep:
   pool.arbitrageTiming: [within-tick, next-tick]
 objectives:
-  loss: minimise lender.badDebtOfAttacks.mean
+  loss: minimise lender.attackBadDebt.mean
 limits:
   - pump.success.prob < 1 %

@@ -18,7 +18,7 @@ scenario:
     pool: {kind: constant-product-venue, chain: ethereum, market: inv, liquidity: 340k USD, fee: 30 bps,
            arbitrageTiming: next-tick, liquiditySpeed: 0 /yr}
     twap: {kind: twap-oracle, chain: ethereum, venue: pool, mean: arithmetic, window: 30m, cadence: 12s, breakLimit: none}
-    anchor: {kind: cdp-lending, chain: ethereum, oracle: twap, router: pool, debt: 1M USD, utilisationStart: 6 %,
+    anchor: {kind: cdp-lending, chain: ethereum, oracle: twap, router: pool, debt: 1M USD, initialUtilisation: 6 %,
              liquidationThreshold: 75 %, positionSize: 10k USD}
   stress:
     - {at: 1h, crisis: inverse-2022, oracle: twap, lending: anchor, chain: ethereum}

@@ -16,7 +16,7 @@ scenario:
     chain: {kind: proof-of-stake-chain, referenceBaseFee: 5 gwei}
     pool: {kind: constant-product-venue, chain: chain, market: luna, liquidity: 1000M USD, fee: 25 bps}
     feed: {kind: push-feed, chain: chain, market: luna, minAnswer: 0.107 USD/token}
-    venus: {kind: cdp-lending, chain: chain, oracle: feed, router: pool, debt: 1M USD, utilisationStart: 6 %,
+    venus: {kind: cdp-lending, chain: chain, oracle: feed, router: pool, debt: 1M USD, initialUtilisation: 6 %,
             liquidationThreshold: 60 %, borrowGap: 5 %, liquidationBonus: 10 %, rateElasticity: 0,
             supplyCap: 11664M USD}
   stress:

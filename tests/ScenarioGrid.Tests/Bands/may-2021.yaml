@@ -20,14 +20,14 @@ scenario:
     feed: {kind: push-feed, chain: ethereum, market: eth}
     osm: {kind: push-feed, chain: ethereum, market: eth, osmDelay: 1h}
     aave: {kind: cdp-lending, chain: ethereum, oracle: feed, router: pool, debt: 1765M USD, positionSize: 200k USD,
-           liquidationThreshold: 82.5 %, keeperCapital: 500M USD, ratioHeadroom: 1.565, ratioDecay: 0.4, ratioHigh: 8,
-           attentive: 90 %, borrowerCash: 100 %, reactionDelay: 30m}
+           liquidationThreshold: 82.5 %, keeperCapital: 500M USD, minInitialHealthFactor: 1.565, ratioDecay: 0.4, ratioHigh: 8,
+           responsiveShare: 90 %, borrowerCash: 100 %, reactionDelay: 30m}
     compound: {kind: compound-lending, chain: ethereum, oracle: feed, router: pool, debt: 2372M USD,
-               positionSize: 200k USD, borrowFactor: 80 %, liquidationThreshold: 83 %, insuranceStart: 5M USD,
-               keeperCapital: 500M USD, ratioHeadroom: 1.565, ratioDecay: 0.4, ratioHigh: 8, attentive: 90 %,
+               positionSize: 200k USD, borrowFactor: 80 %, liquidationThreshold: 83 %, initialInsuranceFund: 5M USD,
+               keeperCapital: 500M USD, minInitialHealthFactor: 1.565, ratioDecay: 0.4, ratioHigh: 8, responsiveShare: 90 %,
                borrowerCash: 100 %, reactionDelay: 30m}
     maker: {kind: maker-lending, chain: ethereum, oracle: osm, router: pool, debt: 1516M USD, positionSize: 200k USD,
-            keeperCapital: 500M USD, ratioHeadroom: 1.565, ratioDecay: 0.4, ratioHigh: 8, attentive: 90 %,
+            keeperCapital: 500M USD, minInitialHealthFactor: 1.565, ratioDecay: 0.4, ratioHigh: 8, responsiveShare: 90 %,
             borrowerCash: 100 %, reactionDelay: 10m}
   stress:
     - {at: 1h, shock: price-path, market: eth, shape: may-2021}

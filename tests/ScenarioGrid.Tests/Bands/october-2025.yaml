@@ -13,11 +13,11 @@ scenario:
     ethereum: {kind: proof-of-stake-chain, market: eth}
     book: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 400M USD, fee: 2 bps}
     feed: {kind: push-feed, chain: ethereum, market: eth}
-    vaults: {kind: cdp-lending, chain: ethereum, oracle: feed, router: book, debt: 30M USD, ratioHeadroom: 1.1,
-             policy: band, attentive: 100 %, borrowerCash: 200 %, reactionDelay: 0s, actHealth: 1.1, targetHealth: 1.3}
+    vaults: {kind: cdp-lending, chain: ethereum, oracle: feed, router: book, debt: 30M USD, minInitialHealthFactor: 1.1,
+             policy: band, responsiveShare: 100 %, borrowerCash: 200 %, reactionDelay: 0s, topUpHealthFactor: 1.1, targetHealth: 1.3}
     contracts: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 400M USD, fee: 2 bps}
     perps: {kind: perpetual-margin, chain: ethereum, oracle: feed, router: contracts, openInterest: 500M USD,
-            insuranceStart: 1M USD}
+            initialInsuranceFund: 1M USD}
   stress:
     - {name: fall, at: 1h, crisis: october-2025, eth: eth}
     - {name: flight, at: 1h, crisis: october-2025, venues: [book, contracts]}

@@ -14,11 +14,11 @@ scenario:
     solana: {kind: proof-of-stake-chain, market: sol}
     pool: {kind: constant-product-venue, chain: solana, market: mngo, liquidity: 2M USD, arbitrageTiming: next-tick}
     twap: {kind: twap-oracle, chain: solana, venue: pool, window: 5m, breakLimit: none}
-    lender: {kind: cdp-lending, chain: solana, oracle: twap, router: pool, debt: 100M USD, utilisationStart: 40 %,
+    lender: {kind: cdp-lending, chain: solana, oracle: twap, router: pool, debt: 100M USD, initialUtilisation: 40 %,
              liquidationThreshold: 80 %}
   stress:
     - {name: mango, at: 1h, crisis: mango-2022, oracle: twap, lending: lender, chain: solana}
 sweep:
   pool.liquidity: [100k USD, 500k USD, 2M USD]
 objectives:
-  a: minimise lender.badDebtOfAttacks.mean
+  a: minimise lender.attackBadDebt.mean

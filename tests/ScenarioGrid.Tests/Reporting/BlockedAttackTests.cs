@@ -86,7 +86,7 @@ public class BlockedAttackTests
               tick: 1h
               instances:
                 bitcoin: {kind: proof-of-work-chain, rentableHash: 0.001}
-                desk: {kind: deposit-desk, chain: bitcoin}
+                desk: {kind: exchange-deposits, chain: bitcoin}
               stress:
                 - {name: miner, at: 1h, attack: double-spend, target: desk}
             sweep:
@@ -105,7 +105,7 @@ public class BlockedAttackTests
     public void A_historical_attack_matches_its_recorded_loss_and_exceeds_its_budget_in_deeper_pools()
     {
         var data = new ReportData(CampaignRuns.RunAllCells(CampaignRuns.Read("thin-pool")));
-        Assert.InRange(Mean(data, cell: 0, "lender.badDebtOfAttacks"), 110e6 / 3, 116e6 * 3);
+        Assert.InRange(Mean(data, cell: 0, "lender.attackBadDebt"), 110e6 / 3, 116e6 * 3);
         Assert.NotEqual(0, data.Judged!.Index);
         var finding = Assert.Single(data.Assessment.Findings, found => found.Code == FindingCode.AttackOverBudget);
         Assert.Equal("mango-twap-manipulation", finding.Subject);

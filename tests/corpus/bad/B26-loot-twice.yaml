@@ -12,7 +12,7 @@ scenario:
     bridge: {kind: multisig-bridge, market: eth, signers: 5, threshold: 2}
   stress:
     - {name: keys, at: 1h, attack: bridge-key-compromise, target: bridge}
-    - {name: one, at: 0h, attack: loot-sale, target: bridge, market: eth, venue: pool}
-    - {name: two, at: 0h, attack: loot-sale, target: bridge, market: eth, venue: pool}
+    - {name: one, at: 0h, attack: stolen-funds-sale, target: bridge, market: eth, venue: pool}
+    - {name: two, at: 0h, attack: stolen-funds-sale, target: bridge, market: eth, venue: pool}
 objectives:
   robustness: minimise bridge.stolen.mean

@@ -8,4 +8,4 @@ source: >-
 roles:
   bridge: bridge secured by signing keys
 stress:
-  - {attack: bridge-key-compromise, target: bridge, effort: 200 /yr, for: 14d, budget: 5M USD, spending: 100k USD/d}
+  - {attack: bridge-key-compromise, target: bridge, addedBreachRate: 200 /yr, for: 14d, budget: 5M USD, spending: 100k USD/d}

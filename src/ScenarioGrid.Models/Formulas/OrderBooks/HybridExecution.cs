@@ -157,8 +157,9 @@ public struct HybridExecution
 
         // If the output reserve is almost drained, the subtraction loses precision, so use the invariant instead.
         var rest = Vec.Max(ReserveOut - output, 0);
-        var isDrained = (output > 0) & (rest <= DrainedShare * ReserveOut);
-        ReserveOut = isDrained.None ? rest : Vec.Select(isDrained, ReserveOut * (ReserveIn / (ReserveIn + net)), rest);
+        var isExploited = (output > 0) & (rest <= DrainedShare * ReserveOut);
+        ReserveOut = isExploited.None
+            ? rest : Vec.Select(isExploited, ReserveOut * (ReserveIn / (ReserveIn + net)), rest);
         ReserveIn += net;
         Remaining -= gross;
         CurveIn += gross;

@@ -11,7 +11,7 @@ namespace ScenarioGrid.Models.Formulas.Risk;
 /// adjusted bankruptcy rating  r = clip(a (1 - C/M), 0, 1)                   C net collateral, M maintenance of all
 /// fillable price              (N - r s m) / size                            N notional, m maintenance of the position
 /// bankruptcy value            -dN - C |dM| / M                              dN, dM: changes by closing
-/// insurance                   min(fill - bankruptcy, feeMax |fill|) where fill is at least bankruptcy,
+/// insurance                   min(fill - bankruptcy, maxFee |fill|) where fill is at least bankruptcy,
 ///                             else fill - bankruptcy, which the fund pays
 /// deleveraging                if the fund cannot pay, opposite positions are closed at the bankruptcy price
 /// </code>

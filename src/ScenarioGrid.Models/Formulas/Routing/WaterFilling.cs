@@ -212,9 +212,9 @@ public readonly ref struct WaterFilling
         for (var step = 0; step < MaxSteps && !done.All; step++)
         {
             var (total, intercept, slope) = Curves.At(w);
-            var isLow = total <= order;
-            below = Vec.Select(isLow, Vec.Max(below, w), below);
-            above = Vec.Select(isLow, above, Vec.Min(above, w));
+            var isDegraded = total <= order;
+            below = Vec.Select(isDegraded, Vec.Max(below, w), below);
+            above = Vec.Select(isDegraded, above, Vec.Min(above, w));
             var newton = (order - intercept) / slope;
             var near = Vec.Abs(newton - w) <= Rounding * w;
             var middle = 0.5 * (below + above);

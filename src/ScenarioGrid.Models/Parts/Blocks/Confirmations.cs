@@ -14,7 +14,7 @@ public sealed record ConfirmationParameters : PartParameters
     /// August 2020: 5.6M USD).
     /// </summary>
     [Bounds(0, 1e12), Uncertain("larger double spends", AdverseDirection.Higher)]
-    public Quantity<Usd> SpentTwice { get; init; } = new(5.6e6);
+    public Quantity<Usd> DoubleSpendAmount { get; init; } = new(5.6e6);
 }
 
 /// <summary>
@@ -23,7 +23,7 @@ public sealed record ConfirmationParameters : PartParameters
 /// <remarks>
 /// <code>
 /// wait   = min((confirmations - 1) interval, time until a block is final)
-/// loss   = min(spentTwice, value accessible)      if the reorganised blocks span more time than the wait
+/// loss   = min(doubleSpendAmount, value accessible)      if the reorganised blocks span more time than the wait
 /// </code>
 /// <para>
 /// Honest deposits that a reorg removes are resubmitted. An attacker who sees both branches deposits on one and spends
@@ -44,7 +44,7 @@ public sealed class Confirmations(ConfirmationParameters p) : Part
 
     /// <summary>Cumulative value paid out for credited deposits that a reorg later removed.</summary>
     [Loss] [DisplayName("value lost to reorgs")] [Bounds(0)]
-    public Lane<Usd> Undone { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    public Lane<Usd> ReorgLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Returns the time until a deposit is credited.</summary>
     public Vec ConfirmationTime(int i) => Vec.Min((p.Confirmations - 1) * BlockInterval[i], ChainFinality[i]);
@@ -56,8 +56,8 @@ public sealed class Confirmations(ConfirmationParameters p) : Part
     public Vec ApplyReorg(int i, Mask isOpen, Vec maxPayout)
     {
         var isReorganised = isOpen & (ReorgDepth[i] * BlockInterval[i] > ConfirmationTime(i));
-        var lost = Vec.Where(isReorganised, Vec.Min(maxPayout, p.SpentTwice));
-        Undone[i] += lost;
+        var lost = Vec.Where(isReorganised, Vec.Min(maxPayout, p.DoubleSpendAmount));
+        ReorgLoss[i] += lost;
         return lost;
     }
 }

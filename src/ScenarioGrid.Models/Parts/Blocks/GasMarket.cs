@@ -41,7 +41,7 @@ public sealed record GasMarketParameters : PartParameters, IConstrainedParameter
     /// Maximum demand multiplier due to volatility. The default corresponds to a 15-fold gas price, the largest daily
     /// innovation of 2015-2021.
     /// </summary>
-    [Bounds(1, 100)] public Quantity<Number> VolatilityDemandMax { get; init; } = new(3.9);
+    [Bounds(1, 100)] public Quantity<Number> MaxVolatilityDemand { get; init; } = new(3.9);
 
     /// <summary>Mean time after which a pending transaction is abandoned.</summary>
     [Bounds(1, 86_400)] public Quantity<Second> BacklogLife { get; init; } = new(1800);
@@ -137,7 +137,7 @@ public sealed class GasMarket(GasMarketParameters p) : Part
     {
         var external = DemandMultiple[i] * MarketDemand[i];
         var excess = Vec.Max(MarketVolatility[i] * (1 / p.CalmVolatility) - 1, 0);
-        var byVolatility = Vec.Min(1 + p.VolatilityCoupling * excess, p.VolatilityDemandMax);
+        var byVolatility = Vec.Min(1 + p.VolatilityCoupling * excess, p.MaxVolatilityDemand);
         return Vec.Max(byVolatility, external) * Vec.Min(external, 1);
     }
 

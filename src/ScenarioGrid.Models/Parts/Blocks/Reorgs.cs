@@ -31,14 +31,14 @@ public sealed class Reorgs(ReorgParameters p) : Part
     private const int AccidentDraw = 7;
 
     /// <summary>Number of blocks that are not final and can still be reorganised.</summary>
-    [Bounds(0, Unlimited)] public Lane<Block> Undoable { get; } = Lane.Output<Block>(Unlimited);
+    [Bounds(0, Unlimited)] public Lane<Block> UnfinalisedBlocks { get; } = Lane.Output<Block>(Unlimited);
 
     /// <summary>Share of all blocks that a reorg attacker could produce.</summary>
     [DisplayName("share of the blocks that an attacker can make")]
-    [Bounds(0, 1)] public Lane<Fraction> RivalShare { get; } = Lane.Output<Fraction>();
+    [Bounds(0, 1)] public Lane<Fraction> AttackerBlockShare { get; } = Lane.Output<Fraction>();
 
     /// <summary>Number of blocks that the attacker can reorganise with certainty.</summary>
-    [Bounds(0, Unlimited)] public Lane<Block> SureDepth { get; } = Lane.Output<Block>();
+    [Bounds(0, Unlimited)] public Lane<Block> CertainReorgDepth { get; } = Lane.Output<Block>();
 
     /// <summary>Reward for producing a block.</summary>
     [Bounds(0)] public Lane<Usd> BlockReward { get; } = Lane.Output<Usd>();
@@ -65,6 +65,6 @@ public sealed class Reorgs(ReorgParameters p) : Part
             host.ReorgDepth[i] += Vec.Where(occurs, depth);
         }
 
-        host.ReorgDepth[i] = Vec.Min(host.ReorgDepth[i], Undoable[i]);
+        host.ReorgDepth[i] = Vec.Min(host.ReorgDepth[i], UnfinalisedBlocks[i]);
     }
 }

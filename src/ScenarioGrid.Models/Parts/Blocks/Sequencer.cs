@@ -38,7 +38,7 @@ public sealed record SequencerParameters : PartParameters, IConstrainedParameter
     [Bounds(1, 10_000)] public Quantity<Count> TransactionBytes { get; init; } = new(100);
 
     /// <summary>Mean time after which a pending transaction is abandoned (assumed, not calibrated).</summary>
-    [Bounds(1, 86_400)] public Quantity<Second> Patience { get; init; } = new(1800);
+    [Bounds(1, 86_400)] public Quantity<Second> BacklogLife { get; init; } = new(1800);
 
     /// <summary>Time between batches (assumed, not calibrated).</summary>
     [Bounds(1, 86_400)] public Quantity<Second> BatchInterval { get; init; } = new(300);
@@ -56,7 +56,7 @@ public sealed record SequencerParameters : PartParameters, IConstrainedParameter
     [Bounds(1, 31_536_000)] public Quantity<Second> SequencerRepair { get; init; } = new(5400);
 
     /// <summary>Largest delay buffer: 14,400 blocks of 12 s on Arbitrum One.</summary>
-    [Bounds(0, 31_536_000)] public Quantity<Second> BufferMost { get; init; } = new(172_800);
+    [Bounds(0, 31_536_000)] public Quantity<Second> MaxDelayBuffer { get; init; } = new(172_800);
 
     /// <summary>Sequencer delay that does not consume the delay buffer: 150 blocks of 12 s on Arbitrum One.</summary>
     [Bounds(0, 31_536_000)] public Quantity<Second> BufferThreshold { get; init; } = new(1800);
@@ -70,10 +70,10 @@ public sealed record SequencerParameters : PartParameters, IConstrainedParameter
     /// <inheritdoc/>
     public IEnumerable<(string Parameter, string Message)> Check()
     {
-        if (BufferThreshold > BufferMost)
+        if (BufferThreshold > MaxDelayBuffer)
         {
             yield return ("bufferThreshold",
-                $"threshold {BufferThreshold.Value} s exceeds the largest buffer {BufferMost.Value} s");
+                $"threshold {BufferThreshold.Value} s exceeds the largest buffer {MaxDelayBuffer.Value} s");
         }
     }
 }
@@ -142,7 +142,7 @@ public sealed class Sequencer(SequencerParameters p) : Part
     public Lane<Second> DownFor { get; } = Lane.State<Second>();
 
     /// <summary>Time in the delay buffer.</summary>
-    public Lane<Second> Buffer { get; } = Lane.State<Second>(p.BufferMost);
+    public Lane<Second> Buffer { get; } = Lane.State<Second>(p.MaxDelayBuffer);
 
     /// <summary>Bytes executed and not posted.</summary>
     public Lane<Count> Bytes { get; } = Lane.State<Count>();
@@ -181,7 +181,7 @@ public sealed class Sequencer(SequencerParameters p) : Part
         var mixing = -LaneMath.Expm1(-tick.Seconds * (1 / p.SequencerUptime + 1 / p.SequencerRepair));
         _staysUp = 1 - (1 - up) * mixing;
         _recovers = up * mixing;
-        _queueRetention = LaneMath.Exp(-tick.Seconds / p.Patience);
+        _queueRetention = LaneMath.Exp(-tick.Seconds / p.BacklogLife);
     }
 
     /// <summary>Draws a failure or recovery, and processes transactions on paths where the sequencer can run.</summary>
@@ -195,7 +195,7 @@ public sealed class Sequencer(SequencerParameters p) : Part
         var up = works & chainUp & !ChainPorts.Halted.IsOn(i) & Hosting.IsUp(i);
         var running = Vec.Where(chainUp, tick.Seconds);
         DownFor[i] = Vec.Where(!up, DownFor[i] + running);
-        Buffer[i] = NextBuffer(Buffer[i], running, DownFor[i], p.BufferThreshold, p.BufferMost, p.BufferReplenish);
+        Buffer[i] = NextBuffer(Buffer[i], running, DownFor[i], p.BufferThreshold, p.MaxDelayBuffer, p.BufferReplenish);
         ChainPorts.UpdateStatus(i, up, tick.Seconds);
         Serve(tick, i, up, chainUp);
         return chainUp;

@@ -43,7 +43,7 @@ public sealed record DisputesParameters : PartParameters, IConstrainedParameters
     /// Probability that the dispute game upholds a fraudulent claim although every honest move was included
     /// (unverified).
     /// </summary>
-    [Bounds(0, 1)] public Quantity<Fraction> Bug { get; init; } = new(0.001);
+    [Bounds(0, 1)] public Quantity<Fraction> DisputeErrorProbability { get; init; } = new(0.001);
 
     /// <summary>Probability per block that builders begin to censor challenges (unverified).</summary>
     [Bounds(0, 0.5)] public Quantity<Fraction> CensorshipOnset { get; init; } = new(0.02);
@@ -118,7 +118,7 @@ public sealed record DisputesParameters : PartParameters, IConstrainedParameters
 /// <para>W is the window, k the number of moves and V the value claimed.</para>
 /// <code>
 /// fraud       hazard fraudRate / (1 + (c / (p V))^rationality): c = (1 - p) bond + r bond W,
-///             p = 1 - watched (1 - exp(-n a W / detectionTime)) (1 - bug),
+///             p = 1 - watched (1 - exp(-n a W / detectionTime)) (1 - disputeErrorProbability),
 ///             watched = (1 - commonCause) (1 - (1 - a)^n) for n watchers, each online a share a of the time
 /// dispute     Simulated block by block while a fraudulent claim is open. The honest clock starts at W and runs
 ///             only during the honest turn. Once a watcher has detected the claim, its move is included with
@@ -191,8 +191,8 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
     public FlagLane HasDisputeError { get; } = FlagLane.State();
 
     /// <summary>
-    /// True if a success of the latest claim is not covered by <see cref="FraudOdds"/>. This is the case if an attack
-    /// in the scenario made the claim, or if it can only succeed through censorship or congestion.
+    /// True if a success of the latest claim is not covered by <see cref="FraudProbability"/>. This is the case if an
+    /// attack in the scenario made the claim, or if it can only succeed through censorship or congestion.
     /// </summary>
     public FlagLane IsOutsideFraudProbability { get; } = FlagLane.State();
 
@@ -215,16 +215,16 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
     /// Probability that a fraudulent claim made now succeeds without censorship, because the watchers are offline or
     /// too slow, or because the dispute game reaches the wrong verdict.
     /// </summary>
-    [Bounds(0, 1)] public Lane<Fraction> FraudOdds { get; } = Lane.Output<Fraction>(ComputeFraudProbability(p));
+    [Bounds(0, 1)] public Lane<Fraction> FraudProbability { get; } = Lane.Output<Fraction>(ComputeFraudProbability(p));
 
     /// <summary>Number of moves needed to refute a claim. A censorship attack reads this value.</summary>
-    public Lane<Count> MovesOwed { get; } = Lane.Output<Count>(p.Moves);
+    public Lane<Count> MovesToRefute { get; } = Lane.Output<Count>(p.Moves);
 
     /// <summary>Value that a fraudulent claim could steal.</summary>
     [Bounds(0)] public Lane<Usd> Claimable { get; } = Lane.Output<Usd>();
 
     /// <summary>Number of fraudulent claims made in the tick.</summary>
-    [Bounds(0, 1)] public Lane<Count> FalseClaims { get; } = Lane.Output<Count>(0, Aggregation.Total);
+    [Bounds(0, 1)] public Lane<Count> FraudulentClaims { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <summary>Number of open disputes, including griefing challenges.</summary>
     [Bounds(0, 2)] public Lane<Count> OpenDisputes { get; } = Lane.Output<Count>(0, Aggregation.Mean);
@@ -242,7 +242,7 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
     [Outflow("usd")] public Lane<Usd> BondsOut { get; } = Lane.State<Usd>();
 
     /// <summary>Probability that a fraudulent claim succeeds, as estimated by the attacker.</summary>
-    public double EstimatedFraudProbability => FraudOdds.Initial;
+    public double EstimatedFraudProbability => FraudProbability.Initial;
 
     /// <summary>Computes the per-tick values that all paths share.</summary>
     public void Begin(in Tick tick)
@@ -277,7 +277,7 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
         }
 
         var starts = attacked | spontaneous;
-        FalseClaims[i] = starts.ToIndicator();
+        FraudulentClaims[i] = starts.ToIndicator();
         if (starts.Any)
         {
             StartClaim(tick, i, starts, Vec.Min(total, Vec.Select(attacked, FraudClaim[i], p.ClaimShare * total)));
@@ -303,7 +303,7 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
         MovesLeft[i] = Vec.Select(starts, p.Moves, MovesLeft[i]);
         TimeToReply[i] = Vec.Where(!starts, TimeToReply[i]);
         IsCensored[i] = Mask.Select(starts, isCensored, IsCensored[i]);
-        HasDisputeError[i] = Mask.Select(starts, second.Uniform1 < p.Bug, HasDisputeError[i]);
+        HasDisputeError[i] = Mask.Select(starts, second.Uniform1 < p.DisputeErrorProbability, HasDisputeError[i]);
         BondsIn[i] += Vec.Where(starts, p.Bond);
     }
 
@@ -429,6 +429,6 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
         var watched = (1 - p.CommonCause) * (1 - LaneMath.Pow(1 - p.Availability, p.Watchers));
         var unseen = p.DetectionTime > 0
             ? LaneMath.Exp(-(p.Watchers * p.Availability) * (1 / p.DetectionTime) * p.Window) : 0;
-        return 1 - watched * (1 - unseen) * (1 - p.Bug);
+        return 1 - watched * (1 - unseen) * (1 - p.DisputeErrorProbability);
     }
 }

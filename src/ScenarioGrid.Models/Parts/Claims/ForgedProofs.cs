@@ -10,7 +10,7 @@ public sealed record ForgeryParameters : PartParameters
     /// Maximum number of fraudulent blocks per year, reached when forging a proof is free (assumed, not calibrated).
     /// </summary>
     [Bounds(0, 100_000), Uncertain("more fraud", AdverseDirection.Higher)]
-    public Quantity<PerYear> FalseBlocks { get; init; } = new(12);
+    public Quantity<PerYear> FraudulentBlockRate { get; init; } = new(12);
 
     /// <summary>Share of the total value that a fraudulent block would steal.</summary>
     [Bounds(0, 1)] public Quantity<Fraction> ClaimShare { get; init; } = new(1);
@@ -27,8 +27,8 @@ public sealed record ForgeryParameters : PartParameters
 /// </summary>
 /// <remarks>
 /// <code>
-/// attempts    at most falseBlocks a year, made if forging a proof costs less than fraudOdds x claimShare x value
-/// fraudOdds   = o + (1 - o) exp(-D / m)                 1 without a council
+/// attempts    at most fraudulentBlockRate a year, made if forging a proof costs less than fraudProbability x claimShare x value
+/// fraudProbability   = o + (1 - o) exp(-D / m)                 1 without a council
 /// freeze      blocks all withdrawals until an upgrade has made forgery unprofitable
 /// </code>
 /// <para>
@@ -49,7 +49,7 @@ public sealed class ForgedProofs(ForgeryParameters p) : Part
 
     /// <summary>Probability that a fraudulent block submitted now is not frozen in time.</summary>
     [DisplayName("probability that a fraudulent block succeeds")]
-    [Bounds(0, 1)] public Lane<Fraction> FraudOdds { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
+    [Bounds(0, 1)] public Lane<Fraction> FraudProbability { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>True while withdrawals are frozen.</summary>
     [DisplayName("share of time frozen")]
@@ -59,11 +59,11 @@ public sealed class ForgedProofs(ForgeryParameters p) : Part
     public void Start(int i)
     {
         RollupTrustAssumptions.Start(i);
-        FraudOdds[i] = RollupTrustAssumptions.ProbabilityNotFrozen(i, p.ExecutionDelay);
+        FraudProbability[i] = RollupTrustAssumptions.ProbabilityNotFrozen(i, p.ExecutionDelay);
     }
 
     /// <summary>Computes the probability of an attempt in this tick.</summary>
-    public void Begin(in Tick tick) => _attemptProbability = -LaneMath.Expm1(-p.FalseBlocks * tick.Years);
+    public void Begin(in Tick tick) => _attemptProbability = -LaneMath.Expm1(-p.FraudulentBlockRate * tick.Years);
 
     /// <summary>Starts fraudulent blocks where they are profitable and advances the pending ones.</summary>
     /// <param name="tick">The current tick.</param>
@@ -75,15 +75,15 @@ public sealed class ForgedProofs(ForgeryParameters p) : Part
     /// <returns>The paths on which a fraudulent block takes effect.</returns>
     public Mask Step(in Tick tick, int i, Vec uniform, Vec running, Vec value, Vec others = default)
     {
-        FraudOdds[i] = RollupTrustAssumptions.ProbabilityNotFrozen(i, p.ExecutionDelay);
-        var expectedGain = FraudOdds[i] * p.ClaimShare * value;
+        FraudProbability[i] = RollupTrustAssumptions.ProbabilityNotFrozen(i, p.ExecutionDelay);
+        var expectedGain = FraudProbability[i] * p.ClaimShare * value;
 
         // Without a prover there is nothing to forge.
         var hasProver = RollupTrustAssumptions.ProvingTime[i] > 0;
         var attackerShare = Vec.Where(hasProver,
             LogitAttackChoice.Share(RollupTrustAssumptions.DeployedForgeryCost[i], expectedGain, p.Rationality));
         RollupTrustAssumptions.Publish(
-            tick, i, value, p.FalseBlocks, attackerShare, FraudOdds[i] * p.ClaimShare, others);
+            tick, i, value, p.FraudulentBlockRate, attackerShare, FraudProbability[i] * p.ClaimShare, others);
 
         var succeeds = FraudulentBlock.Step(i, running, tick.Seconds, out var stopped);
         var frozen = stopped | succeeds | (IsFrozen[i] & (attackerShare >= 0.5));
@@ -92,7 +92,8 @@ public sealed class ForgedProofs(ForgeryParameters p) : Part
         if (starts.Any)
         {
             FraudulentBlock.Begin(
-                i, starts, p.ExecutionDelay, RollupTrustAssumptions.Reaction[i], RollupTrustAssumptions.Overlooked[i],
+                i, starts, p.ExecutionDelay, RollupTrustAssumptions.Reaction[i],
+                RollupTrustAssumptions.CouncilMissProbability[i],
                 tick.Uniform(DelayDraw, i));
         }
 

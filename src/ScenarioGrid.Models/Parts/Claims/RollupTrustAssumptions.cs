@@ -35,10 +35,10 @@ public sealed class RollupTrustAssumptions : Part
     public Lane<Usd> ProvingCost { get; } = Lane.Input<Usd>("prover.provingCost", fallback: 0);
 
     /// <summary>Total gas that the prover proves for all its clients.</summary>
-    public Lane<Gas> AllWork { get; } = Lane.Input<Gas>("prover.load", fallback: 0);
+    public Lane<Gas> ProverLoad { get; } = Lane.Input<Gas>("prover.load", fallback: 0);
 
     /// <summary>Time needed to prepare a fixed verifier.</summary>
-    public Lane<Second> RepairTime { get; } = Lane.Input<Second>("prover.mendingTime", fallback: 0);
+    public Lane<Second> RepairTime { get; } = Lane.Input<Second>("prover.repairTime", fallback: 0);
 
     /// <summary>Time until an upgrade takes effect.</summary>
     public Lane<Second> UpgradeWait { get; } = Lane.Input<Second>("council.upgradeWait", fallback: 0);
@@ -47,7 +47,8 @@ public sealed class RollupTrustAssumptions : Part
     public Lane<Second> Reaction { get; } = Lane.Input<Second>("council.reaction", fallback: InterventionWindow.Never);
 
     /// <summary>Probability that the council misses an incident.</summary>
-    public Lane<Fraction> Overlooked { get; } = Lane.Input<Fraction>("council.overlooks", fallback: 1);
+    public Lane<Fraction> CouncilMissProbability { get; } = Lane.Input<Fraction>(
+        "council.missProbability", fallback: 1);
 
     /// <summary>Successful hostile upgrades per year.</summary>
     public Lane<PerYear> CaptureRate { get; } = Lane.Input<PerYear>("council.captureRate", fallback: 0);
@@ -101,7 +102,7 @@ public sealed class RollupTrustAssumptions : Part
 
     /// <summary>Returns the probability that the council does not freeze a fraudulent claim within the delay.</summary>
     public Vec ProbabilityNotFrozen(int i, double delay) =>
-        InterventionWindow.SuccessProbability(delay, Reaction[i], Overlooked[i]);
+        InterventionWindow.SuccessProbability(delay, Reaction[i], CouncilMissProbability[i]);
 
     /// <summary>Publishes the expected loss and the proof cost, and reports the secured value to the council.</summary>
     /// <param name="tick">The current tick.</param>
@@ -114,7 +115,7 @@ public sealed class RollupTrustAssumptions : Part
     public void Publish(in Tick tick, int i, Vec value, double rate, Vec tempted, Vec taken, Vec others = default)
     {
         Secured[i] = value;
-        ProofCost[i] = ProvingCost[i] * OrderFill.Share(Work[i], AllWork[i]);
+        ProofCost[i] = ProvingCost[i] * OrderFill.Share(Work[i], ProverLoad[i]);
         var exposedYears = (RepairTime[i] + UpgradeWait[i]) * (1 / Tick.SecondsPerYear);
         var isCounted = (ProvingTime[i] > 0) & (DeployedForgeryCost[i] <= 0);
         var exploitedBreaks = (Breaks[i] > 0).Any ? -Breaks[i] * LaneMath.Expm1(-rate * exposedYears) : 0;

@@ -27,7 +27,7 @@ public enum AuctionKind
 ///         n &gt; 1: the runner-up values a token at v = g y/(x + g q) (1 - bidMargin E[2/(n+1)]). With
 ///           beg = 1 + bidStep, the winner pays v lot/beg for the lot, or the tab for min(lot, beg tab/v) tokens.
 ///           The remaining collateral is returned to its owner.
-/// clip    price(t) starts at top = topMultiple P: top cut^floor(t/step), top (1 - t/lineTime) or top cut^(t/step)
+/// clip    price(t) starts at top = topMultiple P: top cut^floor(t/step), top (1 - t/linearDecayTime) or top cut^(t/step)
 ///         keepers buy q tokens while g x y/(x + g q)^2 &gt;= price (1 + margin + flash fee) + gas per token
 ///         the auction is restarted after tail seconds or below cusp, for a reward of tip + chip tab
 /// </code>
@@ -85,7 +85,7 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
         [Bounds(0.5, 3)] public Quantity<Number> TopMultiple { get; init; } = new(1.2);
 
         /// <summary>Price decay function of a clip auction.</summary>
-        public AuctionPriceDecay PriceForm { get; init; }
+        public AuctionPriceDecay PriceDecay { get; init; }
 
         /// <summary>Factor by which the price of a clip auction is multiplied per step (99 %).</summary>
         [Bounds(0.5, 0.99999)] public Quantity<Fraction> Cut { get; init; } = new(0.99);
@@ -97,7 +97,7 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
         [Bounds(1, 3600)] public Quantity<Second> StepTime { get; init; } = new(90);
 
         /// <summary>Time in which the price of a clip auction with linear decay reaches zero (assumed).</summary>
-        [Bounds(60, 604_800)] public Quantity<Second> LineTime { get; init; } = new(7200);
+        [Bounds(60, 604_800)] public Quantity<Second> LinearDecayTime { get; init; } = new(7200);
 
         /// <summary>Time after which a clip auction must be restarted (8400 s, unverified).</summary>
         [Bounds(60, 604_800)] public Quantity<Second> Tail { get; init; } = new(8400);
@@ -324,7 +324,7 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
             }
 
             age += Vec.Where(open, tick.Seconds);
-            var price = AuctionRules.PriceAt(p.PriceForm, top, age, p.Cut, p.StepTime, p.LineTime);
+            var price = AuctionRules.PriceAt(p.PriceDecay, top, age, p.Cut, p.StepTime, p.LinearDecayTime);
             var isOver = open & ((age > p.Tail) | (price < top * p.Cusp));
             var restarts = isOver & acts & loans.PriceCheck.IsAccepted(i);
             if (restarts.Any)

@@ -13,12 +13,12 @@ public readonly record struct CohortBalances(Vec Collateral, Vec Debt, Vec Size)
 /// and f is the cost of a bot's swap:
 /// </para>
 /// <code>
-/// start       ratios C P / D are log-spaced from ratioHeadroom / LT to ratioHigh, with debt weighted by
+/// start       ratios C P / D are log-spaced from minInitialHealthFactor / LT to ratioHigh, with debt weighted by
 ///             exp(-decay (ratio / lowest - 1)). Whales are single positions with a common health factor.
 /// health      C P LT / D, and the target ratio is t = targetHealth / LT
-/// defence     below actHealth, borrowers add collateral worth t D - C P, or repay D - C P / t, or sell collateral
+/// defence     below topUpHealthFactor, borrowers add collateral worth t D - C P, or repay D - C P / t, or sell collateral
 ///             to repay (t D - C P) / (t - 1/(1 - f))
-/// releverage  above boostHealth, a bot borrows (C P - t D) / (t - (1 - f))
+/// releverage  above releverageHealthFactor, a bot borrows (C P - t D) / (t - (1 - f))
 /// </code>
 /// <para>
 /// Borrowers monitor their health factor at the oracle price, because the contract liquidates at that price. They trade
@@ -48,7 +48,7 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         /// Initial health factor of the weakest cohort. Collateral ratios range from this value divided by the
         /// liquidation threshold up to ratioHigh.
         /// </summary>
-        [Bounds(1.001, 2)] public Quantity<Number> RatioHeadroom { get; init; } = new(1.02);
+        [Bounds(1.001, 2)] public Quantity<Number> MinInitialHealthFactor { get; init; } = new(1.02);
 
         /// <summary>Initial collateral ratio of the strongest cohort.</summary>
         [Bounds(1.01, 1000)] public Quantity<Number> RatioHigh { get; init; } = new(6);
@@ -79,7 +79,7 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         /// <summary>
         /// Probability that a cohort monitors its positions and responds, drawn once per path and cohort (assumed).
         /// </summary>
-        [Bounds(0, 1)] public Quantity<Fraction> Attentive { get; init; } = new(0.3);
+        [Bounds(0, 1)] public Quantity<Fraction> ResponsiveShare { get; init; } = new(0.3);
 
         /// <summary>Cash that a responsive cohort can add, as a share of its initial debt (30 %).</summary>
         [Bounds(0, 2)] public Quantity<Fraction> BorrowerCash { get; init; } = new(0.3);
@@ -88,7 +88,7 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         [Bounds(0, 604_800)] public Quantity<Second> ReactionDelay { get; init; } = new(600);
 
         /// <summary>Health factor below which responsive borrowers act (assumed).</summary>
-        [Bounds(1, 3)] public Quantity<Number> ActHealth { get; init; } = new(1.05);
+        [Bounds(1, 3)] public Quantity<Number> TopUpHealthFactor { get; init; } = new(1.05);
 
         /// <summary>Health factor that responsive borrowers restore when they act (assumed).</summary>
         [Bounds(1.05, 5)] public Quantity<Number> TargetHealth { get; init; } = new(1.25);
@@ -97,7 +97,7 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         /// Health factor above which an automation bot borrows more (assumed to be above that of every initial
         /// position).
         /// </summary>
-        [Bounds(1.2, 30)] public Quantity<Number> BoostHealth { get; init; } = new(8);
+        [Bounds(1.2, 30)] public Quantity<Number> ReleverageHealthFactor { get; init; } = new(8);
 
         /// <summary>Fee and slippage that an automation bot expects on a swap (Uniswap: 30 bps).</summary>
         [Bounds(0, 0.05)] public Quantity<Fraction> BotCost { get; init; } = new(0.003);
@@ -157,7 +157,7 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
 
     private static (double Ratio, double Debt)[] CreateInitialCohorts(Parameters p, double threshold)
     {
-        var lowest = p.RatioHeadroom / threshold;
+        var lowest = p.MinInitialHealthFactor / threshold;
         var step = LaneMath.Log(p.RatioHigh / lowest) / (p.Cohorts - 1);
         double[] weights = [.. Enumerable.Range(0, (int)p.Cohorts)
             .Select(row => LaneMath.Exp(-p.RatioDecay * (LaneMath.Exp(step * row) - 1)))];
@@ -181,7 +181,7 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
             CohortCollateral[row, i] = debt * ratio / price;
             CohortDebt[row, i] = debt;
             CohortCash[row, i] = Vec.Where(
-                tick.PathUniform(row, i) < (p.Policy == BorrowerPolicy.Passive ? 0 : p.Attentive), cash);
+                tick.PathUniform(row, i) < (p.Policy == BorrowerPolicy.Passive ? 0 : p.ResponsiveShare), cash);
             Collateral[i] += CohortCollateral[row, i];
             if (p.Whales > 0)
             {
@@ -205,7 +205,8 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         return new CohortBalances(CohortCollateral[row, i], CohortDebt[row, i] * DebtIndex[i], positionSize);
     }
 
-    /// <summary>Moves cohorts below actHealth, and bots above boostHealth, towards targetHealth.</summary>
+    /// <summary>Moves cohorts below topUpHealthFactor, and bots above releverageHealthFactor, towards
+    /// targetHealth.</summary>
     public void Defend(in Tick tick, ref BorrowerActions moves, Mask open, Vec included, int i)
     {
         var scaled = moves.Price / DebtIndex[i];
@@ -220,7 +221,7 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         for (var row = 0; row < Rows; row++)
         {
             var value = CohortCollateral[row, i] * scaled;
-            var isWeak = value * rules.Threshold < CohortDebt[row, i] * p.ActHealth;
+            var isWeak = value * rules.Threshold < CohortDebt[row, i] * p.TopUpHealthFactor;
             if (isWeak.None)
             {
                 break;
@@ -238,7 +239,8 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         // A cohort is never both weak and strong, so the two loops can use the same random draw.
         for (var row = Rows - 1; row >= 0 && p.Policy == BorrowerPolicy.Band; row--)
         {
-            var isStrong = CohortCollateral[row, i] * scaled * rules.Threshold > CohortDebt[row, i] * p.BoostHealth;
+            var isStrong = CohortCollateral[row, i] * scaled * rules.Threshold > CohortDebt[row,
+                i] * p.ReleverageHealthFactor;
             if ((isStrong | !(CohortDebt[row, i] > 0)).None)
             {
                 break;
@@ -322,7 +324,8 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
     /// have paid.
     /// </summary>
     /// <remarks>
-    /// All these prices lie within a factor of actHealth of the lowest price so far, so one mean price is enough.
+    /// All these prices lie within a factor of topUpHealthFactor of the lowest price so far, so one mean price is
+    /// enough.
     /// </remarks>
     private void RecordAvoidedPenalty(Mask acts, Vec collateral, Vec scaledDebt, Vec debt, int i)
     {
@@ -401,14 +404,14 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         Trigger[i] = Vec.Where(first > 0, CohortDebt[0, i] / first * liquidatable);
         if (p.Policy != BorrowerPolicy.Passive)
         {
-            var acts = DebtPerToken(0, 1, i) * (liquidatable * p.ActHealth);
+            var acts = DebtPerToken(0, 1, i) * (liquidatable * p.TopUpHealthFactor);
             Trigger[i] = Vec.Max(Vec.Max(Trigger[i], acts), RescuedPrice[i]);
         }
 
         if (p.Policy == BorrowerPolicy.Band)
         {
             var strongest = DebtPerToken(Rows - 1, -1, i);
-            var rise = strongest * (p.BoostHealth / rules.Threshold * (1 - 1e-12));
+            var rise = strongest * (p.ReleverageHealthFactor / rules.Threshold * (1 - 1e-12));
             ReleverageTrigger[i] = Vec.Select(strongest > 0, rise, UnreachablePrice);
         }
     }

@@ -23,7 +23,7 @@ public sealed class CollateralMeasures(double liquidationThreshold) : Part
 
     /// <summary>Oracle premium over the lower of venue and market price, divided by the break-even premium
     /// (1 - LTV) / LTV. Above 1, borrowing and defaulting is profitable.</summary>
-    [Bounds(0)] public Lane<Number> MispricingGain { get; } = Lane.Output<Number>(0, Aggregation.Max);
+    [Bounds(0)] public Lane<Number> OraclePremiumRatio { get; } = Lane.Output<Number>(0, Aggregation.Max);
 
     /// <summary>Publishes the market value of the collateral and its idle share. Both arguments are dollars.</summary>
     public void PublishValue(Vec marketValue, Vec debt, int i)
@@ -37,6 +37,7 @@ public sealed class CollateralMeasures(double liquidationThreshold) : Part
     public void PublishMispricing(Vec oraclePrice, Vec purchasePrice, Vec loanToValue, int i)
     {
         var premium = Vec.Max(oraclePrice / purchasePrice - 1, 0);
-        MispricingGain[i] = Vec.Where(loanToValue > 0, premium * loanToValue / Vec.Max(1 - loanToValue, MinHaircut));
+        OraclePremiumRatio[i] = Vec.Where(
+            loanToValue > 0, premium * loanToValue / Vec.Max(1 - loanToValue, MinHaircut));
     }
 }

@@ -23,7 +23,7 @@ public sealed class LenderPorts : Part
     public Lane<Usd> Granted { get; } = Lane.Input<Usd>("lending.attackBorrowed", fallback: 0);
 
     /// <summary>Total of the loans that all attackers requested.</summary>
-    public Lane<Usd> TotalRequested { get; } = Lane.Input<Usd>("lending.attackAsked", fallback: 0);
+    public Lane<Usd> TotalRequested { get; } = Lane.Input<Usd>("lending.attackRequested", fallback: 0);
 
     /// <summary>Collateral posted in this tick.</summary>
     [Outflow("base")] public Lane<Token> AttackCollateral { get; } = Lane.Push<Token>("lending.attackCollateral");

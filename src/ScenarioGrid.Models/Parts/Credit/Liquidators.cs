@@ -64,7 +64,7 @@ public sealed class Liquidators(Liquidators.Parameters p) : Part
         /// <summary>
         /// Period over which keepers with the static policy average the gas price (assumed: one month).
         /// </summary>
-        [Bounds(600, 31_536_000)] public Quantity<Second> BidMemory { get; init; } = new(2_592_000);
+        [Bounds(600, 31_536_000)] public Quantity<Second> GasBidLookback { get; init; } = new(2_592_000);
 
         /// <summary>Standard deviation of the logarithm of keepers' gas bids (1).</summary>
         [Bounds(0.01, 5)] public Quantity<Number> BidSpread { get; init; } = new(1);
@@ -127,7 +127,7 @@ public sealed class Liquidators(Liquidators.Parameters p) : Part
     /// Gain of the gas price feedback loop: the percentage fall in the share of keepers that get included when
     /// liquidations use 1 % more gas. It is 0 for keepers that follow the current gas price.
     /// </summary>
-    [Bounds(0)] public Lane<Number> GasGain { get; } = Lane.Output<Number>(0, Aggregation.Max);
+    [Bounds(0)] public Lane<Number> GasLoopGain { get; } = Lane.Output<Number>(0, Aggregation.Max);
 
     /// <summary>Returns the market price of a unit of debt in dollars.</summary>
     public Vec DebtCost(int i) => DebtPrice[i] / InitialDebtPrice[i];
@@ -162,17 +162,18 @@ public sealed class Liquidators(Liquidators.Parameters p) : Part
         Sales.Order[i] += Vec.Where(Sales.Latency[i] < 1.5, Unsold[i]);
         if (p.GasPolicy == KeeperGasPolicy.Static)
         {
-            GasMean[i] += (Keepers.GasCost.GasPrice[i] - GasMean[i]) * -LaneMath.Expm1(-tick.Seconds / p.BidMemory);
+            GasMean[i] += (Keepers.GasCost.GasPrice[i] - GasMean[i]) * -LaneMath.Expm1(
+                -tick.Seconds / p.GasBidLookback);
         }
 
         if (p.GasPolicy == KeeperGasPolicy.Dynamic || (FeeResponse[i] > 0).None)
         {
-            GasGain[i] = 0;
+            GasLoopGain[i] = 0;
             return;
         }
 
         var includedShare = p.GasPolicy == KeeperGasPolicy.Static ? SufficientBidShare(i) : StaticInclusion[i];
-        GasGain[i] = FeeResponse[i] * Bids.Elasticity(includedShare, p.BidSpread);
+        GasLoopGain[i] = FeeResponse[i] * Bids.Elasticity(includedShare, p.BidSpread);
     }
 
     /// <summary>Adds the unrealised profit of unsettled sales at a price to keepers' profit.</summary>

@@ -19,10 +19,10 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     public sealed record Parameters : PartParameters
     {
         /// <summary>Initial balance of the insurance fund (assumed).</summary>
-        [Bounds(0, 1e12)] public Quantity<Usd> InsuranceStart { get; init; } = new(1e6);
+        [Bounds(0, 1e12)] public Quantity<Usd> InitialInsuranceFund { get; init; } = new(1e6);
 
         /// <summary>Initial utilisation: debt divided by the sum of debt and cash (assumed).</summary>
-        [Bounds(0.05, 1)] public Quantity<Fraction> UtilisationStart { get; init; } = new(0.7);
+        [Bounds(0.05, 1)] public Quantity<Fraction> InitialUtilisation { get; init; } = new(0.7);
 
         /// <summary>
         /// Initial value of the safety module, a stake that absorbs losses after the insurance fund (assumed to be
@@ -118,17 +118,17 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     public bool HasBackstopTokens { get; } = p.SafetyStake * p.SafetyShare + p.MintCapacity > 0;
 
     /// <summary>Initial deposits.</summary>
-    public double InitialDeposits { get; } = initialDebt / p.UtilisationStart;
+    public double InitialDeposits { get; } = initialDebt / p.InitialUtilisation;
 
     /// <summary>Initial interest rate earned by depositors.</summary>
-    public Vec InitialSupplyRate => rules.SupplyRateAt(p.UtilisationStart, rules.Borrow.At(p.UtilisationStart));
+    public Vec InitialSupplyRate => rules.SupplyRateAt(p.InitialUtilisation, rules.Borrow.At(p.InitialUtilisation));
 
     public void Start(int i)
     {
-        Cash[i] = initialDebt * (1 / p.UtilisationStart - 1);
+        Cash[i] = initialDebt * (1 / p.InitialUtilisation - 1);
         Deposits[i] = rules.Mints ? initialDebt : Cash[i] + initialDebt;
-        Waterfall.Fund[i] = Insurance[i] = p.InsuranceStart;
-        Utilisation[i] = p.UtilisationStart;
+        Waterfall.Fund[i] = Insurance[i] = p.InitialInsuranceFund;
+        Utilisation[i] = p.InitialUtilisation;
     }
 
     /// <summary>

@@ -28,7 +28,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         /// <summary>
         /// Interest rate available elsewhere. At this rate borrowers neither add nor repay debt (assumed).
         /// </summary>
-        [Bounds(0, 2)] public Quantity<PerYear> RateElsewhere { get; init; } = new(0.04);
+        [Bounds(0, 2)] public Quantity<PerYear> ExternalRate { get; init; } = new(0.04);
 
         /// <summary>
         /// Relative change in debt per year and per unit of difference from the external rate (assumed).
@@ -49,12 +49,12 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         internal IEnumerable<(string Parameter, string Message)> Check(double threshold)
         {
             var borrowers = Borrowers;
-            var lowest = Borrowers.RatioHeadroom / threshold;
+            var lowest = Borrowers.MinInitialHealthFactor / threshold;
             (string Name, double Value, double Bound, string BoundName)[] rules =
             [
                 ("ratioHigh", borrowers.RatioHigh, lowest, "the ratio of the weakest cohort"),
-                ("targetHealth", borrowers.TargetHealth, borrowers.ActHealth, "actHealth"),
-                ("boostHealth", borrowers.BoostHealth, borrowers.TargetHealth, "targetHealth"),
+                ("targetHealth", borrowers.TargetHealth, borrowers.TopUpHealthFactor, "topUpHealthFactor"),
+                ("releverageHealthFactor", borrowers.ReleverageHealthFactor, borrowers.TargetHealth, "targetHealth"),
             ];
             return rules.Where(r => r.Value <= r.Bound).Select(r =>
                 (r.Name, $"{r.Name} is {r.Value:0.####}; it must be above {r.BoundName}, which is {r.Bound:0.####}"));
@@ -111,13 +111,13 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     /// Unrealised bad debt: debt in excess of the sale value of its collateral, for loans that are not fully liquidated
     /// at the end of the run.
     /// </summary>
-    [Bounds(0)] public Lane<Usd> BadDebtMarked { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    [Bounds(0)] public Lane<Usd> UnrealisedBadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
     /// Bad debt from manipulation: attackers' debt in excess of their collateral, at liquidation or at the end of the
     /// run. Total bad debt can be lower if the price recovers before the collateral is sold.
     /// </summary>
-    [Bounds(0)] public Lane<Usd> BadDebtOfAttacks { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    [Bounds(0)] public Lane<Usd> AttackBadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Bad debt as a share of the initial debt.</summary>
     [Bounds(0)] public Lane<Fraction> ShortfallShare { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
@@ -171,7 +171,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     /// <summary>
     /// Total loans requested by attackers in this tick. The granted amount is shared in proportion to the requests.
     /// </summary>
-    [Bounds(0)] public Lane<Usd> AttackAsked { get; } = Lane.Output<Usd>();
+    [Bounds(0)] public Lane<Usd> AttackRequested { get; } = Lane.Output<Usd>();
 
     /// <summary>
     /// Returns the protocol's dollar price for a unit of debt. It is always 1 if the protocol mints the token.
@@ -220,14 +220,14 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         PriceCheck.Update(tick, i);
         Liquidators.Settle(i);
         BaseIn[i] = BaseOut[i] = AttackBorrowed[i] = 0;
-        AttackAsked[i] = AttackDebt[i];
+        AttackRequested[i] = AttackDebt[i];
         Buy[i] = Liquidated[i] = BonusPaid[i] = LateLiquidations[i] = FalseLiquidations[i] = Borrowers.Defended[i] = 0;
 
         // Accrue interest, then apply the debt that borrowers add or repay in response to the rate.
         var isUp = Liquidators.Keepers.IsOpen(i);
         var borrowed = Borrowers.BorrowersDebt[i];
         var growth = LoanPool.Accrue(borrowed + AttackerDebt[i], tick.Seconds, i);
-        var excess = LoanPool.BorrowRate[i] - p.RateElsewhere;
+        var excess = LoanPool.BorrowRate[i] - p.ExternalRate;
         var change = Vec.Max(-p.RateElasticity * tick.Years * excess * borrowed, -borrowed);
         change = Vec.Where(isUp & (!(change > 0) | PriceCheck.IsAccepted(i)), Vec.Min(change, Lendable(i)));
         var newDebt = borrowed * growth + (change + Vec.Max(change, 0) * LoanFee[i]) + borrowed;
@@ -322,7 +322,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         {
             AttackerCollateral[i] = position.Collateral;
             AttackerDebt[i] = position.Debt;
-            BadDebtOfAttacks[i] += Vec.Max(context.BadDebt, context.Uncovered) * DebtUnitPrice(i);
+            AttackBadDebt[i] += Vec.Max(context.BadDebt, context.Uncovered) * DebtUnitPrice(i);
             context.SeizedFromAttackers = context.Seized;
             context.ClosedAttackerDebt = context.ClosedDebt;
         }
@@ -331,8 +331,9 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
             ref var collateral = ref Borrowers.CohortCollateral[position.Number - 2, i];
             ref var debt = ref Borrowers.CohortDebt[position.Number - 2, i];
             var owed = debt * Borrowers.DebtIndex[i];
-            var isFalse = position.IsLiquidatable & !context.IsLiquidatableAtMarket(collateral, owed, rules.Threshold);
-            FalseLiquidations[i] += Vec.Where(isFalse, owed - position.Debt) * DebtUnitPrice(i);
+            var isReportingFalseData = position.IsLiquidatable & !context.IsLiquidatableAtMarket(
+                collateral, owed, rules.Threshold);
+            FalseLiquidations[i] += Vec.Where(isReportingFalseData, owed - position.Debt) * DebtUnitPrice(i);
             var isUnchanged = Vec.Equal(position.Collateral, collateral);
             debt = Vec.Select(isUnchanged, debt, position.Debt / Borrowers.DebtIndex[i]);
             collateral = position.Collateral;
@@ -445,10 +446,10 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         var debtUnitPrice = DebtUnitPrice(i);
         var value = SaleValue(i);
         var salePrice = value / debtUnitPrice;
-        BadDebtOfAttacks[i] += Vec.Max(AttackerDebt[i] - AttackerCollateral[i] * salePrice, 0) * debtUnitPrice;
+        AttackBadDebt[i] += Vec.Max(AttackerDebt[i] - AttackerCollateral[i] * salePrice, 0) * debtUnitPrice;
         var marked = Shortfall(salePrice, i) + inventoryLoss;
-        BadDebtMarked[i] = marked * debtUnitPrice;
-        LoanPool.Waterfall.BadDebt[i] += BadDebtMarked[i];
+        UnrealisedBadDebt[i] = marked * debtUnitPrice;
+        LoanPool.Waterfall.BadDebt[i] += UnrealisedBadDebt[i];
         ShortfallShare[i] = LoanPool.Waterfall.BadDebt[i] / p.Borrowers.Debt;
         LoanPool.AllocateLoss(marked, debtUnitPrice, MarketPrice(i) / InitialPrice[i], i);
         Liquidators.MarkToMarket(value, i);

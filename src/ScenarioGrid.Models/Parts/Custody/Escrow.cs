@@ -12,10 +12,10 @@ public enum LossAllocation
     /// First come, first served. Withdrawals are paid in full until the funds run out, so the last holders bear the
     /// loss.
     /// </summary>
-    LastOnes,
+    FirstComeFirstServed,
 
     /// <summary>Pro rata. Each claim is paid at the publicly known backing ratio.</summary>
-    Everybody,
+    ProRata,
 }
 
 /// <summary>Parameters of <see cref="Escrow"/>.</summary>
@@ -47,10 +47,10 @@ public sealed record EscrowParameters : PartParameters
     /// Additional withdrawal demand in a run, as a multiple of the normal outflow, when the known backing is zero. It
     /// scales in proportion to the known shortfall (assumed, not calibrated).
     /// </summary>
-    [Bounds(0, 1e4)] public Quantity<Number> Race { get; init; } = new(20);
+    [Bounds(0, 1e4)] public Quantity<Number> RunMultiplier { get; init; } = new(20);
 
     /// <summary>Rule that allocates the shortfall after a theft.</summary>
-    public LossAllocation Hole { get; init; }
+    public LossAllocation LossAllocation { get; init; }
 
     /// <summary>Mean size of a transfer (unverified).</summary>
     [Bounds(1, 1e12)] public Quantity<Usd> TransferSize { get; init; } = new(20_000);
@@ -86,7 +86,8 @@ public sealed record EscrowParameters : PartParameters
 public sealed class Escrow(EscrowParameters p) : Part
 {
     // With pro rata loss allocation, withdrawing early gains nothing, so there is no run.
-    private readonly double _runMultiplier = p.Hole == LossAllocation.LastOnes ? p.Race : 0;
+    private readonly double _runMultiplier = p.LossAllocation == LossAllocation.FirstComeFirstServed
+        ? p.RunMultiplier : 0;
 
     /// <summary>Rate limits on the value that leaves the bridge.</summary>
     public OutflowLimit OutflowLimit { get; } = new(p.Limits);
@@ -162,7 +163,7 @@ public sealed class Escrow(EscrowParameters p) : Part
     /// Loop gain of a run: the further loss of backing, per unit of initial loss, that informed holders cause by
     /// withdrawing at par during one transfer delay.
     /// </summary>
-    [Bounds(0)] public Lane<Number> RunGain { get; } = Lane.Output<Number>(0, Aggregation.Max);
+    [Bounds(0)] public Lane<Number> RunLoopGain { get; } = Lane.Output<Number>(0, Aggregation.Max);
 
     /// <summary>Stolen value divided by the value locked at the start.</summary>
     [Bounds(0)] public Lane<Fraction> LossRate { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
@@ -311,7 +312,7 @@ public sealed class Escrow(EscrowParameters p) : Part
         var perDollar = p.Outflow > 0 ? 1 / p.Outflow : 0;
         var wait = Vec.Max((AwaitingLimiter[i] + Ready[i]) * perDollar, PauseRemaining[i]);
         Delay[i] = DelayMax[i] = Confirmations.ConfirmationTime(i) + RollupFinality[i] + verificationTime + wait;
-        RunGain[i] = Vec.Where(Minted[i] > 0, _runMultiplier * p.Outflow * Delay[i] * (1 - Backing[i]) / minted);
+        RunLoopGain[i] = Vec.Where(Minted[i] > 0, _runMultiplier * p.Outflow * Delay[i] * (1 - Backing[i]) / minted);
         LossRate[i] = stolen * (p.Tvl > 0 ? 1 / p.Tvl : 0);
         RunningCost[i] = Hosting.Pay(i);
         LivenessCost[i] += Queue[i] * (p.CapitalCost * tick.Years);
@@ -348,7 +349,7 @@ public sealed class Escrow(EscrowParameters p) : Part
 
     private void Pay(int i, Mask up)
     {
-        var payoutRatio = p.Hole == LossAllocation.Everybody ? Vec.Max(KnownBacking[i], 1e-9) : 1;
+        var payoutRatio = p.LossAllocation == LossAllocation.ProRata ? Vec.Max(KnownBacking[i], 1e-9) : 1;
         var available = Vec.Where(up, Vec.Min(OutflowLimit.Tokens[i], Vec.Min(Locked[i] / payoutRatio, Minted[i])));
         var first = Vec.Min(Ready[i], available);
         var second = Vec.Min(Vec.Min(AwaitingLimiter[i], available - first), OutflowLimit.DailyAllowance(i));

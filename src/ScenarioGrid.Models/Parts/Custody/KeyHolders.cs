@@ -109,7 +109,7 @@ public sealed class KeyHolders(KeyParameters p) : Part
     [Memoryless(Stream = 36)] public HazardClock KeyClock { get; } = new();
 
     /// <summary>Number of organisations with at least one uncompromised key.</summary>
-    [Bounds(0, 64)] public Lane<Count> Sound { get; } = Lane.Output<Count>();
+    [Bounds(0, 64)] public Lane<Count> IntactOrganisations { get; } = Lane.Output<Count>();
 
     /// <summary>Organisations with a compromised key.</summary>
     public Lane<Count> Breached { get; } = Lane.State<Count>();
@@ -130,7 +130,7 @@ public sealed class KeyHolders(KeyParameters p) : Part
     /// <summary>
     /// Number of further breaches needed to reach the signature threshold, if each compromises the mean number of keys.
     /// </summary>
-    [Bounds(0, 64)] public Lane<Count> BreachesMissing { get; } = Lane.Output<Count>();
+    [Bounds(0, 64)] public Lane<Count> BreachesNeeded { get; } = Lane.Output<Count>();
 
     /// <summary>Key rotations per year of a breached organisation.</summary>
     public Lane<PerYear> Renewals { get; } = Lane.Output<PerYear>(p.KeyRotation);
@@ -162,7 +162,7 @@ public sealed class KeyHolders(KeyParameters p) : Part
         Vec left = tick.Years;
         for (var draw = FirstDraw; draw < FirstDraw + 2 * HazardClock.MaxEvents; draw += 2)
         {
-            var attacks = Sound[i] * breach;
+            var attacks = IntactOrganisations[i] * breach;
             var renewals = Breached[i] * p.KeyRotation;
             var hazard = attacks + renewals + p.CommonCause;
             var fires = KeyClock.NextEvent(tick, i, draw, hazard, ref left, out var eventDraw);
@@ -235,17 +235,17 @@ public sealed class KeyHolders(KeyParameters p) : Part
 
     private void UpdateCounts(int i)
     {
-        Sound[i] = Breached[i] = KeysCompromised[i] = 0;
+        IntactOrganisations[i] = Breached[i] = KeysCompromised[i] = 0;
         for (var organisation = 0; organisation < Keys.Rows; organisation++)
         {
             var lost = Keys[organisation, i];
-            Sound[i] += (lost < p.HeldBy(organisation)).ToIndicator();
+            IntactOrganisations[i] += (lost < p.HeldBy(organisation)).ToIndicator();
             Breached[i] += (lost > 0).ToIndicator();
             KeysCompromised[i] += lost;
         }
 
         IsAttacked[i] &= KeysCompromised[i] > 0;
         IsCompromised[i] |= CanSign(i);
-        BreachesMissing[i] = -Vec.Floor(-Vec.Max(p.Threshold - KeysCompromised[i], 0) / p.KeysPerBreach);
+        BreachesNeeded[i] = -Vec.Floor(-Vec.Max(p.Threshold - KeysCompromised[i], 0) / p.KeysPerBreach);
     }
 }

@@ -9,12 +9,12 @@ public sealed class StolenFunds : Part
 
     /// <summary>True once a theft has occurred. Its mean over the paths is the probability of a theft.</summary>
     [DisplayName("a theft", IsEvent = true)]
-    public FlagLane IsDrained { get; } = FlagLane.Output(false, Aggregation.Final);
+    public FlagLane IsExploited { get; } = FlagLane.Output(false, Aggregation.Final);
 
     /// <summary>Records a theft.</summary>
     public void Add(int i, Vec value)
     {
         Stolen[i] += value;
-        IsDrained[i] |= value > 0;
+        IsExploited[i] |= value > 0;
     }
 }

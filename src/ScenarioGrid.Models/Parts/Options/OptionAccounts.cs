@@ -17,7 +17,7 @@ public enum ShortfallRule
 public sealed record OptionAccountParameters : PartParameters
 {
     /// <summary>Initial value of the insurance fund.</summary>
-    [Bounds(0, 1e12)] public Quantity<Usd> InsuranceStart { get; init; } = new(5e6);
+    [Bounds(0, 1e12)] public Quantity<Usd> InitialInsuranceFund { get; init; } = new(5e6);
 
     /// <summary>
     /// Share of traders' collateral and of the insurance fund that is held in the underlying token and moves with its
@@ -115,10 +115,10 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
     public void Start(int i, OptionBook book)
     {
         TokensPerInitialDollar[i] = 1 / OraclePrice[i];
-        FundTokens[i] = p.TokenCollateral * p.InsuranceStart * TokensPerInitialDollar[i];
-        Waterfall.Fund[i] = (1 - p.TokenCollateral) * p.InsuranceStart;
+        FundTokens[i] = p.TokenCollateral * p.InitialInsuranceFund * TokensPerInitialDollar[i];
+        Waterfall.Fund[i] = (1 - p.TokenCollateral) * p.InitialInsuranceFund;
         CounterpartyBalance[i] = 0;
-        InsuranceFund[i] = p.InsuranceStart;
+        InsuranceFund[i] = p.InitialInsuranceFund;
         Revalue(i, book);
         for (var k = 0; k < traders.Kinds; k++)
         {

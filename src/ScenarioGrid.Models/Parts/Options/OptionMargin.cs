@@ -109,13 +109,13 @@ public sealed class OptionMargin(OptionMarginParameters p) : Part
     /// <summary>
     /// Factor by which a market maker's margin rises because the book must be split across several accounts.
     /// </summary>
-    public Lane<Number> SplitCost { get; } = Lane.Input<Number>("pricer.splitCost", fallback: 1);
+    public Lane<Number> SplitMarginMultiple { get; } = Lane.Input<Number>("pricer.splitMarginMultiple", fallback: 1);
 
     /// <summary>
     /// Share of liquidations that reach the chain in a tick. It is 0 if a liquidation does not fit into one
     /// transaction.
     /// </summary>
-    public Lane<Fraction> Reach { get; } = Lane.Input<Fraction>("pricer.reach", fallback: 1);
+    public Lane<Fraction> Reach { get; } = Lane.Input<Fraction>("pricer.inclusionShare", fallback: 1);
 
     /// <summary>Liquidator's cost from gas and pricing errors, as a share of the account's notional value.</summary>
     public Lane<Fraction> CostShare { get; } = Lane.Input<Fraction>("pricer.costShare", fallback: 0);
@@ -183,8 +183,8 @@ public sealed class OptionMargin(OptionMarginParameters p) : Part
         // Market makers come first. Only their books are too large for a single account.
         for (var a = 0; a < positions.Levels; a++)
         {
-            initial[a] *= SplitCost[i];
-            maintenance[a] *= SplitCost[i];
+            initial[a] *= SplitMarginMultiple[i];
+            maintenance[a] *= SplitMarginMultiple[i];
         }
     }
 

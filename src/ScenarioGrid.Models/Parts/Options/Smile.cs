@@ -17,13 +17,13 @@ namespace ScenarioGrid.Models.Parts.Options;
 public sealed class Smile(string slot = "surface") : Part
 {
     /// <summary>Current short-term annual variance.</summary>
-    public Lane<PerYear> CurrentVariance { get; } = Lane.Input<PerYear>(slot + ".varianceNow");
+    public Lane<PerYear> CurrentVariance { get; } = Lane.Input<PerYear>(slot + ".currentVariance");
 
     /// <summary>Long-run annual variance.</summary>
-    public Lane<PerYear> LongRunVariance { get; } = Lane.Input<PerYear>(slot + ".varianceLater");
+    public Lane<PerYear> LongRunVariance { get; } = Lane.Input<PerYear>(slot + ".longRunVariance");
 
     /// <summary>Speed k at which the variance reverts to its long-run level.</summary>
-    public Lane<PerYear> ReversionSpeed { get; } = Lane.Input<PerYear>(slot + ".varianceReturn");
+    public Lane<PerYear> ReversionSpeed { get; } = Lane.Input<PerYear>(slot + ".varianceReversionSpeed");
 
     /// <summary>Annual variance added by a shock.</summary>
     public Lane<PerYear> ShockVariance { get; } = Lane.Input<PerYear>(slot + ".varianceAdded");

@@ -207,13 +207,13 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
     /// Current annualised variance, including jumps and excluding shocks. Option market makers use it as their forecast
     /// for the next few hours.
     /// </summary>
-    [Bounds(0)] public Lane<PerYear> VarianceNow { get; } = Lane.Output<PerYear>();
+    [Bounds(0)] public Lane<PerYear> CurrentVariance { get; } = Lane.Output<PerYear>();
 
     /// <summary>Long-run annualised variance.</summary>
-    [Bounds(0)] public Lane<PerYear> VarianceLater { get; } = Lane.Output<PerYear>();
+    [Bounds(0)] public Lane<PerYear> LongRunVariance { get; } = Lane.Output<PerYear>();
 
     /// <summary>Mean-reversion speed of the variance.</summary>
-    [Bounds(0)] public Lane<PerYear> VarianceReturn { get; } = Lane.Output<PerYear>();
+    [Bounds(0)] public Lane<PerYear> VarianceReversionSpeed { get; } = Lane.Output<PerYear>();
 
     /// <summary>Volatility multiplier that shocks currently apply.</summary>
     [Bounds(0)] public Lane<Number> VolatilityStress { get; } = Lane.Output<Number>(1);
@@ -227,12 +227,12 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
     {
         Price[i] = Peak[i] = p.Spot * LaneMath.Exp(logPrice);
         LogPrice[i] = LogShifted[i] = logPrice;
-        Variance[i] = VarianceNow[i] = (risk.InitialVariance ?? risk.Variance) + SystemicVariance;
+        Variance[i] = CurrentVariance[i] = (risk.InitialVariance ?? risk.Variance) + SystemicVariance;
         Volatility[i] = Vec.Sqrt(Variance[i]);
-        VarianceLater[i] = risk.Variance + SystemicVariance;
+        LongRunVariance[i] = risk.Variance + SystemicVariance;
 
         // If the process has no mean-reversion speed, use the decay rate of the realised variance.
-        VarianceReturn[i] = risk.MeanReversion ?? LaneMath.Log(2) * Tick.SecondsPerYear / p.VolatilityHalfLife;
+        VarianceReversionSpeed[i] = risk.MeanReversion ?? LaneMath.Log(2) * Tick.SecondsPerYear / p.VolatilityHalfLife;
     }
 
     public void Begin(in Tick tick, in ProcessRisk risk)

@@ -6,7 +6,7 @@ namespace ScenarioGrid.Models.Parts.Prices;
 public sealed record VarianceParameters : PartParameters
 {
     /// <summary>Initial annualised variance. A value of 0.64 is a volatility of 80 %.</summary>
-    [Bounds(0, 100)] public Quantity<PerYear> VarianceStart { get; init; } = new(0.64);
+    [Bounds(0, 100)] public Quantity<PerYear> InitialVariance { get; init; } = new(0.64);
 
     /// <summary>Long-run annualised variance. A value of 0.7 is a volatility of 84 %.</summary>
     [Bounds(1e-4, 100)] public Quantity<PerYear> VarianceMean { get; init; } = new(0.7);
@@ -42,7 +42,7 @@ public sealed class StochasticVariance(VarianceParameters p, double intensity = 
     private const double MaxUniform = 1 - 1.1102230246251565e-16;
 
     private readonly ProcessRisk _risk = new(p.VarianceMean + intensity * jumps.Variance, intensity * jumps.Growth,
-        p.VarianceStart + intensity * jumps.Variance, p.MeanReversion);
+        p.InitialVariance + intensity * jumps.Variance, p.MeanReversion);
 
     private QuadraticExponential _scheme;
     private double _jumpsPerTick;
@@ -50,7 +50,7 @@ public sealed class StochasticVariance(VarianceParameters p, double intensity = 
     /// <summary>
     /// Annualised diffusion variance at the end of the tick, before the volatility multiplier is applied.
     /// </summary>
-    [Bounds(0)] public Lane<PerYear> SpotVariance { get; } = Lane.State<PerYear>(p.VarianceStart);
+    [Bounds(0)] public Lane<PerYear> SpotVariance { get; } = Lane.State<PerYear>(p.InitialVariance);
 
     public void Start(int i, MarketPrice price) => price.Start(i, _risk);
 
@@ -69,6 +69,6 @@ public sealed class StochasticVariance(VarianceParameters p, double intensity = 
         var uniform = Vec.Min(Gaussian.Cdf(price.Normal[1, i]), MaxUniform);
         x += _scheme.Advance(ref SpotVariance[i], uniform, v, z, n * (jumps.Deviation * jumps.Deviation));
         price.Publish(tick, i, x + n * jumps.Mean, z);
-        price.VarianceNow[i] = SpotVariance[i] + (intensity * jumps.Variance + price.SystemicVariance);
+        price.CurrentVariance[i] = SpotVariance[i] + (intensity * jumps.Variance + price.SystemicVariance);
     }
 }

@@ -11,7 +11,7 @@ public sealed class HostPorts(string slot, bool isUp, double falseShare, double 
     public FlagLane IsUp { get; } = FlagLane.Input(slot + ".isUp", fallback: isUp);
 
     /// <summary>True while the host reports false data.</summary>
-    public FlagLane IsReportingFalseData { get; } = FlagLane.Input(slot + ".isFalse", fallback: false);
+    public FlagLane IsReportingFalseData { get; } = FlagLane.Input(slot + ".isReportingFalseData", fallback: false);
 
     /// <summary>True while the host is compromised by a shock of the scenario.</summary>
     public FlagLane IsAttacked { get; } = FlagLane.Input(slot + ".isAttacked", fallback: false);
@@ -23,10 +23,11 @@ public sealed class HostPorts(string slot, bool isUp, double falseShare, double 
     public Lane<PerYear> Takeovers { get; } = Lane.Input<PerYear>(slot + ".takeovers", fallback: 0);
 
     /// <summary>Expected share of time in which the host reports false data.</summary>
-    public Lane<Fraction> FalseDataShare { get; } = Lane.Input<Fraction>(slot + ".falseShare", fallback: falseShare);
+    public Lane<Fraction> FalseDataShare { get; } = Lane.Input<Fraction>(
+        slot + ".falseDataShare", fallback: falseShare);
 
     /// <summary>Identifier that distinguishes the host from other hosts.</summary>
-    public Lane<Number> HostId { get; } = Lane.Input<Number>(slot + ".mark", fallback: hostId);
+    public Lane<Number> HostId { get; } = Lane.Input<Number>(slot + ".hostId", fallback: hostId);
 
     /// <summary>Fee of the host for one tick.</summary>
     public Lane<Usd> Price { get; } = Lane.Input<Usd>(slot + ".price", fallback: 0);

@@ -75,12 +75,12 @@ public sealed record LoadBalancerParameters : PartParameters
     [Bounds(0, 1)] public Quantity<Fraction> RegionSkew { get; init; } = new(0.5);
 
     /// <summary>Network round-trip time within a region (assumed, not calibrated).</summary>
-    [Bounds(0, 10)] public Quantity<Second> LocalTrip { get; init; } = new(0.002);
+    [Bounds(0, 10)] public Quantity<Second> LocalRoundTrip { get; init; } = new(0.002);
 
     /// <summary>
     /// Additional round-trip time for each region of distance between client and server (assumed, not calibrated).
     /// </summary>
-    [Bounds(0, 10)] public Quantity<Second> RegionTrip { get; init; } = new(0.08);
+    [Bounds(0, 10)] public Quantity<Second> InterRegionRoundTrip { get; init; } = new(0.08);
 }
 
 /// <summary>A load balancer that selects the server for each request from the servers in rotation.</summary>
@@ -147,8 +147,9 @@ public sealed class LoadBalancer(LoadBalancerParameters p, ServerFleet fleet) : 
     /// <summary>
     /// Returns the round-trip time from a region to a server. The central queue is local to every region.
     /// </summary>
-    public Vec RoundTripTime(Vec row, Vec origin, Mask inCentralQueue) => p.LocalTrip
-        + p.RegionTrip * Vec.Where(!inCentralQueue, Vec.Abs(origin - Vec.Floor(row * p.Regions / fleet.Speeds.Length)));
+    public Vec RoundTripTime(Vec row, Vec origin, Mask inCentralQueue) => p.LocalRoundTrip
+        + p.InterRegionRoundTrip * Vec.Where(
+            !inCentralQueue, Vec.Abs(origin - Vec.Floor(row * p.Regions / fleet.Speeds.Length)));
 
     /// <summary>
     /// Returns the row of the server that the policy selects, or -1 if there is none. In <paramref name="ranks"/>,

@@ -382,7 +382,7 @@ public sealed class MeanFieldQueues(
             {
                 var localShare = from == to ? 1 : 0;
                 var routedShare = d.Policy == LoadBalancingPolicy.GeoNearest ? localShare : 1 / regions;
-                var trip = d.LocalTrip + d.RegionTrip * Math.Abs(from - to);
+                var trip = d.LocalRoundTrip + d.InterRegionRoundTrip * Math.Abs(from - to);
                 mean += share * routedShare * trip;
                 square += share * routedShare * trip * trip;
             }

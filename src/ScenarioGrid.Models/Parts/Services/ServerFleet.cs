@@ -59,10 +59,10 @@ public sealed record ServerFleetParameters : PartParameters, IConstrainedParamet
     [Bounds(0.05, 0.95)] public Quantity<Fraction> TargetUtilisation { get; init; } = new(0.6);
 
     /// <summary>Minimum number of servers under autoscaling.</summary>
-    [Bounds(1, 4096, IsInteger = true)] public Quantity<Count> ServersLeast { get; init; } = new(1);
+    [Bounds(1, 4096, IsInteger = true)] public Quantity<Count> MinServers { get; init; } = new(1);
 
     /// <summary>Maximum number of servers under autoscaling.</summary>
-    [Bounds(1, 4096, IsInteger = true)] public Quantity<Count> ServersMost { get; init; } = new(16);
+    [Bounds(1, 4096, IsInteger = true)] public Quantity<Count> MaxServers { get; init; } = new(16);
 
     /// <summary>Time from requesting new servers until they are in service.</summary>
     [Bounds(0, 86_400)] public Quantity<Second> ScaleOutDelay { get; init; } = new(120);
@@ -73,16 +73,16 @@ public sealed record ServerFleetParameters : PartParameters, IConstrainedParamet
     /// <inheritdoc/>
     public IEnumerable<(string Parameter, string Message)> Check()
     {
-        if (Autoscale && ServersMost < Servers)
+        if (Autoscale && MaxServers < Servers)
         {
-            yield return ("serversMost",
-                $"serversMost is {ServersMost.Value}; it must be at least servers, {Servers.Value}");
+            yield return ("maxServers",
+                $"maxServers is {MaxServers.Value}; it must be at least servers, {Servers.Value}");
         }
 
-        if (Autoscale && ServersLeast > Servers)
+        if (Autoscale && MinServers > Servers)
         {
-            yield return ("serversLeast",
-                $"serversLeast is {ServersLeast.Value}; it must not exceed servers, {Servers.Value}");
+            yield return ("minServers",
+                $"minServers is {MinServers.Value}; it must not exceed servers, {Servers.Value}");
         }
     }
 }
@@ -301,7 +301,7 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
         AverageUtilisation[i] += (utilisation - AverageUtilisation[i]) * _averageWeight;
         var target = -Vec.Floor(-(racks * AverageUtilisation[i] / p.TargetUtilisation) + 1e-9);
         target = Vec.Clamp(
-            target, Math.Ceiling(p.ServersLeast / RackSize), Math.Max(Math.Floor(p.ServersMost / RackSize), 1));
+            target, Math.Ceiling(p.MinServers / RackSize), Math.Max(Math.Floor(p.MaxServers / RackSize), 1));
         var arrives = (ordered > 0) & (arrival <= tick.Seconds);
         racks += Vec.Where(arrives, ordered);
         ordered = Vec.Where(!arrives, ordered);
@@ -316,7 +316,7 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
 
     /// <summary>Returns the largest number of servers that the fleet can have.</summary>
     private static double MaxFleetSize(ServerFleetParameters p) =>
-        p.Autoscale ? Math.Max(p.Servers, p.ServersMost) : p.Servers;
+        p.Autoscale ? Math.Max(p.Servers, p.MaxServers) : p.Servers;
 
     private static int RowCount(ServerFleetParameters p) => (int)Math.Min(MaxFleetSize(p), MaxRows);
 

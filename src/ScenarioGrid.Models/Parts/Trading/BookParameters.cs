@@ -70,7 +70,7 @@ public abstract record BookParameters : PartParameters, IConstrainedParameters
     /// <summary>
     /// Relative widening of the half-spread per unit of excess volatility (volatility / calm volatility - 1).
     /// </summary>
-    [Bounds(0, 100)] public Quantity<Number> SpreadGain { get; init; } = new(1);
+    [Bounds(0, 100)] public Quantity<Number> SpreadSensitivity { get; init; } = new(1);
 
     /// <summary>
     /// Time that market makers need to observe a price move and update their quotes. The default is 200 ms.

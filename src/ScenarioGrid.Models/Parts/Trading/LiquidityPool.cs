@@ -16,10 +16,10 @@ public abstract record PoolParameters : PartParameters
     /// Extra fee per unit of volatility over a 12 s block (annual volatility times the square root of 12 s in years).
     /// Use 0 for a fixed fee.
     /// </summary>
-    [Bounds(0, 1000)] public Quantity<Number> FeeVolatilityGain { get; init; } = new(0);
+    [Bounds(0, 1000)] public Quantity<Number> FeeVolatilitySensitivity { get; init; } = new(0);
 
     /// <summary>Cap on the volatility-dependent fee. It never reduces the fee below the base fee.</summary>
-    [Bounds(0, 0.5)] public Quantity<Fraction> FeeMax { get; init; } = new(0.05);
+    [Bounds(0, 0.5)] public Quantity<Fraction> MaxFee { get; init; } = new(0.05);
 
     /// <summary>Whether arbitrageurs move the spot price towards the market price.</summary>
     public bool Arbitrage { get; init; } = true;
@@ -76,7 +76,7 @@ public enum ArbitrageTiming
 /// </summary>
 /// <remarks>
 /// <code>
-/// fee(t)        clip(fee + feeVolatilityGain * volatility * sqrt(12 s in years), fee, feeMax)
+/// fee(t)        clip(fee + feeVolatilitySensitivity * volatility * sqrt(12 s in years), fee, maxFee)
 /// 1 liquidity   providers and other components add or remove liquidity
 /// 2 orders      sell orders, then buy orders; each side withdraws at most outflowLimit of the reserve
 /// 3 users       noise traders' buys and sells are netted at the spot price, and only the remainder moves the price;
@@ -102,7 +102,7 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts exchange, PoolRep
 {
     private static readonly double SqrtBlockYears = Math.Sqrt(12 / Tick.SecondsPerYear);
 
-    private readonly double _maxFee = Math.Max(p.Fee, p.FeeMax);
+    private readonly double _maxFee = Math.Max(p.Fee, p.MaxFee);
     private Flows _flows;
     private Vec _loss;
 
@@ -175,7 +175,7 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts exchange, PoolRep
     public void Step<TCurve>(in Tick tick, int i, TCurve curve)
         where TCurve : struct, IPoolCurve
     {
-        Fee[i] = Vec.Min(p.Fee + p.FeeVolatilityGain * SqrtBlockYears * exchange.MarketVolatility[i], _maxFee);
+        Fee[i] = Vec.Min(p.Fee + p.FeeVolatilitySensitivity * SqrtBlockYears * exchange.MarketVolatility[i], _maxFee);
         curve.Gamma = 1 - Fee[i];
         var isUp = exchange.IsOpen(i);
         var up = isUp & CircuitBreaker.AllowsTrading(i);

@@ -21,7 +21,7 @@ public sealed record ProviderParameters : PartParameters
     [Bounds(0, 3650)] public Quantity<PerYear> LiquiditySpeed { get; init; } = new(0.3 * 365);
 
     /// <summary>Half-life of the moving average of the fee yield that providers observe.</summary>
-    [Bounds(60, 2_592_000)] public Quantity<Second> YieldMemory { get; init; } = new(86_400);
+    [Bounds(60, 2_592_000)] public Quantity<Second> FeeYieldHalfLife { get; init; } = new(86_400);
 }
 
 /// <summary>
@@ -32,7 +32,8 @@ public sealed record ProviderParameters : PartParameters
 /// <code>
 /// x, y *= multiple(t)/multiple(t-1) * exp(liquiditySpeed * tanh((feeYield - loss rate - hurdle) / hurdleScale) * h)
 /// </code>
-/// <para>feeYield is the pool's annualised fee income divided by its value, smoothed with half-life yieldMemory.</para>
+/// <para>feeYield is the pool's annualised fee income divided by its value, smoothed with half-life
+/// feeYieldHalfLife.</para>
 /// </remarks>
 public sealed class LiquidityProviders(ProviderParameters p) : Part
 {
@@ -67,7 +68,7 @@ public sealed class LiquidityProviders(ProviderParameters p) : Part
 
     public void Begin(in Tick tick)
     {
-        _weight = -LaneMath.Expm1(-LaneMath.Log(2) * tick.Seconds / p.YieldMemory);
+        _weight = -LaneMath.Expm1(-LaneMath.Log(2) * tick.Seconds / p.FeeYieldHalfLife);
         _perYear = _weight / tick.Years;
     }
 

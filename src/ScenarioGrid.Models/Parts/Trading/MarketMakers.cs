@@ -19,7 +19,7 @@ namespace ScenarioGrid.Models.Parts.Trading;
 /// anchor      ln anchor = ln p - (ln p/anchor) exp(-h/l)          l: maker latency plus gateway delay
 /// stale       quotes lag by R sqrt(l/h (1 - exp(-h/l))), plus the remainder of earlier moves, so that the mean lag
 ///             is s sqrt(l) sqrt(2/pi) when l is much smaller than h
-/// half-spread max(h0 (1 + a (s/s0 - 1)+), mean loss on a stale quote)          h0: halfSpread, a: spreadGain
+/// half-spread max(h0 (1 + a (s/s0 - 1)+), mean loss on a stale quote)          h0: halfSpread, a: spreadSensitivity
 /// </code>
 /// <para>
 /// The fee is not added to the half-spread, because market makers do not pay it. Takers of stale quotes do pay it,
@@ -54,7 +54,7 @@ public sealed class MarketMakers(BookParameters p) : Part
     /// and sales becoming more expensive. It is withdrawalByDrawdown times the sellers' slippage times the share that
     /// carries over to the market price.
     /// </summary>
-    [Bounds(0)] public Lane<Number> FlightGain { get; } = Lane.Output<Number>(0, Aggregation.Max);
+    [Bounds(0)] public Lane<Number> FlightLoopGain { get; } = Lane.Output<Number>(0, Aggregation.Max);
 
     /// <summary>Half-spread that market makers quote.</summary>
     [Bounds(0, 0.25)] public Lane<Fraction> QuotedHalfSpread { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
@@ -137,14 +137,14 @@ public sealed class MarketMakers(BookParameters p) : Part
         var before = Anchor[i];
         Anchor[i] = (_lag.Residual > 0).Any ? price * LaneMath.Exp(-_gap * _lag.Residual) : price;
         var widened = Vec.Max(
-            p.HalfSpread * (1 + p.SpreadGain * _excessVolatility), StaleQuote.MeanMove(sigma, _lag.Seconds));
+            p.HalfSpread * (1 + p.SpreadSensitivity * _excessVolatility), StaleQuote.MeanMove(sigma, _lag.Seconds));
         QuotedHalfSpread[i] = Vec.Min(widened, MaxHalfSpread);
         return Vec.Abs(Anchor[i] - before) < 0.5 * p.TickSize * before;
     }
 
     /// <summary>Publishes the loop gain of liquidity withdrawal, given the sellers' slippage.</summary>
     public void PublishLoopGain(int i, Vec slippage) =>
-        FlightGain[i] = p.WithdrawalByDrawdown * OnChainShare[i] * slippage;
+        FlightLoopGain[i] = p.WithdrawalByDrawdown * OnChainShare[i] * slippage;
 
     /// <summary>Records the price and returns the 24-hour high.</summary>
     private Vec UpdateHigh(int i, Vec price)

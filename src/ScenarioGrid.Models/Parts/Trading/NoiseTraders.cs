@@ -24,7 +24,7 @@ public sealed record NoiseTraderParameters : PartParameters
     /// Amplitude of the daily cycle in activity, relative to the mean. Activity peaks at the busiest time and is lowest
     /// 12 hours later.
     /// </summary>
-    [Bounds(0, 1)] public Quantity<Fraction> DaySwing { get; init; } = new(0);
+    [Bounds(0, 1)] public Quantity<Fraction> IntradayAmplitude { get; init; } = new(0);
 
     /// <summary>
     /// Busiest time of day. Scenarios start at 0:00. The default is 16:00, when both Europe and America are active
@@ -128,7 +128,7 @@ public sealed class NoiseTraders(NoiseTraderParameters p) : Part
 
     private double SeasonalFactor(in Tick tick)
     {
-        if (p.DaySwing == 0)
+        if (p.IntradayAmplitude == 0)
         {
             return 1;
         }
@@ -136,6 +136,6 @@ public sealed class NoiseTraders(NoiseTraderParameters p) : Part
         const double PerSecond = TwoPi / DaySeconds;
         var begin = PerSecond * (tick.Start - p.BusiestTime);
         var length = PerSecond * tick.Seconds;
-        return 1 + p.DaySwing * (Trigonometry.Sin(begin + length) - Trigonometry.Sin(begin)) / length;
+        return 1 + p.IntradayAmplitude * (Trigonometry.Sin(begin + length) - Trigonometry.Sin(begin)) / length;
     }
 }

@@ -5,7 +5,7 @@ namespace ScenarioGrid.Models.Parts.Trading;
 public sealed class Performance(double initialValue) : Part
 {
     /// <summary>Net asset value of the portfolio.</summary>
-    public Lane<Usd> Worth { get; } = Lane.Output<Usd>(1, Aggregation.Final);
+    public Lane<Usd> NetAssetValue { get; } = Lane.Output<Usd>(1, Aggregation.Final);
 
     /// <summary>Highest net asset value so far.</summary>
     public Lane<Usd> Peak { get; } = Lane.State<Usd>(1);
@@ -22,12 +22,12 @@ public sealed class Performance(double initialValue) : Part
     [Loss] [Bounds(0)] public Lane<Usd> BadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Sets the value and the peak to the initial value.</summary>
-    public void Start(int i) => Worth[i] = Peak[i] = initialValue;
+    public void Start(int i) => NetAssetValue[i] = Peak[i] = initialValue;
 
     /// <summary>Updates the measures with the current net asset value.</summary>
     public void Update(int i, Vec netAssetValue)
     {
-        Worth[i] = netAssetValue;
+        NetAssetValue[i] = netAssetValue;
         Lost[i] = Vec.Min(1 - netAssetValue / initialValue, 1);
         BadDebt[i] = Vec.Max(-netAssetValue, 0);
         Peak[i] = Vec.Max(Peak[i], netAssetValue);

@@ -34,7 +34,7 @@ public sealed record RebalancerParameters : PartParameters
     /// Risk aversion, per loss of the whole portfolio or, for a hedge, per loss of one token's price (assumed, not
     /// calibrated).
     /// </summary>
-    [Bounds(0.01, 1e6)] public Quantity<Number> Aversion { get; init; } = new(2);
+    [Bounds(0.01, 1e6)] public Quantity<Number> RiskAversion { get; init; } = new(2);
 
     /// <summary>Gas used by one trade (assumed, not calibrated).</summary>
     [Bounds(0, 10e6)] public Quantity<Gas> TradeGas { get; init; } = new(200_000);
@@ -119,7 +119,7 @@ public sealed class Rebalancer(RebalancerParameters p) : Part
         var width = size * p.Rule switch
         {
             RebalancingRule.Interval => Vec.Zero,
-            RebalancingRule.Optimal => OptimalBandWidth(Sales.Fee[i], sensitivity, p.Aversion),
+            RebalancingRule.Optimal => OptimalBandWidth(Sales.Fee[i], sensitivity, p.RiskAversion),
             _ => p.Width,
         };
         return p.Rule is RebalancingRule.Threshold

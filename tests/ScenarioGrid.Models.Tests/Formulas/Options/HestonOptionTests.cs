@@ -114,7 +114,7 @@ public class HestonOptionTests
         var heston = new HestonParameters(
             p.Variance.MeanReversion, p.Variance.VarianceMean, p.Variance.VolatilityOfVariance, p.Variance.Leverage);
         MarketRig.AssertMean(
-            Price(sign, strike, Month, p.Variance.VarianceStart, heston, 0, 0),
+            Price(sign, strike, Month, p.Variance.InitialVariance, heston, 0, 0),
             [.. market.MarketPrice.Price.Span.ToArray().Select(x => Math.Max(sign * (x - strike), 0))]);
     }
 

@@ -15,9 +15,9 @@ public class ConfirmationsTests
         double confirmations, double reorgDepth, double lost)
     {
         // The deposit's own block is its first confirmation. A block is final after 80 blocks.
-        var run = new Run(new() { Confirmations = new(confirmations), SpentTwice = new(1e6) });
+        var run = new Run(new() { Confirmations = new(confirmations), DoubleSpendAmount = new(1e6) });
         run.Harness.Set(run.Confirmations.ReorgDepth, reorgDepth).Step();
-        Assert.Equal(lost, run.Confirmations.Undone.Span[0]);
+        Assert.Equal(lost, run.Confirmations.ReorgLoss.Span[0]);
     }
 
     [Fact]
@@ -39,7 +39,7 @@ public class ConfirmationsTests
     {
         var run = new Run(new() { Confirmations = new(1) }) { Reach = 3e6 };
         run.Harness.Set(run.Confirmations.ReorgDepth, 2).Step();
-        Assert.Equal(3e6, run.Confirmations.Undone.Span[0]);
+        Assert.Equal(3e6, run.Confirmations.ReorgLoss.Span[0]);
     }
 
     private sealed class Run : Component

@@ -53,6 +53,6 @@ public class ReorgsTests
     {
         var chain = new ProofOfStakeChain(new() { AttackerShare = new(share) });
         new Harness(chain).Start();
-        Assert.Equal(blocks, chain.Reorgs.SureDepth.Span[0], 1e-12);
+        Assert.Equal(blocks, chain.Reorgs.CertainReorgDepth.Span[0], 1e-12);
     }
 }

@@ -73,7 +73,7 @@ public class SequencerTests
     [Fact]
     public void Transactions_above_the_capacity_queue_and_are_abandoned()
     {
-        var rollup = new OptimisticRollup(new() { Sequencer = Reliable with { Patience = new(600) } });
+        var rollup = new OptimisticRollup(new() { Sequencer = Reliable with { BacklogLife = new(600) } });
         Run(rollup, 60).Set(rollup.Sequencer.DemandMultiple, 5).Step(400);
         Assert.Equal(1, rollup.Sequencer.Utilisation.Span[0]);
 

@@ -10,7 +10,7 @@ public class DisputesProbabilityTests
     /// Watchers that are always online and detect fraud immediately, and a dispute game without errors.
     /// </summary>
     private static readonly DisputesParameters Perfect =
-        new() { Availability = new(1), CommonCause = new(0), DetectionTime = new(0), Bug = new(0) };
+        new() { Availability = new(1), CommonCause = new(0), DetectionTime = new(0), DisputeErrorProbability = new(0) };
 
     [Theory]
     [InlineData(0.05, 0.559873331348)]
@@ -73,7 +73,7 @@ public class DisputesProbabilityTests
         AssertClose(0.0120216640986, FraudProbability(new()
         {
             Watchers = new(3), Availability = new(0.9), CommonCause = new(0.01), DetectionTime = new(1),
-            Window = new(window), Bug = new(0.001),
+            Window = new(window), DisputeErrorProbability = new(0.001),
         }));
     }
 

@@ -12,7 +12,8 @@ public class DisputesTests
     private static readonly DisputesParameters Bare = new()
     {
         Moves = new(1), ClockExtension = new(0), StallTime = new(0), Watchers = new(1), Availability = new(1),
-        CommonCause = new(0), DetectionTime = new(0), Bug = new(0), CensorshipOnset = new(0), FraudRate = new(0),
+        CommonCause = new(0), DetectionTime = new(0), DisputeErrorProbability = new(0), CensorshipOnset = new(
+            0), FraudRate = new(0),
         GriefRate = new(0),
     };
 
@@ -95,7 +96,7 @@ public class DisputesTests
         var p = Bare with
         {
             Window = new(1000 * Slot), Watchers = new(3), Availability = new(0.9), CommonCause = new(0.01),
-            Bug = new(0.001),
+            DisputeErrorProbability = new(0.001),
         };
         new Run(p, 6000, 0.01, 8192).Attack(1e6).Resolve().AssertFraud(0.0120216640986);
     }
@@ -122,7 +123,7 @@ public class DisputesTests
         var run = new Run(p, 3600, 1, 16_384).Ticks(3600);
         var cost = 0.99 * Bond + 0.05 * Bond * Window / Tick.SecondsPerYear;
         var expected = (1 - Math.Exp(-2000.0 / 8760)) / (1 + Math.Pow(cost / (0.01 * 1e9), 4));
-        AssertShare(expected, run.Game.Disputes.FalseClaims.Mean(), 16_384);
+        AssertShare(expected, run.Game.Disputes.FraudulentClaims.Mean(), 16_384);
     }
 
     [Fact]
@@ -131,7 +132,7 @@ public class DisputesTests
         var p = Bare with { FraudRate = new(100_000), CommonCause = new(0.01), Rationality = new(32) };
         var deterrent = DisputeGame.DeterrentBond(0.01, 1e9);
         double Claims(double bond) =>
-            new Run(p with { Bond = new(bond) }, 3600, 1, 256).Ticks(3600).Game.Disputes.FalseClaims.Mean();
+            new Run(p with { Bond = new(bond) }, 3600, 1, 256).Ticks(3600).Game.Disputes.FraudulentClaims.Mean();
         Assert.Equal(0, Claims(2 * deterrent));
         Assert.True(Claims(0.5 * deterrent) > 0.9);
     }

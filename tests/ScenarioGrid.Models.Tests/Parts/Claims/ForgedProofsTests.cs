@@ -8,7 +8,8 @@ public class ForgedProofsTests
     private const double Hour = 3600;
 
     /// <summary>An attacker who forges a proof in every tick in which it is possible.</summary>
-    private static readonly ForgeryParameters Eager = new() { FalseBlocks = new(100_000), ExecutionDelay = new(0) };
+    private static readonly ForgeryParameters Eager = new() { FraudulentBlockRate = new(100_000),
+        ExecutionDelay = new(0) };
 
     [Fact]
     public void Without_a_prover_nothing_is_forged()
@@ -24,7 +25,7 @@ public class ForgedProofsTests
         const int Paths = 4096;
         var (rollup, harness) = Run(Eager with { ExecutionDelay = new(5 * Hour) }, Paths);
         harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.Reaction, 5 * Hour).Set(
-            rollup.ForgedProofs.RollupTrustAssumptions.Overlooked, 0).Step(12);
+            rollup.ForgedProofs.RollupTrustAssumptions.CouncilMissProbability, 0).Step(12);
         AssertShare(Math.Exp(-1), rollup.Successes.Mean(), Paths);
         Assert.Equal(1, rollup.ForgedProofs.IsFrozen.Mean());
     }

@@ -10,7 +10,7 @@ public class AccountsTests
     public void A_trader_loses_at_most_the_margin_of_the_position() =>
         Gen.Select(Gen.Double[0.3, 1.7], Gen.Double[0, 0.1], Gen.Double[0, 2e7]).Sample((jump, slippage, fund) =>
         {
-            var rig = new MarginRig(Plain with { InsuranceStart = new(fund) }, slippage: slippage);
+            var rig = new MarginRig(Plain with { InitialInsuranceFund = new(fund) }, slippage: slippage);
             rig.Step(100).Step(100 * jump, ticks: 20);
             for (var row = 0; row < 4; row++)
             {
@@ -25,7 +25,7 @@ public class AccountsTests
         double gap, bool isExpected)
     {
         // The price gaps down from just above the trigger of 94.74, where the remaining margin is 5 %.
-        var rig = new MarginRig(Plain with { InsuranceStart = new(0) }).Step(95).Step(95 * (1 - gap), ticks: 5);
+        var rig = new MarginRig(Plain with { InitialInsuranceFund = new(0) }).Step(95).Step(95 * (1 - gap), ticks: 5);
         Assert.Equal(isExpected, rig.Totals[rig.ClearingHouse.Accounts.AdlNotional] > 0);
         Assert.Equal(isExpected, rig.ClearingHouse.Accounts.ShortsClosed.Span[0] > 0);
         Assert.Equal(isExpected, rig.ClearingHouse.Accounts.Waterfall.BadDebt.Span[0] > 0);
@@ -35,7 +35,8 @@ public class AccountsTests
     public void No_position_is_deleveraged_while_the_fund_can_pay() =>
         Gen.Select(Gen.Double[0.5, 0.95], Gen.Double[0, 40e6]).Sample((jump, fund) =>
         {
-            var rig = new MarginRig(Plain with { InsuranceStart = new(fund) }).Step(100).Step(100 * jump, ticks: 5);
+            var rig = new MarginRig(Plain with { InitialInsuranceFund = new(fund) }).Step(100).Step(
+                100 * jump, ticks: 5);
             var owed = Math.Max(90e6 - 100e6 * jump, 0);
             var paid = Math.Min(owed, fund);
             Assert.Equal(paid, rig.ClearingHouse.Accounts.Waterfall.InsuranceDraw.Span[0], tolerance: 1);
@@ -47,7 +48,7 @@ public class AccountsTests
     public void The_vault_pays_after_the_fund_and_the_remaining_slippage_loss_is_socialised()
     {
         // The position is solvent at the mark price, but 8 % slippage on 94M exceeds its margin of 4M.
-        var parameters = Plain with { InsuranceStart = new(1e6), BackstopStart = new(0.5e6) };
+        var parameters = Plain with { InitialInsuranceFund = new(1e6), InitialBackstop = new(0.5e6) };
         var rig = new MarginRig(parameters, slippage: 0.08).Step(94, ticks: 10);
         var owed = 90e6 - 94e6 * 0.92;
         Assert.Equal(1.5e6, rig.ClearingHouse.Accounts.Waterfall.InsuranceDraw.Span[0], tolerance: 1);
@@ -63,7 +64,7 @@ public class AccountsTests
     [InlineData(4e6, 4e6)]
     public void Negative_equity_that_is_still_open_at_the_end_counts_as_bad_debt(double fund, double paid)
     {
-        var rig = new MarginRig(Plain with { InsuranceStart = new(fund) }, count: 4) { Filled = 0 };
+        var rig = new MarginRig(Plain with { InitialInsuranceFund = new(fund) }, count: 4) { Filled = 0 };
         var house = rig.Step(100).Step(80, ticks: 3).ClearingHouse;
         Assert.Equal(0, rig.Totals[house.Liquidated]);
         Assert.Equal(10e6, house.Accounts.Waterfall.BadDebt.Span[0], tolerance: 1);

@@ -9,7 +9,7 @@ public class BorrowersTests
 {
     private static readonly CdpLending.Parameters Fixed = Unconstrained.With(new
     {
-        RateSlope = 0, RateSlopeHigh = 0, CloseFactor = 0.5, RatioHeadroom = 1.001,
+        RateSlope = 0, RateSlopeHigh = 0, CloseFactor = 0.5, MinInitialHealthFactor = 1.001,
     });
 
     private static readonly LoanRules Rules = new(0.8, 0.75, 0.05, RateCurve.Flat(0));
@@ -22,7 +22,7 @@ public class BorrowersTests
     {
         var parameters = Fixed.With(new
         {
-            Policy = policy, Attentive = 1, BorrowerCash = 2, ReactionDelay = 0,
+            Policy = policy, ResponsiveShare = 1, BorrowerCash = 2, ReactionDelay = 0,
         });
         var rig = new LendingRig(parameters);
         rig.Set(rig.Lending.Liquidators.Keepers.Inclusion, 1);
@@ -40,8 +40,8 @@ public class BorrowersTests
     {
         var parameters = Fixed.With(new
         {
-            Policy = BorrowerPolicy.Band, Attentive = 1, ReactionDelay = 0, BoostHealth = 6,
-            UtilisationStart = 0.1,
+            Policy = BorrowerPolicy.Band, ResponsiveShare = 1, ReactionDelay = 0, ReleverageHealthFactor = 6,
+            InitialUtilisation = 0.1,
         });
         var rig = new LendingRig(parameters);
         rig.Set(rig.Lending.Liquidators.Keepers.Inclusion, 1);
@@ -54,7 +54,8 @@ public class BorrowersTests
     [Fact]
     public void Passive_or_unresponsive_borrowers_do_nothing()
     {
-        foreach (var parameters in new[] { Fixed, Fixed.With(new { Policy = BorrowerPolicy.TopUp, Attentive = 0 }) })
+        foreach (var parameters in new[] { Fixed,
+            Fixed.With(new { Policy = BorrowerPolicy.TopUp, ResponsiveShare = 0 }) })
         {
             var rig = new LendingRig(parameters);
             rig.Step(_ => 200);
@@ -67,8 +68,8 @@ public class BorrowersTests
     {
         var attentive = Unconstrained.With(new
         {
-            Policy = BorrowerPolicy.TopUp, Attentive = 1, BorrowerCash = 2, ReactionDelay = 0,
-            CloseFactor = 0.5, RatioHeadroom = 1.01,
+            Policy = BorrowerPolicy.TopUp, ResponsiveShare = 1, BorrowerCash = 2, ReactionDelay = 0,
+            CloseFactor = 0.5, MinInitialHealthFactor = 1.01,
         });
         var rig = new LendingRig(attentive);
         rig.Set(rig.Lending.Liquidators.Keepers.Inclusion, 1);
@@ -160,7 +161,7 @@ public class BorrowersTests
     public void The_trigger_is_the_highest_price_at_which_a_borrower_or_keeper_acts(
         BorrowerPolicy policy, double cash, double price)
     {
-        var parameters = new Borrowers.Parameters { Cohorts = new(2), Policy = policy, ActHealth = new(1.05) };
+        var parameters = new Borrowers.Parameters { Cohorts = new(2), Policy = policy, TopUpHealthFactor = new(1.05) };
         var borrowers = StartTwoCohorts(parameters, 800, 780);
         borrowers.CohortCash.Row(0).Fill(cash);
         borrowers.CohortCash.Row(1).Fill(1);

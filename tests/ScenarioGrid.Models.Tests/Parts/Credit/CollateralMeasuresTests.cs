@@ -19,6 +19,6 @@ public class CollateralMeasuresTests
 
         Assert.Equal(0.5, measures.CollateralValue.Span[0] / valueBefore, 0.01);
         Assert.True(measures.IdleCollateral.Span[0] < idleBefore);
-        Assert.Equal(0.805 / 0.195, measures.MispricingGain.Span[0], 1e-9);
+        Assert.Equal(0.805 / 0.195, measures.OraclePremiumRatio.Span[0], 1e-9);
     }
 }

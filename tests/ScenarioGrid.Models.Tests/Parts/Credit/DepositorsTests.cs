@@ -16,7 +16,7 @@ public class DepositorsTests
     /// <summary>A market with passive borrowers, in which only deposits change.</summary>
     private static readonly CdpLending.Parameters FixedDebt = Unconstrained.With(new
     {
-        UtilisationStart = 0.5, DepositRunSpeed = RunSpeed, LockInLoss = 0,
+        InitialUtilisation = 0.5, DepositRunSpeed = RunSpeed, LockInLoss = 0,
     });
 
     [Fact]
@@ -57,8 +57,8 @@ public class DepositorsTests
     {
         var p = new CdpLending.Parameters().With(new
         {
-            Policy = BorrowerPolicy.Band, Attentive = 1, BoostHealth = 1.5, RateElasticity = 0,
-            UtilisationStart = percent / 100.0,
+            Policy = BorrowerPolicy.Band, ResponsiveShare = 1, ReleverageHealthFactor = 1.5, RateElasticity = 0,
+            InitialUtilisation = percent / 100.0,
         });
         var rig = new LendingRig(p);
         rig.Step(_ => 200);
@@ -88,7 +88,7 @@ public class DepositorsTests
     [Fact]
     public void Withdrawals_are_queued_until_borrowers_repay()
     {
-        var tight = FixedDebt.With(new { UtilisationStart = 0.95, RateElasticity = 100, RateElsewhere = 0.04 });
+        var tight = FixedDebt.With(new { InitialUtilisation = 0.95, RateElasticity = 100, ExternalRate = 0.04 });
         double queue = 0;
         double rate = 0;
         var lending = Run(tight, 72, (lending, tick) =>
@@ -132,7 +132,7 @@ public class DepositorsTests
     public void High_utilisation_causes_a_run_before_any_loss()
     {
         double Flight(double utilisation) => Value(Run(
-            FixedDebt.With(new { UtilisationStart = utilisation, LockInLoss = 0.02 }), 24, (_, _) => { })
+            FixedDebt.With(new { InitialUtilisation = utilisation, LockInLoss = 0.02 }), 24, (_, _) => { })
             .Depositors.DepositFlight);
         Assert.Equal(0, Flight(0.85), 1e-12);
         Assert.True(Flight(0.95) > 0.01);

@@ -10,7 +10,7 @@ public class ForcedClosuresTests
     [InlineData(100, true)]
     [InlineData(94, false)]
     public void A_liquidation_is_false_when_the_position_is_healthy_at_the_market_price(
-        double marketPrice, bool isFalse)
+        double marketPrice, bool isReportingFalseData)
     {
         var rig = new MarginRig(MarginRig.Plain);
         rig.Set(rig.ClearingHouse.Accounts.Valuation.NamedMarketPrice, marketPrice);
@@ -21,14 +21,14 @@ public class ForcedClosuresTests
         var tokens = rig.ClearingHouse.Liquidated.Span[0] / 94;
         var fee = 0.01 * 94;
         Assert.True(tokens > 900_000);
-        Assert.Equal(isFalse ? tokens * marketPrice : 0, closures.FalseLiquidations.Span[0], 1e-3);
+        Assert.Equal(isReportingFalseData ? tokens * marketPrice : 0, closures.FalseLiquidations.Span[0], 1e-3);
         Assert.Equal(tokens * (marketPrice - 94 + fee), closures.LiquidationLoss.Span[0], 1e-3);
     }
 
     [Fact]
     public void Deleveraging_at_a_false_price_costs_the_owners_their_margin_and_is_no_bad_debt()
     {
-        var rig = new MarginRig(MarginRig.Plain with { InsuranceStart = new(0) });
+        var rig = new MarginRig(MarginRig.Plain with { InitialInsuranceFund = new(0) });
         rig.Set(rig.ClearingHouse.Accounts.Valuation.NamedMarketPrice, 100);
 
         rig.Step(50);

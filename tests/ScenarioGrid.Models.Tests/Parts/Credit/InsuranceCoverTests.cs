@@ -16,7 +16,7 @@ public class InsuranceCoverTests
             Escrow = new()
             {
                 Inflow = new(50), Outflow = new(0), TransferSize = new(1),
-                Confirmations = new() { SpentTwice = new(Loss) },
+                Confirmations = new() { DoubleSpendAmount = new(Loss) },
             },
         });
         var escrow = bridge.Escrow;
@@ -44,7 +44,7 @@ public class InsuranceCoverTests
         {
             Escrow = new()
             {
-                Tvl = new(300e6), Inflow = new(0), Outflow = new(100), TransferSize = new(1), Race = new(30),
+                Tvl = new(300e6), Inflow = new(0), Outflow = new(100), TransferSize = new(1), RunMultiplier = new(30),
                 LargeShare = new(0),
             },
         });
@@ -62,7 +62,7 @@ public class InsuranceCoverTests
     [Fact]
     public void A_lender_credits_cover_to_depositors_and_keeps_the_excess_in_its_reserve()
     {
-        var pool = new LoanPool(new() { InsuranceStart = new(900), UtilisationStart = new(0.7) },
+        var pool = new LoanPool(new() { InitialInsuranceFund = new(900), InitialUtilisation = new(0.7) },
             new LoanRules(0.8, 0.75, 0.05, RateCurve.Flat(0)), 7000);
         pool.CreateHarness();
         pool.Start(0);

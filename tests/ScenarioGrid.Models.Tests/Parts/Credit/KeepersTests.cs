@@ -11,7 +11,7 @@ public class KeepersTests
     {
         const int Paths = 4096;
         var rig = new LendingRig(
-            Unconstrained.With(new { KeeperLatency = 600, Cohorts = 2, RatioHeadroom = 1.001 }), paths: Paths,
+            Unconstrained.With(new { KeeperLatency = 600, Cohorts = 2, MinInitialHealthFactor = 1.001 }), paths: Paths,
                 seconds: 12);
         rig.Set(rig.Lending.Liquidators.Keepers.Inclusion, 0.3);
         rig.Set(rig.Lending.Liquidators.Keepers.Blocks, 2);

@@ -11,7 +11,8 @@ public class LiquidatorsTests
     public void Keepers_with_static_bids_are_excluded_when_gas_is_expensive()
     {
         const int Paths = 4096;
-        var p = Unconstrained.With(new { GasPolicy = KeeperGasPolicy.Static, Cohorts = 2, RatioHeadroom = 1.001 });
+        var p = Unconstrained.With(
+            new { GasPolicy = KeeperGasPolicy.Static, Cohorts = 2, MinInitialHealthFactor = 1.001 });
         var rig = new LendingRig(p, paths: Paths, seconds: 12);
         rig.Set(rig.Lending.Liquidators.Keepers.Inclusion, 1);
         rig.Set(rig.Lending.Liquidators.Keepers.GasCost.GasPrice, 120);
@@ -29,7 +30,8 @@ public class LiquidatorsTests
     public void Keepers_that_use_the_chain_rule_are_included_with_its_probability()
     {
         const int Paths = 4096;
-        var p = Unconstrained.With(new { GasPolicy = KeeperGasPolicy.ChainRule, Cohorts = 2, RatioHeadroom = 1.001 });
+        var p = Unconstrained.With(
+            new { GasPolicy = KeeperGasPolicy.ChainRule, Cohorts = 2, MinInitialHealthFactor = 1.001 });
         var rig = new LendingRig(p, paths: Paths, seconds: 12);
         rig.Set(rig.Lending.Liquidators.StaticInclusion, 0.3);
         rig.Set(rig.Lending.Liquidators.Keepers.Blocks, 5);
@@ -41,7 +43,7 @@ public class LiquidatorsTests
     [Fact]
     public void Liquidations_use_gas_and_raise_the_gas_loop_gain()
     {
-        var p = Unconstrained.With(new { GasPolicy = KeeperGasPolicy.ChainRule, RatioHeadroom = 1.001 });
+        var p = Unconstrained.With(new { GasPolicy = KeeperGasPolicy.ChainRule, MinInitialHealthFactor = 1.001 });
         var rig = new LendingRig(p, seconds: 12);
         rig.Set(rig.Lending.Liquidators.StaticInclusion, 0.5);
         rig.Set(rig.Lending.Liquidators.FeeResponse, 0.8);
@@ -54,20 +56,20 @@ public class LiquidatorsTests
 
         // Half of the bids are included, so the elasticity is the normal density 0.3989 divided by 0.5.
         Assert.Equal(0.8 * 0.3989422804014327 / 0.5 / p.Loans.Liquidators.BidSpread,
-            rig.Lending.Liquidators.GasGain.Span[0], 1e-9);
+            rig.Lending.Liquidators.GasLoopGain.Span[0], 1e-9);
     }
 
     [Fact]
     public void A_lagging_oracle_makes_borrowing_and_defaulting_profitable()
     {
         var rig = new LendingRig(Unconstrained, lagTicks: 3);
-        Assert.Equal(0, rig.Lending.CollateralMeasures.MispricingGain.Span[0]);
+        Assert.Equal(0, rig.Lending.CollateralMeasures.OraclePremiumRatio.Span[0]);
         rig.Step(_ => 100);
         rig.Step(_ => 100);
         var loan = rig.Lending.BorrowLimit.Span[0];
         var above = rig.Lending.OraclePrice.Span[0] / rig.Lending.Liquidators.Sales.Spot.Span[0] - 1;
-        Assert.Equal(above * loan / (1 - loan), rig.Lending.CollateralMeasures.MispricingGain.Span[0], 1e-9);
-        Assert.True(above > 0.5 && rig.Lending.CollateralMeasures.MispricingGain.Span[0] > 1);
+        Assert.Equal(above * loan / (1 - loan), rig.Lending.CollateralMeasures.OraclePremiumRatio.Span[0], 1e-9);
+        Assert.True(above > 0.5 && rig.Lending.CollateralMeasures.OraclePremiumRatio.Span[0] > 1);
     }
 
     [Fact]
@@ -75,7 +77,7 @@ public class LiquidatorsTests
     {
         const int Paths = 4096;
         var rig = new LendingRig(
-            Unconstrained.With(new { Cohorts = 2, RatioHeadroom = 1.001 }), paths: Paths, seconds: 12);
+            Unconstrained.With(new { Cohorts = 2, MinInitialHealthFactor = 1.001 }), paths: Paths, seconds: 12);
         rig.Set(rig.Lending.Liquidators.Keepers.Inclusion, 1);
         rig.Set(rig.Lending.Liquidators.Keepers.GatewayDelay, 30);
         rig.Set(rig.Lending.Liquidators.GatewayRejects, 0.4);
@@ -92,7 +94,7 @@ public class LiquidatorsTests
     [InlineData(2)]
     public void Keeper_capital_stays_tied_up_in_unsold_collateral(double latency)
     {
-        var p = Unconstrained.With(new { KeeperCapital = 2e6, RatioHeadroom = 1.001 });
+        var p = Unconstrained.With(new { KeeperCapital = 2e6, MinInitialHealthFactor = 1.001 });
         var rig = new LendingRig(p, poolQuote: 1e9, latency: latency) { Capacity = 500 };
         var proceeds = 0.0;
         for (var tick = 0; tick < 40; tick++)
@@ -114,7 +116,7 @@ public class LiquidatorsTests
     [InlineData(1, 0)]
     public void Liquidations_caused_by_an_oracle_error_count_as_false(double oracle, double share)
     {
-        var rig = new LendingRig(Unconstrained.With(new { RatioHeadroom = 1.001 }), poolQuote: 1e12);
+        var rig = new LendingRig(Unconstrained.With(new { MinInitialHealthFactor = 1.001 }), poolQuote: 1e12);
         rig.Set(rig.Lending.Valuation.OracleError, Math.Log(oracle));
         rig.Step(_ => 194);
         rig.Step(_ => 194);
@@ -126,7 +128,7 @@ public class LiquidatorsTests
     [Fact]
     public void Bad_debt_from_an_attack_is_reported_separately()
     {
-        var rig = new LendingRig(Unconstrained.With(new { RatioHeadroom = 1.5 }), poolQuote: 1e12, count: 12);
+        var rig = new LendingRig(Unconstrained.With(new { MinInitialHealthFactor = 1.5 }), poolQuote: 1e12, count: 12);
         rig.Set(rig.Lending.AttackCollateral, 20_000);
         rig.Set(rig.Lending.AttackDebt, 1e9);
         rig.Step(_ => 200);
@@ -138,6 +140,6 @@ public class LiquidatorsTests
         }
 
         Assert.True(rig.Lending.LoanPool.Waterfall.BadDebt.Span[0] > 1e5);
-        Assert.Equal(rig.Lending.LoanPool.Waterfall.BadDebt.Span[0], rig.Lending.BadDebtOfAttacks.Span[0], 1);
+        Assert.Equal(rig.Lending.LoanPool.Waterfall.BadDebt.Span[0], rig.Lending.AttackBadDebt.Span[0], 1);
     }
 }

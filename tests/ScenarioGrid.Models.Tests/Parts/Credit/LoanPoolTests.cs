@@ -16,7 +16,7 @@ public class LoanPoolTests
     public void Losses_fall_on_reserve_and_fund_before_depositors()
     {
         LendingRig bare = new(Unconstrained, count: 3);
-        LendingRig insured = new(Unconstrained.With(new { InsuranceStart = 1e6 }), count: 3);
+        LendingRig insured = new(Unconstrained.With(new { InitialInsuranceFund = 1e6 }), count: 3);
         for (var tick = 0; tick < 3; tick++)
         {
             bare.Step(_ => 100);
@@ -36,7 +36,7 @@ public class LoanPoolTests
         var bare = Crash(Unconstrained);
         var backed = Crash(Unconstrained.With(new
         {
-            InsuranceStart = 1e6, SafetyStake = 10e6, SafetyShare = 0.3, MintCapacity = 4e6, TokenBeta = 1,
+            InitialInsuranceFund = 1e6, SafetyStake = 10e6, SafetyShare = 0.3, MintCapacity = 4e6, TokenBeta = 1,
             MintImpact = 0.1,
         }));
 
@@ -61,7 +61,7 @@ public class LoanPoolTests
     [Fact]
     public void Withdrawals_are_blocked_when_everything_is_lent()
     {
-        LendingRig full = new(Unconstrained.With(new { UtilisationStart = 1 }));
+        LendingRig full = new(Unconstrained.With(new { InitialUtilisation = 1 }));
         LendingRig half = new(Unconstrained);
         full.Step(_ => 200);
         half.Step(_ => 200);
@@ -140,7 +140,7 @@ public class LoanPoolTests
         var pool = new LoanPool(
             new()
             {
-                InsuranceStart = new(100), UtilisationStart = new(0.7),
+                InitialInsuranceFund = new(100), InitialUtilisation = new(0.7),
                 SafetyStake = new(50), SafetyShare = new(1), MintCapacity = new(30), MintImpact = new(0.1),
             },
             rules, 700);

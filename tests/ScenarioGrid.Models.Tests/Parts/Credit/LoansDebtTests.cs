@@ -71,7 +71,7 @@ public class LoansDebtTests
         static T Set<T>(T p)
             where T : notnull => (T)(p.With(new
             {
-                InsuranceStart = 1e5, SafetyStake = 1e5, SafetyShare = 1, MintCapacity = 1e5,
+                InitialInsuranceFund = 1e5, SafetyStake = 1e5, SafetyShare = 1, MintCapacity = 1e5,
             }));
     }
 

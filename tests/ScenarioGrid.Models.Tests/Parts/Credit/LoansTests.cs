@@ -133,7 +133,7 @@ public class LoansTests
     [Fact]
     public void Unliquidated_bad_debt_at_the_end_goes_through_the_loss_waterfall()
     {
-        var rig = new LendingRig(Unconstrained.With(new { InsuranceStart = 1e6 }), poolQuote: 1e12, count: 3);
+        var rig = new LendingRig(Unconstrained.With(new { InitialInsuranceFund = 1e6 }), poolQuote: 1e12, count: 3);
         rig.Set(rig.Lending.Liquidators.Keepers.ChainIsUp, 0);
         for (var tick = 0; tick < 3; tick++)
         {
@@ -202,7 +202,7 @@ public class LoansTests
             {
                 Debt = debt, Policy = policy, KeeperLatency = latency, GasPolicy = KeeperGasPolicy.Dynamic,
                 RateElasticity = 0, PositionSize = 50_000 * scale, KeeperCapital = capital * scale,
-                InsuranceStart = 1e6 * scale, RatioHeadroom = 1.02, RatioHigh = 6, MintCapacity = 0,
+                InitialInsuranceFund = 1e6 * scale, MinInitialHealthFactor = 1.02, RatioHigh = 6, MintCapacity = 0,
             }));
     }
 }

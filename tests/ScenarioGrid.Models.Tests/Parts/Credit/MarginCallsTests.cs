@@ -13,7 +13,7 @@ public class MarginCallsTests
     public void An_owner_adds_margin_to_a_position_that_has_market_value_and_can_be_saved(
         double oraclePrice, double marketPrice, bool expected)
     {
-        var rig = new MarginRig(MarginRig.Plain with { Attentive = new(1), ReactionDelay = new(0) });
+        var rig = new MarginRig(MarginRig.Plain with { ResponsiveShare = new(1), ReactionDelay = new(0) });
         rig.Set(rig.ClearingHouse.Accounts.Valuation.NamedMarketPrice, marketPrice);
 
         rig.Step(oraclePrice);

@@ -79,8 +79,8 @@ public class EscrowTests
         {
             var p = Quiet with
             {
-                Inflow = new(50), Outflow = new(50), TransferSize = new(1), Race = new(race),
-                Confirmations = new() { SpentTwice = new(72_000) },
+                Inflow = new(50), Outflow = new(50), TransferSize = new(1), RunMultiplier = new(race),
+                Confirmations = new() { DoubleSpendAmount = new(72_000) },
             };
             var run = new Run(p, 600, 8);
             run.Harness.Set(run.Escrow.Confirmations.ReorgDepth, 200);
@@ -88,7 +88,7 @@ public class EscrowTests
             run.Harness.Set(run.Escrow.Confirmations.ReorgDepth, 0);
             var before = run.Escrow.Minted.Span[0];
             run.Ticks(10);
-            Assert.Equal(race > 0, run.Escrow.RunGain.Span[0] > 0);
+            Assert.Equal(race > 0, run.Escrow.RunLoopGain.Span[0] > 0);
             return before + 10 * 30_000 - run.Escrow.Minted.Span[0] + run.Escrow.Queue.Span[0];
         }
 
@@ -97,14 +97,15 @@ public class EscrowTests
     }
 
     [Theory]
-    [InlineData(LossAllocation.LastOnes, 0)]
-    [InlineData(LossAllocation.Everybody, 0.5)]
+    [InlineData(LossAllocation.FirstComeFirstServed, 0)]
+    [InlineData(LossAllocation.ProRata, 0.5)]
     public void The_shortfall_falls_on_the_last_holders_or_is_shared_pro_rata(LossAllocation hole, double backing)
     {
         // Half of the funds are stolen, and three quarters of the claims are then redeemed.
         var run = new Run(Quiet with
         {
-            Tvl = new(1e6), Outflow = new(750), TransferSize = new(1), PauseTime = new(0), Hole = hole, Race = new(0),
+            Tvl = new(1e6), Outflow = new(750), TransferSize = new(1), PauseTime = new(
+                0), LossAllocation = hole, RunMultiplier = new(0),
             Limits = new() { Limit = Limiter.None },
         }, 10, 8);
         run.ForgedAmount = 5e5;

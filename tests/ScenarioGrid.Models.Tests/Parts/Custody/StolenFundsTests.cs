@@ -10,10 +10,10 @@ public class StolenFundsTests
         var loot = new StolenFunds();
         loot.CreateHarness();
         loot.Add(0, 0);
-        Assert.Equal((0, 0), (loot.Stolen.Span[0], loot.IsDrained.Span[0]));
+        Assert.Equal((0, 0), (loot.Stolen.Span[0], loot.IsExploited.Span[0]));
         loot.Add(0, 3);
         loot.Add(0, 0);
         loot.Add(0, 4);
-        Assert.Equal((7, 1), (loot.Stolen.Span[0], loot.IsDrained.Span[0]));
+        Assert.Equal((7, 1), (loot.Stolen.Span[0], loot.IsExploited.Span[0]));
     }
 }

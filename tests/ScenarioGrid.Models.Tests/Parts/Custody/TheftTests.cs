@@ -31,7 +31,7 @@ public class TheftTests
         var deviation = Math.Sqrt(stolen.Sum(s => (s - stolen.Average()) * (s - stolen.Average())) / stolen.Length);
         AssertMean(closed, stolen.Average(), deviation, stolen.Length);
         Assert.All(stolen, s => Assert.True(s <= value));
-        Assert.Equal(1, vault.Theft.StolenFunds.IsDrained.Mean());
+        Assert.Equal(1, vault.Theft.StolenFunds.IsExploited.Mean());
     }
 
     [Fact]
@@ -59,7 +59,7 @@ public class TheftTests
                 new() { LaunchRate = new(365), TheftCost = new(cost), Rationality = new(rationality) },
                 new() { Limit = Limiter.TokenBucket }, 300e6);
             new Harness(vault, paths, 86_400).Start().Step();
-            return vault.Theft.StolenFunds.IsDrained.Mean();
+            return vault.Theft.StolenFunds.IsExploited.Mean();
         }
 
         AssertShare((1 - Math.Exp(-1)) / 2, Drained(300e6, 4, 16_384), 16_384);

@@ -106,7 +106,7 @@ public class OptionMarginTests
         book.Open(harness.Tick, 0, 1000);
         callMark = book.Mark[1, 0][0];
         var margin = new OptionMargin(new() { MarginModel = model });
-        margin.CreateHarness().Set(margin.SplitCost, split);
+        margin.CreateHarness().Set(margin.SplitMarginMultiple, split);
         margin.Begin(book);
         Vec[] held = [.. tokens.Select(t => (Vec)t)];
         var initial = new Vec[held.Length];

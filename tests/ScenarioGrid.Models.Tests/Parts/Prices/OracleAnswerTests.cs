@@ -13,7 +13,7 @@ public class OracleAnswerTests
 
         // Skip the volatility surface, which publishes volatilities instead of a price.
         var oracles = BuiltInComponents.Catalog.Components.Values
-            .Where(k => k.Family == Family.Oracles && k.FindPort("varianceNow") is null).ToArray();
+            .Where(k => k.Family == Family.Oracles && k.FindPort("currentVariance") is null).ToArray();
         Assert.True(oracles.Length >= 6);
         Assert.All(oracles, kind =>
         {

@@ -124,8 +124,8 @@ public class LoadBalancerTests
             var pool = new ServicePool(Gateway with
             {
                 Fleet = Gateway.Fleet with { Servers = new(9) },
-                Dispatch = Gateway.Dispatch with { Policy = policy, Regions = new(3), RegionTrip = new(0.1),
-                    LocalTrip = new(0.01), RegionSkew = new(1.0 / 3) },
+                Dispatch = Gateway.Dispatch with { Policy = policy, Regions = new(3), InterRegionRoundTrip = new(0.1),
+                    LocalRoundTrip = new(0.01), RegionSkew = new(1.0 / 3) },
                 Traffic = Gateway.Traffic with { BaseLoad = new(20) },
             });
             var harness = Run(pool, 32).Step(10);

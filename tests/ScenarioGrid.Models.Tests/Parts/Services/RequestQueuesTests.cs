@@ -81,7 +81,7 @@ public class RequestQueuesTests
         for (var tick = 0; tick < 1000; tick++)
         {
             harness.Step();
-            attempts += pool.Tries.Span.ToArray().Sum();
+            attempts += pool.Attempts.Span.ToArray().Sum();
             rejected += pool.Rejected.Span.ToArray().Sum();
         }
 

@@ -42,7 +42,7 @@ public class RetryQueueTests
         Assert.True(
             isMetastable ? stuck == 1 && recovery >= 700 : stuck == 0 && recovery < 100,
             $"metastable share {stuck}, recovery time {recovery} s");
-        Assert.Equal(isMetastable, pool.RetryGain.Span.ToArray().Min() >= 1);
+        Assert.Equal(isMetastable, pool.RetryLoopGain.Span.ToArray().Min() >= 1);
         if (isMetastable)
         {
             Assert.Equal(4 * 130, pool.Arrivals.Span.ToArray().Average(), 60.0);

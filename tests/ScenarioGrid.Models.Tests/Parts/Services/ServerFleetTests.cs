@@ -27,7 +27,7 @@ public class ServerFleetTests
         Assert.All(pool.ServerFleet.InRotation.AllRows.ToArray(), listed => Assert.Equal(0, listed));
         harness.Step();
         Assert.Equal(0, pool.LostInFlight.Span[0]);
-        Assert.Equal(pool.Tries.Span[0], pool.Rejected.Span[0]);
+        Assert.Equal(pool.Attempts.Span[0], pool.Rejected.Span[0]);
         harness.Set(pool.ServerFleet.ServersDown, 0).Step(bound);
         Assert.All(pool.ServerFleet.InRotation.AllRows.ToArray(), listed => Assert.Equal(1, listed));
         harness.Step(30);
@@ -84,7 +84,7 @@ public class ServerFleetTests
         {
             bad += pool.ServerFleet.IsCompromised.AllRows.ToArray().Sum() / (500.0 * 512);
             cleaning += pool.ServerFleet.Status.AllRows.ToArray().Count(d => d == 2) / (500.0 * 512);
-            tainted += pool.Tainted.Span.ToArray().Sum();
+            tainted += pool.CompromisedRequests.Span.ToArray().Sum();
             served += pool.Served.Span.ToArray().Sum();
         });
 
@@ -100,7 +100,7 @@ public class ServerFleetTests
     {
         var pool = new ServicePool(Gateway with
         {
-            Fleet = Gateway.Fleet with { Autoscale = true, Servers = new(4), ServersMost = new(32) },
+            Fleet = Gateway.Fleet with { Autoscale = true, Servers = new(4), MaxServers = new(32) },
             Traffic = Gateway.Traffic with { BaseLoad = new(24) },
             Retry = Gateway.Retry with { RetryBudget = new(0.1) },
         });

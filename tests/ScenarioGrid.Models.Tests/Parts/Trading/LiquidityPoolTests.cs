@@ -16,7 +16,8 @@ public class LiquidityPoolTests
             {
                 var (venue, harness) = Make(curve, new()
                 {
-                    Turnover = new(50), FeeVolatilityGain = new(2), Breaker = new() { BreakerThreshold = new(0.3) },
+                    Turnover = new(50), FeeVolatilitySensitivity = new(
+                        2), Breaker = new() { BreakerThreshold = new(0.3) },
                 });
                 var x = Value(venue.VenuePorts.ReserveBase);
                 var y = Value(venue.VenuePorts.ReserveQuote);
@@ -144,7 +145,7 @@ public class LiquidityPoolTests
     [Fact]
     public void The_fee_rises_with_volatility_up_to_its_limit()
     {
-        var (venue, harness) = Make(Quiet with { FeeVolatilityGain = new(10), FeeMax = new(0.01) });
+        var (venue, harness) = Make(Quiet with { FeeVolatilitySensitivity = new(10), MaxFee = new(0.01) });
         harness.Set(venue.VenuePorts.MarketVolatility, 0.5).Step();
         Assert.Equal(0.003 + 10 * 0.5 * Math.Sqrt(12 / Tick.SecondsPerYear), Value(venue.LiquidityPool.Fee), 1e-15);
         harness.Set(venue.VenuePorts.MarketVolatility, 5).Step();

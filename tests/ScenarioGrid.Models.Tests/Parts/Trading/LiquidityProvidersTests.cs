@@ -30,7 +30,7 @@ public class LiquidityProvidersTests
     public void The_smoothed_fee_yield_halves_after_one_half_life_without_fees()
     {
         // The initial fee yield is the turnover of 36.5 per year times the fee of 30 bps.
-        var (venue, harness) = Make(new() { Turnover = new(36.5), Providers = new() { YieldMemory = new(120) } });
+        var (venue, harness) = Make(new() { Turnover = new(36.5), Providers = new() { FeeYieldHalfLife = new(120) } });
         Assert.Equal(0.1095, Value(venue.LiquidityPool.LiquidityProviders.FeeYield), 1e-12);
         harness.Set(venue.VenuePorts.ChainIsUp, 0).Step(10);
         Assert.Equal(0.1095 / 2, Value(venue.LiquidityPool.LiquidityProviders.FeeYield), 1e-12);

@@ -49,10 +49,11 @@ public class MarketMakersTests
     {
         var (venue, harness) = Make(Quiet with { WithdrawalByDrawdown = new(2) });
         harness.Set(venue.VenuePorts.Sell, 1000).Step();
-        Assert.Equal(0, Value(venue.OrderBook.MarketMakers.FlightGain));
+        Assert.Equal(0, Value(venue.OrderBook.MarketMakers.FlightLoopGain));
         harness.Set(venue.OrderBook.MarketMakers.OnChainShare, 0.5).Step();
-        Assert.Equal(2 * 0.5 * Value(venue.VenuePorts.Slippage), Value(venue.OrderBook.MarketMakers.FlightGain), 1e-12);
-        Assert.True(Value(venue.OrderBook.MarketMakers.FlightGain) > 0);
+        Assert.Equal(2 * 0.5 * Value(venue.VenuePorts.Slippage), Value(venue.OrderBook.MarketMakers.FlightLoopGain),
+            1e-12);
+        Assert.True(Value(venue.OrderBook.MarketMakers.FlightLoopGain) > 0);
     }
 
     [Fact]
@@ -76,7 +77,7 @@ public class MarketMakersTests
         const double Latency = 0.2;
         var p = Quiet with
         {
-            HalfSpread = new(0), SpreadGain = new(0), MakerLatency = new(Latency), Levels = new(4),
+            HalfSpread = new(0), SpreadSensitivity = new(0), MakerLatency = new(Latency), Levels = new(4),
             TickSize = new(0.00001), TickGrowth = new(0), WithdrawalByDrawdown = new(0),
         };
         var (venue, harness) = Make(p, Paths, Tick);

@@ -60,7 +60,7 @@ public partial class NoiseTradersTests
         var users = new NoiseTraders(new()
         {
             CalmVolatility = new(0.8), VolumeElasticity = new(elasticity), Excitation = new(excitation),
-            ExcitationTime = new(excitationTime), DaySwing = new(amplitude), BusiestTime = new(57_600),
+            ExcitationTime = new(excitationTime), IntradayAmplitude = new(amplitude), BusiestTime = new(57_600),
         });
         users.Begin(new Tick((int)Math.Floor(index), 100_000, seconds, 0, 8, default, default), 1e6, 0);
         return users;

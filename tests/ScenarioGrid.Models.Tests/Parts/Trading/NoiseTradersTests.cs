@@ -85,7 +85,7 @@ public partial class NoiseTradersTests
         var (venue, harness) = Make(curve, new()
         {
             Arbitrage = false, Providers = new() { LiquiditySpeed = new(0) }, Turnover = new(36.5),
-            Users = new() { DaySwing = new(0.5) },
+            Users = new() { IntradayAmplitude = new(0.5) },
         }, 2000, 3600);
         double At(int hour)
         {

@@ -22,7 +22,7 @@ public partial class RebalancerTests
     [Fact]
     public void The_optimal_band_depends_on_the_fee()
     {
-        var (rebalancer, harness) = Open(new() { Rule = RebalancingRule.Optimal, Aversion = new(2) });
+        var (rebalancer, harness) = Open(new() { Rule = RebalancingRule.Optimal, RiskAversion = new(2) });
         harness.Set(rebalancer.Sales.Fee, Fee);
         Assert.Equal(500 - 1000 * Math.Cbrt(1.5 * Fee * 0.25 * 0.25 / 2), Due(rebalancer, 500), 1e-9);
     }

@@ -50,7 +50,7 @@ public class VenueDepthTests
                 var (attack, harness) = Open(multiple, fee);
                 SetPool(harness, attack, 1000, 1000 * Price * (1 + off), ladder);
                 harness.Start().Step();
-                return [Value(attack.SpotManipulation.Trader.Purchases.Order), Value(attack.Winnable)];
+                return [Value(attack.SpotManipulation.Trader.Purchases.Order), Value(attack.PotentialGain)];
             }
 
             var plain = Costs(false);

@@ -85,8 +85,8 @@ public class StressTimesTests
     public void Severity_scales_the_resources_of_an_attack_and_0_disables_it()
     {
         var plan = new ScenarioPlan(Read(
-            "- {name: theft, at: 1h, attack: bridge-key-compromise, target: bridge, effort: 20 /yr, budget: 3M USD}",
-            "uncertainties: {theft.severity: [0, 1, 2.5, 100], theft.effort: [40 /yr, 60000 /yr]}"));
+            "- {name: theft, at: 1h, attack: bridge-key-compromise, target: bridge, addedBreachRate: 20 /yr, budget: 3M USD}",
+            "uncertainties: {theft.severity: [0, 1, 2.5, 100], theft.addedBreachRate: [40 /yr, 60000 /yr]}"));
         var kind = plan.Campaign.Instances[^1].Kind;
         var attacks = new[] { 0, 1, 2.5, 100 }.SelectMany(s => new[] { [s, 40.0], new[] { s, 60_000 } })
             .Select(s => plan.GetAttackParameters(plan.Campaign.Instances.Count - 1, s, plan.GetSchedule(s))).ToList();
@@ -95,7 +95,7 @@ public class StressTimesTests
             attacks.Where((_, c) => c % 2 == 0).Select(a => a.Onset));
         Assert.Equal([0, 3e6, 7.5e6, 3e8],
             attacks.Where((_, c) => c % 2 == 0).Select(a => a.Values[kind.IndexOf("budget")]));
-        var effort = attacks.Select(a => a.Values[kind.IndexOf("effort")]);
+        var effort = attacks.Select(a => a.Values[kind.IndexOf("addedBreachRate")]);
         Assert.Equal([0, 0, 40, 60_000, 100, 100_000, 4000, 100_000], effort);
         Assert.Single(attacks.Select(a => a.Values[kind.IndexOf("for")]).Distinct());
     }

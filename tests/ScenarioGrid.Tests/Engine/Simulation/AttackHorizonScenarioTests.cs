@@ -14,7 +14,7 @@ public class AttackHorizonScenarioTests
     private const string Chain = "chain: {kind: proof-of-stake-chain}";
     private const string Pool = "pool: {kind: constant-product-venue, market: token, liquidity: 400M USD}";
     private const string Host = "host: {kind: shared-host, takeoverRate: 0 /yr, outageRate: 0 /yr}";
-    private const string Keys = "target: victim, effort: 100k /yr, for: 2h";
+    private const string Keys = "target: victim, addedBreachRate: 100k /yr, for: 2h";
     private const string Dao = "dao: {kind: token-governance, treasury: 5B USD, guardians: 0, turnoutSpread: 0, "
         + "votingDelay: 1h, votingPeriod: 2h, timelock: 90m}";
 
@@ -23,14 +23,14 @@ public class AttackHorizonScenarioTests
     /// <summary>Attacks that succeed on every path if the horizon is long enough.</summary>
     private static readonly Setup[] Setups =
     [
-        new("vote-buying", $"{Votes}, source: bribed", $"{Pool}, {Dao}", "kept: 0"),
-        new("vote-buying", $"{Votes}, dailyVolume: 20M token", $"{Pool}, {Dao}", "kept: 0"),
+        new("vote-buying", $"{Votes}, source: bribed", $"{Pool}, {Dao}", "retainedShare: 0"),
+        new("vote-buying", $"{Votes}, dailyVolume: 20M token", $"{Pool}, {Dao}", "retainedShare: 0"),
         new("bridge-key-compromise", Keys,
             "victim: {kind: multisig-bridge, launchRate: 1M /yr, rationality: 32}", "budget: 0 USD"),
         new("bridge-key-compromise", Keys,
             "victim: {kind: council-treasury, launchRate: 1M /yr, rationality: 32}", "budget: 0 USD"),
         new("bridge-key-compromise", Keys,
-            $"{Chain}, victim: {{kind: security-council, upgradeDelay: 6h, blindness: 1}}, "
+            $"{Chain}, victim: {{kind: security-council, upgradeDelay: 6h, missProbability: 1}}, "
             + "rollup: {kind: optimistic-rollup, chain: chain, council: victim}", "budget: 0 USD"),
         new("challenge-censorship", "target: victim, budget: 10B USD",
             $"{Chain}, victim: {{kind: optimistic-bridge, chain: chain, window: 5h, limit: none}}",
@@ -39,23 +39,23 @@ public class AttackHorizonScenarioTests
             $"{Chain}, victim: {{kind: optimistic-rollup, chain: chain, window: 5h}}", "paymentPerBlock: 1B USD"),
         new("double-spend", "target: desk, budget: 1B USD",
             "mined: {kind: proof-of-work-chain, market: token, rentableHash: 2}, "
-            + "desk: {kind: deposit-desk, chain: mined, confirmations: 30 blocks}", "kept: 0"),
+            + "desk: {kind: exchange-deposits, chain: mined, confirmations: 30 blocks}", "retainedShare: 0"),
         new("validator-bribery", "target: stake, budget: 1000B USD",
-            "stake: {kind: validator-stake, market: token, securedValue: 200B USD}", "kept: 0"),
+            "stake: {kind: validator-stake, market: token, securedValue: 200B USD}", "retainedShare: 0"),
         new("stale-price-borrow", "lending: lender, venue: pool",
             $"{Pool}, {Host}, feed: {{kind: push-feed, market: token, host: host}}, "
-            + "lender: {kind: cdp-lending, oracle: feed, router: pool, debt: 1M USD, utilisationStart: 5 %}",
+            + "lender: {kind: cdp-lending, oracle: feed, router: pool, debt: 1M USD, initialUtilisation: 5 %}",
             "speed: 0 USD/s", "{at: 1h, shock: host-takeover, host: host, for: 1d}"),
-        new("loot-sale", "target: bridge, venue: pool, market: token",
+        new("stolen-funds-sale", "target: bridge, venue: pool, market: token",
             $"{Pool}, {Host}, {Chain}, bridge: {{kind: multisig-bridge, chain: chain, host: host}}",
             "severity: 0", "{at: 4h, shock: host-takeover, host: host, for: 1d}"),
         new("twap-manipulation",
             "target: twap, lending: lender, budget: 300k USD, collateral: 230k USD, targetMultiple: 10, holdTime: 3h, "
-            + "patience: 2d",
+            + "maxWait: 2d",
             "pool: {kind: constant-product-venue, market: token, liquidity: 60k USD, arbitrage: false, "
             + "turnover: 0 /yr}, "
             + "twap: {kind: twap-oracle, venue: pool, window: 2h, breakLimit: none}, "
-            + "lender: {kind: cdp-lending, oracle: twap, router: pool, debt: 20M USD, utilisationStart: 20 %}",
+            + "lender: {kind: cdp-lending, oracle: twap, router: pool, debt: 20M USD, initialUtilisation: 20 %}",
             "passThrough: 0"),
     ];
 
@@ -69,12 +69,12 @@ public class AttackHorizonScenarioTests
         foreach (var setup in GetSetups(kind))
         {
             var complete = CampaignRun.Means(setup.ToCampaign(LongHorizonHours));
-            Assert.Equal((setup, 1, 0), (setup, complete("it.success"), complete("it.obstacle")));
+            Assert.Equal((setup, 1, 0), (setup, complete("it.success"), complete("it.blockedBy")));
 
             for (var hours = OnsetHours + 1; hours < LongHorizonHours; hours++)
             {
                 var mean = CampaignRun.Means(setup.ToCampaign(hours));
-                var blockedShare = mean("it.obstacle") / (int)AttackBlocker.Horizon;
+                var blockedShare = mean("it.blockedBy") / (int)AttackBlocker.Horizon;
                 var successRate = mean("it.success");
                 Assert.True(Math.Abs(blockedShare + successRate - 1) < 1e-9,
                     $"{setup}, {hours} h: {successRate} of the paths succeed and {blockedShare} are blocked");
@@ -94,8 +94,8 @@ public class AttackHorizonScenarioTests
 
             var mean = CampaignRun.Means(deterred.ToCampaign(hours));
 
-            Assert.Equal((setup, 0), (setup, mean("it.engaged")));
-            Assert.InRange(mean("it.obstacle"), (int)AttackBlocker.NoOpportunity, (int)AttackBlocker.Unreachable);
+            Assert.Equal((setup, 0), (setup, mean("it.attempted")));
+            Assert.InRange(mean("it.blockedBy"), (int)AttackBlocker.NoOpportunity, (int)AttackBlocker.Unreachable);
         }
     }
 
@@ -118,7 +118,7 @@ public class AttackHorizonScenarioTests
               instances:
                 token: {kind: gbm-market, spot: 10 USD}
                 {{Pool}}
-                dao: {kind: token-governance, treasury: 5B USD, noticeTime: 60h}
+                dao: {kind: token-governance, treasury: 5B USD, detectionTime: 60h}
               stress:
                 - {name: it, at: 2h, attack: vote-buying, {{Votes}}, source: bribed}
             uncertainties: {}

@@ -23,7 +23,7 @@ public class AttackLossScenarioTests
                 pool: {kind: constant-product-venue, market: luna, liquidity: 500M USD}
                 host: {kind: shared-host, takeoverRate: 0 /yr, outageRate: 0 /yr}
                 feed: {kind: push-feed, market: luna, host: host}
-                lender: {kind: {{kind}}, oracle: feed, router: pool, debt: 1M USD, utilisationStart: 5 %}
+                lender: {kind: {{kind}}, oracle: feed, router: pool, debt: 1M USD, initialUtilisation: 5 %}
               stress:
                 - {at: 1d, shock: host-takeover, host: host, for: 6h}
                 - {at: 1d, attack: stale-price-borrow, lending: lender, venue: pool}
@@ -34,6 +34,6 @@ public class AttackLossScenarioTests
         // The attacker pays fees and price impact on the collateral, so the lender's loss slightly exceeds the profit.
         var profit = mean("stale-price-borrow.profit");
         Assert.True(profit > 5e6, $"the attacker's profit is only {profit} USD");
-        Assert.InRange(mean("lender.badDebtOfAttacks") / profit, 1, 1.15);
+        Assert.InRange(mean("lender.attackBadDebt") / profit, 1, 1.15);
     }
 }

@@ -4,7 +4,7 @@ namespace ScenarioGrid.Tests.Engine.Simulation;
 public class BridgeScenarioTests
 {
     private const string Sale = """
-        - {name: thief, at: 0s, attack: loot-sale, target: bridge, venue: router, market: wrapped, pace: 20k USD/s,
+        - {name: thief, at: 0s, attack: stolen-funds-sale, target: bridge, venue: router, market: wrapped, pace: 20k USD/s,
                severity: SEVERITY}
         """;
 

@@ -60,7 +60,7 @@ public class CorrelationTests
     [InlineData("false", 9)]
     public void Each_regime_has_the_configured_correlation(string isShared, int pairs)
     {
-        var stress = "calmStress: 0 %, busyStress: 30 %, wildStress: 80 %";
+        var stress = "calmStress: 0 %, elevatedStress: 30 %, turbulentStress: 80 %";
         var campaign = TestCampaigns.Parse($$"""
             version: 1
             campaign: regimes

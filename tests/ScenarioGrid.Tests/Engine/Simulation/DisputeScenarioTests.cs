@@ -14,8 +14,8 @@ public class DisputeScenarioTests
         Assert.InRange(longest, 1200, 7200);
         var shorter = Run(0.9 * longest);
         var longer = Run(1.15 * longest);
-        Assert.Equal((1, 1), (shorter("bribes.engaged"), shorter("oracle.falseAccepted")));
-        Assert.Equal((0, 0), (longer("bribes.engaged"), longer("oracle.falseAccepted")));
+        Assert.Equal((1, 1), (shorter("bribes.attempted"), shorter("oracle.falseAccepted")));
+        Assert.Equal((0, 0), (longer("bribes.attempted"), longer("oracle.falseAccepted")));
 
         // Attackers borrow against the false price, which leaves the lender with bad debt.
         Assert.True(shorter("vaults.badDebt") > 0.2 * prize, $"{shorter("vaults.badDebt")} of {prize}");

@@ -19,7 +19,7 @@ public class ExecutionDelayTests
     {
         const int Paths = 4096;
         var run = Run(delay, "5h", Paths);
-        Assert.Equal(expected, run("rollup.fraudOdds"), 1e-9 * expected);
+        Assert.Equal(expected, run("rollup.fraudProbability"), 1e-9 * expected);
         Assert.Equal(expected, run("rollup.fraudAccepted"), 4 * Math.Sqrt(expected * (1 - expected) / Paths));
         Assert.Equal(1.9e9 * run("rollup.fraudAccepted"), run("rollup.stolen"), 1.0);
     }
@@ -31,7 +31,7 @@ public class ExecutionDelayTests
     public void The_fraud_probability_crosses_one_percent_at_the_critical_reaction_time(string delay, double seconds)
     {
         double FraudProbability(double share) =>
-            Run(delay, FormattableString.Invariant($"{share * seconds} s"), 8)("rollup.fraudOdds");
+            Run(delay, FormattableString.Invariant($"{share * seconds} s"), 8)("rollup.fraudProbability");
         Assert.True(FraudProbability(0.99) < 0.01, $"{FraudProbability(0.99)} with a faster reaction");
         Assert.True(FraudProbability(1.01) > 0.01, $"{FraudProbability(1.01)} with a slower reaction");
     }
@@ -49,10 +49,10 @@ public class ExecutionDelayTests
           instances:
             ethereum: {kind: proof-of-stake-chain}
             prover: {kind: prover-fleet, chain: ethereum, breakRate: 0 /yr}
-            council: {kind: security-council, reactionTime: {{reaction}}, blindness: 0 %, keyCompromise: 0 /yr,
+            council: {kind: security-council, reactionTime: {{reaction}}, missProbability: 0 %, keyCompromise: 0 /yr,
                       commonCause: 0 /yr}
             rollup: {kind: validity-rollup, chain: ethereum, prover: prover, council: council, tvl: 1900M USD,
-                     exitRate: 0 /yr, entryRate: 0 /yr, executionDelay: {{delay}}, falseBlocks: 100000 /yr}
+                     exitRate: 0 /yr, entryRate: 0 /yr, executionDelay: {{delay}}, fraudulentBlockRate: 100000 /yr}
           stress:
             - {at: 12h, shock: cryptanalysis, prover: prover}
         objectives:

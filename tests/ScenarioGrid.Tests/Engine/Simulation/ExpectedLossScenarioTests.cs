@@ -7,7 +7,7 @@ namespace ScenarioGrid.Tests.Engine.Simulation;
 /// </summary>
 public class ExpectedLossScenarioTests
 {
-    private const string KeyAttack = "attack: bridge-key-compromise, effort: 5000 /yr, rational: false";
+    private const string KeyAttack = "attack: bridge-key-compromise, addedBreachRate: 5000 /yr, rational: false";
     private const string Council = "council: {kind: security-council, upgradeDelay: 0s}";
     private const string Prover = "prover: {kind: prover-fleet, chain: chain, provers: 1500}";
     private const string Host = "host: {kind: shared-host}";
@@ -23,15 +23,15 @@ public class ExpectedLossScenarioTests
     [
         ("multisig-bridge, chain: chain, limit: none", "", $"{KeyAttack}, target: victim", "stolen"),
         ("multisig-bridge, chain: chain, host: host", Host, Takeover, "stolen"),
-        ("multisig-bridge, chain: chain, confirmations: 2 blocks", "", Reorganisation, "undone"),
+        ("multisig-bridge, chain: chain, confirmations: 2 blocks", "", Reorganisation, "reorgLoss"),
         ("optimistic-bridge, chain: chain, limit: none", "", Censorship, "stolen"),
         ("optimistic-bridge, chain: chain, host: host", Host, Takeover, "stolen"),
         ("light-client-bridge, chain: chain, stake: stake", WeakStake, $"{Bribery}, target: stake", "stolen"),
         ("light-client-bridge, chain: chain, stake: stake, council: council", $"{WeakStake}, {Council}",
             $"{KeyAttack}, target: council", "stolen"),
-        ("liquidity-network-bridge, chain: chain, confirmations: 2 blocks", "", Reorganisation, "undone"),
-        ("deposit-desk, chain: chain, doubleSpends: 0 /yr", "", Reorganisation, "undone"),
-        ("deposit-desk, chain: mined, doubleSpends: 0 /yr, depositLimit: 1B USD",
+        ("liquidity-network-bridge, chain: chain, confirmations: 2 blocks", "", Reorganisation, "reorgLoss"),
+        ("exchange-deposits, chain: chain, doubleSpends: 0 /yr", "", Reorganisation, "reorgLoss"),
+        ("exchange-deposits, chain: mined, doubleSpends: 0 /yr, depositLimit: 1B USD",
             "mined: {kind: proof-of-work-chain, market: eth, rentableHash: 2}",
             "attack: double-spend, target: victim, budget: 1B USD", "stolen"),
         ("optimistic-rollup, chain: chain, window: 1h, moves: 1", "", Censorship, "stolen"),
@@ -71,7 +71,7 @@ public class ExpectedLossScenarioTests
     [InlineData("multisig-bridge, chain: chain, commonCause: 100 /yr, launchRate: 100000 /yr, pauseTime: 0s, "
         + "limit: none", "")]
     [InlineData("multisig-bridge, chain: chain, host: host, limit: none",
-        "host: {kind: shared-host, takeoverRate: 100 /yr, noticeTime: 4h, outageRate: 0 /yr}")]
+        "host: {kind: shared-host, takeoverRate: 100 /yr, detectionTime: 4h, outageRate: 0 /yr}")]
     [InlineData("optimistic-bridge, chain: chain, watchers: 0, fraudRate: 100 /yr, limit: none", "")]
     public void A_random_theft_is_counted_only_at_its_rate(string victim, string others)
     {

@@ -29,7 +29,7 @@ public class FaultyOracleScenarioTests
         ["pool-perpetuals"] = ("pool: 100M USD", "providerLoss", 0.5),
         ["portfolio-margin"] = ("router: pool, surface: surface", "badDebt", 10e6),
         ["option-vault"] = ("surface: surface", "lost", 0.5),
-        ["quote-taker"] = ("surface: surface, market: eth", "makersLoss", 1e6),
+        ["volatility-arbitrageur"] = ("surface: surface, market: eth", "makersLoss", 1e6),
         ["balanced-portfolio"] = ("router: pool", "lost", 0.25),
     };
 
@@ -53,7 +53,7 @@ public class FaultyOracleScenarioTests
             // The attacker takes all the cash. The collateral left behind covers a part of it.
             var mean = CampaignRuns.RunMeans(campaign, ("feed.staleAge", staleAge));
             Assert.InRange(mean("thief.borrowed"), 42e6, 44e6);
-            Assert.InRange(mean("aave.badDebtOfAttacks"), 5e6, 9e6);
+            Assert.InRange(mean("aave.attackBadDebt"), 5e6, 9e6);
         }
     }
 
@@ -73,7 +73,7 @@ public class FaultyOracleScenarioTests
         var unguarded = Run(kind, [FrozenFeed, Crash, Attacker]);
         var guarded = Run(kind, [FrozenFeed, Crash, Attacker], ", maxPriceAge: 4h");
 
-        Assert.InRange(unguarded("it.badDebtOfAttacks"), 5e6, double.MaxValue);
+        Assert.InRange(unguarded("it.attackBadDebt"), 5e6, double.MaxValue);
         Assert.Equal(1, unguarded("it.priceAccepted"));
         Assert.Equal(0, guarded("attacker.borrowed"));
         Assert.InRange(guarded("it.priceAccepted"), 0.1, 0.25);
@@ -212,7 +212,7 @@ public class FaultyOracleScenarioTests
               instances:
                 eth: {kind: gbm-market, spot: 2000 USD, volatility: 1 %/yr}
                 pool: {kind: constant-product-venue, market: eth, liquidity: 4B USD}
-                surface: {kind: option-surface, market: eth}
+                surface: {kind: volatility-surface, market: eth}
                 host: {kind: shared-host, outageRate: 0 /yr, takeoverRate: 0 /yr,
                        priceError: {{priceError.ToString(CultureInfo.InvariantCulture)}} }
                 feed: {kind: push-feed, market: eth, host: host}

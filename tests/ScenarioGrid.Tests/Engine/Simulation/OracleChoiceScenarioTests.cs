@@ -28,7 +28,7 @@ public class OracleChoiceScenarioTests
                 - {at: 1h, attack: twap-manipulation, target: twap, lending: vaults, chain: l1, budget: 120M USD,
                    collateral: {{collateral}}, targetMultiple: 2, holdTime: 0s}
             objectives: {safety: minimise vaults.badDebt.mean}
-            """)("vaults.badDebtOfAttacks");
+            """)("vaults.attackBadDebt");
 
         var enough = BadDebt("30M USD");
         var more = BadDebt("300M USD");

@@ -33,7 +33,7 @@ public class PoolPerpetualsScenarioTests
                 perpetuals: {kind: pool-perpetuals, oracle: oracle, openInterestCap: {{cap}}}
               stress:
                 - {name: push, at: 1h, attack: twap-manipulation, target: oracle, perpetuals: perpetuals,
-                   targetMultiple: 1.02, collateral: 0 USD, budget: 30M USD, patience: 2h, holdTime: 0s}
+                   targetMultiple: 1.02, collateral: 0 USD, budget: 30M USD, maxWait: 2h, holdTime: 0s}
             objectives:
               robustness: minimise perpetuals.manipulated.mean
               scalability: maximise push.success.mean

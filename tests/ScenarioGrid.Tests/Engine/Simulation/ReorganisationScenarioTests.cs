@@ -8,8 +8,8 @@ public class ReorganisationScenarioTests
     {
         var calm = Run("bitcoin", "0 %");
         var crash = Run("bitcoin", "-60 %");
-        Assert.Equal(0, calm("thief.engaged"));
-        Assert.True(crash("thief.engaged") > 0.9, $"engaged {crash("thief.engaged")}");
+        Assert.Equal(0, calm("thief.attempted"));
+        Assert.True(crash("thief.attempted") > 0.9, $"engaged {crash("thief.engaged")}");
         Assert.True(crash("bitcoin.hashPower") < 0.8 * calm("bitcoin.hashPower"));
         Assert.True(crash("desk.expectedLoss") > 10 * calm("desk.expectedLoss"));
     }
@@ -19,17 +19,17 @@ public class ReorganisationScenarioTests
     {
         var quiet = Run("bitcoin", "0 %", "1 block");
         var attacked = Run("bitcoin", "0 %", "3 blocks", "3");
-        Assert.Equal(1, attacked("desk.isRobbed"));
-        Assert.True(attacked("bridge.undone") > 0);
+        Assert.Equal(1, attacked("desk.isExploited"));
+        Assert.True(attacked("bridge.reorgLoss") > 0);
         Assert.True(attacked("bridge.backing") < 1);
-        Assert.True(quiet("bridge.undone") <= attacked("bridge.undone"));
+        Assert.True(quiet("bridge.reorgLoss") <= attacked("bridge.reorgLoss"));
     }
 
     [Fact]
     public void A_hash_power_double_spend_is_impossible_on_a_proof_of_stake_chain()
     {
         var run = Run("ethereum", "-60 %", "12 blocks");
-        Assert.Equal((0, 0), (run("thief.engaged"), run("desk.odds")));
+        Assert.Equal((0, 0), (run("thief.attempted"), run("desk.doubleSpendProbability")));
     }
 
     private static Func<string, double> Run(
@@ -47,7 +47,7 @@ public class ReorganisationScenarioTests
             btc: {kind: gbm-market, spot: 60000 USD, volatility: 20 %/yr}
             bitcoin: {kind: proof-of-work-chain, market: btc, rentableHash: {{rentableHash}}}
             ethereum: {kind: proof-of-stake-chain}
-            desk: {kind: deposit-desk, chain: {{chain}}, confirmations: {{confirmations}}}
+            desk: {kind: exchange-deposits, chain: {{chain}}, confirmations: {{confirmations}}}
             bridge: {kind: multisig-bridge, chain: bitcoin, confirmations: 2 blocks}
           stress:
             - {at: 1d, shock: price-jump, market: btc, size: {{fall}}, fall: 1h, recovery: 0s}

@@ -22,7 +22,7 @@ public class RollupScenarioTests
     public void The_expected_loss_matches_the_mean_simulated_theft()
     {
         var run = Run("3h", "1d", "provers: 1500, breakRate: 10 /yr, repairTime: 1h",
-            "claimShare: 5 %, falseBlocks: 400 /yr", 2048);
+            "claimShare: 5 %, fraudulentBlockRate: 400 /yr", 2048);
         var expected = run("rollup.expectedLoss");
         var simulated = run("rollup.stolen");
         Assert.True(Math.Abs(simulated / expected - 1) < 0.1, $"{simulated} stolen, {expected} expected");
@@ -31,7 +31,7 @@ public class RollupScenarioTests
     [Fact]
     public void A_broken_prover_causes_no_loss_if_claims_can_also_be_challenged()
     {
-        var run = Run("3h", "1d", "provers: 1500, breakRate: 40 /yr", "falseBlocks: 400 /yr");
+        var run = Run("3h", "1d", "provers: 1500, breakRate: 40 /yr", "fraudulentBlockRate: 400 /yr");
         Assert.True(run("rollup.stolen") > 1e8);
         Assert.Equal(0, run("both.stolen"));
         Assert.True(run("both.expectedLoss") < 1e-3 * run("rollup.expectedLoss"));
@@ -76,12 +76,12 @@ public class RollupScenarioTests
                 rollup: {kind: optimistic-rollup, chain: ethereum, council: council}
               stress:
                 - {name: thieves, at: {{at}}, attack: bridge-key-compromise, target: council, for: 4d,
-                   effort: 10000 /yr}
+                   addedBreachRate: 10000 /yr}
             objectives:
               robustness: minimise rollup.stolen.mean
               scalability: minimise rollup.withdrawalDelay.mean
             """);
-        Assert.Equal(1, run("thieves.engaged"));
+        Assert.Equal(1, run("thieves.attempted"));
         Assert.True(run("rollup.stolen") > 1e8, $"{run("rollup.stolen")} stolen");
     }
 

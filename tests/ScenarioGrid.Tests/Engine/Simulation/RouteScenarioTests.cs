@@ -15,7 +15,7 @@ public class RouteScenarioTests
     public void Selling_pressure_reaches_the_last_pool_of_a_route()
     {
         var series = CampaignRuns.RecordSeries(Run("way, small"), [
-            "way.hubShare", "way.result", "way.soldBase", "way.spentQuote", "curve.soldBase", "ether.soldBase",
+            "way.hubShare", "way.solverProfit", "way.soldBase", "way.spentQuote", "curve.soldBase", "ether.soldBase",
             "way.spot", "steth.price", "way.proceeds",
         ]);
         var sold = series[2].Sum(tick => tick.Sum());
@@ -35,7 +35,7 @@ public class RouteScenarioTests
         double Filled(string venues)
         {
             var mean = CampaignRuns.RunMeans(Run(venues));
-            return mean("flow.traded") / mean("flow.wanted");
+            return mean("flow.traded") / mean("flow.requestedVolume");
         }
 
         Assert.InRange(Filled("small"), 0, 0.5);
@@ -118,7 +118,7 @@ public class RouteScenarioTests
             small: {kind: constant-product-venue, market: steth, liquidity: 5M USD, turnover: 0 /yr}
             way: {kind: venue-route, market: steth, first: curve, second: ether}
             router: {kind: optimal-router, venues: [{{venues}}]}
-            flow: {kind: order-flow, market: steth, router: router, lean: 50 %, volume: 1000 USD/s,
+            flow: {kind: order-flow, market: steth, router: router, sellImbalance: 50 %, volume: 1000 USD/s,
                    tradeSize: 20000 USD}
         """;
 }

@@ -28,7 +28,8 @@ public class ServiceLevelScenarioTests
     public void No_service_is_lost_without_a_shock()
     {
         var mean = CampaignRun.Means(Market);
-        Assert.Equal((1, 0, 0, 0), (mean("all.level"), mean("all.lost"), mean("all.recoveryTime"), mean("all.isLow")));
+        Assert.Equal(
+            (1, 0, 0, 0), (mean("all.level"), mean("all.lost"), mean("all.recoveryTime"), mean("all.isDegraded")));
         Assert.Equal(double.NaN, mean("all.spread"));
     }
 
@@ -45,7 +46,8 @@ public class ServiceLevelScenarioTests
             """);
         var plan = new ScenarioPlan(campaign);
         var cells = Enumerable.Range(0, 4).Select(cell => PathTrace.ComputeValues(plan, cell)).ToArray();
-        foreach (var measure in new[] { "all.lost", "all.lowTime", "all.recoveryTime" }.Select(campaign.IndexOfMeasure))
+        foreach (var measure in new[] { "all.lost", "all.degradedTime", "all.recoveryTime" }.Select(
+            campaign.IndexOfMeasure))
         {
             Assert.All(cells.Zip(cells.Skip(1)), pair =>
                 Assert.All(pair.First[measure].Zip(pair.Second[measure]), p => Assert.True(p.First <= p.Second)));
@@ -61,7 +63,7 @@ public class ServiceLevelScenarioTests
               stress:
                 - {at: 3d, shock: chain-halt, chain: sidechain, for: 2d}
             """);
-        Assert.Equal((0, 86_400, 1), (mean("all.level"), mean("all.lost"), mean("all.isLow")));
+        Assert.Equal((0, 86_400, 1), (mean("all.level"), mean("all.lost"), mean("all.isDegraded")));
         Assert.Equal(double.PositiveInfinity, mean("all.recoveryTime"));
         Assert.Equal(2.0 / 3, mean("all.spread"), 1e-9);
     }

@@ -64,8 +64,8 @@ public class SlotTests
     [InlineData("sweep: {vaults.oracle: [feed, eth], vaults.chain: [l1, l2]}", "with vaults.oracle = eth: ")]
     [InlineData("sweep: {vaults.oracle: [twap, feed], vaults.oracle.window: [10m]}", "with vaults.oracle = feed: "
         + "vaults.oracle.window needs 'window', which a push-feed lacks")]
-    [InlineData("sweep: {vaults.chain.blobMax: [9, 3]}",
-        "in some configurations blobMax is 3; it must be above blobTarget")]
+    [InlineData("sweep: {vaults.chain.maxBlobs: [9, 3]}",
+        "in some configurations maxBlobs is 3; it must be above blobTarget")]
     [InlineData("sweep: {vaults.oracle.windw: [10m]}", "a twap-oracle has no parameter 'windw' (did you mean ")]
     [InlineData("sweep: {vaults.orcle: [twap]}", "did you mean 'oracle'?")]
     [InlineData("sweep: {twap.venue: [pool, feed]}", "; venue takes concentrated-liquidity-venue, constant-product-")]

@@ -69,7 +69,7 @@ public class StakingScenarioTests
             chain: {kind: proof-of-stake-chain, market: token, stake: validators}
             bridge: {kind: multisig-bridge, chain: chain}
             validators: {kind: validator-stake, market: token, restaking: services, exitLimit: 0.1 /d,
-                         unbondingTime: 3d, flight: {{flight}}}
+                         unbondingTime: 3d, exitSensitivity: {{flight}}}
             services: {kind: restaking-network, stake: validators}
           stress:
             - {at: 1d, shock: price-jump, market: token, size: {{fall}}, fall: 1h, recovery: 0s}

@@ -9,7 +9,7 @@ namespace ScenarioGrid.Tests.Engine.Simulation;
 public class StressInputTests
 {
     private const string Guard =
-        "guard: {kind: pause-guard, market: eth, memory: 1s, reaction: 0s, hold: 1h, targets: [vaults, pool]}";
+        "guard: {kind: pause-guard, market: eth, priceHalfLife: 1s, reaction: 0s, hold: 1h, targets: [vaults, pool]}";
 
     [Fact]
     public void A_guard_pauses_its_targets_like_a_pause_shock()

@@ -35,9 +35,9 @@ public class TreasuryScenarioTests
                 dao: {kind: treasury, router: venue, ownRouter: thin, ownTokens: 229.1M USD, saleShare: {{sold}},
                       saleTime: 1d, runway: {{runway}}}
             objectives:
-              robustness: minimise dao.isBroke.mean
-              efficiency: maximise dao.worth.mean
+              robustness: minimise dao.isInsolvent.mean
+              efficiency: maximise dao.netAssetValue.mean
             """);
-        Assert.Equal(insolvencyProbability, run("dao.isBroke"), 0.02);
+        Assert.Equal(insolvencyProbability, run("dao.isInsolvent"), 0.02);
     }
 }
