@@ -7,6 +7,7 @@ using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Liveness;
 using ScenarioGrid.Models;
 using ScenarioGrid.Silo.Hosting;
+using ScenarioGrid.Silo.Store;
 using ScenarioGrid.Web.Hosting;
 using ScenarioGrid.Web.Security;
 
@@ -65,6 +66,7 @@ internal sealed class FakeCluster : IAsyncDisposable
         builder.Services.AddSingleton<ISiloHealth, HealthySilo>();
         builder.Services.AddSingleton<SiloFence>();
         builder.Services.AddSingleton<IJobStore, MemoryStore>();
+        builder.Services.AddSingleton<ILoginKeyStore, LoginKeyStore>();
         builder.Services.AddSingleton(TimeProvider.System);
         builder.Services.AddSingleton(BuiltInComponents.Catalog);
         builder.Services.AddSingleton<StoreProbe>();

@@ -42,7 +42,7 @@ public static class BreakCommand
                 var found = await rounds.SearchAsync(
                     runRound => ReverseStressTest.RunAndAssessAsync(campaign, number, runRound), stop);
                 CommonOptions.Check(found is not null,
-                    "there is nothing to test: set thresholds, and name under 'uncertainties' what may get worse");
+                    "there is nothing to test: the campaign needs 'limits' and 'uncertainties'");
                 rounds.MarkSucceeded();
                 if (found!.UnscaledUncertainties.Select(axis => axis.Name).ToList() is [_, ..] left)
                 {
