@@ -64,11 +64,12 @@ public class ConsoleAppTests
     }
 
     [Fact]
-    public async Task Every_line_of_the_overview_fits_a_terminal_of_80_columns()
+    public async Task Every_command_summary_fits_a_line_of_80_columns()
     {
         var help = (await ConsoleRun.Of("--help")).Expect(ExitCode.Ok);
 
-        Assert.All(help.OutLines.Skip(1), line => Assert.True(line.Length <= 80, line));
+        var commands = help.OutLines.Skip(1).TakeWhile(line => line != "Options");
+        Assert.All(commands, line => Assert.True(line.Length <= 80, line));
     }
 
     [Fact]

@@ -237,7 +237,9 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
             line.NoteTrouble(now);
             if (terminal.IsLive)
             {
-                terminal.Live(FormattableString.Invariant($"{purpose}: {now.Done} of {now.Cells} cells"));
+                terminal.Live(
+                    FormattableString.Invariant($"{purpose}: {now.Done} of {now.Cells} cells"),
+                    (double)now.Done / Math.Max(1, now.Cells));
             }
 
             return Task.CompletedTask;

@@ -44,76 +44,101 @@ public static class BreakCommand
                 CommonOptions.Check(found is not null,
                     "there is nothing to test: the campaign needs 'limits' and 'uncertainties'");
                 rounds.MarkSucceeded();
-                if (found!.UnscaledUncertainties.Select(axis => axis.Name).ToList() is [_, ..] left)
+                if (found!.UnscaledUncertainties.Select(axis => axis.Name).ToList() is [_, ..] unscaled)
                 {
-                    terminal.Note($"not varied by the search, because it cannot be scaled: {string.Join(", ", left)}");
+                    terminal.Note($"not varied, because they cannot be scaled: {string.Join(", ", unscaled)}");
                 }
 
-                var who = number is null ? "The settings as written" : number == campaign.Current ? "Today's settings"
-                    : FormattableString.Invariant($"The settings of cell {number}");
-                Print(found!, who, rounds.Engine!, parsed.GetValue(output) == "json", terminal);
-                return ExitCode.FromStatus(found!.Status);
+                var sentences = found.Describe(DescribeSubject(number, campaign));
+                if (parsed.GetValue(output) == "json")
+                {
+                    PrintJson(found, sentences, rounds.Engine!);
+                }
+                else
+                {
+                    PrintText(found, sentences, terminal);
+                }
+
+                return ExitCode.FromStatus(found.Status);
             }, stop);
         });
         return command;
     }
 
-    private static void Print(ReverseStressResult found, string who, string engine, bool isJson, Terminal terminal)
+    private static string DescribeSubject(long? cell, Campaign campaign) => cell switch
     {
-        var words = found.CreateText();
-        var hardships = found.Directions;
-        var alone = found.SingleStresses;
-        var sentences = found.Describe(who);
-        if (isJson)
-        {
-            JsonOut.Print(json =>
-            {
-                json.WriteString("status", found.Status.ToCode());
-                json.Strings("sentences", sentences);
-                json.WriteString("engine", engine);
-                json.WriteNumber("failedCases", found.FailedCases.Count);
-                json.WriteStartArray("points");
-                foreach (var point in found.BreakingPoints)
-                {
-                    json.WriteStartObject();
-                    foreach (var (h, hardship) in hardships.Index().Where(
-                        h => point.Evaluation.Severities[h.Index] > 0))
-                    {
-                        json.NumberOrNull(hardship.Name, point.Evaluation.Severities[h]);
-                    }
+        null => "The scenario's settings",
+        _ when cell == campaign.Current => "The current settings",
+        _ => FormattableString.Invariant($"The settings of cell {cell}"),
+    };
 
-                    json.NumberOrNull("distance", point.Evaluation.Distance);
-                    json.NumberOrNull("lastPass", point.LastPassDistance);
-                    json.NumberOrNull("firstFailure", point.FirstFailureDistance);
-                    json.WriteString("violation", words.Missed(point.Evaluation));
-                    json.WriteEndObject();
+    private static void PrintJson(ReverseStressResult result, IEnumerable<string> sentences, string engine)
+    {
+        var text = result.CreateText();
+        JsonOut.Print(json =>
+        {
+            json.WriteString("status", result.Status.ToCode());
+            json.Strings("sentences", sentences);
+            json.WriteString("engine", engine);
+            json.WriteNumber("failedCases", result.FailedCases.Count);
+            json.WriteStartArray("points");
+            foreach (var point in result.BreakingPoints)
+            {
+                json.WriteStartObject();
+                foreach (var (direction, severity) in result.Directions.Zip(point.Evaluation.Severities))
+                {
+                    if (severity > 0)
+                    {
+                        json.NumberOrNull(direction.Name, severity);
+                    }
                 }
 
-                json.WriteEndArray();
-            });
-            return;
-        }
+                json.NumberOrNull("distance", point.Evaluation.Distance);
+                json.NumberOrNull("lastPass", point.LastPassDistance);
+                json.NumberOrNull("firstFailure", point.FirstFailureDistance);
+                json.WriteString("violation", text.Missed(point.Evaluation));
+                json.WriteEndObject();
+            }
 
+            json.WriteEndArray();
+        });
+    }
+
+    private static void PrintText(ReverseStressResult result, IEnumerable<string> sentences, Terminal terminal)
+    {
         foreach (var sentence in sentences)
         {
             terminal.WriteParagraph(sentence);
         }
 
-        if (alone.Count > 0)
+        if (result.SingleStresses.Count > 0)
         {
             Terminal.Line();
             terminal.Table(
                 ["STRESS", "BASE", "DECLARED", "LAST PASS", "BREAKING POINT", "FIRST FAILURE", "VIOLATION"],
-                [.. hardships.Select((h, i) => (IReadOnlyList<StyledText>)
-                [
-                    h.Name, words.Value(i, 0), words.Value(i, 1),
-                    words.Value(
-                        i, alone[i]?.LastPassDistance ?? Math.Min(h.MaxSeverity, ReverseStressSearch.MaxDistance)),
-                    alone[i] is { } point ? words.Value(i, point.Evaluation.Distance) : "never",
-                    alone[i] is { FirstFailureDistance: < double.PositiveInfinity } broken
-                        ? words.Value(i, broken.FirstFailureDistance) : "",
-                    alone[i] is { } why ? words.Missed(why.Evaluation) : "",
-                ])]);
+                Enumerable.Range(0, result.Directions.Count).Select(index => CreateRow(result, index)));
         }
+    }
+
+    /// <summary>Returns the row for one stress direction applied on its own.</summary>
+    private static IReadOnlyList<StyledText> CreateRow(ReverseStressResult result, int index)
+    {
+        var text = result.CreateText();
+        string Format(double severity) => text.Value(index, severity);
+
+        var direction = result.Directions[index];
+        StyledText[] declared = [direction.Name, Format(0), Format(1)];
+        if (result.SingleStresses[index] is not { } point)
+        {
+            var maxSeverity = Math.Min(direction.MaxSeverity, ReverseStressSearch.MaxDistance);
+            return [.. declared, Format(maxSeverity), "not reached", "", ""];
+        }
+
+        var firstFailure = double.IsFinite(point.FirstFailureDistance) ? Format(point.FirstFailureDistance) : "";
+        return
+        [
+            .. declared, Format(point.LastPassDistance), Format(point.Evaluation.Distance), firstFailure,
+            text.Missed(point.Evaluation),
+        ];
     }
 }
