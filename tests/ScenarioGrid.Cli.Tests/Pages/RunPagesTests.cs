@@ -93,7 +93,7 @@ public sealed class RunPagesTests(SmallRun small) : IAsyncLifetime
     {
         using var run = await RunFolder.OpenAsync(small.Run, BuiltInComponents.Catalog);
 
-        var choice = PathChoice.Of(new ScenarioPlan(run.Campaign), 0, "worst", most: 5)!;
+        var choice = PathChoice.Of(new ScenarioPlan(run.Campaign), 0, "worst", maxPaths: 5)!;
 
         Assert.InRange(choice.Path, 0, 4);
         Assert.Contains($"a subset of the {run.Campaign.Paths} paths", choice.Why, StringComparison.Ordinal);
