@@ -1,7 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Orleans.Configuration;
-using Orleans.Runtime;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Redis;
 using StackExchange.Redis;

@@ -14,10 +14,10 @@ public static class SecretFile
     private static readonly string[] SecretMounts = ["/run/secrets/", "/var/run/secrets/"];
 
     /// <summary>Checks a file that only its owner may read. Returns a description of the problem, or null.</summary>
-    public static string? Problem(string file) => CheckPermissions(file, Others, "read");
+    public static string? Problem(string file) => CheckPermissions(file, Others, "read", "600");
 
     /// <summary>Checks a file that only its owner may change. Returns a description of the problem, or null.</summary>
-    public static string? WriteProblem(string file) => CheckPermissions(file, Writers, "change");
+    public static string? WriteProblem(string file) => CheckPermissions(file, Writers, "change", "go-w");
 
     /// <summary>Returns the secret in a file, or null if the file is empty or cannot be read.</summary>
     public static string? Read(string file)
@@ -32,7 +32,7 @@ public static class SecretFile
         }
     }
 
-    private static string? CheckPermissions(string file, UnixFileMode forbiddenModes, string verb)
+    private static string? CheckPermissions(string file, UnixFileMode forbiddenModes, string verb, string fixMode)
     {
         var path = Path.GetFullPath(file);
         if (!File.Exists(path))
@@ -51,7 +51,7 @@ public static class SecretFile
 
         var isMounted = SecretMounts.Any(m => path.StartsWith(m, StringComparison.Ordinal));
         return !OperatingSystem.IsWindows() && !isMounted && (GetMode(path) & forbiddenModes) != 0
-            ? $"other users can {verb} {file}; run: chmod {(verb == "change" ? "go-w" : "600")} {file}"
+            ? $"other users can {verb} {file}; run: chmod {fixMode} {file}"
             : null;
     }
 

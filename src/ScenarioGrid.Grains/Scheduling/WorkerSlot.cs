@@ -1,7 +1,6 @@
 using Microsoft.Extensions.Logging;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Grains.Contracts;
-using ScenarioGrid.Grains.Execution;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Liveness;
 using ScenarioGrid.Grains.Telemetry;
