@@ -29,6 +29,7 @@ clean_up() {
   [ -z "$ui_pid" ] || kill "$ui_pid" 2>/dev/null || true
   (cd "$work" && scenariogrid cluster down) >/dev/null 2>&1 || true
   rm -rf "$work" "${cache:?}"/scenariogrid.*/"$version"
+  rmdir "$cache"/scenariogrid.* 2>/dev/null || true
 }
 trap clean_up EXIT
 
