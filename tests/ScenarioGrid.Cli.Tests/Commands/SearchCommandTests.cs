@@ -42,7 +42,7 @@ public class SearchCommandTests(SmallRun run)
             .Expect(ExitCode.Ok);
 
         using var json = JsonDocument.Parse(ended.Out);
-        Assert.StartsWith("The settings of cell 11 break with the volatility of eth at ",
+        Assert.StartsWith("The settings of cell 11 fail with the volatility of eth at ",
             json.RootElement.GetProperty("sentences")[0].GetString(), StringComparison.Ordinal);
         Assert.True(json.RootElement.GetProperty("points")[0].GetProperty("distance").GetDouble() > 0);
         Assert.Equal([file], Directory.GetFileSystemEntries(folder.Path));
