@@ -38,8 +38,8 @@ internal sealed class BlockedAttackRule : IFindingRule
         double? GetValue(long? inCell, string port, string statistic) =>
             context.GetValue(inCell, $"{attack.Name}.{port}", statistic);
 
-        var obstacle = (AttackBlocker)(int)(GetValue(cell, "blockedBy", "p50") ?? 0);
-        var attemptRate = GetValue(cell, "attempted", "mean") ?? 0;
+        var obstacle = (AttackBlocker)(int)(GetValue(cell, WellKnownNames.Ports.BlockedBy, "p50") ?? 0);
+        var attemptRate = GetValue(cell, WellKnownNames.Ports.Attempted, "mean") ?? 0;
         if (attemptRate > 0 && obstacle < AttackBlocker.Unreachable)
         {
             return null;
@@ -49,10 +49,10 @@ internal sealed class BlockedAttackRule : IFindingRule
         var finding = new Finding(GetCode(obstacle), GetSeverity(obstacle)) { Subject = attack.Name, Cell = cell };
         return finding
             .With("attemptRate", attemptRate)
-            .With("cost", GetValue(cell, "expectedCost", "p50"))
-            .With("potentialGain", GetValue(cell, "potentialGain", "p50"))
-            .With("currentCost", GetValue(current, "expectedCost", "p50"))
-            .With("currentSuccessRate", GetValue(current, "success", "mean"));
+            .With("cost", GetValue(cell, WellKnownNames.Ports.ExpectedCost, "p50"))
+            .With("potentialGain", GetValue(cell, WellKnownNames.Ports.PotentialGain, "p50"))
+            .With("currentCost", GetValue(current, WellKnownNames.Ports.ExpectedCost, "p50"))
+            .With("currentSuccessRate", GetValue(current, WellKnownNames.Ports.Success, "mean"));
     }
 
     private static FindingCode GetCode(AttackBlocker obstacle) => obstacle switch

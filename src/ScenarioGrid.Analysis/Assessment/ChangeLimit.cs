@@ -1,6 +1,7 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Renames;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Units;
@@ -43,6 +44,12 @@ public sealed record ChangeLimit(
 
         var measure = words[0][..dot];
         var statistic = words[0][(dot + 1)..];
+        if (ReferenceRenamer.Create(campaign).RenameMeasure(measure) is { } renamed)
+        {
+            diagnostics.Warn(Option, 1, 1, Rename.WarningCode, renamed.Rename.Warning);
+            measure = renamed.Text;
+        }
+
         var index = campaign.IndexOfMeasure(measure);
         if (index < 0 || !campaign.Statistics.Contains(statistic))
         {

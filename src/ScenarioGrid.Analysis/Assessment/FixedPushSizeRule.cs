@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Analysis.Assessment;
 
@@ -21,14 +22,14 @@ internal sealed class FixedPushSizeRule : IFindingRule
 
     private static bool HasFixedSize(Campaign campaign, InstanceSpec instance)
     {
-        var sizing = instance.Kind.IndexOf("sizing");
+        var sizing = instance.Kind.IndexOf(WellKnownNames.Parameters.Sizing);
         if (!instance.Kind.IsAttack || sizing < 0)
         {
             return false;
         }
 
         var isVaried = campaign.Sweep.Axes.Concat(campaign.StressCases.Axes)
-            .Any(axis => axis.Name == $"{instance.Name}.sizing");
+            .Any(axis => axis.Name == $"{instance.Name}.{WellKnownNames.Parameters.Sizing}");
         var choices = instance.Kind.Parameters[sizing].Choices;
         return !isVaried && choices?[(int)instance.Values[sizing]] == "fixed";
     }

@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Analysis.Assessment;
 
@@ -23,8 +24,8 @@ internal sealed class HorizonTooShortRule : IFindingRule
         var horizon = campaign.Ticks * campaign.TickSeconds;
         foreach (var name in campaign.Instances.Select(instance => instance.Name))
         {
-            var pausedShare = context.GetValue(cell, $"{name}.stillPaused", "mean");
-            var decisionTime = context.GetValue(cell, $"{name}.decisionTime", "p50");
+            var pausedShare = context.GetValue(cell, $"{name}.{WellKnownNames.Ports.StillPaused}", "mean");
+            var decisionTime = context.GetValue(cell, $"{name}.{WellKnownNames.Ports.DecisionTime}", "p50");
             if (pausedShare >= MinPausedShare)
             {
                 yield return Warn(FindingCode.PauseOutlastsHorizon, name, cell).With("share", pausedShare);
@@ -39,7 +40,8 @@ internal sealed class HorizonTooShortRule : IFindingRule
     }
 
     private static bool IsAskedToDecide(Campaign campaign, string governance) => campaign.Instances.Any(instance =>
-        !instance.Kind.IsAttack && instance.Slots.GetValueOrDefault("governance")?.Contains(governance) == true);
+        !instance.Kind.IsAttack && instance.Slots.GetValueOrDefault(WellKnownNames.Slots.Governance)?.Contains(
+            governance) == true);
 
     private static Finding Warn(FindingCode code, string subject, long cell) =>
         new(code, FindingSeverity.Warning) { Subject = subject, Cell = cell };

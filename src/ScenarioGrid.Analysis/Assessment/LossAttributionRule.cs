@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Analysis.Assessment;
 
@@ -18,7 +19,8 @@ internal sealed class LossAttributionRule : IFindingRule
 
         var attackBadDebts = context.Campaign.Instances
             .Select(lender =>
-                Measure(context, FindingCode.AttackBadDebt, lender.Name, $"{lender.Name}.attackBadDebt", 1))
+                Measure(context, FindingCode.AttackBadDebt, lender.Name,
+                    $"{lender.Name}.{WellKnownNames.Ports.AttackBadDebt}", 1))
             .Where(finding => GetSize(finding) >= MinBadDebt);
         return GetSums(context.Campaign).SelectMany(sum => GetTerms(context, sum)).Concat(attackBadDebts);
     }

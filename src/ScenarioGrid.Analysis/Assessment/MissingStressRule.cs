@@ -8,8 +8,8 @@ internal sealed class MissingStressRule : IFindingRule
 {
     private static readonly CommonShock[] CommonShocks =
     [
-        new("chain-halt", [Family.Chains, Family.Rollups], FindingCode.NoChainHalt),
-        new("liquidity-flight", [Family.Venues], FindingCode.NoLiquidityFlight),
+        new(WellKnownNames.Kinds.ChainHalt, [Family.Chains, Family.Rollups], FindingCode.NoChainHalt),
+        new(WellKnownNames.Kinds.LiquidityFlight, [Family.Venues], FindingCode.NoLiquidityFlight),
     ];
 
     public IEnumerable<Finding> Apply(AssessmentContext context)

@@ -31,7 +31,8 @@ public static class DiagnosticReruns
         var charted = SelectChartedCells(campaign, frontier);
         var current = frontier.Cells.Select(c => c.Index).Where(c => c == campaign.Current);
         var neighbours = frontier.Recommendation?.Steps.Select(step => step.Neighbour.Index) ?? [];
-        return [.. charted.Take(1).Concat(current).Concat(charted).Concat(neighbours).Distinct().Take(MaxFeedbackCells)];
+        return [.. charted.Take(1).Concat(current).Concat(charted).Concat(neighbours).Distinct().Take(
+            MaxFeedbackCells)];
     }
 
     /// <summary>
@@ -65,7 +66,8 @@ public static class DiagnosticReruns
         var feedback = feedbackCells.SelectMany(cell => runs[(cell, false)] is { } withoutImpact
             ? FeedbackAttribution.Of(plan.Campaign, cell, GetPaths(cell).FinalValues, withoutImpact.FinalValues)
             : []);
-        var costs = changes.Select(c => CostBenefit.Of(plan.Campaign, c.From, c.To, cell => GetPaths(cell).FinalValues));
+        var costs = changes.Select(
+            c => CostBenefit.Of(plan.Campaign, c.From, c.To, cell => GetPaths(cell).FinalValues));
         ServiceCurve? curve = null;
         if (charted is [var recommended, ..] && service >= 0)
         {
@@ -92,7 +94,8 @@ public static class DiagnosticReruns
     /// <summary>
     /// Returns the recommended cell and one to compare it with: the current configuration or the runner-up.
     /// </summary>
-    private static long[] SelectChartedCells(Campaign campaign, Frontier frontier) => frontier.Recommendation is { } choice
+    private static long[] SelectChartedCells(Campaign campaign, Frontier frontier) =>
+        frontier.Recommendation is { } choice
         ? [choice.Cell.Index, .. frontier.Cells.Where(c => c.Index == campaign.Current)
             .Concat(choice.RunnersUp.Select(r => r.Cell)).Select(c => c.Index)
             .Where(c => c != choice.Cell.Index).Take(1)] : [];
@@ -102,7 +105,7 @@ public static class DiagnosticReruns
     {
         var prices = Enumerable.Range(0, campaign.Measures.Count).Where(m =>
             campaign.Instances[campaign.Measures[m].Instance].Kind.Stage == Stage.Market
-                && campaign.Measures[m].Port.Name == "price");
+                && campaign.Measures[m].Port.Name == WellKnownNames.Ports.Price);
         return [.. campaign.Objectives.Select(o => o.Measure)
             .Concat(campaign.Limits.Select(t => t.Measure))
             .Concat(prices)
@@ -112,11 +115,13 @@ public static class DiagnosticReruns
     /// <summary>
     /// Creates the series of a cell. A port that is NaN at some tick gets no series, which does not affect the results.
     /// </summary>
-    private static IEnumerable<CellSeries> CreateAllSeries(ScenarioPlan plan, long cell, int[] measures, CellPaths paths) =>
+    private static IEnumerable<CellSeries> CreateAllSeries(
+        ScenarioPlan plan, long cell, int[] measures, CellPaths paths) =>
         Enumerable.Range(0, measures.Length).Where(m => !paths.Values[m].Any(v => v.Any(double.IsNaN)))
             .Select(m => CreateSeries(plan, cell, plan.Campaign.Measures[measures[m]].Name, paths, m));
 
-    private static CellSeries CreateSeries(ScenarioPlan plan, long cell, string name, CellPaths paths, int measure) => new(
+    private static CellSeries CreateSeries(ScenarioPlan plan, long cell, string name, CellPaths paths, int measure) =>
+        new(
         cell, name, [.. paths.Ticks.Select(t => (t + 1) * plan.Campaign.TickSeconds)],
         Quantiles(paths.Values[measure]));
 

@@ -2,6 +2,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Analysis.Attribution;
 
@@ -25,11 +26,11 @@ public sealed record ServiceCurve(
     /// space, so it cannot collide with the name of an instance.</summary>
     public const string Name = "service level";
 
-    private const string MonitorKind = "service-level";
-    private const string LevelPort = "level";
-    private const string DegradedTimePort = "degradedTime";
-    private const string RecoveryTimePort = "recoveryTime";
-    private const string InstanceLevelPort = "partLevel";
+    private const string MonitorKind = WellKnownNames.Kinds.ServiceLevel;
+    private const string LevelPort = WellKnownNames.Ports.Level;
+    private const string DegradedTimePort = WellKnownNames.Ports.DegradedTime;
+    private const string RecoveryTimePort = WellKnownNames.Ports.RecoveryTime;
+    private const string InstanceLevelPort = WellKnownNames.Ports.PartLevel;
 
     /// <summary>Adds a service level monitor that watches every instance which reports a level.</summary>
     /// <remarks>The monitor runs last and changes nothing, so all other results stay the same.</remarks>
@@ -63,7 +64,7 @@ public sealed record ServiceCurve(
         ArgumentNullException.ThrowIfNull(monitored);
         ArgumentNullException.ThrowIfNull(paths);
         var monitor = monitored.Instances[monitored.Measures[IndexOfLevel(monitored)].Instance];
-        var fullService = monitor.Values[monitor.Kind.IndexOf("fullService")];
+        var fullService = monitor.Values[monitor.Kind.IndexOf(WellKnownNames.Parameters.FullService)];
 
         Sample Read(string port) => new(paths.FinalValues[FindMeasures(monitored, port).First()]);
         var lowestLevel = Read(LevelPort);

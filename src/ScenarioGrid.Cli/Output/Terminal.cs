@@ -1,5 +1,6 @@
 using System.Globalization;
 using Spectre.Console;
+using ScenarioGrid.Engine.Diagnostics;
 
 namespace ScenarioGrid.Cli.Output;
 
@@ -83,6 +84,15 @@ public sealed class Terminal
 
     /// <summary>Writes a message for the user to standard error.</summary>
     public void Note(string text) => WriteError(text);
+
+    /// <summary>Writes warnings to standard error, one per line.</summary>
+    public static void WriteWarnings(IEnumerable<Diagnostic> warnings)
+    {
+        foreach (var warning in warnings)
+        {
+            WriteError($"warning: {warning}");
+        }
+    }
 
     /// <summary>Shows or updates the progress bar. Does nothing unless standard error is a terminal.</summary>
     /// <param name="text">The text next to the bar.</param>

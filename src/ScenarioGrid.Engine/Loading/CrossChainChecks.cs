@@ -8,7 +8,7 @@ namespace ScenarioGrid.Engine.Loading;
 /// <remarks>Routers are exempt, because they account for the chain of each of their venues.</remarks>
 internal static class CrossChainChecks
 {
-    private const string Chain = "chain";
+    private const string Chain = WellKnownNames.Slots.Chain;
 
     /// <summary>Checks the base case and every instance that a configuration or stress case puts in a slot.</summary>
     public static void Warn(BoundScenario system, IEnumerable<Axis> axes, DiagnosticBag problems)
@@ -45,7 +45,8 @@ internal static class CrossChainChecks
     }
 
     private static bool SendsOrders(PortInfo port) =>
-        port is { Kind: LaneKind.Push, Route.Port: "sell" or "buy", Route.Slots.Count: 1 };
+        port is { Kind: LaneKind.Push, Route.Port: WellKnownNames.Ports.Sell or WellKnownNames.Ports.Buy,
+            Route.Slots.Count: 1 };
 
     private sealed record CrossChainTrade(string Trader, string TraderChain, string Venue, string VenueChain);
 }

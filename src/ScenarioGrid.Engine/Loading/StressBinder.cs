@@ -151,7 +151,7 @@ internal sealed class StressBinder(
         locations[name] = _entries[name] = _crisis?.Map ?? map;
         instances.Add(new InstanceSpec(name, kind, read, slots, time)
         {
-            HasDefaultBudget = !map.TryGet("budget", out _),
+            HasDefaultBudget = !map.TryGet(WellKnownNames.Parameters.Budget, out _),
         });
         return name;
     }

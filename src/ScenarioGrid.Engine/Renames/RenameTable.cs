@@ -26,6 +26,28 @@ public static class RenameTable
     public static Rename? Find(RenameScope scope, string owner, string name) =>
         ByOldName.GetValueOrDefault((scope, owner, name));
 
+    /// <summary>Returns a name of the form <c>kind</c> or <c>kind.member</c> with current names.</summary>
+    /// <param name="name">The name of a kind, or of one of its parameters or ports.</param>
+    /// <param name="warn">Receives each rename that is applied.</param>
+    public static string RenameTopic(string name, Action<Rename> warn)
+    {
+        var parts = name.Split('.', 2);
+        if (Find(RenameScope.Kind, CampaignOwner, parts[0]) is { } kind)
+        {
+            parts[0] = kind.NewName;
+            warn(kind);
+        }
+
+        if (parts is [var owner, var member]
+            && (Find(RenameScope.Parameter, owner, member) ?? Find(RenameScope.Measure, owner, member)) is { } rename)
+        {
+            parts[1] = rename.NewName;
+            warn(rename);
+        }
+
+        return string.Join('.', parts);
+    }
+
     /// <summary>Returns true if any owner had this name in an earlier release.</summary>
     internal static bool IsOldName(string name) => OldNames.Contains(name);
 

@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 
@@ -35,10 +36,10 @@ internal static class BlockedAttackText
         FindingCode.AttackUnprofitable => DescribeUnprofitable(attack, finding),
         FindingCode.AttackOverBudget => DescribeOverBudget(attack, finding),
         FindingCode.AttackOutOfReach =>
-            $"the settings of {FollowSlots(campaign, attack, "target")} put its goal out of reach",
+            $"the settings of {FollowSlots(campaign, attack, WellKnownNames.Slots.Target)} put its goal out of reach",
         FindingCode.AttackHiddenByArbitrage =>
             "arbitrage restores the price within the tick, so no block records the manipulated price. Set "
-            + $"{FollowSlots(campaign, attack, "target", "venue")}.arbitrageTiming: next-tick to test it",
+            + $"{FollowSlots(campaign, attack, WellKnownNames.Slots.Target, WellKnownNames.Slots.Venue)}.arbitrageTiming: next-tick to test it",
         FindingCode.AttackExceedsHorizon => "the scenario ends before the attack does. Set a longer horizon to test it",
         FindingCode.AttackWithoutOpportunity => "the opportunity that it waits for did not arise",
         _ => null,
@@ -63,7 +64,8 @@ return HasStakes(finding)
         }
 
         var stakes = $"it would cost {FormatCost(finding)} and gain {FormatGain(finding)}";
-        var holdTime = attack.Kind.IndexOf("holdTime") is >= 0 and var parameter ? attack.Values[parameter] : 0;
+        var holdTime = attack.Kind.IndexOf(WellKnownNames.Parameters.HoldTime) is >= 0 and var parameter
+            ? attack.Values[parameter] : 0;
         return holdTime > 0
             ? $"{stakes} with the price held for {QuantityFormatter.Time(holdTime)}. "
                 + $"A different {attack.Name}.holdTime may cost less"

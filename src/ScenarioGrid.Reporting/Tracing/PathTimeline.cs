@@ -26,9 +26,9 @@ public sealed class PathTimeline
     /// <summary>Smallest loss that is listed, in USD.</summary>
     private const double MinLoss = 1;
 
-    private const string Price = "price";
-    private const string Profit = "profit";
-    private const string IsUp = "isUp";
+    private const string Price = WellKnownNames.Ports.Price;
+    private const string Profit = WellKnownNames.Ports.Profit;
+    private const string IsUp = WellKnownNames.Ports.IsUp;
     private const string ShareOfTime = "share of time ";
 
     private readonly ScenarioPlan _plan;
@@ -192,8 +192,10 @@ public sealed class PathTimeline
         var port when IsPrice(source.Instance, port) => FindPriceMove(source),
         _ when _campaign.Instances[source.Instance].Kind.IsAttack => FindAttack(source),
         { IsEvent: true } => FindOccurrence(source),
-        { IsLossOrForcedTransfer: true } or { Aggregation: Aggregation.Total or Aggregation.Final } => FindGrowth(source),
-        var port when IsState(port) && source.Track.IsBinary => FindIntervals(source, v => v != GetNormalValue(source), State(source)),
+        { IsLossOrForcedTransfer: true } or { Aggregation: Aggregation.Total or Aggregation.Final } => FindGrowth(
+            source),
+        var port when IsState(port) && source.Track.IsBinary => FindIntervals(
+            source, v => v != GetNormalValue(source), State(source)),
         _ => FindViolations(source),
     };
 
@@ -213,7 +215,8 @@ public sealed class PathTimeline
     /// <summary>Finds the start of an attack and its final profit or loss.</summary>
     private IEnumerable<PathEvent> FindAttack(Source source)
     {
-        if (source.Port.Name != "attempted" || source.Track.FindIntervals(v => v > 0) is not [var (from, _), ..])
+        if (source.Port.Name != WellKnownNames.Ports.Attempted || source.Track.FindIntervals(
+            v => v > 0) is not [var (from, _), ..])
         {
             yield break;
         }
@@ -230,7 +233,8 @@ public sealed class PathTimeline
             Seconds(from), [], $"attack '{Name(source)}' begins{result}", Rank.Loss, double.MaxValue);
     }
 
-    private IEnumerable<PathEvent> FindOccurrence(Source source) => source.Track.FindIntervals(v => v > 0).Take(1).Select(s =>
+    private IEnumerable<PathEvent> FindOccurrence(Source source) =>
+        source.Track.FindIntervals(v => v > 0).Take(1).Select(s =>
         new PathEvent(Seconds(s.From), [Name(source)], source.Port.DisplayName, Rank.Loss, double.MaxValue));
 
     /// <summary>

@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Testing.PropertyChecks;
@@ -169,12 +170,13 @@ internal sealed class PropertyRun
     {
         for (var port = 0; port < _sources.Length; port++)
         {
-            if (_case.Kind.Ports[port] is not { Kind: LaneKind.Push } push || push.Route!.Port is not ("sell" or "buy"))
+            if (_case.Kind.Ports[port] is not { Kind: LaneKind.Push } push
+                || push.Route!.Port is not (WellKnownNames.Ports.Sell or WellKnownNames.Ports.Buy))
             {
                 continue;
             }
 
-            var isSell = push.Route.Port == "sell";
+            var isSell = push.Route.Port == WellKnownNames.Ports.Sell;
             for (var item = 0; item < Instance.Lanes[port].Length; item++)
             {
                 var order = Instance.Lanes[port][item].Span;

@@ -66,6 +66,7 @@ public static class CheckCommand
                 var values = new Dictionary<string, BigInteger>(constants, StringComparer.Ordinal);
                 point.ForEach(p => values[p.Constant] = p.Value);
                 var model = CheckFile.Read(path, bytes, values, problems) ?? throw new CommandException(problems);
+                Terminal.WriteWarnings(problems.Warnings);
                 if (parsed.GetValue(replay) is not null)
                 {
                     CheckReplay(model, parsed.GetCatalog());
@@ -120,7 +121,9 @@ public static class CheckCommand
         CheckModel model, RuleOutcome violated, ComponentCatalog catalog, string to, Terminal terminal)
     {
         var problems = new DiagnosticBag();
-        if (Replay.CreateCampaign(model, violated.Trace, catalog, problems) is not { } campaign)
+        var campaign = Replay.CreateCampaign(model, violated.Trace, catalog, problems);
+        Terminal.WriteWarnings(problems.Warnings);
+        if (campaign is null)
         {
             var reason = problems.HasErrors
                 ? problems.ToString()

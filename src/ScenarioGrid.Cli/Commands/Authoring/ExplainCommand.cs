@@ -1,6 +1,7 @@
 using System.CommandLine;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Renames;
 using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Reference;
 
@@ -47,10 +48,14 @@ public static class ExplainCommand
 
             var glossary = new Glossary(parsed.GetDocumentedCatalog());
             var page = parsed.GetValue(name) is { Length: > 0 } asked
-                ? glossary.Find(asked) ?? throw new CommandException(ExitCode.NotFound, glossary.Missing(asked))
+                ? glossary.Find(GetCurrentName(asked)) ?? throw new CommandException(
+                    ExitCode.NotFound, glossary.Missing(asked))
                 : glossary.All();
             page.Print(parsed.GetValue(output)!, new Terminal(parsed.GetValue(noColor)));
         });
         return command;
     }
+
+    private static string GetCurrentName(string name) => RenameTable.RenameTopic(
+        name, rename => Terminal.WriteError($"warning: {Rename.WarningCode}: {rename.Warning}"));
 }

@@ -73,14 +73,11 @@ public sealed class CampaignInput
         {
             var problems = new DiagnosticBag();
             overrides.AddRange(CellFilter.CreateOverrides(campaign, filters, problems));
+            Terminal.WriteWarnings(problems.Warnings);
             campaign = problems.HasErrors ? throw new CommandException(problems) : await BindAsync(source, overrides);
         }
 
-        foreach (var warning in campaign.Warnings)
-        {
-            Terminal.WriteError($"warning: {warning}");
-        }
-
+        Terminal.WriteWarnings(campaign.Warnings);
         var overridden = (parsed.GetValue(Set) ?? []).Select(setting => setting.Split('=')[0]).ToHashSet();
         foreach (var axis in campaign.Sweep.Axes.Where(axis => axis.IsSwept && overridden.Contains(axis.Name)))
         {

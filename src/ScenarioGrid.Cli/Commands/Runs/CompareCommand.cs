@@ -51,6 +51,7 @@ public static class CompareCommand
             var problems = new DiagnosticBag();
             var changeLimits = (parsed.GetValue(limits) ?? [])
                 .Select(l => ChangeLimit.Read(l, b.Campaign, problems)).ToList();
+            Terminal.WriteWarnings(problems.Warnings);
             foreach (var limit in changeLimits.OfType<ChangeLimit>().Where(l => a.Find(l.Measure, l.Statistic) is null))
             {
                 var name = Diagnostic.Quote($"{limit.Measure}.{limit.Statistic}");

@@ -1,0 +1,109 @@
+namespace ScenarioGrid.Kernel.Components;
+
+/// <summary>Names that the engine, the analysis and the reports look up in any component.</summary>
+/// <remarks>
+/// A component takes part in a check, such as the warning about a blocked attack, by using the corresponding name. A
+/// lookup of a missing name finds nothing and raises no error, so a test checks each name against the built-in catalog.
+/// </remarks>
+public static class WellKnownNames
+{
+    /// <summary>Names of kinds.</summary>
+    public static class Kinds
+    {
+        /// <summary>The shock that halts a chain.</summary>
+        public const string ChainHalt = "chain-halt";
+
+        /// <summary>The shock that withdraws liquidity from a venue.</summary>
+        public const string LiquidityFlight = "liquidity-flight";
+
+        /// <summary>The monitor of service levels.</summary>
+        public const string ServiceLevel = "service-level";
+    }
+
+    /// <summary>Names of ports.</summary>
+    public static class Ports
+    {
+        /// <summary>Bad debt that attacks cause at a lender.</summary>
+        public const string AttackBadDebt = "attackBadDebt";
+
+        /// <summary>Indicator that an attack was attempted.</summary>
+        public const string Attempted = "attempted";
+
+        /// <summary>Reason why an attack was not attempted.</summary>
+        public const string BlockedBy = "blockedBy";
+
+        /// <summary>Buy orders that a venue receives.</summary>
+        public const string Buy = "buy";
+
+        /// <summary>Time that governance needs for a decision.</summary>
+        public const string DecisionTime = "decisionTime";
+
+        /// <summary>Time with degraded service.</summary>
+        public const string DegradedTime = "degradedTime";
+
+        /// <summary>Expected cost of an attack.</summary>
+        public const string ExpectedCost = "expectedCost";
+
+        /// <summary>Indicator that an instance is operating.</summary>
+        public const string IsUp = "isUp";
+
+        /// <summary>Service level of the whole system.</summary>
+        public const string Level = "level";
+
+        /// <summary>Service level of each monitored instance.</summary>
+        public const string PartLevel = "partLevel";
+
+        /// <summary>Gain of an attack if it succeeds.</summary>
+        public const string PotentialGain = "potentialGain";
+
+        /// <summary>Price of a market, venue or oracle.</summary>
+        public const string Price = "price";
+
+        /// <summary>Profit of an attack.</summary>
+        public const string Profit = "profit";
+
+        /// <summary>Time until service is restored.</summary>
+        public const string RecoveryTime = "recoveryTime";
+
+        /// <summary>Sell orders that a venue receives.</summary>
+        public const string Sell = "sell";
+
+        /// <summary>Indicator that a pause lasts beyond the horizon.</summary>
+        public const string StillPaused = "stillPaused";
+
+        /// <summary>Indicator that an attack succeeded.</summary>
+        public const string Success = "success";
+    }
+
+    /// <summary>Names of parameters.</summary>
+    public static class Parameters
+    {
+        /// <summary>Budget of an attack.</summary>
+        public const string Budget = "budget";
+
+        /// <summary>Service level that counts as full service.</summary>
+        public const string FullService = "fullService";
+
+        /// <summary>Time for which an attack holds a manipulated price.</summary>
+        public const string HoldTime = "holdTime";
+
+        /// <summary>Rule by which an attack chooses its size.</summary>
+        public const string Sizing = "sizing";
+    }
+
+    /// <summary>Names of slots.</summary>
+    public static class Slots
+    {
+        /// <summary>The chain on which an instance runs.</summary>
+        public const string Chain = "chain";
+
+        /// <summary>The governance that decides for an instance.</summary>
+        public const string Governance = "governance";
+
+        /// <summary>The target of an attack.</summary>
+        public const string Target = "target";
+
+        /// <summary>The venue that an instance reads or trades on.</summary>
+        public const string Venue = "venue";
+    }
+}

@@ -1,0 +1,87 @@
+version: 1
+campaign: flagship
+about: >-
+  A whole market over three chains, in the ten days of a crisis: lending on Ethereum and on a validity rollup, perpetual
+  contracts on an optimistic one, a bridge between them, and the validators, provers, councils and hosts behind it all.
+  What should be changed first, what does it cost, and what would still break it?
+seed: 20260101
+paths: 128
+scenario:
+  horizon: 10d
+  tick: 30m
+  instances:
+    eth: {kind: merton-jump-market, spot: 3000 USD, systemicIntensity: 12 /yr}
+    btc: {kind: merton-jump-market, spot: 60000 USD, volatility: 55 %/yr, systemicIntensity: 12 /yr, systemicLoading: 0.8}
+    region: {kind: shared-host}
+    elsewhere: {kind: shared-host}
+    validators: {kind: validator-stake, market: eth, securedValue: 2000M USD}
+    council: {kind: security-council}
+    # One chain and two rollups on it.
+    ethereum: {kind: proof-of-stake-chain, market: eth, stake: validators}
+    prover: {kind: prover-fleet, chain: ethereum}
+    optimistic: {kind: optimistic-rollup, chain: ethereum, host: region, council: council, tvl: 600M USD}
+    validity: {kind: validity-rollup, chain: ethereum, prover: prover, council: council, tvl: 400M USD}
+    # Bitcoin comes over a bridge, and is as good as what lies there.
+    bridge: {kind: multisig-bridge, chain: ethereum, market: btc, host: region, secondHost: region, signers: 9,
+             threshold: 5, largestOrganisation: 4, tvl: 200M USD, limit: governor, keyCompromise: 0.3 /yr,
+             detectionTime: 3h}
+    wrapped: {kind: peg-market, underlying: btc, bridge: bridge, par: 60000 USD, spot: 60000 USD, supply: 3333 token}
+    main-pool: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 120M USD, fee: 30 bps, liquiditySpeed: 0 /yr}
+    main-book: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 200M USD, fee: 5 bps, liquiditySpeed: 0 /yr}
+    router: {kind: optimal-router, chain: ethereum, venues: [main-pool, main-book]}
+    perps-book: {kind: constant-product-venue, chain: optimistic, market: eth, liquidity: 400M USD, fee: 5 bps, liquiditySpeed: 0 /yr}
+    wrapped-pool: {kind: constant-product-venue, chain: validity, market: wrapped, liquidity: 80M USD, fee: 30 bps, liquiditySpeed: 0 /yr}
+    main-feed: {kind: push-feed, chain: ethereum, market: eth}
+    perps-feed: {kind: push-feed, chain: optimistic, market: eth, host: region}
+    second-feed: {kind: push-feed, chain: optimistic, market: eth, host: elsewhere}
+    both-feeds: {kind: composite-oracle, chain: optimistic, market: eth, sources: [perps-feed, second-feed],
+                 rule: liquity}
+    wrapped-feed: {kind: push-feed, chain: validity, market: wrapped}
+    vaults: {kind: cdp-lending, chain: ethereum, oracle: main-feed, router: router, debt: 250M USD, cohorts: 16}
+    loans: {kind: cdp-lending, chain: validity, oracle: wrapped-feed, router: wrapped-pool, debt: 60M USD, cohorts: 16}
+    perps: {kind: perpetual-margin, chain: optimistic, oracle: perps-feed, router: perps-book, openInterest: 150M USD,
+            architecture: cross, leverage: 3}
+    guard: {kind: outflow-guard, watched: bridge, targets: bridge, reaction: 1h, hold: 12h}
+  correlations:
+    - {between: [eth, btc], correlation: 0.84}
+  stress:
+    - {name: fall, at: 2d, shock: price-jump, market: eth, size: -35 %, fall: 12h, recovery: 10d}
+    - {name: fall-of-btc, at: 2d, shock: price-jump, market: btc, size: -25 %, fall: 12h, recovery: 10d}
+    - {at: 2d, shock: gas-demand, chain: ethereum, multiple: 2.5, for: 2d}
+    - {at: 2d, shock: liquidity-flight, venue: main-pool, fraction: 60 %, for: 2d}
+    - {at: 2d, shock: liquidity-flight, venue: wrapped-pool, fraction: 60 %, for: 2d}
+    - {at: 2d, shock: liquidity-flight, venue: perps-book, fraction: 60 %, for: 2d}
+    - {name: outage, at: 54h, shock: pause, target: region, for: 6h}
+    # Who has taken over a host tells whoever believes it what he likes.
+    - {name: takeover, at: 6d, shock: host-takeover, host: region, for: 2h, severity: 0}
+    - {name: halt, at: 50h, shock: chain-halt, chain: ethereum, for: 30m}
+ledger:
+  bad-debt-on-ethereum: vaults.badDebt
+  bad-debt-of-wrapped-loans: loans.badDebt
+  losses-of-the-exchange: perps.badDebt
+  thefts: bridge.expectedLoss
+  rollups: optimistic.expectedLoss + validity.expectedLoss
+  keys-and-hosts: bridge.runningCost
+  waiting: bridge.livenessCost + optimistic.lockedCost + validity.lockedCost
+sweep:
+  vaults.liquidationThreshold: [60 %, 65 %, 70 %, 75 %, 83 %]
+  perps.oracle: [perps-feed, both-feeds]
+  perps.initialMargin: [5 %, 10 %, 20 %]
+  bridge.secondHost: [region, elsewhere]
+current: {vaults.liquidationThreshold: 83 %, perps.oracle: perps-feed, perps.initialMargin: 5 %,
+          bridge.secondHost: region}
+across:
+  fall.size: [-45 %]
+  outage.for: [15h]
+  halt.for: [6h]
+  # Once in a hundred years or so, and then for everybody at once: it must be survived, not expected.
+  takeover.severity: [1]
+objectives:
+  robustness: minimise ledger.mean
+  scalability: minimise bridge.delay.mean
+  efficiency: maximise vaults.capitalEfficiency.mean
+  margin: minimise perps.capitalPerNotional.mean
+thresholds:
+  # A thousandth of the two billion dollars at stake, a day.
+  - ledger.mean < 20M USD
+  - vaults.haircut.mean < 1 %
