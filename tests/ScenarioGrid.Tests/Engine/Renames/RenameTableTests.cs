@@ -30,7 +30,8 @@ public class RenameTableTests
     [Fact]
     public void Every_new_name_exists_and_no_old_name_is_still_in_use()
     {
-        foreach (var rename in RenameTable.All.Where(r => r.Scope != RenameScope.Key && r.NewName != "totalCost"))
+        RenameScope[] scopes = [RenameScope.Kind, RenameScope.Parameter, RenameScope.Choice, RenameScope.Measure];
+        foreach (var rename in RenameTable.All.Where(r => scopes.Contains(r.Scope) && r.NewName != "totalCost"))
         {
             foreach (var names in rename.Owners.Select(owner => GetNames(rename.Scope, owner).ToList()))
             {
