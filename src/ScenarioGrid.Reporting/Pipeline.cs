@@ -49,9 +49,8 @@ public static class Pipeline
         var frontier = Frontier.Compute(folder.Campaign, plan.Cells, results);
         var feedbackCells = DiagnosticReruns.Looped(folder.Campaign, frontier);
         var storedFeedback = FeedbackTable.Read(folder, feedbackCells);
-        var reruns = withSeries
-            ? DiagnosticReruns.Of(plan, frontier, storedFeedback is null ? feedbackCells : [])
-            : DiagnosticResults.None;
+        var missingFeedback = storedFeedback is null ? feedbackCells : [];
+        var reruns = withSeries ? DiagnosticReruns.Of(plan, frontier, missingFeedback) : DiagnosticResults.None;
         var provenance = new Provenance(
             folder.Id, folder.Manifest.Engine, folder.Manifest.InputHash,
             CellResult.Hash(results), folder.Manifest.Machine);

@@ -71,9 +71,11 @@ public static class FeedbackTable
             await group.ReadAsync(fields[i + 2], numbers[i].AsMemory());
         }
 
-        return [.. cells.Select((cell, row) => new FeedbackAttribution(cell, names[row]!,
-            new LoopEffect(numbers[0][row], numbers[1][row], numbers[2][row]),
-            new LoopEffect(numbers[3][row], numbers[4][row], numbers[5][row])))];
+        LoopEffect ReadEffect(int row, int column) =>
+            new(numbers[column][row], numbers[column + 1][row], numbers[column + 2][row]);
+
+        return [.. cells.Select(
+            (cell, row) => new FeedbackAttribution(cell, names[row]!, ReadEffect(row, 0), ReadEffect(row, 3)))];
     }
 
     private static double[] GetValues(FeedbackAttribution loop) =>

@@ -53,8 +53,9 @@ public static class DiagnosticReruns
         int[] recorded = service < 0 ? measures : [.. measures, service];
         var noImpact = new ScenarioPlan(plan.Campaign, plan.BlockPaths, withoutFeedback: true);
         var changes = CostBenefit.Changes(plan.Campaign, frontier);
+        int[] GetRecordedMeasures(long cell) => charted.Contains(cell) ? recorded : [];
         CellPaths? Simulate((long Cell, bool HasImpact) run) => run.HasImpact
-            ? SeriesRecorder.Record(monitored, run.Cell, charted.Contains(run.Cell) ? recorded : [])
+            ? SeriesRecorder.Record(monitored, run.Cell, GetRecordedMeasures(run.Cell))
             : TryRecord(noImpact, run.Cell);
 
         var cells = charted.Union(feedbackCells).Union(changes.SelectMany(c => new[] { c.From, c.To }));

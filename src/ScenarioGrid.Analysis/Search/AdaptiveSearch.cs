@@ -10,9 +10,9 @@ namespace ScenarioGrid.Analysis.Search;
 /// <param name="isScreening">
 /// True for a screening run with few paths, which guides the search but does not affect verdicts.
 /// </param>
-/// <param name="description">A description of this step of the search, for progress output.</param>
+/// <param name="phase">The phase of the search, for progress output.</param>
 public delegate Task<IReadOnlyList<CellResult>> CellRun(
-    IReadOnlyList<long> cells, bool isScreening, string description);
+    IReadOnlyList<long> cells, bool isScreening, SearchPhase phase);
 
 /// <summary>
 /// An adaptive search that finds the recommended configuration and the Pareto frontier of a grid by running only a
@@ -79,7 +79,7 @@ public sealed class AdaptiveSearch(Campaign campaign, CellRun run)
         if (_grid.Count <= MaxExhaustiveCells)
         {
             await RunMissingAsync(
-                Enumerable.Range(0, (int)_grid.Count).Select(c => (long)c), isScreening: false, "the whole grid");
+                Enumerable.Range(0, (int)_grid.Count).Select(c => (long)c), isScreening: false, SearchPhase.WholeGrid);
             return _full.Values;
         }
 
@@ -91,7 +91,7 @@ public sealed class AdaptiveSearch(Campaign campaign, CellRun run)
         }
 
         var levels = GetCoarseLevels();
-        await RunMissingAsync(GetCoarseCells(levels).Concat(named), isScreening: true, "a coarse design");
+        await RunMissingAsync(GetCoarseCells(levels).Concat(named), isScreening: true, SearchPhase.CoarseDesign);
         int[] strides =
             [.. _grid.Axes.Select((axis, a) => (axis.Levels + levels[a] - 2) / Math.Max(1, levels[a] - 1))];
         do
@@ -99,7 +99,7 @@ public sealed class AdaptiveSearch(Campaign campaign, CellRun run)
             strides = [.. strides.Select(s => Math.Max(1, (s + 1) / 2))];
             while (await RunMissingAsync(
                 FindPromising(_screened).SelectMany(c => GetNeighbours(c, strides)), isScreening: true,
-                "neighbours of promising cells"))
+                SearchPhase.PromisingNeighbours))
             {
             }
         }
@@ -107,9 +107,9 @@ public sealed class AdaptiveSearch(Campaign campaign, CellRun run)
 
         await RunMissingAsync(
             FindPromising(_screened).Concat(FindExtremes()).Concat(
-                named), isScreening: false, "the frontier and the best cells");
+                named), isScreening: false, SearchPhase.Finalists);
         while (await RunMissingAsync(
-            FindRecommendationNeighbours(), isScreening: false, "neighbours of the recommendation"))
+            FindRecommendationNeighbours(), isScreening: false, SearchPhase.RecommendationNeighbours))
         {
         }
 
@@ -118,11 +118,11 @@ public sealed class AdaptiveSearch(Campaign campaign, CellRun run)
 
     /// <summary>Runs those of the cells that have no result yet.</summary>
     /// <returns>True if any cell was run.</returns>
-    private async Task<bool> RunMissingAsync(IEnumerable<long> cells, bool isScreening, string description)
+    private async Task<bool> RunMissingAsync(IEnumerable<long> cells, bool isScreening, SearchPhase phase)
     {
         var known = isScreening ? _screened : _full;
         long[] missing = [.. cells.Distinct().Where(c => !known.ContainsKey(c)).Order()];
-        foreach (var result in missing.Length == 0 ? [] : await run(missing, isScreening, description))
+        foreach (var result in missing.Length == 0 ? [] : await run(missing, isScreening, phase))
         {
             known[result.Cell] = result;
         }

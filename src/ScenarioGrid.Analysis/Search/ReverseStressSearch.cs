@@ -4,8 +4,8 @@ namespace ScenarioGrid.Analysis.Search;
 
 /// <summary>Runs one configuration in several stress cases.</summary>
 /// <param name="cases">For each stress case, the severity in each stress direction.</param>
-/// <param name="description">A description of this step of the search, for progress output.</param>
-public delegate Task<IReadOnlyList<StressEvaluation>> StressCaseRun(IReadOnlyList<double[]> cases, string description);
+/// <param name="phase">The phase of the search, for progress output.</param>
+public delegate Task<IReadOnlyList<StressEvaluation>> StressCaseRun(IReadOnlyList<double[]> cases, SearchPhase phase);
 
 /// <summary>The result of a configuration in one stress case of a reverse stress test.</summary>
 /// <param name="Severities">
@@ -68,14 +68,14 @@ public sealed class ReverseStressSearch(IReadOnlyList<double> maxSeverities, Str
 
     /// <summary>Evaluates the configuration in the base case.</summary>
     public async Task<StressEvaluation> EvaluateBaseCaseAsync() =>
-        (await run([new double[maxSeverities.Count]], "the base case"))[0];
+        (await run([new double[maxSeverities.Count]], SearchPhase.BaseCase))[0];
 
     /// <summary>
     /// Finds the breaking point of each single stress direction. An entry is null if no limit is violated.
     /// </summary>
     public Task<BreakingPoint?[]> SearchSingleAsync() => SearchAlongAsync(
         [.. maxSeverities.Select((_, d) => maxSeverities.Select((_, i) => i == d ? 1.0 : 0).ToArray())],
-        "single stresses");
+        SearchPhase.SingleStresses);
 
     /// <summary>Finds the mildest combined stress that violates a limit, or null if there is none.</summary>
     /// <param name="single">The result of <see cref="SearchSingleAsync"/>.</param>
@@ -83,7 +83,7 @@ public sealed class ReverseStressSearch(IReadOnlyList<double> maxSeverities, Str
     {
         double[] line = [.. single.Select(p => p is null ? 0 : 1 / p.Evaluation.Distance)];
         line = line.Any(s => s > 0) ? line : [.. maxSeverities.Select(_ => 1.0)];
-        var best = (await SearchAlongAsync([Normalise(line)], "combined stress"))[0];
+        var best = (await SearchAlongAsync([Normalise(line)], SearchPhase.CombinedStress))[0];
         for (var turn = InitialRotation; best is not null && turn >= MinRotation; turn /= 2)
         {
             var current = Normalise(best.Evaluation.Severities);
@@ -92,7 +92,7 @@ public sealed class ReverseStressSearch(IReadOnlyList<double> maxSeverities, Str
             double[][] rotated = [.. Enumerable.Range(0, current.Length)
                 .SelectMany(axis => new[] { Rotate(axis, turn), Rotate(axis, -turn) })
                 .Where(l => l.All(double.IsFinite))];
-            var nearer = (await SearchAlongAsync(rotated, "other stress combinations")).OfType<BreakingPoint>()
+            var nearer = (await SearchAlongAsync(rotated, SearchPhase.OtherCombinations)).OfType<BreakingPoint>()
                 .Where(p => p.Evaluation.Distance < best.Evaluation.Distance).MinBy(p => p.Evaluation.Distance);
             best = nearer ?? best;
         }
@@ -106,7 +106,7 @@ public sealed class ReverseStressSearch(IReadOnlyList<double> maxSeverities, Str
         return [.. line.Select(s => s / length)];
     }
 
-    private async Task<BreakingPoint?[]> SearchAlongAsync(double[][] lines, string description)
+    private async Task<BreakingPoint?[]> SearchAlongAsync(double[][] lines, SearchPhase phase)
     {
         var tried = lines.Select(_ => new SortedDictionary<double, StressEvaluation>()).ToArray();
         for (var round = 0; round < Rounds; round++)
@@ -120,7 +120,7 @@ public sealed class ReverseStressSearch(IReadOnlyList<double> maxSeverities, Str
             }
 
             double[][] severities = [.. requests.Select(a => lines[a.Line].Select(s => s * a.At).ToArray())];
-            var cases = await run(severities, description);
+            var cases = await run(severities, phase);
             foreach (var ((line, at), evaluation) in requests.Zip(cases).Where(w => w.Second.Result.Error is null))
             {
                 tried[line][at] = evaluation;

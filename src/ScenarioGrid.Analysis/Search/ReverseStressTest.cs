@@ -60,7 +60,7 @@ public sealed class ReverseStressTest
         }
 
         var evaluated = cell is null ? campaign.WithoutSweep() : campaign;
-        var results = await runRound(evaluated, [cell ?? 0], "the required stress cases");
+        var results = await runRound(evaluated, [cell ?? 0], SearchPhase.RequiredStressCases);
         return result with { Assessment = Assess(evaluated, results[0]) };
     }
 
@@ -126,7 +126,7 @@ public sealed class ReverseStressTest
     }
 
     /// <summary>Runs the configuration in some stress cases, each given by its severity in every direction.</summary>
-    private async Task<IReadOnlyList<StressEvaluation>> EvaluateAsync(IReadOnlyList<double[]> cases, string description)
+    private async Task<IReadOnlyList<StressEvaluation>> EvaluateAsync(IReadOnlyList<double[]> cases, SearchPhase phase)
     {
         var round = _campaign.WithOnlyVariants(
             cases.Select(severities => _configuration.Concat(GetStressedValues(_campaign, _directions, severities))));
@@ -134,7 +134,7 @@ public sealed class ReverseStressTest
 
         // Cases that round to the same parameter values share a cell.
         long[] cells = [.. round.Sweep.Presets.Select(preset => preset.Cell)];
-        var results = (await _runRound(round, [.. cells.Distinct().Order()], description)).ToDictionary(r => r.Cell);
+        var results = (await _runRound(round, [.. cells.Distinct().Order()], phase)).ToDictionary(r => r.Cell);
         var evaluations = cases.Zip(cells, (severities, cell) =>
             new StressEvaluation(severities, results[cell], EvaluateLimits(round, results[cell]))).ToList();
         _failedCases.AddRange(evaluations.Where(evaluation => evaluation.Result.Error is not null));

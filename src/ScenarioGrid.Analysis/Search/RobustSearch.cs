@@ -51,8 +51,8 @@ public static class RobustSearch
     private static async Task<RobustSearchResult> SearchOnceAsync(Campaign campaign, RoundRunner runRound)
     {
         var screening = campaign.WithPaths(AdaptiveSearch.GetScreeningPaths(campaign));
-        var search = new AdaptiveSearch(campaign, (cells, isScreening, description) =>
-            runRound(isScreening ? screening : campaign, cells, description));
+        var search = new AdaptiveSearch(campaign, (cells, isScreening, phase) =>
+            runRound(isScreening ? screening : campaign, cells, phase));
         var results = await search.RunAsync();
 
         var grid = new CellGrid(campaign.Sweep, campaign.Seed);

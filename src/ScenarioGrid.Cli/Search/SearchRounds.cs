@@ -64,7 +64,8 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
     {
         for (var pass = 0; pass < MaxPasses; pass++)
         {
-            var found = await search((campaign, cells, purpose) => RunAsync(campaign, cells, purpose, stop));
+            var found = await search(
+                (campaign, cells, phase) => RunAsync(campaign, cells, SearchPhaseText.GetLabel(phase), stop));
             if (grid.Embedded is not null || await ConfirmRoundsAsync(stop))
             {
                 return found;

@@ -41,12 +41,10 @@ public sealed record ChartData(
     {
         var (drawn, omitted) = SelectCells(data);
         var columns = data.Axes.Select((a, i) => Column.Of(data, i, drawn)).ToList();
-        return new ChartData(
-            [.. columns.Select(c => c.Info)],
-            [.. data.Frontier.Objectives.Select((o, i) => new ObjectiveColumn(
-                data.ObjectiveWords[i], o.Axis, data.ObjectiveUnits[i].Name, o.Direction == Direction.Maximise))],
-            [.. drawn.Select(c => CreateRow(data, c, columns))],
-            omitted)
+        var objectives = data.Frontier.Objectives.Select((o, i) => new ObjectiveColumn(
+            data.ObjectiveWords[i], o.Axis, data.ObjectiveUnits[i].Name, o.Direction == Direction.Maximise));
+        var rows = drawn.Select(c => CreateRow(data, c, columns));
+        return new ChartData([.. columns.Select(c => c.Info)], [.. objectives], [.. rows], omitted)
         {
             Names = data.Named.ToDictionary(c => c.Index, c => data.Campaign.GetCellName(c.Index)!),
         };
@@ -101,7 +99,8 @@ public sealed record ChartData(
             double[] levels = [.. cells.Select(c => c.Settings[axis]).Distinct().Order()];
             var info = data.Axes[axis];
             var unit = DisplayUnit.Of(info.Unit, levels);
-            return levels.Length <= LevelsMax || info.Unit is null || levels.Any(double.IsInfinity)
+            var isByLevel = levels.Length <= LevelsMax || info.Unit is null || levels.Any(double.IsInfinity);
+            return isByLevel
                 ? new Column(
                     new SettingColumn(info.Name, "", [.. levels.Select(l => data.Label(axis, l))]), levels, unit)
                 : new Column(new SettingColumn(info.Name, unit.Name, null), null, unit);

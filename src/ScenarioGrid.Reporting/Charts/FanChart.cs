@@ -12,8 +12,8 @@ public static class FanChart
     /// <summary>Start times that are closer than this share of the horizon share one label.</summary>
     private const double OnsetGap = 0.05;
 
-    private static readonly (int Low, int High, string Name, double Opacity)[] Bands =
-        [(0, 6, "1\u201399 %", 0.16), (1, 5, "5\u201395 %", 0.22), (2, 4, "25\u201375 %", 0.34)];
+    private static readonly QuantileBand[] Bands =
+        [new(0, 6, "1\u201399 %", 0.16), new(1, 5, "5\u201395 %", 0.22), new(2, 4, "25\u201375 %", 0.34)];
 
     /// <summary>Creates one chart per cell that has series. Constant measures are listed in a note instead.</summary>
     public static IEnumerable<Chart> Of(ReportData data)
@@ -166,15 +166,19 @@ public static class FanChart
     }
 
     /// <summary>Numbers the shocks and attacks that start within the horizon, in order of time.</summary>
-    internal static IReadOnlyList<Onset> Onsets(ReportData data) =>
-    [
-        .. data.Campaign.Shocks.Select(s => s.Name)
-            .Concat(data.Campaign.Instances.Where(i => i.Time is not null).Select(i => i.Name))
-            .Select(name => (Name: name, Seconds: data.Stress.Of(name).Onset))
-            .Where(o => o.Seconds <= data.Campaign.Ticks * data.Campaign.TickSeconds)
-            .OrderBy(o => o.Seconds).ThenBy(o => o.Name, StringComparer.Ordinal)
-            .Select((o, i) => new Onset(i + 1, o.Name, o.Seconds)),
-    ];
+    internal static IReadOnlyList<Onset> Onsets(ReportData data)
+    {
+        var campaign = data.Campaign;
+        var attacks = campaign.Instances.Where(i => i.Time is not null).Select(i => i.Name);
+        var names = campaign.Shocks.Select(s => s.Name).Concat(attacks);
+        var starts = names.Select(name => (Name: name, Seconds: data.Stress.Of(name).Onset))
+            .Where(o => o.Seconds <= campaign.Ticks * campaign.TickSeconds);
+        var ordered = starts.OrderBy(o => o.Seconds).ThenBy(o => o.Name, StringComparer.Ordinal);
+        return [.. ordered.Select((o, i) => new Onset(i + 1, o.Name, o.Seconds))];
+    }
+
+    /// <summary>A band between two quantiles, given as indices into <see cref="CellSeries.Levels"/>.</summary>
+    private sealed record QuantileBand(int Low, int High, string Name, double Opacity);
 }
 
 /// <summary>A shock or attack on the time axis.</summary>

@@ -135,7 +135,7 @@ public static class HeatMapChart
         Squares(data, slice, pair, response).Select(s => s.Value).Where(double.IsFinite).Distinct().Count() > 1;
 
     /// <summary>Returns the value of each square, which is NaN if the cell could not be computed.</summary>
-    private static List<(int X, int Y, double Value)> Squares(
+    private static List<GridValue> Squares(
         ReportData data, Slice slice, (int X, int Y) pair, Response response)
     {
         var xs = slice.Levels(pair.X);
@@ -143,7 +143,7 @@ public static class HeatMapChart
         long CellAt(int x, int y) => slice.At(slice.At(slice.Centre, pair.X, xs[x]), pair.Y, ys[y]);
         return [.. from x in Enumerable.Range(0, xs.Length)
                    from y in Enumerable.Range(0, ys.Length)
-                   select (x, y, data.EstimateOf(CellAt(x, y), response.Measure, response.Statistic)?.Value
+                   select new GridValue(x, y, data.EstimateOf(CellAt(x, y), response.Measure, response.Statistic)?.Value
                        ?? double.NaN)];
     }
 
@@ -211,7 +211,7 @@ public static class HeatMapChart
 
     /// <summary>Creates the data of a square: its position, its value and its position on the colour scale.</summary>
     private static object Square(
-        (int X, int Y, double Value) square, DisplayUnit unit, Func<double, double> share, bool isLabelled)
+        GridValue square, DisplayUnit unit, Func<double, double> share, bool isLabelled)
     {
         double? place = double.IsFinite(square.Value) ? Math.Round(share(square.Value), 4) : null;
         return new
@@ -237,4 +237,6 @@ public static class HeatMapChart
     ];
 
     private static string Short(double value) => QuantityFormat.Number(value);
+
+    private sealed record GridValue(int X, int Y, double Value);
 }

@@ -21,7 +21,9 @@ public static class ParallelChart
             return null;
         }
 
-        var axes = cells.Settings.Select((s, i) => Axis(cells, ChartData.SettingAt + i, s.Name, s.Unit, s.Labels, true))
+        var settingAxes = cells.Settings.Select(
+            (s, i) => Axis(cells, ChartData.SettingAt + i, s.Name, s.Unit, s.Labels, true));
+        var axes = settingAxes
             .Concat(cells.Objectives.Select((o, i) => Axis(cells, cells.ObjectiveAt(i), o.Name, o.Unit, null, false)));
         return new Chart
         {

@@ -13,15 +13,12 @@ internal sealed record Response(int Measure, string Statistic, string Name, Unit
     public static IReadOnlyList<Response> Of(ReportData data)
     {
         var campaign = data.Campaign;
-        return
-        [
-            .. campaign.Objectives.Select(o => (o.Measure, o.Statistic))
-                .Concat(campaign.Limits.Select(t => (t.Measure, t.Statistic)))
-                .Concat(campaign.Measures.Select((_, m) => (Measure: m, Statistic: campaign.Statistics[0])))
-                .Distinct()
-                .Select(r => new Response(
-                    r.Measure, r.Statistic, MeasureLabels.Get(campaign, r.Measure, r.Statistic),
-                    data.Campaign.GetUnit(r.Measure, r.Statistic))),
-        ];
+        var objectives = campaign.Objectives.Select(o => (o.Measure, o.Statistic));
+        var limits = campaign.Limits.Select(t => (t.Measure, t.Statistic));
+        var means = campaign.Measures.Select((_, m) => (Measure: m, Statistic: campaign.Statistics[0]));
+        Response Create(int measure, string statistic) => new(
+            measure, statistic, MeasureLabels.Get(campaign, measure, statistic), campaign.GetUnit(measure, statistic));
+
+        return [.. objectives.Concat(limits).Concat(means).Distinct().Select(r => Create(r.Measure, r.Statistic))];
     }
 }

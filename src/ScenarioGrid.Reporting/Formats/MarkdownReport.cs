@@ -95,7 +95,7 @@ public sealed class MarkdownReport : ReportFormat
         var others = data.Others.Where(o => choice.RunnersUp.All(r => r.Cell.Index != o.Cell.Index)).ToList();
         if (others.Count > 0)
         {
-            writer.WriteLine($"\nFor comparison, {data.NamedWords}:\n");
+            writer.WriteLine($"\nFor comparison ({data.NamedWords}):\n");
             others.ForEach(o => writer.WriteLine($"- {Plain(data.Describe(o))}"));
         }
 

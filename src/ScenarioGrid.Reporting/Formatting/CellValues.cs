@@ -22,9 +22,12 @@ public static class CellValues
             return new FormattedValue(value, axis.Label(value));
         }
 
-        return parameter.Choices is { } choices
-            ? new FormattedValue(choices[(int)value], choices[(int)value])
-            : new FormattedValue(value != 0, value != 0 ? "true" : "false");
+        if (parameter.Choices is { } choices)
+        {
+            return new FormattedValue(choices[(int)value], choices[(int)value]);
+        }
+
+        return new FormattedValue(value != 0, value != 0 ? "true" : "false");
     }
 
     /// <summary>Formats a quantity. The value is in base units and the text uses a unit that suits its size.</summary>

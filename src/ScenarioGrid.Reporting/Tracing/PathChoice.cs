@@ -74,10 +74,12 @@ public sealed record PathChoice(int Path, string Why = "", string? Note = null)
         var label = MeasureLabels.Get(campaign, objective.Measure)
             + (values.Length < campaign.Paths
                 ? $" (a subset of the {campaign.Paths} paths; the trace command uses all of them)" : "");
+        var reason = Array.TrueForAll(values, v => v.Equals(values[path]))
+            ? $": all {values.Length} have the same {label}"
+            : $": the {text} of {values.Length} by {label}";
         return new PathChoice(
             path,
-            Array.TrueForAll(values, v => v.Equals(values[path]))
-                ? $": all {values.Length} have the same {label}" : $": the {text} of {values.Length} by {label}",
+            reason,
             string.Create(CultureInfo.InvariantCulture,
                 $"{text} of {values.Length} paths by {measure}: path {path} with {values[path]:R}"));
     }

@@ -18,18 +18,24 @@ internal static class PathStress
         var campaign = plan.Campaign;
         var settings = plan.Cells.Settings(cell);
         var times = plan.GetSchedule(settings);
-        var crises = campaign.Crises.Select(c =>
-            (Moment: times.Of(c.Name), What: $"crisis {c.Crisis}", On: "", Size: ""));
-        var shocks = campaign.Shocks.Where(s => !BelongsToCrisis(campaign, s.Time)).Select(s =>
-            (Moment: times.Of(s.Name), What: s.Kind.Name.Replace('-', ' '),
-                On: plan.WiringVariants.ResolveInstance(s.Target, settings), Size: Size(
-                    s.Kind, plan.GetParameterValues(s, settings))));
+        ScheduledStress DescribeShock(ShockSpec shock)
+        {
+            var moment = times.Of(shock.Name);
+            var target = plan.WiringVariants.ResolveInstance(shock.Target, settings);
+            var size = Size(shock.Kind, plan.GetParameterValues(shock, settings));
+            return new ScheduledStress(moment, shock.Kind.Name.Replace('-', ' '), target, size);
+        }
+
+        var crises = campaign.Crises.Select(c => new ScheduledStress(times.Of(c.Name), $"crisis {c.Crisis}", "", ""));
+        var shocks = campaign.Shocks.Where(s => !BelongsToCrisis(campaign, s.Time)).Select(DescribeShock);
         return crises.Concat(shocks).Where(e => e.Moment.Severity > 0)
             .GroupBy(e => plan.GetOnset(e.Moment, path))
-            .Select(simultaneous => (simultaneous.Key, string.Join("; ", simultaneous
-                .GroupBy(e => (e.What, e.Size, e.Moment.Severity), e => e.On)
-                .Select(same => Text(same.Key.What, [.. same], same.Key.Size, same.Key.Severity)))));
+            .Select(simultaneous => (simultaneous.Key, Join(simultaneous)));
     }
+
+    private static string Join(IEnumerable<ScheduledStress> events) => string.Join("; ", events
+        .GroupBy(e => (e.Name, e.Size, e.Moment.Severity), e => e.Target)
+        .Select(same => Text(same.Key.Name, [.. same], same.Key.Size, same.Key.Severity)));
 
     private static bool BelongsToCrisis(Campaign campaign, StressTime time) => time is { IsNested: true, After: { } leader }
         && (campaign.Crises.Any(c => c.Name == leader)
@@ -41,11 +47,13 @@ internal static class PathStress
         .Where(p => p.First.Unit is { } unit && !unit.IsCompatibleWith(Second.Info))
         .Select(p => $"{DisplayNames.FromIdentifier(p.First.Name)} {DisplayUnit.Text(p.Second, p.First.Unit)}"));
 
-    private static string Text(string what, string[] on, string size, double severity)
+    private static string Text(string name, string[] targets, string size, double severity)
     {
         string[] details = [size, severity == 1 ? "" : $"severity {QuantityFormat.Number(severity)}"];
         var summary = string.Join(", ", details.Where(d => d.Length > 0));
-        return what + (on[0].Length > 0 ? $" on {Prose.List(on)}" : "")
+        return name + (targets[0].Length > 0 ? $" on {Prose.List(targets)}" : "")
             + (summary.Length > 0 ? $" ({summary})" : "");
     }
+
+    private sealed record ScheduledStress(EffectiveStress Moment, string Name, string Target, string Size);
 }

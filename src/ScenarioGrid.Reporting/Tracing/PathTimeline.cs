@@ -43,16 +43,7 @@ public sealed class PathTimeline
         _campaign = plan.Campaign;
         _cell = cell;
         _path = path;
-        _sources =
-        [
-            .. from instance in _campaign.Instances.Index()
-               let component = instance.Item.Kind.Create(instance.Item.Values)
-               from port in instance.Item.Kind.Ports.Index()
-               where port.Item is { IsList: false, Rows: 1 } && (port.Item.Kind == LaneKind.StressInput
-                   || (port.Item.Kind is LaneKind.Output or LaneKind.Push && IsRelevant(instance.Index, port.Item)))
-               select new Source(instance.Index, port.Index, port.Item, ((Lane)port.Item.Read(component)).Initial,
-                   new PathTrack(_campaign.Ticks, port.Item.Aggregation == Aggregation.Total)),
-        ];
+        _sources = [.. _campaign.Instances.SelectMany(CreateSources)];
     }
 
     /// <summary>The priority of an event when there are too many to list, highest first.</summary>
@@ -118,6 +109,20 @@ public sealed class PathTimeline
 
         timeline.BuildEntries(measures);
         return timeline;
+    }
+
+    private IEnumerable<Source> CreateSources(InstanceSpec spec, int instance)
+    {
+        var component = spec.Kind.Create(spec.Values);
+        foreach (var (index, port) in spec.Kind.Ports.Index().Where(p => p.Item is { IsList: false, Rows: 1 }))
+        {
+            var isWritten = port.Kind is LaneKind.Output or LaneKind.Push;
+            if (port.Kind == LaneKind.StressInput || (isWritten && IsRelevant(instance, port)))
+            {
+                var track = new PathTrack(_campaign.Ticks, port.Aggregation == Aggregation.Total);
+                yield return new Source(instance, index, port, ((Lane)port.Read(component)).Initial, track);
+            }
+        }
     }
 
     private bool IsRelevant(int instance, PortInfo port) => port.IsLossOrForcedTransfer || port.IsEvent || IsState(port)
@@ -205,10 +210,10 @@ public sealed class PathTimeline
         var change = after / before - 1;
         if (Math.Abs(change) >= MinPriceMove)
         {
-            yield return new PathEvent(Seconds(from), [],
-                $"price of {Name(source)} {(change < 0 ? "falls" : "rises")} from {Text(before, source)} to "
-                + $"{Text(after, source)} by {Clock(Seconds(until))} ({(change > 0 ? "+" : "")}"
-                + $"{QuantityFormatter.Text(change, Fraction.Info)})", Rank.Stress, 1 + Math.Abs(change));
+            var percent = (change > 0 ? "+" : "") + QuantityFormatter.Text(change, Fraction.Info);
+            var text = $"price of {Name(source)} {(change < 0 ? "falls" : "rises")} from {Text(before, source)} to "
+                + $"{Text(after, source)} by {Clock(Seconds(until))} ({percent})";
+            yield return new PathEvent(Seconds(from), [], text, Rank.Stress, 1 + Math.Abs(change));
         }
     }
 
@@ -254,10 +259,15 @@ public sealed class PathTimeline
     }
 
     /// <summary>Finds the intervals during which a measure was beyond its limit.</summary>
-    private IEnumerable<PathEvent> FindViolations(Source source) => _campaign.Limits
-        .Where(t => AppliesTo(t, source) && PathOutcome.IsOfValues(t)).DistinctBy(t => (t.Sign, t.Limit))
-        .SelectMany(t => FindIntervals(source, v => !PathOutcome.Keeps(t, v),
-            $"{source.Port.DisplayName} {(t.Sign[0] == '<' ? "above" : "below")} {Text(t.Limit, source)}"));
+    private IEnumerable<PathEvent> FindViolations(Source source)
+    {
+        string Describe(LimitSpec limit) =>
+            $"{source.Port.DisplayName} {(limit.Sign[0] == '<' ? "above" : "below")} {Text(limit.Limit, source)}";
+
+        return _campaign.Limits
+            .Where(t => AppliesTo(t, source) && PathOutcome.IsOfValues(t)).DistinctBy(t => (t.Sign, t.Limit))
+            .SelectMany(t => FindIntervals(source, v => !PathOutcome.Keeps(t, v), Describe(t)));
+    }
 
     private IEnumerable<PathEvent> FindIntervals(Source source, Func<double, bool> predicate, string state)
     {

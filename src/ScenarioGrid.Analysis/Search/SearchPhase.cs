@@ -1,0 +1,35 @@
+namespace ScenarioGrid.Analysis.Search;
+
+/// <summary>The phase of a search to which a round of evaluations belongs.</summary>
+public enum SearchPhase
+{
+    /// <summary>Every cell of a grid that is small enough to evaluate completely.</summary>
+    WholeGrid,
+
+    /// <summary>A coarse sample of the grid.</summary>
+    CoarseDesign,
+
+    /// <summary>The neighbours of the best cells found by screening.</summary>
+    PromisingNeighbours,
+
+    /// <summary>The frontier and the best cells, with the full number of paths.</summary>
+    Finalists,
+
+    /// <summary>The neighbours of the recommended cell.</summary>
+    RecommendationNeighbours,
+
+    /// <summary>The stress cases that the campaign requires.</summary>
+    RequiredStressCases,
+
+    /// <summary>The base case of a reverse stress test.</summary>
+    BaseCase,
+
+    /// <summary>Each stress direction alone.</summary>
+    SingleStresses,
+
+    /// <summary>The first combination of stress directions.</summary>
+    CombinedStress,
+
+    /// <summary>Variations of the combination that is nearest to the base case.</summary>
+    OtherCombinations,
+}
