@@ -63,7 +63,8 @@ public static class ChecksummedParquet
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         hash.AppendData(bytes.AsSpan(0, checksumStart));
         hash.AppendData(bytes.AsSpan(checksumStart + ChecksumBytes));
-        return hash.GetHashAndReset().AsSpan().SequenceEqual(bytes.AsSpan(checksumStart + Marker.Length, SHA256.HashSizeInBytes))
+        return hash.GetHashAndReset().AsSpan().SequenceEqual(
+            bytes.AsSpan(checksumStart + Marker.Length, SHA256.HashSizeInBytes))
             ? bytes
             : throw new InvalidDataException("its checksum does not match");
     }

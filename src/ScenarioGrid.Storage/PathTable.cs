@@ -90,7 +90,8 @@ public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPa
     /// Formats settings as "twap.window=1800 pool.liquidity=4E+07", which is readable in queries and can be parsed back
     /// exactly.
     /// </summary>
-    private string FormatSettings(double[] settings) => string.Join(' ', folder.Grid.Axes.Concat(folder.Campaign.StressCases.Axes)
+    private string FormatSettings(double[] settings) =>
+        string.Join(' ', folder.Grid.Axes.Concat(folder.Campaign.StressCases.Axes)
         .Zip(settings, (axis, value) => FormattableString.Invariant($"{axis.Name}={value:R}")));
 
     private static double[] Settings(string text) => [.. text.Split(' ', StringSplitOptions.RemoveEmptyEntries)

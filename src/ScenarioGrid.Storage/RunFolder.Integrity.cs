@@ -23,7 +23,8 @@ public sealed partial class RunFolder
     {
         if (_manifest is { State: "completed", ResultHash: { } written } && written != hash)
         {
-            throw CreateDamageError(FullPath, $"its results have the hash {hash[..16]}, but the manifest records {written}");
+            throw CreateDamageError(
+                FullPath, $"its results have the hash {hash[..16]}, but the manifest records {written}");
         }
     }
 
@@ -76,7 +77,8 @@ public sealed partial class RunFolder
     }
 
     /// <summary>Creates an exception that names the damaged file and the command that restores it.</summary>
-    private RunFolderException CreateDamageError(string path, string reason) => new($"{path} is truncated or damaged ({reason}); "
+    private RunFolderException CreateDamageError(string path, string reason) =>
+        new($"{path} is truncated or damaged ({reason}); "
         + (_manifest.Cluster is { } cluster
             ? $"fetch it again with: scenariogrid show {Id} --cluster {cluster}"
             : $"compute it again with: scenariogrid resume {Id}"));

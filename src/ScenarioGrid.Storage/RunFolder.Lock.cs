@@ -12,7 +12,8 @@ public sealed partial class RunFolder
         {
             if (File.Exists(GetLockPath(path)))
             {
-                using var probe = new FileStream(GetLockPath(path), FileMode.Open, FileAccess.ReadWrite, FileShare.None);
+                using var probe = new FileStream(
+                    GetLockPath(path), FileMode.Open, FileAccess.ReadWrite, FileShare.None);
             }
 
             return false;

@@ -133,7 +133,8 @@ public sealed partial class RunFolder
             return open.Results;
         }
 
-        return IsLarge ? ReadShardAsync(shard).GetAwaiter().GetResult() : _index.GetRange(GetFirstCell(shard), CountCells(shard));
+        return IsLarge
+            ? ReadShardAsync(shard).GetAwaiter().GetResult() : _index.GetRange(GetFirstCell(shard), CountCells(shard));
     }
 
     /// <summary>
@@ -160,7 +161,8 @@ public sealed partial class RunFolder
                 }
 
                 var results = IsLarge
-                    ? Enumerable.Range(0, CountCells(shard)).Select(i => new CellResult(GetFirstCell(shard) + i, [], null))
+                    ? Enumerable.Range(0, CountCells(shard)).Select(
+                        i => new CellResult(GetFirstCell(shard) + i, [], null))
                     : await ReadPartAsync(shard);
                 results.ToList().ForEach(_index.Add);
             }

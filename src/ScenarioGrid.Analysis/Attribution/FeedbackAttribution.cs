@@ -40,11 +40,13 @@ public sealed record FeedbackAttribution(long Cell, string Instance, LoopEffect 
     /// <param name="withImpact">The values with price impact, indexed by measure and path.</param>
     /// <param name="withoutImpact">The values without price impact.</param>
     /// <returns>One attribution for each instance that makes forced sales.</returns>
-    public static IEnumerable<FeedbackAttribution> Of(Campaign campaign, long cell, double[][] withImpact, double[][] withoutImpact)
+    public static IEnumerable<FeedbackAttribution> Of(
+        Campaign campaign, long cell, double[][] withImpact, double[][] withoutImpact)
     {
         ArgumentNullException.ThrowIfNull(campaign);
         return FindLoops(campaign).Select(m => new FeedbackAttribution(cell, m.Instance,
-            LoopEffect.Of(withImpact[m.Forced], withoutImpact[m.Forced]), LoopEffect.Of(withImpact[m.Loss], withoutImpact[m.Loss])));
+            LoopEffect.Of(withImpact[m.Forced], withoutImpact[m.Forced]), LoopEffect.Of(
+                withImpact[m.Loss], withoutImpact[m.Loss])));
     }
 
     private static IEnumerable<LoopMeasures> FindLoops(Campaign campaign) =>
@@ -64,5 +66,6 @@ public readonly record struct LoopEffect(double Whole, double Cut, double AddedL
 {
     /// <summary>Compares the values of the same paths with and without price impact.</summary>
     public static LoopEffect Of(double[] withImpact, double[] withoutImpact) =>
-        new(new Sample(withImpact).Mean, new Sample(withoutImpact).Mean, PairedDifference.Compute(withImpact, withoutImpact).Low);
+        new(new Sample(withImpact).Mean, new Sample(withoutImpact).Mean,
+            PairedDifference.Compute(withImpact, withoutImpact).Low);
 }

@@ -13,7 +13,8 @@ public static class ReverseStressFindings
     /// <summary>The share of its base case value below which a reserve counts as depleted.</summary>
     private const double DepletedShare = 0.5;
 
-    /// <summary>A combined stress takes precedence if its distance is below this share of the nearest single one.</summary>
+    /// <summary>A combined stress takes precedence if its distance is below this share of the nearest single
+    /// one.</summary>
     private const double CombinedDistanceRatio = 0.9;
 
     /// <summary>Returns the breaking point that is nearest to the base case, or null if there is none.</summary>

@@ -7,6 +7,7 @@ using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Search;

@@ -84,7 +84,8 @@ public static class EffectCharts
     private static object Series(SensitivityAnalysis effect, Func<AxisEffect, double> share) =>
         new { data = effect.Axes.Select(a => new DisplayUnit(0.01, "%").Show(share(a))).ToArray() };
 
-    private static object Intervals(SensitivityAnalysis effect, Func<(Estimate First, Estimate Total), Estimate> select) =>
+    private static object Intervals(
+        SensitivityAnalysis effect, Func<(Estimate First, Estimate Total), Estimate> select) =>
         new
     {
         data = effect.Axes.Select((a, i) => a.Indices is { } both

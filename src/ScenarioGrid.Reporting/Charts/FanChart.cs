@@ -35,6 +35,7 @@ public static class FanChart
     {
         var horizon = data.Campaign.Ticks * data.Campaign.TickSeconds;
         var time = DisplayUnit.Of(Second.Info, [horizon]);
+        var constants = constant.Select(s => $"{GetLabel(data, s)} {FormatConstant(data, s)}");
         var isChosen = data.Recommendation?.Cell.Index == cell;
         return new Chart
         {
@@ -52,7 +53,7 @@ public static class FanChart
             [
                 .. Onsets(data).Select(o => $"{o.Number} {o.Name} at {QuantityFormatter.Time(o.Seconds)}"),
                 .. constant.Count == 0 ? Array.Empty<string>()
-                    : [$"unchanged: {string.Join(", ", constant.Select(s => $"{GetLabel(data, s)} {FormatConstant(data, s)}"))}"],
+                    : [$"unchanged: {string.Join(", ", constants)}"],
             ],
             Height = 340,
         };
@@ -100,7 +101,8 @@ public static class FanChart
         var bands = Bands.Select(b => (object)new { data = points.Select(p => At(p, b.Low, b.High)).ToArray() });
         return new
         {
-            yAxis = new { name = unit.Label(Parts.Short(GetLabel(data, series))), min = low, max = high, interval = step },
+            yAxis = new { name = unit.Label(
+                Parts.Short(GetLabel(data, series))), min = low, max = high, interval = step },
             series = bands.Append(new { data = points.Select(p => At(p, 3)).ToArray() }).ToArray(),
         };
     }

@@ -177,7 +177,8 @@ internal static class Parts
         var step = power * multiples.FirstOrDefault(multiple => lead <= multiple, 10);
         var first = Math.Floor(low / step + 1e-9);
         var last = Math.Ceiling(high / step - 1e-9);
-        return new AxisRange(RemoveRoundingError(first * step), RemoveRoundingError(Math.Max(last, first + 1) * step), RemoveRoundingError(step));
+        return new AxisRange(RemoveRoundingError(first * step), RemoveRoundingError(Math.Max(last, first + 1) * step),
+            RemoveRoundingError(step));
     }
 
     /// <summary>

@@ -48,7 +48,8 @@ public static class PathChart
         {
             Id = "path",
             Title = "Price and losses over time",
-            About = $"The upper chart shows the {priceName}. The lower chart shows cumulative losses, excluding changes "
+            About =
+                $"The upper chart shows the {priceName}. The lower chart shows cumulative losses, excluding changes "
                 + "in the value of holdings. The numbers refer to the event timeline.",
             Option = new
             {
@@ -63,7 +64,8 @@ public static class PathChart
                     new { left = Left, right = Right, top = 224, bottom = 44, outerBoundsMode = "none" },
                 },
                 xAxis = new[] { Time(path, time, 0), Time(path, time, 1) },
-                yAxis = new[] { CreateVerticalAxis(priceName, 0), CreateVerticalAxis(money.Label("cumulative loss"), 1) },
+                yAxis = new[] { CreateVerticalAxis(priceName, 0),
+                    CreateVerticalAxis(money.Label("cumulative loss"), 1) },
                 series,
             },
             Table = "columns",

@@ -68,7 +68,8 @@ public sealed class CsvReport : ReportFormat
         ];
     }
 
-    private static string AppendUnit(string name, string? unit) => string.IsNullOrEmpty(unit) ? name : $"{name} [{unit}]";
+    private static string AppendUnit(string name, string? unit) =>
+        string.IsNullOrEmpty(unit) ? name : $"{name} [{unit}]";
 
     private static string Number(double value) =>
         double.IsFinite(value) ? value.ToString("R", CultureInfo.InvariantCulture) : "";

@@ -11,7 +11,8 @@ public static class Prose
     }
 
     /// <summary>Returns a text with its first letter in upper case.</summary>
-    public static string Capitalise(string text) => text.Length == 0 ? text : char.ToUpperInvariant(text[0]) + text[1..];
+    public static string Capitalise(string text) =>
+        text.Length == 0 ? text : char.ToUpperInvariant(text[0]) + text[1..];
 
     /// <summary>Returns a number followed by a regular noun, such as "1 cell" or "3 cells".</summary>
     public static string Count(long number, string noun) =>

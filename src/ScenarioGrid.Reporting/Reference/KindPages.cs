@@ -30,7 +30,8 @@ public static class KindPages
             Fact.Of("number", crisis.Id),
             Fact.Of("schedule", $"{string.Join(", ", StressTime.Fields)}; after, with"),
         ];
-        var roles = FactTable.Of("roles", ["name", "meaning"], crisis.Roles.Select(r => new[] { r.Name, r.Description }));
+        var roles = FactTable.Of(
+            "roles", ["name", "meaning"], crisis.Roles.Select(r => new[] { r.Name, r.Description }));
         var events = FactTable.Of("events", ["kind", "settings"], crisis.Events.Select(e => CreateEventRow(e.Entry)));
         return new Explanation(crisis.Name, "crisis", crisis.Description, [], facts, [roles, events]);
     }
@@ -94,7 +95,8 @@ public static class KindPages
         {
             var resources = string.Join(", ", kind.Parameters.Where(p => p.IsAttackResource).Select(p => p.Name));
             facts.Add(Fact.Of(
-                "schedule", $"at (start time), severity (1 is full size, 0 is off; multiplies {resources}); after, with"));
+                "schedule",
+                $"at (start time), severity (1 is full size, 0 is off; multiplies {resources}); after, with"));
         }
 
         return facts;

@@ -70,7 +70,8 @@ public static class FeedbackText
         ? data.StandingOf(cell)
         : data.Campaign.GetCellName(cell) ?? "for comparison";
 
-    private static string FormatGain(FeedbackAttribution loop) => QuantityFormatter.Text(Math.Round(loop.Gain, 2), null);
+    private static string FormatGain(FeedbackAttribution loop) =>
+        QuantityFormatter.Text(Math.Round(loop.Gain, 2), null);
 
     private static string FormatDollars(double value) => QuantityFormatter.Text(value, Usd.Info);
 }

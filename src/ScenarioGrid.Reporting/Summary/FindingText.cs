@@ -50,7 +50,8 @@ public static class FindingText
     {
         var recommendation = data.Recommendation!;
         var neighbour = recommendation.Steps.First(step => step.Neighbour.Index == finding.Cell).Neighbour;
-        return $"The recommendation is close to a limit: with {ExecutiveSummary.Differences(data, neighbour, recommendation.Cell)}, "
+        var differences = ExecutiveSummary.Differences(data, neighbour, recommendation.Cell);
+        return $"The recommendation is close to a limit: with {differences}, "
             + $"{ExecutiveSummary.Missed(data.Campaign, neighbour.Limits)}.";
     }
 
@@ -58,7 +59,8 @@ public static class FindingText
     {
         var direction = campaign.RareEvent!.Falls ? "fall" : "rise";
         var probability = QuantityFormatter.Text(finding.Figures["probability"], Fraction.Info);
-        return $"The probabilities cover a gradual {direction} of {MeasureLabels.Get(campaign, campaign.RareEvent.Measure)}. "
+        var measure = MeasureLabels.Get(campaign, campaign.RareEvent.Measure);
+        return $"The probabilities cover a gradual {direction} of {measure}. "
             + $"An event that occurs in one jump can be missed if its probability is below {probability}.";
     }
 
@@ -85,10 +87,12 @@ public static class FindingText
 
     private static string DescribePause(Finding finding) =>
         $"The pause by {finding.Subject} outlasts the scenario on "
-        + $"{QuantityFormatter.Text(finding.Figures["share"], Fraction.Info)} of the paths, so losses after it are not counted.";
+        + $"{QuantityFormatter.Text(finding.Figures["share"], Fraction.Info)} of the paths, "
+        + "so losses after it are not counted.";
 
     private static string DescribeDecision(Finding finding) =>
-        $"A decision by {finding.Subject} takes {QuantityFormatter.Text(finding.Figures["decisionTime"], Second.Info)}, which is "
+        $"A decision by {finding.Subject} takes "
+        + $"{QuantityFormatter.Text(finding.Figures["decisionTime"], Second.Info)}, which is "
         + "longer than the scenario, so its effect is not simulated.";
 
     private static string DescribeMissingShocks(IReadOnlyList<Finding> findings)
@@ -118,7 +122,8 @@ public static class FindingText
         {
             var axis = data.Axes.First(axis => axis.Name == finding.Subject);
             var side = finding.Code == FindingCode.OptimumAtLowestValue ? "below" : "above";
-            return $"{ExecutiveSummary.AxisWords(axis)} {side} {ExecutiveSummary.Value(axis, finding.Figures["value"])}";
+            var value = ExecutiveSummary.Value(axis, finding.Figures["value"]);
+            return $"{ExecutiveSummary.AxisWords(axis)} {side} {value}";
         });
         return $"A better configuration may lie outside the swept range: {Prose.List(boundaries)}.";
     }

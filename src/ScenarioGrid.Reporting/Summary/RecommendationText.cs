@@ -17,7 +17,8 @@ public sealed class RecommendationText(
     Func<int, double, string> formatSetting,
     Func<int, double, string> formatObjective)
 {
-    /// <summary>Largest relative change that is written as a percentage. Larger ones are written as multiples.</summary>
+    /// <summary>Largest relative change that is written as a percentage. Larger ones are written as
+    /// multiples.</summary>
     private const double MaxPercentageChange = 9;
 
     /// <summary>Returns "the limit", "both limits" or, for example, "all 3 limits".</summary>
@@ -59,7 +60,8 @@ public sealed class RecommendationText(
     public string Describe(RunnerUp alternative)
     {
         var cell = alternative.Cell;
-        var settings = string.Join(", ", parameters.Select((name, p) => $"{name} {formatSetting(p, cell.Settings[p])}"));
+        var settings = string.Join(
+            ", ", parameters.Select((name, p) => $"{name} {formatSetting(p, cell.Settings[p])}"));
         return $"{Prose.Capitalise(cell.Title)} ({settings}) {DescribeConsequences(alternative)}";
     }
 
@@ -143,7 +145,8 @@ public sealed class RecommendationText(
             "These cells do not differ significantly. By the point estimates, this one is nearest to the ideal.",
         { DiscriminatingObjectives: [var only] } => $"It has the best {objectives[only].Label} among them."
             + (objectives.Count == 1 ? "" : " They do not differ significantly in the other objectives."),
-        _ => "That frontier has no knee. This cell is nearest to the ideal point, where every objective is at its best.",
+        _ =>
+            "That frontier has no knee. This cell is nearest to the ideal point, where every objective is at its best.",
     };
 
     private string DescribeStep(EvaluatedCell chosen, ParameterStep step)

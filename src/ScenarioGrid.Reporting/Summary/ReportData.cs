@@ -211,7 +211,8 @@ public sealed class ReportData
     }
 
     /// <summary>Returns, for example, ", on 12 of 64 paths" if the measure has no value on the other paths.</summary>
-    public static string Behind(Estimate estimate, CellResult result) => estimate.HasData && estimate.Paths < result.Paths
+    public static string Behind(Estimate estimate, CellResult result) =>
+        estimate.HasData && estimate.Paths < result.Paths
         ? FormattableString.Invariant($", on {estimate.Paths} of {result.Paths} paths")
         : "";
 

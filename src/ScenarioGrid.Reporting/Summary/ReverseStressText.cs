@@ -34,11 +34,13 @@ public sealed class ReverseStressText(
         var isCombined = ReverseStressFindings.IsCombinedNearer(together, nearest);
         if ((isCombined ? together : nearest) is not { } first)
         {
-            var tested = directions.Select((d, i) => Words(i, Math.Min(d.MaxSeverity, ReverseStressSearch.MaxDistance)));
+            var tested = directions.Select(
+                (d, i) => Words(i, Math.Min(d.MaxSeverity, ReverseStressSearch.MaxDistance)));
             return [$"{subject} withstand every stress that was tested: {Prose.List(tested)}."];
         }
 
-        List<string> sentences = [$"{subject} fail with {DescribeStress(first.Evaluation)}: {Missed(first.Evaluation)}."];
+        List<string> sentences =
+            [$"{subject} fail with {DescribeStress(first.Evaluation)}: {Missed(first.Evaluation)}."];
         if (ReverseStressFindings.FindDepletedReserve(searchCampaign, baseCase, first.Evaluation) is { } reserve)
         {
             sentences.Add(DescribeReserve(reserve));

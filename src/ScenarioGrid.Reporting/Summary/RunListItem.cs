@@ -45,7 +45,8 @@ public sealed record RunListItem(
             var manifest = RunManifest.Read(Path.Combine(path, "manifest.json"));
             var (state, done) = await GetStateAsync(path, manifest, catalog);
             var started = manifest.Attempts.Count > 0 ? manifest.Attempts[0].StartedUtc : "";
-            var status = (manifest.Status ?? RunStatus.Incomplete).GivenProgress(manifest.IsFinished, manifest.Doubtful);
+            var status = (manifest.Status ?? RunStatus.Incomplete).GivenProgress(
+                manifest.IsFinished, manifest.Doubtful);
             var verdict = Describe(status, manifest.IsFinished, manifest.Doubtful);
             if (status is RunStatus.Pass or RunStatus.Fail or RunStatus.NoLimits)
             {

@@ -36,7 +36,8 @@ internal static class PathOutcome
     {
         var port = campaign.Measures[measure].Port;
         string DescribeLimit(LimitSpec limit) =>
-            $", {(Keeps(limit, value) ? "within" : "beyond")} the limit of {QuantityFormatter.Text(limit.Limit, port.Unit)}";
+            $", {(Keeps(limit, value) ? "within" : "beyond")} the limit of "
+            + QuantityFormatter.Text(limit.Limit, port.Unit);
 
         var limits = campaign.Limits.Where(t => t.Measure == measure && IsOfValues(t) && !double.IsNaN(value))
             .DistinctBy(t => (t.Sign, t.Limit))

@@ -29,7 +29,8 @@ public sealed class PathSeries
         Horizon = plan.Campaign.Ticks * plan.Campaign.TickSeconds;
         var recordedTicks = timeline.Prices.Concat(timeline.Losses).Select(t => t.Track.RecordedTicks)
             .DefaultIfEmpty(plan.Campaign.Ticks).Max();
-        int[] ticks = recordedTicks == 0 ? [] : SelectSampleTicks(recordedTicks, timeline.Told.Select(t => t.Seconds / plan.Campaign.TickSeconds));
+        int[] ticks = recordedTicks == 0
+            ? [] : SelectSampleTicks(recordedTicks, timeline.Told.Select(t => t.Seconds / plan.Campaign.TickSeconds));
         Seconds = [.. ticks.Select(t => t * plan.Campaign.TickSeconds)];
         Clocks = [.. Seconds.Select(timeline.Clock)];
         FilmTrack Sample(StoryTrack t) =>

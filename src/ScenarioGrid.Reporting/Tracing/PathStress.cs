@@ -37,7 +37,8 @@ internal static class PathStress
         .GroupBy(e => (e.Name, e.Size, e.Moment.Severity), e => e.Target)
         .Select(same => Text(same.Key.Name, [.. same], same.Key.Size, same.Key.Severity)));
 
-    private static bool BelongsToCrisis(Campaign campaign, StressTime time) => time is { IsNested: true, After: { } leader }
+    private static bool BelongsToCrisis(Campaign campaign, StressTime time) =>
+        time is { IsNested: true, After: { } leader }
         && (campaign.Crises.Any(c => c.Name == leader)
             || (campaign.Shocks.FirstOrDefault(s => s.Name == leader) is { } other
                 && BelongsToCrisis(campaign, other.Time)));

@@ -80,7 +80,8 @@ internal static class SampleOutcome
     public static RunOutcome LongNames() => Of(
         [Window(6), Threshold(5)],
         owner: "the-collateralised-debt-vaults-of-the-second-layer-with-a-very-long-name",
-        description: string.Join(' ', Enumerable.Repeat("A campaign whose description goes on for rather a long time.", 6)));
+        description: string.Join(
+            ' ', Enumerable.Repeat("A campaign whose description goes on for rather a long time.", 6)));
 
     /// <summary>An outcome in which every text that a user controls is an injection attempt.</summary>
     public static RunOutcome Hostile(string attack) =>

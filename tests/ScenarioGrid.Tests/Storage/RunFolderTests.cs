@@ -183,7 +183,8 @@ public sealed class RunFolderTests : IDisposable
 
         using var reopened = await RunFolder.OpenAsync(Path.Combine(_root, "large"), BuiltInComponents.Catalog);
         Assert.Equal(258, reopened.Count);
-        Assert.Equal([.. Enumerable.Range(0, 256).Select(c => (long)c), 300L, 512L], reopened.Read().Select(r => r.Cell));
+        Assert.Equal(
+            [.. Enumerable.Range(0, 256).Select(c => (long)c), 300L, 512L], reopened.Read().Select(r => r.Cell));
         Assert.All(reopened.Read(), r => Assert.Equal(Good(r.Cell).ToBytes(), r.ToBytes()));
         Assert.True(reopened.IsSettled(0));
     }

@@ -71,7 +71,8 @@ public class CostBenefitTests
             _ => [0.0, 0],
         })];
 
-        var change = CostBenefit.Of(campaign, 0, 1, cell => cell == 0 ? GetValues(75_000, 0) : GetValues(15_000, 25_000));
+        var change = CostBenefit.Of(
+            campaign, 0, 1, cell => cell == 0 ? GetValues(75_000, 0) : GetValues(15_000, 25_000));
 
         Assert.Equal(1.4, (change.Cheaper - change.Dearer) / change.Dearer, 1e-12);
     }

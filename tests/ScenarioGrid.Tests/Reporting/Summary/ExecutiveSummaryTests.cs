@@ -40,7 +40,8 @@ public class ExecutiveSummaryTests
         var outcome = SampleOutcome.In(SampleOutcome.TwoAxes(), ("thinner pools", 0.2));
         var choice = outcome.Frontier.Recommendation!;
         var stressCase = choice.Cell.StressCases[0];
-        stressCase = stressCase with { Limits = [.. stressCase.Limits.Select(t => t with { Verdict = Verdict.Undecided })] };
+        stressCase =
+            stressCase with { Limits = [.. stressCase.Limits.Select(t => t with { Verdict = Verdict.Undecided })] };
         choice = choice with { Cell = choice.Cell with { StressCases = [stressCase] } };
 
         Assert.Matches("[0-9]+ paths are too few",
