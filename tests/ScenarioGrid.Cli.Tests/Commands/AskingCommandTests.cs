@@ -83,7 +83,7 @@ public class AskingCommandTests(SmallRun run)
     [Theory]
     [InlineData("twap-orcle", "(did you mean 'twap-oracle'?)")]
     [InlineData("twap-oracle.windw", "(did you mean 'window'?)")]
-    [InlineData("bad debts in the worst 1 % of cases", "(did you mean 'bad debt'?)")]
+    [InlineData("VaR 99 of bad debts", "(did you mean 'bad debt'?)")]
     [InlineData("liquidationThreshold",
         "(did you mean cdp-lending.liquidationThreshold or compound-lending.liquidationThreshold?)")]
     public async Task An_unknown_name_gets_a_suggestion(string name, string suggestion) =>
