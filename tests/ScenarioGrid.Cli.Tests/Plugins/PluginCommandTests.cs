@@ -1,6 +1,8 @@
 using System.Security.Cryptography;
 using ScenarioGrid.Analysis;
+using ScenarioGrid.Cli.Commands.Runs;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Cli.Tests.Pages;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Plugins;
 using ScenarioGrid.Models;
@@ -118,6 +120,17 @@ public sealed class PluginCommandTests : IDisposable
         Assert.Contains("reserve-fund", undocumented.Out);
         Assert.DoesNotContain(Description, undocumented.Out);
         Assert.Contains($"{PluginCopy.Name}.xml is missing", Assert.Single(undocumented.ErrorLines));
+    }
+
+    [Fact]
+    public async Task The_pages_show_plug_in_kinds_and_runs_that_use_them()
+    {
+        await RunAsync();
+        var catalog = PluginLoader.Load(BuiltInComponents.Catalog, [PluginCopy.Original]);
+        await using var site = await PageSite.Start(UiCommand.OpenFolder(_runs.Path, catalog));
+
+        Assert.Contains("Capital that absorbs", await site.Client.GetStringAsync("/reference/reserve-fund"));
+        Assert.Contains("reserve-fund", await site.Client.GetStringAsync("/runs/first/map"));
     }
 
     [Fact]
