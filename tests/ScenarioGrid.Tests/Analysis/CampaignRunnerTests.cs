@@ -24,8 +24,8 @@ public class CampaignRunnerTests
             b: {kind: liquidity-network-bridge, chain: ethereum, outflow: 300 USD/s}
         sweep: {b.liquidity: [100k USD, 1M USD, 20M USD]}
         uncertainties: {b.outflow: [400 USD/s]}
-        objectives: {efficiency: minimise b.runningCost.mean}
-        limits: [b.delay.p99.9 < 1h]
+        objectives: {efficiency: minimise b.runningCost.mean, scalability: minimise b.delay.p99.9}
+        limits: [b.delay.mean < 1h]
 
         """;
 
@@ -117,14 +117,15 @@ public class CampaignRunnerTests
     {
         RoundRunner runRound = (campaign, cells, _) =>
             Task.FromResult(CellRunner.Run(new ScenarioPlan(campaign), cells));
-        var campaign = CampaignLoader.Parse(Text.Replace("400 USD/s", "1300 USD/s"), BuiltInComponents.Catalog);
+        var campaign = CampaignLoader.Parse(Text.Replace("400 USD/s", "800 USD/s"), BuiltInComponents.Catalog);
 
         var ample = await ReverseStressTest.RunAndAssessAsync(campaign, cell: 2, runRound);
         var scarce = await ReverseStressTest.RunAndAssessAsync(campaign, cell: 0, runRound);
 
-        // Liquidity of 20M USD returns after a little over two hours, so it supports about 2,500 USD/s.
+        // In a tick, 36 % of the value in transit settles, so 20M USD pays out at most 20M * 0.36 / 1.36 per hour.
+        // That is about 1,470 USD/s.
         Assert.Equal(RunStatus.Pass, ample!.Status);
-        Assert.InRange(300 + 1000 * ample.Nearest!.Evaluation.Distance, 2400, 2900);
+        Assert.InRange(300 + 500 * ample.Nearest!.Evaluation.Distance, 1200, 1700);
         Assert.Equal(RunStatus.Fail, scarce!.Status);
         Assert.Empty(scarce.BreakingPoints);
     }
