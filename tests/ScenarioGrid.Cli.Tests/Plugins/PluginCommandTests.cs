@@ -130,7 +130,7 @@ public sealed class PluginCommandTests : IDisposable
         await using var site = await PageSite.Start(UiCommand.OpenFolder(_runs.Path, catalog));
 
         Assert.Contains("Capital that absorbs", await site.Client.GetStringAsync("/reference/reserve-fund"));
-        Assert.Contains("carrying cost", await site.Client.GetStringAsync("/runs/first"));
+        Assert.Contains("reserve fund", await site.Client.GetStringAsync("/runs/first/map"));
     }
 
     [Fact]
