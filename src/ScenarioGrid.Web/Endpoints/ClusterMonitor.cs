@@ -2,32 +2,29 @@ using ScenarioGrid.Client.Contracts;
 
 namespace ScenarioGrid.Web.Endpoints;
 
-/// <summary>Asks a cluster how it is, once a second at most however many look.</summary>
-/// <param name="board">Where the cluster is, and the clock.</param>
-internal sealed class ClusterMonitor(RunCache board)
+/// <summary>Caches the status of a cluster, so that it is requested at most once a second for all users.</summary>
+/// <param name="cache">Provides the cluster and the clock.</param>
+internal sealed class ClusterMonitor(RunCache cache)
 {
-    /// <summary>What a silo says of a worker without work.</summary>
-    public const string Idle = "idle";
+    private readonly Lock _lock = new();
+    private Task<ClusterStatus?>? _status;
+    private DateTime _requestedUtc;
 
-    private readonly Lock _gate = new();
-    private Task<ClusterStatus?>? _answer;
-    private DateTime _asked;
-
-    /// <summary>The silos and what waits; only operators may ask.</summary>
-    public async Task<ClusterStatus> NowAsync(Caller caller)
+    /// <summary>Returns the status of the cluster. The caller must be an operator.</summary>
+    public async Task<ClusterStatus> GetStatusAsync(Caller caller)
     {
-        Task<ClusterStatus?> answer;
-        lock (_gate)
+        Task<ClusterStatus?> status;
+        lock (_lock)
         {
-            if (_answer is null || board.NowUtc - _asked >= RunCache.Every)
+            if (_status is null || cache.NowUtc - _requestedUtc >= RunCache.Every)
             {
-                _answer = board.Source.ClusterAsync(caller);
-                _asked = board.NowUtc;
+                _status = cache.Source.ClusterAsync(caller);
+                _requestedUtc = cache.NowUtc;
             }
 
-            answer = _answer;
+            status = _status;
         }
 
-        return (await answer)!;
+        return (await status)!;
     }
 }

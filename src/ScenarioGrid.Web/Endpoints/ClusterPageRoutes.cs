@@ -3,71 +3,65 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Reporting.Html.Components;
 using ScenarioGrid.Web.Http;
 using ScenarioGrid.Web.Pages;
 using ScenarioGrid.Web.Security;
 
 namespace ScenarioGrid.Web.Endpoints;
 
-/// <summary>The silos and what they work on, for operators.</summary>
+/// <summary>The route of the cluster page, which only operators may see.</summary>
 internal static class ClusterPageRoutes
 {
     private const string Forbidden =
-        "Only an operator sees the cluster. Whoever has its tokens file makes a token for one with: "
+        "The cluster page requires the operator role. An administrator with access to the token file can run: "
         + "scenariogrid token new --name NAME --role operator";
 
-    public static void MapClusterPage(this IEndpointRouteBuilder app, RunCache board)
+    public static void MapClusterPage(this IEndpointRouteBuilder app, RunCache cache)
     {
-        var watch = new ClusterMonitor(board);
-        app.MapGet(ClusterPage.Address, async (HttpContext http) =>
+        var monitor = new ClusterMonitor(cache);
+        app.MapGet(PageUrls.Cluster, async (HttpContext http) =>
         {
-            if (!board.Source.IsCluster)
+            if (!cache.Source.IsCluster)
             {
-                return http.Page(ClusterPage.Alone());
+                return http.Page<NoClusterPage, NoClusterView>(new NoClusterView());
             }
 
             try
             {
                 return http.Caller().Role < Role.Operator
                     ? throw new GridException(GridErrorCode.Forbidden, Forbidden)
-                    : http.Page(await PageAsync(
-                        http, board, await watch.NowAsync(http.Caller()).WaitAsync(http.RequestAborted)));
+                    : await GetPageAsync(http, cache, monitor);
             }
             catch (Exception e) when (!http.RequestAborted.IsCancellationRequested && !GridFault.Of(e).IsInternal)
             {
                 var fault = GridFault.Of(e);
                 http.Response.StatusCode = HttpProblem.StatusOf(fault.Code);
-                return http.Page(ClusterPage.Refused(fault.Detail));
+                return http.Error(new ErrorView(ClusterView.LiveFrame, fault.Detail));
             }
         });
     }
 
-    /// <summary>True when there is a cluster, and the caller may see it.</summary>
-    public static bool SeesCluster(this HttpContext http) =>
-        http.GetEndpoint()?.Metadata.GetMetadata<RunCache>() is { Source.IsCluster: true }
-        && http.Caller().Role >= Role.Operator;
-
-    private static async Task<string> PageAsync(HttpContext http, RunCache board, ClusterStatus cluster)
+    private static async Task<IResult> GetPageAsync(HttpContext http, RunCache cache, ClusterMonitor monitor)
     {
-        var runs = await board.NowAsync(http.Caller(), http.RequestAborted);
-        var workers = cluster.Silos.Where(s => s.State != SiloSummary.Unresponsive).SelectMany(s => s.Slots)
-            .Where(s => s != ClusterMonitor.Idle).CountBy(s => s.Split(' ')[0]).ToDictionary();
-        return ClusterPage.Of(
-            [.. cluster.Silos.Select(s => new SiloLine(
-                s.Silo, s.Host, s.State, s.Engine, s.Slots.Count(w => w != ClusterMonitor.Idle), s.Slots.Length,
-                s.PathTicksPerSecond, s.Cells, s.SilentMs / 1000.0,
-                Math.Max(0, cluster.StoreMs - s.StartedMs) / 1000.0))],
-            cluster.CellsWaiting,
-            [.. runs.All.Where(r => r.Line.State == "running")
-                .Select(r => (r.Line, workers.GetValueOrDefault(r.Line.Id)))],
-            Links(http.RequestServices.GetService<HttpSettings>()));
+        var cluster = await monitor.GetStatusAsync(http.Caller()).WaitAsync(http.RequestAborted);
+        var runs = await cache.NowAsync(http.Caller(), http.RequestAborted);
+        var running = runs.All.Select(run => new RunStatusView(run.Line, cache.NowUtc)).Where(run => run.IsRunning);
+        var links = ListLinks(http.RequestServices.GetService<HttpSettings>());
+        return http.Page<ClusterPage, ClusterView>(new ClusterView(cluster, [.. running], [.. links]));
     }
 
-    /// <summary>What a silo has beside its pages; a console that shows a cluster has none of it.</summary>
-    private static IReadOnlyList<(string, string)> Links(HttpSettings? silo) => silo is null ? [] :
-    [
-        (OpenApi.Path, "Description of the interface for programs (OpenAPI)"),
-        .. silo.HasDashboard
-            ? [($"{HttpSettings.DashboardPath}/", "Dashboard of Orleans")] : Array.Empty<(string, string)>(),
-    ];
+    /// <summary>Returns links to the other tools of a silo. The CLI's server has none.</summary>
+    private static IEnumerable<LinkView> ListLinks(HttpSettings? silo)
+    {
+        if (silo is not null)
+        {
+            yield return new LinkView("API description (OpenAPI)", OpenApi.Path);
+        }
+
+        if (silo is { HasDashboard: true })
+        {
+            yield return new LinkView("Orleans dashboard", $"{HttpSettings.DashboardPath}/");
+        }
+    }
 }

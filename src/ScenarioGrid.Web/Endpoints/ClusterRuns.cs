@@ -9,14 +9,14 @@ using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Web.Endpoints;
 
-/// <summary>The campaigns of a cluster, as the source of the pages.</summary>
+/// <summary>Provides the campaigns of a cluster to the pages.</summary>
 /// <remarks>Results are fetched into memory and never written to disk, because a silo has little temporary space and
 /// all owners share it.</remarks>
-/// <param name="front">The cluster.</param>
+/// <param name="service">The campaign service of the cluster.</param>
 /// <param name="catalog">The kinds that campaigns may use.</param>
-/// <param name="address">Its address.</param>
-/// <param name="time">Clock.</param>
-public sealed class ClusterRuns(ICampaignService front, ComponentCatalog catalog, string address, TimeProvider time)
+/// <param name="address">The URL of the cluster.</param>
+/// <param name="time">The clock.</param>
+public sealed class ClusterRuns(ICampaignService service, ComponentCatalog catalog, string address, TimeProvider time)
     : IRunSource
 {
     private const int MaxCachedRuns = 16;
@@ -24,7 +24,7 @@ public sealed class ClusterRuns(ICampaignService front, ComponentCatalog catalog
     private readonly Lock _lock = new();
 
     /// <summary>The cached runs, least recently used first. A cached run is never modified.</summary>
-    private readonly List<(RunSnapshot Seen, RunFolder Run)> _cache = [];
+    private readonly List<(RunSnapshot Snapshot, RunFolder Run)> _cache = [];
 
     private EditedTables? _edited;
 
@@ -37,32 +37,32 @@ public sealed class ClusterRuns(ICampaignService front, ComponentCatalog catalog
     public bool IsCluster => true;
 
     public async Task<IReadOnlyList<RunSnapshot>> AllAsync(
-        IReadOnlyList<RunSnapshot> known, Caller caller, CancellationToken stop) =>
-        [.. (await front.ListAsync(caller).WaitAsync(stop)).Select(Seen)];
+        IReadOnlyList<RunSnapshot> known, Caller caller, CancellationToken cancellationToken) =>
+        [.. (await service.ListAsync(caller).WaitAsync(cancellationToken)).Select(CreateSnapshot)];
 
-    public async Task<RunFolder> OpenAsync(string id, Caller caller, CancellationToken stop)
+    public async Task<RunFolder> OpenAsync(string id, Caller caller, CancellationToken cancellationToken)
     {
-        var status = await front.GetStatusAsync(id, caller).WaitAsync(stop);
-        var seen = Seen(status);
-        (RunSnapshot? Seen, RunFolder? Run) cached;
+        var status = await service.GetStatusAsync(id, caller).WaitAsync(cancellationToken);
+        var snapshot = CreateSnapshot(status);
+        (RunSnapshot? Snapshot, RunFolder? Run) cached;
         lock (_lock)
         {
-            cached = _cache.Find(entry => entry.Seen.Key == seen.Key);
+            cached = _cache.Find(entry => entry.Snapshot.Key == snapshot.Key);
         }
 
         var run = cached.Run;
-        if (run is null || cached.Seen?.Version != seen.Version)
+        if (run is null || cached.Snapshot?.Version != snapshot.Version)
         {
-            var cluster = new RemoteCluster(front, caller, address, catalog);
-            run = await RemoteRun.FetchIntoMemoryAsync(cluster, status, run, MaxResultBytes, stop);
+            var cluster = new RemoteCluster(service, caller, address, catalog);
+            run = await RemoteRun.FetchIntoMemoryAsync(cluster, status, run, MaxResultBytes, cancellationToken);
         }
 
-        AddToCache(seen, run);
+        AddToCache(snapshot, run);
         return run;
     }
 
     public Task<SubmitResponse> StartAsync(string text, Caller caller) =>
-        new CampaignClient(front, caller).SubmitAsync(new CampaignSubmission(text, ScenarioPlan.DefaultBlockPaths));
+        new CampaignClient(service, caller).SubmitAsync(new CampaignSubmission(text, ScenarioPlan.DefaultBlockPaths));
 
     public async Task<TableSet> FindTablesAsync(IReadOnlyList<string> hashes, Caller caller)
     {
@@ -71,7 +71,7 @@ public sealed class ClusterRuns(ICampaignService front, ComponentCatalog catalog
             return TableSet.Empty;
         }
 
-        // The editor asks again after every change of the text.
+        // The editor repeats the request after every change of the text.
         if (_edited is { } edited && edited.Owner == caller.Name && hashes.All(h => edited.Tables.Find(h) is not null))
         {
             return edited.Tables;
@@ -79,7 +79,7 @@ public sealed class ClusterRuns(ICampaignService front, ComponentCatalog catalog
 
         try
         {
-            var tables = await TableTransfer.DownloadAsync(front, hashes, campaign: null, caller);
+            var tables = await TableTransfer.DownloadAsync(service, hashes, campaign: null, caller);
             _edited = new EditedTables(caller.Name, tables);
             return tables;
         }
@@ -89,19 +89,19 @@ public sealed class ClusterRuns(ICampaignService front, ComponentCatalog catalog
         }
     }
 
-    public Task CancelAsync(string id, Caller caller) => front.CancelAsync(id, "ended from its page", caller);
+    public Task CancelAsync(string id, Caller caller) => service.CancelAsync(id, "cancelled on the web page", caller);
 
-    public async Task<ClusterStatus?> ClusterAsync(Caller caller) => await front.GetClusterStatusAsync(caller);
+    public async Task<ClusterStatus?> ClusterAsync(Caller caller) => await service.GetClusterStatusAsync(caller);
 
     private static long EstimateBytes(RunFolder run) =>
         run.ResultBytes + run.Campaign.Tables.All.Sum(table => (long)table.Bytes.Length) * Table.MaxMemoryFactor;
 
-    private void AddToCache(RunSnapshot seen, RunFolder run)
+    private void AddToCache(RunSnapshot snapshot, RunFolder run)
     {
         lock (_lock)
         {
-            _cache.RemoveAll(entry => entry.Seen.Key == seen.Key);
-            _cache.Add((seen, run));
+            _cache.RemoveAll(entry => entry.Snapshot.Key == snapshot.Key);
+            _cache.Add((snapshot, run));
             while (_cache.Count > MaxCachedRuns || _cache.Sum(entry => EstimateBytes(entry.Run)) > MaxResultBytes)
             {
                 _cache.RemoveAt(0);
@@ -109,28 +109,28 @@ public sealed class ClusterRuns(ICampaignService front, ComponentCatalog catalog
         }
     }
 
-    private RunSnapshot Seen(CampaignStatus status)
+    private RunSnapshot CreateSnapshot(CampaignStatus status)
     {
-        var begun = DateTimeOffset.FromUnixTimeMilliseconds(status.SubmittedMs).UtcDateTime;
+        var started = DateTimeOffset.FromUnixTimeMilliseconds(status.SubmittedMs).UtcDateTime;
         var state = status.State is CampaignState.Running or CampaignState.Auditing ? "running"
             : status.State.ToString().ToLowerInvariant();
-        var left = state == "running" && status.Done > 0
-            ? (status.Cells - status.Done) * (time.GetUtcNow().UtcDateTime - begun).TotalSeconds / status.Done
+        var remaining = state == "running" && status.Done > 0
+            ? (status.Cells - status.Done) * (time.GetUtcNow().UtcDateTime - started).TotalSeconds / status.Done
             : (double?)null;
         var line = new RunListItem(status.Campaign, status.Campaign, state, status.Cells, status.Done, null,
-            begun.ToString("O", CultureInfo.InvariantCulture), VerdictOf(status) + FailuresOf(status))
+            started.ToString("O", CultureInfo.InvariantCulture), DescribeVerdict(status) + DescribeErrors(status))
         {
             Owner = status.Owner, Status = status.Status, Doubtful = status.Doubtful,
-            SecondsLeft = left is { } seconds ? Math.Round(seconds) : null,
+            SecondsLeft = remaining is { } seconds ? Math.Round(seconds) : null,
         };
         return new RunSnapshot(line, FormattableString.Invariant(
             $"{state}-{status.Done}-{status.Failed}-{status.Doubtful}-{status.ResultHash}"));
     }
 
-    private static string FailuresOf(CampaignStatus status) =>
+    private static string DescribeErrors(CampaignStatus status) =>
         status.Failed == 0 ? "" : FormattableString.Invariant($" ({status.Failed:N0} could not be computed)");
 
-    private static string VerdictOf(CampaignStatus status) => status.Reason is { Length: > 0 } reason
+    private static string DescribeVerdict(CampaignStatus status) => status.Reason is { Length: > 0 } reason
         ? reason
         : RunListItem.Describe(status.Status, status.State == CampaignState.Completed, status.Doubtful);
 

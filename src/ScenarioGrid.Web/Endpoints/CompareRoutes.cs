@@ -7,45 +7,48 @@ using ScenarioGrid.Web.Security;
 
 namespace ScenarioGrid.Web.Endpoints;
 
-/// <summary>The page that holds two runs against each other.</summary>
+/// <summary>The route of the page that compares two runs.</summary>
 internal static class CompareRoutes
 {
-    /// <summary>Maps it.</summary>
-    public static void MapCompare(this IEndpointRouteBuilder app, RunCache board) =>
-        app.MapGet("/compare", async (HttpContext http, string? a, string? b, string[]? run) =>
+    public static void MapCompare(this IEndpointRouteBuilder app, RunCache cache) =>
+        app.MapGet(PageUrls.Compare, async (HttpContext http, string? a, string? b, string[]? run) =>
         {
-            // The list of campaigns sends what is ticked, newest first; the older run is the one that is known.
+            // The list of runs submits the selection newest first. The older run is the baseline.
             if (run is [var newer, var older])
             {
-                return Results.Redirect($"/compare?a={Uri.EscapeDataString(older)}&b={Uri.EscapeDataString(newer)}");
+                return Results.Redirect(PageUrls.ForComparison(older, newer));
             }
 
-            if (a is null || b is null)
-            {
-                return http.Page(ComparePage.Nothing(
-                    $"Tick two runs in the list to compare them; {run?.Length ?? 0} were ticked."));
-            }
-
-            var runs = await board.NowAsync(http.Caller(), http.RequestAborted);
-            RunSnapshot?[] chosen = [.. new[] { a, b }.Select(id => runs.All.FirstOrDefault(r => r.Line.Id == id))];
-            if (chosen.Index().FirstOrDefault(r => r.Item?.Line.HasReport != true, (-1, null)) is (>= 0, _) missing)
-            {
-                return http.Page(ComparePage.Nothing(
-                    $"There is no run '{(missing.Index == 0 ? a : b)}' with results that can be compared."));
-            }
-
-            try
-            {
-                var first = await ReadAsync(board, chosen[0]!, http);
-                var second = await ReadAsync(board, chosen[1]!, http);
-                return http.Page(ComparePage.Of(first, second));
-            }
-            catch (RunFolderException e)
-            {
-                return http.Page(ComparePage.Nothing(e.Message));
-            }
+            return a is null || b is null
+                ? ShowError(http, $"Select two runs in the list to compare them. You selected {run?.Length ?? 0}.")
+                : await CompareAsync(http, cache, a, b);
         });
 
-    private static Task<ComparedRun> ReadAsync(RunCache board, RunSnapshot run, HttpContext http) =>
-        board.OnceAsync(run, "compared", http.Caller(), ComparedRun.Of, http.RequestAborted);
+    private static async Task<IResult> CompareAsync(HttpContext http, RunCache cache, string baselineId, string candidateId)
+    {
+        var runs = await cache.NowAsync(http.Caller(), http.RequestAborted);
+        var baseline = runs.All.FirstOrDefault(run => run.Line.Id == baselineId);
+        var candidate = runs.All.FirstOrDefault(run => run.Line.Id == candidateId);
+        if (baseline is not { Line.HasReport: true } || candidate is not { Line.HasReport: true })
+        {
+            var missing = baseline is { Line.HasReport: true } ? candidateId : baselineId;
+            return ShowError(http, $"There is no run '{missing}' with results that can be compared.");
+        }
+
+        try
+        {
+            var view = new CompareView(await ReadAsync(http, cache, baseline), await ReadAsync(http, cache, candidate));
+            return http.Page<ComparePage, CompareView>(view);
+        }
+        catch (RunFolderException e)
+        {
+            return ShowError(http, e.Message);
+        }
+    }
+
+    private static Task<ComparedRun> ReadAsync(HttpContext http, RunCache cache, RunSnapshot run) =>
+        cache.OnceAsync(run, "compared", http.Caller(), ComparedRun.Read, http.RequestAborted);
+
+    private static IResult ShowError(HttpContext http, string message) =>
+        http.Error(new ErrorView(CompareView.SharedFrame, message));
 }

@@ -21,57 +21,57 @@ using ScenarioGrid.Web.Security;
 
 namespace ScenarioGrid.Web.Endpoints;
 
-/// <summary>A campaign file in an editor: what is wrong with it, what it would run, and its run.</summary>
+/// <summary>Routes of the campaign editor, which validates, completes and starts campaigns.</summary>
 internal static class EditorRoutes
 {
-    private const string File = "campaign";
+    private const string FileName = "campaign";
 
-    public static void MapTry(this IEndpointRouteBuilder app, RunCache board)
+    public static void MapEditor(this IEndpointRouteBuilder app, RunCache cache)
     {
-        var catalog = board.Source.Catalog;
-        var words = new Lazy<string>(() => WriteWords(catalog));
+        var catalog = cache.Source.Catalog;
+        var completions = new Lazy<string>(() => SerialiseCompletions(catalog));
         app.MapGet("/try", async (HttpContext http, string? example, string? run) =>
         {
-            var seen = run is null ? null : await board.FindAsync(http, run);
-            if (run is not null && seen is null)
+            var snapshot = run is null ? null : await cache.FindAsync(http, run);
+            if (run is not null && snapshot is null)
             {
-                return PageRoutes.Nothing(http, run);
+                return PageRoutes.RunNotFound(http, run);
             }
 
-            var text = seen is not null
-                ? await board.OnceAsync(
-                    seen, "text", http.Caller(), folder => folder.Campaign.Text, http.RequestAborted)
-                : Encoding.UTF8.GetString(ExampleCampaigns.Read(Known(example)));
-            return Page(http, text, run is null ? Known(example) : "", "");
+            var text = snapshot is not null
+                ? await cache.OnceAsync(
+                    snapshot, "text", http.Caller(), folder => folder.Campaign.Text, http.RequestAborted)
+                : Encoding.UTF8.GetString(ExampleCampaigns.Read(ResolveExample(example)));
+            return Page(http, text, run is null ? ResolveExample(example) : "", "");
         });
-        app.MapGet("/try/words.json", (HttpContext http) =>
+        app.MapGet("/try/completions.json", (HttpContext http) =>
         {
             http.Response.Headers.CacheControl = "private, max-age=3600";
-            return Results.Text(words.Value, "application/json");
+            return Results.Text(completions.Value, "application/json");
         });
         app.MapPost("/try/check", async (HttpContext http, CancellationToken _) =>
         {
             var text = await CampaignRoutes.BodyAsync(http);
-            return Results.Text(Check(catalog, text, await FindTablesAsync(board, text, http)), "application/json");
+            return Results.Text(Validate(catalog, text, await FindTablesAsync(cache, text, http)), "application/json");
         });
         app.MapPost("/try/time", async (HttpContext http, CancellationToken _) =>
         {
-            // What a cluster needs depends on who else computes there.
+            // There is no estimate for a cluster, because the time depends on its other campaigns.
             var text = await CampaignRoutes.BodyAsync(http);
             return Results.Text(
-                board.Source.IsCluster ? "" : TimeOf(catalog, text, await FindTablesAsync(board, text, http)));
+                cache.Source.IsCluster ? "" : EstimateRunTime(catalog, text, await FindTablesAsync(cache, text, http)));
         });
-        app.MapPost("/try", async (HttpContext http, CancellationToken stop) =>
+        app.MapPost("/try", async (HttpContext http, CancellationToken cancellationToken) =>
         {
-            var form = await http.Request.ReadFormAsync(stop);
+            var form = await http.Request.ReadFormAsync(cancellationToken);
             var text = form["text"].ToString().ReplaceLineEndings("\n");
             try
             {
-                http.MustChange();
-                var begun = board.Source.StartAsync(text, http.Caller());
+                http.RequireSubmitter();
+                var submission = cache.Source.StartAsync(text, http.Caller());
                 await (http.RequestServices.GetService<AuditLog>()
-                    ?.SubmittedAsync(http, Encoding.UTF8.GetBytes(text), begun) ?? begun);
-                return Results.Redirect($"/runs/{Uri.EscapeDataString((await begun).Campaign)}");
+                    ?.SubmittedAsync(http, Encoding.UTF8.GetBytes(text), submission) ?? submission);
+                return Results.Redirect($"/runs/{Uri.EscapeDataString((await submission).Campaign)}");
             }
             catch (GridException e)
             {
@@ -80,46 +80,53 @@ internal static class EditorRoutes
         }).RequireRateLimiting(RequestLimits.Submit);
     }
 
-    private static IResult Page(HttpContext http, string text, string example, string problem) => http.Page(
-        EditorPage.Of(text, ExampleCampaigns.Names, example, problem, http.Caller().Role >= Role.Submitter));
+    private static IResult Page(HttpContext http, string text, string example, string error)
+    {
+        var canRun = http.Caller().Role >= Role.Submitter;
+        return http.Page<EditorPage, EditorView>(new EditorView(text, ExampleCampaigns.Names, example, error, canRun));
+    }
 
-    private static Task<TableSet> FindTablesAsync(RunCache board, byte[] text, HttpContext http) =>
-        board.Source.FindTablesAsync(TableReferences.Find(Encoding.UTF8.GetString(text)), http.Caller());
+    private static Task<TableSet> FindTablesAsync(RunCache cache, byte[] text, HttpContext http) =>
+        cache.Source.FindTablesAsync(TableReferences.Find(Encoding.UTF8.GetString(text)), http.Caller());
 
-    private static string Known(string? example) =>
+    private static string ResolveExample(string? example) =>
         ExampleCampaigns.Names.Contains(example) ? example! : ExampleCampaigns.First;
 
-    /// <summary>Problems with their places; of a sound file what it would run.</summary>
-    private static string Check(ComponentCatalog catalog, byte[] text, TableSet tables)
+    /// <summary>
+    /// Returns the errors and warnings with their positions, and the size of a valid campaign, as JSON.
+    /// </summary>
+    private static string Validate(ComponentCatalog catalog, byte[] text, TableSet tables)
     {
         var problems = new DiagnosticBag();
-        var campaign = CampaignFile.Read(File, text, catalog, problems, tables);
+        var campaign = CampaignFile.Read(FileName, text, catalog, problems, tables);
         return JsonSerializer.Serialize(new
         {
-            facts = campaign is null ? null : Facts(new ScenarioPlan(campaign)),
+            facts = campaign is null ? null : DescribeSize(new ScenarioPlan(campaign)),
             problems = problems.Sorted().Select(p => new { line = p.Line, column = p.Column, text = p.Message }),
             warnings = campaign?.Warnings.Select(p => new { line = p.Line, column = p.Column, text = p.Message }),
         }, ApiDocuments.Options);
     }
 
-    /// <summary>How long a sound file would take on this machine, measured on two blocks of it.</summary>
-    private static string TimeOf(ComponentCatalog catalog, byte[] text, TableSet tables)
+    /// <summary>Estimates the run time of a valid campaign on this machine by simulating two blocks of paths.</summary>
+    private static string EstimateRunTime(ComponentCatalog catalog, byte[] text, TableSet tables)
     {
-        if (CampaignFile.Read(File, text, catalog, new DiagnosticBag(), tables) is not { } campaign)
+        if (CampaignFile.Read(FileName, text, catalog, new DiagnosticBag(), tables) is not { } campaign)
         {
             return "";
         }
 
         var plan = new ScenarioPlan(campaign);
         var seconds = RunCost.Measure(plan).EstimateSeconds(plan) / Environment.ProcessorCount;
-        return $"It takes about {QuantityFormatter.Text(Math.Max(1, seconds), Second.Info)} here.";
+        return $"It takes about {QuantityFormatter.Text(Math.Max(1, seconds), Second.Info)} on this machine.";
     }
 
-    private static string Facts(ScenarioPlan plan) => string.Create(CultureInfo.InvariantCulture,
-        $"{plan.Cells.Count:N0} designs, each on {plan.Campaign.PathsText} paths of {plan.Campaign.Ticks:N0} steps.");
+    private static string DescribeSize(ScenarioPlan plan) => string.Create(CultureInfo.InvariantCulture,
+        $"{plan.Cells.Count:N0} configurations, each on {plan.Campaign.PathsText} paths of {plan.Campaign.Ticks:N0} ticks.");
 
-    /// <summary>What completion knows: the schema, and the measures of each kind.</summary>
-    private static string WriteWords(ComponentCatalog catalog) => JsonSerializer.Serialize(new
+    /// <summary>
+    /// Returns the data for completion as JSON: the schema, the measures of each kind and the statistics.
+    /// </summary>
+    private static string SerialiseCompletions(ComponentCatalog catalog) => JsonSerializer.Serialize(new
     {
         schema = JsonSerializer.Deserialize<JsonElement>(XmlDocs.CreateSchema(catalog)),
         measures = catalog.Components.Values.ToDictionary(k => k.Name, k => k.Ports

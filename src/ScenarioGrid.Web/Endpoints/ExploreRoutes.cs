@@ -1,34 +1,53 @@
 using System.Globalization;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
+using ScenarioGrid.Reporting.Html.Components;
 using ScenarioGrid.Web.Pages;
 using ScenarioGrid.Web.Security;
 
 namespace ScenarioGrid.Web.Endpoints;
 
-/// <summary>The explorer of a run, and the designs that it asks for.</summary>
+/// <summary>Routes of the explorer page and of the data that its script loads.</summary>
 internal static class ExploreRoutes
 {
-    private const string Designs = "designs";
+    private const string CacheKey = "explorer";
+    private const string JsonType = "application/json";
 
-    /// <summary>Maps them.</summary>
-    public static void MapExplore(this IEndpointRouteBuilder app, RunCache board)
+    public static void MapExplore(this IEndpointRouteBuilder app, RunCache cache)
     {
-        app.MapRun(board, "/explore", (http, run, revision) => Task.FromResult(
-            http.Page(ExplorePage.Of(run.Line, board.ShownVersion(run, Designs), revision))));
-        app.MapRun(board, "/designs", async (http, run, _) => !run.Line.HasReport ? Results.NotFound()
-            : Results.Bytes((await BookAsync(board, run, http)).All, "application/json"));
-        app.MapRun(board, "/designs/{design:long}", async (http, run, _) => run.Line.HasReport
-            && (await BookAsync(board, run, http)).Design(Number(http, "design")) is { } design
-            ? http.Page(design) : Results.NotFound());
-        app.MapRun(board, "/designs/measures/{measure:int}", async (http, run, _) => run.Line.HasReport
-            && (await BookAsync(board, run, http)).Measure((int)Number(http, "measure")) is { } values
-            ? Results.Bytes(values, "application/json") : Results.NotFound());
+        app.MapRun(cache, PageUrls.Explorer, (http, run, revision) =>
+        {
+            var status = new RunStatusView(run.Line, cache.NowUtc);
+            var view = new ExplorerView(status, cache.ShownVersion(run, CacheKey), revision);
+            return Task.FromResult(http.Page<ExplorerPage, ExplorerView>(view));
+        });
+        MapData(app, cache, "", (_, model) => Results.Bytes(model.Json, JsonType));
+        MapData(app, cache, "/{cell:long}", GetDetails);
+        MapData(app, cache, "/measures/{measure:int}", GetMeans);
     }
 
-    private static Task<ExplorerModel> BookAsync(RunCache board, RunSnapshot run, HttpContext http) =>
-        board.OnceAsync(run, Designs, http.Caller(), ExplorerModel.Of, http.RequestAborted);
+    private static void MapData(
+        IEndpointRouteBuilder app, RunCache cache, string pattern, Func<HttpContext, ExplorerModel, IResult> respond) =>
+        app.MapRun(cache, PageUrls.Configurations + pattern, async (http, run, _) => run.Line.HasReport
+            ? respond(http, await cache.OnceAsync(run, CacheKey, http.Caller(), ExplorerModel.Read, http.RequestAborted))
+            : Results.NotFound());
 
-    private static long Number(HttpContext http, string name) =>
+    private static IResult GetDetails(HttpContext http, ExplorerModel model)
+    {
+        if (model.Data.Cell(GetRouteNumber(http, "cell")) is not { } cell)
+        {
+            return Results.NotFound();
+        }
+
+        var view = new ConfigurationView(model, cell);
+        return http.Html(ComponentRenderer.Render<ConfigurationDetails, ConfigurationView>(view));
+    }
+
+    private static IResult GetMeans(HttpContext http, ExplorerModel model) =>
+        model.FindMeans((int)GetRouteNumber(http, "measure")) is { } json
+            ? Results.Bytes(json, JsonType)
+            : Results.NotFound();
+
+    private static long GetRouteNumber(HttpContext http, string name) =>
         long.Parse((string)http.Request.RouteValues[name]!, CultureInfo.InvariantCulture);
 }

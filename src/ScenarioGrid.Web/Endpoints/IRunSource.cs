@@ -6,47 +6,49 @@ using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Web.Endpoints;
 
-/// <summary>Runs that the pages show and begin: those of a folder, or of a cluster.</summary>
+/// <summary>The runs that the pages display and start, either in a local folder or on a cluster.</summary>
 public interface IRunSource
 {
     /// <summary>The kinds that campaigns may use.</summary>
     ComponentCatalog Catalog { get; }
 
-    /// <summary>False where this machine computes alone.</summary>
+    /// <summary>Whether the runs are on a cluster.</summary>
     bool IsCluster { get; }
 
-    /// <summary>The runs that a caller may see.</summary>
-    /// <param name="known">What was seen last: what has not changed may be taken from there.</param>
-    /// <param name="caller">Who asks.</param>
-    /// <param name="stop">Stops.</param>
+    /// <summary>Returns the runs that a caller may see.</summary>
+    /// <param name="known">The previous result, from which unchanged runs may be reused.</param>
+    /// <param name="caller">The authenticated user.</param>
+    /// <param name="stop">Cancels the request.</param>
     Task<IReadOnlyList<RunSnapshot>> AllAsync(IReadOnlyList<RunSnapshot> known, Caller caller, CancellationToken stop);
 
-    /// <summary>A run with the results that are there; who asks disposes it.</summary>
-    /// <exception cref="RunFolderException">It cannot be read.</exception>
+    /// <summary>Opens a run with the results that it has so far. The caller must dispose it.</summary>
+    /// <exception cref="RunFolderException">The run cannot be read.</exception>
     Task<RunFolder> OpenAsync(string id, Caller caller, CancellationToken stop);
 
     /// <summary>Returns the tables with these hashes that earlier runs of the caller contain.</summary>
     /// <remarks>Tables that are not available are omitted, so binding the campaign reports them.</remarks>
     Task<TableSet> FindTablesAsync(IReadOnlyList<string> hashes, Caller caller);
 
-    /// <summary>Begins a campaign.</summary>
-    /// <param name="text">The text of its file, already checked.</param>
-    /// <param name="caller">Who asks.</param>
+    /// <summary>Starts a campaign.</summary>
+    /// <param name="text">The text of the campaign file.</param>
+    /// <param name="caller">The authenticated user.</param>
     Task<SubmitResponse> StartAsync(string text, Caller caller);
 
-    /// <summary>Ends a running campaign; what is there is kept.</summary>
+    /// <summary>Cancels a running campaign and keeps its results.</summary>
     Task CancelAsync(string id, Caller caller);
 
-    /// <summary>The silos and their work; null where this machine computes alone.</summary>
+    /// <summary>Returns the status of the cluster, or null for local runs.</summary>
     Task<ClusterStatus?> ClusterAsync(Caller caller);
 }
 
-/// <summary>A run, and what changes with its results.</summary>
-/// <param name="Line">The run.</param>
-/// <param name="Version">Another one after every change.</param>
+/// <summary>The state of a run at one time.</summary>
+/// <param name="Line">The summary of the run.</param>
+/// <param name="Version">A value that changes whenever the state or the results change.</param>
 public sealed record RunSnapshot(RunListItem Line, string Version)
 {
-    /// <summary>Tells it from all others. Its id does not: each owner has ids of their own, and one that was removed
-    /// can be given again.</summary>
+    /// <summary>
+    /// A unique key. The id is not unique, because each owner has separate ids and the id of a deleted run can be
+    /// reused.
+    /// </summary>
     public string Key => $"{Line.Owner} {Line.StartedUtc} {Line.Id}";
 }

@@ -21,8 +21,8 @@ internal static class LoginRoutes
     {
         var app = routes.MapGroup("").AllowAnonymous().WithMetadata(new BrowserPageMetadata()).ExcludeFromDescription()
             .AddEndpointFilter(PageRoutes.SayAsync);
-        app.MapGet(Path, (HttpContext http) => http.Page(
-            LoginPage.Of("", http.Request.Cookies.ContainsKey(Cookie))));
+        app.MapGet(Path, (HttpContext http) => http.Page<LoginPage, LoginView>(
+            new LoginView("", http.Request.Cookies.ContainsKey(Cookie))));
         app.MapPost(Path, LogInAsync);
         app.MapPost("/logout", (HttpContext http) =>
         {
@@ -40,11 +40,11 @@ internal static class LoginRoutes
             if (failures.Count(http.Connection.RemoteIpAddress) is not null)
             {
                 http.Response.StatusCode = StatusCodes.Status429TooManyRequests;
-                return http.Page(LoginPage.Of("Too many invalid tokens were sent from this address. Wait a minute."));
+                return http.Page<LoginPage, LoginView>(new LoginView("Too many invalid tokens were sent from this address. Wait a minute."));
             }
 
             audit.Denied(http, "unknown or expired token");
-            return http.Page(LoginPage.Of("The token is unknown or has expired."));
+            return http.Page<LoginPage, LoginView>(new LoginView("The token is unknown or has expired."));
         }
 
         http.Response.Cookies.Append(Cookie, await sessions.CreateAsync(entry), new CookieOptions

@@ -7,32 +7,43 @@ using ScenarioGrid.Web.Security;
 
 namespace ScenarioGrid.Web.Endpoints;
 
-/// <summary>Pages of one path of a run: what happened on it, and where in the system.</summary>
+/// <summary>Routes of the two pages that show one path of a run: the timeline and the system map.</summary>
 internal static class PathRoutes
 {
-    /// <summary>Maps them.</summary>
-    public static void MapPaths(this IEndpointRouteBuilder app, RunCache board)
+    public static void MapPaths(this IEndpointRouteBuilder app, RunCache cache)
     {
-        app.MapRun(board, PathPage.Address, (http, run, _) => FilmAsync(board, http, run, PathPage.Of));
-        app.MapRun(board, SystemPage.Address, (http, run, _) => FilmAsync(board, http, run, SystemPage.Of));
+        app.MapRun(cache, PageUrls.Path, (http, run, _) => GetPageAsync(http, cache, run, PageUrls.Path));
+        app.MapRun(cache, PageUrls.SystemMap, (http, run, _) => GetPageAsync(http, cache, run, PageUrls.SystemMap));
     }
 
-    /// <summary>One replay serves both pages and all who look.</summary>
-    private static async Task<IResult> FilmAsync(
-        RunCache board, HttpContext http, RunSnapshot run,
-        Func<string, RunDesigns, long, string, PathSeries?, string> page)
+    private static async Task<IResult> GetPageAsync(HttpContext http, RunCache cache, RunSnapshot run, string page)
     {
         var caller = http.Caller();
-        var stop = http.RequestAborted;
-        var designs = await board.OnceAsync(run, "designs of paths", caller, RunDesigns.Of, stop);
-        var cellText = (string?)http.Request.Query["cell"];
-        var pathText = (string?)http.Request.Query["path"];
-        var cell = string.IsNullOrEmpty(cellText) ? designs.First
-            : long.TryParse(cellText, NumberStyles.None, CultureInfo.InvariantCulture, out var asked) ? asked : -1;
-        var path = string.IsNullOrEmpty(pathText) ? designs.FirstPath : pathText;
-        var film = cell < 0 || cell >= designs.Grid.Count || !PathChoice.IsThere(designs.Campaign, path) ? null
-            : await board.OnceAsync(run, FormattableString.Invariant($"path {cell} {path}"), caller,
-                folder => PathSeries.Of(folder, cell, path), stop);
-        return http.Page(page(run.Line.Id, designs, cell, path, film));
+        var configurations = await cache.OnceAsync(run, "grid", caller, RunDesigns.Of, http.RequestAborted);
+        var cell = ParseCell(http.Request.Query["cell"]) ?? configurations.First;
+        var path = (string?)http.Request.Query["path"] is { Length: > 0 } requested ? requested : configurations.FirstPath;
+        var selection = new PathSelection(run.Line.Id, page, configurations, cell, path);
+        if (selection.Error is not null)
+        {
+            return http.Page<MissingPathPage, MissingPathView>(new MissingPathView(selection));
+        }
+
+        // The path is replayed once for both pages and all users.
+        var series = await cache.OnceAsync(
+            run, $"path {cell} {path}", caller, folder => PathSeries.Of(folder, cell, path), http.RequestAborted);
+        return page == PageUrls.Path
+            ? http.Page<PathPage, PathView>(new PathView(selection, series))
+            : http.Page<SystemMapPage, SystemMapView>(new SystemMapView(selection, configurations.Campaign, series));
+    }
+
+    /// <summary>Returns the cell number, null if the text is empty, or -1 if it is not a number.</summary>
+    private static long? ParseCell(string? text)
+    {
+        if (string.IsNullOrEmpty(text))
+        {
+            return null;
+        }
+
+        return long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var cell) ? cell : -1;
     }
 }

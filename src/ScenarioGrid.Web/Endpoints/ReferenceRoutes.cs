@@ -2,27 +2,34 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Reporting.Html.Components;
 using ScenarioGrid.Web.Pages;
 
 namespace ScenarioGrid.Web.Endpoints;
 
-/// <summary>What campaigns are made of: a list that is searched, and a page for each entry.</summary>
+/// <summary>Routes of the reference: a searchable list and one page per entry.</summary>
 internal static class ReferenceRoutes
 {
     public static void MapReference(this IEndpointRouteBuilder app, ComponentCatalog catalog)
     {
         var index = new Lazy<ReferenceIndex>(() => new ReferenceIndex(catalog));
-        app.MapGet(ReferencePage.Address, (HttpContext http, string? text) =>
-            http.Page(ReferencePage.Of(index.Value, text ?? "")));
-        app.MapGet($"{ReferencePage.Address}/{{name}}", (HttpContext http, string name) =>
-        {
-            if (new ReferenceEntryPage(index.Value).Of(name, ExampleCampaigns.Using(name)) is { } page)
-            {
-                return http.Page(page);
-            }
+        app.MapGet(PageUrls.Reference, (HttpContext http, string? text) =>
+            http.Page<ReferencePage, ReferenceView>(new ReferenceView(index.Value, text ?? "")));
+        app.MapGet($"{PageUrls.Reference}/{{name}}", (HttpContext http, string name) => GetEntry(http, index.Value, name));
+    }
 
-            http.Response.StatusCode = StatusCodes.Status404NotFound;
-            return http.Page(new ReferenceEntryPage(index.Value).Missing(name));
+    private static IResult GetEntry(HttpContext http, ReferenceIndex index, string name)
+    {
+        if (index.Glossary.Find(name) is { } entry)
+        {
+            var view = new ReferenceEntryView(index, entry, ExampleCampaigns.Using(name));
+            return http.Page<ReferenceEntryPage, ReferenceEntryView>(view);
+        }
+
+        http.Response.StatusCode = StatusCodes.Status404NotFound;
+        return http.Error(new ErrorView(ReferenceView.SharedFrame, index.Glossary.Missing(name))
+        {
+            Back = new LinkView("All entries", PageUrls.Reference),
         });
     }
 }

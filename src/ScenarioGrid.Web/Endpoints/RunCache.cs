@@ -9,96 +9,108 @@ using ScenarioGrid.Web.Security;
 
 namespace ScenarioGrid.Web.Endpoints;
 
-/// <summary>What the pages show of runs: read and worked out once per change, however many look.</summary>
+/// <summary>
+/// Caches the list of runs and everything derived from their results, so that the work is done once per change and not
+/// once per user.
+/// </summary>
 /// <param name="source">The runs.</param>
-/// <param name="time">Clock.</param>
+/// <param name="time">The clock.</param>
 public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
 {
-    /// <summary>Time between two looks at the runs.</summary>
+    /// <summary>The interval at which the source is polled.</summary>
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(1);
 
-    /// <summary>What a growing run comes to is worked out for one part of so many of the time.</summary>
-    private const int Rest = 20;
+    /// <summary>
+    /// A value for a running campaign is reused for this multiple of the time that it took to compute.
+    /// </summary>
+    private const int ReuseFactor = 20;
 
-    private const int StreamsMost = 128;
+    private const int MaxStreams = 128;
 
-    /// <summary>Most answers that are kept.</summary>
-    private const int KeptMost = 64;
+    /// <summary>The maximum number of cached values, and of cached pages.</summary>
+    private const int MaxEntries = 64;
 
     /// <summary>Runs with more cells are processed one at a time, because each may need a large part of the memory.
     /// </summary>
     private const int MaxConcurrentCells = 1_000;
 
-    /// <summary>The key under which those runs take turns. It is not the key of any run.</summary>
+    /// <summary>The lock key that those runs share. It is not the key of any run.</summary>
     private const string LargeRunsKey = "";
 
-    /// <summary>The memory limit for cached answers: an eighth of the memory that the process may use.</summary>
-    private static readonly long MaxKeptBytes = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 8;
+    /// <summary>The memory limit for cached values: an eighth of the memory that the process may use.</summary>
+    private static readonly long MaxCachedBytes = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 8;
 
-    /// <summary>How long a page is shown whose runs do not change.</summary>
-    private static readonly TimeSpan DrawnFor = TimeSpan.FromSeconds(10);
+    /// <summary>The time for which a rendered page is reused if the runs do not change.</summary>
+    private static readonly TimeSpan PageLifetime = TimeSpan.FromSeconds(10);
 
-    private readonly ConcurrentDictionary<Caller, SemaphoreSlim> _reading = [];
-    private readonly ConcurrentDictionary<string, SemaphoreSlim> _working = [];
-    private readonly ConcurrentDictionary<Caller, Seen> _seen = [];
-    private readonly ConcurrentDictionary<(string Run, string What), Kept> _kept = [];
-    private readonly ConcurrentDictionary<string, Drawn> _drawn = [];
+    private readonly ConcurrentDictionary<Caller, SemaphoreSlim> _listLocks = [];
+    private readonly ConcurrentDictionary<string, SemaphoreSlim> _computeLocks = [];
+    private readonly ConcurrentDictionary<Caller, CachedList> _lists = [];
+    private readonly ConcurrentDictionary<(string Run, string Name), CachedValue> _values = [];
+    private readonly ConcurrentDictionary<string, CachedPage> _pages = [];
 
     public DateTime NowUtc => time.GetUtcNow().UtcDateTime;
 
-    /// <summary>Open event streams of the pages, by token: one for each page that somebody sees.</summary>
-    public StreamLimit Streams { get; } = new(StreamsMost);
+    /// <summary>The open event streams by token. Each visible page holds one.</summary>
+    public StreamLimit Streams { get; } = new(MaxStreams);
 
-    /// <summary>Time between two changes that a page hears of. Each makes it ask, so many pages hear less often: ten
-    /// a second in all.</summary>
+    /// <summary>
+    /// The minimum time between two change events of one page. Each event causes a request, so the interval grows with
+    /// the number of pages to keep the total at ten per second.
+    /// </summary>
     public TimeSpan Pace => Every * Math.Max(1, Streams.Count / 10.0);
 
-    /// <summary>Where the runs come from.</summary>
+    /// <summary>The source of the runs.</summary>
     public IRunSource Source => source;
 
-    /// <summary>The run of that id, if the caller may see it; one that was begun a moment ago too.</summary>
-    public async Task<RunSnapshot?> FindAsync(string id, Caller caller, CancellationToken stop) =>
-        (await NowAsync(caller, stop)).All.FirstOrDefault(r => r.Line.Id == id)
-            ?? (await NowAsync(caller, TimeSpan.Zero, stop)).All.FirstOrDefault(r => r.Line.Id == id);
+    /// <summary>
+    /// Returns a run that the caller may see, or null. The list is refreshed on a miss, so that a run is found
+    /// immediately after it has started.
+    /// </summary>
+    public async Task<RunSnapshot?> FindAsync(string id, Caller caller, CancellationToken cancellationToken) =>
+        (await NowAsync(caller, cancellationToken)).All.FirstOrDefault(r => r.Line.Id == id)
+            ?? (await NowAsync(caller, TimeSpan.Zero, cancellationToken)).All.FirstOrDefault(r => r.Line.Id == id);
 
-    /// <summary>All runs that a caller may see, as they are.</summary>
-    public Task<Runs> NowAsync(Caller caller, CancellationToken stop) => NowAsync(caller, Every, stop);
+    /// <summary>Returns all runs that a caller may see.</summary>
+    public Task<Runs> NowAsync(Caller caller, CancellationToken cancellationToken) => NowAsync(caller, Every, cancellationToken);
 
-    private async Task<Runs> NowAsync(Caller caller, TimeSpan age, CancellationToken stop)
+    private async Task<Runs> NowAsync(Caller caller, TimeSpan maxAge, CancellationToken cancellationToken)
     {
-        var turn = _reading.GetOrAdd(caller, _ => new SemaphoreSlim(1, 1));
-        await turn.WaitAsync(stop);
+        var semaphore = _listLocks.GetOrAdd(caller, _ => new SemaphoreSlim(1, 1));
+        await semaphore.WaitAsync(cancellationToken);
         try
         {
-            var seen = _seen.GetValueOrDefault(caller) ?? new Seen(new Runs(0, []), default);
-            if (time.GetUtcNow() - seen.At >= age)
+            var list = _lists.GetValueOrDefault(caller) ?? new CachedList(new Runs(0, []), default);
+            if (time.GetUtcNow() - list.At >= maxAge)
             {
-                var all = await source.AllAsync(seen.Runs.All, caller, stop);
-                var runs = all.SequenceEqual(seen.Runs.All) ? seen.Runs : new Runs(seen.Runs.Revision + 1, all);
-                seen = _seen[caller] = new Seen(runs, time.GetUtcNow());
+                var all = await source.AllAsync(list.Runs.All, caller, cancellationToken);
+                var runs = all.SequenceEqual(list.Runs.All) ? list.Runs : new Runs(list.Runs.Revision + 1, all);
+                list = _lists[caller] = new CachedList(runs, time.GetUtcNow());
             }
 
-            return seen.Runs;
+            return list.Runs;
         }
         finally
         {
-            turn.Release();
+            semaphore.Release();
         }
     }
 
-    /// <summary>Which results of a run are shown; null when there are none. A running one is shown anew only after
-    /// enough rest.</summary>
-    public string? ShownVersion(RunSnapshot run, string what = "report")
+    /// <summary>
+    /// Returns the version of the results to display, or null if there are none. For a running campaign this is the
+    /// cached version until it expires.
+    /// </summary>
+    public string? ShownVersion(RunSnapshot run, string name = "report")
     {
         ArgumentNullException.ThrowIfNull(run);
         return !run.Line.HasReport ? null
-            : run.Line.State == "running" && _kept.TryGetValue((run.Key, what), out var old)
+            : run.Line.State == "running" && _values.TryGetValue((run.Key, name), out var old)
             && time.GetUtcNow() < old.Until ? old.Version : run.Version;
     }
 
-    /// <summary>The report of a run, of the cells that are there.</summary>
+    /// <summary>Returns the HTML report of the results that a run has so far.</summary>
     /// <exception cref="RunFolderException">The run is damaged.</exception>
-    public Task<byte[]> ReportOfAsync(RunSnapshot run, Caller caller, CancellationToken stop) =>
+    public Task<byte[]> ReportOfAsync(RunSnapshot run, Caller caller, CancellationToken cancellationToken) =>
         OnceAsync(run, "report", caller, folder =>
         {
             var writer = ReportFormats.Find("html");
@@ -111,119 +123,123 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
             using var page = new MemoryStream();
             writer.Write(Pipeline.Outcome(folder, withSeries: isCompleted), page);
             return page.ToArray();
-        }, stop);
+        }, cancellationToken);
 
-    /// <summary>A page that many look at: drawn once per change of the runs, and now and then for the times on
-    /// it.</summary>
-    /// <param name="address">Address of the page with all that decides what is on it.</param>
-    /// <param name="revision">Which change of the runs it shows.</param>
-    /// <param name="draw">Draws it.</param>
-    public string Page(string address, long revision, Func<string> draw)
+    /// <summary>
+    /// Returns a cached page. It is rendered again when the runs change, and periodically to update the relative times
+    /// on it.
+    /// </summary>
+    /// <param name="key">Identifies the page and everything else that its content depends on.</param>
+    /// <param name="revision">The revision of the run list.</param>
+    /// <param name="render">Renders the page.</param>
+    public string Page(string key, long revision, Func<string> render)
     {
-        ArgumentNullException.ThrowIfNull(draw);
-        if (_drawn.TryGetValue(address, out var old) && old.Revision == revision
-            && time.GetElapsedTime(old.At) < DrawnFor)
+        ArgumentNullException.ThrowIfNull(render);
+        if (_pages.TryGetValue(key, out var old) && old.Revision == revision
+            && time.GetElapsedTime(old.At) < PageLifetime)
         {
             return old.Text;
         }
 
-        if (_drawn.Count >= KeptMost)
+        if (_pages.Count >= MaxEntries)
         {
-            _drawn.Clear();
+            _pages.Clear();
         }
 
-        return (_drawn[address] = new Drawn(revision, time.GetTimestamp(), draw())).Text;
+        return (_pages[key] = new CachedPage(revision, time.GetTimestamp(), render())).Text;
     }
 
-    /// <summary>Something that follows from the results of a run, worked out once for all who ask.</summary>
+    /// <summary>Returns a value derived from the results of a run, computing it once for all callers.</summary>
     /// <param name="run">The run.</param>
-    /// <param name="what">Tells apart what is asked of one run.</param>
-    /// <param name="caller">Who asks.</param>
-    /// <param name="make">Works it out.</param>
-    /// <param name="stop">Stops waiting.</param>
+    /// <param name="name">Distinguishes the values of one run.</param>
+    /// <param name="caller">The authenticated user.</param>
+    /// <param name="compute">Computes the value.</param>
+    /// <param name="cancellationToken">Cancels the wait, but not a computation that has started.</param>
     /// <exception cref="RunFolderException">The run is damaged.</exception>
     public async Task<T> OnceAsync<T>(
-        RunSnapshot run, string what, Caller caller, Func<RunFolder, T> make, CancellationToken stop)
+        RunSnapshot run, string name, Caller caller, Func<RunFolder, T> compute, CancellationToken cancellationToken)
         where T : notnull
     {
         ArgumentNullException.ThrowIfNull(run);
-        if (FindKept(run, what) is T cached)
+        if (FindValue(run, name) is T cached)
         {
             return cached;
         }
 
-        var turnKey = run.Line.Cells > MaxConcurrentCells ? LargeRunsKey : run.Key;
-        var turn = _working.GetOrAdd(turnKey, _ => new SemaphoreSlim(1, 1));
-        await turn.WaitAsync(stop);
+        var lockKey = run.Line.Cells > MaxConcurrentCells ? LargeRunsKey : run.Key;
+        var semaphore = _computeLocks.GetOrAdd(lockKey, _ => new SemaphoreSlim(1, 1));
+        await semaphore.WaitAsync(cancellationToken);
         try
         {
-            if (FindKept(run, what) is T computedMeanwhile)
+            if (FindValue(run, name) is T computedMeanwhile)
             {
                 return computedMeanwhile;
             }
 
-            var version = ShownVersion(run, what) ?? run.Version;
-            var begun = time.GetTimestamp();
+            var version = ShownVersion(run, name) ?? run.Version;
+            var started = time.GetTimestamp();
 
-            // What is begun is finished for the next who asks, also when this one has left.
+            // The computation continues if the request is aborted, because the next request can use the result.
             using var folder = await source.OpenAsync(run.Line.Id, caller, CancellationToken.None);
-            var value = await Task.Run(() => make(folder), CancellationToken.None);
-            var until = time.GetUtcNow() + Rest * time.GetElapsedTime(begun);
-            Keep((run.Key, what), new Kept(version, value, until, EstimateBytes(value, folder)));
+            var value = await Task.Run(() => compute(folder), CancellationToken.None);
+            var until = time.GetUtcNow() + ReuseFactor * time.GetElapsedTime(started);
+            AddValue((run.Key, name), new CachedValue(version, value, until, EstimateBytes(value, folder)));
             return value;
         }
         finally
         {
-            turn.Release();
+            semaphore.Release();
         }
     }
 
     public void Dispose()
     {
-        foreach (var turn in _reading.Values)
+        foreach (var semaphore in _listLocks.Values)
         {
-            turn.Dispose();
+            semaphore.Dispose();
         }
     }
 
-    /// <summary>Estimates the memory that an answer retains. Only reports and design books grow with the run.</summary>
-    private static long EstimateBytes(object answer, RunFolder folder) => answer switch
+    /// <summary>
+    /// Estimates the memory that a value retains. Only reports and explorer models grow with the run.
+    /// </summary>
+    private static long EstimateBytes(object value, RunFolder folder) => value switch
     {
         byte[] report => report.Length,
         ExplorerModel => folder.ResultBytes,
         _ => 0,
     };
 
-    /// <summary>Returns the cached answer for the results that are shown, or null.</summary>
-    private object? FindKept(RunSnapshot run, string what)
+    /// <summary>Returns the cached value for the displayed version of the results, or null.</summary>
+    private object? FindValue(RunSnapshot run, string name)
     {
-        var version = ShownVersion(run, what) ?? run.Version;
-        return _kept.TryGetValue((run.Key, what), out var kept) && kept.Version == version ? kept.Value : null;
+        var version = ShownVersion(run, name) ?? run.Version;
+        return _values.TryGetValue((run.Key, name), out var entry) && entry.Version == version ? entry.Value : null;
     }
 
-    /// <summary>Caches an answer and evicts the oldest other answers until the cache is within its limits.</summary>
-    private void Keep((string Run, string What) key, Kept answer)
+    /// <summary>Caches a value and evicts the oldest other values until the cache is within its limits.</summary>
+    private void AddValue((string Run, string Name) key, CachedValue value)
     {
-        _kept[key] = answer;
-        foreach (var (oldKey, _) in _kept.ToArray().Where(k => k.Key != key).OrderBy(k => k.Value.Until))
+        _values[key] = value;
+        foreach (var (oldKey, _) in _values.ToArray().Where(k => k.Key != key).OrderBy(k => k.Value.Until))
         {
-            if (_kept.Count <= KeptMost && _kept.Values.Sum(k => k.Bytes) <= MaxKeptBytes)
+            if (_values.Count <= MaxEntries && _values.Values.Sum(k => k.Bytes) <= MaxCachedBytes)
             {
                 return;
             }
 
-            _kept.TryRemove(oldKey, out _);
+            _values.TryRemove(oldKey, out _);
         }
     }
 
-    private sealed record Drawn(long Revision, long At, string Text);
+    private sealed record CachedPage(long Revision, long At, string Text);
 
-    private sealed record Seen(Runs Runs, DateTimeOffset At);
+    private sealed record CachedList(Runs Runs, DateTimeOffset At);
 
-    private sealed record Kept(string Version, object Value, DateTimeOffset Until, long Bytes);
+    private sealed record CachedValue(string Version, object Value, DateTimeOffset Until, long Bytes);
 }
 
-/// <summary>The runs at one time.</summary>
-/// <param name="Revision">Grows with every change.</param>
-/// <param name="All">The runs, by name.</param>
+/// <summary>The list of runs at one time.</summary>
+/// <param name="Revision">A number that increases with every change.</param>
+/// <param name="All">The runs, sorted by name.</param>
 public sealed record Runs(long Revision, IReadOnlyList<RunSnapshot> All);

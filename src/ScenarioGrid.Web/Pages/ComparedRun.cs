@@ -6,32 +6,25 @@ using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Web.Pages;
 
-/// <summary>A run as it is held against another: what it recommends, and what that comes to.</summary>
-/// <param name="Run">Id of the run.</param>
-/// <param name="Sentence">The first sentence of its report.</param>
-/// <param name="Cell">The recommended cell; null where there is none.</param>
-public sealed record ComparedRun(string Run, string Sentence, ComparedCell? Cell)
+/// <summary>The recommendation of a run and its results, for comparison with another run.</summary>
+/// <param name="Id">The id of the run.</param>
+/// <param name="Campaign">The campaign of the run.</param>
+/// <param name="Headline">The first sentence of the report.</param>
+/// <param name="Cell">The recommended cell, or null if there is none.</param>
+/// <param name="Evaluation">The verdicts of that cell.</param>
+internal sealed record ComparedRun(
+    string Id, Campaign Campaign, string Headline, ComparedCell? Cell, EvaluatedCell? Evaluation)
 {
-    /// <summary>The campaign.</summary>
-    public required Campaign Campaign { get; init; }
-
-    /// <summary>The cell with what its thresholds came to.</summary>
-    internal EvaluatedCell? Choice { get; private init; }
-
-    /// <summary>Reads it.</summary>
+    /// <summary>Reads a run.</summary>
     /// <exception cref="RunFolderException">The run is damaged.</exception>
-    public static ComparedRun Of(RunFolder folder)
+    public static ComparedRun Read(RunFolder folder)
     {
-        ArgumentNullException.ThrowIfNull(folder);
         var results = folder.Results;
-        var data = ExplorerModel.DataOf(folder, results);
+        var data = ExplorerModel.Summarise(folder, results);
         var number = data.Recommendation?.Cell.Index ?? (folder.Grid.Count == 1 ? 0 : null);
-        var result = results.FirstOrDefault(r => r.Cell == number && r.Error is null);
-        return new ComparedRun(folder.Id, ExecutiveSummary.First(data),
-            result is null ? null : new ComparedCell(folder.Campaign, folder.Grid, result))
-        {
-            Campaign = folder.Campaign,
-            Choice = result is null ? null : data.Cell(result.Cell),
-        };
+        var result = results.FirstOrDefault(candidate => candidate.Cell == number && candidate.Error is null);
+        var cell = result is null ? null : new ComparedCell(folder.Campaign, folder.Grid, result);
+        var evaluation = result is null ? null : data.Cell(result.Cell);
+        return new ComparedRun(folder.Id, folder.Campaign, ExecutiveSummary.First(data), cell, evaluation);
     }
 }

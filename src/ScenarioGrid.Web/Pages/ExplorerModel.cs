@@ -9,80 +9,84 @@ using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Web.Pages;
 
-/// <summary>All designs of a run, as its explorer asks for them: numbers of all for the chart, and any one in
-/// full.</summary>
-/// <remarks>Of each design only what is judged is kept, and the means of the other measures: a run has hundreds of
-/// statistics, and every viewer asks the same book.</remarks>
-public sealed class ExplorerModel
+/// <summary>The results of a run, reduced to the data that the explorer needs.</summary>
+/// <remarks>A run has hundreds of statistics per cell, and the model is cached. It therefore keeps only the criteria
+/// (the statistics of objectives and limits) and the means of the other measures.</remarks>
+internal sealed class ExplorerModel
 {
-    private readonly Dictionary<long, Estimate[]> _judged;
-    private readonly Neighbourhood _near;
+    private readonly Dictionary<long, Estimate[]> _criteria;
+    private readonly Neighbourhood _neighbourhood;
     private readonly float[][] _means;
 
-    private ExplorerModel(ReportData data, Dictionary<long, Estimate[]> judged, float[][] means)
+    private ExplorerModel(ReportData data, Dictionary<long, Estimate[]> criteria, float[][] means)
     {
         Data = data;
-        _judged = judged;
+        _criteria = criteria;
         _means = means;
-        _near = new Neighbourhood(data.Cells, data.Axes.Count);
-        All = ChartJson.Bytes(DesignNumbers.Of(this));
+        _neighbourhood = new Neighbourhood(data.Cells, data.Axes.Count);
+        Json = ChartJson.Bytes(new ExplorerData(this));
     }
 
-    /// <summary>The numbers of all designs, as JSON.</summary>
-    public byte[] All { get; }
+    /// <summary>The <see cref="ExplorerData"/> of the run as JSON.</summary>
+    public byte[] Json { get; }
 
-    internal ReportData Data { get; }
+    public ReportData Data { get; }
 
-    /// <summary>Reads the designs of a run that are there.</summary>
+    /// <summary>The number of measures that have a mean.</summary>
+    public int MeanCount => _means.Length;
+
+    /// <summary>Reads the results that a run has so far.</summary>
     /// <exception cref="RunFolderException">The run is damaged.</exception>
-    public static ExplorerModel Of(RunFolder folder)
+    public static ExplorerModel Read(RunFolder folder)
     {
-        ArgumentNullException.ThrowIfNull(folder);
         var campaign = folder.Campaign;
         var results = folder.Results;
-        var measured = results.Where(r => r.Error is null).ToList();
-        var judged = campaign.CriterionStatistics();
-        var statistics = campaign.Statistics.Count;
+        var evaluated = results.Where(result => result.Error is null).ToList();
+        var criteria = campaign.CriterionStatistics();
+        var statisticCount = campaign.Statistics.Count;
         var mean = campaign.Statistics.ToList().IndexOf("mean");
+
+        Estimate[] GetCriteria(CellResult result) =>
+            [.. criteria.Select(criterion => result.At(criterion.Measure, criterion.Statistic, statisticCount))];
+        float[] GetMeans(int measure) =>
+            [.. evaluated.Select(result => (float)result.At(measure, mean, statisticCount).Value)];
+
+        float[][] means = mean < 0 ? [] : [.. Enumerable.Range(0, campaign.Measures.Count).Select(GetMeans)];
         return new ExplorerModel(
-            DataOf(folder, results),
-            measured.ToDictionary(r => r.Cell, r => judged.Select(
-                j => r.At(j.Measure, j.Statistic, statistics)).ToArray()),
-            mean < 0 ? [] : [.. campaign.Measures.Select((_, m) => measured.Select(
-                r => (float)r.At(m, mean, statistics).Value).ToArray())]);
+            Summarise(folder, results), evaluated.ToDictionary(result => result.Cell, GetCriteria), means);
     }
 
-    /// <summary>What a report tells, without the numbers behind it.</summary>
-    internal static ReportData DataOf(RunFolder folder, IReadOnlyList<CellResult> results) => new(new RunOutcome(
-        folder.Campaign, folder.Grid, [], Frontier.Recommend(folder.Campaign, folder.Grid, results), [],
-        new Provenance(folder.Id, folder.Manifest.Engine, folder.Manifest.InputHash, folder.Manifest.ResultHash ?? "",
-            folder.Manifest.Machine))
+    /// <summary>Returns report data that contains the frontier but does not retain the full results.</summary>
+    public static ReportData Summarise(RunFolder folder, IReadOnlyList<CellResult> results)
     {
-        Doubtful = folder.Manifest.Doubtful, IsGrowing = !folder.Manifest.IsFinished,
-    });
+        var manifest = folder.Manifest;
+        var provenance = new Provenance(
+            folder.Id, manifest.Engine, manifest.InputHash, manifest.ResultHash ?? "", manifest.Machine);
+        var frontier = Frontier.Recommend(folder.Campaign, folder.Grid, results);
+        return new ReportData(new RunOutcome(folder.Campaign, folder.Grid, [], frontier, [], provenance)
+        {
+            Doubtful = manifest.Doubtful,
+            IsGrowing = !manifest.IsFinished,
+        });
+    }
 
-    /// <summary>The mean of a measure that nothing judges in every design, as JSON; null where there is none.</summary>
-    public byte[]? Measure(int measure)
+    /// <summary>Returns the mean of a measure in every configuration as JSON, or null if it has no mean.</summary>
+    public byte[]? FindMeans(int measure)
     {
         if (measure < 0 || measure >= _means.Length)
         {
             return null;
         }
 
-        var unit = DisplayUnit.Of(Data.Campaign.GetUnit(measure, "mean"), _means[measure].Select(v => (double)v));
-        return ChartJson.Bytes(new { unit = unit.Name, values = _means[measure].Select(v => unit.Show(v)) });
+        var means = _means[measure].Select(mean => (double)mean).ToList();
+        var unit = DisplayUnit.Of(Data.Campaign.GetUnit(measure, "mean"), means);
+        return ChartJson.Bytes(new { unit = unit.Name, values = means.Select(unit.Show) });
     }
 
-    /// <summary>The part of a page that tells all of one design; null where it has no result.</summary>
-    public string? Design(long number) => Data.Cell(number) is { } cell ? DesignSection.Of(this, cell) : null;
+    /// <summary>Returns the estimates of the objectives of a cell, followed by those of its limits.</summary>
+    public Estimate[] GetCriteria(long cell) => _criteria[cell];
 
-    /// <summary>Measures of which there is a mean.</summary>
-    internal int Means => _means.Length;
-
-    /// <summary>What objectives, then thresholds look at in a design.</summary>
-    internal Estimate[] Judged(long number) => _judged[number];
-
-    /// <summary>Designs that differ in one setting by one step.</summary>
-    internal IEnumerable<EvaluatedCell> Neighbours(EvaluatedCell cell) =>
-        Enumerable.Range(0, Data.Axes.Count).SelectMany(a => _near.GetNeighbours(cell, a)).DistinctBy(c => c.Index);
+    /// <summary>Returns the configurations that differ by one step in one setting.</summary>
+    public IEnumerable<EvaluatedCell> GetNeighbours(EvaluatedCell cell) => Enumerable.Range(0, Data.Axes.Count)
+        .SelectMany(axis => _neighbourhood.GetNeighbours(cell, axis)).DistinctBy(neighbour => neighbour.Index);
 }

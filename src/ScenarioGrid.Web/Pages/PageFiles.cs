@@ -4,42 +4,39 @@ using ScenarioGrid.Reporting.Html;
 
 namespace ScenarioGrid.Web.Pages;
 
-/// <summary>Scripts and styles that the pages ask for.</summary>
+/// <summary>The scripts and the style sheet of the pages.</summary>
 public static class PageFiles
 {
-    /// <summary>Every file by name.</summary>
-    public static IReadOnlyDictionary<string, PageFile> All { get; } = ((PageFile[])[
-        new PageFile("page.css", "text/css", string.Concat(
-            new[] { "report.css", "codemirror.css", "page.css", "path.css", "explore.css", "reference.css" }
-                .Select(Read))),
-        .. new[]
-        {
-            "page.js", "echarts.js", "report.js", "system.js", "explore-chart.js", "explore.js", "codemirror.js",
-            "editor.js", "reference.js",
-        }.Select(name => new PageFile(name, "text/javascript", Read(name))),
-    ]).ToDictionary(f => f.Name);
+    private static readonly string[] StyleSheets =
+        ["codemirror.css", "page.css", "path.css", "explore.css", "reference.css"];
 
-    /// <summary>Reads a file of the pages, or one that they share with the offline report.</summary>
+    private static readonly string[] Scripts =
+        ["page.js", "system.js", "explore-chart.js", "explore.js", "codemirror.js", "editor.js", "reference.js"];
+
+    /// <summary>All files by name.</summary>
+    public static IReadOnlyDictionary<string, PageFile> All { get; } = Load().ToDictionary(file => file.Name);
+
+    private static IEnumerable<PageFile> Load() =>
+    [
+        new("page.css", "text/css", ReportAssets.Style + string.Concat(StyleSheets.Select(Read))),
+        new("echarts.js", "text/javascript", ReportAssets.ChartLibrary),
+        new("report.js", "text/javascript", ReportAssets.Script),
+        .. Scripts.Select(name => new PageFile(name, "text/javascript", Read(name))),
+    ];
+
     private static string Read(string name)
     {
-        using var stream = typeof(PageFiles).Assembly.GetManifestResourceStream($"ScenarioGrid.Web.{name}");
-        if (stream is null)
-        {
-            return HtmlReport.Asset(name);
-        }
-
+        using var stream = typeof(PageFiles).Assembly.GetManifestResourceStream($"ScenarioGrid.Web.{name}")!;
         using var reader = new StreamReader(stream, Encoding.UTF8);
         return reader.ReadToEnd().ReplaceLineEndings("\n");
     }
 }
 
-/// <summary>A file of the pages.</summary>
-/// <param name="Name">Name.</param>
-/// <param name="Type">Media type.</param>
-/// <param name="Text">What is in it.</param>
-public sealed record PageFile(string Name, string Type, string Text)
+/// <summary>A script or style sheet.</summary>
+public sealed record PageFile(string Name, string MediaType, string Text)
 {
-    /// <summary>Where it is asked for: another address after every change, so that a browser may keep it.</summary>
-    public string Address { get; } =
+    /// <summary>The URL of the file. It contains a hash of the content, so browsers may cache it indefinitely.
+    /// </summary>
+    public string Url { get; } =
         $"/{Name}?{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(Text)).AsSpan(0, 6))}";
 }

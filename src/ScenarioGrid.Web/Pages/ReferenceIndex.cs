@@ -3,7 +3,7 @@ using ScenarioGrid.Reporting.Reference;
 
 namespace ScenarioGrid.Web.Pages;
 
-/// <summary>Everything that the reference lists, in groups, and how it is searched.</summary>
+/// <summary>The entries of the reference in groups, with a keyword search.</summary>
 internal sealed class ReferenceIndex
 {
     /// <summary>Lists the kinds of a catalog together with crises, statistics, units and keywords.</summary>
@@ -11,87 +11,83 @@ internal sealed class ReferenceIndex
     {
         Catalog = catalog;
         Glossary = new Glossary(catalog);
-        Groups = [.. Read()];
+        Groups = [.. ReadGroups()];
         var withPages = Groups.SelectMany(group => group.Entries).Where(entry => entry.HasPage);
         Names = withPages.Select(entry => entry.Name).ToHashSet(StringComparer.Ordinal);
     }
 
-    /// <summary>The kinds that are listed.</summary>
     public ComponentCatalog Catalog { get; }
 
-    /// <summary>What has a page.</summary>
     public Glossary Glossary { get; }
 
-    /// <summary>Families in the order of a tick, then what strikes them, then the words of a campaign file.</summary>
-    public IReadOnlyList<(string Name, IReadOnlyList<Entry> Entries)> Groups { get; }
+    /// <summary>The component families in execution order, followed by the stresses and the campaign syntax.</summary>
+    public IReadOnlyList<Group> Groups { get; }
 
-    /// <summary>Names that texts can link to: all with a page that nobody takes for an ordinary word.</summary>
+    /// <summary>The names of the entries that have a page.</summary>
     public IReadOnlySet<string> Names { get; }
 
-    /// <summary>The groups with what is like a text, and the parts by which it is.</summary>
-    public IReadOnlyList<(string Name, IReadOnlyList<Found> Entries)> Search(string text)
+    private IEnumerable<Group> ReadGroups()
     {
-        var words = text.Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
-        return [.. Groups.Select(g => (g.Name, (IReadOnlyList<Found>)[.. g.Entries.Select(e => e.Find(words))
-            .OfType<Found>()])).Where(g => g.Item2.Count > 0)];
-    }
-
-    private IEnumerable<(string, IReadOnlyList<Entry>)> Read()
-    {
-        var tables = Glossary.All().Tables.ToDictionary(t => t.Name, t => t.Rows);
-        foreach (var family in tables["kinds"].GroupBy(r => r[0].Text))
+        var tables = Glossary.All().Tables.ToDictionary(table => table.Name, table => table.Rows);
+        foreach (var family in tables["kinds"].GroupBy(row => row[0].Text))
         {
-            yield return (family.Key, [.. family.Select(r => Kind(r[1].Text, r[2].Text))]);
+            yield return new(family.Key, [.. family.Select(row => CreateKindEntry(row[1].Text, row[2].Text))]);
         }
 
-        yield return ("Attacks", [.. tables["attacks"].Select(r => Kind(r[0].Text, r[1].Text))]);
-        yield return ("Shocks", [.. tables["shocks"].Select(r => Kind(r[0].Text, r[1].Text))]);
-        yield return ("Crises", [.. tables["crises"].Select(r => new Entry(r[0].Text, r[1].Text, "", [], true))]);
-        yield return ("Statistics",
-            [.. tables["statistics"].Select(r => new Entry(r[0].Text, r[1].Text.TrimEnd('.'), "", [], true))]);
-        yield return ("Units", [.. tables["units"].Select(r =>
-            new Entry(r[0].Text, r[1].Text.Length > 0 ? $"Written with {r[1].Text}" : "A plain number", r[2].Text, [],
-                true))]);
-        yield return ("Words of a campaign file",
-            [.. CampaignKeywords.All.Select(w => new Entry(w.Name, w.Meaning.TrimEnd('.'), w.Example, [], false))]);
+        yield return new("Attacks", [.. tables["attacks"].Select(row => CreateKindEntry(row[0].Text, row[1].Text))]);
+        yield return new("Shocks", [.. tables["shocks"].Select(row => CreateKindEntry(row[0].Text, row[1].Text))]);
+        yield return new("Crises", [.. tables["crises"].Select(row => new Entry(row[0].Text, row[1].Text))]);
+        yield return new("Statistics", [.. tables["statistics"].Select(row => new Entry(row[0].Text, row[1].Text))]);
+
+        var units = tables["units"].Select(row =>
+            new Entry(row[0].Text, row[1].Text.Length > 0 ? $"Written with {row[1].Text}" : "A plain number", row[2].Text));
+        yield return new("Units", [.. units]);
+
+        var keywords = CampaignKeywords.All.Select(key => new Entry(key.Name, key.Meaning, key.Example, HasPage: false));
+        yield return new("Campaign file keywords", [.. keywords]);
     }
 
-    private Entry Kind(string name, string meaning)
+    private Entry CreateKindEntry(string name, string description)
     {
         var kind = Catalog.Components.GetValueOrDefault(name) ?? Catalog.Shocks[name];
-        return new Entry(name, meaning, "",
-        [
-            .. kind.Parameters.Select(p => new Part(p.Name, p.Name)),
-            .. kind.Ports.Where(p => p.Aggregation != Aggregation.None).Select(p => new Part(p.Name, p.DisplayName)),
-        ], true);
+        var parameters = kind.Parameters.Select(parameter => new Member(parameter.Name, parameter.Name));
+        var measures = kind.Ports.Where(port => port.Aggregation != Aggregation.None)
+            .Select(port => new Member(port.Name, port.DisplayName));
+        return new Entry(name, description) { Members = [.. parameters, .. measures] };
     }
 
-    /// <param name="Name">The parameter or measure.</param>
-    /// <param name="Words">What it is called.</param>
-    internal sealed record Part(string Name, string Words);
+    internal sealed record Group(string Name, IReadOnlyList<Entry> Entries);
 
-    /// <param name="Entry">What is like the text.</param>
-    /// <param name="Parts">Its parts that are, where its name and meaning are not.</param>
-    internal sealed record Found(Entry Entry, IReadOnlyList<Part> Parts);
-
-    /// <param name="Name">Name in a campaign file.</param>
-    /// <param name="Meaning">What it is, in a sentence.</param>
-    /// <param name="Example">How it is written, or nothing.</param>
-    /// <param name="Parts">Parameters and measures.</param>
-    /// <param name="HasPage">True when there is more to say.</param>
-    internal sealed record Entry(
-        string Name, string Meaning, string Example, IReadOnlyList<Part> Parts, bool HasPage)
+    /// <summary>A parameter or measure of a kind.</summary>
+    internal sealed record Member(string Name, string Label)
     {
-        public Found? Find(IReadOnlyList<string> words)
+        public bool Contains(string word) => Name.Contains(word, StringComparison.OrdinalIgnoreCase)
+            || Label.Contains(word, StringComparison.OrdinalIgnoreCase);
+    }
+
+    /// <summary>A kind, crisis, statistic, unit or keyword.</summary>
+    /// <param name="Name">The name in a campaign file.</param>
+    /// <param name="Description">A one-sentence description.</param>
+    /// <param name="Example">An example of the syntax, or an empty string.</param>
+    /// <param name="HasPage">Whether the entry has a page of its own.</param>
+    internal sealed record Entry(string Name, string Description, string Example = "", bool HasPage = true)
+    {
+        public IReadOnlyList<Member> Members { get; init; } = [];
+
+        /// <summary>Returns null unless every word occurs in the entry. Otherwise returns the members that contain
+        /// the words missing from the name and description.</summary>
+        public IReadOnlyList<Member>? Match(IReadOnlyList<string> words)
         {
-            string[] open = [.. words.Where(w => !Has(Name, w) && !Has(Meaning, w))];
-            Part[] any = [.. Parts.Where(p => open.Any(w => Has(p, w))).DistinctBy(p => p.Words)];
-            Part[] whole = [.. any.Where(p => open.All(w => Has(p, w)))];
-            return open.All(w => any.Any(p => Has(p, w))) ? new Found(this, whole.Length > 0 ? whole : any) : null;
+            var heading = $"{Name} {Description}";
+            var missing = words.Where(word => !heading.Contains(word, StringComparison.OrdinalIgnoreCase)).ToList();
+            var partial = Members.Where(member => missing.Exists(member.Contains)).DistinctBy(m => m.Label).ToList();
+            if (!missing.TrueForAll(word => partial.Exists(member => member.Contains(word))))
+            {
+                return null;
+            }
+
+            var complete = partial.FindAll(member => missing.TrueForAll(member.Contains));
+            return complete.Count > 0 ? complete : partial;
         }
-
-        private static bool Has(Part part, string word) => Has(part.Name, word) || Has(part.Words, word);
-
-        private static bool Has(string text, string word) => text.Contains(word, StringComparison.OrdinalIgnoreCase);
     }
 }

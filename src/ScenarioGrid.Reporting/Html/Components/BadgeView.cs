@@ -1,0 +1,19 @@
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Reporting.Html.Components;
+
+/// <summary>A short label on a coloured background.</summary>
+/// <param name="Text">The label.</param>
+/// <param name="Style">The CSS class: pass, fail, undecided, choice or plain.</param>
+public sealed record BadgeView(string Text, string Style = "plain")
+{
+    /// <summary>Returns the badge of a verdict.</summary>
+    public static BadgeView FromVerdict(Verdict verdict) =>
+        new(ReportData.Words(verdict), verdict.ToString().ToLowerInvariant());
+
+    /// <summary>Returns the badge that marks a configuration as recommended, on the frontier or dominated.</summary>
+    public static BadgeView FromStatus(ReportData data, long cell) => data.Recommendation?.Cell.Index == cell
+        ? new BadgeView($"\u25c6 {data.StandingOf(cell)}", "choice")
+        : new BadgeView(data.StandingOf(cell));
+}

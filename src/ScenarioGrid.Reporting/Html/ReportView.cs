@@ -1,0 +1,58 @@
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Charts;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Html.Components;
+using ScenarioGrid.Reporting.Html.Sections;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Reporting.Html;
+
+/// <summary>View model of the HTML report.</summary>
+public sealed class ReportView
+{
+    private readonly ReportData _data;
+
+    internal ReportView(ReportData data)
+    {
+        _data = data;
+        Charts = ChartSet.Of(data);
+        SectionView[] sections =
+        [
+            new VerdictView(data, Charts), new LimitsView(data), new StressCasesView(data), new FeedbackView(data),
+            new FrontierView(data, Charts), new RecommendationView(data), new CostsView(data), new TradeOffsView(data),
+            .. ChartSectionView.CreateAll(data, Charts),
+            new WorstResultsView(data), new ParametersView(data), new StressScheduleView(data),
+            new DefinitionsView(data), new AssumptionsView(data), new ProvenanceView(data), new AllResultsView(data),
+        ];
+        Sections = [.. sections.Where(section => section.HasContent)];
+    }
+
+    public string Name => _data.Campaign.Name;
+
+    public string Description => _data.Campaign.Description;
+
+    public string EngineVersion => _data.Outcome.Provenance.Engine;
+
+    public ChartSet Charts { get; }
+
+    /// <summary>The sections that this run has, in reading order.</summary>
+    public IReadOnlyList<SectionView> Sections { get; }
+
+    public IEnumerable<LinkView> Menu => Sections
+        .Where(section => section.MenuLabel is not null)
+        .Select(section => new LinkView(section.MenuLabel!, $"#{section.Id}"));
+
+    /// <summary>The size, horizon, seed and id of the run in one line.</summary>
+    public string Facts
+    {
+        get
+        {
+            var campaign = _data.Campaign;
+            var count = _data.Outcome.Grid.Count;
+            var noun = count == 1 ? "configuration" : "configurations";
+            var horizon = DisplayUnit.Text(campaign.Ticks * campaign.TickSeconds, Second.Info);
+            return $"{count:N0} {noun} \u00d7 {campaign.PathsText} paths over {horizon}, seed {campaign.Seed}, "
+                + $"run {_data.Outcome.Provenance.Run}";
+        }
+    }
+}

@@ -1,0 +1,60 @@
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Html.Components;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Reporting.Html.Sections;
+
+/// <summary>One configuration in a table of results.</summary>
+/// <param name="Cell">The cell number.</param>
+/// <param name="Status">Whether it is recommended, on the frontier or dominated.</param>
+/// <param name="Settings">The value of each swept parameter, by name.</param>
+/// <param name="Objectives">The estimate of each objective, by name.</param>
+/// <param name="Limits">The verdict, or null if the campaign has no limits.</param>
+/// <param name="FrontierProbability">The probability of being on the frontier, or null without objectives.</param>
+public sealed record ConfigurationRow(
+    long Cell,
+    BadgeView Status,
+    IEnumerable<(string Name, string Value)> Settings,
+    IEnumerable<(string Name, EstimateView Estimate)> Objectives,
+    BadgeView? Limits,
+    string? FrontierProbability)
+{
+    internal static ConfigurationRow Create(ReportData data, EvaluatedCell cell)
+    {
+        var objectives = cell.Objectives.Select((estimate, i) => (data.ObjectiveWords[i], Format(data, i, estimate)));
+        var limits = data.Campaign.Limits.Count == 0 ? null : CreateVerdict(cell);
+        var probability = data.Campaign.Objectives.Count == 0
+            ? null
+            : DisplayUnit.Text(data.Membership(cell.Index), Fraction.Info);
+        var status = BadgeView.FromStatus(data, cell.Index);
+        return new ConfigurationRow(cell.Index, status, FormatSettings(data, cell), objectives, limits, probability);
+    }
+
+    /// <summary>Returns the name and formatted value of each swept parameter.</summary>
+    internal static IEnumerable<(string Name, string Value)> FormatSettings(ReportData data, EvaluatedCell cell) =>
+        cell.Settings.Select((value, axis) => (data.Axes[axis].Name, data.Label(axis, value)));
+
+    private static EstimateView Format(ReportData data, int objective, Estimate estimate)
+    {
+        var spec = data.Campaign.Objectives[objective];
+        var unit = data.Campaign.GetUnit(spec.Measure, spec.Statistic);
+        return new EstimateView(data.ObjectiveText(objective, estimate.Value), ReportData.Interval(estimate, unit));
+    }
+
+    private static BadgeView CreateVerdict(EvaluatedCell cell)
+    {
+        var badge = BadgeView.FromVerdict(cell.Verdict);
+        if (cell.Passes)
+        {
+            return badge;
+        }
+
+        var passed = cell.Limits.Count(limit => limit.Verdict == Verdict.Pass);
+        var detail = passed == cell.Limits.Length ? "in stress cases" : $"{passed} of {cell.Limits.Length} pass";
+        var symbol = badge.Text[0];
+        return badge with { Text = $"{symbol} {detail}" };
+    }
+}

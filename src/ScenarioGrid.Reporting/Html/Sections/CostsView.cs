@@ -1,0 +1,94 @@
+using ScenarioGrid.Analysis.Attribution;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Html.Components;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Reporting.Html.Sections;
+
+/// <summary>The costs and benefits of moving from the current to the recommended configuration.</summary>
+public sealed class CostsView(ReportData data) : SectionView<CostsSection, CostsView>("costs", "Costs")
+{
+    /// <summary>Number of years of benefit in the present value. Assumed, like the discount rate.</summary>
+    private const int BenefitYears = 5;
+    private const double DiscountRate = 0.1;
+
+    /// <summary>Shortest horizon that is annualised. A crisis of a few days does not recur every week.</summary>
+    private const double MinHorizonYears = 0.9;
+
+    public override string Title => "Costs and benefits";
+
+    public override bool HasContent => data.Outcome.Ledgers.Count > 0;
+
+    public string Summary => DescribeNetBenefit() + DescribeBreakEven() + DescribePresentValue();
+
+    public string CostTitle => $"mean cost over {Horizon}";
+
+    public string RecommendationTitle => data.ChoiceName;
+
+    public IEnumerable<CostRow> Costs => Total.Lines.Select(line => new CostRow(
+        Prose.Capitalise(line.Cause), FormatUsd(line.From), FormatUsd(line.To), FormatChange(line.More)));
+
+    /// <summary>The net benefit of changing each setting on its own.</summary>
+    public IReadOnlyList<ChangeRow> SingleChanges => field ??= [.. data.Outcome.Ledgers.Skip(1).Select(CreateChangeRow)];
+
+    private CostBenefit Total => data.Outcome.Ledgers[0];
+
+    private bool IsSignificant => Total.NetBenefit.Low > 0 || Total.NetBenefit.High < 0;
+
+    private double HorizonSeconds => data.Campaign.Ticks * data.Campaign.TickSeconds;
+
+    private string Horizon => QuantityFormatter.Time(HorizonSeconds);
+
+    private static string FormatUsd(double value) => DisplayUnit.Text(value, Usd.Info);
+
+    private static string FormatSigned(double value) => (value < 0 ? "\u2212" : "+") + FormatUsd(Math.Abs(value));
+
+    private static EstimateView FormatChange(Estimate change) =>
+        new(FormatSigned(change.Value), $"{FormatSigned(change.Low)} to {FormatSigned(change.High)}");
+
+    private ChangeRow CreateChangeRow(CostBenefit change) => new(
+        ExecutiveSummary.Differences(data, data.Cell(change.To)!, data.Cell(change.From)!),
+        FormatChange(change.NetBenefit));
+
+    private string DescribeNetBenefit()
+    {
+        var added = QuantityFormatter.Text(Total.Dearer, Usd.Info);
+        var avoided = QuantityFormatter.Text(Total.Cheaper, Usd.Info);
+        return $"Compared with the current configuration, the change adds {added} of expected costs over {Horizon} "
+            + $"and avoids {avoided}." + (IsSignificant ? "" : " The net benefit is not statistically significant.");
+    }
+
+    private string DescribeBreakEven()
+    {
+        var isClearBenefit = Total.Dearer > 0 && Total.Cheaper > 2 * Total.Dearer;
+        if (!isClearBenefit)
+        {
+            return "";
+        }
+
+        var ratio = QuantityFormat.Number(QuantityFormat.Rounded(Total.Cheaper / Total.Dearer, 2));
+        return $" It breaks even if the avoided losses are {ratio} times rarer than simulated.";
+    }
+
+    private string DescribePresentValue()
+    {
+        var years = HorizonSeconds / Tick.SecondsPerYear;
+        if (!IsSignificant || Total.NetBenefit.Value <= 0 || years < MinHorizonYears)
+        {
+            return "";
+        }
+
+        var value = PresentValue.Compute(DiscountRate, Enumerable.Repeat(Total.NetBenefit.Value / years, BenefitYears));
+        return $" It justifies a one-off cost of up to {QuantityFormatter.Text(value, Usd.Info)}, the present value of "
+            + $"{BenefitYears} years of net benefit at {QuantityFormatter.Text(DiscountRate, Fraction.Info)}.";
+    }
+
+    public sealed record CostRow(string Cause, string Current, string Recommended, EstimateView Difference);
+
+    public sealed record ChangeRow(string Change, EstimateView NetBenefit);
+}

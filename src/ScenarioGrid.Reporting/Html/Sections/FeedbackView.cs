@@ -1,0 +1,23 @@
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Reporting.Html.Sections;
+
+/// <summary>The part of the losses that is caused by the price impact of liquidations.</summary>
+public sealed class FeedbackView(ReportData data) : SectionView<FeedbackSection, FeedbackView>("feedback", "Feedback")
+{
+    /// <summary>Number of leading columns that contain names instead of amounts.</summary>
+    private const int TextColumns = 2;
+
+    public override string Title => "Liquidation feedback loop";
+
+    public override bool HasContent => Sentences.Count > 0;
+
+    public IReadOnlyList<string> Sentences => field ??= [.. FeedbackText.Sentences(data)];
+
+    public IEnumerable<Row> Rows => FeedbackText.Rows(data).Select(row => new Row(
+        row.Cell, [.. row.Texts.Select((text, i) => new Entry(FeedbackText.Head[i], text, i >= TextColumns))]));
+
+    public sealed record Row(long Cell, IReadOnlyList<Entry> Entries);
+
+    public sealed record Entry(string Title, string Text, bool IsNumeric);
+}

@@ -1,0 +1,106 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Reference;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Reporting.Html.Sections;
+
+/// <summary>The swept parameters, the named configurations and the parameters of every instance.</summary>
+public sealed class ParametersView(ReportData data)
+    : SectionView<ParametersSection, ParametersView>("parameters", "Parameters")
+{
+    public override string Title => "Parameters";
+
+    public IReadOnlyList<SweptRow> Swept => field ??= [.. data.Outcome.Grid.SweptAxes.Select(CreateSweptRow)];
+
+    /// <summary>Whether there are presets, or a current configuration that is not part of the sweep.</summary>
+    public bool HasNamedConfigurations => data.Campaign.Sweep.Presets.Count + data.Campaign.Sweep.ExtraCells.Count > 0;
+
+    public IEnumerable<NamedRow> Named => data.Named.Select(cell =>
+        new NamedRow(cell.Index, data.Campaign.GetCellName(cell.Index)!, ConfigurationRow.FormatSettings(data, cell)));
+
+    public IEnumerable<Instance> Instances =>
+        data.Campaign.Instances.Where(instance => !instance.Kind.IsAttack).Select(CreateInstance);
+
+    /// <summary>Returns whether the sweep varies the parameter at an index of an instance or shock.</summary>
+    internal static bool IsSwept(ReportData data, string owner, int index, ParameterInfo parameter) =>
+        data.Outcome.Grid.SweptAxes.Any(axis => axis.Target switch
+        {
+            AxisTarget.Schedule or AxisTarget.Slot => false,
+            AxisTarget.SlotParameter => axis.Setting!.Property == parameter.Property,
+            _ => axis.Owner == owner && axis.Parameter == index,
+        });
+
+    private static string DescribeAxis(Axis axis) => axis switch
+    {
+        { Setting.Property: { } property } => XmlDocs.Summary(property),
+        { Target: AxisTarget.Slot } => $"The instance in the {axis.Field} slot of {axis.Owner}.",
+        _ => "A field of the stress schedule.",
+    };
+
+    private static string DescribeRange(ParameterInfo parameter)
+    {
+        if (parameter.Choices is { } choices)
+        {
+            return string.Join(", ", choices);
+        }
+
+        if (parameter.IsSwitch)
+        {
+            return "on, off";
+        }
+
+        var low = DisplayUnit.Text(parameter.Low, parameter.Unit);
+        var high = DisplayUnit.Text(parameter.High, parameter.Unit);
+        return parameter.AllowsNone ? $"{low} to {high}, or none" : $"{low} to {high}";
+    }
+
+    private SweptRow CreateSweptRow(Axis axis, int index)
+    {
+        var grid = data.Outcome.Grid;
+        var from = data.Label(index, axis.ListedLevels?[0] ?? axis.From);
+        var to = data.Label(index, axis.ListedLevels?[^1] ?? axis.To);
+        var levels = grid.IsFullGrid ? $"{axis.Levels}" : $"{grid.SweptCount} points";
+        return new SweptRow(axis.Name, from, to, levels, DescribeDesign(axis), DescribeAxis(axis));
+    }
+
+    private string DescribeDesign(Axis axis)
+    {
+        if (!data.Outcome.Grid.IsFullGrid)
+        {
+            return data.Campaign.Sweep.Design == Design.LatinHypercube ? "Latin hypercube" : "Sobol points";
+        }
+
+        return axis switch
+        {
+            { ListedLevels: not null } => "list",
+            { Scale: AxisScale.Log } => "logarithmic range",
+            _ => "range",
+        };
+    }
+
+    private Instance CreateInstance(InstanceSpec instance)
+    {
+        var slots = instance.Slots.OrderBy(slot => slot.Key, StringComparer.Ordinal)
+            .Select(slot => $"{slot.Key} = {string.Join(" + ", slot.Value)}");
+        var wiring = instance.Slots.Count == 0 ? null : $"Wired to: {string.Join(", ", slots)}";
+        var parameters = instance.Kind.Parameters.Select((parameter, i) => new ParameterRow(
+            parameter.Name,
+            IsSwept(data, instance.Name, i, parameter) ? null : ReportData.ParameterText(parameter, instance.Values[i]),
+            DescribeRange(parameter),
+            XmlDocs.Summary(parameter.Property)));
+        return new Instance(
+            instance.Name, instance.Kind.Name, XmlDocs.Summary(instance.Kind.Type), wiring, [.. parameters]);
+    }
+
+    public sealed record SweptRow(string Name, string From, string To, string Levels, string Design, string Description);
+
+    public sealed record NamedRow(long Cell, string Name, IEnumerable<(string Name, string Value)> Settings);
+
+    public sealed record Instance(
+        string Name, string Kind, string Description, string? Wiring, IReadOnlyList<ParameterRow> Parameters);
+
+    /// <summary>A parameter of an instance. The value is null if the parameter is swept.</summary>
+    public sealed record ParameterRow(string Name, string? Value, string Range, string Description);
+}

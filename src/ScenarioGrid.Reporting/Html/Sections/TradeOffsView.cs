@@ -1,0 +1,109 @@
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Reporting.Html.Sections;
+
+/// <summary>The effect of one step in each setting, and the conditions under which the recommendation changes.
+/// </summary>
+public sealed class TradeOffsView(ReportData data)
+    : SectionView<TradeOffsSection, TradeOffsView>("trade-offs", "Trade-offs")
+{
+    public override string Title => "Trade-offs";
+
+    public override bool HasContent => data.Recommendation is not null && Sentences.Count > 0;
+
+    public IReadOnlyList<string> Sentences => field ??= [.. DescribeSteps(), .. DescribeAlternatives()];
+
+    private Recommendation Recommendation => data.Recommendation!;
+
+    private static bool IsSignificant(ObjectiveChange change) => change.Change != Change.WithinNoise;
+
+    /// <summary>Formats a difference, such as "5 points", "0.5 /yr" or "240k USD".</summary>
+    private static string FormatAmount(double value, UnitInfo unit, UnitSuffix suffix)
+    {
+        var rounded = QuantityFormat.Rounded(Math.Abs(value), 2);
+        return unit.IsCompatibleWith(Fraction.Info) || suffix.Suffix is null or ""
+            ? DisplayUnit.Difference(rounded, unit)
+            : QuantityFormat.Text(rounded, unit, suffix);
+    }
+
+    /// <summary>Returns one sentence per setting for which a step has a significant effect.</summary>
+    private IEnumerable<string> DescribeSteps()
+    {
+        foreach (var group in Recommendation.Steps.GroupBy(step => step.Parameter))
+        {
+            var axis = data.Axes.ToList().FindIndex(candidate => candidate.Name == group.Key);
+            var effects = group.Select(step => DescribeStep(step, axis)).OfType<string>().ToList();
+            if (effects.Count > 0)
+            {
+                var setting = Prose.Capitalise(ExecutiveSummary.AxisWords(data.Axes[axis]));
+                yield return $"{setting}: {string.Join("; ", effects)}.";
+            }
+        }
+    }
+
+    /// <summary>Describes a step, such as "1 d more changes stolen value by -3.1M USD". Returns null if the setting
+    /// is not numeric or no change is significant.</summary>
+    /// <remarks>The step is not converted to a slope, because the response may jump between two levels.</remarks>
+    private string? DescribeStep(ParameterStep step, int axis)
+    {
+        var distance = step.Neighbour.Settings[axis] - Recommendation.Cell.Settings[axis];
+        if (data.Axes[axis].Unit is not { } unit || !double.IsFinite(distance) || !step.Changes.Any(IsSignificant))
+        {
+            return null;
+        }
+
+        var changes = step.Changes.Index().Where(entry => IsSignificant(entry.Item))
+            .Select(entry => DescribeChange(entry.Index, entry.Item.Difference.Value));
+        var direction = distance > 0 ? "more" : "less";
+        return $"{FormatAmount(distance, unit, data.Axes[axis].Suffix)} {direction} changes "
+            + Prose.List(changes);
+    }
+
+    private string DescribeChange(int objective, double difference)
+    {
+        var spec = data.Campaign.Objectives[objective];
+        var amount = FormatAmount(difference, data.Campaign.GetUnit(spec.Measure, spec.Statistic), default);
+        return $"{data.ObjectiveWords[objective]} by {(difference < 0 ? "\u2212" : "+")}{amount}";
+    }
+
+    /// <summary>Describes the configurations that would be recommended under other limits, weights or stresses.
+    /// </summary>
+    private IEnumerable<string> DescribeAlternatives()
+    {
+        var tradeOffs = TradeOffs.Compute(data.Campaign, data.Frontier);
+        foreach (var (cell, condition) in ListConditions(tradeOffs))
+        {
+            var baseline = tradeOffs.Regret?.Best == cell ? tradeOffs.Regret.Value.Choice : Recommendation.Cell;
+            var comparison = data.Against(baseline, cell);
+            if (comparison.Changes.Any(IsSignificant))
+            {
+                yield return $"{condition} {data.Describe(comparison)}";
+            }
+        }
+    }
+
+    private IEnumerable<(EvaluatedCell Cell, string Condition)> ListConditions(TradeOffs tradeOffs)
+    {
+        const string Consequence = "another configuration would be recommended.";
+        foreach (var other in tradeOffs.WithoutLimit)
+        {
+            yield return (other.Cell, $"Without the limit {data.Campaign.Limits[other.Threshold].Text}, {Consequence}");
+        }
+
+        foreach (var other in tradeOffs.WithDoubleWeight)
+        {
+            yield return (other.Cell, $"With twice the weight on {data.ObjectiveWords[other.Objective]}, {Consequence}");
+        }
+
+        if (tradeOffs.Regret is { } regret)
+        {
+            var where = regret.StressCase is { } name ? $"with {ExecutiveSummary.World(data, name)}" : "in the base case";
+            yield return (regret.Best, $"The regret is largest {where}, where another configuration is best.");
+        }
+    }
+}

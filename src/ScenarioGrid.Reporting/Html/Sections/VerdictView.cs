@@ -1,0 +1,48 @@
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Charts;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Html.Components;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Reporting.Html.Sections;
+
+/// <summary>The verdict of the run, the executive summary and the objectives of the recommendation.</summary>
+public sealed class VerdictView(ReportData data, ChartSet charts)
+    : SectionView<VerdictSection, VerdictView>("verdict", "Verdict")
+{
+    public override string Title => VerdictText.Line(data);
+
+    public override string Style => data.Assessment.Status switch
+    {
+        RunStatus.Pass => "verdict pass",
+        RunStatus.Fail => "verdict fail",
+        _ => "verdict",
+    };
+
+    public IEnumerable<string> Summary => ExecutiveSummary.Of(data);
+
+    /// <summary>One tile per objective, or null without a recommendation.</summary>
+    public IEnumerable<Tile>? Tiles => data.Recommendation?.Cell.Means.Select(CreateTile);
+
+    public FigureView? Chart => FigureView.Find(charts, "verdicts");
+
+    public int ErrorCount => data.Frontier.Failed.Count;
+
+    public int ResultCount => data.Outcome.Results.Count;
+
+    private Tile CreateTile(Estimate estimate, int index)
+    {
+        var objective = data.Campaign.Objectives[index];
+        var unit = data.Campaign.GetUnit(objective.Measure, objective.Statistic);
+        var scope = data.Campaign.StressCases.IsUserDefined ? "mean of base and stress cases, " : "";
+        return new Tile(
+            $"{objective.Axis}",
+            QuantityFormatter.Text(estimate.Value, unit),
+            DefinitionsView.LinkTo(data.Campaign, objective.Measure, objective.Statistic),
+            $"{scope}95 %: {ReportData.Interval(estimate, unit)}");
+    }
+
+    public sealed record Tile(string Objective, string Value, LinkView Measure, string Interval);
+}

@@ -1,0 +1,84 @@
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Html.Components;
+
+namespace ScenarioGrid.Web.Pages;
+
+/// <summary>View model of the page that shows the silos of a cluster and its running campaigns.</summary>
+/// <param name="cluster">The status of the cluster.</param>
+/// <param name="running">The running campaigns.</param>
+/// <param name="links">Other pages for operators.</param>
+public sealed class ClusterView(
+    ClusterStatus cluster, IReadOnlyList<RunStatusView> running, IReadOnlyList<LinkView> links) : IPageView
+{
+    /// <summary>The status that a silo reports for a worker without work.</summary>
+    private const string IdleWorker = "idle";
+
+    /// <summary>The frame of the page. Its script polls the server while the page is visible.</summary>
+    internal static PageFrame LiveFrame { get; } = new("Cluster", PageUrls.Cluster, "cluster") { Scripts = ["page.js"] };
+
+    public PageFrame Frame => LiveFrame;
+
+    public IReadOnlyList<LinkView> Links => links;
+
+    public IEnumerable<(string Value, string Label)> Tiles =>
+    [
+        ($"{cluster.Silos.Count(silo => silo.State == "working")} of {cluster.Silos.Length}", "silos working"),
+        ($"{BusyWorkers.Count} of {Responsive.Sum(silo => silo.Slots.Length)}", "workers busy"),
+        (FormatRate(Responsive.Sum(silo => silo.PathTicksPerSecond)), "path-ticks per second"),
+        (FormattableString.Invariant($"{cluster.CellsWaiting:N0}"), "cells pending"),
+    ];
+
+    public IEnumerable<SiloRow> Silos => cluster.Silos.Select(CreateSiloRow);
+
+    public IReadOnlyList<CampaignRow> Campaigns => field ??= [.. running.Select(CreateCampaignRow)];
+
+    private IEnumerable<SiloSummary> Responsive => cluster.Silos.Where(silo => silo.State != SiloSummary.Unresponsive);
+
+    /// <summary>The status of each busy worker, which starts with the id of its campaign.</summary>
+    private List<string> BusyWorkers =>
+        field ??= [.. Responsive.SelectMany(silo => silo.Slots).Where(worker => worker != IdleWorker)];
+
+    private static string FormatRate(double perSecond) => DisplayUnit.Text(Math.Round(perSecond), Count.Info);
+
+    private static BadgeView CreateBadge(string state) => new(state, state switch
+    {
+        "working" => "pass",
+        "draining" => "undecided",
+        _ => "fail",
+    });
+
+    private SiloRow CreateSiloRow(SiloSummary silo) => new(silo.Silo, silo.Host, CreateBadge(silo.State), silo.Engine)
+    {
+        Workers = $"{silo.Slots.Count(worker => worker != IdleWorker)} of {silo.Slots.Length}",
+        Throughput = FormatRate(silo.PathTicksPerSecond),
+        CellsDone = FormattableString.Invariant($"{silo.Cells:N0}"),
+        HeartbeatAge = RunStatusView.FormatDuration(silo.SilentMs / 1000.0),
+        Uptime = RunStatusView.FormatDuration(Math.Max(0, cluster.StoreMs - silo.StartedMs) / 1000.0),
+    };
+
+    private CampaignRow CreateCampaignRow(RunStatusView run)
+    {
+        var workers = BusyWorkers.Count(worker => worker.Split(' ')[0] == run.Id);
+        var share = workers == 0
+            ? "none"
+            : $"{Math.Round(100.0 * workers / BusyWorkers.Count)} % ({workers} of {BusyWorkers.Count})";
+        return new CampaignRow(run, share);
+    }
+
+    public sealed record SiloRow(string Name, string Host, BadgeView State, string Version)
+    {
+        public required string Workers { get; init; }
+
+        public required string Throughput { get; init; }
+
+        public required string CellsDone { get; init; }
+
+        public required string HeartbeatAge { get; init; }
+
+        public required string Uptime { get; init; }
+    }
+
+    public sealed record CampaignRow(RunStatusView Run, string WorkerShare);
+}

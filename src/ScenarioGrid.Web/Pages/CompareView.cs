@@ -1,0 +1,106 @@
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Comparisons;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Html.Components;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Web.Pages;
+
+/// <summary>View model of the page that compares the recommendations, results and campaigns of two runs.</summary>
+public sealed class CompareView : IPageView
+{
+    private const string NotSet = "not set";
+
+    private readonly ComparedRun _baseline;
+    private readonly ComparedRun _candidate;
+
+    internal CompareView(ComparedRun baseline, ComparedRun candidate)
+    {
+        _baseline = baseline;
+        _candidate = candidate;
+    }
+
+    internal static PageFrame SharedFrame { get; } = new("Compare two runs", PageUrls.Compare);
+
+    public PageFrame Frame => SharedFrame;
+
+    public string BaselineId => _baseline.Id;
+
+    public string CandidateId => _candidate.Id;
+
+    public IEnumerable<(string Id, string Headline)> Headlines =>
+        [(_baseline.Id, _baseline.Headline), (_candidate.Id, _candidate.Headline)];
+
+    public bool HasRecommendations => _baseline.Cell is not null && _candidate.Cell is not null;
+
+    /// <summary>The recommended value of every parameter that either run sweeps.</summary>
+    public IReadOnlyList<ValueRow> Settings => field ??=
+    [
+        .. _baseline.Campaign.Sweep.Axes.Concat(_candidate.Campaign.Sweep.Axes).DistinctBy(axis => axis.Name)
+            .Select(CreateSettingRow),
+    ];
+
+    public IReadOnlyList<MeasureRow> Measures =>
+        field ??= [.. CellComparison.Of(_baseline.Cell!, _candidate.Cell!, []).Measures.Select(CreateMeasureRow)];
+
+    public IReadOnlyList<ValueRow> CampaignDifferences => field ??=
+    [
+        .. CampaignComparison.Of(_baseline.Campaign, _candidate.Campaign)
+            .Select(difference => new ValueRow(difference.Name, difference.From ?? NotSet, difference.To ?? NotSet)),
+    ];
+
+    /// <summary>Formats a setting of the recommended cell in the same way whether or not the run sweeps it.</summary>
+    private static string FormatSetting(ComparedRun run, Axis axis)
+    {
+        var cell = run.Cell!;
+        var position = cell.Grid.Axes.ToList().FindIndex(swept => swept.Name == axis.Name);
+        if (position >= 0)
+        {
+            return ExecutiveSummary.Value(cell.Grid.Axes[position], cell.Grid.Settings(cell.Result.Cell)[position]);
+        }
+
+        var instance = run.Campaign.Instances.FirstOrDefault(candidate => candidate.Name == axis.Owner);
+        var index = instance?.Kind.Parameters.ToList().FindIndex(parameter => parameter.Name == axis.Field) ?? -1;
+        return index >= 0 && axis is { Target: AxisTarget.Instance, Unit: not null }
+            ? ExecutiveSummary.Value(axis, instance!.Values[index])
+            : SettingsText.Format(cell).GetValueOrDefault(axis.Name, NotSet);
+    }
+
+    private static Outcome CreateOutcome(ComparedRun run, ComparedMeasure measure, Estimate estimate)
+    {
+        var limits =
+            from entry in run.Campaign.Limits.Index()
+            let limit = entry.Item
+            where limit.Statistic == measure.Statistic && run.Campaign.Measures[limit.Measure].Name == measure.Measure
+            let text = $"{limit.Sign} {DisplayUnit.Text(limit.Limit, measure.Unit)}"
+            select (text, BadgeView.FromVerdict(run.Evaluation!.Limits[entry.Index].Verdict));
+        var value = DisplayUnit.Text(estimate.Value, measure.Unit);
+        return new Outcome(value, ReportData.Interval(estimate, measure.Unit), limits);
+    }
+
+    private ValueRow CreateSettingRow(Axis axis) => new(
+        Prose.Capitalise(ExplorerData.GetLabel(axis)),
+        FormatSetting(_baseline, axis),
+        FormatSetting(_candidate, axis));
+
+    private MeasureRow CreateMeasureRow(ComparedMeasure measure)
+    {
+        var style = measure.ChangeText is "better" or "worse" ? measure.ChangeText : "same";
+        (string, Outcome)[] outcomes =
+        [
+            (_baseline.Id, CreateOutcome(_baseline, measure, measure.From)),
+            (_candidate.Id, CreateOutcome(_candidate, measure, measure.To)),
+        ];
+        var change = new ChangeView(measure.DifferenceText, style, measure.ChangeText);
+        return new MeasureRow(Prose.Capitalise(measure.Words), outcomes, change, measure.IntervalText);
+    }
+
+    public sealed record ValueRow(string Name, string Baseline, string Candidate);
+
+    public sealed record MeasureRow(
+        string Label, IEnumerable<(string Run, Outcome Outcome)> Outcomes, ChangeView Change, string ChangeInterval);
+
+    public sealed record Outcome(string Value, string Interval, IEnumerable<(string Text, BadgeView Verdict)> Limits);
+}

@@ -1,0 +1,174 @@
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Charts;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Web.Pages;
+
+/// <summary>The JSON document that explore.js loads. It has one column per quantity, and one value per configuration
+/// in each column.</summary>
+/// <remarks>Verdicts are encoded as one letter per configuration: p for pass, f for fail, u for undecided, and a
+/// hyphen for not evaluated.</remarks>
+internal sealed class ExplorerData(ExplorerModel model)
+{
+    private readonly ReportData _data = model.Data;
+    private readonly Campaign _campaign = model.Data.Campaign;
+
+    /// <summary>The cell number of each configuration.</summary>
+    public IEnumerable<long> Cells => _data.Cells.Select(cell => cell.Index);
+
+    public IEnumerable<Column> Settings => _data.Axes.Select(CreateSettingColumn);
+
+    /// <summary>The objectives, followed by the other statistics that have limits.</summary>
+    public IEnumerable<Column> Criteria
+    {
+        get
+        {
+            var criteria = _campaign.CriterionStatistics().ToList();
+            return
+                from entry in criteria.Index()
+                where entry.Index < ObjectiveCount || criteria.IndexOf(entry.Item) == entry.Index
+                select CreateCriterionColumn(entry.Item.Measure, _campaign.Statistics[entry.Item.Statistic], entry.Index);
+        }
+    }
+
+    public int ObjectiveCount => _campaign.Objectives.Count;
+
+    public int LimitCount => _campaign.Limits.Count;
+
+    /// <summary>The measures whose means the script loads on demand.</summary>
+    public IEnumerable<OtherMeasure> Others
+    {
+        get
+        {
+            var included = _campaign.CriterionStatistics()
+                .Where(criterion => _campaign.Statistics[criterion.Statistic] == "mean")
+                .Select(criterion => criterion.Measure);
+            return Enumerable.Range(0, model.MeanCount).Except(included).Select(CreateOtherMeasure)
+                .OrderBy(measure => measure.Name, StringComparer.Ordinal);
+        }
+    }
+
+    /// <summary>The verdicts in the base case.</summary>
+    public string Verdicts => string.Concat(_data.Cells.Select(EncodeBaseVerdict));
+
+    /// <summary>The stress cases in which at least one configuration was evaluated.</summary>
+    public IEnumerable<StressCaseColumns> StressCases => _campaign.StressCases.All
+        .Select((stressCase, number) => CreateStressCase(stressCase.Name, number)).OfType<StressCaseColumns>();
+
+    /// <summary>Whether the campaign file defines the stress cases.</summary>
+    public bool AreUserDefined => _campaign.StressCases.IsUserDefined;
+
+    /// <summary>The share of the stress cases that a configuration must pass.</summary>
+    public double MinPassShare => _campaign.StressCases.MinPassShare;
+
+    /// <summary>The names of the current configuration and the presets, by cell number.</summary>
+    public IReadOnlyDictionary<long, string> Names =>
+        _data.Named.ToDictionary(cell => cell.Index, cell => _campaign.GetCellName(cell.Index)!);
+
+    /// <summary>The cell that the report recommends, or null if none passes.</summary>
+    public long? Recommended => _data.Recommendation is { Passes: true } passing ? passing.Cell.Index : null;
+
+    /// <summary>The cell that is nearest to passing, if none passes.</summary>
+    public long? Nearest => _data.Recommendation is { Passes: false } failing ? failing.Cell.Index : null;
+
+    /// <summary>Returns the label of an axis without its article, such as "window of twap".</summary>
+    internal static string GetLabel(Axis axis) => ExecutiveSummary.AxisWords(axis)["the ".Length..];
+
+    private static char EncodeBaseVerdict(EvaluatedCell cell)
+    {
+        if (cell.Limits.All(limit => limit.Verdict == Verdict.Pass))
+        {
+            return 'p';
+        }
+
+        return cell.Limits.Any(limit => limit.Verdict == Verdict.Fail) ? 'f' : 'u';
+    }
+
+    private static char EncodeVerdict(StressCaseResult? result) => result switch
+    {
+        null => '-',
+        { IsInconclusive: true } => 'u',
+        { IsAccepted: true } => 'p',
+        _ => 'f',
+    };
+
+    private OtherMeasure CreateOtherMeasure(int measure) =>
+        new(measure, $"{_campaign.Measures[measure].Name}.mean", MeasureLabels.Get(_campaign, measure, "mean"));
+
+    private Column CreateSettingColumn(Axis axis, int index)
+    {
+        var column = ChartData.Column.Of(_data, index, _data.Cells);
+        var values = _data.Cells.Select(cell => cell.Settings[index]);
+
+        // Fractions keep the unit of the campaign file, so that 30 bps is not displayed as 0.3 %.
+        if (column.Info.Labels is null && axis.Suffix.Suffix.Length > 0 && axis.Unit!.IsCompatibleWith(Fraction.Info))
+        {
+            var unit = new DisplayUnit(axis.Suffix.Factor, axis.Suffix.Suffix);
+            return new Column(axis.Name, GetLabel(axis), unit.Name, [.. values.Select(unit.Show)]);
+        }
+
+        return new Column(axis.Name, GetLabel(axis), column.Info.Unit, [.. values.Select(value => column.Place(value))])
+        {
+            Labels = column.Info.Labels,
+        };
+    }
+
+    private Column CreateCriterionColumn(int measure, string statistic, int index)
+    {
+        var isObjective = index < ObjectiveCount;
+        var values = _data.Cells.Select(cell => model.GetCriteria(cell.Index)[index].Value).ToArray();
+        var unit = isObjective
+            ? _data.ObjectiveUnits[index]
+            : DisplayUnit.Of(_campaign.GetUnit(measure, statistic), values);
+        var limits = _campaign.Limits.Where(limit => limit.Measure == measure && limit.Statistic == statistic).ToList();
+        var isHigherBetter = isObjective ? _campaign.Objectives[index].Maximise : limits[0].Sign[0] == '>';
+        var id = $"{_campaign.Measures[measure].Name}.{statistic}";
+        return new Column(id, MeasureLabels.Get(_campaign, measure, statistic), unit.Name, [.. values.Select(unit.Show)])
+        {
+            Better = isHigherBetter ? "high" : "low",
+            Limits = [.. limits.Select(limit => unit.Show(limit.Limit))],
+        };
+    }
+
+    private StressCaseColumns? CreateStressCase(string name, int number)
+    {
+        var results = _data.Cells.Select(cell => cell.StressCases.FirstOrDefault(result => result.Name == name)).ToList();
+        if (results.TrueForAll(result => result is null))
+        {
+            return null;
+        }
+
+        var objectives = _data.ObjectiveUnits.Select((unit, objective) =>
+            results.Select(result => result is null ? null : unit.Show(result.Objectives[objective].Value)));
+        var verdicts = string.Concat(results.Select(EncodeVerdict));
+        return new StressCaseColumns(number, ExecutiveSummary.World(_data, name), verdicts, objectives);
+    }
+
+    /// <summary>The values of one setting or statistic.</summary>
+    /// <param name="Id">The name in the page's URL, such as "twap.window" or "vaults.badDebt.es99".</param>
+    /// <param name="Name">The label.</param>
+    /// <param name="Unit">The unit of the values.</param>
+    /// <param name="Values">One value per configuration, or null where there is none.</param>
+    internal sealed record Column(string Id, string Name, string Unit, IReadOnlyList<double?> Values)
+    {
+        /// <summary>The categories, if the values are indices into this list.</summary>
+        public IReadOnlyList<string>? Labels { get; init; }
+
+        /// <summary>The preferred direction: "low", "high" or null.</summary>
+        public string? Better { get; init; }
+
+        /// <summary>The limits on this statistic, in the same unit.</summary>
+        public IReadOnlyList<double?> Limits { get; init; } = [];
+    }
+
+    /// <summary>The verdicts and objectives of all configurations in one stress case.</summary>
+    internal sealed record StressCaseColumns(
+        int Number, string Name, string Verdicts, IEnumerable<IEnumerable<double?>> Objectives);
+
+    /// <summary>A measure whose mean is neither an objective nor limited.</summary>
+    internal sealed record OtherMeasure(int Number, string Id, string Name);
+}

@@ -1,0 +1,17 @@
+namespace ScenarioGrid.Web.Pages;
+
+/// <summary>View model of the explorer, which plots all configurations and lets the user weight the objectives.
+/// </summary>
+/// <param name="Run">The run.</param>
+/// <param name="Version">The version of the results, or null if there are none.</param>
+/// <param name="Revision">The revision of the run list.</param>
+public sealed record ExplorerView(RunStatusView Run, string? Version, long Revision) : IPageView
+{
+    public PageFrame Frame => PageFrame.ForRun(Run.Id, PageUrls.Explorer) with
+    {
+        Revision = Run.IsRunning || Version is null ? Revision : null,
+        Scripts = Version is null ? [] : ["echarts.js", "explore-chart.js", "explore.js"],
+    };
+
+    public string DataUrl => Run.Url + PageUrls.Configurations;
+}

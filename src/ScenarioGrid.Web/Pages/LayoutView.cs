@@ -1,0 +1,33 @@
+using Microsoft.AspNetCore.Components;
+using ScenarioGrid.Reporting.Html.Components;
+
+namespace ScenarioGrid.Web.Pages;
+
+/// <summary>View model of the layout that all pages share.</summary>
+/// <param name="Frame">The settings of the page.</param>
+/// <param name="ShowsCluster">Whether the menu links to the cluster page.</param>
+/// <param name="Body">The content of the page.</param>
+public sealed record LayoutView(PageFrame Frame, bool ShowsCluster, RenderFragment Body)
+{
+    public IEnumerable<string> ScriptUrls =>
+        (Frame.Revision is null ? Frame.Scripts : Frame.Scripts.Append("page.js")).Select(name => PageFiles.All[name].Url);
+
+    /// <summary>The URL of the stream of change events, or null if the page needs none.</summary>
+    public string? EventsUrl => Frame.Revision is { } revision ? $"/events?after={revision}" : null;
+
+    public IEnumerable<LinkView> Menu
+    {
+        get
+        {
+            yield return CreateLink("Campaigns", PageUrls.Home);
+            yield return CreateLink("Try it", PageUrls.Editor);
+            yield return CreateLink("Reference", PageUrls.Reference);
+            if (ShowsCluster)
+            {
+                yield return CreateLink("Cluster", PageUrls.Cluster);
+            }
+        }
+    }
+
+    private LinkView CreateLink(string text, string url) => new(text, url, url == Frame.MenuUrl);
+}

@@ -1,0 +1,36 @@
+namespace ScenarioGrid.Web.Pages;
+
+/// <summary>The URLs of the pages.</summary>
+internal static class PageUrls
+{
+    public const string Home = "/";
+    public const string Editor = "/try";
+    public const string Reference = "/reference";
+    public const string Cluster = "/cluster";
+    public const string Compare = "/compare";
+
+    /// <summary>The explorer, relative to a run.</summary>
+    public const string Explorer = "/explore";
+
+    /// <summary>The data of the explorer, relative to a run.</summary>
+    public const string Configurations = "/configurations";
+
+    /// <summary>The timeline of a path, relative to a run.</summary>
+    public const string Path = "/path";
+
+    /// <summary>The system map, relative to a run.</summary>
+    public const string SystemMap = "/map";
+
+    public static string ForRun(string id) => $"/runs/{Uri.EscapeDataString(id)}";
+
+    public static string ForReferenceEntry(string name) => $"{Reference}/{Uri.EscapeDataString(name)}";
+
+    public static string ForComparison(string baseline, string candidate) =>
+        $"{Compare}?a={Uri.EscapeDataString(baseline)}&b={Uri.EscapeDataString(candidate)}";
+
+    /// <summary>Returns the query string that selects a path of a cell.</summary>
+    public static string CreatePathQuery(long cell, string path) => $"?cell={cell}&path={Uri.EscapeDataString(path)}";
+
+    /// <summary>Returns the element id of the section with the given title.</summary>
+    public static string CreateAnchor(string title) => title.ToLowerInvariant().Replace(' ', '-');
+}

@@ -1,0 +1,106 @@
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Reporting.Html.Components;
+using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Reporting.Tracing;
+
+namespace ScenarioGrid.Web.Pages;
+
+/// <summary>The cell and path that a URL selects, with links to other selections.</summary>
+/// <param name="run">The id of the run.</param>
+/// <param name="page">The URL of the page, relative to the run.</param>
+/// <param name="configurations">The configurations of the run.</param>
+/// <param name="cell">The requested cell, which may not exist.</param>
+/// <param name="path">The requested path, which may not exist: a number, "worst" or "median".</param>
+public sealed class PathSelection(string run, string page, RunDesigns configurations, long cell, string path)
+{
+    public string Run => run;
+
+    public string PageUrl => PageUrls.ForRun(run) + page;
+
+    public long Cell => cell;
+
+    public string Path => path;
+
+    public long MaxCell => configurations.Grid.Count - 1;
+
+    public long MaxPath => configurations.Campaign.Paths - 1;
+
+    /// <summary>The error message if the cell or path does not exist, otherwise null.</summary>
+    public string? Error
+    {
+        get
+        {
+            if (cell < 0 || cell > MaxCell)
+            {
+                return $"There is no configuration {cell}. Choose 0 to {MaxCell}.";
+            }
+
+            var names = RankedPaths.Length > 0 ? ", worst or median" : "";
+            return PathChoice.IsThere(configurations.Campaign, path)
+                ? null
+                : $"There is no path '{path}'. Choose 0 to {MaxPath}{names}.";
+        }
+    }
+
+    /// <summary>Links to the recommended and the current configuration.</summary>
+    public IEnumerable<LinkView> CellLinks
+    {
+        get
+        {
+            if (configurations.Recommendation is { } recommendation)
+            {
+                yield return CreateLink(ReportData.NameOf(recommendation), recommendation.Cell.Index, path);
+            }
+
+            if (configurations.Campaign.Current is { } current)
+            {
+                yield return CreateLink("current", current, path);
+            }
+        }
+    }
+
+    /// <summary>Links to the worst and the median path.</summary>
+    public IEnumerable<LinkView> PathLinks => RankedPaths.Select(name => CreateLink(name, cell, name));
+
+    /// <summary>The settings of the cell, and a caveat if the run used importance splitting.</summary>
+    public IEnumerable<string> Notes
+    {
+        get
+        {
+            var settings = configurations.Grid.Settings(cell);
+            if (settings.Length > 0)
+            {
+                var labels = configurations.Grid.Axes.Select((axis, i) => $"{axis.Name} {axis.Label(settings[i])}");
+                yield return string.Join(", ", labels);
+            }
+
+            if (configurations.Campaign.RareEvent is not null)
+            {
+                yield return $"{Prose.Capitalise(PathChoice.NotLed)}.";
+            }
+        }
+    }
+
+    private string[] RankedPaths =>
+        PathChoice.IsRanked(configurations.Campaign) ? [PathChoice.Worst, PathChoice.Median] : [];
+
+    internal PageFrame CreateFrame(params string[] scripts) =>
+        PageFrame.ForRun(run, page, PageUrls.CreatePathQuery(cell, path)) with { Scripts = scripts };
+
+    /// <summary>Returns a title such as "Configuration 12 (current), path 3: the worst of 64 by bad debt".</summary>
+    internal string CreateTitle(PathSeries series)
+    {
+        var recommendation = configurations.Recommendation;
+        string?[] names =
+        [
+            recommendation?.Cell.Index == cell ? ReportData.NameOf(recommendation) : null,
+            configurations.Campaign.GetCellName(cell),
+        ];
+        var name = string.Join(", ", names.OfType<string>());
+        var suffix = name.Length > 0 ? $" ({name})" : "";
+        return $"Configuration {cell}{suffix}, path {series.Choice.Path}{series.Choice.Why}";
+    }
+
+    private LinkView CreateLink(string text, long toCell, string toPath) =>
+        new(text, PageUrl + PageUrls.CreatePathQuery(toCell, toPath), toCell == cell && toPath == path);
+}

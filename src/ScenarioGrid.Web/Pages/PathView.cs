@@ -1,0 +1,38 @@
+using ScenarioGrid.Reporting.Charts;
+using ScenarioGrid.Reporting.Html.Components;
+using ScenarioGrid.Reporting.Tracing;
+
+namespace ScenarioGrid.Web.Pages;
+
+/// <summary>View model of the page that shows the event timeline and time series of one path.</summary>
+public sealed class PathView(PathSelection selection, PathSeries series) : IPageView
+{
+    public PageFrame Frame => selection.CreateFrame("echarts.js", "report.js");
+
+    public PathSelection Selection => selection;
+
+    public string Title => selection.CreateTitle(series);
+
+    public IEnumerable<(string Time, string Text)> Events =>
+        series.Story.Where(line => line.Seconds is not null).Select(line => (line.Time, line.Text));
+
+    /// <summary>The error that ended the path early, or null.</summary>
+    public string? Error => series.Fault;
+
+    /// <summary>Remarks on the timeline. They are the untimed lines before the first one with a label.</summary>
+    public IReadOnlyList<string> Remarks => field ??=
+    [
+        .. series.Story.Where(line => line.Seconds is null).TakeWhile(line => line.Time.Length == 0)
+            .Select(line => line.Text),
+    ];
+
+    /// <summary>The final results of the path. They are the untimed lines after the remarks.</summary>
+    public IReadOnlyList<string> Outcomes =>
+        field ??= [.. series.Story.Where(line => line.Seconds is null).Skip(Remarks.Count).Select(line => line.Text)];
+
+    public ChartSet Charts { get; } = PathChart.Of(series);
+
+    public FigureView Figure => FigureView.FromChart(Charts.Charts[0]);
+
+    public string TraceCommand => $"scenariogrid trace {selection.Run} --cell {series.Cell} --path {series.Choice.Path}";
+}

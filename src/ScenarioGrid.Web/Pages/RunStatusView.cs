@@ -1,0 +1,59 @@
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Html.Components;
+using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Storage;
+
+namespace ScenarioGrid.Web.Pages;
+
+/// <summary>The state and progress of a run, formatted for display.</summary>
+public sealed class RunStatusView(RunListItem run, DateTime nowUtc)
+{
+    public string Id => run.Id;
+
+    public string Url => PageUrls.ForRun(run.Id);
+
+    public string Owner => run.Owner;
+
+    public string Verdict => run.Verdict;
+
+    public bool HasReport => run.HasReport;
+
+    public bool IsRunning => run.State == "running";
+
+    public long Done => run.Done;
+
+    /// <summary>The number of cells, or null if the run cannot be read.</summary>
+    public long? Total => run.Cells;
+
+    public string Progress => FormattableString.Invariant($"{run.Done:N0} of {run.Cells:N0}");
+
+    public string TimeRemaining => run.SecondsLeft is { } seconds ? FormatDuration(seconds) : "";
+
+    /// <summary>The time since the start, such as "5 minutes ago", or null if it is unknown.</summary>
+    public string? Started => RunListItem.Age(run.StartedUtc, nowUtc) is { } age ? $"{FormatDuration(age)} ago" : null;
+
+    public BadgeView State => new(run.State, run.State switch
+    {
+        "running" => "choice",
+        "completed" => "plain",
+        _ => "fail",
+    });
+
+    /// <summary>The reason why the report is missing, incomplete or unreliable, or an empty string.</summary>
+    public string Caveat => run switch
+    {
+        { State: "broken" } => run.Verdict,
+        { Doubtful: > 0 } => $"Do not act on this run: {VerdictText.DescribeDispute(run.Doubtful)}. "
+            + $"Start a third silo, then run: scenariogrid retry {run.Id}",
+        { Cells: > RunFolder.KeptCellsMost } =>
+            $"The run is too large for a report. Query it with: scenariogrid query {run.Id} \"select ...\"",
+        { Done: 0 } => "There are no results yet.",
+        { State: "completed" } => "",
+        { State: "running" } => "The run is not complete, so the recommendation may still change.",
+        { Owner.Length: > 0 } => "The report covers only some of the cells.",
+        _ => $"The report covers only some of the cells. Continue with: scenariogrid resume {run.Id}",
+    };
+
+    internal static string FormatDuration(double seconds) => QuantityFormatter.Text(Math.Round(seconds), Second.Info);
+}

@@ -1,0 +1,153 @@
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Reference;
+using ScenarioGrid.Reporting.Tracing;
+
+namespace ScenarioGrid.Web.Pages;
+
+/// <summary>View model of the system map, which shows the instances, their dependencies and their losses.</summary>
+public sealed class SystemMapView : IPageView
+{
+    /// <summary>Smallest increase of a loss between two samples that is highlighted, as a share of all losses.
+    /// </summary>
+    private const double MinHighlightedShare = 0.002;
+
+    private readonly PathSeries _series;
+    private readonly Campaign _campaign;
+    private readonly List<SystemEdge> _edges;
+    private readonly double[] _pathLosses;
+
+    /// <summary>The losses by which instances are shaded: means over all paths if available, otherwise those of this
+    /// path.</summary>
+    private readonly IReadOnlyList<double> _losses;
+    private readonly double _totalLoss;
+
+    internal SystemMapView(PathSelection selection, Campaign campaign, PathSeries series)
+    {
+        Selection = selection;
+        _campaign = campaign;
+        _series = series;
+        _edges = SystemEdge.FindAll(series.System);
+        _pathLosses =
+            [.. series.System.Select((_, i) => series.Losses.Where(loss => loss.Instance == i).Sum(loss => loss.Last))];
+        _losses = series.MeanLosses ?? _pathLosses;
+        _totalLoss = _losses.Sum();
+        Instances = [.. series.System.Select(CreateInstance)];
+    }
+
+    public PageFrame Frame => Selection.CreateFrame("system.js");
+
+    public PathSelection Selection { get; }
+
+    public string Title => Selection.CreateTitle(_series);
+
+    public IReadOnlyList<Instance> Instances { get; }
+
+    public IEnumerable<(string Name, IEnumerable<Instance> Instances)> Layers =>
+        SystemLayout.Arrange(_campaign).Select(layer => (layer.Name, layer.Instances.Select(i => Instances[i])));
+
+    public int LastSample => Math.Max(0, _series.Seconds.Count - 1);
+
+    public string EndTime => _series.Clocks is [.., var end] ? end : "";
+
+    public string LossTitle => _series.MeanLosses is null ? "share of the loss" : "mean loss over all paths";
+
+    public string LossSummary => _totalLoss == 0
+        ? $"This configuration has no losses {LossScope}."
+        : $"Darker instances have a larger share of the losses, which total {FormatUsd(_totalLoss)} {LossScope}.";
+
+    /// <summary>The data that system.js uses to draw the edges and replay the path.</summary>
+    public object ScriptData
+    {
+        get
+        {
+            var unit = DisplayUnit.Of(Usd.Info, _pathLosses);
+            var events = _series.Story.Where(line => line.Seconds is not null)
+                .Select(line => new { at = line.Seconds, text = $"{line.Time}  {line.Text}" });
+            return new
+            {
+                seconds = _series.Seconds,
+                clocks = _series.Clocks,
+                unit = unit.Name,
+                minIncrease = unit.Show(MinHighlightedShare * _pathLosses.Sum()),
+                events,
+                edges = _edges,
+                instances = Instances.Select(instance => CreateScriptData(instance.Index, unit)),
+            };
+        }
+    }
+
+    private string LossScope => _series.MeanLosses is null ? "on this path" : "on average over all paths";
+
+    private static string FormatUsd(double amount) => QuantityFormatter.Text(amount, Usd.Info);
+
+    private object CreateScriptData(int index, DisplayUnit unit)
+    {
+        var losses = _series.Losses.Where(loss => loss.Instance == index).ToList();
+        var totals = _series.Seconds.Select((_, sample) => unit.Show(losses.Sum(loss => loss.Values[sample])));
+        var states = _series.States.Where(state => state.Instance == index).Select(state => new
+        {
+            label = state.Words,
+            closed = state.IsClosed,
+            spans = state.Spans.Select(span => new[] { span.From, span.Until }),
+        });
+        var share = _totalLoss > 0 ? Math.Round(_losses[index] / _totalLoss, 4) : 0;
+        return new { share, lost = _pathLosses[index] > 0 ? totals : null, states };
+    }
+
+    private Instance CreateInstance(InstanceSpec spec, int index)
+    {
+        var hasShare = _totalLoss > 0 && _losses[index] > 0;
+        return new Instance(index, spec.Name, spec.Kind.Name.Replace('-', ' '), Describe(spec, index))
+        {
+            Dependencies = ListDependencies(index),
+            Share = hasShare ? $"{FormatShare(index)} of the loss" : "",
+            Loss = hasShare ? $"{FormatUsd(_losses[index])}, {FormatShare(index)}" : "none",
+            PathLosses = _pathLosses[index] > 0 ? ListPathLosses(index) : "none",
+            AbnormalStates = ListStates(index),
+        };
+    }
+
+    private string Describe(InstanceSpec spec, int index)
+    {
+        var dependencies = ListDependencies(index);
+        string[] sentences =
+        [
+            XmlDocs.Summary(spec.Kind.Type),
+            dependencies.Length > 0 ? $"Depends on {dependencies}." : "",
+            _losses[index] > 0 ? $"Accounts for {FormatShare(index)} of all losses: {FormatUsd(_losses[index])} {LossScope}." : "",
+            _pathLosses[index] > 0 ? $"On this path: {ListPathLosses(index)}." : "No losses on this path.",
+        ];
+        return string.Join(" ", sentences.Where(sentence => sentence.Length > 0));
+    }
+
+    private string FormatShare(int index) =>
+        _losses[index] < 0.01 * _totalLoss ? "under 1 %" : $"{Math.Round(100 * _losses[index] / _totalLoss)} %";
+
+    private string ListDependencies(int index) =>
+        Prose.List(_edges.Where(edge => edge.To == index).Select(edge => _series.System[edge.From].Name));
+
+    private string ListPathLosses(int index) => string.Join(", ", _series.Losses.Where(loss => loss.Instance == index)
+        .Select(loss => $"{loss.Port.DisplayName} {FormatUsd(loss.Last)}"));
+
+    private string ListStates(int index) => string.Join(", ",
+        from state in _series.States
+        where state.Instance == index
+        let seconds = state.Spans.Sum(span => span.Until - span.From)
+        select $"{state.Words} {QuantityFormatter.Text(seconds, Second.Info)}");
+
+    public sealed record Instance(int Index, string Name, string Kind, string Description)
+    {
+        public required string Dependencies { get; init; }
+
+        public required string Share { get; init; }
+
+        public required string Loss { get; init; }
+
+        public required string PathLosses { get; init; }
+
+        public required string AbnormalStates { get; init; }
+    }
+}
