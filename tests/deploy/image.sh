@@ -155,8 +155,8 @@ run_campaign() {
 # Opens the pages of both campaigns, all other pages, and every page, script and style that they refer to.
 open_every_page() {
   local path
-  local paths=(/ /login /try '/try?run=large' /try/words.json /reference /cluster '/compare?a=large&b=small'
-    /runs/large{,/report,/explore,/designs,/designs/0,/designs/measures/0,/path,/map})
+  local paths=(/ /login /try '/try?run=large' /try/completions.json /reference /cluster '/compare?a=large&b=small'
+    /runs/large{,/report,/explore,/configurations,/configurations/0,/configurations/measures/0,/path,/map})
   for path in "${paths[@]}"; do
     page ada "$path"
   done >"$work/pages"
@@ -173,7 +173,7 @@ fingerprint() {
   api bob /campaigns/small | jq -ec '[.state, .done, .resultHash] | select(.[2] != null)'
   page ada /runs/large/report | grep -c 'id="verdict"'
   page bob /runs/small/report | grep -c 'id="verdict"'
-  page ada /runs/large/designs | sha256sum
+  page ada /runs/large/configurations | sha256sum
 }
 
 if [ $# -gt 0 ]; then

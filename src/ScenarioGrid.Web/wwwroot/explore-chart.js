@@ -1,31 +1,34 @@
-// Draws thousands of designs on one canvas of our own: ECharts draws the axes below it, and would take too long for
-// so many points.
+// The scatter plot of the explorer. ECharts draws only the axes, because it is too slow for thousands of points. The
+// points are drawn on a canvas above the axes.
 'use strict';
-const designChart = (() => {
-  // Colours, font and size are kept: to ask for them after a change of the page would lay all of it out at once.
-  let look, wide, high;
-  const color = name => look.colors[name];
-  const learn = () => {
+const scatterPlot = (() => {
+  // The colours, font and size are cached, because reading them after a DOM change forces a layout.
+  let theme;
+  let plotWidth;
+  let plotHeight;
+  const color = name => theme.colors[name];
+  const readTheme = () => {
     const style = getComputedStyle(document.documentElement);
     const names = ['accent', 'bad', 'choice', 'faint', 'grid', 'ink', 'line', 'lit', 'muted', 'panel'];
-    look = {
+    theme = {
       colors: Object.fromEntries(names.map(name => [name, style.getPropertyValue('--' + name).trim()])),
       font: getComputedStyle(document.body).fontFamily,
     };
-    [wide, high] = [plot.clientWidth, plot.clientHeight];
+    plotWidth = plot.clientWidth;
+    plotHeight = plot.clientHeight;
   };
-  const reach = 14; // pixels around a point in which the pointer finds it
+  const hitRadius = 14; // maximum distance in pixels between the pointer and the point that it selects
   const logRatio = 100;
-  let plot, echart, canvas, tip, drawn, asked, axes;
+  let plot, echart, canvas, tip, drawn, callbacks, axes;
 
-  const make = (tag, text, className) => {
+  const createElement = (tag, text, className) => {
     const element = document.createElement(tag);
     if (text !== undefined) element.textContent = text;
     if (className) element.className = className;
     return element;
   };
 
-  // --- axes ---
+  // --- Axes ---
 
   const extent = (column, shown) => {
     let [low, high] = [Infinity, -Infinity];
@@ -36,7 +39,7 @@ const designChart = (() => {
       if (value > high) high = value;
     }
     if (low > high) return [0, 1];
-    // A limit is shown where it is near enough not to squeeze the points.
+    // The range is extended to include a limit if that at most doubles it.
     for (const limit of column.limits || []) {
       if (limit < low && limit > low - (high - low)) low = limit;
       if (limit > high && limit < high + (high - low)) high = limit;
@@ -44,20 +47,21 @@ const designChart = (() => {
     return [low, high];
   };
 
-  const isLogarithmic = (column, ends) => !column.labels && ends[0] > 0 && ends[1] > logRatio * ends[0];
+  const isLogarithmic = (column, range) => !column.labels && range[0] > 0 && range[1] > logRatio * range[0];
 
-  const axis = (column, ends, room) => {
-    const isLog = isLogarithmic(column, ends);
+  const axis = (column, range, maxNameWidth) => {
+    const isLog = isLogarithmic(column, range);
+    const numericType = isLog ? 'log' : 'value';
     const better = { low: ' \u2193 better', high: ' \u2191 better' }[column.better] || '';
     return {
-      type: column.labels ? 'category' : isLog ? 'log' : 'value',
+      type: column.labels ? 'category' : numericType,
       data: column.labels || undefined,
       scale: true,
-      min: isLog ? 10 ** Math.floor(Math.log10(ends[0])) : undefined,
+      min: isLog ? 10 ** Math.floor(Math.log10(range[0])) : undefined,
       name: column.name + (column.unit ? ` (${column.unit})` : '') + (isLog ? ', log scale' : '') + better,
       nameLocation: 'middle',
       nameTextStyle: { color: color('muted'), fontSize: 12 },
-      nameTruncate: { maxWidth: room, ellipsis: '\u2026' },
+      nameTruncate: { maxWidth: maxNameWidth, ellipsis: '\u2026' },
       axisLine: { show: Boolean(column.labels), lineStyle: { color: color('line') } },
       axisTick: { show: false },
       axisLabel: { color: color('muted'), hideOverlap: true, width: 132, overflow: 'truncate' },
@@ -68,20 +72,20 @@ const designChart = (() => {
 
   const limits = (column, key) => (column.limits || []).map(limit => ({ [key]: limit }));
 
-  const drawAxes = ({ x, y, across, up }) => {
-    const now = JSON.stringify([x.id, y.id, across, up, wide, high, look.colors.panel]);
-    if (now === axes) return;
-    axes = now;
+  const drawAxes = ({ x, y, xRange, yRange }) => {
+    const key = JSON.stringify([x.id, y.id, xRange, yRange, plotWidth, plotHeight, theme.colors.panel]);
+    if (key === axes) return;
+    axes = key;
     echart.setOption({
       animation: false,
-      textStyle: { fontFamily: look.font, fontSize: 12 },
+      textStyle: { fontFamily: theme.font, fontSize: 12 },
       grid: { left: 8, right: 20, top: 16, bottom: 12, containLabel: false, outerBoundsMode: 'same',
         outerBoundsContain: 'all' },
-      xAxis: { ...axis(x, across, wide - 90), nameGap: 28 },
-      yAxis: axis(y, up, high - 70),
+      xAxis: { ...axis(x, xRange, plotWidth - 90), nameGap: 28 },
+      yAxis: axis(y, yRange, plotHeight - 70),
       series: [{
         type: 'scatter', silent: true, symbolSize: 0,
-        data: [[across[0], up[0]], [across[1], up[1]]], // the ends, from which round numbers for the axes follow
+        data: [[xRange[0], yRange[0]], [xRange[1], yRange[1]]], // ECharts derives the axis ticks from these
         markLine: {
           silent: true, symbol: 'none', animation: false,
           lineStyle: { color: color('bad'), type: 'dashed', width: 1.5 },
@@ -92,118 +96,124 @@ const designChart = (() => {
     }, true);
   };
 
-  // --- points ---
+  // --- Points ---
 
-  // Two pixels tell where all values lie, so that ECharts is not asked for each.
-  const scaleOf = (finder, column, ends) => {
-    const [low, high] = column.labels ? [0, Math.max(1, column.labels.length - 1)]
-      : ends[0] < ends[1] ? ends : [ends[0], ends[0] + Math.max(1, Math.abs(ends[0]))];
-    const isLog = isLogarithmic(column, ends);
-    const of = value => isLog ? Math.log10(value) : value;
+  // Derives a linear map from two converted values, which avoids a call to ECharts for each point.
+  const createScale = (finder, column, range) => {
+    const numericRange = range[0] < range[1] ? range : [range[0], range[0] + Math.max(1, Math.abs(range[0]))];
+    const [low, high] = column.labels ? [0, Math.max(1, column.labels.length - 1)] : numericRange;
+    const isLog = isLogarithmic(column, range);
+    const transform = value => isLog ? Math.log10(value) : value;
     const start = echart.convertToPixel({ [finder]: 0 }, low);
-    const step = (echart.convertToPixel({ [finder]: 0 }, high) - start) / (of(high) - of(low));
-    return { at: value => start + (of(value) - of(low)) * step, step: Math.abs(step) };
+    const step = (echart.convertToPixel({ [finder]: 0 }, high) - start) / (transform(high) - transform(low));
+    return { at: value => start + (transform(value) - transform(low)) * step, step: Math.abs(step) };
   };
 
-  // Where both axes have few levels, designs would hide each other: they are spread around their place, always alike.
-  const spread = (i, salt) => ((Math.imul(i + 1, salt) >>> 0) / 2 ** 32 - 0.5) * 0.62;
+  // If both axes are categorical, points would overlap, so they get a deterministic jitter.
+  const jitter = (i, salt) => ((Math.imul(i + 1, salt) >>> 0) / 2 ** 32 - 0.5) * 0.62;
 
-  const place = view => {
+  const pointRadius = count => {
+    if (count > 3000) return 2.6;
+    return count > 500 ? 3.6 : 5.5;
+  };
+
+  const computePositions = view => {
     const { x, y, size, shown } = view;
-    const [across, up] = [scaleOf('xAxisIndex', x, view.across), scaleOf('yAxisIndex', y, view.up)];
+    const [xRange, yRange] = [createScale('xAxisIndex', x, view.xRange), createScale('yAxisIndex', y, view.yRange)];
     const isCrowded = x.labels && y.labels && shown.length > x.labels.length * y.labels.length;
-    const [least, most] = size ? extent({ values: size.values }, shown) : [0, 0];
-    const base = shown.length > 3000 ? 2.6 : shown.length > 500 ? 3.6 : 5.5;
+    const [minSize, maxSize] = size ? extent({ values: size.values }, shown) : [0, 0];
+    const base = pointRadius(shown.length);
     view.left = new Float32Array(x.values.length).fill(NaN);
     view.top = new Float32Array(x.values.length).fill(NaN);
     view.radius = new Float32Array(x.values.length);
     for (const i of shown) {
       if (x.values[i] === null || y.values[i] === null) continue;
-      view.left[i] = across.at(x.values[i]) + (isCrowded ? spread(i, 2654435761) * across.step : 0);
-      view.top[i] = up.at(y.values[i]) + (isCrowded ? spread(i, 2246822519) * up.step : 0);
-      view.radius[i] = !size ? base : size.values[i] === null ? 1
-        : base * (0.45 + 1.75 * Math.sqrt((size.values[i] - least) / (most - least || 1)));
+      view.left[i] = xRange.at(x.values[i]) + (isCrowded ? jitter(i, 2654435761) * xRange.step : 0);
+      view.top[i] = yRange.at(y.values[i]) + (isCrowded ? jitter(i, 2246822519) * yRange.step : 0);
+      if (!size) view.radius[i] = base;
+      else if (size.values[i] === null) view.radius[i] = 1;
+      else view.radius[i] = base * (0.45 + 1.75 * Math.sqrt((size.values[i] - minSize) / (maxSize - minSize || 1)));
     }
   };
 
-  const dot = (pen, left, top, radius) => {
-    pen.beginPath();
-    pen.arc(left, top, radius, 0, 2 * Math.PI);
+  const dot = (context, left, top, radius) => {
+    context.beginPath();
+    context.arc(left, top, radius, 0, 2 * Math.PI);
   };
 
-  const diamond = (pen, left, top, radius) => {
-    pen.beginPath();
-    pen.moveTo(left, top - radius);
-    pen.lineTo(left + radius, top);
-    pen.lineTo(left, top + radius);
-    pen.lineTo(left - radius, top);
-    pen.closePath();
+  const diamond = (context, left, top, radius) => {
+    context.beginPath();
+    context.moveTo(left, top - radius);
+    context.lineTo(left + radius, top);
+    context.lineTo(left, top + radius);
+    context.lineTo(left - radius, top);
+    context.closePath();
   };
 
-  const drawMark = (pen, view, { i, kind, name }) => {
+  const drawMark = (context, view, { i, kind, name }) => {
     const [left, top, radius] = [view.left[i], view.top[i], view.radius[i]];
     if (Number.isNaN(left)) return;
-    pen.lineWidth = kind === 'open' ? 3 : 1.5;
+    context.lineWidth = kind === 'open' ? 3 : 1.5;
     if (kind === 'choice') {
-      diamond(pen, left, top, 10);
-      pen.fillStyle = color('choice');
-      pen.strokeStyle = color('panel');
-      pen.fill();
+      diamond(context, left, top, 10);
+      context.fillStyle = color('choice');
+      context.strokeStyle = color('panel');
+      context.fill();
     } else {
-      dot(pen, left, top, radius + (kind === 'open' ? 7 : 4));
-      pen.strokeStyle = color(kind === 'open' ? 'lit' : 'ink');
+      dot(context, left, top, radius + (kind === 'open' ? 7 : 4));
+      context.strokeStyle = color(kind === 'open' ? 'lit' : 'ink');
     }
-    pen.stroke();
+    context.stroke();
     if (!name) return;
-    const half = pen.measureText(name).width / 2;
-    const middle = Math.min(Math.max(left, half + 4), wide - half - 4);
+    const half = context.measureText(name).width / 2;
+    const middle = Math.min(Math.max(left, half + 4), plotWidth - half - 4);
     const line = top - radius - 12 < 14 ? top + radius + 20 : top - radius - 12;
-    pen.lineWidth = 4;
-    pen.strokeStyle = color('panel');
-    pen.strokeText(name, middle, line);
-    pen.fillStyle = color('ink');
-    pen.fillText(name, middle, line);
+    context.lineWidth = 4;
+    context.strokeStyle = color('panel');
+    context.strokeText(name, middle, line);
+    context.fillStyle = color('ink');
+    context.fillText(name, middle, line);
   };
 
   const drawPoints = view => {
     const ratio = devicePixelRatio || 1;
-    canvas.width = wide * ratio;
-    canvas.height = high * ratio;
-    const pen = canvas.getContext('2d');
-    pen.scale(ratio, ratio);
-    pen.font = `600 12px ${look.font}`;
-    pen.textAlign = 'center';
+    canvas.width = plotWidth * ratio;
+    canvas.height = plotHeight * ratio;
+    const context = canvas.getContext('2d');
+    context.scale(ratio, ratio);
+    context.font = `600 12px ${theme.font}`;
+    context.textAlign = 'center';
     for (const passes of [0, 1]) {
-      pen.fillStyle = color(passes ? 'accent' : 'faint');
-      pen.globalAlpha = passes ? 0.75 : 0.45;
+      context.fillStyle = color(passes ? 'accent' : 'faint');
+      context.globalAlpha = passes ? 0.75 : 0.45;
       for (const i of view.shown) {
         if (view.passing[i] !== passes || Number.isNaN(view.left[i])) continue;
-        dot(pen, view.left[i], view.top[i], view.radius[i]);
-        pen.fill();
+        dot(context, view.left[i], view.top[i], view.radius[i]);
+        context.fill();
       }
     }
-    pen.globalAlpha = 1;
-    for (const mark of view.marks) drawMark(pen, view, mark);
+    context.globalAlpha = 1;
+    for (const mark of view.marks) drawMark(context, view, mark);
   };
 
   const nearest = event => {
     if (!drawn) return -1;
     const box = plot.getBoundingClientRect();
     const [left, top] = [event.clientX - box.left, event.clientY - box.top];
-    let [found, least] = [-1, reach * reach];
+    let [found, minDistance] = [-1, hitRadius * hitRadius];
     for (const i of drawn.shown) {
       const distance = (drawn.left[i] - left) ** 2 + (drawn.top[i] - top) ** 2;
-      if (distance < least) [found, least] = [i, distance];
+      if (distance < minDistance) [found, minDistance] = [i, distance];
     }
     return found;
   };
 
-  const point = event => {
+  const showTooltip = event => {
     const i = nearest(event);
     plot.style.cursor = i < 0 ? '' : 'pointer';
     tip.hidden = i < 0;
     if (i < 0) return;
-    tip.replaceChildren(asked.describe(i));
+    tip.replaceChildren(callbacks.createTooltip(i));
     const left = drawn.left[i] + 14;
     tip.style.left = `${Math.max(0, Math.min(left, plot.clientWidth - tip.offsetWidth))}px`;
     const below = drawn.top[i] + 14;
@@ -214,34 +224,34 @@ const designChart = (() => {
   const draw = view => {
     drawn = view;
     tip.hidden = true;
-    [view.across, view.up] = [extent(view.x, view.shown), extent(view.y, view.shown)];
+    [view.xRange, view.yRange] = [extent(view.x, view.shown), extent(view.y, view.shown)];
     drawAxes(view);
-    place(view);
+    computePositions(view);
     drawPoints(view);
   };
 
   return {
-    make,
-    // describe(i) gives what a pointer sees of a design, pick(i) opens it.
-    start: (element, answers) => {
-      [plot, asked] = [element, answers];
-      const ground = make('div', undefined, 'axes');
-      canvas = make('canvas');
-      tip = make('div', undefined, 'tip');
+    createElement,
+    // createTooltip(i) returns the tooltip of a configuration, and select(i) is called when it is clicked.
+    start: (element, handlers) => {
+      [plot, callbacks] = [element, handlers];
+      const axisLayer = createElement('div', undefined, 'axes');
+      canvas = createElement('canvas');
+      tip = createElement('div', undefined, 'tip');
       tip.hidden = true;
-      plot.append(ground, canvas, tip);
-      echart = echarts.init(ground);
-      plot.addEventListener('pointermove', point);
+      plot.append(axisLayer, canvas, tip);
+      echart = echarts.init(axisLayer);
+      plot.addEventListener('pointermove', showTooltip);
       plot.addEventListener('pointerleave', () => { tip.hidden = true; });
-      plot.addEventListener('click', event => { const i = nearest(event); if (i >= 0) asked.pick(i); });
-      learn();
-      const redraw = () => { learn(); echart.resize(); if (drawn) draw(drawn); };
-      new ResizeObserver(() => { if (plot.clientWidth !== wide) redraw(); }).observe(plot);
+      plot.addEventListener('click', event => { const i = nearest(event); if (i >= 0) callbacks.select(i); });
+      readTheme();
+      const redraw = () => { readTheme(); echart.resize(); if (drawn) draw(drawn); };
+      new ResizeObserver(() => { if (plot.clientWidth !== plotWidth) redraw(); }).observe(plot);
       matchMedia('(prefers-color-scheme: dark)').addEventListener('change', redraw);
     },
     draw,
-    // Only what stands out has changed: the axes stay.
-    mark: marks => { drawn.marks = marks; drawPoints(drawn); },
-    placeOf: i => [drawn.left[i], drawn.top[i]],
+    // Redraws the points with other marks, and keeps the axes.
+    setMarks: marks => { drawn.marks = marks; drawPoints(drawn); },
+    getPosition: i => [drawn.left[i], drawn.top[i]],
   };
 })();

@@ -1,417 +1,501 @@
-// Lets a reader look for another balance among all designs of a run. What is chosen stands in the address of the page.
+// The explorer. It plots all configurations of a run and finds the best one for the user's weights and stress cases.
+// The selection is stored in the URL. ExplorerData.cs describes the data. A configuration is identified by its index
+// in the columns, and by its cell number in URLs and text.
 'use strict';
 (() => {
-  const { make } = designChart;
+  const { createElement } = scatterPlot;
   const main = document.getElementById('explorer');
-  const part = (id, inner = '') => document.querySelector(`#${id} ${inner}`);
-  const rowsMost = 100, halfWeight = 50;
-  const asked = new URLSearchParams(location.search);
-  let data, columns, placeOf, order, state, passing, shown, measured, best;
+  const find = (id, selector = '') => document.querySelector(`#${id} ${selector}`);
+  const maxRows = 100;
+  const defaultWeight = 50;
+  const initialQuery = new URLSearchParams(location.search);
 
-  // To make one of these takes longer than to use it a hundred times.
+  let data;
+  let columns;
+  let indexByCell;
+  let state; // the user's selection
+  let tableOrder;
+  let passing; // 1 for each configuration that passes the base case and the selected stress cases
+  let shown; // the indices of the plotted configurations
+  let regrets;
+  let best; // the index of the best configuration, or -1
+
+  // --- Formatting ---
+
+  // Creating a number format is about a hundred times slower than using one.
   const formats = [3, 4].map(digits => new Intl.NumberFormat('en-US', { maximumSignificantDigits: digits }));
-  const number = (value, digits) => value === null || value === undefined ? '\u2013'
-    : value !== 0 && (Math.abs(value) < 1e-4 || Math.abs(value) >= 1e9)
-      ? value.toExponential(2).replace('e+', 'e')
-      : formats[digits - 3].format(value);
-  const count = value => value.toLocaleString('en-US');
-  const text = (column, value, digits = 4) => column.labels && value !== null ? column.labels[value]
-    : number(value, digits) + (!column.unit || value === null ? '' : value === 0 ? ' ' + column.unit.replace(/^[kMB] /, '')
-      : (/^[kMB] /.test(column.unit) ? '' : ' ') + column.unit);
-  const list = parts => parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
-  const capital = words => words.charAt(0).toUpperCase() + words.slice(1);
-  const goals = () => data.judged.slice(0, data.objectives);
-  const worldsOn = () => data.worlds.filter(world => state.worlds.has(world.number));
+  const formatNumber = (value, digits) => {
+    const isExtreme = value !== 0 && (Math.abs(value) < 1e-4 || Math.abs(value) >= 1e9);
+    return isExtreme ? value.toExponential(2).replace('e+', 'e') : formats[digits - 3].format(value);
+  };
+  const formatCount = value => value.toLocaleString('en-US');
+  const formatValue = (column, i, digits = 4) => {
+    const value = column.values[i];
+    if (value === null || value === undefined) return '\u2013';
+    if (column.labels) return column.labels[value];
+    const number = formatNumber(value, digits);
+    if (!column.unit) return number;
+    const magnitude = /^[kMB] /; // as in "1.2M USD"
+    if (value === 0) return `${number} ${column.unit.replace(magnitude, '')}`;
+    return magnitude.test(column.unit) ? number + column.unit : `${number} ${column.unit}`;
+  };
+  const formatCell = i => [data.cells[i], data.names[data.cells[i]]].filter(part => part !== undefined).join(', ');
+  const joinList = items => items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
+  const capitalise = text => text.charAt(0).toUpperCase() + text.slice(1);
 
-  // --- which designs keep every limit, and which of them suits the weights ---
+  const objectives = () => data.criteria.slice(0, data.objectiveCount);
+  const tableColumns = () => [...data.settings, ...data.criteria];
+  const findColumn = id => columns.find(column => column.id === id);
+  const selectedCases = () => data.stressCases.filter(stressCase => state.cases.has(stressCase.number));
+  const defaultCases = () => new Set(data.areUserDefined ? data.stressCases.map(stressCase => stressCase.number) : []);
+  const areEqualSets = (a, b) => a.size === b.size && [...a].every(item => b.has(item));
+  const isShown = i => passing[i] || !state.onlyPassing;
+  const hasUndecided = () => data.verdicts.includes('u');
 
-  const judge = () => {
-    const worlds = worldsOn();
-    const brokenMost = Math.floor((1 - data.share) * worlds.length + 1e-9);
-    passing = Uint8Array.from(data.cells, (_, i) => data.passes[i] === 'p'
-      && worlds.filter(w => w.holds[i] === 'f' || w.holds[i] === 'u').length <= brokenMost ? 1 : 0);
-    shown = [];
-    passing.forEach((passes, i) => { if (passes || !state.only) shown.push(i); });
+  // --- Selection of the best configuration ---
+
+  const applyLimits = () => {
+    const cases = selectedCases();
+    const maxFailures = Math.floor((1 - data.minPassShare) * cases.length + 1e-9);
+    const countFailures = i => cases.filter(({ verdicts }) => verdicts[i] === 'f' || verdicts[i] === 'u').length;
+    passing = Uint8Array.from(data.cells, (_, i) => data.verdicts[i] === 'p' && countFailures(i) <= maxFailures);
+    shown = [...passing.keys()].filter(isShown);
   };
 
-  // How far each passing design is from the best one, per world and goal: 0 for the best, at most 1. A goal has one
-  // scale in all worlds, so that a world in which all designs do alike does not count like one that tells them apart.
-  const regrets = () => {
-    const others = worldsOn();
-    const worlds = [goals().map(column => column.values), ...others.map(world => world.objectives)];
+  // Minimax regret. The regret of a passing configuration is its distance from the best one, per case and objective,
+  // scaled to the range 0 to 1. An objective has the same scale in all cases, so a case in which all configurations
+  // perform alike contributes little.
+  const computeRegrets = () => {
+    const stressCases = selectedCases();
+    const cases = [objectives().map(column => column.values), ...stressCases.map(stressCase => stressCase.objectives)];
     const candidates = [...passing.keys()].filter(i => passing[i]);
-    const signs = goals().map(column => column.better === 'high' ? -1 : 1);
-    const ends = worlds.map(values => values.map((goal, g) => {
-      let [low, high] = [Infinity, -Infinity];
+    const signs = objectives().map(column => column.better === 'high' ? -1 : 1);
+    const ranges = cases.map(results => results.map((values, objective) => {
+      let low = Infinity;
+      let high = -Infinity;
       for (const i of candidates) {
-        if (goal[i] === null) continue;
-        low = Math.min(low, signs[g] * goal[i]);
-        high = Math.max(high, signs[g] * goal[i]);
+        if (values[i] === null) continue;
+        low = Math.min(low, signs[objective] * values[i]);
+        high = Math.max(high, signs[objective] * values[i]);
       }
-      return [low, high];
+      return { low, high };
     }));
-    const scales = signs.map((_, g) => Math.max(...ends.map(world => world[g][1] - world[g][0]), 0));
-    return {
-      candidates,
-      of: (i, weights) => {
-        let worst = 0;
-        worlds.forEach((values, w) => {
-          if (w > 0 && others[w - 1].holds[i] === '-') return;
-          let sum = 0;
-          values.forEach((goal, g) => {
-            if (scales[g] > 0) sum += weights[g] * (goal[i] === null ? 1 : (signs[g] * goal[i] - ends[w][g][0]) / scales[g]);
-          });
-          worst = Math.max(worst, sum);
+    const scales = signs.map((_, objective) =>
+      Math.max(...ranges.map(range => range[objective].high - range[objective].low), 0));
+    const maxRegret = (i, weights) => {
+      let worst = 0;
+      cases.forEach((results, caseIndex) => {
+        if (caseIndex > 0 && stressCases[caseIndex - 1].verdicts[i] === '-') return;
+        let sum = 0;
+        results.forEach((values, objective) => {
+          if (!(scales[objective] > 0)) return;
+          const distance = signs[objective] * values[i] - ranges[caseIndex][objective].low;
+          sum += weights[objective] * (values[i] === null ? 1 : distance / scales[objective]);
         });
-        return worst;
-      },
+        worst = Math.max(worst, sum);
+      });
+      return worst;
     };
+    return { candidates, maxRegret };
   };
 
-  // Until the reader asks for another balance, there is one advice: that of the report.
-  const isAsReported = () => passing[placeOf.get(data.choice)] && isSame(state.worlds, standardWorlds())
+  // The report's recommendation applies until the user changes the weights or the stress cases.
+  const followsReport = () => passing[indexByCell.get(data.recommended)] && areEqualSets(state.cases, defaultCases())
     && state.weights.every(weight => weight === state.weights[0]);
 
-  const choose = () => {
-    let least = Infinity;
+  const selectBest = () => {
+    let minRegret = Infinity;
     best = -1;
-    if (data.objectives === 0 || !state.weights.some(w => w > 0)) return;
-    for (const i of isAsReported() ? [placeOf.get(data.choice)] : measured.candidates) {
-      const regret = measured.of(i, state.weights);
-      if (regret < least - 1e-12) [best, least] = [i, regret];
+    if (data.objectiveCount === 0 || !state.weights.some(weight => weight > 0)) return;
+    for (const i of followsReport() ? [indexByCell.get(data.recommended)] : regrets.candidates) {
+      const regret = regrets.maxRegret(i, state.weights);
+      if (regret < minRegret - 1e-12) {
+        best = i;
+        minRegret = regret;
+      }
     }
   };
 
-  // --- what is told above the chart ---
+  // --- The summary above the chart ---
 
-  const link = i => {
-    const element = make('a', `design ${data.cells[i]}`);
-    element.href = `?design=${data.cells[i]}`;
-    element.dataset.design = data.cells[i];
-    return element;
+  const createLink = (i, noun = 'configuration') => {
+    const link = createElement('a', `${noun} ${data.cells[i]}`);
+    link.href = `?cell=${data.cells[i]}`;
+    link.dataset.cell = data.cells[i];
+    return link;
   };
 
-  // A world that is switched off may come all the same.
-  const caution = i => [['f', 'breaks a limit'], ['u', 'may break a limit'], ['-', 'was not tried']].map(([letter, what]) => {
-    const names = (letter === '-' ? worldsOn() : data.worlds).filter(w => w.holds[i] === letter).map(w => w.name);
-    return names.length === 0 ? '' : `It ${what} in ${names.length} of ${data.worlds.length} other worlds`
+  const describeBest = () => {
+    if (followsReport()) return 'recommended';
+    return data.objectiveCount > 1 ? 'best for these weights' : 'best';
+  };
+
+  // Failures are reported even for stress cases that the user has excluded.
+  const describeFailures = i => [
+    ['f', 'fails', data.stressCases],
+    ['u', 'is undecided in', data.stressCases],
+    ['-', 'was not evaluated in', selectedCases()],
+  ].map(([verdict, phrase, cases]) => {
+    const names = cases.filter(stressCase => stressCase.verdicts[i] === verdict).map(stressCase => stressCase.name);
+    if (names.length === 0) return '';
+    return `It ${phrase} ${names.length} of ${data.stressCases.length} stress cases`
       + `${names.length > 2 ? ', such as' : ''}: ${names.slice(0, 2).join('; ')}. `;
   }).join('');
 
-  const tell = () => {
-    const worlds = worldsOn().length;
-    const held = best < 0 ? worlds : worldsOn().filter(world => world.holds[best] === 'p').length;
-    const where = ' in the scenario as written'
-      + (worlds > 0 ? ` and in ${held < worlds ? `${held} of ` : ''}${worlds} other world${worlds === 1 ? '' : 's'}` : '');
-    part('caution').textContent = best < 0 ? '' : caution(best);
-    const [title, told, report] = [part('balance', 'h2'), part('told'), part('report-choice')];
-    report.replaceChildren();
+  const describeScope = () => {
+    const cases = selectedCases();
+    if (cases.length === 0) return 'in the base case';
+    const passed = best < 0 ? cases.length : cases.filter(stressCase => stressCase.verdicts[best] === 'p').length;
+    const count = passed < cases.length ? `${passed} of ${cases.length}` : cases.length;
+    return `in the base case and in ${count} stress case${cases.length === 1 ? '' : 's'}`;
+  };
+
+  // Returns a title and a hint.
+  const explainNoBest = () => {
+    if (data.objectiveCount === 0) {
+      return ['This campaign has no objectives, so no configuration is best.', 'You can plot any measure below.'];
+    }
+    if (regrets.candidates.length > 0) return ['All weights are zero.', 'Move a slider to weight an objective.'];
+    if (hasUndecided()) {
+      return [
+        `No configuration passes every limit ${describeScope()} at 95 % confidence.`,
+        'Some are undecided and need more paths.',
+      ];
+    }
+    const hint = selectedCases().length > 0 ? 'Exclude stress cases that do not apply, or check which limit fails.' : '';
+    return [`No configuration passes every limit ${describeScope()}.`, hint];
+  };
+
+  const summariseBest = () => {
+    const settings = data.settings.map(column => `${column.name} to ${formatValue(column, best)}`);
+    const results = objectives().map(column => `${column.name} is ${formatValue(column, best, 3)}`);
+    const sentences = settings.length > 0 ? [`Set ${joinList(settings)}.`] : [];
+    sentences.push(`${capitalise(joinList(results))}.`);
+    if (data.limitCount > 0) {
+      sentences.push(`It passes every limit ${describeScope()}.`);
+      sentences.push(`${formatCount(regrets.candidates.length)} of ${formatCount(data.cells.length)} configurations pass.`);
+    }
+    return sentences.join(' ');
+  };
+
+  const compareWithReport = () => {
+    const reported = indexByCell.get(data.recommended ?? data.nearest);
+    if (reported === undefined) return [];
+    if (data.recommended === null) return ['According to the report, ', createLink(reported), ' is nearest to passing.'];
+    if (reported === best) {
+      return [followsReport() ? 'This is the recommendation of the report.' : 'The report recommends the same one.'];
+    }
+    const reason = ' It weights all objectives equally, and ranks by the number of stress cases passed first.';
+    return ['The report recommends ', createLink(reported), '.', data.stressCases.length > 0 ? reason : ''];
+  };
+
+  const updateSummary = () => {
+    const title = find('best', 'h2');
     if (best < 0) {
-      const hasGoals = data.objectives > 0;
-      title.textContent = !hasGoals ? 'This campaign has no goals, so no design is the best.'
-        : measured.candidates.length === 0 ? `No design ${data.passes.includes('u') ? 'is sure to keep' : 'keeps'} every limit${where}.` : 'No goal counts.';
-      told.textContent = !hasGoals ? 'Look at the designs below by any measure.'
-        : measured.candidates.length > 0 ? 'Move a slider to say what matters.'
-        : data.passes.includes('u') ? 'Some are undecided: more paths would tell.'
-        : worlds > 0 ? 'Switch off worlds that need not be withstood, or look for the limit that is missed.' : '';
+      [title.textContent, find('summary').textContent] = explainNoBest();
     } else {
       const name = data.names[data.cells[best]];
-      title.replaceChildren(link(best), ` ${name ? `(${name}) ` : ''}`,
-        isAsReported() ? 'is recommended' : data.objectives > 1 ? 'suits these weights best' : 'does best');
-      title.firstChild.textContent = capital(title.firstChild.textContent);
-      const set = data.settings.map(column => `${column.name} to ${text(column, column.values[best])}`);
-      const brings = goals().map(column => `${column.name} is ${text(column, column.values[best], 3)}`);
-      told.textContent = (set.length > 0 ? `Set ${list(set)}. ` : '') + `${capital(list(brings))}.`
-        + (data.thresholds > 0 ? ` It keeps every limit${where}; ${count(measured.candidates.length)} of `
-          + `${count(data.cells.length)} designs pass.` : '');
+      title.replaceChildren(createLink(best, 'Configuration'), name ? ` (${name})` : '', ` is ${describeBest()}`);
+      find('summary').textContent = summariseBest();
     }
-    const named = placeOf.get(data.choice ?? data.nearest);
-    if (named === undefined) return;
-    if (data.choice === null) report.append('Nearest to passing, by the report, is ', link(named), '.');
-    else if (named === best && isAsReported()) report.append('This is the advice of the report.');
-    else if (named === best) report.append('The report recommends the same design.');
-    else {
-      report.append('The report recommends ', link(named), data.worlds.length > 0
-        ? ': it weighs all goals alike, and first asks in how many other worlds a design holds.' : '.');
-    }
+    find('caution').textContent = best < 0 ? '' : describeFailures(best);
+    find('report-choice').replaceChildren(...compareWithReport());
   };
 
-  const marks = () => [
-    ...Object.entries(data.names).map(([cell, name]) => ({ i: placeOf.get(Number(cell)), kind: 'named', name })),
+  // --- The chart ---
+
+  const listMarks = () => [
+    ...Object.entries(data.names).map(([cell, name]) => ({ i: indexByCell.get(Number(cell)), kind: 'named', name })),
     ...best < 0 ? [] : [{ i: best, kind: 'choice' }],
-    ...state.design === null ? [] : [{ i: placeOf.get(state.design), kind: 'open' }],
-  ].filter(mark => mark.i !== undefined && (passing[mark.i] || !state.only));
+    ...state.cell === null ? [] : [{ i: indexByCell.get(state.cell), kind: 'open' }],
+  ].filter(mark => mark.i !== undefined && isShown(mark.i));
 
-  const explain = () => {
-    const keeps = shown.reduce((sum, i) => sum + passing[i], 0);
-    const items = data.thresholds > 0
-      ? [['passes', `keeps every limit: ${count(keeps)}`], ['', `does not${data.passes.includes('u') ? ', or is undecided' : ''}: ${count(shown.length - keeps)}`]]
-      : [['passes', `${count(shown.length)} designs`]];
-    if (best >= 0) items.push(['choice', isAsReported() ? 'recommended' : data.objectives > 1 ? 'best for these weights' : 'does best']);
-    if (Object.keys(data.names).length > 0) items.push(['named', 'has a name']);
-    if (state.design !== null) items.push(['open', 'opened below']);
-    part('field', '.marks').replaceChildren(...items.map(([kind, words]) => make('li', words, kind)));
-  };
-
-  const describe = i => {
-    const box = document.createDocumentFragment();
-    const name = data.names[data.cells[i]];
-    box.append(make('strong', `Design ${data.cells[i]}${name ? `, ${name}` : ''}`));
-    const lines = make('dl');
-    const also = [state.x, state.y, state.size].map(columnOf).filter(c => c && ![...data.settings, ...data.judged].includes(c));
-    for (const column of new Set([...data.settings, ...data.judged, ...also])) {
-      lines.append(make('dt', column.name), make('dd', text(column, column.values[i])));
+  const updateLegend = () => {
+    const items = [];
+    if (data.limitCount > 0) {
+      const passed = shown.reduce((sum, i) => sum + passing[i], 0);
+      items.push(['passes', `passes every limit: ${formatCount(passed)}`]);
+      items.push(['', `${hasUndecided() ? 'fails or is undecided' : 'fails'}: ${formatCount(shown.length - passed)}`]);
+    } else {
+      items.push(['passes', `${formatCount(shown.length)} configurations`]);
     }
-    box.append(lines);
-    return box;
+    if (best >= 0) items.push(['choice', describeBest()]);
+    if (Object.keys(data.names).length > 0) items.push(['named', 'current or preset']);
+    if (state.cell !== null) items.push(['open', 'selected']);
+    find('scatter', '.marks').replaceChildren(...items.map(([kind, text]) => createElement('li', text, kind)));
   };
 
-  // --- the table ---
+  const createTooltip = i => {
+    const plotted = [state.x, state.y, state.size].map(findColumn).filter(Boolean);
+    const list = createElement('dl');
+    for (const column of new Set([...tableColumns(), ...plotted])) {
+      list.append(createElement('dt', column.name), createElement('dd', formatValue(column, i)));
+    }
+    const tooltip = document.createDocumentFragment();
+    tooltip.append(createElement('strong', `Configuration ${formatCell(i)}`), list);
+    return tooltip;
+  };
 
-  const words = { p: ['\u2713 keeps all', 'pass'], f: ['\u2717 misses one', 'fail'], u: ['? undecided', 'undecided'] };
+  const updateChart = () => {
+    const [x, y, size] = [state.x, state.y, state.size].map(findColumn);
+    scatterPlot.draw({ x, y, size, shown, passing, marks: listMarks() });
+    updateLegend();
+  };
 
-  const rowOf = (i, head) => {
-    const row = make('tr');
+  const updateMarks = () => {
+    scatterPlot.setMarks(listMarks());
+    updateLegend();
+  };
+
+  // --- The table ---
+
+  const badges = { p: ['\u2713 pass', 'pass'], f: ['\u2717 fail', 'fail'], u: ['? undecided', 'undecided'] };
+
+  const createRow = (i, titles) => {
+    const row = createElement('tr');
     row.tabIndex = 0;
-    row.dataset.design = data.cells[i];
-    const name = data.names[data.cells[i]];
-    const values = [`${data.cells[i]}${name ? `, ${name}` : ''}`,
-      ...[...data.settings, ...data.judged].map(column => text(column, column.values[i]))];
-    row.append(...values.map(value => make('td', value)));
-    if (data.thresholds > 0) {
-      const cell = make('td');
-      const [told, kind] = data.passes[i] === 'p' && !passing[i] ? ['\u2717 not in every world', 'fail'] : words[data.passes[i]];
-      cell.append(make('span', told, `badge ${kind}`));
-      row.append(cell);
+    row.dataset.cell = data.cells[i];
+    const values = [formatCell(i), ...tableColumns().map(column => formatValue(column, i))];
+    row.append(...values.map(value => createElement('td', value)));
+    if (data.limitCount > 0) {
+      const passesOnlyBaseCase = data.verdicts[i] === 'p' && !passing[i];
+      const [text, style] = passesOnlyBaseCase ? ['\u2717 in stress cases', 'fail'] : badges[data.verdicts[i]];
+      row.insertCell().append(createElement('span', text, `badge ${style}`));
     }
-    [...row.cells].forEach((cell, c) => { cell.dataset.name = head[c]; });
+    [...row.cells].forEach((cell, column) => { cell.dataset.name = titles[column]; });
     return row;
   };
 
-  const sort = () => {
-    const [first] = goals();
-    const sign = first && first.better === 'high' ? -1 : 1;
-    order = [...data.cells.keys()];
-    if (first) {
-      order.sort((a, b) => (first.values[a] === null) - (first.values[b] === null)
-        || sign * (first.values[a] - first.values[b]) || a - b);
-    }
+  const sortTable = () => {
+    const [first] = objectives();
+    tableOrder = [...data.cells.keys()];
+    if (!first) return;
+    const sign = first.better === 'high' ? -1 : 1;
+    const { values } = first;
+    tableOrder.sort((a, b) => (values[a] === null) - (values[b] === null) || sign * (values[a] - values[b]) || a - b);
   };
 
-  const fillTable = () => {
-    const [first] = goals();
-    const rows = [];
-    for (let i = 0; i < order.length && rows.length < rowsMost; i++) {
-      if (passing[order[i]] || !state.only) rows.push(order[i]);
-    }
-    part('list', '.note').textContent = (rows.length < shown.length
-      ? `The first ${rowsMost} of ${count(shown.length)} designs` : `${count(shown.length)} designs`)
-      + (first ? `, best first by ${first.name}.` : '.') + ' Press Enter on a row, or choose it, to see the design in full.';
-    const head = ['design', ...[...data.settings, ...data.judged].map(column => column.name),
-      ...data.thresholds > 0 ? ['limits'] : []];
-    const table = make('table', undefined, 'cards');
-    const top = make('tr');
-    top.append(...head.map(name => { const cell = make('th', name); cell.scope = 'col'; return cell; }));
-    table.createTHead().append(top);
-    table.createTBody().append(...rows.map(i => rowOf(i, head)));
-    part('list', '.table-box').replaceChildren(table);
+  const updateTable = () => {
+    const [first] = objectives();
+    const rows = tableOrder.filter(isShown).slice(0, maxRows);
+    find('list', '.note').textContent = (rows.length < shown.length ? `The first ${maxRows} of ` : '')
+      + `${formatCount(shown.length)} configurations${first ? `, sorted by ${first.name}` : ''}. `
+      + 'For details, click a row or press Enter on it.';
+    const titles = ['cell', ...tableColumns().map(column => column.name), ...data.limitCount > 0 ? ['limits'] : []];
+    const table = createElement('table', undefined, 'cards');
+    const headers = titles.map(title => Object.assign(createElement('th', title), { scope: 'col' }));
+    table.createTHead().insertRow().append(...headers);
+    table.createTBody().append(...rows.map(i => createRow(i, titles)));
+    find('list', '.table-box').replaceChildren(table);
   };
 
-  // --- the address ---
+  // --- The URL ---
 
-  const standardWorlds = () => new Set(data.areAsked ? data.worlds.map(world => world.number) : []);
-  const isSame = (a, b) => a.size === b.size && [...a].every(item => b.has(item));
-
-  const write = () => {
+  const saveState = () => {
     const query = new URLSearchParams({ x: state.x, y: state.y });
     if (state.size) query.set('size', state.size);
-    if (state.only) query.set('only', 'passing');
-    if (state.weights.some(weight => weight !== halfWeight)) query.set('weights', state.weights.join('-'));
-    if (!isSame(state.worlds, standardWorlds())) query.set('worlds', [...state.worlds].join('-'));
-    if (state.design !== null) query.set('design', state.design);
+    if (state.onlyPassing) query.set('only', 'passing');
+    if (state.weights.some(weight => weight !== defaultWeight)) query.set('weights', state.weights.join('-'));
+    if (!areEqualSets(state.cases, defaultCases())) query.set('cases', [...state.cases].join('-'));
+    if (state.cell !== null) query.set('cell', state.cell);
     history.replaceState(null, '', `?${query}`);
   };
 
-  const numbers = (name, otherwise) => asked.has(name)
-    ? asked.get(name).split('-').filter(Boolean).map(Number).filter(Number.isFinite) : otherwise;
-
-  const read = () => {
-    const known = name => columns.some(column => column.id === asked.get(name)) ? asked.get(name) : null;
-    const standard = [...goals(), ...data.judged.slice(data.objectives), ...data.settings].map(column => column.id);
-    const design = asked.has('design') ? Number(asked.get('design')) : null;
-    const weights = numbers('weights', []);
-    state = {
-      x: known('x') ?? standard[0],
-      y: known('y') ?? standard.find(id => id !== (known('x') ?? standard[0])) ?? standard[0],
-      size: known('size'),
-      only: asked.get('only') === 'passing',
-      weights: goals().map((_, g) => Math.min(100, Math.max(0, weights[g] ?? halfWeight))),
-      worlds: new Set(numbers('worlds', standardWorlds()).values()),
-      design: placeOf.has(design) ? design : null,
+  const readState = () => {
+    const readNumbers = name => initialQuery.get(name)?.split('-').filter(Boolean).map(Number).filter(Number.isFinite);
+    const readColumn = name => findColumn(initialQuery.get(name))?.id ?? null;
+    const defaults = [...data.criteria, ...data.settings].map(column => column.id);
+    const cell = initialQuery.has('cell') ? Number(initialQuery.get('cell')) : null;
+    const weights = readNumbers('weights') ?? [];
+    const x = readColumn('x') ?? defaults[0];
+    return {
+      x,
+      y: readColumn('y') ?? defaults.find(id => id !== x) ?? defaults[0],
+      size: readColumn('size'),
+      onlyPassing: initialQuery.get('only') === 'passing',
+      weights: objectives().map((_, objective) => Math.min(100, Math.max(0, weights[objective] ?? defaultWeight))),
+      cases: new Set(readNumbers('cases') ?? defaultCases()),
+      cell: indexByCell.has(cell) ? cell : null,
     };
   };
 
-  // --- what a change leads to ---
+  // --- Updates ---
 
-  const columnOf = id => columns.find(column => column.id === id);
-
-  const drawAll = () => {
-    designChart.draw({ x: columnOf(state.x), y: columnOf(state.y), size: columnOf(state.size), shown, passing,
-      marks: marks() });
-    explain();
+  const applyWeights = () => {
+    selectBest();
+    updateSummary();
+    updateMarks();
   };
 
-  const weigh = () => { choose(); tell(); designChart.mark(marks()); explain(); };
-
-  const filter = () => {
-    judge();
-    measured = regrets();
-    choose();
-    tell();
-    drawAll();
-    fillTable();
+  const applyFilters = () => {
+    applyLimits();
+    regrets = computeRegrets();
+    selectBest();
+    updateSummary();
+    updateChart();
+    updateTable();
   };
 
-  // A measure that nothing judges is asked for when it is wanted.
-  const load = async id => {
-    const column = columnOf(id);
+  // Measures that are neither objectives nor limited are loaded on demand.
+  const loadColumn = async id => {
+    const column = findColumn(id);
     if (!column || column.values) return;
-    const answer = await fetch(`${main.dataset.designs}/measures/${column.number}`);
-    const { unit, values } = await answer.json();
-    if (values.length !== data.cells.length) { await renew(); return; } // the run has grown since
-    Object.assign(column, { unit, values });
+    const response = await fetch(`${main.dataset.source}/measures/${column.number}`);
+    const { unit, values } = await response.json();
+    if (values.length === data.cells.length) Object.assign(column, { unit, values });
+    else await loadData(); // The run has produced more results in the meantime.
   };
 
-  const open = async (cell, isAsked) => {
-    const answer = await fetch(`${main.dataset.designs}/${cell}`);
-    if (!answer.ok) return;
-    const fresh = new DOMParser().parseFromString(await answer.text(), 'text/html').querySelector('section');
-    state.design = cell;
-    part('design').replaceWith(fresh);
-    designChart.mark(marks());
-    explain();
-    if (!isAsked) return;
-    write();
-    const heading = fresh.querySelector('h2');
+  const showDetails = async (cell, isUserAction) => {
+    const response = await fetch(`${main.dataset.source}/${cell}`);
+    if (!response.ok) return;
+    const details = new DOMParser().parseFromString(await response.text(), 'text/html').querySelector('section');
+    state.cell = cell;
+    find('configuration').replaceWith(details);
+    updateMarks();
+    if (!isUserAction) return;
+    saveState();
+    const heading = details.querySelector('h2');
     heading.tabIndex = -1;
     heading.focus({ preventScroll: true });
-    // The chart stays in view as far as there is room.
-    const { top } = fresh.getBoundingClientRect();
+    // Scroll only as far as necessary, so that the chart stays in view.
+    const { top } = details.getBoundingClientRect();
     if (top > innerHeight * 0.7 || top < 0) scrollBy({ top: top - innerHeight * 0.45 });
   };
 
-  // --- controls ---
+  // --- Controls ---
 
-  const picker = (name, key, empty) => {
-    const [label, select] = [make('label', `${name} `), make('select')];
-    if (empty) select.append(new Option(empty, ''));
-    const groups = [['What is set', data.settings], ['Goals and limits', data.judged],
-      ['Everything else, on average', data.others]];
+  const selectColumn = (key, id) => {
+    // The same column on both axes would plot a straight line, so the axes are swapped instead.
+    const otherAxis = { x: 'y', y: 'x' }[key];
+    if (otherAxis && state[otherAxis] === id) state[otherAxis] = state[key];
+    state[key] = id;
+    const update = () => {
+      for (const select of document.querySelectorAll('#scatter select')) select.value = state[select.dataset.key] ?? '';
+      updateChart();
+      saveState();
+    };
+    if (!id || findColumn(id).values) update(); else loadColumn(id).then(update);
+  };
+
+  const createColumnPicker = (name, key, emptyOption) => {
+    const select = createElement('select');
+    if (emptyOption) select.append(new Option(emptyOption, ''));
+    const groups = [['Settings', data.settings], ['Objectives and limits', data.criteria], ['Other means', data.others]];
     for (const [title, members] of groups.filter(group => group[1].length > 0)) {
-      const group = make('optgroup');
+      const group = createElement('optgroup');
       group.label = title;
       group.append(...members.map(column => new Option(column.name, column.id)));
       select.append(group);
     }
     select.value = state[key] ?? '';
     select.dataset.key = key;
-    select.addEventListener('change', () => pick(key, select.value || null));
+    select.addEventListener('change', () => selectColumn(key, select.value || null));
+    const label = createElement('label', `${name} `);
     label.append(select);
     return label;
   };
 
-  const pick = (key, id) => {
-    const twin = { x: 'y', y: 'x' }[key];
-    if (twin && state[twin] === id) state[twin] = state[key]; // two equal axes would show a line: they swap
-    state[key] = id;
-    const show = () => {
-      document.querySelectorAll('#field select').forEach(select => { select.value = state[select.dataset.key] ?? ''; });
-      drawAll();
-      write();
-    };
-    if (!id || columnOf(id).values) show(); else load(id).then(show);
-  };
-
-  const box = (words, isOn, change) => {
-    const [label, input] = [make('label'), make('input')];
-    input.type = 'checkbox';
-    input.checked = isOn;
-    input.addEventListener('change', () => { change(input.checked); filter(); write(); });
-    label.append(input, words);
+  const createFilter = (text, checked, onChange) => {
+    const input = Object.assign(createElement('input'), { type: 'checkbox', checked });
+    input.addEventListener('change', () => {
+      onChange(input.checked);
+      applyFilters();
+      saveState();
+    });
+    const label = createElement('label');
+    label.append(input, text);
     return label;
   };
 
-  const slider = (column, g) => {
-    const [label, input, output] = [make('label', capital(column.name)), make('input'), make('output')];
-    const tellShare = () => {
-      const all = state.weights.reduce((sum, weight) => sum + weight, 0);
-      document.querySelectorAll('#weights output').forEach((share, i) => {
-        share.textContent = all > 0 ? `${Math.round(100 * state.weights[i] / all)} %` : '0 %';
-      });
-    };
-    Object.assign(input, { type: 'range', min: 0, max: 100, step: 5, value: state.weights[g] });
-    input.addEventListener('input', () => { state.weights[g] = Number(input.value); tellShare(); weigh(); });
-    input.addEventListener('change', write); // a browser takes few addresses a second
-    label.append(output, input);
-    queueMicrotask(tellShare);
+  const createCaseFilter = ({ name, number }) => createFilter(capitalise(name), state.cases.has(number), checked => {
+    if (checked) state.cases.add(number); else state.cases.delete(number);
+  });
+
+  const updateWeightShares = () => {
+    const total = state.weights.reduce((sum, weight) => sum + weight, 0);
+    document.querySelectorAll('#weights output').forEach((output, objective) => {
+      output.textContent = total > 0 ? `${Math.round(100 * state.weights[objective] / total)} %` : '0 %';
+    });
+  };
+
+  const createSlider = (column, objective) => {
+    const input = createElement('input');
+    Object.assign(input, { type: 'range', min: 0, max: 100, step: 5, value: state.weights[objective] });
+    input.addEventListener('input', () => {
+      state.weights[objective] = Number(input.value);
+      updateWeightShares();
+      applyWeights();
+    });
+    // Browsers limit the rate of URL changes, so the state is saved only when the slider is released.
+    input.addEventListener('change', saveState);
+    const label = createElement('label', capitalise(column.name));
+    label.append(createElement('output'), input);
     return label;
   };
 
-  const build = () => {
-    part('field', '.pickers').replaceChildren(picker('Across', 'x'), picker('Up', 'y'),
-      picker('Size', 'size', 'all alike'),
-      ...data.thresholds > 0 ? [box('Only designs that keep every limit', state.only, on => { state.only = on; })] : []);
-    part('weights').hidden = data.objectives < 2;
-    part('weights').replaceChildren(part('weights', 'legend'), ...goals().map(slider));
-    const worlds = make('div');
-    worlds.append(...data.worlds.map(world => box(capital(world.name), state.worlds.has(world.number),
-      on => { if (on) state.worlds.add(world.number); else state.worlds.delete(world.number); })));
-    part('worlds').hidden = data.worlds.length === 0;
-    part('worlds').replaceChildren(part('worlds', 'legend'), worlds);
+  const createControls = () => {
+    const pickers = find('scatter', '.pickers');
+    pickers.replaceChildren(
+      createColumnPicker('X axis', 'x'), createColumnPicker('Y axis', 'y'), createColumnPicker('Size', 'size', 'uniform'));
+    if (data.limitCount > 0) {
+      pickers.append(
+        createFilter('Only passing configurations', state.onlyPassing, checked => { state.onlyPassing = checked; }));
+    }
+    find('weights').hidden = data.objectiveCount < 2;
+    find('weights').replaceChildren(find('weights', 'legend'), ...objectives().map(createSlider));
+    updateWeightShares();
+    const cases = createElement('div');
+    cases.append(...data.stressCases.map(createCaseFilter));
+    find('stress-cases').hidden = data.stressCases.length === 0;
+    find('stress-cases').replaceChildren(find('stress-cases', 'legend'), cases);
   };
 
-  // --- start, and start again with new results ---
+  // --- Loading ---
 
-  const renew = async () => {
-    const answer = await fetch(main.dataset.designs);
-    if (!answer.ok) { part('balance', 'h2').textContent = await answer.text() || 'The designs cannot be read.'; return; }
-    const hadStandardWorlds = state && isSame(state.worlds, standardWorlds());
-    data = await answer.json();
-    if (hadStandardWorlds) state.worlds = standardWorlds(); // new designs may have met more of them
+  const loadData = async () => {
+    const response = await fetch(main.dataset.source);
+    if (!response.ok) {
+      find('best', 'h2').textContent = await response.text() || 'The configurations cannot be loaded.';
+      return;
+    }
+    const hadDefaultCases = state && areEqualSets(state.cases, defaultCases());
+    data = await response.json();
+    if (hadDefaultCases) state.cases = defaultCases(); // New results may include more stress cases.
     data.others.forEach(column => { column.limits = []; });
-    columns = [...data.settings, ...data.judged, ...data.others];
-    placeOf = new Map(data.cells.map((cell, i) => [cell, i]));
-    sort();
-    if (!state) read();
-    await Promise.all([state.x, state.y, state.size].map(load));
-    build();
-    filter();
-    if (state.design !== null) await open(state.design, false);
+    columns = [...tableColumns(), ...data.others];
+    indexByCell = new Map(data.cells.map((cell, i) => [cell, i]));
+    sortTable();
+    state ??= readState();
+    await Promise.all([state.x, state.y, state.size].map(loadColumn));
+    createControls();
+    applyFilters();
+    if (state.cell !== null) await showDetails(state.cell, false);
     main.dataset.ready = 'true';
   };
 
-  // New results wait until the reader wants them.
-  main.addEventListener('renew', event => {
+  // New results are loaded only on request, so that the chart does not change while it is being read.
+  main.addEventListener('pageupdate', event => {
     event.preventDefault();
-    const now = event.detail;
-    if (now.dataset.version !== main.dataset.version) part('fresh').hidden = false;
-    part('fresh', 'button').onclick = async () => {
-      part('fresh').hidden = true;
-      main.dataset.version = now.dataset.version;
-      await renew();
-      part('missing').textContent = now.querySelector('#missing').textContent;
+    const updated = event.detail;
+    if (updated.dataset.version !== main.dataset.version) find('new-results').hidden = false;
+    find('new-results', 'button').onclick = async () => {
+      find('new-results').hidden = true;
+      main.dataset.version = updated.dataset.version;
+      await loadData();
+      find('caveat').textContent = updated.querySelector('#caveat').textContent;
     };
   });
 
-  const chosen = event => event.target.closest('[data-design]');
   main.addEventListener('click', event => {
-    if (!chosen(event)) return;
+    const target = event.target.closest('[data-cell]');
+    if (!target) return;
     event.preventDefault();
-    open(Number(chosen(event).dataset.design), true);
+    showDetails(Number(target.dataset.cell), true);
   });
-  main.addEventListener('keydown', event => {
-    if (event.key === 'Enter' && event.target.matches('tr[data-design]')) open(Number(event.target.dataset.design), true);
+  main.addEventListener('keydown', ({ key, target }) => {
+    if (key === 'Enter' && target.matches('tr[data-cell]')) showDetails(Number(target.dataset.cell), true);
   });
-  designChart.start(part('field', '.plot'), { describe, pick: i => open(data.cells[i], true) });
-  renew();
+  scatterPlot.start(find('scatter', '.plot'), { createTooltip, select: i => showDetails(data.cells[i], true) });
+  loadData();
 })();

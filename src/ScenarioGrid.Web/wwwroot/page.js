@@ -1,94 +1,98 @@
-// Takes over what the server has new, and changes only what is different: focus, ticks and the place in a report stay.
+// Live updates. Fetches the page again and patches only the nodes that differ, which preserves the focus, checked boxes
+// and the scroll position of the report.
 'use strict';
 (() => {
   const { body } = document;
-  const pause = 2000;
-  let events, timer, turn = Promise.resolve();
+  const pollInterval = 2000;
+  let events;
+  let timer;
+  let pendingRefresh = Promise.resolve();
 
-  const renew = (shown, fresh) => {
-    if (shown.isEqualNode(fresh)) return;
-    if (shown.nodeName !== fresh.nodeName) {
-      shown.replaceWith(fresh.cloneNode(true));
-    } else if (shown.nodeType === Node.TEXT_NODE) {
-      shown.data = fresh.data;
+  const patchNode = (current, updated) => {
+    if (current.isEqualNode(updated)) return;
+    if (current.nodeName !== updated.nodeName) {
+      current.replaceWith(updated.cloneNode(true));
+    } else if (current.nodeType === Node.TEXT_NODE) {
+      current.data = updated.data;
     } else {
-      for (const { name } of [...shown.attributes]) if (!fresh.hasAttribute(name)) shown.removeAttribute(name);
-      for (const { name, value } of fresh.attributes) shown.setAttribute(name, value);
-      const [old, now] = [[...shown.childNodes], [...fresh.childNodes]];
-      now.forEach((child, i) => (i < old.length ? renew(old[i], child) : shown.append(child.cloneNode(true))));
-      old.slice(now.length).forEach(child => child.remove());
+      for (const { name } of [...current.attributes]) if (!updated.hasAttribute(name)) current.removeAttribute(name);
+      for (const { name, value } of updated.attributes) current.setAttribute(name, value);
+      const [old, incoming] = [[...current.childNodes], [...updated.childNodes]];
+      incoming.forEach((child, i) => (i < old.length ? patchNode(old[i], child) : current.append(child.cloneNode(true))));
+      old.slice(incoming.length).forEach(child => child.remove());
     }
   };
 
-  const renewReport = (shown, wanted) => {
-    if (!shown) {
-      body.append(wanted);
-    } else if (shown.dataset.version !== wanted.dataset.version) {
-      const place = shown.contentWindow.scrollY;
-      shown.dataset.version = wanted.dataset.version;
-      shown.addEventListener('load', () => shown.contentWindow.scrollTo(0, place), { once: true });
-      shown.contentWindow.location.reload();
+  const updateReport = (current, updated) => {
+    if (!current) {
+      body.append(updated);
+    } else if (current.dataset.version !== updated.dataset.version) {
+      const scrollY = current.contentWindow.scrollY;
+      current.dataset.version = updated.dataset.version;
+      current.addEventListener('load', () => current.contentWindow.scrollTo(0, scrollY), { once: true });
+      current.contentWindow.location.reload();
     }
   };
 
-  const show = fresh => {
-    const [main, now] = [document, fresh].map(page => page.querySelector('main'));
-    // A page with a script of its own hears of the change, and shows it itself.
-    if (!main.dispatchEvent(new CustomEvent('renew', { detail: now, cancelable: true }))) return;
-    // A new run moves the rows below it; a tick belongs to its run, not to its row.
-    const ticked = [...main.querySelectorAll('input:checked')].map(box => box.value);
-    renew(main, now);
-    main.querySelectorAll('[type=checkbox]').forEach(box => { box.checked = ticked.includes(box.value); });
-    if (fresh.querySelector('iframe')) renewReport(document.querySelector('iframe'), fresh.querySelector('iframe'));
+  const applyUpdate = updated => {
+    const [main, incoming] = [document, updated].map(page => page.querySelector('main'));
+    // A page with its own script can cancel this event and apply the update itself.
+    if (!main.dispatchEvent(new CustomEvent('pageupdate', { detail: incoming, cancelable: true }))) return;
+    // A new run shifts the rows below it, so check boxes are restored by value and not by position.
+    const checkedValues = [...main.querySelectorAll('input:checked')].map(box => box.value);
+    patchNode(main, incoming);
+    main.querySelectorAll('[type=checkbox]').forEach(box => { box.checked = checkedValues.includes(box.value); });
+    if (updated.querySelector('iframe')) updateReport(document.querySelector('iframe'), updated.querySelector('iframe'));
   };
 
   const scripts = page => [...page.scripts].map(s => s.getAttribute('src')).filter(s => !s?.startsWith('/page.js')).join();
 
-  // False when the server gave no page.
-  const take = async () => {
-    const answer = await fetch(location.href, { headers: { Accept: 'text/html' }, signal: AbortSignal.timeout(30000) });
-    const fresh = new DOMParser().parseFromString(await answer.text(), 'text/html');
-    if (!fresh.querySelector('main')) return false;
-    if (answer.redirected || answer.status === 404 || (answer.ok && scripts(fresh) !== scripts(document))) {
-      location.reload(); // it has become another page
-    } else if (answer.ok || fresh.body.className === body.className) {
-      if ('events' in body.dataset) body.dataset.events = fresh.body.dataset.events ?? '';
-      show(fresh);
+  // Returns false if the server did not respond with a page.
+  const fetchUpdate = async () => {
+    const response = await fetch(location.href, { headers: { Accept: 'text/html' }, signal: AbortSignal.timeout(30000) });
+    const updated = new DOMParser().parseFromString(await response.text(), 'text/html');
+    if (!updated.querySelector('main')) return false;
+    if (response.redirected || response.status === 404 || (response.ok && scripts(updated) !== scripts(document))) {
+      location.reload(); // The URL incoming leads to a different page.
+    } else if (response.ok || updated.body.className === body.className) {
+      if ('events' in body.dataset) body.dataset.events = updated.body.dataset.events ?? '';
+      applyUpdate(updated);
     } else {
       return false;
     }
     return true;
   };
 
-  const stop = () => {
+  const unsubscribe = () => {
     clearTimeout(timer);
     events?.close();
     events = null;
   };
 
-  const later = () => {
-    stop();
-    timer = setTimeout(look, pause);
+  const scheduleRefresh = () => {
+    unsubscribe();
+    timer = setTimeout(refresh, pollInterval);
   };
 
-  // A browser has few connections to one server, so only pages that are seen hold one. A page that names no events asks.
-  const follow = () => {
-    if (document.hidden || body.dataset.events === '') stop();
-    else if (!body.dataset.events) later();
+  // Browsers allow few connections per server, so only visible pages keep an event stream open. Pages without an event
+  // stream poll.
+  const subscribe = () => {
+    if (document.hidden || body.dataset.events === '') unsubscribe();
+    else if (!body.dataset.events) scheduleRefresh();
     else if (!events) {
       events = new EventSource(body.dataset.events);
-      events.addEventListener('changed', look);
-      events.addEventListener('error', later);
+      events.addEventListener('changed', refresh);
+      events.addEventListener('error', scheduleRefresh);
     }
   };
 
-  const look = () => {
-    turn = turn.then(take).catch(() => false).then(hasAnswered => {
-      document.getElementById('lost').hidden = hasAnswered;
-      if (hasAnswered || document.hidden) follow(); else later();
+  const refresh = () => {
+    pendingRefresh = pendingRefresh.then(fetchUpdate).catch(() => false).then(succeeded => {
+      document.getElementById('offline').hidden = succeeded;
+      if (succeeded || document.hidden) subscribe(); else scheduleRefresh();
     });
   };
 
-  document.addEventListener('visibilitychange', () => (document.hidden ? stop() : look()));
-  follow();
+  document.addEventListener('visibilitychange', () => (document.hidden ? unsubscribe() : refresh()));
+  subscribe();
 })();

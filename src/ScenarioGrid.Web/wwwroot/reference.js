@@ -1,16 +1,16 @@
-// Searches while one types: the server answers, and the address can be sent.
+// Searches the reference as the user types, and keeps the query in the URL so that it can be shared.
 'use strict';
 const find = document.getElementById('find');
-let asked = 0;
+let latestRequest = 0;
 find.addEventListener('input', async () => {
-  const mine = ++asked;
-  await new Promise((done) => { setTimeout(done, 150); });
-  if (mine !== asked) return;
+  const request = ++latestRequest;
+  await new Promise((resolve) => { setTimeout(resolve, 150); });
+  if (request !== latestRequest) return;
   const text = find.elements.text.value.trim();
-  const address = text ? `${find.action}?text=${encodeURIComponent(text)}` : find.action;
-  const answer = await fetch(address);
-  const fresh = new DOMParser().parseFromString(await answer.text(), 'text/html');
-  if (mine !== asked) return;
-  document.querySelector('main').replaceWith(fresh.querySelector('main'));
-  history.replaceState(null, '', address);
+  const url = text ? `${find.action}?text=${encodeURIComponent(text)}` : find.action;
+  const response = await fetch(url);
+  const results = new DOMParser().parseFromString(await response.text(), 'text/html');
+  if (request !== latestRequest) return;
+  document.querySelector('main').replaceWith(results.querySelector('main'));
+  history.replaceState(null, '', url);
 });

@@ -115,7 +115,7 @@ public sealed class PriceTableTests : IDisposable
     /// <summary>Opens the pages that run paths again, and checks and starts the campaign as the editor does.</summary>
     private static async Task AssertPagesAsync(IRunSource source, string id)
     {
-        await using var site = await PageSite.Start(source);
+        await using var site = await PageSite.StartAsync(source);
         await site.Client.GetStringAsync($"/runs/{id}/report");
         await site.Client.GetStringAsync($"/runs/{id}{PathPage.Address}");
 

@@ -7,19 +7,19 @@ using ScenarioGrid.Web.Endpoints;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
 
-/// <summary>The page of a cluster, as it changes.</summary>
+/// <summary>Live updates of the cluster page.</summary>
 public sealed class ClusterPageTests : IAsyncLifetime
 {
-    private readonly FakeFront _front = new();
+    private readonly FakeFront _service = new();
     private PageSite _site = null!;
 
     public async Task InitializeAsync()
     {
-        await _front.SubmitAsync(
+        await _service.SubmitAsync(
             new CampaignSubmission(Encoding.UTF8.GetString(ExampleCampaigns.Read(ExampleCampaigns.First)), 64),
             Caller.Local);
-        _site = await PageSite.Start(
-            new ClusterRuns(_front, BuiltInComponents.Catalog, "http://grid.example", TimeProvider.System));
+        _site = await PageSite.StartAsync(
+            new ClusterRuns(_service, BuiltInComponents.Catalog, "http://grid.example", TimeProvider.System));
     }
 
     public async Task DisposeAsync() => await _site.DisposeAsync();
@@ -27,35 +27,35 @@ public sealed class ClusterPageTests : IAsyncLifetime
     [SkippableTheory]
     [InlineData(1280, "light")]
     [InlineData(420, "dark")]
-    public async Task It_shows_what_changes_and_leaves_the_rest(int width, string scheme)
+    public async Task The_page_updates_and_keeps_the_focus(int width, string scheme)
     {
         Skip.If(Browser.Program is null, "no chromium is installed");
         await using var browser = await Browser.StartAsync();
-        await using var page = await _site.Open(browser, "cluster", width, scheme);
-        await PageSite.Seen(page, "document.querySelector('.tile b').textContent === '1 of 2'");
+        await using var page = await _site.OpenAsync(browser, "cluster", width, scheme);
+        await PageSite.WaitForAsync(page, "document.querySelector('.tile b').textContent === '1 of 2'");
         await page.EvaluateAsync("document.querySelector('#queue a').focus()");
-        await _front.DrainAsync("b", Caller.Local);
+        await _service.DrainAsync("b", Caller.Local);
 
-        await PageSite.Seen(page, "document.querySelector('.tile b').textContent === '1 of 1'");
+        await PageSite.WaitForAsync(page, "document.querySelector('.tile b').textContent === '1 of 1'");
         Assert.Equal("small-01", (string)(await page.EvaluateAsync("document.activeElement.textContent"))!);
-        await _site.Sound(page, $"cluster-{width}-{scheme}");
+        await _site.AssertHealthyAsync(page, $"cluster-{width}-{scheme}");
 
-        // A cluster that says nothing leaves what was there, and the page says so.
-        await _site.Stop();
-        await PageSite.Seen(page, "!document.getElementById('lost').hidden && document.querySelector('.tile')");
+        // When the server stops responding, the page keeps its content and shows a warning.
+        await _site.StopAsync();
+        await PageSite.WaitForAsync(page, "!document.getElementById('offline').hidden && document.querySelector('.tile')");
     }
 
     [Fact]
-    public async Task All_who_look_ask_the_cluster_once()
+    public async Task Concurrent_requests_share_one_status_query()
     {
-        var asked = new TaskCompletionSource();
-        _front.Before = name => name == nameof(ICampaignService.GetClusterStatusAsync)
-            ? asked.Task : Task.CompletedTask;
+        var release = new TaskCompletionSource();
+        _service.Before = name => name == nameof(ICampaignService.GetClusterStatusAsync)
+            ? release.Task : Task.CompletedTask;
         var client = _site.Client;
         var pages = Enumerable.Range(0, 8).Select(_ => client.GetStringAsync("/cluster")).ToArray();
-        asked.SetResult();
+        release.SetResult();
         await Task.WhenAll(pages);
 
-        Assert.InRange(_front.Calls.Count(c => c == nameof(ICampaignService.GetClusterStatusAsync)), 1, 2);
+        Assert.InRange(_service.Calls.Count(c => c == nameof(ICampaignService.GetClusterStatusAsync)), 1, 2);
     }
 }

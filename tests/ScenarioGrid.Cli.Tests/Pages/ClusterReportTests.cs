@@ -12,13 +12,13 @@ public sealed class ClusterReportTests(SmallRun run) : IAsyncLifetime
 {
     private const string Id = "small-01";
 
-    private readonly FakeFront _front = new();
+    private readonly FakeFront _service = new();
     private SmallCampaign _small = null!;
 
     public async Task InitializeAsync()
     {
         _small = await SmallCampaign.Of(run);
-        _front.Campaigns[Id] = FakeCampaign.Completed(_small.Submission, _small.Results);
+        _service.Campaigns[Id] = FakeCampaign.Completed(_small.Submission, _small.Results);
     }
 
     public Task DisposeAsync() => Task.CompletedTask;
@@ -27,23 +27,23 @@ public sealed class ClusterReportTests(SmallRun run) : IAsyncLifetime
     public async Task Every_page_of_a_campaign_is_served_from_one_transfer_into_memory()
     {
         var runs = CreateRuns(long.MaxValue);
-        await using var site = await PageSite.Start(runs);
+        await using var site = await PageSite.StartAsync(runs);
 
-        string[] pages = ["report", "designs", "designs/0", "path", "map"];
+        string[] pages = ["report", "configurations", "configurations/0", "path", "map"];
         foreach (var page in pages)
         {
             Assert.Equal(HttpStatusCode.OK, (await site.Client.GetAsync($"/runs/{Id}/{page}")).StatusCode);
         }
 
         Assert.True((await runs.OpenAsync(Id, Caller.Local, default)).IsInMemory);
-        Assert.Single(_front.Calls, call => call == nameof(ICampaignService.GetResultsAsync));
+        Assert.Single(_service.Calls, call => call == nameof(ICampaignService.GetResultsAsync));
     }
 
     [Fact]
     public async Task New_results_do_not_change_a_run_that_a_page_is_reading()
     {
         var campaign = FakeCampaign.Running(_small.Submission);
-        _front.Campaigns[Id] = campaign;
+        _service.Campaigns[Id] = campaign;
         var runs = CreateRuns(long.MaxValue);
         campaign.Bring(_small.Results.Take(5));
         var growing = await runs.OpenAsync(Id, Caller.Local, default);
@@ -61,7 +61,7 @@ public sealed class ClusterReportTests(SmallRun run) : IAsyncLifetime
     {
         var bytes = (await CreateRuns(long.MaxValue).OpenAsync(Id, Caller.Local, default)).ResultBytes;
         var runs = CreateRuns(bytes * 3 / 2);
-        _front.Campaigns["other"] = FakeCampaign.Completed(_small.Submission with { Id = "other" }, _small.Results);
+        _service.Campaigns["other"] = FakeCampaign.Completed(_small.Submission with { Id = "other" }, _small.Results);
 
         var first = await runs.OpenAsync(Id, Caller.Local, default);
         var other = await runs.OpenAsync("other", Caller.Local, default);
@@ -73,7 +73,7 @@ public sealed class ClusterReportTests(SmallRun run) : IAsyncLifetime
     [Fact]
     public async Task A_campaign_above_the_memory_limit_has_no_report_but_can_be_edited()
     {
-        await using var site = await PageSite.Start(CreateRuns(maxResultBytes: 1000));
+        await using var site = await PageSite.StartAsync(CreateRuns(maxResultBytes: 1000));
 
         var report = await site.Client.GetAsync($"/runs/{Id}/report");
 
@@ -83,25 +83,25 @@ public sealed class ClusterReportTests(SmallRun run) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Large_campaigns_take_turns_and_small_ones_do_not_wait()
+    public async Task Large_campaigns_are_processed_one_at_a_time_and_small_ones_do_not_wait()
     {
         var runs = CreateRuns(long.MaxValue);
-        using var board = new RunCache(runs, TimeProvider.System);
+        using var cache = new RunCache(runs, TimeProvider.System);
         var small = Assert.Single(await runs.AllAsync([], Caller.Local, default));
         var release = new TaskCompletionSource();
-        _front.Before = _ => release.Task;
-        Task<string> Read(string owner, long cells) => board.OnceAsync(
+        _service.Before = _ => release.Task;
+        Task<string> Read(string owner, long cells) => cache.OnceAsync(
             small with { Line = small.Line with { Owner = owner, Cells = cells } }, "text", Caller.Local,
             folder => folder.Campaign.Text, default);
 
         Task[] pages = [Read("ada", 5_000), Read("bob", 5_000), Read("cy", 12)];
 
-        Assert.Equal(2, _front.Calls.Count(call => call == nameof(ICampaignService.GetStatusAsync)));
+        Assert.Equal(2, _service.Calls.Count(call => call == nameof(ICampaignService.GetStatusAsync)));
         release.SetResult();
         await Task.WhenAll(pages);
     }
 
     private ClusterRuns CreateRuns(long maxResultBytes) =>
-        new(_front, BuiltInComponents.Catalog, "http://grid.example",
+        new(_service, BuiltInComponents.Catalog, "http://grid.example",
             TimeProvider.System) { MaxResultBytes = maxResultBytes };
 }

@@ -6,7 +6,7 @@ using ScenarioGrid.Web.Endpoints;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
 
-/// <summary>What pages know of the campaigns of a cluster.</summary>
+/// <summary>The campaigns of a cluster as the source of the pages.</summary>
 public sealed class ClusterRunsTests
 {
     private static readonly string Text = Encoding.UTF8.GetString(ExampleCampaigns.Read(ExampleCampaigns.First));
@@ -16,7 +16,7 @@ public sealed class ClusterRunsTests
     [Theory]
     [InlineData("bob", 1)]
     [InlineData("ann", 2)]
-    public async Task Nothing_of_a_campaign_is_shown_for_another_one_of_the_same_id(string second, long submittedMs)
+    public async Task Campaigns_with_the_same_id_do_not_share_cached_values(string second, long submittedMs)
     {
         var runs = new ClusterRuns(_front, BuiltInComponents.Catalog, "http://grid.example", TimeProvider.System);
         using var board = new RunCache(runs, TimeProvider.System);

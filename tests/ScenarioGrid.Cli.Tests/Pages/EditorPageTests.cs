@@ -2,7 +2,7 @@ using ScenarioGrid.Tests.Reporting;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
 
-/// <summary>A campaign is written, mended and run in a browser.</summary>
+/// <summary>A campaign is edited, corrected and run in a browser.</summary>
 [Collection(SmallRun.Collection)]
 public class EditorPageTests
 {
@@ -11,22 +11,22 @@ public class EditorPageTests
     [SkippableTheory]
     [InlineData(1280, "light")]
     [InlineData(420, "dark")]
-    public async Task A_campaign_is_mended_and_run(int width, string scheme)
+    public async Task A_campaign_is_corrected_and_run(int width, string scheme)
     {
         Skip.If(Browser.Program is null, "no chromium is installed");
         await using var browser = await Browser.StartAsync();
-        await using var site = await PageSite.Start();
-        await using var page = await site.Open(browser, "try?example=oracle-window", width, scheme);
-        await PageSite.Seen(page, "document.getElementById('facts').textContent.includes('designs')");
+        await using var site = await PageSite.StartAsync();
+        await using var page = await site.OpenAsync(browser, "try?example=oracle-window", width, scheme);
+        await PageSite.WaitForAsync(page, "document.getElementById('facts').textContent.includes('configurations')");
 
-        // One wrong name: its line is marked, and it cannot be run.
+        // An unknown kind is marked at its line and disables the run button.
         await page.EvaluateAsync($"{Editor}.setValue({Editor}.getValue().replace('kind: twap-oracle', 'kind: twapp'))");
-        await PageSite.Seen(page, "document.querySelector('#problems li') && document.querySelector('.main').disabled");
+        await PageSite.WaitForAsync(page, "document.querySelector('#problems li') && document.querySelector('.main').disabled");
         Assert.StartsWith("Line 20: there is no kind 'twapp'", (string)(await page.EvaluateAsync(
             "document.querySelector('#problems').textContent"))!, StringComparison.Ordinal);
-        await site.Sound(page, $"try-wrong-{width}-{scheme}");
+        await site.AssertHealthyAsync(page, $"try-wrong-{width}-{scheme}");
 
-        // Completion knows the kinds.
+        // Completion offers the names of kinds.
         await page.EvaluateAsync($$"""
             const editor = {{Editor}}, line = editor.getValue().split('\n').findIndex(l => l.includes('twapp'));
             const end = editor.getLine(line).indexOf('twapp') + 'twap'.length;
@@ -35,11 +35,11 @@ public class EditorPageTests
             editor.setCursor({ line, ch: end });
             editor.showHint();
             """);
-        await PageSite.Seen(page, "document.querySelector('.CodeMirror-hint')?.textContent === 'twap-oracle'");
-        await site.Sound(page, $"try-hint-{width}-{scheme}");
+        await PageSite.WaitForAsync(page, "document.querySelector('.CodeMirror-hint')?.textContent === 'twap-oracle'");
+        await site.AssertHealthyAsync(page, $"try-hint-{width}-{scheme}");
         await page.EvaluateAsync("document.querySelector('.CodeMirror-hint').click()");
         await page.EvaluateAsync($"{Editor}.setValue({Editor}.getValue().replace(/^paths: .*$/m, 'paths: 8'))");
-        await PageSite.Seen(page, "!document.querySelector('.main').disabled");
-        await PageSite.Follow(page, ".main", "location.pathname === '/runs/oracle-window-01'");
+        await PageSite.WaitForAsync(page, "!document.querySelector('.main').disabled");
+        await PageSite.NavigateAsync(page, ".main", "location.pathname === '/runs/oracle-window-01'");
     }
 }

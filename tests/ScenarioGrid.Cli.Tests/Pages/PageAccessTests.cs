@@ -8,12 +8,12 @@ namespace ScenarioGrid.Cli.Tests.Pages;
 /// <summary>Other users of the machine cannot use the pages of <c>scenariogrid ui</c>.</summary>
 public sealed class PageAccessTests : IAsyncLifetime
 {
-    private readonly FakeFront _front = new();
+    private readonly FakeFront _service = new();
     private PageSite _site = null!;
 
     public async Task InitializeAsync() =>
-        _site = await PageSite.Start(
-            new ClusterRuns(_front, BuiltInComponents.Catalog, "http://grid.example", TimeProvider.System));
+        _site = await PageSite.StartAsync(
+            new ClusterRuns(_service, BuiltInComponents.Catalog, "http://grid.example", TimeProvider.System));
 
     public async Task DisposeAsync() => await _site.DisposeAsync();
 
@@ -30,7 +30,7 @@ public sealed class PageAccessTests : IAsyncLifetime
         using var request = new HttpRequestMessage(new HttpMethod(method), path);
 
         Assert.Equal(HttpStatusCode.Forbidden, (await stranger.SendAsync(request)).StatusCode);
-        Assert.Empty(_front.Calls);
+        Assert.Empty(_service.Calls);
     }
 
     [Fact]

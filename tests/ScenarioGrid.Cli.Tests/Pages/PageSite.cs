@@ -7,19 +7,19 @@ using ScenarioGrid.Web.Hosting;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
 
-/// <summary>The pages of a folder of its own, served to a test.</summary>
+/// <summary>A web server with the pages, for tests.</summary>
 internal sealed class PageSite : IAsyncDisposable
 {
     private readonly TempFolder _folder = new();
     private readonly IRunSource _source;
-    private readonly RunCache _board;
+    private readonly RunCache _cache;
     private readonly WebApplication _app;
 
     private PageSite(IRunSource? source)
     {
         _source = source ?? UiCommand.OpenFolder(Root, BuiltInComponents.Catalog);
-        _board = new RunCache(_source, TimeProvider.System);
-        _app = PageServer.Build(_board, 0, Access);
+        _cache = new RunCache(_source, TimeProvider.System);
+        _app = PageServer.Build(_cache, 0, Access);
     }
 
     public string Root => _folder.Path;
@@ -29,9 +29,9 @@ internal sealed class PageSite : IAsyncDisposable
     /// <summary>A client that has logged in.</summary>
     public HttpClient Client { get; } = new();
 
-    /// <summary>Starts it.</summary>
-    /// <param name="source">What it shows; a folder of its own when left out. It is disposed with the site.</param>
-    public static async Task<PageSite> Start(IRunSource? source = null)
+    /// <summary>Starts the server and logs in.</summary>
+    /// <param name="source">The runs to show; by default a temporary folder. The site disposes it.</param>
+    public static async Task<PageSite> StartAsync(IRunSource? source = null)
     {
         var site = new PageSite(source);
         await site._app.StartAsync();
@@ -40,10 +40,10 @@ internal sealed class PageSite : IAsyncDisposable
         return site;
     }
 
-    /// <summary>Ends the server, as a machine does that is lost.</summary>
-    public Task Stop() => _app.StopAsync();
+    /// <summary>Stops the server to simulate an outage.</summary>
+    public Task StopAsync() => _app.StopAsync();
 
-    public Task<BrowserPage> Open(Browser browser, string path, int width, string scheme) =>
+    public Task<BrowserPage> OpenAsync(Browser browser, string path, int width, string scheme) =>
         BrowserPage.OpenAsync(browser, GetLoginUrl(path), width, scheme);
 
     /// <summary>Returns the URL of a page with the current one-time secret.</summary>
@@ -55,38 +55,37 @@ internal sealed class PageSite : IAsyncDisposable
         return url.Uri;
     }
 
-    /// <summary>Clicks on what leads to another page, and waits for a condition there.</summary>
-    public static async Task Follow(BrowserPage page, string link, string condition)
+    /// <summary>Clicks a link or button that loads another page, and waits for a condition there.</summary>
+    public static async Task NavigateAsync(BrowserPage page, string link, string condition)
     {
         await page.EvaluateAsync($"document.querySelector('{link}').click()");
-        for (var left = 3; ; left--)
+        for (var retries = 3; ; retries--)
         {
             try
             {
-                await Seen(page, condition);
+                await WaitForAsync(page, condition);
                 return;
             }
-            catch (InvalidOperationException) when (left > 0)
+            catch (InvalidOperationException) when (retries > 0)
             {
-                // The page that was asked is gone; the next one is asked again.
+                // The navigation destroyed the old page, so the condition is evaluated again on the new one.
             }
         }
     }
 
     /// <summary>Waits until a condition holds on a page.</summary>
-    public static Task Seen(BrowserPage page, string condition) => page.EvaluateAsync($$"""
+    public static Task WaitForAsync(BrowserPage page, string condition) => page.EvaluateAsync($$"""
         new Promise((done, fail) => {
-          const look = () => { if ({{condition}}) done(true); else requestAnimationFrame(look); };
-          setTimeout(() => fail(new Error('never seen')), 30000);
-          look();
+          const check = () => { if ({{condition}}) done(true); else requestAnimationFrame(check); };
+          setTimeout(() => fail(new Error('the condition was not met within 30 s')), 30000);
+          check();
         })
         """);
 
-    /// <summary>Keeps a picture; nothing has complained, nothing was fetched from elsewhere, and nothing is wider than
-    /// the page.</summary>
-    public async Task Sound(BrowserPage page, string picture)
+    /// <summary>Saves a screenshot, and asserts that there are no errors, external requests or overflow.</summary>
+    public async Task AssertHealthyAsync(BrowserPage page, string screenshot)
     {
-        await page.ScreenshotAsync(Path.Combine(AppContext.BaseDirectory, "artifacts", picture + ".png"));
+        await page.ScreenshotAsync(Path.Combine(AppContext.BaseDirectory, "artifacts", screenshot + ".png"));
         Assert.Empty(page.Complaints);
         Assert.All(page.Requests.Where(r => !r.StartsWith("data:", StringComparison.Ordinal)),
             r => Assert.StartsWith(Client.BaseAddress!.AbsoluteUri, r, StringComparison.Ordinal));
@@ -98,7 +97,7 @@ internal sealed class PageSite : IAsyncDisposable
     {
         Client.Dispose();
         await _app.DisposeAsync();
-        _board.Dispose();
+        _cache.Dispose();
         await ((_source as IAsyncDisposable)?.DisposeAsync() ?? ValueTask.CompletedTask);
         _folder.Dispose();
     }

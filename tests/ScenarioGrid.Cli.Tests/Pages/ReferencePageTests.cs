@@ -14,12 +14,12 @@ public sealed class ReferencePageTests : IAsyncLifetime
     private static IEnumerable<string> Kinds =>
         BuiltInComponents.Catalog.Components.Keys.Concat(BuiltInComponents.Catalog.Shocks.Keys);
 
-    public async Task InitializeAsync() => _site = await PageSite.Start();
+    public async Task InitializeAsync() => _site = await PageSite.StartAsync();
 
     public async Task DisposeAsync() => await _site.DisposeAsync();
 
     [Fact]
-    public async Task Everything_is_listed_and_has_its_page()
+    public async Task Every_entry_is_listed_and_has_a_page()
     {
         var all = await _site.Client.GetStringAsync("/reference");
         foreach (var name in Kinds.Concat(CrisisLibrary.All.Select(c => c.Name)).Concat(StatisticCatalog.Names))
@@ -31,11 +31,11 @@ public sealed class ReferencePageTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_page_leads_to_what_goes_with_it()
+    public async Task A_page_links_to_related_kinds_and_examples()
     {
         var page = await _site.Client.GetStringAsync("/reference/twap-oracle");
 
-        // Who fits its slot, who names it, and who uses it.
+        // A kind that fits its slot, a kind that can use it, and an example.
         Assert.Contains("href=\"/reference/constant-product-venue\"", page, StringComparison.Ordinal);
         Assert.Contains("href=\"/reference/cdp-lending\"", page, StringComparison.Ordinal);
         Assert.Contains("href=\"/try?example=oracle-window\"", page, StringComparison.Ordinal);
@@ -47,18 +47,18 @@ public sealed class ReferencePageTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_search_is_in_the_address()
+    public async Task The_query_in_the_URL_filters_the_entries()
     {
         var found = await _site.Client.GetStringAsync("/reference?text=Unpaid+bills");
 
         Assert.Contains("/reference/council-treasury", found, StringComparison.Ordinal);
         Assert.DoesNotContain("/reference/twap-oracle\"", found, StringComparison.Ordinal);
-        Assert.Contains("Nothing is like '&lt;b&gt;'", (await _site.Client.GetStringAsync("/reference?text=<b>"))
+        Assert.Contains("No entry matches '&lt;b&gt;'", (await _site.Client.GetStringAsync("/reference?text=<b>"))
             .Replace("&#39;", "'", StringComparison.Ordinal), StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task A_wrong_name_gets_the_near_one()
+    public async Task A_misspelt_name_gets_a_suggestion()
     {
         var missing = await _site.Client.GetAsync("/reference/twapp-oracle");
 
@@ -67,7 +67,7 @@ public sealed class ReferencePageTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_machine_without_a_cluster_says_how_to_begin_one()
+    public async Task Without_a_cluster_the_page_explains_how_to_start_one()
     {
         Assert.Contains(
             "scenariogrid cluster up", await _site.Client.GetStringAsync("/cluster"), StringComparison.Ordinal);
@@ -77,23 +77,23 @@ public sealed class ReferencePageTests : IAsyncLifetime
     [SkippableTheory]
     [InlineData(1280, "light")]
     [InlineData(420, "dark")]
-    public async Task The_reference_is_searched_while_one_types(int width, string scheme)
+    public async Task The_reference_is_searched_as_the_user_types(int width, string scheme)
     {
         Skip.If(Browser.Program is null, "no chromium is installed");
         await using var browser = await Browser.StartAsync();
-        await using var page = await _site.Open(browser, "reference", width, scheme);
-        await _site.Sound(page, $"reference-{width}-{scheme}");
+        await using var page = await _site.OpenAsync(browser, "reference", width, scheme);
+        await _site.AssertHealthyAsync(page, $"reference-{width}-{scheme}");
         await page.EvaluateAsync("""
             const field = document.querySelector('#find input');
             field.value = 'bad debt';
             field.dispatchEvent(new Event('input', { bubbles: true }));
             """);
-        await PageSite.Seen(page, "location.search === '?text=bad%20debt' && document.querySelector('.found')");
-        await _site.Sound(page, $"reference-found-{width}-{scheme}");
+        await PageSite.WaitForAsync(page, "location.search === '?text=bad%20debt' && document.querySelector('.found')");
+        await _site.AssertHealthyAsync(page, $"reference-found-{width}-{scheme}");
         foreach (var name in (string[])["twap-oracle", "black-thursday-2020", "price-jump"])
         {
-            await using var entry = await _site.Open(browser, $"reference/{name}", width, scheme);
-            await _site.Sound(entry, $"reference-{name}-{width}-{scheme}");
+            await using var entry = await _site.OpenAsync(browser, $"reference/{name}", width, scheme);
+            await _site.AssertHealthyAsync(entry, $"reference-{name}-{width}-{scheme}");
         }
     }
 }

@@ -8,20 +8,20 @@ using ScenarioGrid.Tests.Reporting;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
 
-/// <summary>The pages of a folder of runs, in a browser and asked by hand.</summary>
+/// <summary>The pages of a folder of runs, in a browser and over plain HTTP.</summary>
 [Collection(SmallRun.Collection)]
 public sealed class RunPagesTests(SmallRun small) : IAsyncLifetime
 {
     private PageSite _site = null!;
 
-    public async Task InitializeAsync() => _site = await PageSite.Start();
+    public async Task InitializeAsync() => _site = await PageSite.StartAsync();
 
     public async Task DisposeAsync() => await _site.DisposeAsync();
 
     [SkippableTheory]
     [InlineData(1280, "light")]
     [InlineData(420, "dark")]
-    public async Task A_run_is_seen_while_it_goes(int width, string scheme)
+    public async Task The_page_of_a_run_updates_until_it_completes(int width, string scheme)
     {
         Skip.If(Browser.Program is null, "no chromium is installed");
         using var source = await RunFolder.OpenAsync(small.Run, BuiltInComponents.Catalog);
@@ -30,43 +30,43 @@ public sealed class RunPagesTests(SmallRun small) : IAsyncLifetime
         Directory.CreateDirectory(Path.Combine(_site.Root, "<img src=x onerror=pwned()>"));
         run.Add([.. source.Results.Take(2)]);
         await using var browser = await Browser.StartAsync();
-        await using (var all = await _site.Open(browser, "", width, scheme))
+        await using (var all = await _site.OpenAsync(browser, "", width, scheme))
         {
             Assert.Contains("2 of ", (string)(await all.EvaluateAsync("document.body.textContent"))!,
                 StringComparison.Ordinal);
-            await _site.Sound(all, $"all-{width}-{scheme}");
+            await _site.AssertHealthyAsync(all, $"all-{width}-{scheme}");
         }
 
-        await using var page = await _site.Open(browser, "runs/live", width, scheme);
+        await using var page = await _site.OpenAsync(browser, "runs/live", width, scheme);
         await page.EvaluateAsync("window.before = Date.now()");
         run.Add([.. source.Results.Skip(2)]);
         run.End("completed", 1);
-        await PageSite.Seen(page, "document.querySelector('main').textContent.includes('completed')");
-        await PageSite.Seen(page, "frames[0].performance.timeOrigin > before"
+        await PageSite.WaitForAsync(page, "document.querySelector('main').textContent.includes('completed')");
+        await PageSite.WaitForAsync(page, "frames[0].performance.timeOrigin > before"
             + " && frames[0].document.querySelectorAll('svg path').length > 10");
-        await _site.Sound(page, $"run-{width}-{scheme}");
+        await _site.AssertHealthyAsync(page, $"run-{width}-{scheme}");
     }
 
     [SkippableFact]
-    public async Task A_list_that_changes_keeps_its_ticks_and_says_when_it_is_old()
+    public async Task The_list_keeps_its_selection_on_updates_and_warns_when_offline()
     {
         Skip.If(Browser.Program is null, "no chromium is installed");
         Copy("second");
         await using var browser = await Browser.StartAsync();
-        await using var page = await _site.Open(browser, "", 1280, "light");
+        await using var page = await _site.OpenAsync(browser, "", 1280, "light");
         await page.EvaluateAsync("document.querySelector('[value=second]').click()");
 
         Copy("first");
-        await PageSite.Seen(page, "document.querySelector('[value=first]')");
-        await _site.Stop();
-        await PageSite.Seen(page, "!document.getElementById('lost').hidden");
+        await PageSite.WaitForAsync(page, "document.querySelector('[value=first]')");
+        await _site.StopAsync();
+        await PageSite.WaitForAsync(page, "!document.getElementById('offline').hidden");
 
         Assert.Equal("second", (string)(await page.EvaluateAsync(
             "[...document.querySelectorAll('input:checked')].map(box => box.value).join()"))!);
     }
 
     [Fact]
-    public async Task A_list_is_filtered_by_its_address()
+    public async Task The_list_is_filtered_by_the_query_string()
     {
         Copy("first");
         Copy("second");
@@ -81,7 +81,7 @@ public sealed class RunPagesTests(SmallRun small) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_form_that_cannot_be_read_is_refused()
+    public async Task A_malformed_form_is_rejected()
     {
         using var form = new StringContent("text=%00", null, "application/x-www-form-urlencoded");
 
@@ -89,7 +89,7 @@ public sealed class RunPagesTests(SmallRun small) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task The_worst_of_a_part_of_the_paths_is_called_so()
+    public async Task The_worst_path_of_a_subset_is_labelled_as_such()
     {
         using var run = await RunFolder.OpenAsync(small.Run, BuiltInComponents.Catalog);
 
@@ -100,7 +100,7 @@ public sealed class RunPagesTests(SmallRun small) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Another_name_of_this_machine_gets_nothing()
+    public async Task A_request_for_another_host_name_is_rejected()
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, "/") { Headers = { Host = "evil.example" } };
 
@@ -108,7 +108,7 @@ public sealed class RunPagesTests(SmallRun small) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Taken_port_is_told()
+    public async Task A_port_in_use_is_reported()
     {
         var port = _site.Client.BaseAddress!.Port.ToString(System.Globalization.CultureInfo.InvariantCulture);
         var ended = (await ConsoleRun.Of("ui", "--port", port)).Expect(ExitCode.Usage);
@@ -117,7 +117,7 @@ public sealed class RunPagesTests(SmallRun small) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Ctrl_C_ends_the_pages()
+    public async Task Ctrl_C_stops_the_server()
     {
         using var child = Child.Start("ui", "--port", "0", "--runs", _site.Root);
         await child.Says("Ctrl-C");

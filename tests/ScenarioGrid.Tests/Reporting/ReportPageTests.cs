@@ -3,15 +3,15 @@ using ScenarioGrid.Reporting.Formats;
 
 namespace ScenarioGrid.Tests.Reporting;
 
-/// <summary>The report in a real browser: one for all tests, in which every page has its own storage.</summary>
+/// <summary>Tests of the report in Chromium. They share one browser, and each page has its own storage.</summary>
 public sealed class ReportPageTests(ReportPageTests.Shared shared) : IClassFixture<ReportPageTests.Shared>
 {
     /// <summary>Draws every choice of every picker and lists texts that overlap or leave their chart.</summary>
-    private const string Measure = """
+    private const string FindLayoutProblems = """
         (async () => {
           const problems = [];
           const frame = () => new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)));
-          const look = (figure, when) => {
+          const check = (figure, when) => {
             const svg = figure.querySelector('.plot svg');
             if (!svg || svg.querySelectorAll('path').length < 3) { problems.push(`${when}: nothing is drawn`); return; }
             const frameBox = svg.getBoundingClientRect();
@@ -36,13 +36,13 @@ public sealed class ReportPageTests(ReportPageTests.Shared shared) : IClassFixtu
           const figures = [...document.querySelectorAll('figure[data-chart]')];
           for (const figure of figures) {
             const id = figure.dataset.chart;
-            look(figure, id);
+            check(figure, id);
             for (const picker of figure.querySelectorAll('select')) {
               for (let i = 0; i < Math.min(picker.length, 8); i++) {
                 picker.selectedIndex = i;
                 picker.dispatchEvent(new Event('change'));
                 await frame();
-                look(figure, `${id}, ${picker.title} = ${picker.options[i].textContent}`);
+                check(figure, `${id}, ${picker.title} = ${picker.options[i].textContent}`);
               }
               picker.selectedIndex = 0;
               picker.dispatchEvent(new Event('change'));
@@ -89,30 +89,30 @@ public sealed class ReportPageTests(ReportPageTests.Shared shared) : IClassFixtu
 
     [SkippableTheory]
     [MemberData(nameof(Pages))]
-    public async Task Page_draws_every_chart_without_overlaps_errors_or_requests(
+    public async Task Every_chart_is_drawn_without_overlaps_errors_or_requests(
         string outcome, int width, string scheme, string charts)
     {
         Skip.If(_browser is null, "no chromium is installed");
-        var made = outcome == "large" ? SampleOutcome.Large() : Samples.All[outcome]();
-        var file = Write($"{outcome}-{width}-{scheme}", made);
+        var run = outcome == "large" ? SampleOutcome.Large() : Samples.All[outcome]();
+        var file = Write($"{outcome}-{width}-{scheme}", run);
         await using var page = await BrowserPage.OpenAsync(_browser, new Uri(file), width, scheme);
         await page.ScreenshotAsync(Path.ChangeExtension(file, ".png"));
-        var seen = System.Text.Json.Nodes.JsonNode.Parse((string)(await page.EvaluateAsync(Measure))!)!;
+        var result = System.Text.Json.Nodes.JsonNode.Parse((string)(await page.EvaluateAsync(FindLayoutProblems))!)!;
         Assert.Empty(page.Complaints);
         Assert.Equal([new Uri(file).AbsoluteUri], page.Requests);
-        Assert.Equal(charts, string.Join(' ', seen["charts"]!.AsArray().Select(c => (string)c!)));
-        var problems = seen["problems"]!.AsArray().Select(p => (string)p!).ToList();
+        Assert.Equal(charts, string.Join(' ', result["charts"]!.AsArray().Select(c => (string)c!)));
+        var problems = result["problems"]!.AsArray().Select(p => (string)p!).ToList();
         Assert.True(problems.Count == 0, string.Join('\n', problems.Take(40)));
     }
 
     [SkippableFact]
-    public async Task Hostile_names_run_nothing()
+    public async Task Names_cannot_inject_scripts()
     {
         Skip.If(_browser is null, "no chromium is installed");
         const string Attack = "</script><img src=x onerror=\"window.pwned=1\"><script>window.pwned=1</script>";
         var file = Write("hostile", SampleOutcome.Hostile(Attack));
         await using var page = await BrowserPage.OpenAsync(_browser, new Uri(file), 1280, "light");
-        await page.EvaluateAsync(Measure);
+        await page.EvaluateAsync(FindLayoutProblems);
         await PointAtAsync(page);
         Assert.Equal("undefined", (string)(await page.EvaluateAsync("typeof window.pwned"))!);
         Assert.Equal(0, (int)(await page.EvaluateAsync("document.images.length"))!);
@@ -120,7 +120,7 @@ public sealed class ReportPageTests(ReportPageTests.Shared shared) : IClassFixtu
     }
 
     [SkippableFact]
-    public async Task Row_point_and_line_of_a_cell_light_up_together()
+    public async Task A_configuration_is_highlighted_in_all_tables_and_charts()
     {
         Skip.If(_browser is null, "no chromium is installed");
         var file = Write("linked", SampleOutcome.TwoAxes());
@@ -142,22 +142,21 @@ public sealed class ReportPageTests(ReportPageTests.Shared shared) : IClassFixtu
     }
 
     [SkippableFact]
-    public async Task Theme_button_repaints_the_charts()
+    public async Task The_theme_button_repaints_the_charts()
     {
         Skip.If(_browser is null, "no chromium is installed");
         var file = Write("theme", SampleOutcome.TwoAxes());
         await using var page = await BrowserPage.OpenAsync(_browser, new Uri(file), 1280, "light");
-        const string Inks = "[...document.querySelectorAll('figure[data-chart=pareto] svg text')]"
+        const string TextColours = "[...document.querySelectorAll('figure[data-chart=pareto] svg text')]"
             + ".map(t => t.getAttribute('fill')).join()";
-        Assert.Contains("#17202e", (string)(await page.EvaluateAsync(Inks))!, StringComparison.Ordinal);
+        Assert.Contains("#17202e", (string)(await page.EvaluateAsync(TextColours))!, StringComparison.Ordinal);
         await page.EvaluateAsync("document.getElementById('theme').click()");
-        Assert.Contains("#e6eaf0", (string)(await page.EvaluateAsync(Inks))!, StringComparison.Ordinal);
-        Assert.DoesNotContain("#17202e", (string)(await page.EvaluateAsync(Inks))!, StringComparison.Ordinal);
+        Assert.Contains("#e6eaf0", (string)(await page.EvaluateAsync(TextColours))!, StringComparison.Ordinal);
+        Assert.DoesNotContain("#17202e", (string)(await page.EvaluateAsync(TextColours))!, StringComparison.Ordinal);
         Assert.Empty(page.Complaints);
     }
 
-    /// <summary>Moves the mouse onto the recommended cell of the frontier chart, which shows its tooltip; what that
-    /// says, read at once, as a screenshot may hide it.</summary>
+    /// <summary>Hovers over the recommended point of the frontier chart and returns the text of its tooltip.</summary>
     private static async Task<string> PointAtAsync(BrowserPage page)
     {
         await page.EvaluateAsync("""
@@ -170,7 +169,7 @@ public sealed class ReportPageTests(ReportPageTests.Shared shared) : IClassFixtu
               const orange = getComputedStyle(document.documentElement).getPropertyValue('--choice').trim();
               const marks = [...document.querySelectorAll('figure[data-chart=pareto] path')]
                 .filter(p => p.getAttribute('fill') === orange);
-              // The mark of the legend is smaller than the one of the cell.
+              // The symbol in the legend is smaller than the one in the plot.
               const box = marks.map(m => m.getBoundingClientRect()).sort((a, b) => b.height - a.height)[0];
               return JSON.stringify({ x: box.left + box.width / 2, y: box.top + box.height / 2 });
             })()
@@ -185,12 +184,12 @@ public sealed class ReportPageTests(ReportPageTests.Shared shared) : IClassFixtu
 
         return (string)(await page.EvaluateAsync("""
             new Promise((done, fail) => {
-              const look = () => {
+              const check = () => {
                 const text = document.querySelector('.tip')?.textContent;
                 if (text) done(text);
               };
-              new MutationObserver(look).observe(document.body, { childList: true, subtree: true });
-              look();
+              new MutationObserver(check).observe(document.body, { childList: true, subtree: true });
+              check();
               setTimeout(() => fail(new Error('no tooltip after 10 s')), 10000);
             })
             """))!;
@@ -205,7 +204,7 @@ public sealed class ReportPageTests(ReportPageTests.Shared shared) : IClassFixtu
         return file;
     }
 
-    /// <summary>The browser, where one is installed.</summary>
+    /// <summary>The shared browser, if one is installed.</summary>
     public sealed class Shared : IAsyncLifetime
     {
         internal Browser? Browser { get; private set; }

@@ -1,4 +1,4 @@
-// Draws the charts of a report from plain data. Text reaches the page through textContent only.
+// Draws the charts of a report from the embedded JSON. Text is inserted only through textContent.
 (() => {
   'use strict';
   const root = document.documentElement;
@@ -7,11 +7,11 @@
   const standings = ['dominated', 'frontier', 'recommended'];
   const rowOf = new Map(cells.rows.map(row => [row[0], row]));
   const views = [];
-  const tableRowsMax = 2000;
+  const maxTableRows = 2000;
 
-  // --- numbers and small pieces of the page ---
+  // --- Formatting ---
 
-  // Making a format takes a hundred times as long as using one.
+  // Creating a number format is about a hundred times slower than using one.
   const formats = {};
   const formatOf = digits => formats[digits] ??= new Intl.NumberFormat('en-US', { maximumSignificantDigits: digits });
   const number = (value, digits = 4) => {
@@ -22,7 +22,7 @@
       : formatOf(digits).format(value).replace('-', '\u2212');
   };
 
-  const make = (tag, text, className) => {
+  const createElement = (tag, text, className) => {
     const element = document.createElement(tag);
     if (text !== undefined) element.textContent = text;
     if (className) element.className = className;
@@ -35,7 +35,7 @@
     column.labels ? column.labels[value] : withUnit(number(value), column.unit);
 
   const nameOf = row => cells.names[row[0]];
-  const standing = row => [page.standings[row[1]], nameOf(row)].filter(Boolean).join(', ');
+  const statusOf = row => [page.standings[row[1]], nameOf(row)].filter(Boolean).join(', ');
 
   const estimate = (row, i) => {
     const at = 3 + cells.settings.length + 3 * i;
@@ -44,13 +44,13 @@
     return withUnit(number(row[at]), unit) + interval;
   };
 
-  // --- tooltips ---
+  // --- Tooltips ---
 
-  const box = (title, lines) => {
-    const tip = make('div', undefined, 'tip');
-    tip.append(make('strong', title));
-    const list = make('dl');
-    for (const [name, value] of lines) list.append(make('dt', name), make('dd', value));
+  const createTooltip = (title, lines) => {
+    const tip = createElement('div', undefined, 'tip');
+    tip.append(createElement('strong', title));
+    const list = createElement('dl');
+    for (const [name, value] of lines) list.append(createElement('dt', name), createElement('dd', value));
     tip.append(list);
     return tip;
   };
@@ -59,12 +59,12 @@
     cell: hit => {
       const row = rowOf.get((hit.value || hit.data)[0]);
       if (!row) return '';
-      return box(`Cell ${row[0]} \u00b7 ${standing(row)}`, [
+      return createTooltip(`Cell ${row[0]} \u00b7 ${statusOf(row)}`, [
         ...cells.settings.map((column, i) => [column.name, setting(column, row[3 + i])]),
         ...cells.objectives.map((column, i) => [column.name, estimate(row, i)]),
       ]);
     },
-    grid: (hit, option) => box(option.series[0].name, [
+    grid: (hit, option) => createTooltip(option.series[0].name, [
       [option.xAxis.name, option.xAxis.data[hit.value[0]]],
       [option.yAxis.name, option.yAxis.data[hit.value[1]]],
       ['value', number(hit.value[2])],
@@ -72,20 +72,20 @@
     category: hits => {
       const lines = hits.filter(h => h.value !== undefined)
         .map(h => [h.seriesName, Array.isArray(h.value) ? h.value.slice(1).map(v => number(v)).join(' to ') : number(h.value)]);
-      return box(hits[0].name || hits[0].axisValueLabel, lines);
+      return createTooltip(hits[0].name || hits[0].axisValueLabel, lines);
     },
     fan: (hits, option) => {
       const median = hits.find(h => h.seriesType === 'line') || hits[0];
       const at = median.dataIndex;
       const lines = option.series.map(s => [s.name, s.data[at].slice(1).map(v => number(v)).join(' to ')]).reverse();
-      return box(`${option.xAxis.name.split(' ')[0]} ${number(median.value[0])} ${option.xAxis.name.replace(/^.*\(|\)$/g, '')}`, lines);
+      return createTooltip(`${option.xAxis.name.split(' ')[0]} ${number(median.value[0])} ${option.xAxis.name.replace(/^.*\(|\)$/g, '')}`, lines);
     },
   };
 
-  // --- shapes that ECharts has no series for ---
+  // --- Custom series ---
 
   const shapes = {
-    // A band is one polygon, lower edge and back along the upper one; a gap in the data ends it.
+    // A band is a polygon along the lower edge and back along the upper edge. A gap in the data starts a new one.
     band: data => (params, api) => {
       if (params.dataIndex !== 0) return null;
       const runs = [[]];
@@ -113,7 +113,7 @@
         style: { stroke: color('ink'), lineWidth: 2 },
       };
     },
-    // The interval of a bar that lies, one of two in its row: the first series of bars is above.
+    // The confidence interval of a horizontal bar. Each row has two bars, and the first series is on top.
     span: () => (params, api) => {
       const [low, high] = [api.coord([api.value(1), api.value(0)]), api.coord([api.value(2), api.value(0)])];
       const y = low[1] + (params.seriesIndex === 1 ? -8.4 : 8.4);
@@ -127,7 +127,7 @@
       const [x, xLow, xHigh] = params.encode.x.map(d => api.value(d));
       const [y, yLow, yHigh] = params.encode.y.map(d => api.value(d));
       const style = { stroke: api.style().fill, opacity: api.style().opacity, lineWidth: 1, fill: 'none' };
-      const box = params.coordSys; // a logarithmic axis has no place for what is not above 0
+      const box = params.coordSys; // Non-positive values have no position on a logarithmic axis.
       const inside = ([left, top]) => [Number.isFinite(left) ? Math.max(left, box.x) : box.x,
         Number.isFinite(top) ? Math.min(top, box.y + box.height) : box.y + box.height];
       const line = (from, to) => {
@@ -141,7 +141,7 @@
     },
   };
 
-  // --- from plain data to an option ---
+  // --- Conversion of the JSON to ECharts options ---
 
   const rowsOf = which => which === 'all' ? cells.rows
     : cells.rows.filter(row => which === 'named' ? nameOf(row) : standings[row[1]] === which);
@@ -167,36 +167,36 @@
     return result;
   };
 
-  const isPlain = value => value !== null && typeof value === 'object' && !Array.isArray(value);
+  const isObject = value => value !== null && typeof value === 'object' && !Array.isArray(value);
   const merge = (base, patch) => {
     const result = { ...base };
     for (const [key, item] of Object.entries(patch)) {
       if (key === 'series') result.series = base.series.map((s, i) => item[i] ? merge(s, item[i]) : s);
-      else result[key] = isPlain(item) && isPlain(base[key]) ? merge(base[key], item) : item;
+      else result[key] = isObject(item) && isObject(base[key]) ? merge(base[key], item) : item;
     }
     return result;
   };
 
-  // --- views: a chart on the page ---
+  // --- Views: the state of each chart on the page ---
 
   const keyOf = view => view.pickers.map(p => p.selectedIndex).join('|');
 
-  // Numbers in the squares of a map are shown where a square is wide and high enough for them, and of many levels on
-  // an upright axis only as many are named as have room.
+  // Adapts the labels to the available space. Heat map values are shown only if they fit into their cells, and a
+  // crowded vertical axis skips labels.
   const fit = view => {
-    for (const [axis, room] of [[view.option.xAxis, view.plot.clientWidth - 150], [view.option.yAxis, view.plot.clientHeight - 70]]) {
-      if (axis && axis.nameTruncate) axis.nameTruncate.maxWidth = room;
+    for (const [axis, maxWidth] of [[view.option.xAxis, view.plot.clientWidth - 150], [view.option.yAxis, view.plot.clientHeight - 70]]) {
+      if (axis && axis.nameTruncate) axis.nameTruncate.maxWidth = maxWidth;
     }
-    const upright = view.option.yAxis;
-    if (upright && upright.type === 'category') {
-      const most = Math.max(1, Math.floor((view.plot.clientHeight - 120) / 20));
-      if (upright.data.length > most) upright.axisLabel.interval = Math.ceil(upright.data.length / most) - 1;
+    const yAxis = view.option.yAxis;
+    if (yAxis && yAxis.type === 'category') {
+      const maxLabels = Math.max(1, Math.floor((view.plot.clientHeight - 120) / 20));
+      if (yAxis.data.length > maxLabels) yAxis.axisLabel.interval = Math.ceil(yAxis.data.length / maxLabels) - 1;
     }
     for (const series of view.option.series) {
       if (series.type !== 'heatmap') continue;
-      const wide = (view.plot.clientWidth - 130) / view.option.xAxis.data.length;
+      const cellWidth = (view.plot.clientWidth - 130) / view.option.xAxis.data.length;
       const high = (view.plot.clientHeight - 120) / view.option.yAxis.data.length;
-      series.label.show = series.label.show && wide >= 40 && high >= 16;
+      series.label.show = series.label.show && cellWidth >= 40 && high >= 16;
     }
   };
 
@@ -205,20 +205,21 @@
     view.option = resolve(patch ? merge(view.chart.option, patch) : view.chart.option, view);
     fit(view);
     view.echart.setOption(view.option, true);
-    view.places = new Map();
+    view.positions = new Map();
     view.option.series.forEach((series, seriesIndex) => {
       if (!series.cells) return;
       const rows = series.data || view.option.dataset[series.datasetIndex].source;
-      rows.forEach((row, dataIndex) => view.places.set(row[0], { seriesIndex, dataIndex }));
+      rows.forEach((row, dataIndex) => view.positions.set(row[0], { seriesIndex, dataIndex }));
     });
     if (view.details.open) fillTable(view);
   };
 
-  // The same picker on another chart follows; two pickers with equal choices swap instead of meeting.
+  // Identical pickers on other charts follow the selection. If two pickers of a chart would select the same item, they
+  // swap.
   const pick = (view, picker) => {
     if (view.chart.pickers.length > 1 && !(keyOf(view) in view.chart.patches)) {
-      const twin = view.pickers.find(p => p !== picker && p.selectedIndex === picker.selectedIndex);
-      if (twin) twin.selectedIndex = picker.last;
+      const duplicate = view.pickers.find(p => p !== picker && p.selectedIndex === picker.selectedIndex);
+      if (duplicate) duplicate.selectedIndex = picker.last;
     }
     view.pickers.forEach(p => { p.last = p.selectedIndex; });
     draw(view);
@@ -234,28 +235,28 @@
   };
 
   const addPickers = view => {
-    const place = view.figure.querySelector('.pickers');
+    const container = view.figure.querySelector('.pickers');
     view.pickers = view.chart.pickers.map(picker => {
-      const label = make('label', picker.name + ' ');
-      const select = make('select');
+      const label = createElement('label', picker.name + ' ');
+      const select = createElement('select');
       select.title = picker.name;
-      picker.choices.forEach(choice => select.append(make('option', choice)));
+      picker.choices.forEach(choice => select.append(createElement('option', choice)));
       select.selectedIndex = picker.picked;
       select.last = picker.picked;
       select.addEventListener('change', () => pick(view, select));
       label.append(select);
-      if (picker.choices.length > 1) place.append(label);
+      if (picker.choices.length > 1) container.append(label);
       return select;
     });
   };
 
-  // --- tables behind charts ---
+  // --- Charts as tables ---
 
   const tables = {
     cells: () => ({
-      head: ['cell', 'standing', ...cells.settings.map(c => c.name), ...cells.objectives.map(c => `${c.name} (95 % interval)`)],
+      head: ['cell', 'status', ...cells.settings.map(c => c.name), ...cells.objectives.map(c => `${c.name} (95 % interval)`)],
       rows: [...cells.rows].sort((a, b) => b[1] - a[1] || a[0] - b[0]).map(row => [
-        String(row[0]), standing(row), ...cells.settings.map((c, i) => setting(c, row[3 + i])),
+        String(row[0]), statusOf(row), ...cells.settings.map((c, i) => setting(c, row[3 + i])),
         ...cells.objectives.map((c, i) => estimate(row, i)),
       ]),
     }),
@@ -280,48 +281,48 @@
     }),
   };
 
-  // On a narrow page a wide table becomes a list of cards, in which each value stands beside the name of its column.
-  const nameCells = table => {
+  // On a narrow screen, a wide table becomes a list of cards that show each value next to its column title.
+  const enableCards = table => {
     const names = [...table.querySelectorAll('th')].map(cell => cell.textContent);
-    if (names.length < 4 || table.classList.contains('worlds')) return;
+    if (names.length < 4 || table.classList.contains('stress-cases')) return;
     table.classList.add('cards');
     for (const row of table.tBodies[0].rows) [...row.cells].forEach((cell, i) => { cell.dataset.name = names[i]; });
   };
 
   const fillTable = view => {
     const { head, rows } = tables[view.chart.table](view);
-    const table = make('table');
-    const top = make('tr');
-    head.forEach(text => { const cell = make('th', text); cell.scope = 'col'; top.append(cell); });
-    const body = make('tbody');
-    for (const row of rows.slice(0, tableRowsMax)) {
-      const line = make('tr');
-      row.forEach(text => line.append(make('td', text)));
+    const table = createElement('table');
+    const top = createElement('tr');
+    head.forEach(text => { const cell = createElement('th', text); cell.scope = 'col'; top.append(cell); });
+    const body = createElement('tbody');
+    for (const row of rows.slice(0, maxTableRows)) {
+      const line = createElement('tr');
+      row.forEach(text => line.append(createElement('td', text)));
       body.append(line);
     }
-    const heading = make('thead');
+    const heading = createElement('thead');
     heading.append(top);
     table.append(heading, body);
-    nameCells(table);
-    const place = view.details.querySelector('.table-box');
-    place.replaceChildren(table);
-    if (rows.length > tableRowsMax) {
-      place.append(make('p', `Showing ${tableRowsMax} of ${rows.length} rows; cells.csv has all.`, 'note'));
+    enableCards(table);
+    const container = view.details.querySelector('.table-box');
+    container.replaceChildren(table);
+    if (rows.length > maxTableRows) {
+      container.append(createElement('p', `Showing ${maxTableRows} of ${rows.length} rows. All are in cells.csv.`, 'note'));
     }
   };
 
-  // --- the same cell everywhere ---
+  // --- Linked highlighting of a configuration in all charts and tables ---
 
-  let lit = null;
-  const light = (cell, from) => {
-    if (lit === cell) return;
+  let highlighted = null;
+  const highlight = (cell, from) => {
+    if (highlighted === cell) return;
     for (const view of views) {
-      if (lit !== null && view !== from && view.places.has(lit)) view.echart.dispatchAction({ type: 'downplay', ...view.places.get(lit) });
-      if (cell !== null && view !== from && view.places.has(cell)) view.echart.dispatchAction({ type: 'highlight', ...view.places.get(cell) });
+      if (highlighted !== null && view !== from && view.positions.has(highlighted)) view.echart.dispatchAction({ type: 'downplay', ...view.positions.get(highlighted) });
+      if (cell !== null && view !== from && view.positions.has(cell)) view.echart.dispatchAction({ type: 'highlight', ...view.positions.get(cell) });
     }
     document.querySelectorAll('tr.lit').forEach(row => row.classList.remove('lit'));
     if (cell !== null) document.querySelectorAll(`tr[data-cell="${cell}"]`).forEach(row => row.classList.add('lit'));
-    lit = cell;
+    highlighted = cell;
   };
 
   const cellAt = event => {
@@ -329,22 +330,22 @@
     return row ? Number(row.dataset.cell) : null;
   };
 
-  // --- start ---
+  // --- Start ---
 
   const start = figure => {
     const chart = page.charts.find(c => c.id === figure.dataset.chart);
     const plot = figure.querySelector('.plot');
     plot.style.height = chart.height + 'px';
     plot.style.minWidth = chart.widthMin + 'px';
-    const view = { chart, figure, plot, places: new Map(), details: figure.querySelector('details') };
+    const view = { chart, figure, plot, positions: new Map(), details: figure.querySelector('details') };
     view.echart = echarts.init(plot, null, { renderer: 'svg' });
     addPickers(view);
     views.push(view);
     draw(view);
     view.details.addEventListener('toggle', () => { if (view.details.open) fillTable(view); });
     const cellOf = hit => hit.value && view.option.series[hit.seriesIndex].cells ? hit.value[0] : null;
-    view.echart.on('mouseover', hit => { if (cellOf(hit) !== null) light(cellOf(hit), view); });
-    view.echart.on('mouseout', () => light(null, view));
+    view.echart.on('mouseover', hit => { if (cellOf(hit) !== null) highlight(cellOf(hit), view); });
+    view.echart.on('mouseout', () => highlight(null, view));
     let width = plot.clientWidth;
     new ResizeObserver(() => {
       if (plot.clientWidth === width) return;
@@ -363,17 +364,17 @@
   if (button) button.addEventListener('click', () => { root.dataset.theme = isDark() ? 'light' : 'dark'; redraw(); });
   matchMedia('(prefers-color-scheme: dark)').addEventListener('change', redraw);
 
-  document.querySelectorAll('table').forEach(nameCells);
+  document.querySelectorAll('table').forEach(enableCards);
   redraw();
   document.querySelectorAll('figure[data-chart]').forEach(start);
   for (const type of ['mouseover', 'focusin']) {
-    document.addEventListener(type, event => { const cell = cellAt(event); if (cell !== null) light(cell, null); });
+    document.addEventListener(type, event => { const cell = cellAt(event); if (cell !== null) highlight(cell, null); });
   }
   for (const type of ['mouseout', 'focusout']) {
-    document.addEventListener(type, event => { if (cellAt(event) !== null) light(null, null); });
+    document.addEventListener(type, event => { if (cellAt(event) !== null) highlight(null, null); });
   }
 
-  // Paper is white whatever the theme.
+  // Always print with the light theme.
   let before;
   addEventListener('beforeprint', () => { before = root.dataset.theme; root.dataset.theme = 'light'; redraw(); });
   addEventListener('afterprint', () => {

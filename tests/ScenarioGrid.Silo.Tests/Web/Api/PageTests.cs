@@ -30,7 +30,7 @@ public sealed class PageTests : IAsyncLifetime
     [Fact]
     public async Task The_login_redirects_to_the_requested_page()
     {
-        const string Link = "/runs/mine/explore?x=pool.fee&design=3";
+        const string Link = "/runs/mine/explore?x=pool.fee&cell=3";
         using var reader = Browser();
         var login = (await reader.GetAsync(Link)).Headers.Location!.OriginalString;
 
@@ -63,7 +63,7 @@ public sealed class PageTests : IAsyncLifetime
         Assert.Contains("href=\"/runs/mine\"", await viewer.GetStringAsync("/"), StringComparison.Ordinal);
         Assert.DoesNotContain(">Run</button>", await viewer.GetStringAsync("/try"), StringComparison.Ordinal);
         Assert.Equal(HttpStatusCode.Forbidden, (await Post(viewer, "/runs/mine/cancel")).StatusCode);
-        Assert.Contains("may only look", await Text(await Post(viewer, "/try", ("text", "a: b"))),
+        Assert.Contains("has read-only access", await Text(await Post(viewer, "/try", ("text", "a: b"))),
             StringComparison.Ordinal);
         Assert.Empty(_server.Service.Changes);
         Assert.Empty(_server.Service.Submissions);
@@ -93,7 +93,7 @@ public sealed class PageTests : IAsyncLifetime
         var rejected = await viewer.GetAsync("/cluster");
 
         Assert.Equal(HttpStatusCode.Forbidden, rejected.StatusCode);
-        Assert.Contains("Only an operator sees the cluster", await Text(rejected), StringComparison.Ordinal);
+        Assert.Contains("requires the operator role", await Text(rejected), StringComparison.Ordinal);
         Assert.DoesNotContain("href=\"/cluster\"", await viewer.GetStringAsync("/"), StringComparison.Ordinal);
 
         using var @operator = Browser();
@@ -101,8 +101,8 @@ public sealed class PageTests : IAsyncLifetime
         var page = await @operator.GetStringAsync("/cluster");
 
         Assert.Contains("href=\"/cluster\"", await @operator.GetStringAsync("/"), StringComparison.Ordinal);
-        Assert.Contains("<b>1 of 1</b><span>silos work</span>", page, StringComparison.Ordinal);
-        Assert.Contains("<b>31</b><span>cells wait for their result</span>", page, StringComparison.Ordinal);
+        Assert.Contains("<b>1 of 1</b><span>silos working</span>", page, StringComparison.Ordinal);
+        Assert.Contains("<b>31</b><span>cells pending</span>", page, StringComparison.Ordinal);
         Assert.Contains("href=\"/runs/hers\"", page, StringComparison.Ordinal);
         Assert.Equal(HttpStatusCode.OK, (await @operator.GetAsync(OpenApi.Path)).StatusCode);
         Assert.Contains($"href=\"{OpenApi.Path}\"", page, StringComparison.Ordinal);

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.RegularExpressions;
@@ -13,7 +14,7 @@ public partial class HtmlReportTests
 
     [Theory]
     [MemberData(nameof(Outcomes))]
-    public void Page_is_well_formed(string outcome)
+    public void The_page_is_well_formed_and_every_link_has_a_target(string outcome)
     {
         var page = Page(Samples.All[outcome]());
         var document = Parsed(page);
@@ -24,7 +25,7 @@ public partial class HtmlReportTests
     }
 
     [Fact]
-    public void Policy_allows_exactly_the_scripts_and_the_style_inside()
+    public void The_policy_allows_only_the_embedded_scripts_and_style_sheet()
     {
         var page = Page(SampleOutcome.TwoAxes());
         var policy = PolicyText().Match(page).Groups[1].Value.Replace("&#39;", "'", StringComparison.Ordinal);
@@ -38,7 +39,7 @@ public partial class HtmlReportTests
     }
 
     [Fact]
-    public void Page_has_no_address_to_load_and_no_inline_handler()
+    public void The_page_has_no_external_resources_or_inline_handlers()
     {
         var markup = ScriptBody().Replace(Page(SampleOutcome.TwoAxes()), "");
         Assert.DoesNotMatch(Loading(), markup);
@@ -50,7 +51,7 @@ public partial class HtmlReportTests
     [InlineData("</script><script>alert(1)</script>")]
     [InlineData("\" onmouseover=\"alert(1)")]
     [InlineData("]]><!-- &lt; {{x}} \u202e\u0001")]
-    public void Hostile_names_are_inert(string attack)
+    public void Names_are_html_encoded(string attack)
     {
         var page = Page(SampleOutcome.Hostile(attack));
         Assert.Equal(3, ScriptBody().Count(page));
@@ -64,7 +65,7 @@ public partial class HtmlReportTests
 
     [Theory]
     [MemberData(nameof(Outcomes))]
-    public void Bytes_are_a_function_of_the_outcome(string outcome)
+    public void Every_format_is_deterministic(string outcome)
     {
         foreach (var format in ReportFormats.All.Values)
         {
@@ -73,28 +74,49 @@ public partial class HtmlReportTests
     }
 
     [Fact]
-    public void Large_campaigns_draw_a_sample_and_say_so()
+    public void The_report_does_not_depend_on_the_current_culture()
+    {
+        var outcome = SampleOutcome.TwoAxes();
+        var expected = Page(outcome);
+        var original = CultureInfo.CurrentCulture;
+        var culture = (CultureInfo)CultureInfo.InvariantCulture.Clone();
+        culture.NumberFormat.NumberGroupSeparator = ".";
+        culture.NumberFormat.NumberDecimalSeparator = ",";
+        CultureInfo.CurrentCulture = culture;
+        try
+        {
+            Assert.Equal(expected, Page(outcome));
+        }
+        finally
+        {
+            CultureInfo.CurrentCulture = original;
+        }
+    }
+
+    [Fact]
+    public void A_large_run_is_sampled_and_the_report_notes_it()
     {
         var page = Page(SampleOutcome.Large());
         Assert.Matches("Drawn: [0-9]+ of [0-9]+ frontier cells and [0-9]+ of [0-9]+ dominated cells", page);
-        Assert.Contains("4,400 cells are not shown.", page, StringComparison.Ordinal);
-        Assert.Contains("Above 5,000 cells no probability of being on the frontier is drawn", page,
+        Assert.Contains("4,400 configurations are not shown.", page, StringComparison.Ordinal);
+        Assert.Contains("Above 5,000 configurations, the probability", page,
             StringComparison.Ordinal);
         Assert.InRange(page.Length, 1_200_000, 6_000_000);
     }
 
     [Theory]
-    [InlineData("two-axes", "Effects divide the variance over the cells of the full grid exactly")]
-    [InlineData("failing", "Some cells of the grid failed: effects are estimated from its levels")]
-    [InlineData("sampled", "The design is sampled: effects are estimated from bins")]
-    [InlineData("sampled-without-objectives", "A sampled design is mapped by its objectives, and none are set.")]
-    public void The_page_says_what_its_design_allows(string outcome, string sentence) =>
+    [InlineData("two-axes", "exact variance decomposition over the full grid")]
+    [InlineData("failing", "effects are estimated from the levels of the grid")]
+    [InlineData("sampled", "effects are estimated from bins")]
+    [InlineData("sampled-without-objectives", "The response chart of a sampled design needs objectives")]
+    public void The_report_explains_the_limitations_of_the_sampling_design(string outcome, string sentence) =>
         Assert.Contains(sentence, Page(Samples.All[outcome]()), StringComparison.Ordinal);
 
-    /// <summary>The page as XML, without the document type and what scripts and the style sheet hold.</summary>
+    /// <summary>Parses the page as XML, without the document type and the content of scripts and styles.</summary>
     internal static XDocument Parsed(string page)
     {
-        var markup = StyleBody().Replace(page[(page.IndexOf('\n') + 1)..], "<style></style>");
+        var markup = StyleBody().Replace(page["<!DOCTYPE html>".Length..], "<style></style>");
+        markup = VoidElement().Replace(markup, "<$1/>");
         return XDocument.Parse(ScriptBody().Replace(markup, "$1</script>"));
     }
 
@@ -106,6 +128,9 @@ public partial class HtmlReportTests
 
     [GeneratedRegex("(<script[^>]*>)(.*?)</script>", RegexOptions.Singleline)]
     private static partial Regex ScriptBody();
+
+    [GeneratedRegex(@"<((?:meta|br|wbr)\b[^>]*?)/?>")]
+    private static partial Regex VoidElement();
 
     [GeneratedRegex("<style>(.*?)</style>", RegexOptions.Singleline)]
     private static partial Regex StyleBody();

@@ -10,13 +10,13 @@ using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
 
-/// <summary>A run whose numbers are made up: a higher fee costs traders more and brings more, up to a limit.</summary>
-internal static class MadeUpRun
+/// <summary>A run with synthetic results, in which a higher fee improves one objective and worsens the other.</summary>
+internal static class SyntheticRun
 {
-    /// <summary>Writes a run of a grid with so many levels of each of two settings, and today's beside it.</summary>
+    /// <summary>Writes a run that sweeps two settings and has a current configuration outside the grid.</summary>
     /// <param name="root">Folder of runs.</param>
     /// <param name="id">Name of the run.</param>
-    /// <param name="levels">Levels of each setting.</param>
+    /// <param name="levels">Number of levels of each setting.</param>
     /// <param name="limit">Limit of the price in USD.</param>
     public static void Write(string root, string id, int levels, int limit)
     {
@@ -25,26 +25,26 @@ internal static class MadeUpRun
             id, Encoding.UTF8.GetBytes(Text(levels, limit)), BuiltInComponents.Catalog, problems);
         Assert.True(campaign is not null, string.Join('\n', problems.Sorted()));
         using var run = RunFolder.Create(root, id, campaign, ScenarioPlan.DefaultBlockPaths, DateTime.UtcNow);
-        run.Add([.. Enumerable.Range(0, (int)run.Grid.Count).Select(c => ResultOf(campaign, run.Grid, c))]);
+        run.Add([.. Enumerable.Range(0, (int)run.Grid.Count).Select(c => CreateResult(campaign, run.Grid, c))]);
         run.End("completed", 1);
     }
 
-    private static CellResult ResultOf(Campaign campaign, CellGrid grid, long cell)
+    private static CellResult CreateResult(Campaign campaign, CellGrid grid, long cell)
     {
         var settings = grid.Settings(cell);
         var fee = settings[0] * 1e4;
         var depth = settings[1] / 1e6;
         Estimate[] estimates = [.. campaign.Measures.SelectMany(m => campaign.Statistics.Select(
-            _ => Near(m.Name == "eth.price" ? 10 + fee : 1e6 * (fee + Math.Sqrt(depth)), 1)))];
+            _ => CreateEstimate(m.Name == "eth.price" ? 10 + fee : 1e6 * (fee + Math.Sqrt(depth)), 1)))];
         return new CellResult(cell, estimates, null)
         {
             StressCases = [.. campaign.StressCases.All.Select(_ => campaign.CriterionStatistics().Select(j =>
-                Near(estimates[j.Measure * campaign.Statistics.Count + j.Statistic].Value, 1.2)).ToArray())],
+                CreateEstimate(estimates[j.Measure * campaign.Statistics.Count + j.Statistic].Value, 1.2)).ToArray())],
         };
     }
 
-    private static Estimate Near(double value, double worse) =>
-        new(worse * value, worse * value * 0.99, worse * value * 1.01, worse * value * 0.005, 64);
+    private static Estimate CreateEstimate(double value, double factor) =>
+        new(factor * value, factor * value * 0.99, factor * value * 1.01, factor * value * 0.005, 64);
 
     private static string Text(int levels, int limit) => string.Create(CultureInfo.InvariantCulture, $$"""
         version: 1
