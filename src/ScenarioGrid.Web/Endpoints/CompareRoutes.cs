@@ -24,7 +24,8 @@ internal static class CompareRoutes
                 : await CompareAsync(http, cache, a, b);
         });
 
-    private static async Task<IResult> CompareAsync(HttpContext http, RunCache cache, string baselineId, string candidateId)
+    private static async Task<IResult> CompareAsync(
+        HttpContext http, RunCache cache, string baselineId, string candidateId)
     {
         var runs = await cache.NowAsync(http.Caller(), http.RequestAborted);
         var baseline = runs.All.FirstOrDefault(run => run.Line.Id == baselineId);

@@ -29,7 +29,8 @@ internal static class ExploreRoutes
     private static void MapData(
         IEndpointRouteBuilder app, RunCache cache, string pattern, Func<HttpContext, ExplorerModel, IResult> respond) =>
         app.MapRun(cache, PageUrls.Configurations + pattern, async (http, run, _) => run.Line.HasReport
-            ? respond(http, await cache.OnceAsync(run, CacheKey, http.Caller(), ExplorerModel.Read, http.RequestAborted))
+            ? respond(http, await cache.OnceAsync(
+                run, CacheKey, http.Caller(), ExplorerModel.Read, http.RequestAborted))
             : Results.NotFound());
 
     private static IResult GetDetails(HttpContext http, ExplorerModel model)

@@ -40,7 +40,8 @@ internal static class LoginRoutes
             if (failures.Count(http.Connection.RemoteIpAddress) is not null)
             {
                 http.Response.StatusCode = StatusCodes.Status429TooManyRequests;
-                return http.Page<LoginPage, LoginView>(new LoginView("Too many invalid tokens were sent from this address. Wait a minute."));
+                return http.Page<LoginPage, LoginView>(
+                    new LoginView("Too many invalid tokens were sent from this address. Wait a minute."));
             }
 
             audit.Denied(http, "unknown or expired token");

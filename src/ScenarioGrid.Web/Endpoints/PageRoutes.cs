@@ -48,14 +48,16 @@ public static class PageRoutes
         app.MapRun(cache, "", (http, run, revision) =>
         {
             var canCancel = http.Caller().Role >= Role.Submitter;
-            var view = new RunView(new RunStatusView(run.Line, cache.NowUtc), cache.ShownVersion(run), revision, canCancel);
+            var status = new RunStatusView(run.Line, cache.NowUtc);
+            var view = new RunView(status, cache.ShownVersion(run), revision, canCancel);
             return Task.FromResult(http.Page<RunPage, RunView>(view));
         });
         app.MapPost("/runs/{id}/cancel", async (HttpContext http, string id) =>
         {
             http.RequireSubmitter();
             var cancellation = cache.Source.CancelAsync(id, http.Caller());
-            await (http.RequestServices.GetService<AuditLog>()?.ChangedAsync(http, "cancel", id, cancellation) ?? cancellation);
+            var audit = http.RequestServices.GetService<AuditLog>();
+            await (audit?.ChangedAsync(http, "cancel", id, cancellation) ?? cancellation);
             return Results.Redirect(PageUrls.ForRun(id));
         });
         app.MapRun(cache, "/report", async (http, run, _) =>
@@ -76,7 +78,7 @@ public static class PageRoutes
         {
             if (cache.Streams.Open(http.TokenIdOf()!) is not { } stream)
             {
-                return http.Reject("this token has too many open pages; close some", StatusCodes.Status429TooManyRequests);
+                return http.Reject("this token has too many open pages", StatusCodes.Status429TooManyRequests);
             }
 
             http.Response.RegisterForDispose(stream);

@@ -21,7 +21,9 @@ internal static class PathRoutes
         var caller = http.Caller();
         var configurations = await cache.OnceAsync(run, "grid", caller, RunDesigns.Of, http.RequestAborted);
         var cell = ParseCell(http.Request.Query["cell"]) ?? configurations.First;
-        var path = (string?)http.Request.Query["path"] is { Length: > 0 } requested ? requested : configurations.FirstPath;
+        var path = (string?)http.Request.Query["path"] is { Length: > 0 } requested
+            ? requested
+            : configurations.FirstPath;
         var selection = new PathSelection(run.Line.Id, page, configurations, cell, path);
         if (selection.Error is not null)
         {

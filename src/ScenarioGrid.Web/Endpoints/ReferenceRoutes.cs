@@ -15,7 +15,8 @@ internal static class ReferenceRoutes
         var index = new Lazy<ReferenceIndex>(() => new ReferenceIndex(catalog));
         app.MapGet(PageUrls.Reference, (HttpContext http, string? text) =>
             http.Page<ReferencePage, ReferenceView>(new ReferenceView(index.Value, text ?? "")));
-        app.MapGet($"{PageUrls.Reference}/{{name}}", (HttpContext http, string name) => GetEntry(http, index.Value, name));
+        app.MapGet($"{PageUrls.Reference}/{{name}}", (HttpContext http, string name) =>
+            GetEntry(http, index.Value, name));
     }
 
     private static IResult GetEntry(HttpContext http, ReferenceIndex index, string name)

@@ -72,7 +72,8 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
             ?? (await NowAsync(caller, TimeSpan.Zero, cancellationToken)).All.FirstOrDefault(r => r.Line.Id == id);
 
     /// <summary>Returns all runs that a caller may see.</summary>
-    public Task<Runs> NowAsync(Caller caller, CancellationToken cancellationToken) => NowAsync(caller, Every, cancellationToken);
+    public Task<Runs> NowAsync(Caller caller, CancellationToken cancellationToken) =>
+        NowAsync(caller, Every, cancellationToken);
 
     private async Task<Runs> NowAsync(Caller caller, TimeSpan maxAge, CancellationToken cancellationToken)
     {

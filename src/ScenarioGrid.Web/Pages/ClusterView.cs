@@ -16,7 +16,8 @@ public sealed class ClusterView(
     private const string IdleWorker = "idle";
 
     /// <summary>The frame of the page. Its script polls the server while the page is visible.</summary>
-    internal static PageFrame LiveFrame { get; } = new("Cluster", PageUrls.Cluster, "cluster") { Scripts = ["page.js"] };
+    internal static PageFrame LiveFrame { get; } =
+        new("Cluster", PageUrls.Cluster, "cluster") { Scripts = ["page.js"] };
 
     public PageFrame Frame => LiveFrame;
 

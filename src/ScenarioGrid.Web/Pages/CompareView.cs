@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;

@@ -31,7 +31,8 @@ internal sealed class ExplorerData(ExplorerModel model)
             return
                 from entry in criteria.Index()
                 where entry.Index < ObjectiveCount || criteria.IndexOf(entry.Item) == entry.Index
-                select CreateCriterionColumn(entry.Item.Measure, _campaign.Statistics[entry.Item.Statistic], entry.Index);
+                select CreateCriterionColumn(
+                    entry.Item.Measure, _campaign.Statistics[entry.Item.Statistic], entry.Index);
         }
     }
 
@@ -127,7 +128,8 @@ internal sealed class ExplorerData(ExplorerModel model)
         var limits = _campaign.Limits.Where(limit => limit.Measure == measure && limit.Statistic == statistic).ToList();
         var isHigherBetter = isObjective ? _campaign.Objectives[index].Maximise : limits[0].Sign[0] == '>';
         var id = $"{_campaign.Measures[measure].Name}.{statistic}";
-        return new Column(id, MeasureLabels.Get(_campaign, measure, statistic), unit.Name, [.. values.Select(unit.Show)])
+        var label = MeasureLabels.Get(_campaign, measure, statistic);
+        return new Column(id, label, unit.Name, [.. values.Select(unit.Show)])
         {
             Better = isHigherBetter ? "high" : "low",
             Limits = [.. limits.Select(limit => unit.Show(limit.Limit))],
@@ -136,7 +138,8 @@ internal sealed class ExplorerData(ExplorerModel model)
 
     private StressCaseColumns? CreateStressCase(string name, int number)
     {
-        var results = _data.Cells.Select(cell => cell.StressCases.FirstOrDefault(result => result.Name == name)).ToList();
+        var results = _data.Cells.Select(cell => cell.StressCases.FirstOrDefault(result => result.Name == name))
+            .ToList();
         if (results.TrueForAll(result => result is null))
         {
             return null;

@@ -10,7 +10,8 @@ namespace ScenarioGrid.Web.Pages;
 public sealed record LayoutView(PageFrame Frame, bool ShowsCluster, RenderFragment Body)
 {
     public IEnumerable<string> ScriptUrls =>
-        (Frame.Revision is null ? Frame.Scripts : Frame.Scripts.Append("page.js")).Select(name => PageFiles.All[name].Url);
+        (Frame.Revision is null ? Frame.Scripts : Frame.Scripts.Append("page.js"))
+            .Select(name => PageFiles.All[name].Url);
 
     /// <summary>The URL of the stream of change events, or null if the page needs none.</summary>
     public string? EventsUrl => Frame.Revision is { } revision ? $"/events?after={revision}" : null;

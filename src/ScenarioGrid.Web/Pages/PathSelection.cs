@@ -1,4 +1,4 @@
-using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Html.Components;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Reporting.Tracing;

@@ -34,5 +34,6 @@ public sealed class PathView(PathSelection selection, PathSeries series) : IPage
 
     public FigureView Figure => FigureView.FromChart(Charts.Charts[0]);
 
-    public string TraceCommand => $"scenariogrid trace {selection.Run} --cell {series.Cell} --path {series.Choice.Path}";
+    public string TraceCommand =>
+        $"scenariogrid trace {selection.Run} --cell {series.Cell} --path {series.Choice.Path}";
 }

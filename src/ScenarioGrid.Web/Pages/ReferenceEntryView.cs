@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Html.Components;
 using ScenarioGrid.Reporting.Reference;
@@ -58,7 +57,8 @@ public sealed partial class ReferenceEntryView : IPageView
 
     public IReadOnlyList<(IEnumerable<LinkView> Text, bool IsCode)> Remarks => field ??=
     [
-        .. _entry.Remarks.Select(remark => (remark.IsCode ? [new(remark.Text)] : LinkKinds(remark.Text), remark.IsCode)),
+        .. _entry.Remarks.Select(remark =>
+            (remark.IsCode ? [new(remark.Text)] : LinkKinds(remark.Text), remark.IsCode)),
     ];
 
     public IReadOnlyList<Table> Tables { get; }
@@ -107,7 +107,9 @@ public sealed partial class ReferenceEntryView : IPageView
             return SlotCompatibility.Users(catalog, component);
         }
 
-        return catalog.Shocks.TryGetValue(_entry.Subject, out var shock) ? SlotCompatibility.Struck(catalog, shock) : [];
+        return catalog.Shocks.TryGetValue(_entry.Subject, out var shock)
+            ? SlotCompatibility.Struck(catalog, shock)
+            : [];
     }
 
     private Table CreateTable(FactTable table, HashSet<string> usedIds)
@@ -132,7 +134,8 @@ public sealed partial class ReferenceEntryView : IPageView
         if (table.Name == "slots")
         {
             var slot = _index.Catalog.Components[_entry.Subject].Slots[row];
-            yield return ("kinds", LinkAll(SlotCompatibility.Fitting(_index.Catalog, slot), PageUrls.ForReferenceEntry));
+            var kinds = SlotCompatibility.Fitting(_index.Catalog, slot);
+            yield return ("kinds", LinkAll(kinds, PageUrls.ForReferenceEntry));
         }
     }
 

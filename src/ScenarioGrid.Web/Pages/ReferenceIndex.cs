@@ -40,10 +40,12 @@ internal sealed class ReferenceIndex
         yield return new("Statistics", [.. tables["statistics"].Select(row => new Entry(row[0].Text, row[1].Text))]);
 
         var units = tables["units"].Select(row =>
-            new Entry(row[0].Text, row[1].Text.Length > 0 ? $"Written with {row[1].Text}" : "A plain number", row[2].Text));
+            new Entry(row[0].Text, row[1].Text.Length > 0 ? $"Written with {row[1].Text}" : "Plain number",
+                row[2].Text));
         yield return new("Units", [.. units]);
 
-        var keywords = CampaignKeywords.All.Select(key => new Entry(key.Name, key.Meaning, key.Example, HasPage: false));
+        var keywords = CampaignKeywords.All
+            .Select(key => new Entry(key.Name, key.Meaning, key.Example, HasPage: false));
         yield return new("Campaign file keywords", [.. keywords]);
     }
 

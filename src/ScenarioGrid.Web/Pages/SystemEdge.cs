@@ -1,6 +1,6 @@
-using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Web.Pages;
 

@@ -1,4 +1,3 @@
-using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
@@ -117,7 +116,9 @@ public sealed class SystemMapView : IPageView
         [
             XmlDocs.Summary(spec.Kind.Type),
             dependencies.Length > 0 ? $"Depends on {dependencies}." : "",
-            _losses[index] > 0 ? $"Accounts for {FormatShare(index)} of all losses: {FormatUsd(_losses[index])} {LossScope}." : "",
+            _losses[index] > 0
+                ? $"Accounts for {FormatShare(index)} of all losses: {FormatUsd(_losses[index])} {LossScope}."
+                : "",
             _pathLosses[index] > 0 ? $"On this path: {ListPathLosses(index)}." : "No losses on this path.",
         ];
         return string.Join(" ", sentences.Where(sentence => sentence.Length > 0));

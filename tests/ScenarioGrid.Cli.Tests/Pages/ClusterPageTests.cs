@@ -42,7 +42,8 @@ public sealed class ClusterPageTests : IAsyncLifetime
 
         // When the server stops responding, the page keeps its content and shows a warning.
         await _site.StopAsync();
-        await PageSite.WaitForAsync(page, "!document.getElementById('offline').hidden && document.querySelector('.tile')");
+        await PageSite.WaitForAsync(page,
+            "!document.getElementById('offline').hidden && document.querySelector('.tile')");
     }
 
     [Fact]

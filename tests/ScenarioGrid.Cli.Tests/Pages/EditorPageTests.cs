@@ -21,7 +21,8 @@ public class EditorPageTests
 
         // An unknown kind is marked at its line and disables the run button.
         await page.EvaluateAsync($"{Editor}.setValue({Editor}.getValue().replace('kind: twap-oracle', 'kind: twapp'))");
-        await PageSite.WaitForAsync(page, "document.querySelector('#problems li') && document.querySelector('.main').disabled");
+        await PageSite.WaitForAsync(page,
+            "document.querySelector('#problems li') && document.querySelector('.main').disabled");
         Assert.StartsWith("Line 20: there is no kind 'twapp'", (string)(await page.EvaluateAsync(
             "document.querySelector('#problems').textContent"))!, StringComparison.Ordinal);
         await site.AssertHealthyAsync(page, $"try-wrong-{width}-{scheme}");

@@ -70,7 +70,8 @@ public class ExploreTests(SmallRun small)
               plot.dispatchEvent(new MouseEvent('click', { clientX: box.left + left, clientY: box.top + top }));
             })()
             """);
-        await PageSite.WaitForAsync(page, "document.querySelector('#configuration h2')?.textContent.startsWith('Configuration ')"
+        await PageSite.WaitForAsync(page,
+            "document.querySelector('#configuration h2')?.textContent.startsWith('Configuration ')"
             + " && location.search.includes('cell=')");
         Assert.Contains("current", (string)(await page.EvaluateAsync(
             "document.getElementById('configuration').textContent"))!, StringComparison.Ordinal);
@@ -82,7 +83,8 @@ public class ExploreTests(SmallRun small)
 
         // The URL restores the whole selection.
         var address = (string)(await page.EvaluateAsync("location.pathname.slice(1) + location.search"))!;
-        var headings = (string)(await page.EvaluateAsync("best() + document.querySelector('#configuration h2').textContent"))!;
+        var headings = (string)(await page.EvaluateAsync(
+            "best() + document.querySelector('#configuration h2').textContent"))!;
         await using var again = await site.OpenAsync(browser, address, width, scheme);
         await PageSite.WaitForAsync(again, "document.getElementById('explorer').dataset.ready");
         await again.EvaluateAsync(UserActions);

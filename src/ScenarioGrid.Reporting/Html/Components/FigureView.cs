@@ -9,5 +9,6 @@ public sealed record FigureView(string Id, string Title, string Description, IRe
     public static FigureView FromChart(Chart chart) => new(chart.Id, chart.Title, chart.About, chart.Notes);
 
     /// <summary>Returns the figure of the chart with the given id, or null if the run has no such chart.</summary>
-    public static FigureView? Find(ChartSet charts, string id) => charts.Find(id) is { } chart ? FromChart(chart) : null;
+    public static FigureView? Find(ChartSet charts, string id) =>
+        charts.Find(id) is { } chart ? FromChart(chart) : null;
 }

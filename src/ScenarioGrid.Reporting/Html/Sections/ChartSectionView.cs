@@ -43,7 +43,8 @@ public sealed class ChartSectionView : SectionView<ChartSection, ChartSectionVie
         };
 
         var omitsObjective = data.Frontier.Effects.Any(effect => effect is null);
-        yield return new("effects", "Sensitivity", "Sensitivity analysis", [charts.Find("shares"), charts.Find("levels")])
+        Chart?[] effects = [charts.Find("shares"), charts.Find("levels")];
+        yield return new("effects", "Sensitivity", "Sensitivity analysis", effects)
         {
             EmptyText = "Sensitivity analysis needs a swept setting, at least two configurations, and objectives that "
                 + "are finite in all of them. It is not available for an adaptive search, which samples unevenly.",

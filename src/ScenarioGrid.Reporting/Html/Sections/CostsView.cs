@@ -34,7 +34,8 @@ public sealed class CostsView(ReportData data) : SectionView<CostsSection, Costs
         Prose.Capitalise(line.Cause), FormatUsd(line.From), FormatUsd(line.To), FormatChange(line.More)));
 
     /// <summary>The net benefit of changing each setting on its own.</summary>
-    public IReadOnlyList<ChangeRow> SingleChanges => field ??= [.. data.Outcome.Ledgers.Skip(1).Select(CreateChangeRow)];
+    public IReadOnlyList<ChangeRow> SingleChanges =>
+        field ??= [.. data.Outcome.Ledgers.Skip(1).Select(CreateChangeRow)];
 
     private CostBenefit Total => data.Outcome.Ledgers[0];
 

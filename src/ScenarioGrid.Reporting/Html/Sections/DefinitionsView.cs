@@ -51,7 +51,8 @@ public sealed class DefinitionsView(ReportData data)
         var port = measure.Port;
         var description = measure.IsSum ? $"{FormatSum(measure)}, on each path." : XmlDocs.Summary(port);
         return new MeasureRow(
-            GetRowId(index), port.DisplayName, measure.Name, FormatUnit(port.Unit), DescribeAggregation(port), description);
+            GetRowId(index), port.DisplayName, measure.Name, FormatUnit(port.Unit), DescribeAggregation(port),
+            description);
     }
 
     /// <summary>Returns the definition of a sum, such as "vaults.badDebt + 2 bridge.stolen".</summary>

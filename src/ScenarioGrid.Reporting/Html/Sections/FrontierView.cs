@@ -24,7 +24,8 @@ public sealed class FrontierView(ReportData data, ChartSet charts)
     public string TableTitle =>
         data.Named.Count == 0 ? "Frontier and recommendation" : "Frontier, recommendation and named configurations";
 
-    public IEnumerable<ConfigurationRow> Rows => Listed.Take(MaxRows).Select(cell => ConfigurationRow.Create(data, cell));
+    public IEnumerable<ConfigurationRow> Rows =>
+        Listed.Take(MaxRows).Select(cell => ConfigurationRow.Create(data, cell));
 
     public string? OmittedRowsNote => Listed.Count > MaxRows
         ? $"Showing {MaxRows} of {Listed.Count}, by probability of being on the frontier. All are in cells.csv."

@@ -94,7 +94,8 @@ public sealed class ParametersView(ReportData data)
             instance.Name, instance.Kind.Name, XmlDocs.Summary(instance.Kind.Type), wiring, [.. parameters]);
     }
 
-    public sealed record SweptRow(string Name, string From, string To, string Levels, string Design, string Description);
+    public sealed record SweptRow(
+        string Name, string From, string To, string Levels, string Design, string Description);
 
     public sealed record NamedRow(long Cell, string Name, IEnumerable<(string Name, string Value)> Settings);
 

@@ -66,7 +66,8 @@ public sealed class StressScheduleView(ReportData data)
             ? $"{parameter.Name} swept"
             : $"{parameter.Name} {ReportData.ParameterText(parameter, values[i])}");
         return new StressRow(
-            marker, FormatTime(timing.Onset), name, QuantityFormat.Number(timing.Severity), string.Join(", ", parameters));
+            marker, FormatTime(timing.Onset), name, QuantityFormat.Number(timing.Severity),
+            string.Join(", ", parameters));
     }
 
     public sealed record StressRow(string Marker, string Onset, string Name, string Severity, string Parameters)

@@ -97,12 +97,15 @@ public sealed class TradeOffsView(ReportData data)
 
         foreach (var other in tradeOffs.WithDoubleWeight)
         {
-            yield return (other.Cell, $"With twice the weight on {data.ObjectiveWords[other.Objective]}, {Consequence}");
+            var objective = data.ObjectiveWords[other.Objective];
+            yield return (other.Cell, $"With twice the weight on {objective}, {Consequence}");
         }
 
         if (tradeOffs.Regret is { } regret)
         {
-            var where = regret.StressCase is { } name ? $"with {ExecutiveSummary.World(data, name)}" : "in the base case";
+            var where = regret.StressCase is { } name
+                ? $"with {ExecutiveSummary.World(data, name)}"
+                : "in the base case";
             yield return (regret.Best, $"The regret is largest {where}, where another configuration is best.");
         }
     }

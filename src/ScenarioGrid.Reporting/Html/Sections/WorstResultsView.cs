@@ -29,7 +29,9 @@ public sealed class WorstResultsView(ReportData data)
                     : "The configurations with the largest relative violation of the limits.";
             }
 
-            return data.Campaign.Objectives.Count == 0 ? null : $"The worst configurations by {data.ObjectiveWords[0]}.";
+            return data.Campaign.Objectives.Count == 0
+                ? null
+                : $"The worst configurations by {data.ObjectiveWords[0]}.";
         }
     }
 
