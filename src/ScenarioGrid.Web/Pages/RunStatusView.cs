@@ -21,7 +21,7 @@ public sealed class RunStatusView(RunListItem run, DateTime nowUtc)
 
     public bool IsRunning => run.State == "running";
 
-    public long Done => run.Done;
+    public long Done => run.Done ?? 0;
 
     /// <summary>The number of cells, or null if the run cannot be read.</summary>
     public long? Total => run.Cells;
