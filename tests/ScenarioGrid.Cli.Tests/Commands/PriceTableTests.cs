@@ -9,7 +9,6 @@ using ScenarioGrid.Grains.Hosting;
 using ScenarioGrid.Models;
 using ScenarioGrid.Storage;
 using ScenarioGrid.Web.Endpoints;
-using ScenarioGrid.Web.Pages;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
 
@@ -117,7 +116,7 @@ public sealed class PriceTableTests : IDisposable
     {
         await using var site = await PageSite.StartAsync(source);
         await site.Client.GetStringAsync($"/runs/{id}/report");
-        await site.Client.GetStringAsync($"/runs/{id}{PathPage.Address}");
+        await site.Client.GetStringAsync($"/runs/{id}/path");
 
         using var folder = await source.OpenAsync(id, Caller.Local, default);
         Assert.Contains(Table.ReferencePrefix, folder.Campaign.Text, StringComparison.Ordinal);
