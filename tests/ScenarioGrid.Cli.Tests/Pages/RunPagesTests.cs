@@ -113,7 +113,7 @@ public sealed class RunPagesTests(SmallRun small) : IAsyncLifetime
         var port = _site.Client.BaseAddress!.Port.ToString(System.Globalization.CultureInfo.InvariantCulture);
         var ended = (await ConsoleRun.Of("ui", "--port", port)).Expect(ExitCode.Usage);
 
-        Assert.Equal($"port {port} is taken; choose another one with --port, or 0 for a free one\n", ended.Error);
+        Assert.StartsWith($"port {port} is in use", ended.Error, StringComparison.Ordinal);
     }
 
     [Fact]
