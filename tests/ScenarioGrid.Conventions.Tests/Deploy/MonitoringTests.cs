@@ -37,7 +37,7 @@ public class MonitoringTests
     [Fact]
     public void Every_alert_has_a_runbook_with_three_steps()
     {
-        var sections = OperationsGuide.ReadSections("Alarms");
+        var sections = OperationsGuide.ReadSections("Alerts");
         Assert.Equal(sections.Keys.Select(s => $"{OperationsGuide.File}#{s}"),
             Alerts.Select(a => a["annotations"]["runbook"].Text));
         Assert.All(sections, s => Assert.Equal(["1.", "2.", "3."],

@@ -28,7 +28,7 @@ public partial class OperationsTests
         var wanted = Manifests.OfKind("HorizontalPodAutoscaler").Single()["spec"]["metrics"].Items.Single()
             ["external"]["target"]["averageValue"].Text;
         Assert.Contains($"{int.Parse(wanted):N0} in `scaling.yaml`", Text);
-        Assert.Contains("Its\ngrace period is 30 s", Text);
+        Assert.Contains("grace period is 30 s", Text);
         Assert.Equal("30", Manifests.Pod(Manifests.Get("Deployment", "silo"))["terminationGracePeriodSeconds"].Text);
     }
 
