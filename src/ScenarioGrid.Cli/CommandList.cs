@@ -25,8 +25,8 @@ internal static class CommandList
             RunCommand.Create(),
             ResumeCommand.Create(),
             BalanceCommand.Create(),
-            BreakCommand.Create(),
-            CheckCommand.Create(),
+            ReverseStressCommand.Create(),
+            ModelCheckCommand.Create(),
         ]),
         new("Work with results",
         [

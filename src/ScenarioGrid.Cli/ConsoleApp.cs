@@ -23,7 +23,7 @@ public static class ConsoleApp
     /// <summary>Runs one command line.</summary>
     public static async Task<int> RunAsync(string[] args)
     {
-        if (SiloCommand.IsMeant(args))
+        if (SiloCommand.Matches(args))
         {
             return await SiloCommand.RunAsync(args);
         }
@@ -94,7 +94,7 @@ public static class ConsoleApp
         CampaignException or PluginException => (ExitCode.Usage, error.Message),
         RunFolderException e => (ExitCode.NotFound, e.Message),
         ScenarioFaultException or SearchException => (ExitCode.Failed, error.Message),
-        GridException e => (ExitCode.Of(e.Code), $"{e.CodeText}: {e.Message}"),
+        GridException e => (ExitCode.FromErrorCode(e.Code), $"{e.CodeText}: {e.Message}"),
         OperationCanceledException when isStopped => (ExitCode.Interrupted, null),
         IOException or UnauthorizedAccessException => (ExitCode.CannotWrite, $"cannot read or write: {error.Message}"),
         _ => (ExitCode.Internal, $"internal error: {error.GetType().Name}: {error.Message.ReplaceLineEndings(" ")}; "

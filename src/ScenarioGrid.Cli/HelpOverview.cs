@@ -20,7 +20,7 @@ internal static class HelpOverview
         (ExitCode.CannotWrite, "cannot read or write a file"),
         (ExitCode.Busy, "cluster busy"),
         (ExitCode.Undecided, "undecided, or not tested"),
-        (ExitCode.Threshold, "fail: a limit is violated"),
+        (ExitCode.LimitViolated, "fail: a limit is violated"),
         (ExitCode.TimedOut, "timed out"),
         (ExitCode.Interrupted, "interrupted"),
     ];
@@ -46,8 +46,8 @@ internal static class HelpOverview
             + "meet the limits and recommends one.");
         PrintUsage("scenariogrid", terminal);
         PrintHeading("First steps", terminal);
-        Terminal.Line("  scenariogrid init");
-        Terminal.Line("  scenariogrid run campaign.yaml");
+        Terminal.WriteLine("  scenariogrid init");
+        Terminal.WriteLine("  scenariogrid run campaign.yaml");
         foreach (var group in groups)
         {
             PrintGroup(group, terminal);
@@ -69,8 +69,8 @@ internal static class HelpOverview
     private static void PrintUsage(string prefix, Terminal terminal)
     {
         PrintHeading("Usage", terminal);
-        Terminal.Line($"  {prefix} <command> [options]");
-        Terminal.Line($"  {prefix} <command> --help");
+        Terminal.WriteLine($"  {prefix} <command> [options]");
+        Terminal.WriteLine($"  {prefix} <command> --help");
     }
 
     /// <summary>Prints each command with the first paragraph of its description.</summary>
@@ -85,7 +85,7 @@ internal static class HelpOverview
 
     private static void PrintHeading(string title, Terminal terminal)
     {
-        Terminal.Line();
+        Terminal.WriteLine();
         terminal.WriteParagraph(StyledText.Bold(title));
     }
 

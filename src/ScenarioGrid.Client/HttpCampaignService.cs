@@ -46,7 +46,7 @@ public sealed class HttpCampaignService : ICampaignService, IDisposable
 
     public async Task<SubmitResponse> SubmitAsync(CampaignSubmission submission, Caller caller)
     {
-        var partitioned = submission.Spread ? "true" : "false";
+        var partitioned = submission.IsPartitioned ? "true" : "false";
         var priority = submission.Priority.ToString().ToLowerInvariant();
         var query = $"?blockPaths={Format(submission.BlockPaths)}&partitioned={partitioned}&priority={priority}"
             + (submission.Id is { } id ? $"&id={Uri.EscapeDataString(id)}" : "");
@@ -86,7 +86,7 @@ public sealed class HttpCampaignService : ICampaignService, IDisposable
         var bytes = await SendAsync(
             HttpMethod.Get, $"{CampaignPath(campaign)}/results?shard={Format(shard)}&from={Format(from)}",
             null, content => content.ReadAsByteArrayAsync());
-        return ResultsWire.Read(bytes);
+        return ShardPageFormat.Read(bytes);
     }
 
     public async Task<LogPage> GetLogAsync(string campaign, long from, Caller caller) =>
@@ -111,7 +111,7 @@ public sealed class HttpCampaignService : ICampaignService, IDisposable
     public async Task<CheckJob> SubmitCheckAsync(CheckRequest request, Caller caller)
     {
         var constants = string.Concat(request.Constants.Select(c => $"&set={Uri.EscapeDataString(c)}"));
-        var path = $"{Checks}?states={Format(request.StatesMost)}{constants}";
+        var path = $"{Checks}?states={Format(request.MaxStates)}{constants}";
         return (await RequestJsonAsync<CheckDocument>(HttpMethod.Post, path, () => CreateYamlContent(request.Text)))
             .Check;
     }

@@ -11,5 +11,5 @@ public sealed class LostConnectionException(string message, bool isBusy = false,
     public bool IsBusy { get; } = isBusy;
 
     /// <summary>The delay that the cluster requested before the next attempt, or null.</summary>
-    public TimeSpan? Wait { get; } = wait;
+    public TimeSpan? RetryAfter { get; } = wait;
 }

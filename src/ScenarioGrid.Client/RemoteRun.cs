@@ -66,7 +66,7 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
         if (Directory.Exists(path))
         {
             var existing = await RunFolder.OpenAsync(path, cluster.Catalog, repair: true);
-            if (existing.Manifest.InputHash != RunFolder.HashOf(text))
+            if (existing.Manifest.InputHash != RunFolder.ComputeInputHash(text))
             {
                 throw new RunFolderException($"{path} is a run of another campaign file than {id} at "
                     + $"{cluster.Address}; move it away, or name another folder with --runs");
@@ -102,13 +102,13 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
         try
         {
             var isUpToDate = status.ResultHash is not null && status.ResultHash == folder.Manifest.ResultHash
-                && folder.Count == folder.Grid.Count && status.Doubtful == folder.Manifest.Doubtful;
-            if (isUpToDate || (!folder.IsHolding && RunFolder.IsHeld(folder.FullPath)))
+                && folder.Count == folder.Grid.Count && status.DisputedCells == folder.Manifest.DisputedCells;
+            if (isUpToDate || (!folder.HasLock && RunFolder.IsLocked(folder.FullPath)))
             {
                 return folder;
             }
 
-            folder.Go(DateTime.UtcNow);
+            folder.Continue(DateTime.UtcNow);
             fetching(status.Done - folder.Count);
             var run = new RemoteRun(cluster.Client, folder);
             await run.CollectAsync(async sink =>
@@ -232,7 +232,7 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
     {
         if (status.State == CampaignState.Completed && !folder.IsLarge)
         {
-            Outcome = await Task.Run(() => writeReport(folder, status.Doubtful), stop).WaitAsync(stop);
+            Outcome = await Task.Run(() => writeReport(folder, status.DisputedCells), stop).WaitAsync(stop);
         }
 
         RecordState(status);
@@ -246,7 +246,7 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
             CampaignState.Cancelled => "cancelled",
             _ => "interrupted",
         };
-        folder.End(state, _clock.Elapsed.TotalSeconds, status.Doubtful);
+        folder.End(state, _clock.Elapsed.TotalSeconds, status.DisputedCells);
     }
 
     private sealed class FolderSink(RunFolder folder) : IResultSink

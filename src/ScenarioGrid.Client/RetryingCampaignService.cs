@@ -122,7 +122,7 @@ public sealed class RetryingCampaignService(
             catch (LostConnectionException e)
             {
                 // A rate limit is a response, so waiting for it does not count towards the retry timeout.
-                var wait = e.Wait is { } requested && requested > delay ? requested : delay;
+                var wait = e.RetryAfter is { } requested && requested > delay ? requested : delay;
                 var elapsed = time.GetElapsedTime(e.IsBusy ? callStart : lastResponse);
                 if (elapsed + wait > (e.IsBusy ? MaxRateLimitWait : retryTimeout))
                 {

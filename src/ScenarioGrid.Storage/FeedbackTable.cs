@@ -80,7 +80,7 @@ public static class FeedbackTable
 
     private static double[] GetValues(FeedbackAttribution loop) =>
     [
-        loop.Liquidated.Whole, loop.Liquidated.Cut, loop.Liquidated.AddedLeast,
-        loop.BadDebt.Whole, loop.BadDebt.Cut, loop.BadDebt.AddedLeast,
+        loop.Liquidated.WithImpact, loop.Liquidated.WithoutImpact, loop.Liquidated.AddedLowerBound,
+        loop.BadDebt.WithImpact, loop.BadDebt.WithoutImpact, loop.BadDebt.AddedLowerBound,
     ];
 }

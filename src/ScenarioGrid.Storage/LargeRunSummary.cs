@@ -44,7 +44,7 @@ public sealed record LargeRunSummary(
             }
         }
 
-        var assessment = assessor.Assess(folder.Manifest.IsFinished, folder.Manifest.Doubtful);
+        var assessment = assessor.Assess(folder.Manifest.IsFinished, folder.Manifest.DisputedCells);
         return new LargeRunSummary(assessment, best, failed, hash.ToString());
     }
 

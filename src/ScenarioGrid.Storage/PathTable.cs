@@ -14,10 +14,10 @@ namespace ScenarioGrid.Storage;
 public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPathValueCache
 {
     /// <summary>The name of the base case table and of its folder.</summary>
-    public const string Expected = "paths";
+    public const string BaseCaseTable = "paths";
 
     /// <summary>The name of the stress case table and of its folder.</summary>
-    public const string Others = "stress_cases";
+    public const string StressCaseTable = "stress_cases";
 
     /// <summary>The size in bytes above which per-path results are not stored.</summary>
     private const long MaxBytes = 128 << 20;
@@ -28,17 +28,17 @@ public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPa
 
     /// <inheritdoc/>
     public IReadOnlyList<StressCasePaths> Read(long cell) => earlier is null ? []
-        : [.. new[] { Expected, Others }.SelectMany(table => Read(GetPath(earlier, table, cell)))];
+        : [.. new[] { BaseCaseTable, StressCaseTable }.SelectMany(table => Read(GetPath(earlier, table, cell)))];
 
     /// <summary>
     /// Returns the first objective's measure on every path of a cell. Returns null if the run did not store it or used
     /// importance splitting.
     /// </summary>
-    public static double[]? Ranking(RunFolder folder, long cell)
+    public static double[]? ReadFirstObjective(RunFolder folder, long cell)
     {
         ArgumentNullException.ThrowIfNull(folder);
         return !folder.IsInMemory && folder.Campaign is { RareEvent: null, Objectives: [var first, ..] }
-            && new PathTable(folder).Read(GetPath(folder, Expected, cell)) is [var baseCase, ..]
+            && new PathTable(folder).Read(GetPath(folder, BaseCaseTable, cell)) is [var baseCase, ..]
             ? baseCase.Values[first.Measure] : null;
     }
 
@@ -48,10 +48,10 @@ public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPa
         ArgumentNullException.ThrowIfNull(cases);
         try
         {
-            Write(GetPath(folder, Expected, cell), cell, [.. cases.Take(1)]);
+            Write(GetPath(folder, BaseCaseTable, cell), cell, [.. cases.Take(1)]);
             if (cases.Count > 1)
             {
-                Write(GetPath(folder, Others, cell), cell, [.. cases.Skip(1)]);
+                Write(GetPath(folder, StressCaseTable, cell), cell, [.. cases.Skip(1)]);
             }
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
@@ -70,7 +70,7 @@ public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPa
         DataField[] fields =
         [
             new DataField<long>("cell"), new DataField<int>("path"), new DataField<string>("settings"),
-            .. measures.Select(m => new DataField<double>(ResultTable.Column(folder.Campaign.Measures[m].Name, null))),
+            .. measures.Select(m => new DataField<double>(ResultTable.GetColumnName(folder.Campaign.Measures[m].Name, null))),
         ];
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
         AtomicFile.Write(path, to => ChecksummedParquet.WriteAsync(to, fields, async group =>
@@ -129,7 +129,7 @@ public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPa
         }
 
         double[]?[] values = [.. folder.Campaign.Measures.Select(
-            m => columns.GetValueOrDefault(ResultTable.Column(m.Name, null)))];
+            m => columns.GetValueOrDefault(ResultTable.GetColumnName(m.Name, null)))];
         int[] starts = [.. Enumerable.Range(0, rows).Where(row => paths[row] == 0), rows];
         return [.. starts.Zip(starts.Skip(1), (first, end) =>
             new StressCasePaths(Settings(settings[first]!), [.. values.Select(v => v?[first..end])]))];

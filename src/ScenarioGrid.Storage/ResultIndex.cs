@@ -14,7 +14,7 @@ internal sealed class ResultIndex(long cells)
     private readonly Dictionary<long, CellResult> _results = [];
 
     /// <summary>Whether the results themselves are held.</summary>
-    public bool HoldsResults { get; private set; } = cells <= RunFolder.KeptCellsMost;
+    public bool HoldsResults { get; private set; } = cells <= RunFolder.MaxCellsInMemory;
 
     /// <summary>The number of cells that have a result.</summary>
     public long Count { get; private set; }

@@ -40,11 +40,11 @@ public sealed class ResultTable
         _partial =
             [.. Enumerable.Range(0, campaign.Measures.Count).Where(m => campaign.Measures[m].Port.CanBeUndefined)];
         var estimates = campaign.Measures.SelectMany(m =>
-            campaign.Statistics.SelectMany(s => Fields.Select(f => Column(m.Name, s) + f)));
-        _fields = [new DataField<long>("cell"), .. grid.Axes.Select(a => new DataField<double>(Column(a.Name, null))),
+            campaign.Statistics.SelectMany(s => Fields.Select(f => GetColumnName(m.Name, s) + f)));
+        _fields = [new DataField<long>("cell"), .. grid.Axes.Select(a => new DataField<double>(GetColumnName(a.Name, null))),
             new DataField<int>("paths"), new DataField<string>(ErrorColumn),
             .. estimates.Select(e => new DataField<double>(e)),
-            .. _partial.Select(m => new DataField<int>(Column(campaign.Measures[m].Name, "paths"))),
+            .. _partial.Select(m => new DataField<int>(GetColumnName(campaign.Measures[m].Name, "paths"))),
             new DataField<string>(PackedColumn)];
     }
 
@@ -58,7 +58,7 @@ public sealed class ResultTable
     private int KeyColumns => 3 + _grid.Axes.Count;
 
     /// <summary>Returns the values of the columns after the error column. They are null if the cell failed.</summary>
-    public IEnumerable<object?> Numbers(CellResult result)
+    public IEnumerable<object?> GetValues(CellResult result)
     {
         ArgumentNullException.ThrowIfNull(result);
         return result.Error is not null
@@ -162,7 +162,7 @@ public sealed class ResultTable
     }
 
     /// <summary>Returns the column name for a measure and statistic, such as <c>vaults_badDebt_es99</c>.</summary>
-    public static string Column(string name, string? statistic) =>
+    public static string GetColumnName(string name, string? statistic) =>
         SafeName.ToColumnName(statistic is null ? name : $"{name}_{statistic}");
 
     private static double GetEstimateField(CellResult result, int estimate, int field) => result.Error is not null

@@ -6,7 +6,7 @@ public sealed partial class RunFolder
     /// <summary>
     /// Returns true if a process is computing the run. The operating system releases the lock when that process ends.
     /// </summary>
-    public static bool IsHeld(string path)
+    public static bool IsLocked(string path)
     {
         try
         {
@@ -25,7 +25,7 @@ public sealed partial class RunFolder
     }
 
     /// <summary>True if this instance holds the lock and may write the run.</summary>
-    public bool IsHolding => _lock is not null;
+    public bool HasLock => _lock is not null;
 
     private static string GetLockPath(string path) => Path.Combine(path, "lock");
 
@@ -35,7 +35,7 @@ public sealed partial class RunFolder
         {
             _lock = new FileStream(GetLockPath(FullPath), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
         }
-        catch (IOException) when (IsHeld(FullPath))
+        catch (IOException) when (IsLocked(FullPath))
         {
             throw new RunFolderException($"{Id} is being computed by another process right now");
         }

@@ -8,10 +8,10 @@ public sealed partial class RunFolder
     /// <summary>
     /// The number of cells in a shard. Each complete shard is stored as one Parquet file, called a part.
     /// </summary>
-    public const int PartCells = 256;
+    public const int CellsPerShard = 256;
 
     /// <summary>The number of cells above which results are not cached, but read one shard at a time.</summary>
-    public const long KeptCellsMost = 200_000;
+    public const long MaxCellsInMemory = 200_000;
 
     private readonly Dictionary<int, (Journal Journal, Dictionary<long, CellResult> Results)> _open = [];
     private readonly ResultIndex _index;
@@ -73,13 +73,13 @@ public sealed partial class RunFolder
             return;
         }
 
-        foreach (var shard in results.GroupBy(r => (int)(r.Cell / PartCells)))
+        foreach (var shard in results.GroupBy(r => (int)(r.Cell / CellsPerShard)))
         {
             Add(shard.Key, shard);
         }
     }
 
-    private int Shards => (int)((_grid.Count + PartCells - 1) / PartCells);
+    private int Shards => (int)((_grid.Count + CellsPerShard - 1) / CellsPerShard);
 
     private ShardFiles ShardFiles => new(FullPath, Shards);
 
@@ -197,7 +197,7 @@ public sealed partial class RunFolder
         return results;
     }
 
-    private static long GetFirstCell(int shard) => (long)shard * PartCells;
+    private static long GetFirstCell(int shard) => (long)shard * CellsPerShard;
 
     /// <summary>Writes the Parquet files of shards that were completed just before the process ended.</summary>
     private void WriteCompleteShards()
@@ -213,7 +213,7 @@ public sealed partial class RunFolder
         }
     }
 
-    private int CountCells(int shard) => (int)Math.Min(PartCells, _grid.Count - GetFirstCell(shard));
+    private int CountCells(int shard) => (int)Math.Min(CellsPerShard, _grid.Count - GetFirstCell(shard));
 
     private void WritePart(int shard, IEnumerable<CellResult> results)
     {

@@ -108,9 +108,9 @@ public sealed partial class RunFolder : IDisposable
 
     /// <summary>Resumes the run, unless this instance already holds its lock.</summary>
     /// <exception cref="RunFolderException">Another process writes this run right now.</exception>
-    public void Go(DateTime nowUtc)
+    public void Continue(DateTime nowUtc)
     {
-        if (!IsHolding)
+        if (!HasLock)
         {
             Resume(nowUtc);
         }
@@ -122,7 +122,7 @@ public sealed partial class RunFolder : IDisposable
     /// <param name="disputedCells">The number of disputed cells; null keeps the number in the manifest.</param>
     public void End(string state, double seconds, long? disputedCells = null)
     {
-        var disputed = disputedCells ?? _manifest.Doubtful;
+        var disputed = disputedCells ?? _manifest.DisputedCells;
         var summary = state == "completed" ? ResultSummary.Compute(Campaign, _grid, Read()) : null;
         var last = _manifest.Attempts[^1] with
         {
@@ -134,7 +134,7 @@ public sealed partial class RunFolder : IDisposable
             State = state,
             Status = (summary?.Status ?? RunStatus.Incomplete).GivenProgress(summary is not null, disputed),
             ResultHash = summary?.Hash,
-            Doubtful = disputed,
+            DisputedCells = disputed,
             Attempts = [.. _manifest.Attempts.SkipLast(1), last],
         });
         if (state == "completed" && !IsInMemory && Directory.Exists(Path.Combine(FullPath, "journal")))
@@ -163,7 +163,7 @@ public sealed partial class RunFolder : IDisposable
         + $"{RuntimeInformation.FrameworkDescription}";
 
     /// <summary>Computes the input hash of a campaign file: its SHA-256 in lower-case hexadecimal.</summary>
-    public static string HashOf(byte[] text) => Convert.ToHexStringLower(SHA256.HashData(text));
+    public static string ComputeInputHash(byte[] text) => Convert.ToHexStringLower(SHA256.HashData(text));
 
     public void Dispose()
     {

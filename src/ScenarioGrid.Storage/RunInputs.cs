@@ -42,7 +42,7 @@ internal static class RunInputs
         }
 
         var bytes = ReadCampaignFile(file);
-        if (RunFolder.HashOf(bytes) != inputHash)
+        if (RunFolder.ComputeInputHash(bytes) != inputHash)
         {
             throw new RunFolderException($"{file} was changed after the run started; restore it, or start a new run");
         }

@@ -69,7 +69,7 @@ public sealed record RunManifest
     /// </summary>
     [JsonPropertyName("disputedCells")]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public long Doubtful { get; init; }
+    public long DisputedCells { get; init; }
 
     /// <summary>Every attempt to compute the run, oldest first.</summary>
     public IReadOnlyList<RunAttempt> Attempts { get; init; } = [];
@@ -117,7 +117,7 @@ public sealed record RunManifest
         Paths = campaign.Paths,
         Cells = new CellGrid(campaign.Sweep, campaign.Seed).Count,
         BlockPaths = blockPaths,
-        InputHash = RunFolder.HashOf(Encoding.UTF8.GetBytes(campaign.Text)),
+        InputHash = RunFolder.ComputeInputHash(Encoding.UTF8.GetBytes(campaign.Text)),
         Machine = origin is null ? RunFolder.MachineText : $"cluster {origin.Cluster}",
         Cluster = origin is { CanBeFetched: true } ? origin.Cluster : null,
         State = "running",

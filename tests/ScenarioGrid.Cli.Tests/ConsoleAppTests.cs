@@ -11,7 +11,7 @@ public class ConsoleAppTests
     [InlineData("there is no option '--pths' (did you mean '--paths'?)", "validate", "a.yaml", "--pths", "3")]
     public async Task A_mistyped_command_or_option_gets_a_suggestion(string line, params string[] args)
     {
-        var ended = (await ConsoleRun.Of(args)).Expect(ExitCode.Usage);
+        var ended = (await ConsoleRun.RunAsync(args)).Expect(ExitCode.Usage);
         Assert.Equal(line, ended.ErrorLines[0]);
         Assert.StartsWith("try: scenariogrid ", ended.ErrorLines[1], StringComparison.Ordinal);
         Assert.Equal(2, ended.ErrorLines.Length);
@@ -27,7 +27,7 @@ public class ConsoleAppTests
     [InlineData("export", "done", "--format", "arrow")]
     public async Task A_usage_error_exits_with_2_and_prints_no_results(params string[] args)
     {
-        var ended = (await ConsoleRun.Of(args)).Expect(ExitCode.Usage);
+        var ended = (await ConsoleRun.RunAsync(args)).Expect(ExitCode.Usage);
         Assert.Empty(ended.Out);
         Assert.NotEmpty(ended.ErrorLines);
     }
@@ -37,7 +37,7 @@ public class ConsoleAppTests
     [InlineData("explain", "nothing-of-that-name-at-all")]
     [InlineData("init", "nothing")]
     public async Task An_unknown_run_name_or_template_exits_with_4(params string[] args) =>
-        Assert.Single((await ConsoleRun.Of(args)).Expect(ExitCode.NotFound).ErrorLines);
+        Assert.Single((await ConsoleRun.RunAsync(args)).Expect(ExitCode.NotFound).ErrorLines);
 
     [Theory]
     [InlineData("break", "reverse-stress")]
@@ -45,7 +45,7 @@ public class ConsoleAppTests
     [InlineData("search", "balance")]
     public async Task An_alias_selects_its_command(string alias, string command)
     {
-        var help = (await ConsoleRun.Of(alias, "--help")).Expect(ExitCode.Ok);
+        var help = (await ConsoleRun.RunAsync(alias, "--help")).Expect(ExitCode.Ok);
 
         Assert.Contains($"scenariogrid {command} <file>", help.Out, StringComparison.Ordinal);
     }
@@ -57,7 +57,7 @@ public class ConsoleAppTests
     {
         var model = Repository.Path("models", "bridge.yaml");
 
-        var ended = await ConsoleRun.Of(["check", model, "--set", "C=2", .. option]);
+        var ended = await ConsoleRun.RunAsync(["check", model, "--set", "C=2", .. option]);
 
         var warning = Assert.Single(ended.Expect(ExitCode.Undecided).ErrorLines);
         Assert.Matches("RENAMED.*'--max-states'", warning);
@@ -66,7 +66,7 @@ public class ConsoleAppTests
     [Fact]
     public async Task Every_command_summary_fits_a_line_of_80_columns()
     {
-        var help = (await ConsoleRun.Of("--help")).Expect(ExitCode.Ok);
+        var help = (await ConsoleRun.RunAsync("--help")).Expect(ExitCode.Ok);
 
         var commands = help.OutLines.Skip(1).TakeWhile(line => line != "Options");
         Assert.All(commands, line => Assert.True(line.Length <= 80, line));
@@ -75,8 +75,8 @@ public class ConsoleAppTests
     [Fact]
     public async Task Help_goes_to_standard_output_and_names_the_exit_codes()
     {
-        using var child = Child.Start("--help");
-        var ended = (await child.End()).Expect(ExitCode.Ok);
+        using var child = CliProcess.Start("--help");
+        var ended = (await child.WaitForExitAsync()).Expect(ExitCode.Ok);
         Assert.Contains("130 interrupted", ended.Out.ReplaceLineEndings(" "), StringComparison.Ordinal);
         Assert.Empty(ended.Error);
     }
@@ -85,9 +85,9 @@ public class ConsoleAppTests
     public async Task Results_go_to_standard_output_and_messages_to_standard_error()
     {
         using var folder = new TempFolder();
-        using var child = Child.Start(
+        using var child = CliProcess.Start(
             "run", SmallRun.File, "--runs", folder.Path, "--cells", "twap.window=5m", "-o", "csv");
-        var ended = (await child.End()).Expect(ExitCode.Ok);
+        var ended = (await child.WaitForExitAsync()).Expect(ExitCode.Ok);
         Assert.StartsWith("cell,status,", ended.Out, StringComparison.Ordinal);
         Assert.Equal(5, ended.OutLines.Length);
         Assert.StartsWith("small-01: 4 cells x 64 paths x 240 ticks", ended.Error, StringComparison.Ordinal);
@@ -98,9 +98,9 @@ public class ConsoleAppTests
     public async Task Piped_output_has_no_colour_and_no_redrawn_line()
     {
         using var folder = new TempFolder();
-        using var child = Child.With(
+        using var child = CliProcess.StartWith(
             new() { ["TERM"] = "xterm-256color" }, "run", SmallRun.File, "--runs", folder.Path);
-        var ended = (await child.End()).Expect(ExitCode.Ok);
+        var ended = (await child.WaitForExitAsync()).Expect(ExitCode.Ok);
         Assert.DoesNotContain('\u001b', ended.Out + ended.Error);
         Assert.DoesNotContain('\r', ended.Out + ended.Error);
     }
@@ -111,23 +111,23 @@ public class ConsoleAppTests
     [InlineData("TERM=dumb", false)]
     public async Task Colour_is_used_on_a_terminal_unless_it_is_turned_off(string environment, bool isColoured)
     {
-        using var child = Child.Shell($"{environment} script -qec \"$SG explain es99\" /dev/null");
-        var ended = (await child.End()).Expect(ExitCode.Ok);
+        using var child = CliProcess.StartShell($"{environment} script -qec \"$SG explain es99\" /dev/null");
+        var ended = (await child.WaitForExitAsync()).Expect(ExitCode.Ok);
         Assert.Equal(isColoured, ended.Out.Contains("\u001b[1m", StringComparison.Ordinal));
     }
 
     [Fact]
     public async Task A_full_standard_output_exits_with_74()
     {
-        using var child = Child.Shell("$SG schema > /dev/full");
-        var ended = (await child.End()).Expect(ExitCode.CannotWrite);
+        using var child = CliProcess.StartShell("$SG schema > /dev/full");
+        var ended = (await child.WaitForExitAsync()).Expect(ExitCode.CannotWrite);
         Assert.Single(ended.ErrorLines);
     }
 
     [Fact]
     public async Task A_closed_pipe_is_not_an_error()
     {
-        using var child = Child.Shell("$SG schema | head -1");
-        Assert.Equal(["{"], (await child.End()).Expect(ExitCode.Ok).OutLines);
+        using var child = CliProcess.StartShell("$SG schema | head -1");
+        Assert.Equal(["{"], (await child.WaitForExitAsync()).Expect(ExitCode.Ok).OutLines);
     }
 }

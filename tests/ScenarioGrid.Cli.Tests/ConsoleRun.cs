@@ -12,10 +12,10 @@ internal static class ConsoleRun
 
     private static readonly SemaphoreSlim s_consoleLock = new(1, 1);
 
-    public static Task<Ended> Of(params string[] args) => Of(() => ConsoleApp.RunAsync(args));
+    public static Task<CliResult> RunAsync(params string[] args) => RunAsync(() => ConsoleApp.RunAsync(args));
 
     /// <summary>Runs a function with the console captured.</summary>
-    public static async Task<Ended> Of(Func<Task<int>> run)
+    public static async Task<CliResult> RunAsync(Func<Task<int>> run)
     {
         await s_consoleLock.WaitAsync();
         var output = Console.Out;
@@ -26,7 +26,7 @@ internal static class ConsoleRun
         {
             Console.SetOut(capturedOutput);
             Console.SetError(capturedError);
-            return new Ended(
+            return new CliResult(
                 await Task.Run(run).WaitAsync(s_limit), capturedOutput.ToString(), capturedError.ToString());
         }
         catch (TimeoutException)
@@ -43,14 +43,14 @@ internal static class ConsoleRun
 }
 
 /// <summary>The exit code and the output of a command.</summary>
-internal sealed record Ended(int Exit, string Out, string Error)
+internal sealed record CliResult(int Exit, string Out, string Error)
 {
     public string[] OutLines => Out.Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
     public string[] ErrorLines => Error.Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
     /// <summary>Asserts the exit code, showing the output on failure, and returns this result.</summary>
-    public Ended Expect(int exit)
+    public CliResult Expect(int exit)
     {
         var text = new StringBuilder().AppendLine(Out).AppendLine(Error);
         Assert.True(Exit == exit, $"exit {Exit} instead of {exit}:\n{text}");

@@ -22,23 +22,23 @@ public sealed class InterruptionTests : IDisposable
     [InlineData("TERM", "export")]
     public async Task One_signal_ends_a_blocked_command(string signal, string command, params string[] arguments)
     {
-        using var child = Child.Start([command, "blocked", .. arguments, "--runs", _folder.Path]);
+        using var child = CliProcess.Start([command, "blocked", .. arguments, "--runs", _folder.Path]);
         await using var pipe = await NamedPipe.WaitForReaderAsync(_manifest);
 
         child.Signal(signal);
 
-        (await child.End()).Expect(ExitCode.Interrupted);
+        (await child.WaitForExitAsync()).Expect(ExitCode.Interrupted);
     }
 
     [Fact]
     public async Task The_timeout_of_a_query_includes_opening_the_run_and_leaves_no_temporary_files()
     {
         var temporary = Directory.CreateDirectory(_folder["temporary"]);
-        using var child = Child.With(
+        using var child = CliProcess.StartWith(
             new() { ["TMPDIR"] = temporary.FullName },
             "query", "blocked", "select 1", "--timeout", "0.1s", "--runs", _folder.Path);
 
-        (await child.End()).Expect(ExitCode.TimedOut);
+        (await child.WaitForExitAsync()).Expect(ExitCode.TimedOut);
 
         Assert.Empty(temporary.GetDirectories("scenariogrid-*"));
     }

@@ -13,7 +13,7 @@ internal static class MiniSchema
         ["$schema", "$ref", "title", "description", "default", "examples", "definitions", "then", "required",
             "additionalProperties"];
 
-    public static IReadOnlyList<string> Faults(JsonObject root, JsonNode? value)
+    public static IReadOnlyList<string> Validate(JsonObject root, JsonNode? value)
     {
         var errors = new List<string>();
         Check(root, root, value, "", errors);

@@ -18,5 +18,5 @@ internal static class NamedPipe
     /// <summary>Waits until a process opens the pipe. That process stays blocked until the stream is closed.</summary>
     public static Task<FileStream> WaitForReaderAsync(string path) =>
         Task.Run(() => new FileStream(path, FileMode.Open, FileAccess.Write, FileShare.ReadWrite))
-            .WaitAsync(Child.HangLimit);
+            .WaitAsync(CliProcess.HangLimit);
 }

@@ -10,7 +10,7 @@ public class RunCompletionTests
         using var stop = new CancellationTokenSource();
         using var never = new ManualResetEventSlim();
         var started = new TaskCompletionSource();
-        var computing = RunCompletion.PromptlyAsync(() =>
+        var computing = RunCompletion.RunCancellableAsync(() =>
         {
             started.SetResult();
             return never.Wait(TimeSpan.FromSeconds(60));
@@ -25,5 +25,5 @@ public class RunCompletionTests
     [Fact]
     public async Task An_exception_of_the_computation_reaches_the_caller() =>
         await Assert.ThrowsAsync<CommandException>(() =>
-        RunCompletion.PromptlyAsync<int>(() => throw new CommandException(ExitCode.Usage, "no"), default));
+        RunCompletion.RunCancellableAsync<int>(() => throw new CommandException(ExitCode.Usage, "no"), default));
 }

@@ -17,10 +17,10 @@ public sealed class SmallRun : IAsyncLifetime
 
     public string Run => Path.Combine(Root, "done");
 
-    internal Ended Ended { get; private set; } = null!;
+    internal CliResult Result { get; private set; } = null!;
 
     public async Task InitializeAsync() =>
-        Ended = (await ConsoleRun.Of("run", File, "--runs", Root, "--id", "done")).Expect(ExitCode.Ok);
+        Result = (await ConsoleRun.RunAsync("run", File, "--runs", Root, "--id", "done")).Expect(ExitCode.Ok);
 
     public Task DisposeAsync()
     {

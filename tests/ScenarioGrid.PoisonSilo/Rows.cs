@@ -29,7 +29,7 @@ internal static class Rows
         {
             for (long from = 0; ;)
             {
-                var page = ResultsWire.Read(
+                var page = ShardPageFormat.Read(
                     await Get(http, $"/api/v1/campaigns/{campaign}/results?shard={shard}&from={from}"));
                 foreach (var result in page.Batches.SelectMany(PackedResults.Read))
                 {

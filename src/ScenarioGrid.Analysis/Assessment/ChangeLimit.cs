@@ -28,7 +28,7 @@ public sealed record ChangeLimit(
     /// <param name="text">The condition.</param>
     /// <param name="campaign">The campaign that defines the measures and their units.</param>
     /// <param name="diagnostics">Receives the errors.</param>
-    public static ChangeLimit? Read(string text, Campaign campaign, DiagnosticBag diagnostics)
+    public static ChangeLimit? Parse(string text, Campaign campaign, DiagnosticBag diagnostics)
     {
         ArgumentNullException.ThrowIfNull(text);
         ArgumentNullException.ThrowIfNull(campaign);

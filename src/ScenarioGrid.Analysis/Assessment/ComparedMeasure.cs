@@ -9,7 +9,7 @@ namespace ScenarioGrid.Analysis.Assessment;
 /// <summary>A statistic of a measure, compared between a baseline cell and another cell.</summary>
 /// <param name="Measure">The name of the measure, such as <c>vaults.badDebt</c>.</param>
 /// <param name="Statistic">The name of the statistic, such as <c>es99</c>.</param>
-/// <param name="Words">The display label of the statistic and measure.</param>
+/// <param name="Label">The display label of the statistic and measure.</param>
 /// <param name="Unit">The unit of the statistic.</param>
 /// <param name="From">The estimate in the baseline cell.</param>
 /// <param name="To">The estimate in the other cell.</param>
@@ -19,7 +19,7 @@ namespace ScenarioGrid.Analysis.Assessment;
 /// better.
 /// </param>
 public sealed record ComparedMeasure(
-    string Measure, string Statistic, string Words, UnitInfo Unit, Estimate From, Estimate To, Estimate Difference,
+    string Measure, string Statistic, string Label, UnitInfo Unit, Estimate From, Estimate To, Estimate Difference,
     Change? Change)
 {
     /// <summary>Compares a statistic between two cells. Returns null if either cell does not have it.</summary>
@@ -49,7 +49,7 @@ public sealed record ComparedMeasure(
     {
         if (!difference.IsMaterial)
         {
-            return Selection.Change.WithinNoise;
+            return Selection.Change.NotSignificant;
         }
 
         if (isLowerBetter is null)

@@ -17,22 +17,22 @@ public sealed record RunOutcome(
     IReadOnlyList<CellSeries> Series, Provenance Provenance)
 {
     /// <summary>The effect of liquidation feedback loops in the reported cells. May be empty.</summary>
-    public IReadOnlyList<FeedbackAttribution> Loops { get; init; } = [];
+    public IReadOnlyList<FeedbackAttribution> Feedback { get; init; } = [];
 
     /// <summary>
     /// The cost breakdown of the change from the current to the recommended configuration, followed by one for each
     /// changed setting alone. It is empty if the campaign declares no costs.
     /// </summary>
-    public IReadOnlyList<CostBenefit> Ledgers { get; init; } = [];
+    public IReadOnlyList<CostBenefit> CostBenefits { get; init; } = [];
 
     /// <summary>The notes that a reverse stress test stored with the run. May be empty.</summary>
-    public IReadOnlyList<string> Breaking { get; init; } = [];
+    public IReadOnlyList<string> ReverseStressNotes { get; init; } = [];
 
     /// <summary>True until the run has completed. Results may still be added or replaced.</summary>
-    public bool IsGrowing { get; init; }
+    public bool IsInProgress { get; init; }
 
     /// <summary>The number of cells with disputed results. If there are any, the run cannot pass.</summary>
-    public long Doubtful { get; init; }
+    public long DisputedCells { get; init; }
 
     /// <summary>
     /// The service level of the whole system in the recommended cell, or null if it was not computed.

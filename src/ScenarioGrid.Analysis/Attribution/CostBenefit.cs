@@ -9,8 +9,8 @@ namespace ScenarioGrid.Analysis.Attribution;
 /// <param name="Cause">The display name of the cost item.</param>
 /// <param name="From">The mean cost before the change.</param>
 /// <param name="To">The mean cost after the change.</param>
-/// <param name="More">The mean increase, paired by path.</param>
-public sealed record CostLine(string Cause, double From, double To, Estimate More);
+/// <param name="Increase">The mean increase, paired by path.</param>
+public sealed record CostLine(string Cause, double From, double To, Estimate Increase);
 
 /// <summary>The costs and savings of a change of settings, by cost item, under common random numbers.</summary>
 /// <param name="From">The cell before the change.</param>
@@ -23,23 +23,23 @@ public sealed record CostBenefit(long From, long To, IReadOnlyList<CostLine> Lin
     {
         get
         {
-            var increase = Lines[^1].More;
+            var increase = Lines[^1].Increase;
             return increase with { Value = -increase.Value, Low = -increase.High, High = -increase.Low };
         }
     }
 
     /// <summary>The total increase of the items that become more expensive.</summary>
-    public double Dearer => Lines.SkipLast(1).Sum(l => Math.Max(l.More.Value, 0));
+    public double AddedCosts => Lines.SkipLast(1).Sum(l => Math.Max(l.Increase.Value, 0));
 
     /// <summary>The total decrease of the items that become cheaper.</summary>
-    public double Cheaper => Lines.SkipLast(1).Sum(l => Math.Max(-l.More.Value, 0));
+    public double Savings => Lines.SkipLast(1).Sum(l => Math.Max(-l.Increase.Value, 0));
 
     /// <summary>Compares the costs of two cells.</summary>
     /// <param name="campaign">A campaign that declares costs.</param>
     /// <param name="from">The cell before the change.</param>
     /// <param name="to">The cell after the change.</param>
     /// <param name="getValues">Returns the values of a cell, indexed by measure and path.</param>
-    public static CostBenefit Of(Campaign campaign, long from, long to, Func<long, double[][]> getValues)
+    public static CostBenefit Compute(Campaign campaign, long from, long to, Func<long, double[][]> getValues)
     {
         ArgumentNullException.ThrowIfNull(campaign);
         ArgumentNullException.ThrowIfNull(getValues);
@@ -60,7 +60,7 @@ public sealed record CostBenefit(long From, long To, IReadOnlyList<CostLine> Lin
     /// Returns the pairs of cells to compare. The first is the current and the recommended configuration. The others
     /// change only one of the differing settings, if such a cell was evaluated.
     /// </summary>
-    public static IReadOnlyList<(long From, long To)> Changes(Campaign campaign, Frontier frontier)
+    public static IReadOnlyList<(long From, long To)> FindChanges(Campaign campaign, Frontier frontier)
     {
         ArgumentNullException.ThrowIfNull(campaign);
         ArgumentNullException.ThrowIfNull(frontier);

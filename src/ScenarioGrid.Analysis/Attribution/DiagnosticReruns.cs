@@ -19,11 +19,11 @@ public static class DiagnosticReruns
     /// Selects the cells for feedback attribution. In order of priority, they are the recommended cell, the current
     /// configuration, the first runner-up and the neighbours.
     /// </summary>
-    public static IReadOnlyList<long> Looped(Campaign campaign, Frontier frontier)
+    public static IReadOnlyList<long> SelectFeedbackCells(Campaign campaign, Frontier frontier)
     {
         ArgumentNullException.ThrowIfNull(campaign);
         ArgumentNullException.ThrowIfNull(frontier);
-        if (!FeedbackAttribution.IsIn(campaign))
+        if (!FeedbackAttribution.HasFeedbackLoop(campaign))
         {
             return [];
         }
@@ -42,7 +42,7 @@ public static class DiagnosticReruns
     /// <param name="plan">The plan of the campaign.</param>
     /// <param name="frontier">The analysis of the campaign's results.</param>
     /// <param name="feedbackCells">The cells selected for feedback attribution.</param>
-    public static DiagnosticResults Of(ScenarioPlan plan, Frontier frontier, IReadOnlyList<long> feedbackCells)
+    public static DiagnosticResults Run(ScenarioPlan plan, Frontier frontier, IReadOnlyList<long> feedbackCells)
     {
         ArgumentNullException.ThrowIfNull(plan);
         ArgumentNullException.ThrowIfNull(frontier);
@@ -52,7 +52,7 @@ public static class DiagnosticReruns
         var measures = SelectMeasures(plan.Campaign);
         int[] recorded = service < 0 ? measures : [.. measures, service];
         var noImpact = new ScenarioPlan(plan.Campaign, plan.BlockPaths, withoutFeedback: true);
-        var changes = CostBenefit.Changes(plan.Campaign, frontier);
+        var changes = CostBenefit.FindChanges(plan.Campaign, frontier);
         int[] GetRecordedMeasures(long cell) => charted.Contains(cell) ? recorded : [];
         CellPaths? Simulate((long Cell, bool HasImpact) run) => run.HasImpact
             ? SeriesRecorder.Record(monitored, run.Cell, GetRecordedMeasures(run.Cell))
@@ -65,10 +65,10 @@ public static class DiagnosticReruns
 
         var series = charted.SelectMany(cell => CreateAllSeries(plan, cell, measures, GetPaths(cell)));
         var feedback = feedbackCells.SelectMany(cell => runs[(cell, false)] is { } withoutImpact
-            ? FeedbackAttribution.Of(plan.Campaign, cell, GetPaths(cell).FinalValues, withoutImpact.FinalValues)
+            ? FeedbackAttribution.Compute(plan.Campaign, cell, GetPaths(cell).FinalValues, withoutImpact.FinalValues)
             : []);
         var costs = changes.Select(
-            c => CostBenefit.Of(plan.Campaign, c.From, c.To, cell => GetPaths(cell).FinalValues));
+            c => CostBenefit.Compute(plan.Campaign, c.From, c.To, cell => GetPaths(cell).FinalValues));
         ServiceCurve? curve = null;
         if (charted is [var recommended, ..] && service >= 0)
         {

@@ -19,16 +19,16 @@ public sealed record FeedbackAttribution(long Cell, string Instance, LoopEffect 
     /// The additional liquidations per dollar that is liquidated without price impact. It is infinite if only the price
     /// impact causes liquidations.
     /// </summary>
-    public double Gain => Liquidated.Whole == Liquidated.Cut ? 0 : Liquidated.Whole / Liquidated.Cut - 1;
+    public double Gain => Liquidated.WithImpact == Liquidated.WithoutImpact ? 0 : Liquidated.WithImpact / Liquidated.WithoutImpact - 1;
 
     /// <summary>True if the loop adds a material amount of liquidations, at 95 % confidence.</summary>
-    public bool AddsLiquidations => Liquidated.AddedLeast > MinMaterialShare * Liquidated.Cut;
+    public bool AddsLiquidations => Liquidated.AddedLowerBound > MinMaterialShare * Liquidated.WithoutImpact;
 
     /// <summary>True if the loop adds a material amount of liquidations or bad debt, at 95 % confidence.</summary>
-    public bool Adds => AddsLiquidations || BadDebt.AddedLeast > MinMaterialShare * Liquidated.Cut;
+    public bool IsMaterial => AddsLiquidations || BadDebt.AddedLowerBound > MinMaterialShare * Liquidated.WithoutImpact;
 
     /// <summary>Returns true if an instance of the campaign makes forced sales.</summary>
-    public static bool IsIn(Campaign campaign)
+    public static bool HasFeedbackLoop(Campaign campaign)
     {
         ArgumentNullException.ThrowIfNull(campaign);
         return FindLoops(campaign).Any();
@@ -40,12 +40,12 @@ public sealed record FeedbackAttribution(long Cell, string Instance, LoopEffect 
     /// <param name="withImpact">The values with price impact, indexed by measure and path.</param>
     /// <param name="withoutImpact">The values without price impact.</param>
     /// <returns>One attribution for each instance that makes forced sales.</returns>
-    public static IEnumerable<FeedbackAttribution> Of(
+    public static IEnumerable<FeedbackAttribution> Compute(
         Campaign campaign, long cell, double[][] withImpact, double[][] withoutImpact)
     {
         ArgumentNullException.ThrowIfNull(campaign);
         return FindLoops(campaign).Select(m => new FeedbackAttribution(cell, m.Instance,
-            LoopEffect.Of(withImpact[m.Forced], withoutImpact[m.Forced]), LoopEffect.Of(
+            LoopEffect.Compute(withImpact[m.Forced], withoutImpact[m.Forced]), LoopEffect.Compute(
                 withImpact[m.Loss], withoutImpact[m.Loss])));
     }
 
@@ -59,13 +59,13 @@ public sealed record FeedbackAttribution(long Cell, string Instance, LoopEffect 
 }
 
 /// <summary>A measure with and without the price impact of forced sales.</summary>
-/// <param name="Whole">The mean with price impact.</param>
-/// <param name="Cut">The mean over the same paths if forced sales are filled without moving the price.</param>
-/// <param name="AddedLeast">The lower 95 % confidence bound of the difference, paired by path.</param>
-public readonly record struct LoopEffect(double Whole, double Cut, double AddedLeast)
+/// <param name="WithImpact">The mean with price impact.</param>
+/// <param name="WithoutImpact">The mean over the same paths if forced sales are filled without moving the price.</param>
+/// <param name="AddedLowerBound">The lower 95 % confidence bound of the difference, paired by path.</param>
+public readonly record struct LoopEffect(double WithImpact, double WithoutImpact, double AddedLowerBound)
 {
     /// <summary>Compares the values of the same paths with and without price impact.</summary>
-    public static LoopEffect Of(double[] withImpact, double[] withoutImpact) =>
+    public static LoopEffect Compute(double[] withImpact, double[] withoutImpact) =>
         new(new Sample(withImpact).Mean, new Sample(withoutImpact).Mean,
             PairedDifference.Compute(withImpact, withoutImpact).Low);
 }

@@ -13,7 +13,7 @@ public enum Change
     Worse,
 
     /// <summary>The difference is within sampling error, or too small to affect a choice.</summary>
-    WithinNoise,
+    NotSignificant,
 }
 
 /// <summary>The change of one objective from a reference cell to another cell.</summary>
@@ -34,7 +34,7 @@ public sealed record ObjectiveChange(string Measure, double From, double To, Est
 
     private static ObjectiveChange Create(Objective objective, Difference difference)
     {
-        var change = Change.WithinNoise;
+        var change = Change.NotSignificant;
         if (difference.IsMaterial)
         {
             var isLower = difference.Estimate.Value < 0;

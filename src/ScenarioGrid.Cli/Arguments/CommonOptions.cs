@@ -53,14 +53,14 @@ public static class CommonOptions
     /// <summary>Returns the block size if it is valid, and throws a usage error otherwise.</summary>
     public static int CheckBlock(int paths)
     {
-        Check(ScenarioPlan.IsValidBlockSize(paths), $"--block must be {ScenarioPlan.BlockSizeRule}");
+        Require(ScenarioPlan.IsValidBlockSize(paths), $"--block must be {ScenarioPlan.BlockSizeRule}");
         return paths;
     }
 
     /// <summary>Returns the number of workers if it is valid, and throws a usage error otherwise.</summary>
     public static int CheckWorkers(int workers)
     {
-        Check(workers is >= 1 and <= 1024, "--workers must be between 1 and 1024");
+        Require(workers is >= 1 and <= 1024, "--workers must be between 1 and 1024");
         return workers;
     }
 
@@ -68,7 +68,7 @@ public static class CommonOptions
     public static void CheckMemory(ScenarioPlan plan, int workers)
     {
         var problem = WorkerMemory.CheckBudget(plan, WorkerMemory.GetBudget(workers));
-        Check(problem is null, problem!);
+        Require(problem is null, problem!);
     }
 
     public static void AddTo(Command command, params Option[] options)
@@ -97,16 +97,16 @@ public static class CommonOptions
     /// <exception cref="CommandException">No run matches, or several do.</exception>
     public static async Task<RunFolder> OpenAsync(
         string root, string id, ComponentCatalog catalog, bool repair = false) =>
-        await RunFolder.OpenAsync(Need(root, id), catalog, repair);
+        await RunFolder.OpenAsync(GetRunPath(root, id), catalog, repair);
 
     /// <summary>Returns the folder of a run, given its id, a unique prefix of the id, or its path.</summary>
     /// <exception cref="CommandException">No run matches, or several do.</exception>
-    public static string Need(string root, string id) => Locate(root, id) ?? throw new CommandException(
+    public static string GetRunPath(string root, string id) => FindRunPath(root, id) ?? throw new CommandException(
         ExitCode.NotFound, $"there is no run '{id}' in {root}{Suggestion.Text(id, RunFolder.ListIds(root))}");
 
-    /// <summary>Returns the folder of a run like <see cref="Need"/>, or null if no run matches.</summary>
+    /// <summary>Returns the folder of a run like <see cref="GetRunPath"/>, or null if no run matches.</summary>
     /// <exception cref="CommandException">Several runs match.</exception>
-    public static string? Locate(string root, string id)
+    public static string? FindRunPath(string root, string id)
     {
         var isPath = id.Contains('/', StringComparison.Ordinal);
         if (id.Length > 0 && !isPath && Directory.Exists(Path.Combine(root, id)))
@@ -130,7 +130,7 @@ public static class CommonOptions
     }
 
     /// <summary>Throws a usage error (exit code 2) unless the condition holds.</summary>
-    public static void Check(bool isOk, string message)
+    public static void Require(bool isOk, string message)
     {
         if (!isOk)
         {
@@ -145,5 +145,5 @@ public static class CommonOptions
 
     /// <summary>Checks that an id is safe to use as a file name.</summary>
     public static void CheckName(string? id) =>
-        Check(id is null || SafeName.IsValid(id), $"OUTPUT_NAME: '{id}' is not a valid name; {SafeName.Rule}");
+        Require(id is null || SafeName.IsValid(id), $"OUTPUT_NAME: '{id}' is not a valid name; {SafeName.Rule}");
 }

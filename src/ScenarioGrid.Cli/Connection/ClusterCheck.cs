@@ -10,7 +10,7 @@ namespace ScenarioGrid.Cli.Connection;
 /// <param name="link">The cluster.</param>
 /// <param name="catalog">The catalog of this process.</param>
 /// <param name="terminal">Receives the check's id and warnings.</param>
-public sealed class ClusterCheck(ClusterLink link, ComponentCatalog catalog, Terminal terminal)
+public sealed class ClusterCheck(ClusterConnection link, ComponentCatalog catalog, Terminal terminal)
 {
     /// <summary>Runs the check on the cluster, then decides here any leads-to property that was too large for a
     /// silo.</summary>
@@ -25,7 +25,7 @@ public sealed class ClusterCheck(ClusterLink link, ComponentCatalog catalog, Ter
     {
         var client = link.Client;
         var job = await client.SubmitCheckAsync(request);
-        terminal.Note($"{job.Id} is running at {link.Address}");
+        terminal.WriteMessage($"{job.Id} is running at {link.Address}");
         try
         {
             job = await client.FollowCheckAsync(job.Id, status => progress(status.ToProgress()), stop);
@@ -38,12 +38,12 @@ public sealed class ClusterCheck(ClusterLink link, ComponentCatalog catalog, Ter
 
         if (job.Engine != ClusterVersion.Compute(catalog))
         {
-            terminal.Note(
+            terminal.WriteMessage(
                 $"{job.Id} was computed by engine {job.Engine}; this is {ClusterVersion.Compute(catalog)}");
         }
 
         var result = job.Status!;
-        var outcome = await RunCompletion.PromptlyAsync(
+        var outcome = await RunCompletion.RunCancellableAsync(
             () => LivenessChecker.Decide(model, result.ToOutcome()!, stop: stop), stop);
         return (outcome, TimeSpan.FromSeconds(result.Seconds));
     }
@@ -56,7 +56,7 @@ public sealed class ClusterCheck(ClusterLink link, ComponentCatalog catalog, Ter
         }
         catch (Exception e) when (e is GridException or CommandException or ClusterConnectionException)
         {
-            terminal.Note($"could not cancel {check} ({e.Message}); it stops by itself within five minutes");
+            terminal.WriteMessage($"could not cancel {check} ({e.Message}); it stops by itself within five minutes");
         }
     }
 }

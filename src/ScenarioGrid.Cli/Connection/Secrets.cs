@@ -12,7 +12,7 @@ public static class Secrets
 {
     /// <summary>Returns the token for the HTTP API, or null if none is set.</summary>
     /// <exception cref="CommandException">The token file is missing, empty or readable by other users.</exception>
-    public static string? Token()
+    public static string? ReadToken()
     {
         if (GetSecretPath("SCENARIOGRID_TOKEN_FILE") is { } file)
         {
@@ -24,7 +24,7 @@ public static class Secrets
 
     /// <summary>Returns the path of the Redis password file, or null if none is set.</summary>
     /// <exception cref="CommandException">The file is missing, empty or readable by other users.</exception>
-    public static string? RedisPasswordFile() => GetSecretPath(Setting.RedisPasswordFile.Environment);
+    public static string? GetRedisPasswordFile() => GetSecretPath(Setting.RedisPasswordFile.Environment);
 
     /// <summary>
     /// Returns the path in an environment variable after checking that only the file's owner can read it.
@@ -36,7 +36,7 @@ public static class Secrets
             return null;
         }
 
-        var problem = SecretFile.Problem(file)
+        var problem = SecretFile.CheckPrivate(file)
             ?? (string.IsNullOrWhiteSpace(SecretFile.Read(file)) ? $"{file} is empty" : null);
         return problem is null ? file : throw new CommandException(ExitCode.Usage, $"{variable}: {problem}");
     }

@@ -7,7 +7,7 @@ namespace ScenarioGrid.Cli.Connection;
 /// A cached count of the working silos. It is unknown to callers who may not read the cluster status.
 /// </summary>
 /// <param name="link">The cluster.</param>
-public sealed class SiloCount(ClusterLink link)
+public sealed class SiloCount(ClusterConnection link)
 {
     private static readonly TimeSpan s_refreshInterval = TimeSpan.FromSeconds(2);
 
@@ -16,7 +16,7 @@ public sealed class SiloCount(ClusterLink link)
     private bool _isForbidden;
 
     /// <summary>Returns the number of working or draining silos, or null if it is unknown.</summary>
-    public async Task<int?> NowAsync()
+    public async Task<int?> GetAsync()
     {
         if (_isForbidden || (_clock.IsRunning && _clock.Elapsed < s_refreshInterval))
         {
@@ -25,7 +25,7 @@ public sealed class SiloCount(ClusterLink link)
 
         try
         {
-            var cluster = await link.Front.GetClusterStatusAsync(ClusterLink.Caller);
+            var cluster = await link.Service.GetClusterStatusAsync(ClusterConnection.Caller);
             _count = cluster.Silos.Count(s => s.State is "working" or "draining");
         }
         catch (GridException e) when (e.Code == GridErrorCode.Forbidden)

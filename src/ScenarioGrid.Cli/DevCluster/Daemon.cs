@@ -23,16 +23,16 @@ public static class Daemon
     /// <exception cref="CommandException">It cannot be started here.</exception>
     public static ProcessStamp Start(string log, IReadOnlyList<string> command)
     {
-        CommonOptions.Check(!OperatingSystem.IsWindows(), "cluster up needs Linux or macOS; use 'run' or WSL");
+        CommonOptions.Require(!OperatingSystem.IsWindows(), "cluster up needs Linux or macOS; use 'run' or WSL");
         var start = new ProcessStartInfo("/bin/sh", ["-c", Script, "sh", log, .. command]);
         using var process = Process.Start(start)
             ?? throw new CommandException(ExitCode.Failed, $"cannot start {command[0]}");
-        return ProcessStamp.Of(process.Id)
-            ?? throw new CommandException(ExitCode.Failed, $"{command[0]} exited immediately: {LastLines(log)}");
+        return ProcessStamp.Find(process.Id)
+            ?? throw new CommandException(ExitCode.Failed, $"{command[0]} exited immediately: {ReadLastLines(log)}");
     }
 
     /// <summary>Returns the last lines of a log, to explain a failed start.</summary>
-    public static string LastLines(string log)
+    public static string ReadLastLines(string log)
     {
         const int maxLines = 5;
         try
@@ -49,7 +49,7 @@ public static class Daemon
     /// <param name="processes">The processes.</param>
     /// <param name="gracePeriod">The grace period.</param>
     /// <returns>The processes that had to be killed.</returns>
-    public static async Task<IReadOnlyList<ProcessStamp>> EndAsync(
+    public static async Task<IReadOnlyList<ProcessStamp>> StopAsync(
         IReadOnlyList<ProcessStamp> processes, TimeSpan gracePeriod)
     {
         foreach (var process in processes)

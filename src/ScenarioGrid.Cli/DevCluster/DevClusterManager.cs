@@ -41,7 +41,7 @@ public sealed class DevClusterManager(string folder, Terminal terminal)
         }
         catch
         {
-            await Daemon.EndAsync(started, s_stopTimeout);
+            await Daemon.StopAsync(started, s_stopTimeout);
             Restore(before);
             throw;
         }
@@ -63,21 +63,21 @@ public sealed class DevClusterManager(string folder, Terminal terminal)
         }
 
         var silos = state.Silos.Where(s => s.Process.IsAlive).ToList();
-        var killed = await Daemon.EndAsync([.. silos.Select(s => s.Process)], s_stopTimeout);
+        var killed = await Daemon.StopAsync([.. silos.Select(s => s.Process)], s_stopTimeout);
         foreach (var silo in silos)
         {
-            terminal.Note($"silo {silo.Number} (pid {silo.Process.Pid}) stopped"
+            terminal.WriteMessage($"silo {silo.Number} (pid {silo.Process.Pid}) stopped"
                 + (killed.Contains(silo.Process) ? ", killed after 15 s" : ""));
         }
 
         foreach (var silo in state.Silos.Except(silos))
         {
-            terminal.Note($"silo {silo.Number} (pid {silo.Process.Pid}) had already exited");
+            terminal.WriteMessage($"silo {silo.Number} (pid {silo.Process.Pid}) had already exited");
         }
 
         var wasAlive = state.Store.Process.IsAlive;
-        await Daemon.EndAsync([state.Store.Process], s_stopTimeout);
-        terminal.Note($"store (pid {state.Store.Process.Pid}) {(wasAlive ? "stopped" : "had already exited")}");
+        await Daemon.StopAsync([state.Store.Process], s_stopTimeout);
+        terminal.WriteMessage($"store (pid {state.Store.Process.Pid}) {(wasAlive ? "stopped" : "had already exited")}");
         ClusterState.Delete(folder);
         return true;
     }
@@ -99,7 +99,7 @@ public sealed class DevClusterManager(string folder, Terminal terminal)
         var store = before?.Store;
         if (store is null || !store.Process.IsAlive)
         {
-            store = StoreProgram.Start(folder, before?.Store.Port ?? Programs.FreePorts(1)[0]);
+            store = StoreProgram.Start(folder, before?.Store.Port ?? Programs.FindFreePorts(1)[0]);
             started.Add(store.Process);
         }
 
@@ -111,8 +111,8 @@ public sealed class DevClusterManager(string folder, Terminal terminal)
             Silos = [.. (before?.Silos ?? []).Where(s => s.Process.IsAlive)],
         };
         state.Save(folder);
-        await StoreProgram.ReadyAsync(folder, store, stop);
-        var free = Programs.FreePorts(3 * count);
+        await StoreProgram.WaitUntilReadyAsync(folder, store, stop);
+        var free = Programs.FindFreePorts(3 * count);
         for (var number = 1; state.Silos.Count < count; number++)
         {
             if (state.Silos.Any(s => s.Number == number))
@@ -138,10 +138,10 @@ public sealed class DevClusterManager(string folder, Terminal terminal)
         var workers = Math.Max(1, Environment.ProcessorCount / count);
         var process = Daemon.Start(log,
         [
-            .. Programs.Console(), "silo", .. StoreProgram.SiloFlags(folder, state.Store),
-            "--cluster-id", state.ClusterId, "--address", "127.0.0.1", "--silo-port", Programs.Text(ports.Silo),
-            "--gateway-port", Programs.Text(ports.Gateway), "--http", http.ToString().TrimEnd('/'),
-            "--workers", Programs.Text(workers),
+            .. Programs.GetCliCommand(), "silo", .. StoreProgram.GetSiloArguments(folder, state.Store),
+            "--cluster-id", state.ClusterId, "--address", "127.0.0.1", "--silo-port", Programs.Format(ports.Silo),
+            "--gateway-port", Programs.Format(ports.Gateway), "--http", http.ToString().TrimEnd('/'),
+            "--workers", Programs.Format(workers),
             .. Plugins.SelectMany(plugin => (string[])[PluginOption.Name, plugin.FullPath]),
         ]);
         return new LocalSilo(number, process, ports.Silo, ports.Gateway, http, log);
@@ -168,14 +168,14 @@ public sealed class DevClusterManager(string folder, Terminal terminal)
             if (!silo.Process.IsAlive)
             {
                 throw new CommandException(
-                    ExitCode.Failed, $"silo {silo.Number} did not start ({silo.Log}):\n{Daemon.LastLines(silo.Log)}");
+                    ExitCode.Failed, $"silo {silo.Number} did not start ({silo.Log}):\n{Daemon.ReadLastLines(silo.Log)}");
             }
 
             await Task.Delay(TimeSpan.FromMilliseconds(100), stop);
         }
 
         throw new CommandException(ExitCode.Failed, $"silo {silo.Number} is not ready after "
-            + $"{s_startTimeout.TotalSeconds:0} s ({silo.Log}):\n{Daemon.LastLines(silo.Log)}");
+            + $"{s_startTimeout.TotalSeconds:0} s ({silo.Log}):\n{Daemon.ReadLastLines(silo.Log)}");
     }
 
     /// <summary>Restores the previous state file after a failed start.</summary>

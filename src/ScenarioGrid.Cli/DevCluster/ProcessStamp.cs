@@ -20,10 +20,10 @@ public sealed record ProcessStamp(int Pid, string Started)
     public const int Kill = 9;
 
     /// <summary>Whether this process is still running.</summary>
-    public bool IsAlive => Of(Pid) == this;
+    public bool IsAlive => Find(Pid) == this;
 
     /// <summary>Returns the running process with the given id, or null if there is none.</summary>
-    public static ProcessStamp? Of(int pid)
+    public static ProcessStamp? Find(int pid)
     {
         if (pid <= 0)
         {

@@ -8,10 +8,10 @@ namespace ScenarioGrid.Cli.DevCluster;
 public static class Programs
 {
     /// <summary>Returns the command line that starts this CLI.</summary>
-    public static IReadOnlyList<string> Console() => Dotnet(typeof(Programs).Assembly.Location);
+    public static IReadOnlyList<string> GetCliCommand() => GetDotnetCommand(typeof(Programs).Assembly.Location);
 
     /// <summary>Returns the command line that starts a .NET program on the current runtime.</summary>
-    public static IReadOnlyList<string> Dotnet(string dll)
+    public static IReadOnlyList<string> GetDotnetCommand(string dll)
     {
         if (Environment.ProcessPath is { } path && Path.GetFileNameWithoutExtension(path) == "dotnet")
         {
@@ -23,7 +23,7 @@ public static class Programs
     }
 
     /// <summary>Returns distinct loopback ports that are currently free.</summary>
-    public static IReadOnlyList<int> FreePorts(int count)
+    public static IReadOnlyList<int> FindFreePorts(int count)
     {
         var listeners = Enumerable.Range(0, count).Select(_ => new TcpListener(IPAddress.Loopback, 0)).ToList();
         try
@@ -37,5 +37,5 @@ public static class Programs
         }
     }
 
-    public static string Text(int number) => number.ToString(CultureInfo.InvariantCulture);
+    public static string Format(int number) => number.ToString(CultureInfo.InvariantCulture);
 }

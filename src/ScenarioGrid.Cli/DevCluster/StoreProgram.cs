@@ -35,14 +35,14 @@ public static class StoreProgram
             "the cluster needs a store: install redis-server (apt-get install redis-server). In a clone of "
             + "the repository, you can build a substitute instead: dotnet build -c Release src/ScenarioGrid.Store");
         return new LocalStore(
-            Daemon.Start(log, [.. Programs.Dotnet(program), "--port", Programs.Text(port), "--folder", data]), port,
+            Daemon.Start(log, [.. Programs.GetDotnetCommand(program), "--port", Programs.Format(port), "--folder", data]), port,
             Path.GetFileNameWithoutExtension(program));
     }
 
     /// <summary>Returns the arguments that connect a silo to the store.</summary>
-    public static IReadOnlyList<string> SiloFlags(string folder, LocalStore store) =>
+    public static IReadOnlyList<string> GetSiloArguments(string folder, LocalStore store) =>
     [
-        "--redis", $"127.0.0.1:{Programs.Text(store.Port)}",
+        "--redis", $"127.0.0.1:{Programs.Format(store.Port)}",
         .. store.Program == Redis
             ? new[] { "--redis-password-file", Path.GetFullPath(Path.Combine(folder, PasswordFile)) }
             : [],
@@ -50,7 +50,7 @@ public static class StoreProgram
 
     /// <summary>Waits until the store accepts connections.</summary>
     /// <exception cref="CommandException">The store exited or did not respond in time.</exception>
-    public static async Task ReadyAsync(string folder, LocalStore store, CancellationToken stop)
+    public static async Task WaitUntilReadyAsync(string folder, LocalStore store, CancellationToken stop)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
         limit.CancelAfter(s_startTimeout);
@@ -68,7 +68,7 @@ public static class StoreProgram
                 if (!store.Process.IsAlive || limit.IsCancellationRequested)
                 {
                     throw new CommandException(ExitCode.Failed,
-                        $"{store.Program} did not start:\n{Daemon.LastLines(Path.Combine(folder, "store.log"))}");
+                        $"{store.Program} did not start:\n{Daemon.ReadLastLines(Path.Combine(folder, "store.log"))}");
                 }
 
                 await Task.Delay(TimeSpan.FromMilliseconds(50), stop);
@@ -91,7 +91,7 @@ public static class StoreProgram
         var file = Path.Combine(folder, "redis.conf");
         Write(file, $"""
             bind 127.0.0.1
-            port {Programs.Text(port)}
+            port {Programs.Format(port)}
             dir "{Path.GetFullPath(data)}"
             requirepass {BoundedFile.ReadAllText(password).Trim()}
             appendonly yes

@@ -21,11 +21,11 @@ public sealed class CheckPrinter(Terminal terminal, bool isJson)
         _entries.Add(new Entry(model, outcome, point, time));
 
     /// <summary>Prints all results and the verdict.</summary>
-    public void End()
+    public void PrintResults()
     {
         if (isJson)
         {
-            JsonOut.Print(json =>
+            JsonOutput.Print(json =>
             {
                 json.WriteString("verdict", Verdict.ToCode());
                 json.WriteStartArray("models");
@@ -39,14 +39,14 @@ public sealed class CheckPrinter(Terminal terminal, bool isJson)
         }
         else
         {
-            Table();
+            PrintSweep();
             PrintMatrix();
         }
 
         if (!isJson)
         {
-            Terminal.Line();
-            Terminal.Line($"Verdict: {Verdict.ToCode().Replace('-', ' ')}");
+            Terminal.WriteLine();
+            Terminal.WriteLine($"Verdict: {Verdict.ToCode().Replace('-', ' ')}");
         }
     }
 
@@ -74,7 +74,7 @@ public sealed class CheckPrinter(Terminal terminal, bool isJson)
             + $"{statesPerSecond:N0} states/s, {bytesPerState:0} bytes per state"));
         foreach (var rule in outcome.Rules.Where(r => r.Trace.Count > 0))
         {
-            Terminal.Line();
+            Terminal.WriteLine();
             terminal.WriteParagraph(rule.Kind == RuleKind.LeadsTo
                 ? $"{rule.Name}: after the last state below, the required condition is never reached"
                 : FormattableString.Invariant($"{rule.Name}: shortest trace, {rule.Trace.Count} states"));
@@ -92,15 +92,15 @@ public sealed class CheckPrinter(Terminal terminal, bool isJson)
 
         var rows = rule.Trace.Select((step, i) => (IReadOnlyList<StyledText>)
             [FormattableString.Invariant($"{i + 1}"), step.Action ?? "begin", .. FormatValues(i)]);
-        terminal.Table(["step", "action", .. names], rows, keyColumns: 2);
+        terminal.WriteTable(["step", "action", .. names], rows, keyColumns: 2);
     }
 
     /// <summary>Prints one row for each combination. All have the same properties, but their findings differ.</summary>
-    private void Table()
+    private void PrintSweep()
     {
         var constants = _entries[0].Point.Select(p => p.Constant);
         var properties = _entries[0].Outcome.Rules.Where(rule => rule.IsProperty).Select(rule => rule.Name);
-        terminal.Table([.. constants, .. properties, "states", "depth", "findings"], [.. _entries.Select(CreateRow)]);
+        terminal.WriteTable([.. constants, .. properties, "states", "depth", "findings"], [.. _entries.Select(CreateRow)]);
     }
 
     private static IReadOnlyList<StyledText> CreateRow(Entry entry)
@@ -131,8 +131,8 @@ public sealed class CheckPrinter(Terminal terminal, bool isJson)
 
         var rows = _entries.Select(a => a.Point[0].Value).Distinct();
         var columns = _entries.Select(a => a.Point[1].Value).Distinct().ToArray();
-        Terminal.Line();
-        terminal.Table(
+        Terminal.WriteLine();
+        terminal.WriteTable(
             [$"{_entries[0].Point[0].Constant} \\ {_entries[0].Point[1].Constant}", .. columns.Select(c => $"{c}")],
             [.. rows.Select(r => (IReadOnlyList<StyledText>)[$"{r}", .. columns.Select(c => GetSymbol(r, c))])]);
 
@@ -175,7 +175,7 @@ public sealed class CheckPrinter(Terminal terminal, bool isJson)
                 json.WriteString("notTested", reason);
             }
 
-            json.Strings("trace", rule.Trace.Select(s => s.Action ?? "begin"));
+            json.WriteStrings("trace", rule.Trace.Select(s => s.Action ?? "begin"));
             json.WriteEndObject();
         }
 

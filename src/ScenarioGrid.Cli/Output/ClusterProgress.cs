@@ -30,10 +30,10 @@ public sealed class ClusterProgress(Terminal terminal)
             _samples.Dequeue();
         }
 
-        NoteTrouble(status);
-        if (terminal.IsLive)
+        ReportProblem(status);
+        if (terminal.CanShowProgress)
         {
-            terminal.Live($"cells {FormatProgress(status, silos)}", GetCompletedFraction(status));
+            terminal.ShowProgress($"cells {FormatProgress(status, silos)}", GetCompletedFraction(status));
             return;
         }
 
@@ -42,47 +42,47 @@ public sealed class ClusterProgress(Terminal terminal)
             || now - _lastLine.At > s_maxLineInterval)
         {
             _lastLine = new PrintedLine(tenth, status.State, now);
-            terminal.Note($"cells {FormatProgress(status, silos)}");
+            terminal.WriteMessage($"cells {FormatProgress(status, silos)}");
         }
     }
 
     /// <summary>Reports once why a campaign is stalled or, after it has ended, that results are disputed.</summary>
-    public void NoteTrouble(CampaignStatus status)
+    public void ReportProblem(CampaignStatus status)
     {
-        var dispute = status.Doubtful > 0 ? Doubt(status.Campaign, status.Doubtful) : null;
+        var dispute = status.DisputedCells > 0 ? DescribeDispute(status.Campaign, status.DisputedCells) : null;
         var problem = status.HasEnded ? dispute : status.Reason;
         if (problem is { Length: > 0 } && _reportedProblems.Add($"{status.Campaign}: {problem}"))
         {
-            terminal.Note($"{status.Campaign}: {problem}");
+            terminal.WriteMessage($"{status.Campaign}: {problem}");
         }
     }
 
     /// <summary>Returns the message for disputed results, with the commands that resolve the dispute.</summary>
     /// <param name="campaign">The id of the campaign.</param>
     /// <param name="cells">The number of cells on which silos disagree.</param>
-    public static string Doubt(string campaign, long cells) =>
+    public static string DescribeDispute(string campaign, long cells) =>
         Invariant($"DISPUTED: silos disagree on {cells} cells; list them with: scenariogrid logs {campaign}; ")
         + $"recompute them on a third silo with: scenariogrid retry {campaign}";
 
     /// <summary>Returns the state, cell counts and verdict of a campaign in one line.</summary>
-    public static string Summary(CampaignStatus status)
+    public static string Summarise(CampaignStatus status)
     {
         var took = status.EndedMs > 0
-            ? $" in {Terminal.Duration((status.EndedMs - status.SubmittedMs) / 1000.0)}"
+            ? $" in {Terminal.FormatDuration((status.EndedMs - status.SubmittedMs) / 1000.0)}"
             : "";
         var hash = status.ResultHash is { } full ? $", sha256 {full[..16]}" : "";
         var repeated = status.Repeated > 0 ? Invariant($", {status.Repeated} recomputed") : "";
         var reason = status is { State: CampaignState.Cancelled, Reason: { Length: > 0 } why } ? $": {why}" : "";
-        var disputed = status.Doubtful > 0 ? Invariant($", {status.Doubtful} disputed") : "";
+        var disputed = status.DisputedCells > 0 ? Invariant($", {status.DisputedCells} disputed") : "";
         var passing = status.Passing is { } count ? Invariant($", {count} meet every limit") : "";
         var undecided = status.Undecided > 0 ? Invariant($", {status.Undecided} undecided") : "";
-        return Invariant($"{status.Campaign} {StateText(status.State)}{took}: {status.Done}/{status.Cells} cells, ")
+        return Invariant($"{status.Campaign} {FormatState(status.State)}{took}: {status.Done}/{status.Cells} cells, ")
             + Invariant($"{status.Failed} failed{disputed}{passing}{undecided}{repeated}{hash}{reason}")
             + $"; status: {status.Status.ToCode()}";
     }
 
     /// <summary>Returns a state as the HTTP API spells it.</summary>
-    public static string StateText(CampaignState state) => state.ToString().ToLowerInvariant();
+    public static string FormatState(CampaignState state) => state.ToString().ToLowerInvariant();
 
     private static string Invariant(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 
@@ -98,18 +98,18 @@ public sealed class ClusterProgress(Terminal terminal)
         var eta = "";
         if (seconds > 0 && last.PathTicks > first.PathTicks)
         {
-            rate = $"  {Terminal.Short((last.PathTicks - first.PathTicks) / seconds)} path-ticks/s";
+            rate = $"  {Terminal.FormatCount((last.PathTicks - first.PathTicks) / seconds)} path-ticks/s";
         }
 
         if (seconds > 0 && last.Done > first.Done && status.Done < status.Cells)
         {
-            eta = $"  ETA {Terminal.Duration((status.Cells - last.Done) * seconds / (last.Done - first.Done))}";
+            eta = $"  ETA {Terminal.FormatDuration((status.Cells - last.Done) * seconds / (last.Done - first.Done))}";
         }
 
         var noun = silos == 1 ? "silo" : "silos";
         var count = silos is null ? "" : Invariant($"  {silos} {noun}");
         var failed = status.Failed > 0 ? Invariant($"  failed {status.Failed}") : "";
-        var state = status.State == CampaignState.Running ? "" : $"  {StateText(status.State)}";
+        var state = status.State == CampaignState.Running ? "" : $"  {FormatState(status.State)}";
         return Invariant($"{status.Done}/{status.Cells}: {GetCompletedFraction(status):0 %}") + rate + eta + count
             + failed + state;
     }

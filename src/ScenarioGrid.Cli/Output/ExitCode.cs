@@ -37,7 +37,7 @@ public static class ExitCode
     public const int Undecided = 98;
 
     /// <summary>A limit is exceeded.</summary>
-    public const int Threshold = 99;
+    public const int LimitViolated = 99;
 
     /// <summary>The timeout expired.</summary>
     public const int TimedOut = 124;
@@ -48,7 +48,7 @@ public static class ExitCode
     public static int FromStatus(RunStatus status) => status switch
     {
         RunStatus.Pass or RunStatus.NoLimits => Ok,
-        RunStatus.Fail => Threshold,
+        RunStatus.Fail => LimitViolated,
         RunStatus.Undecided or RunStatus.NotTested => Undecided,
         _ => Failed,
     };
@@ -57,7 +57,7 @@ public static class ExitCode
     public static int FromStatuses(IEnumerable<RunStatus> statuses)
     {
         var codes = statuses.Select(FromStatus).ToHashSet();
-        return new[] { Failed, Threshold, Undecided }.FirstOrDefault(codes.Contains, Ok);
+        return new[] { Failed, LimitViolated, Undecided }.FirstOrDefault(codes.Contains, Ok);
     }
 
     /// <summary>Returns the exit code for a cluster that cannot be used.</summary>
@@ -69,7 +69,7 @@ public static class ExitCode
     };
 
     /// <summary>Returns the exit code for an error code of the cluster.</summary>
-    public static int Of(GridErrorCode gridCode) => gridCode switch
+    public static int FromErrorCode(GridErrorCode gridCode) => gridCode switch
     {
         GridErrorCode.Invalid or GridErrorCode.Conflict or GridErrorCode.NotEnded or GridErrorCode.TooLarge => Usage,
         GridErrorCode.StoreDown or GridErrorCode.Timeout => Unreachable,

@@ -12,11 +12,11 @@ public static partial class ExplanationPrinter
     {
         if (output == "json")
         {
-            JsonOut.Print(json => Write(page, json));
+            JsonOutput.Print(json => Write(page, json));
             return;
         }
 
-        terminal.WriteParagraph(StyledText.Bold(page.Subject) + $"  ({page.What})");
+        terminal.WriteParagraph(StyledText.Bold(page.Subject) + $"  ({page.Category})");
         if (page.Summary.Length > 0)
         {
             terminal.WriteParagraph(page.Summary);
@@ -29,7 +29,7 @@ public static partial class ExplanationPrinter
 
         foreach (var paragraph in page.Remarks)
         {
-            Terminal.Line();
+            Terminal.WriteLine();
             if (paragraph.IsCode)
             {
                 PrintEquations(paragraph.Text, terminal);
@@ -42,9 +42,9 @@ public static partial class ExplanationPrinter
 
         foreach (var table in page.Tables.Where(t => t.Rows.Count > 0))
         {
-            Terminal.Line();
+            Terminal.WriteLine();
             terminal.WriteParagraph(StyledText.Bold(table.Name));
-            terminal.Table([.. table.Columns.Select(c => c.ToUpperInvariant())],
+            terminal.WriteTable([.. table.Columns.Select(c => c.ToUpperInvariant())],
                 [.. table.Rows.Select(r => (IReadOnlyList<StyledText>)[.. r.Select(v => v.Text)])]);
         }
     }
@@ -72,7 +72,7 @@ public static partial class ExplanationPrinter
     private static void Write(Explanation page, Utf8JsonWriter json)
     {
         json.WriteString("subject", page.Subject);
-        json.WriteString("type", page.What);
+        json.WriteString("type", page.Category);
         json.WriteString("summary", page.Summary);
         json.WriteString("remarks", DocParagraph.Join(page.Remarks));
         foreach (var fact in page.Facts)

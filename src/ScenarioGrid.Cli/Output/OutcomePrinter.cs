@@ -32,7 +32,7 @@ public static class OutcomePrinter
                 var data = new ReportData(outcome);
                 foreach (var cell in data.Cells)
                 {
-                    Terminal.Line(JsonLine(data, cell));
+                    Terminal.WriteLine(JsonLine(data, cell));
                 }
 
                 break;
@@ -43,7 +43,7 @@ public static class OutcomePrinter
     }
 
     /// <summary>Formats a value with its unit.</summary>
-    public static string Value(double value, UnitInfo? unit) => DisplayUnit.Text(value, unit);
+    public static string FormatValue(double value, UnitInfo? unit) => DisplayUnit.Format(value, unit);
 
     /// <summary>Formats a verdict with a symbol and a colour.</summary>
     public static StyledText FormatVerdict(Verdict verdict) => verdict switch
@@ -61,9 +61,9 @@ public static class OutcomePrinter
             $"  {frontier.Cells.Count}/{outcome.Grid.Count} cells  {campaign.PathsText} paths  seed {campaign.Seed}  "
             + $"sha256 {outcome.Provenance.ResultHash[..16]}"));
         var data = new ReportData(outcome);
-        Terminal.Line();
-        terminal.WriteParagraph(StyledText.Bold(VerdictText.Line(data)));
-        foreach (var sentence in ExecutiveSummary.Of(data).Concat(FeedbackText.Sentences(data)))
+        Terminal.WriteLine();
+        terminal.WriteParagraph(StyledText.Bold(VerdictText.GetHeadline(data)));
+        foreach (var sentence in ExecutiveSummary.GetSentences(data).Concat(FeedbackText.GetSentences(data)))
         {
             terminal.WriteParagraph(sentence);
         }
@@ -93,13 +93,13 @@ public static class OutcomePrinter
         foreach (var failed in cells)
         {
             terminal.WriteParagraph(StyledText.Red($"cell {failed.Cell} failed: ") + failed.Error);
-            Terminal.Line($"  {Settings(grid, grid.Settings(failed.Cell))}; replay: "
+            Terminal.WriteLine($"  {FormatSettings(grid, grid.Settings(failed.Cell))}; replay: "
                 + $"scenariogrid trace {run} --cell {failed.Cell}");
         }
     }
 
     /// <summary>Formats the settings of a cell: "twap.window = 30m, vaults.liquidationThreshold = 83 %".</summary>
-    public static string Settings(CellGrid grid, double[] settings) => grid.Axes.Count == 0
+    public static string FormatSettings(CellGrid grid, double[] settings) => grid.Axes.Count == 0
         ? "nothing is swept" : string.Join(", ", grid.Axes.Select((a, i) => $"{a.Name} = {a.Label(settings[i])}"));
 
     private static void PrintLimits(ReportData data, EvaluatedCell cell, Terminal terminal)
@@ -110,7 +110,7 @@ public static class OutcomePrinter
             return;
         }
 
-        Terminal.Line();
+        Terminal.WriteLine();
         var result = outcome.Results.First(r => r.Cell == cell.Index);
         var rows = outcome.Campaign.Limits.Select((t, i) =>
         {
@@ -118,14 +118,14 @@ public static class OutcomePrinter
             var unit = outcome.Campaign.GetUnit(t.Measure, t.Statistic);
             return (IReadOnlyList<StyledText>)
             [
-                t.Text, Value(estimate.Value, unit),
-                (estimate.HasData ? ReportData.Interval(estimate, unit) : "")
-                    + ReportData.Behind(estimate, result) + data.DescribeEffectiveSampleSize(t.Statistic, estimate),
+                t.Text, FormatValue(estimate.Value, unit),
+                (estimate.HasData ? ReportData.FormatInterval(estimate, unit) : "")
+                    + ReportData.DescribePathCount(estimate, result) + data.DescribeEffectiveSampleSize(t.Statistic, estimate),
                 FormatVerdict(cell.Limits[i].Verdict),
             ];
         }).ToList();
         var name = data.Recommendation?.Cell.Index == cell.Index ? "recommended cell" : cell.Title;
-        terminal.Table([$"LIMIT ({name})", "VALUE", "95 % INTERVAL", "VERDICT"], rows);
+        terminal.WriteTable([$"LIMIT ({name})", "VALUE", "95 % INTERVAL", "VERDICT"], rows);
     }
 
     private static void PrintFrontier(RunOutcome outcome, Recommendation chosen, Terminal terminal)
@@ -137,7 +137,7 @@ public static class OutcomePrinter
         var others = members.Where(m => m.Index != chosen.Cell.Index).ToList();
         var shown = others.Take(MaxFrontierRows - 1).Append(chosen.Cell).OrderBy(m => m.Index).ToList();
         var hidden = others.Count - (MaxFrontierRows - 1);
-        Terminal.Line();
+        Terminal.WriteLine();
         var scope = outcome.Campaign.Limits.Count > 0 ? " (ignoring limits)" : "";
         terminal.WriteParagraph("Pareto frontier" + scope
             + $": {members.Count} of {frontier.Cells.Count} cells"
@@ -154,16 +154,16 @@ public static class OutcomePrinter
             .. isNamed ? [m.Name ?? ""] : Array.Empty<string>(),
             .. outcome.Grid.Axes.Select((a, i) => a.Label(m.Settings[i])),
             .. outcome.Campaign.Objectives.Select((o, i) =>
-                Value(m.Objectives[i].Value, outcome.Campaign.GetUnit(o.Measure, o.Statistic))),
+                FormatValue(m.Objectives[i].Value, outcome.Campaign.GetUnit(o.Measure, o.Statistic))),
         ]);
-        terminal.Table(head, rows, keyColumns: 2);
+        terminal.WriteTable(head, rows, keyColumns: 2);
     }
 
     private static void PrintRecommendation(ReportData data, Recommendation chosen, Terminal terminal)
     {
         var outcome = data.Outcome;
-        var settings = Settings(outcome.Grid, chosen.Cell.Settings);
-        Terminal.Line();
+        var settings = FormatSettings(outcome.Grid, chosen.Cell.Settings);
+        Terminal.WriteLine();
         var heading = (chosen.Passes, HasUndecided: data.Assessment.Counts.Undecided > 0) switch
         {
             (Passes: true, _) => StyledText.Bold($"Recommended: {chosen.Cell.Title}"),
@@ -181,7 +181,7 @@ public static class OutcomePrinter
             terminal.WriteItem(StyledText.Faint("  runner-up: "), data.Describe(runner));
         }
 
-        foreach (var other in data.Others.Where(o => chosen.RunnersUp.All(r => r.Cell.Index != o.Cell.Index)))
+        foreach (var other in data.NamedAlternatives.Where(o => chosen.RunnersUp.All(r => r.Cell.Index != o.Cell.Index)))
         {
             terminal.WriteItem(StyledText.Faint("  compared: "), data.Describe(other));
         }
@@ -191,14 +191,14 @@ public static class OutcomePrinter
     {
         foreach (var result in outcome.Results.Where(r => r.Error is null).Take(MaxMeasureTables))
         {
-            Terminal.Line();
-            Terminal.Line($"cell {result.Cell}");
+            Terminal.WriteLine();
+            Terminal.WriteLine($"cell {result.Cell}");
             var campaign = outcome.Campaign;
             IEnumerable<string> FormatStatistics(int measure) => campaign.Statistics.Select(statistic =>
-                Value(GetEstimate(campaign, result, measure, statistic).Value, campaign.GetUnit(measure, statistic)));
+                FormatValue(GetEstimate(campaign, result, measure, statistic).Value, campaign.GetUnit(measure, statistic)));
 
             var rows = campaign.Measures.Select((m, i) => (IReadOnlyList<StyledText>)[m.Name, .. FormatStatistics(i)]);
-            terminal.Table(["MEASURE", .. campaign.Statistics], rows);
+            terminal.WriteTable(["MEASURE", .. campaign.Statistics], rows);
         }
 
         PrintOmittedCount("Cells", outcome.Frontier.Cells.Count - MaxMeasureTables);
@@ -208,7 +208,7 @@ public static class OutcomePrinter
     {
         if (count > 0)
         {
-            Terminal.Line(string.Create(CultureInfo.InvariantCulture,
+            Terminal.WriteLine(string.Create(CultureInfo.InvariantCulture,
                 $"{what} not shown: {count:N0}; use --output csv to list all."));
         }
     }
@@ -250,7 +250,7 @@ public static class OutcomePrinter
 
             json.WriteBoolean("passes", cell.Passes);
             json.WriteNumber("stressCases", cell.StressCases.Count);
-            json.Strings("failsIn", cell.StressCases.Where(w => !w.IsAccepted).Select(w => w.Name));
+            json.WriteStrings("failsIn", cell.StressCases.Where(w => !w.IsAccepted).Select(w => w.Name));
             json.WriteBoolean("onFrontier", data.IsOnFrontier(cell.Index));
             json.WriteString("runStatus", data.Assessment.Status.ToCode());
             json.WriteEndObject();

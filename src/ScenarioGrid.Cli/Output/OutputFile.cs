@@ -19,6 +19,6 @@ public static class OutputFile
         }
 
         AtomicFile.Write(path, write);
-        Terminal.Line(path);
+        Terminal.WriteLine(path);
     }
 }

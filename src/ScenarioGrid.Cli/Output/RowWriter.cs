@@ -39,7 +39,7 @@ public sealed class RowWriter : IDisposable
         _terminal = terminal;
         if (format == "csv")
         {
-            AddLine(string.Join(',', columns.Select(CsvReport.Quoted)));
+            AddLine(string.Join(',', columns.Select(CsvReport.Escape)));
         }
         else if (format == "json")
         {
@@ -55,7 +55,7 @@ public sealed class RowWriter : IDisposable
             case "csv":
                 AddLine(string.Join(
                     ',', row.Select(
-                        v => CsvReport.Quoted(Plain(v is FormattedValue formatted ? formatted.Value : v)))));
+                        v => CsvReport.Escape(FormatInvariant(v is FormattedValue formatted ? formatted.Value : v)))));
                 break;
             case "jsonl":
                 AddLine(JsonText(row));
@@ -65,7 +65,7 @@ public sealed class RowWriter : IDisposable
                 Flush(ChunkLength);
                 break;
             default:
-                _table.Add([.. row.Select(v => v is FormattedValue formatted ? formatted.Text : Plain(v))]);
+                _table.Add([.. row.Select(v => v is FormattedValue formatted ? formatted.Text : FormatInvariant(v))]);
                 break;
         }
 
@@ -80,14 +80,14 @@ public sealed class RowWriter : IDisposable
         }
         else if (_format == "table")
         {
-            _terminal.Table(_columns.Select(c => c.ToUpperInvariant()).ToList(), _table);
+            _terminal.WriteTable(_columns.Select(c => c.ToUpperInvariant()).ToList(), _table);
         }
 
         Flush(0);
     }
 
     /// <summary>Formats a value in the invariant culture. Numbers get the shortest text that round-trips.</summary>
-    public static string Plain(object? value) => value switch
+    public static string FormatInvariant(object? value) => value switch
     {
         null => "",
         double number => double.IsFinite(number) ? number.ToString("R", CultureInfo.InvariantCulture) : "",
@@ -126,7 +126,7 @@ public sealed class RowWriter : IDisposable
                 json.WriteNumberValue(Convert.ToInt64(value, CultureInfo.InvariantCulture));
                 break;
             case decimal or ulong or System.Numerics.BigInteger:
-                json.WriteRawValue(Plain(value));
+                json.WriteRawValue(FormatInvariant(value));
                 break;
             case IReadOnlyList<string> list:
                 json.WriteStartArray();
@@ -138,7 +138,7 @@ public sealed class RowWriter : IDisposable
                 json.WriteEndArray();
                 break;
             default:
-                json.WriteStringValue(Plain(value));
+                json.WriteStringValue(FormatInvariant(value));
                 break;
         }
     }

@@ -11,7 +11,7 @@ public static class RunCompletion
     /// <summary>Writes the report of a run that has all its results.</summary>
     /// <returns>The outcome, or null for a large run, which gets no report.</returns>
     public static async Task<RunOutcome?> WriteAsync(RunFolder folder, CancellationToken stop) =>
-        folder.IsLarge ? null : await PromptlyAsync(() => Pipeline.Finish(folder), stop);
+        folder.IsLarge ? null : await RunCancellableAsync(() => StoredRun.WriteReports(folder), stop);
 
     /// <summary>Prints the results of a run.</summary>
     /// <param name="folder">The run.</param>
@@ -28,18 +28,18 @@ public static class RunCompletion
             return await ShowLargeRunAsync(folder, output, terminal, stop);
         }
 
-        outcome ??= await PromptlyAsync(() => Pipeline.Outcome(folder, withSeries: false), stop);
+        outcome ??= await RunCancellableAsync(() => StoredRun.Analyse(folder, withSeries: false), stop);
         OutcomePrinter.Print(outcome, output, terminal);
         return ExitCode.FromStatus(new ReportData(outcome).Assessment.Status);
     }
 
     /// <summary>Prints the location of the report and suggests the next commands.</summary>
-    public static void NoteNext(RunFolder folder, string message, Terminal terminal)
+    public static void PrintNextSteps(RunFolder folder, string message, Terminal terminal)
     {
-        terminal.Note(folder.IsLarge
+        terminal.WriteMessage(folder.IsLarge
             ? $"{message}; folder: {folder.FullPath}"
             : $"{message}; report: {Path.Combine(folder.FullPath, "report.html")}");
-        terminal.Note($"next: scenariogrid show {folder.Id} | scenariogrid verify {folder.Id} | "
+        terminal.WriteMessage($"next: scenariogrid show {folder.Id} | scenariogrid verify {folder.Id} | "
             + $"scenariogrid query {folder.Id} \"select ...\"");
     }
 
@@ -47,14 +47,14 @@ public static class RunCompletion
     private static async Task<int> ShowLargeRunAsync(
         RunFolder folder, string output, Terminal terminal, CancellationToken stop)
     {
-        var summary = await PromptlyAsync(() => LargeRunSummary.Compute(folder), stop);
+        var summary = await RunCancellableAsync(() => LargeRunSummary.Compute(folder), stop);
         folder.CheckHash(summary.ResultHash);
-        TallyPrinter.Print(folder, summary, output, terminal);
+        LargeRunPrinter.Print(folder, summary, output, terminal);
         return ExitCode.FromStatus(summary.Assessment.Status);
     }
 
     /// <summary>Runs a long computation that cannot be cancelled, and stops waiting for it on cancellation.</summary>
     /// <remarks>An abandoned computation ends with the process.</remarks>
-    public static Task<T> PromptlyAsync<T>(Func<T> compute, CancellationToken stop) =>
+    public static Task<T> RunCancellableAsync<T>(Func<T> compute, CancellationToken stop) =>
         Task.Run(compute, stop).WaitAsync(stop);
 }

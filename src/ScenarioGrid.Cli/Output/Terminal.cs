@@ -25,7 +25,7 @@ public sealed class Terminal
         var isDumb = Environment.GetEnvironmentVariable("TERM") == "dumb";
         _useStyles = !noColor && string.IsNullOrEmpty(Environment.GetEnvironmentVariable("NO_COLOR"));
         _screen = isDumb || Console.IsOutputRedirected ? null : CreateConsole(Console.Out);
-        IsLive = !isDumb && !Console.IsErrorRedirected;
+        CanShowProgress = !isDumb && !Console.IsErrorRedirected;
     }
 
     /// <summary>Creates an output that draws paragraphs and tables on the given screen.</summary>
@@ -36,10 +36,10 @@ public sealed class Terminal
     }
 
     /// <summary>Whether standard error is a terminal that can show a progress bar.</summary>
-    public bool IsLive { get; }
+    public bool CanShowProgress { get; }
 
     /// <summary>Writes a line to standard output without wrapping, for a path, a URL or other text to copy.</summary>
-    public static void Line(string text = "") => Console.Out.WriteLine(StyledText.Sanitise(text));
+    public static void WriteLine(string text = "") => Console.Out.WriteLine(StyledText.Sanitise(text));
 
     /// <summary>Removes the progress bar and writes a line to standard error.</summary>
     /// <remarks>The line is not wrapped, because messages often end in a command to copy.</remarks>
@@ -64,7 +64,7 @@ public sealed class Terminal
     }
 
     /// <summary>Formats a duration in the most readable of seconds, minutes, hours and days.</summary>
-    public static string Duration(double seconds) => seconds switch
+    public static string FormatDuration(double seconds) => seconds switch
     {
         < 10 => seconds.ToString("0.0", CultureInfo.InvariantCulture) + " s",
         < 120 => seconds.ToString("0", CultureInfo.InvariantCulture) + " s",
@@ -74,7 +74,7 @@ public sealed class Terminal
     };
 
     /// <summary>Formats a rate or a count with the suffix k, M or B.</summary>
-    public static string Short(double value) => value switch
+    public static string FormatCount(double value) => value switch
     {
         >= 1e9 => (value / 1e9).ToString("0.0", CultureInfo.InvariantCulture) + "B",
         >= 1e6 => (value / 1e6).ToString("0.0", CultureInfo.InvariantCulture) + "M",
@@ -83,7 +83,7 @@ public sealed class Terminal
     };
 
     /// <summary>Writes a message for the user to standard error.</summary>
-    public void Note(string text) => WriteError(text);
+    public void WriteMessage(string text) => WriteError(text);
 
     /// <summary>Writes warnings to standard error, one per line.</summary>
     public static void WriteWarnings(IEnumerable<Diagnostic> warnings)
@@ -97,9 +97,9 @@ public sealed class Terminal
     /// <summary>Shows or updates the progress bar. Does nothing unless standard error is a terminal.</summary>
     /// <param name="text">The text next to the bar.</param>
     /// <param name="fraction">The completed fraction, or null if the total is unknown.</param>
-    public void Live(string text, double? fraction = null)
+    public void ShowProgress(string text, double? fraction = null)
     {
-        if (!IsLive)
+        if (!CanShowProgress)
         {
             return;
         }
@@ -112,7 +112,7 @@ public sealed class Terminal
     }
 
     /// <summary>Removes the progress bar. Call this before writing results.</summary>
-    public void ClearLive() => CloseProgress();
+    public void HideProgress() => CloseProgress();
 
     /// <summary>Writes a paragraph to standard output.</summary>
     public void WriteParagraph(StyledText text)
@@ -146,7 +146,7 @@ public sealed class Terminal
     /// <param name="headings">The column headings.</param>
     /// <param name="rows">The rows, each with one cell per heading.</param>
     /// <param name="keyColumns">The number of leading columns to repeat if the table is too wide and is split.</param>
-    public void Table(IReadOnlyList<string> headings, IEnumerable<IReadOnlyList<StyledText>> rows, int keyColumns = 1)
+    public void WriteTable(IReadOnlyList<string> headings, IEnumerable<IReadOnlyList<StyledText>> rows, int keyColumns = 1)
     {
         var table = new TextTable(headings, rows);
         if (_screen is null)

@@ -13,7 +13,7 @@ namespace ScenarioGrid.Cli.Search;
 public sealed record SearchGrid(RemoteCluster Cluster, CampaignClient CleanupClient, EmbeddedGrid? Embedded)
 {
     /// <summary>Creates the grid of a search on a cluster.</summary>
-    public static SearchGrid FromCluster(ClusterLink link, ComponentCatalog catalog) =>
+    public static SearchGrid FromCluster(ClusterConnection link, ComponentCatalog catalog) =>
         new(link.ToRemoteCluster(catalog), link.CleanupClient, null);
 
     /// <summary>Creates the grid of a search in this process.</summary>

@@ -72,7 +72,7 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
                 return found;
             }
 
-            terminal.Note("the cluster corrected results of a faulty silo; repeating the search");
+            terminal.WriteMessage("the cluster corrected results of a faulty silo; repeating the search");
         }
 
         _isDisputed = true;
@@ -95,13 +95,13 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
         var id = ComputeId(round);
         if (!_folders.ContainsKey(id) && !await TryLoadAsync(id))
         {
-            terminal.Note(FormattableString.Invariant($"{purpose}: {cells.Count} cells x {round.PathsText} paths"));
+            terminal.WriteMessage(FormattableString.Invariant($"{purpose}: {cells.Count} cells x {round.PathsText} paths"));
             await SubmitAsync(id, round);
             var status = await CollectAsync(id, purpose, stop);
             PathTicks += status.PathTicks;
             if (status.Failed > 0)
             {
-                terminal.Note(FormattableString.Invariant($"{purpose}: {status.Failed} cells failed"));
+                terminal.WriteMessage(FormattableString.Invariant($"{purpose}: {status.Failed} cells failed"));
             }
         }
 
@@ -149,7 +149,7 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
     {
         var identity = string.Join('\0', Environment.MachineName, _roundsPath, grid.Cluster.Address,
             ClusterVersion.Compute(grid.Cluster.Catalog), blockPaths, round.Text);
-        return "search-" + RunFolder.HashOf(Encoding.UTF8.GetBytes(identity))[..16];
+        return "search-" + RunFolder.ComputeInputHash(Encoding.UTF8.GetBytes(identity))[..16];
     }
 
     private RunOrigin? CreateOrigin(string engine) =>
@@ -166,7 +166,7 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
         }
 
         var folder = await RunFolder.OpenAsync(path, grid.Cluster.Catalog, repair: true);
-        var isComplete = folder.Manifest is { State: "completed", Doubtful: 0 } && folder.Count == folder.Grid.Count;
+        var isComplete = folder.Manifest is { State: "completed", DisputedCells: 0 } && folder.Count == folder.Grid.Count;
         folder.Resume(DateTime.UtcNow);
         _folders.Add(id, folder);
 
@@ -236,18 +236,18 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
         var status = await new RemoteRun(_client, _folders[id]).FollowWithoutReportAsync(now =>
         {
             _hasSeenFaultySilo |= now.Counts.GetValueOrDefault(CounterNames.Conflicts) > 0;
-            line.NoteTrouble(now);
-            if (terminal.IsLive)
+            line.ReportProblem(now);
+            if (terminal.CanShowProgress)
             {
-                terminal.Live(
+                terminal.ShowProgress(
                     FormattableString.Invariant($"{purpose}: {now.Done} of {now.Cells} cells"),
                     (double)now.Done / Math.Max(1, now.Cells));
             }
 
             return Task.CompletedTask;
         }, stop);
-        terminal.ClearLive();
-        if (status.Doubtful > 0)
+        terminal.HideProgress();
+        if (status.DisputedCells > 0)
         {
             _isDisputed = true;
             throw new CommandException(ExitCode.Failed,
@@ -311,7 +311,7 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
         }
         catch (Exception e) when (e is GridException or CommandException or ClusterConnectionException)
         {
-            terminal.Note($"could not remove the rounds of this search ({e.Message}). Run the same command again, or: "
+            terminal.WriteMessage($"could not remove the rounds of this search ({e.Message}). Run the same command again, or: "
                 + $"scenariogrid rm {string.Join(' ', _submitted)} --cluster {grid.Cluster.Address}");
         }
     }

@@ -57,7 +57,7 @@ public sealed record CampaignStatus(
     [property: Id(15)] RunStatus AuditedStatus = RunStatus.Incomplete)
 {
     /// <summary>The verdict of the campaign.</summary>
-    public RunStatus Status => AuditedStatus.GivenProgress(State == CampaignState.Completed, Doubtful);
+    public RunStatus Status => AuditedStatus.GivenProgress(State == CampaignState.Completed, DisputedCells);
 
     /// <summary>Number of path-ticks computed for accepted results.</summary>
     public long PathTicks => Counts.GetValueOrDefault(CounterNames.PathTicks);
@@ -68,7 +68,7 @@ public sealed record CampaignStatus(
     /// <summary>
     /// Number of disputed cells: silos returned different results and no further silo has settled which is correct.
     /// </summary>
-    public long Doubtful => Counts.GetValueOrDefault(CounterNames.Disputed);
+    public long DisputedCells => Counts.GetValueOrDefault(CounterNames.Disputed);
 
     /// <summary>True if the campaign is completed or cancelled.</summary>
     public bool HasEnded => State is CampaignState.Completed or CampaignState.Cancelled;

@@ -21,7 +21,7 @@ public enum Priority
 /// </summary>
 /// <param name="Text">The campaign file with all overrides applied, at most 256 KiB.</param>
 /// <param name="BlockPaths">Number of paths in a block.</param>
-/// <param name="Spread">
+/// <param name="IsPartitioned">
 /// True if each scenario is partitioned across several silos. Its JSON name is the one that existing records in the job
 /// store use.
 /// </param>
@@ -32,5 +32,5 @@ public enum Priority
 [Immutable]
 public sealed record CampaignSubmission(
     [property: Id(0)] string Text, [property: Id(1)] int BlockPaths,
-    [property: Id(2), JsonPropertyName("Spread")] bool Spread = false,
+    [property: Id(2), JsonPropertyName("Spread")] bool IsPartitioned = false,
     [property: Id(3)] Priority Priority = Priority.Normal, [property: Id(4)] string? Id = null);

@@ -11,7 +11,7 @@ namespace ScenarioGrid.Client.Contracts;
 /// <summary>A request to check a model by visiting all of its reachable states.</summary>
 /// <param name="Text">The text of the model file, at most 256 KiB.</param>
 /// <param name="Constants">Overrides for the constants in the file, such as "n=7".</param>
-/// <param name="StatesMost">
+/// <param name="MaxStates">
 /// Maximum number of states to visit before the check stops. Its JSON name is the one that existing records in the job
 /// store use.
 /// </param>
@@ -20,11 +20,11 @@ namespace ScenarioGrid.Client.Contracts;
 [Immutable]
 public sealed record CheckRequest(
     [property: Id(0)] string Text, [property: Id(1)] string[] Constants,
-    [property: Id(2), JsonPropertyName("StatesMost")] long StatesMost)
+    [property: Id(2), JsonPropertyName("StatesMost")] long MaxStates)
 {
     /// <summary>A SHA-256 hash of the request. Equal requests have equal keys.</summary>
     public string Key => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(
-        string.Join('\n', [.. Constants, StatesMost.ToString(CultureInfo.InvariantCulture), Text]))));
+        string.Join('\n', [.. Constants, MaxStates.ToString(CultureInfo.InvariantCulture), Text]))));
 
     /// <summary>Parses the model and applies the constants.</summary>
     /// <exception cref="GridException">INVALID: the model or a constant cannot be parsed.</exception>

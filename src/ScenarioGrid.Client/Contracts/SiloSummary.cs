@@ -4,7 +4,7 @@ namespace ScenarioGrid.Client.Contracts;
 /// <param name="Silo">The silo's name, which consists of its address and its generation.</param>
 /// <param name="Engine">Version of the silo's engine.</param>
 /// <param name="StartedMs">Time at which the silo started, by the store's clock.</param>
-/// <param name="SilentMs">Time since the latest heartbeat, in milliseconds.</param>
+/// <param name="HeartbeatAgeMs">Time since the latest heartbeat, in milliseconds.</param>
 /// <param name="State">"working", "draining", "fenced" or "unresponsive".</param>
 /// <param name="Cells">Number of cells that the silo has finished since it started.</param>
 /// <param name="PathTicksPerSecond">Throughput over the last few seconds.</param>
@@ -15,7 +15,7 @@ namespace ScenarioGrid.Client.Contracts;
 [Immutable]
 public sealed record SiloSummary(
     [property: Id(0)] string Silo, [property: Id(1)] string Engine, [property: Id(2)] long StartedMs,
-    [property: Id(3)] long SilentMs, [property: Id(4)] string State, [property: Id(5)] long Cells,
+    [property: Id(3)] long HeartbeatAgeMs, [property: Id(4)] string State, [property: Id(5)] long Cells,
     [property: Id(6)] double PathTicksPerSecond, [property: Id(7)] string[] Slots, [property: Id(8)] string Host)
 {
     /// <summary>The state of a silo whose heartbeat is overdue.</summary>

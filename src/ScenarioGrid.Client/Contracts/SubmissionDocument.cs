@@ -11,7 +11,7 @@ public sealed record SubmissionDocument(string Text, int BlockPaths, bool Partit
 {
     /// <summary>Creates the document for a submission.</summary>
     public static SubmissionDocument From(CampaignSubmission submission) =>
-        new(submission.Text, submission.BlockPaths, submission.Spread, submission.Priority, submission.Id);
+        new(submission.Text, submission.BlockPaths, submission.IsPartitioned, submission.Priority, submission.Id);
 
     /// <summary>Converts the document back to a submission.</summary>
     public CampaignSubmission ToSubmission() => new(Text, BlockPaths, Partitioned, Priority, Id);

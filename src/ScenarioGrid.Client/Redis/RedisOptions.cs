@@ -11,7 +11,7 @@ public static class RedisOptions
     /// The timeout of an operation, in milliseconds. The client checks it once per heartbeat, so an operation fails
     /// within 5 s.
     /// </summary>
-    public const int OperationMs = 3500;
+    public const int OperationTimeoutMs = 3500;
 
     /// <summary>The environment variable that names the Redis user, for silos and clients.</summary>
     public const string UserVariable = "SCENARIOGRID_REDIS_USER";
@@ -57,8 +57,8 @@ public static class RedisOptions
         // The client treats INFO and CONFIG GET as admin commands. The Redis ACL decides what is really permitted.
         options.AllowAdmin = true;
         options.ConnectTimeout = ConnectMs;
-        options.AsyncTimeout = OperationMs;
-        options.SyncTimeout = OperationMs;
+        options.AsyncTimeout = OperationTimeoutMs;
+        options.SyncTimeout = OperationTimeoutMs;
         options.HeartbeatInterval = TimeSpan.FromMilliseconds(HeartbeatMs);
         options.KeepAlive = KeepAliveSeconds;
         options.ReconnectRetryPolicy = new ExponentialRetry(HeartbeatMs, 2000);
@@ -73,10 +73,10 @@ public static class RedisOptions
     }
 
     /// <summary>Returns the hosts and ports of a connection, without any secret.</summary>
-    public static string Address(IConnectionMultiplexer redis) => string.Join(", ", redis.GetEndPoints().Select(Text));
+    public static string FormatAddress(IConnectionMultiplexer redis) => string.Join(", ", redis.GetEndPoints().Select(FormatEndpoint));
 
     /// <summary>Formats an endpoint as <c>host:port</c>.</summary>
-    public static string Text(EndPoint endpoint) => endpoint switch
+    public static string FormatEndpoint(EndPoint endpoint) => endpoint switch
     {
         DnsEndPoint name when name.Host.Contains(':') => $"[{name.Host}]:{name.Port}",
         DnsEndPoint name => $"{name.Host}:{name.Port}",

@@ -21,11 +21,11 @@ public static class RedisProbe
             await redis.GetDatabase().PingAsync();
             return null;
         }
-        catch (Exception e) when (RedisFault.Is(e))
+        catch (Exception e) when (RedisErrors.IsRedisError(e))
         {
             return e switch
             {
-                _ when RedisFault.IsRefusal(e) => RedisFault.Refused,
+                _ when RedisErrors.IsAuthenticationFailure(e) => RedisErrors.AuthenticationFailed,
                 _ when IsLoading(e) => "is loading its data",
                 RedisServerException => $"returned an error: {e.Message}",
                 _ => "does not respond",

@@ -14,10 +14,10 @@ public static class SecretFile
     private static readonly string[] SecretMounts = ["/run/secrets/", "/var/run/secrets/"];
 
     /// <summary>Checks a file that only its owner may read. Returns a description of the problem, or null.</summary>
-    public static string? Problem(string file) => CheckPermissions(file, Others, "read", "600");
+    public static string? CheckPrivate(string file) => CheckPermissions(file, Others, "read", "600");
 
     /// <summary>Checks a file that only its owner may change. Returns a description of the problem, or null.</summary>
-    public static string? WriteProblem(string file) => CheckPermissions(file, Writers, "change", "go-w");
+    public static string? CheckWriteProtected(string file) => CheckPermissions(file, Writers, "change", "go-w");
 
     /// <summary>Returns the secret in a file, or null if the file is empty or cannot be read.</summary>
     public static string? Read(string file)

@@ -43,7 +43,7 @@ public sealed class PlanCache(CampaignRepository repository, ComponentCatalog ca
 
     /// <summary>Adds the plan that was built when a campaign was submitted to this silo.</summary>
     public void Add(string campaign, string contentHash, CampaignSubmission submission, ScenarioPlan plan) =>
-        _plans[(campaign, contentHash)] = new(Task.FromResult(new CachedPlan(plan, submission.Spread)));
+        _plans[(campaign, contentHash)] = new(Task.FromResult(new CachedPlan(plan, submission.IsPartitioned)));
 
     /// <summary>Evicts all plans except those of the given campaigns.</summary>
     public void Retain(IReadOnlyCollection<CampaignRecord> campaigns)
@@ -93,7 +93,7 @@ public sealed class PlanCache(CampaignRepository repository, ComponentCatalog ca
     private async Task<CachedPlan> FetchAsync(string campaign, string contentHash) =>
         await repository.FindWithSubmissionAsync(campaign, ClusterVersion.Compute(catalog)) is var (record, submission)
             && record.ContentHash == contentHash
-            ? new CachedPlan(await CreateAsync(submission, record.Owner), submission.Spread)
+            ? new CachedPlan(await CreateAsync(submission, record.Owner), submission.IsPartitioned)
             : throw new GridException(
                 GridErrorCode.UnknownCampaign, $"there is no campaign '{campaign}' with content hash {contentHash}");
 

@@ -40,7 +40,7 @@ public sealed class CampaignService(
         if (response is null)
         {
             var plan = await GuardAsync(() => plans.CreateAsync(submission, caller.Name));
-            Require(!submission.Spread || plan.Campaign.RareEvent is null,
+            Require(!submission.IsPartitioned || plan.Campaign.RareEvent is null,
                 "RARE: a rare-event campaign cannot be partitioned across silos; submit it without --partitioned");
             var problem = WorkerMemory.CheckBudget(plan, heartbeat.WorkerBytes);
             Require(problem is null, problem!);

@@ -75,7 +75,7 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
                 Size = size,
 
                 // Several silos compute a partitioned cell, so a wrong result could not be attributed to one of them.
-                VerifiedShare = submission.Spread ? 0 : limits.VerifiedShare,
+                VerifiedShare = submission.IsPartitioned ? 0 : limits.VerifiedShare,
             };
             if (await TryCreateAsync(submission, record, lastAdmission))
             {
@@ -285,7 +285,7 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
     /// </summary>
     public static string ComputeContentHash(CampaignSubmission submission, string owner, string engine) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\0', owner, engine,
-            submission.BlockPaths, submission.Spread, submission.Id, CanonicalText.From(submission.Text)))));
+            submission.BlockPaths, submission.IsPartitioned, submission.Id, CanonicalText.From(submission.Text)))));
 
     private static string DescribeConflict(CampaignRecord existing, string content)
     {

@@ -77,7 +77,7 @@ public sealed class CheckRunner(
             try
             {
                 await partitions.StartAsync(request, owner);
-                var outcome = await Exploration.RunAsync(model!, partitions, request.StatesMost, progress, stop);
+                var outcome = await Exploration.RunAsync(model!, partitions, request.MaxStates, progress, stop);
                 outcome = await SiloLiveness.DecideAsync(model!, outcome, budget, owner, stop);
                 return CheckStatus.From(outcome, time.GetElapsedTime(start));
             }

@@ -14,7 +14,7 @@ public sealed record ObjectiveColumn(string Name, string Axis, string Unit, bool
 /// <summary>The cell data that all charts of a page share.</summary>
 /// <remarks>
 /// A row contains the cell number, its standing (0 dominated, 1 frontier, 2 recommended), whether it passes (1 or 0),
-/// one setting per axis, and the value and confidence bounds of each objective. With more than <see cref="CellsMax"/>
+/// one setting per axis, and the value and confidence bounds of each objective. With more than <see cref="MaxCells"/>
 /// cells, the rows are a deterministic sample: the frontier (most probable first), evenly spaced dominated cells and
 /// all named cells.
 /// </remarks>
@@ -26,27 +26,27 @@ public sealed record ChartData(
     public IReadOnlyDictionary<long, string> Names { get; init; } = new Dictionary<long, string>();
 
     /// <summary>Maximum number of cells that a chart draws.</summary>
-    public const int CellsMax = 4096;
+    public const int MaxCells = 4096;
 
     /// <summary>Maximum number of levels for which a numeric parameter gets a category axis.</summary>
-    public const int LevelsMax = 24;
+    public const int MaxLevels = 24;
 
     /// <summary>Position of the first setting in a row.</summary>
-    public const int SettingAt = 3;
+    public const int FirstSettingColumn = 3;
 
     /// <summary>Returns the position of an objective's value in a row.</summary>
-    public int ObjectiveAt(int objective) => SettingAt + Settings.Count + 3 * objective;
+    public int GetObjectiveColumn(int objective) => FirstSettingColumn + Settings.Count + 3 * objective;
 
-    public static ChartData Of(ReportData data)
+    public static ChartData Create(ReportData data)
     {
         var (drawn, omitted) = SelectCells(data);
-        var columns = data.Axes.Select((a, i) => Column.Of(data, i, drawn)).ToList();
+        var columns = data.Axes.Select((a, i) => Column.Create(data, i, drawn)).ToList();
         var objectives = data.Frontier.Objectives.Select((o, i) => new ObjectiveColumn(
-            data.ObjectiveWords[i], o.Axis, data.ObjectiveUnits[i].Name, o.Direction == Direction.Maximise));
+            data.ObjectiveLabels[i], o.Axis, data.ObjectiveUnits[i].Name, o.Direction == Direction.Maximise));
         var rows = drawn.Select(c => CreateRow(data, c, columns));
         return new ChartData([.. columns.Select(c => c.Info)], [.. objectives], [.. rows], omitted)
         {
-            Names = data.Named.ToDictionary(c => c.Index, c => data.Campaign.GetCellName(c.Index)!),
+            Names = data.NamedCells.ToDictionary(c => c.Index, c => data.Campaign.GetCellName(c.Index)!),
         };
     }
 
@@ -56,7 +56,7 @@ public sealed record ChartData(
         GetStanding(data, cell.Index),
         cell.Passes ? 1 : 0,
         .. columns.Select((c, i) => c.Place(cell.Settings[i])),
-        .. cell.Objectives.SelectMany((e, i) => new[] { e.Value, e.Low, e.High }.Select(data.ObjectiveUnits[i].Show)),
+        .. cell.Objectives.SelectMany((e, i) => new[] { e.Value, e.Low, e.High }.Select(data.ObjectiveUnits[i].Convert)),
     ];
 
     private static int GetStanding(ReportData data, long cell)
@@ -70,7 +70,7 @@ public sealed record ChartData(
     }
     private static (IReadOnlyList<EvaluatedCell>, string?) SelectCells(ReportData data)
     {
-        if (data.Cells.Count <= CellsMax)
+        if (data.Cells.Count <= MaxCells)
         {
             return (data.Cells, null);
         }
@@ -78,12 +78,12 @@ public sealed record ChartData(
         bool IsProminent(EvaluatedCell c) => data.IsOnFrontier(c.Index) || data.Recommendation?.Cell.Index == c.Index;
         var frontier = data.Cells.Where(IsProminent)
             .OrderByDescending(c => data.Recommendation?.Cell.Index == c.Index)
-            .ThenByDescending(c => data.Membership(c.Index)).ThenBy(c => c.Index).Take(CellsMax).ToList();
+            .ThenByDescending(c => data.GetFrontierProbability(c.Index)).ThenBy(c => c.Index).Take(MaxCells).ToList();
         var rest = data.Cells.Where(c => !IsProminent(c)).ToList();
-        var room = Math.Min(CellsMax - frontier.Count, rest.Count);
+        var room = Math.Min(MaxCells - frontier.Count, rest.Count);
         var sample = Enumerable.Range(0, room).Select(i => rest[(int)((long)i * rest.Count / room)]);
         var total = data.Cells.Count(IsProminent);
-        return ([.. frontier.Concat(sample).Union(data.Named).OrderBy(c => c.Index)], string.Create(
+        return ([.. frontier.Concat(sample).Union(data.NamedCells).OrderBy(c => c.Index)], string.Create(
             CultureInfo.InvariantCulture,
             $"Drawn: {frontier.Count} of {total} frontier cells and {room} of {rest.Count} dominated cells, "
             + $"evenly spaced by cell number."));
@@ -92,14 +92,14 @@ public sealed record ChartData(
     /// <summary>The mapping of a parameter's values to chart positions, by level or in display units.</summary>
     public sealed record Column(SettingColumn Info, double[]? Levels, DisplayUnit Unit)
     {
-        public double? Place(double value) => Levels is null ? Unit.Show(value) : Array.BinarySearch(Levels, value);
+        public double? Place(double value) => Levels is null ? Unit.Convert(value) : Array.BinarySearch(Levels, value);
 
-        public static Column Of(ReportData data, int axis, IReadOnlyList<EvaluatedCell> cells)
+        public static Column Create(ReportData data, int axis, IReadOnlyList<EvaluatedCell> cells)
         {
             double[] levels = [.. cells.Select(c => c.Settings[axis]).Distinct().Order()];
             var info = data.Axes[axis];
-            var unit = DisplayUnit.Of(info.Unit, levels);
-            var isByLevel = levels.Length <= LevelsMax || info.Unit is null || levels.Any(double.IsInfinity);
+            var unit = DisplayUnit.Choose(info.Unit, levels);
+            var isByLevel = levels.Length <= MaxLevels || info.Unit is null || levels.Any(double.IsInfinity);
             return isByLevel
                 ? new Column(
                     new SettingColumn(info.Name, "", [.. levels.Select(l => data.Label(axis, l))]), levels, unit)

@@ -9,8 +9,8 @@ public static class ChartJson
     public static JsonSerializerOptions Options { get; } = new() { PropertyNamingPolicy = JsonNamingPolicy.CamelCase };
 
     /// <summary>Serialises a report object to a string.</summary>
-    public static string Of(object value) => JsonSerializer.Serialize(value, Options);
+    public static string Serialise(object value) => JsonSerializer.Serialize(value, Options);
 
     /// <summary>Serialises a report object to UTF-8.</summary>
-    public static byte[] Bytes(object value) => JsonSerializer.SerializeToUtf8Bytes(value, Options);
+    public static byte[] SerialiseToUtf8(object value) => JsonSerializer.SerializeToUtf8Bytes(value, Options);
 }

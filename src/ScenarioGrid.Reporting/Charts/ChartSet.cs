@@ -9,15 +9,15 @@ namespace ScenarioGrid.Reporting.Charts;
 public sealed record ChartSet(ChartData Cells, IReadOnlyList<string> Standings, IReadOnlyList<Chart> Charts)
 {
     /// <summary>Creates all charts of a report.</summary>
-    public static ChartSet Of(ReportData data)
+    public static ChartSet Create(ReportData data)
     {
         ArgumentNullException.ThrowIfNull(data);
-        var cells = ChartData.Of(data);
+        var cells = ChartData.Create(data);
         Chart?[] charts =
         [
-            VerdictChart.Of(data, cells),
-            ParetoChart.Of(data, cells), HeatMapChart.Of(data) ?? ResponseChart.Of(data, cells),
-            .. FanChart.Of(data), .. EffectCharts.Of(data), ParallelChart.Of(data, cells),
+            VerdictChart.Create(data, cells),
+            ParetoChart.Create(data, cells), HeatMapChart.Create(data) ?? ResponseChart.Create(data, cells),
+            .. FanChart.Create(data), .. EffectCharts.Create(data), ParallelChart.Create(data, cells),
         ];
         var others = data.Recommendation is null ? "measured" : "dominated";
         return new ChartSet(cells, [others, "frontier", data.ChoiceName], [.. charts.OfType<Chart>()]);

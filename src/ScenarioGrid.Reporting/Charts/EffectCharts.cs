@@ -9,7 +9,7 @@ namespace ScenarioGrid.Reporting.Charts;
 public static class EffectCharts
 {
     /// <summary>Creates both charts, or none if nothing was swept or no objective is finite in every cell.</summary>
-    public static IEnumerable<Chart> Of(ReportData data)
+    public static IEnumerable<Chart> Create(ReportData data)
     {
         ArgumentNullException.ThrowIfNull(data);
         var effects = data.Frontier.Effects.Select((e, i) => (Effect: e, Objective: i))
@@ -19,7 +19,7 @@ public static class EffectCharts
             return [];
         }
 
-        var objectives = effects.Select(e => Parts.Short(data.ObjectiveWords[e.Objective])).ToList();
+        var objectives = effects.Select(e => ChartOptions.Shorten(data.ObjectiveLabels[e.Objective])).ToList();
         return [Shares(effects, objectives), Levels(data, effects, objectives)];
     }
 
@@ -29,7 +29,7 @@ public static class EffectCharts
         var hasIndices = effects[0].Effect.Axes[0].Indices is not null;
         var hasTotals = isExact || hasIndices;
         var precision = isExact ? "" : ", with 95 % intervals";
-        var axis = Parts.ValueAxis("share of variance (%)", scale: false, isLower: true);
+        var axis = ChartOptions.ValueAxis("share of variance (%)", scale: false, isLower: true);
         axis["max"] = 100;
         axis["min"] = 0;
         return new Chart
@@ -43,10 +43,10 @@ public static class EffectCharts
             Option = new
             {
                 animation = false,
-                textStyle = Parts.TextStyle,
-                tooltip = Parts.TooltipOf("category", "axis"),
-                legend = Parts.Legend(hasTotals ? ["first order", "total"] : ["first order"]),
-                grid = Parts.Grid(top: 40),
+                textStyle = ChartOptions.TextStyle,
+                tooltip = ChartOptions.CreateTooltip("category", "axis"),
+                legend = ChartOptions.Legend(hasTotals ? ["first order", "total"] : ["first order"]),
+                grid = ChartOptions.Grid(top: 40),
                 xAxis = axis,
                 yAxis = CreateVerticalAxis(effects[0].Effect),
                 series = new[] { Bars("first order", "accent"), Spans("first order"), Bars("total", "accent2"),
@@ -76,13 +76,13 @@ public static class EffectCharts
 
     private static Dictionary<string, object?> CreateVerticalAxis(SensitivityAnalysis effect)
     {
-        var axis = Parts.CategoryAxis(null, [.. effect.Axes.Select(a => Parts.Short(a.Parameter))], isUpright: true);
+        var axis = ChartOptions.CategoryAxis(null, [.. effect.Axes.Select(a => ChartOptions.Shorten(a.Parameter))], isUpright: true);
         axis["inverse"] = true;
         return axis;
     }
 
     private static object Series(SensitivityAnalysis effect, Func<AxisEffect, double> share) =>
-        new { data = effect.Axes.Select(a => new DisplayUnit(0.01, "%").Show(share(a))).ToArray() };
+        new { data = effect.Axes.Select(a => new DisplayUnit(0.01, "%").Convert(share(a))).ToArray() };
 
     private static object Intervals(
         SensitivityAnalysis effect, Func<(Estimate First, Estimate Total), Estimate> select) =>
@@ -94,7 +94,7 @@ public static class EffectCharts
 
     private static object Spans(string name) => new
     {
-        type = "custom", name = $"{name}, 95 %", renderItem = Parts.Render("span"), silent = true,
+        type = "custom", name = $"{name}, 95 %", renderItem = ChartOptions.Render("span"), silent = true,
         encode = new { x = new[] { 1, 2 }, y = 0 }, z = 4,
     };
 
@@ -104,7 +104,7 @@ public static class EffectCharts
         name,
         barMaxWidth = 14,
         barGap = "20%",
-        itemStyle = new { color = Parts.Color(color), borderRadius = 2 },
+        itemStyle = new { color = ChartOptions.Color(color), borderRadius = 2 },
     };
 
     private static Chart Levels(
@@ -114,23 +114,23 @@ public static class EffectCharts
         foreach (var (effect, i) in effects.Select((e, i) => (e, i)))
         {
             var unit = data.ObjectiveUnits[effect.Objective];
-            var measure = data.ObjectiveWords[effect.Objective];
+            var measure = data.ObjectiveLabels[effect.Objective];
             foreach (var (axis, a) in effect.Effect.Axes.Select((x, a) => (x, a)))
             {
                 patches[$"{i}|{a}"] = new
                 {
                     xAxis = new
                     {
-                        name = Parts.Short(axis.Parameter),
+                        name = ChartOptions.Shorten(axis.Parameter),
                         data = axis.Levels.Select(l => data.Label(a, l.Setting)).ToArray(),
                     },
-                    yAxis = new { name = unit.Label(Parts.Short(measure)), scale = !data.IsNamed(a) },
+                    yAxis = new { name = unit.Label(ChartOptions.Shorten(measure)), scale = !data.IsCategorical(a) },
                     series = new[]
                     {
                         new
                         {
-                            type = Parts.LineOrBar(data.IsNamed(a)),
-                            data = axis.Levels.Select(l => unit.Show(l.Mean)).ToArray(),
+                            type = ChartOptions.LineOrBar(data.IsCategorical(a)),
+                            data = axis.Levels.Select(l => unit.Convert(l.Mean)).ToArray(),
                         },
                     },
                 };
@@ -146,26 +146,26 @@ public static class EffectCharts
             Option = new
             {
                 animation = false,
-                textStyle = Parts.TextStyle,
-                tooltip = Parts.TooltipOf("category", "axis"),
-                grid = Parts.Grid(top: 20),
-                xAxis = Parts.CategoryAxis(null, [], isLower: true),
-                yAxis = Parts.ValueAxis(null),
+                textStyle = ChartOptions.TextStyle,
+                tooltip = ChartOptions.CreateTooltip("category", "axis"),
+                grid = ChartOptions.Grid(top: 20),
+                xAxis = ChartOptions.CategoryAxis(null, [], isLower: true),
+                yAxis = ChartOptions.ValueAxis(null),
                 series = new object[]
                 {
                     new
                     {
                         type = "line", name = "mean", symbol = "circle", symbolSize = 7, showAllSymbol = true,
-                        barMaxWidth = Parts.BarWidth,
-                        itemStyle = new { color = Parts.Color("accent") },
-                        lineStyle = new { color = Parts.Color("accent"), width = 2 },
+                        barMaxWidth = ChartOptions.BarWidth,
+                        itemStyle = new { color = ChartOptions.Color("accent") },
+                        lineStyle = new { color = ChartOptions.Color("accent"), width = 2 },
                     },
                 },
             },
             Pickers =
             [
                 new Picker("Objective", objectives),
-                new Picker("Setting", [.. data.Outcome.Grid.SweptAxes.Select(a => Parts.Short(a.Name))]),
+                new Picker("Setting", [.. data.Outcome.Grid.SweptAxes.Select(a => ChartOptions.Shorten(a.Name))]),
             ],
             Patches = patches,
             Table = "columns",

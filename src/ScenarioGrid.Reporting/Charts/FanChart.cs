@@ -16,7 +16,7 @@ public static class FanChart
         [new(0, 6, "1\u201399 %", 0.16), new(1, 5, "5\u201395 %", 0.22), new(2, 4, "25\u201375 %", 0.34)];
 
     /// <summary>Creates one chart per cell that has series. Constant measures are listed in a note instead.</summary>
-    public static IEnumerable<Chart> Of(ReportData data)
+    public static IEnumerable<Chart> Create(ReportData data)
     {
         ArgumentNullException.ThrowIfNull(data);
         var constant = data.Outcome.Series.GroupBy(s => s.Measure)
@@ -34,24 +34,24 @@ public static class FanChart
     private static Chart Cell(ReportData data, long cell, CellSeries[] series, int position, List<CellSeries> constant)
     {
         var horizon = data.Campaign.Ticks * data.Campaign.TickSeconds;
-        var time = DisplayUnit.Of(Second.Info, [horizon]);
+        var time = DisplayUnit.Choose(Second.Info, [horizon]);
         var constants = constant.Select(s => $"{GetLabel(data, s)} {FormatConstant(data, s)}");
         var isChosen = data.Recommendation?.Cell.Index == cell;
         return new Chart
         {
             Id = $"fan-{position}",
             Title = $"{(isChosen ? Prose.Capitalise(data.ChoiceName) : "For comparison")}: cell {cell}",
-            About = $"{data.Settings(data.Outcome.Grid.Settings(cell))}. Quantiles over the paths at each time: median,"
+            About = $"{data.FormatSettings(data.Outcome.Grid.Settings(cell))}. Quantiles over the paths at each time: median,"
                 + " and the bands that hold the middle 50, 90 and 98 % of the paths.",
             Option = Base(data, time, horizon),
-            Pickers = [new Picker("Measure", [.. series.Select(s => Parts.Short(GetLabel(data, s)))])],
+            Pickers = [new Picker("Measure", [.. series.Select(s => ChartOptions.Shorten(GetLabel(data, s)))])],
             Patches = series.Select((s, i) => (Key: $"{i}", Patch: Patch(data, s, time)))
                 .ToDictionary(p => p.Key, p => p.Patch),
             Table = "columns",
             Head = [$"time ({time.Name})", "1 %", "99 %", "5 %", "95 %", "25 %", "75 %", "median"],
             Notes =
             [
-                .. Onsets(data).Select(o => $"{o.Number} {o.Name} at {QuantityFormatter.Time(o.Seconds)}"),
+                .. Onsets(data).Select(o => $"{o.Number} {o.Name} at {QuantityFormatter.FormatDuration(o.Seconds)}"),
                 .. constant.Count == 0 ? Array.Empty<string>()
                     : [$"unchanged: {string.Join(", ", constants)}"],
             ],
@@ -59,7 +59,7 @@ public static class FanChart
         };
     }
 
-    private static string FormatConstant(ReportData data, CellSeries series) => DisplayUnit.Text(series.Quantiles[0][0],
+    private static string FormatConstant(ReportData data, CellSeries series) => DisplayUnit.Format(series.Quantiles[0][0],
         data.Campaign.IndexOfMeasure(series.Measure) is >= 0 and var measure
             ? data.Campaign.Measures[measure].Port.Unit : null);
 
@@ -69,19 +69,19 @@ public static class FanChart
 
     private static object Base(ReportData data, DisplayUnit time, double horizon)
     {
-        var axis = Parts.ValueAxis($"time ({time.Name})", scale: false, isLower: true);
-        axis["max"] = time.Show(horizon);
+        var axis = ChartOptions.ValueAxis($"time ({time.Name})", scale: false, isLower: true);
+        axis["max"] = time.Convert(horizon);
         axis["splitLine"] = new { show = false };
-        axis["axisLine"] = new { lineStyle = new { color = Parts.Color("line") }, onZero = false };
+        axis["axisLine"] = new { lineStyle = new { color = ChartOptions.Color("line") }, onZero = false };
         return new
         {
             animation = false,
-            textStyle = Parts.TextStyle,
-            tooltip = Parts.TooltipOf("fan", "axis"),
-            legend = Parts.Legend(["median", .. Bands.Reverse().Select(b => b.Name)]),
-            grid = Parts.Grid(top: 54),
+            textStyle = ChartOptions.TextStyle,
+            tooltip = ChartOptions.CreateTooltip("fan", "axis"),
+            legend = ChartOptions.Legend(["median", .. Bands.Reverse().Select(b => b.Name)]),
+            grid = ChartOptions.Grid(top: 54),
             xAxis = axis,
-            yAxis = Parts.ValueAxis(null),
+            yAxis = ChartOptions.ValueAxis(null),
             series = Bands.Select(b => Band(b.Name, b.Opacity)).Append(Median(data, time, horizon)).ToArray(),
         };
     }
@@ -92,17 +92,17 @@ public static class FanChart
         // All cells share the scale of a measure, so that charts side by side can be compared.
         double[] all = [.. data.Outcome.Series.Where(s => s.Measure == series.Measure).DefaultIfEmpty(series)
             .SelectMany(s => s.Quantiles).SelectMany(q => q).Where(double.IsFinite).DefaultIfEmpty(0)];
-        var unit = DisplayUnit.Of(
+        var unit = DisplayUnit.Choose(
             measure < 0 ? Fraction.Info : data.Campaign.Measures[measure].Port.Unit, all);
         double?[] At(int point, params int[] levels) =>
-            [time.Show(series.Seconds[point]), .. levels.Select(l => unit.Show(series.Quantiles[l][point]))];
-        var (low, high, step) = Parts.Nice(unit.Show(all.Min())!.Value, unit.Show(all.Max())!.Value);
+            [time.Convert(series.Seconds[point]), .. levels.Select(l => unit.Convert(series.Quantiles[l][point]))];
+        var (low, high, step) = ChartOptions.ChooseScale(unit.Convert(all.Min())!.Value, unit.Convert(all.Max())!.Value);
         var points = Enumerable.Range(0, series.Seconds.Length).ToArray();
         var bands = Bands.Select(b => (object)new { data = points.Select(p => At(p, b.Low, b.High)).ToArray() });
         return new
         {
             yAxis = new { name = unit.Label(
-                Parts.Short(GetLabel(data, series))), min = low, max = high, interval = step },
+                ChartOptions.Shorten(GetLabel(data, series))), min = low, max = high, interval = step },
             series = bands.Append(new { data = points.Select(p => At(p, 3)).ToArray() }).ToArray(),
         };
     }
@@ -111,8 +111,8 @@ public static class FanChart
     {
         type = "custom",
         name,
-        renderItem = Parts.Render("band"),
-        itemStyle = new { color = Parts.Color("accent"), opacity },
+        renderItem = ChartOptions.Render("band"),
+        itemStyle = new { color = ChartOptions.Color("accent"), opacity },
         encode = new { x = 0, y = new[] { 1, 2 } },
         clip = true,
         silent = true,
@@ -124,8 +124,8 @@ public static class FanChart
         type = "line",
         name = "median",
         showSymbol = false,
-        itemStyle = new { color = Parts.Color("accent") },
-        lineStyle = new { color = Parts.Color("accent"), width = 2 },
+        itemStyle = new { color = ChartOptions.Color("accent") },
+        lineStyle = new { color = ChartOptions.Color("accent"), width = 2 },
         z = 4,
         markLine = MarkLine(Onsets(data), time, horizon),
     };
@@ -136,8 +136,8 @@ public static class FanChart
     {
         silent = true,
         symbol = "none",
-        lineStyle = new { color = Parts.Color("choice"), type = "dashed", width = 1 },
-        label = new { color = Parts.Color("choice"), fontSize = 12, fontWeight = "bold", distance = 4 },
+        lineStyle = new { color = ChartOptions.Color("choice"), type = "dashed", width = 1 },
+        label = new { color = ChartOptions.Color("choice"), fontSize = 12, fontWeight = "bold", distance = 4 },
         data = Marks(onsets, time, horizon, isNumbered),
     };
 
@@ -159,7 +159,7 @@ public static class FanChart
             var places = onsets.Skip(first).Take(i - first).Select(o => o.Seconds).Distinct();
             marks.AddRange(places.Select((p, k) => new
             {
-                xAxis = time.Show(p),
+                xAxis = time.Convert(p),
                 label = new { show = isNumbered && k == 0, formatter = label },
             }));
         }

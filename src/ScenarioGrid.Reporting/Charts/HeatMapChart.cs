@@ -21,10 +21,10 @@ public static class HeatMapChart
     private const int MaxBorderedSquares = 600;
 
     /// <summary>Creates the chart. Returns null unless at least two parameters span a full grid.</summary>
-    public static Chart? Of(ReportData data)
+    public static Chart? Create(ReportData data)
     {
         ArgumentNullException.ThrowIfNull(data);
-        if (!data.Outcome.Grid.IsFullGrid || data.Outcome.Grid.SweptAxes.Count < 2 || data.Judged is null)
+        if (!data.Outcome.Grid.IsFullGrid || data.Outcome.Grid.SweptAxes.Count < 2 || data.Reported is null)
         {
             return null;
         }
@@ -33,7 +33,7 @@ public static class HeatMapChart
         var pairs = Pairs(data, slice);
 
         // Statistics that are constant in every view are omitted.
-        var all = Response.Of(data).Where(r => pairs.Exists(p => Varies(data, slice, p, r))).ToList();
+        var all = Response.GetAll(data).Where(r => pairs.Exists(p => Varies(data, slice, p, r))).ToList();
         if (all.Count == 0)
         {
             return null;
@@ -66,7 +66,7 @@ public static class HeatMapChart
             [
                 new Picker("Settings", [.. pairs.Select(p => PairName(data, p))],
                     pairs.FindIndex(p => Varies(data, slice, p, shown[0]))),
-                new Picker("Measure", [.. shown.Select(r => Parts.Short(r.Name))]),
+                new Picker("Measure", [.. shown.Select(r => ChartOptions.Shorten(r.Name))]),
             ],
             Patches = patches,
             Table = "grid",
@@ -85,24 +85,24 @@ public static class HeatMapChart
     ];
 
     private static string PairName(ReportData data, (int X, int Y) pair) =>
-        $"{Parts.Short(data.Axes[pair.X].Name)} \u00d7 {Parts.Short(data.Axes[pair.Y].Name)}";
+        $"{ChartOptions.Shorten(data.Axes[pair.X].Name)} \u00d7 {ChartOptions.Shorten(data.Axes[pair.Y].Name)}";
 
     private static object Base() => new
     {
         animation = false,
-        textStyle = Parts.TextStyle,
-        tooltip = Parts.TooltipOf("grid"),
-        grid = Parts.Grid(top: 12, bottom: 64),
-        xAxis = Parts.CategoryAxis(null, [], isLower: true),
-        yAxis = Parts.CategoryAxis(null, []),
-        visualMap = Parts.ColorScaleOf(dimension: 3),
+        textStyle = ChartOptions.TextStyle,
+        tooltip = ChartOptions.CreateTooltip("grid"),
+        grid = ChartOptions.Grid(top: 12, bottom: 64),
+        xAxis = ChartOptions.CategoryAxis(null, [], isLower: true),
+        yAxis = ChartOptions.CategoryAxis(null, []),
+        visualMap = ChartOptions.CreateColorScale(dimension: 3),
         series = new object[]
         {
             new
             {
                 type = "heatmap",
                 progressive = 0,
-                emphasis = new { itemStyle = new { borderColor = Parts.Color("ink"), borderWidth = 2 } },
+                emphasis = new { itemStyle = new { borderColor = ChartOptions.Color("ink"), borderWidth = 2 } },
             },
             new
             {
@@ -111,7 +111,7 @@ public static class HeatMapChart
                 symbolSize = 12,
                 symbolOffset = new[] { "0", "-110%" },
                 silent = true,
-                itemStyle = Parts.ChoiceStyle,
+                itemStyle = ChartOptions.ChoiceStyle,
                 tooltip = new { show = false },
                 z = 5,
             },
@@ -143,7 +143,7 @@ public static class HeatMapChart
         long CellAt(int x, int y) => slice.At(slice.At(slice.Centre, pair.X, xs[x]), pair.Y, ys[y]);
         return [.. from x in Enumerable.Range(0, xs.Length)
                    from y in Enumerable.Range(0, ys.Length)
-                   select new GridValue(x, y, data.EstimateOf(CellAt(x, y), response.Measure, response.Statistic)?.Value
+                   select new GridValue(x, y, data.GetEstimate(CellAt(x, y), response.Measure, response.Statistic)?.Value
                        ?? double.NaN)];
     }
 
@@ -174,16 +174,16 @@ public static class HeatMapChart
         var ys = slice.Levels(pair.Y);
         var places = Squares(data, slice, pair, response);
         var values = places.Select(p => p.Value).ToList();
-        var unit = DisplayUnit.Of(response.Unit, values);
+        var unit = DisplayUnit.Choose(response.Unit, values);
         double[] finite = [.. values.Where(double.IsFinite).DefaultIfEmpty(0)];
-        var low = unit.Show(finite.Min())!.Value;
-        var high = unit.Show(finite.Max())!.Value;
+        var low = unit.Convert(finite.Min())!.Value;
+        var high = unit.Convert(finite.Max())!.Value;
         var (isLog, share) = CreateColourScale(finite);
         var isLabelled = places.Count <= MaxLabelledSquares;
         return new
         {
-            xAxis = new { name = Parts.Short(data.Axes[pair.X].Name), data = slice.Labels(pair.X) },
-            yAxis = new { name = Parts.Short(data.Axes[pair.Y].Name), data = slice.Labels(pair.Y) },
+            xAxis = new { name = ChartOptions.Shorten(data.Axes[pair.X].Name), data = slice.Labels(pair.X) },
+            yAxis = new { name = ChartOptions.Shorten(data.Axes[pair.Y].Name), data = slice.Labels(pair.Y) },
             visualMap = new
             {
                 text = new[]
@@ -198,9 +198,9 @@ public static class HeatMapChart
                     name = unit.Label(response.Name),
                     itemStyle = new
                     {
-                        borderColor = Parts.Color("panel"), borderWidth = places.Count <= MaxBorderedSquares ? 1 : 0,
+                        borderColor = ChartOptions.Color("panel"), borderWidth = places.Count <= MaxBorderedSquares ? 1 : 0,
                     },
-                    label = new { show = isLabelled, formatter = Parts.NumberOf(3), fontSize = 11 },
+                    label = new { show = isLabelled, formatter = ChartOptions.NumberFormat(3), fontSize = 11 },
                     data = places.Select(p => Square(p, unit, share, isLabelled)).ToArray(),
                 },
                 new { data = Chosen(slice, pair, xs, ys) },
@@ -216,7 +216,7 @@ public static class HeatMapChart
         double? place = double.IsFinite(square.Value) ? Math.Round(share(square.Value), 4) : null;
         return new
         {
-            value = new[] { square.X, square.Y, unit.Show(square.Value), place },
+            value = new[] { square.X, square.Y, unit.Convert(square.Value), place },
             label = isLabelled && place is { } at ? new { color = Viridis.TextOn(at) } : null,
         };
     }

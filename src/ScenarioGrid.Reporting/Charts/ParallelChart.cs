@@ -11,7 +11,7 @@ public static class ParallelChart
     private const int NameLength = 20;
 
     /// <summary>Creates the chart. Returns null if there are fewer than two cells or two columns.</summary>
-    public static Chart? Of(ReportData data, ChartData cells)
+    public static Chart? Create(ReportData data, ChartData cells)
     {
         ArgumentNullException.ThrowIfNull(data);
         ArgumentNullException.ThrowIfNull(cells);
@@ -22,31 +22,31 @@ public static class ParallelChart
         }
 
         var settingAxes = cells.Settings.Select(
-            (s, i) => Axis(cells, ChartData.SettingAt + i, s.Name, s.Unit, s.Labels, true));
+            (s, i) => Axis(cells, ChartData.FirstSettingColumn + i, s.Name, s.Unit, s.Labels, true));
         var axes = settingAxes
-            .Concat(cells.Objectives.Select((o, i) => Axis(cells, cells.ObjectiveAt(i), o.Name, o.Unit, null, false)));
+            .Concat(cells.Objectives.Select((o, i) => Axis(cells, cells.GetObjectiveColumn(i), o.Name, o.Unit, null, false)));
         return new Chart
         {
             Id = "parallel",
             Title = "Settings and outcomes together",
             About = "Each line is a cell: its settings on the left axes, the estimates of its objectives on the right."
                 + " Hover over a line, a point of the frontier chart or a table row to highlight that cell"
-                + " everywhere." + (data.Named.Count > 0 ? $" Dashed lines: {data.NamedWords}." : ""),
+                + " everywhere." + (data.NamedCells.Count > 0 ? $" Dashed lines: {data.NamedCellsLabel}." : ""),
             Option = new
             {
                 animation = false,
-                textStyle = Parts.TextStyle,
-                tooltip = Parts.TooltipOf("cell"),
-                legend = Parts.Legend([.. new[] { "dominated", "frontier", data.ChoiceName, data.NamedWords }
+                textStyle = ChartOptions.TextStyle,
+                tooltip = ChartOptions.CreateTooltip("cell"),
+                legend = ChartOptions.Legend([.. new[] { "dominated", "frontier", data.ChoiceName, data.NamedCellsLabel }
                     .Where(n => n.Length > 0)]),
                 parallel = new { left = 70, right = 70, top = 92, bottom = 16 },
                 parallelAxis = axes.ToArray(),
                 series = new object?[]
                 {
-                    Lines("dominated", "dominated", Parts.Color("faint"), 1, 0.35),
-                    Lines("frontier", "frontier", Parts.Color("accent"), 1.6, 0.8),
-                    Lines("recommended", data.ChoiceName, Parts.Color("choice"), 3.5, 1),
-                    data.Named.Count > 0 ? Dashes(data.NamedWords) : null,
+                    Lines("dominated", "dominated", ChartOptions.Color("faint"), 1, 0.35),
+                    Lines("frontier", "frontier", ChartOptions.Color("accent"), 1.6, 0.8),
+                    Lines("recommended", data.ChoiceName, ChartOptions.Color("choice"), 3.5, 1),
+                    data.NamedCells.Count > 0 ? Dashes(data.NamedCellsLabel) : null,
                 }.Where(s => s is not null).ToArray(),
             },
             Table = "cells",
@@ -59,31 +59,31 @@ public static class ParallelChart
     private static Dictionary<string, object?> Axis(
         ChartData cells, int column, string name, string unit, IReadOnlyList<string>? labels, bool isSetting)
     {
-        var axis = labels is null ? Parts.ValueAxis(null) : Parts.CategoryAxis(null, labels);
+        var axis = labels is null ? ChartOptions.ValueAxis(null) : ChartOptions.CategoryAxis(null, labels);
         axis["dim"] = column;
         axis["name"] = TwoLines(name, unit);
         axis["nameLocation"] = "end";
         axis["nameGap"] = 12;
         axis["nameTextStyle"] = new
         {
-            color = Parts.Color(isSetting ? "muted" : "ink"), fontSize = 11, lineHeight = 14,
+            color = ChartOptions.Color(isSetting ? "muted" : "ink"), fontSize = 11, lineHeight = 14,
         };
         axis["nameTruncate"] = null;
         axis["boundaryGap"] = labels is { Count: 1 };
-        axis["axisLine"] = new { lineStyle = new { color = Parts.Color("line") } };
+        axis["axisLine"] = new { lineStyle = new { color = ChartOptions.Color("line") } };
         axis["axisLabel"] = new
         {
-            color = Parts.Color("ink"), fontSize = 11, hideOverlap = true,
+            color = ChartOptions.Color("ink"), fontSize = 11, hideOverlap = true,
             width = AxisWidth - 50, overflow = "truncate",
-            textBorderColor = Parts.Color("panel"), textBorderWidth = 3,
-            formatter = labels is null ? Parts.Number : null,
+            textBorderColor = ChartOptions.Color("panel"), textBorderWidth = 3,
+            formatter = labels is null ? ChartOptions.Number : null,
         };
         axis["z"] = 6;
         if (labels is null)
         {
             // ECharts scales a parallel axis to only one of the series, so the range is set explicitly.
             double[] values = [.. cells.Rows.Select(r => r[column]).OfType<double>().DefaultIfEmpty(0)];
-            var scale = Parts.Nice(values.Min(), values.Max());
+            var scale = ChartOptions.ChooseScale(values.Min(), values.Max());
             axis["min"] = scale.Low;
             axis["max"] = scale.High;
             axis["interval"] = scale.Step;
@@ -107,12 +107,12 @@ public static class ParallelChart
     {
         type = "parallel",
         name,
-        data = Parts.Rows("named"),
+        data = ChartOptions.Rows("named"),
         smooth = false,
         silent = true,
         z = 5,
-        lineStyle = new { color = Parts.Color("ink"), width = 1.5, type = "dashed", opacity = 1 },
-        itemStyle = new { color = Parts.Color("ink") },
+        lineStyle = new { color = ChartOptions.Color("ink"), width = 1.5, type = "dashed", opacity = 1 },
+        itemStyle = new { color = ChartOptions.Color("ink") },
     };
 
     private static object Lines(string standing, string name, object color, double width, double opacity) => new
@@ -121,12 +121,12 @@ public static class ParallelChart
         name,
         progressive = 0,
         cells = true,
-        data = Parts.Rows(standing),
+        data = ChartOptions.Rows(standing),
         smooth = false,
         lineStyle = new { color, width, opacity },
         itemStyle = new { color },
         inactiveOpacity = 0.05,
         activeOpacity = 1,
-        emphasis = new { lineStyle = new { color = Parts.Color("lit"), width = 3, opacity = 1 } },
+        emphasis = new { lineStyle = new { color = ChartOptions.Color("lit"), width = 3, opacity = 1 } },
     };
 }

@@ -12,7 +12,7 @@ public static class ParetoChart
     private const double LogRatio = 100;
 
     /// <summary>Creates the chart. Returns null if there are fewer than two cells or two objectives.</summary>
-    public static Chart? Of(ReportData data, ChartData cells)
+    public static Chart? Create(ReportData data, ChartData cells)
     {
         ArgumentNullException.ThrowIfNull(data);
         ArgumentNullException.ThrowIfNull(cells);
@@ -22,7 +22,7 @@ public static class ParetoChart
         }
 
         var withCrosses = cells.Rows.Count(r => r[1] > 0) <= MaxCrosses;
-        var names = cells.Objectives.Select(o => Parts.Short(o.Name)).ToList();
+        var names = cells.Objectives.Select(o => ChartOptions.Shorten(o.Name)).ToList();
         var patches = new Dictionary<string, object>();
         foreach (var x in Enumerable.Range(0, names.Count))
         {
@@ -38,7 +38,7 @@ public static class ParetoChart
             Title = "Frontier",
             About = "Each point is a cell, plotted by its estimates of two objectives. Frontier cells are"
                 + " highlighted, dominated cells are faint and the chosen cell is a diamond."
-                + (data.Named.Count > 0 ? $" Rings: {data.NamedWords}." : "")
+                + (data.NamedCells.Count > 0 ? $" Rings: {data.NamedCellsLabel}." : "")
                 + (withCrosses ? " Crosses are 95 % confidence intervals." : ""),
             Option = Base(data, withCrosses),
             Pickers = [new Picker("X axis", names), new Picker("Y axis", names, 1)],
@@ -52,25 +52,25 @@ public static class ParetoChart
     private static object Base(ReportData data, bool withCrosses) => new
     {
         animation = false,
-        textStyle = Parts.TextStyle,
-        tooltip = Parts.TooltipOf("cell"),
-        legend = Parts.Legend("dominated", "frontier", data.ChoiceName),
-        grid = Parts.Grid(top: 40),
-        xAxis = Parts.ValueAxis(null, isLower: true),
-        yAxis = Parts.ValueAxis(null),
+        textStyle = ChartOptions.TextStyle,
+        tooltip = ChartOptions.CreateTooltip("cell"),
+        legend = ChartOptions.Legend("dominated", "frontier", data.ChoiceName),
+        grid = ChartOptions.Grid(top: 40),
+        xAxis = ChartOptions.ValueAxis(null, isLower: true),
+        yAxis = ChartOptions.ValueAxis(null),
         dataset = new object[]
         {
-            new { source = Parts.Rows("dominated"), sourceHeader = false },
-            new { source = Parts.Rows("frontier"), sourceHeader = false },
-            new { source = Parts.Rows("recommended"), sourceHeader = false },
-            new { source = Parts.Rows("named"), sourceHeader = false },
+            new { source = ChartOptions.Rows("dominated"), sourceHeader = false },
+            new { source = ChartOptions.Rows("frontier"), sourceHeader = false },
+            new { source = ChartOptions.Rows("recommended"), sourceHeader = false },
+            new { source = ChartOptions.Rows("named"), sourceHeader = false },
         },
         series = new object?[]
         {
-            Points("dominated", 0, "circle", 7, Parts.Color("faint"), 0.55),
-            Points("frontier", 1, "circle", 10, Parts.Color("accent"), 0.95),
-            Points(data.ChoiceName, 2, "diamond", 20, Parts.Color("choice"), 1),
-            Parts.NamedPoints(3),
+            Points("dominated", 0, "circle", 7, ChartOptions.Color("faint"), 0.55),
+            Points("frontier", 1, "circle", 10, ChartOptions.Color("accent"), 0.95),
+            Points(data.ChoiceName, 2, "diamond", 20, ChartOptions.Color("choice"), 1),
+            ChartOptions.NamedPoints(3),
             withCrosses ? Cross(1, "accent") : null,
             withCrosses ? Cross(2, "choice") : null,
         }.Where(s => s is not null).ToArray(),
@@ -78,10 +78,10 @@ public static class ParetoChart
 
     private static object Patch(ReportData data, ChartData cells, int x, int y, bool withCrosses)
     {
-        object Points() => new { encode = new { x = cells.ObjectiveAt(x), y = cells.ObjectiveAt(y) } };
+        object Points() => new { encode = new { x = cells.GetObjectiveColumn(x), y = cells.GetObjectiveColumn(y) } };
         object Cross() => new
         {
-            encode = new { x = Triple(cells.ObjectiveAt(x)), y = Triple(cells.ObjectiveAt(y)) },
+            encode = new { x = Triple(cells.GetObjectiveColumn(x)), y = Triple(cells.GetObjectiveColumn(y)) },
         };
         return new
         {
@@ -99,16 +99,16 @@ public static class ParetoChart
     /// </summary>
     private static object Axis(ReportData data, ChartData cells, int objective)
     {
-        var at = cells.ObjectiveAt(objective);
+        var at = cells.GetObjectiveColumn(objective);
         double[] values = [.. cells.Rows.Select(r => r[at]).OfType<double>().DefaultIfEmpty(0)];
         var isLog = values.Min() > 0 && values.Max() > LogRatio * values.Min();
         var column = cells.Objectives[objective];
         return new
         {
-            name = data.ObjectiveUnits[objective].Label(Parts.Short(column.Name)) + (isLog ? ", log scale" : "")
+            name = data.ObjectiveUnits[objective].Label(ChartOptions.Shorten(column.Name)) + (isLog ? ", log scale" : "")
                 + (column.IsMaximised ? "  \u2191 better" : "  \u2193 better"),
             type = isLog ? "log" : "value",
-            min = isLog ? Parts.PowerBelow(values.Min()) : (double?)null,
+            min = isLog ? ChartOptions.PowerBelow(values.Min()) : (double?)null,
         };
     }
 
@@ -124,11 +124,11 @@ public static class ParetoChart
         symbol,
         symbolSize = size,
         z = 3 + dataset,
-        itemStyle = new { color, opacity, borderColor = Parts.Color("panel"), borderWidth = dataset == 0 ? 0 : 1 },
+        itemStyle = new { color, opacity, borderColor = ChartOptions.Color("panel"), borderWidth = dataset == 0 ? 0 : 1 },
         emphasis = new
         {
             scale = 1.5,
-            itemStyle = new { color = Parts.Color("lit"), opacity = 1, borderColor = Parts.Color("ink") },
+            itemStyle = new { color = ChartOptions.Color("lit"), opacity = 1, borderColor = ChartOptions.Color("ink") },
         },
     };
 
@@ -136,8 +136,8 @@ public static class ParetoChart
     {
         type = "custom",
         datasetIndex = dataset,
-        renderItem = Parts.Render("cross"),
-        itemStyle = new { color = Parts.Color(color), opacity = 0.45 },
+        renderItem = ChartOptions.Render("cross"),
+        itemStyle = new { color = ChartOptions.Color(color), opacity = 0.45 },
         silent = true,
         tooltip = new { show = false },
         z = 2,

@@ -20,23 +20,23 @@ public static class PathChart
     ];
 
     /// <summary>Creates the chart set that a page embeds.</summary>
-    public static ChartSet Of(PathSeries path)
+    public static ChartSet Create(PathSeries path)
     {
         ArgumentNullException.ThrowIfNull(path);
         return new ChartSet(new ChartData([], [], [], null), [], [Draw(path)]);
     }
 
     /// <summary>Returns the timeline entries that have a time, numbered as on the page.</summary>
-    internal static IReadOnlyList<Onset> Events(PathSeries path) => [.. path.Story.Where(s => s.Seconds is not null)
+    internal static IReadOnlyList<Onset> Events(PathSeries path) => [.. path.Timeline.Where(s => s.Seconds is not null)
         .Select((s, i) => new Onset(i + 1, s.Text, s.Seconds!.Value))];
 
     private static Chart Draw(PathSeries path)
     {
-        var time = DisplayUnit.Of(Second.Info, [path.Horizon]);
+        var time = DisplayUnit.Choose(Second.Info, [path.Horizon]);
         var price = path.MainPrice;
         var losses = Losses(path);
-        var money = DisplayUnit.Of(Usd.Info, losses.SelectMany(l => l.Values));
-        var priceUnit = DisplayUnit.Of(price?.Port.Unit, price?.Values ?? []);
+        var money = DisplayUnit.Choose(Usd.Info, losses.SelectMany(l => l.Values));
+        var priceUnit = DisplayUnit.Choose(price?.Port.Unit, price?.Values ?? []);
         var priceName = price is null ? "no market" : priceUnit.Label($"price of {path.System[price.Instance].Name}");
         object[] series =
         [
@@ -54,8 +54,8 @@ public static class PathChart
             Option = new
             {
                 animation = false,
-                textStyle = Parts.TextStyle,
-                tooltip = Parts.TooltipOf("category", "axis"),
+                textStyle = ChartOptions.TextStyle,
+                tooltip = ChartOptions.CreateTooltip("category", "axis"),
                 axisPointer = new { link = new[] { new { xAxisIndex = "all" } } },
                 legend = Legend(losses.Select(l => money.Label(l.Name))),
                 grid = new object[]
@@ -96,9 +96,9 @@ public static class PathChart
         xAxisIndex = grid,
         yAxisIndex = grid,
         showSymbol = false,
-        itemStyle = new { color = Parts.Color(style.Color) },
-        lineStyle = new { color = Parts.Color(style.Color), width = 2, type = style.Line },
-        data = values.Select((v, t) => new[] { time.Show(path.Seconds[t]), unit.Show(v) }).ToArray(),
+        itemStyle = new { color = ChartOptions.Color(style.Color) },
+        lineStyle = new { color = ChartOptions.Color(style.Color), width = 2, type = style.Line },
+        data = values.Select((v, t) => new[] { time.Convert(path.Seconds[t]), unit.Convert(v) }).ToArray(),
         markLine = isMarked ? FanChart.MarkLine(Events(path), time, path.Horizon, grid == 0) : null,
     };
 
@@ -110,20 +110,20 @@ public static class PathChart
         left = 0,
         itemWidth = 22,
         itemHeight = 8,
-        textStyle = new { color = Parts.Color("ink") },
-        pageTextStyle = new { color = Parts.Color("muted") },
-        pageIconColor = Parts.Color("accent"),
-        pageIconInactiveColor = Parts.Color("line"),
+        textStyle = new { color = ChartOptions.Color("ink") },
+        pageTextStyle = new { color = ChartOptions.Color("muted") },
+        pageIconColor = ChartOptions.Color("accent"),
+        pageIconInactiveColor = ChartOptions.Color("line"),
     };
 
     private static Dictionary<string, object?> Time(PathSeries path, DisplayUnit time, int grid)
     {
-        var axis = Parts.ValueAxis(grid == 0 ? null : $"time ({time.Name})", scale: false, isLower: true);
+        var axis = ChartOptions.ValueAxis(grid == 0 ? null : $"time ({time.Name})", scale: false, isLower: true);
         axis["gridIndex"] = grid;
         axis["min"] = 0;
-        axis["max"] = time.Show(path.Horizon);
+        axis["max"] = time.Convert(path.Horizon);
         axis["splitLine"] = new { show = false };
-        axis["axisLine"] = new { lineStyle = new { color = Parts.Color("line") }, onZero = false };
+        axis["axisLine"] = new { lineStyle = new { color = ChartOptions.Color("line") }, onZero = false };
         axis["axisPointer"] = new { label = new { formatter = $"{{value}} {time.Name}", precision = 2 } };
         if (grid == 0)
         {
@@ -136,13 +136,13 @@ public static class PathChart
     /// <summary>Creates a vertical axis with its name on top, where it also fits on a narrow page.</summary>
     private static Dictionary<string, object?> CreateVerticalAxis(string name, int grid)
     {
-        var axis = Parts.ValueAxis(name, scale: grid == 0);
+        var axis = ChartOptions.ValueAxis(name, scale: grid == 0);
         axis["gridIndex"] = grid;
         axis["nameLocation"] = "end";
         axis["nameGap"] = grid == 0 ? 22 : 8;
         axis["nameTextStyle"] = new
         {
-            color = Parts.Color("muted"), fontSize = 12, align = "left", padding = new[] { 0, 0, 0, 8 - Left },
+            color = ChartOptions.Color("muted"), fontSize = 12, align = "left", padding = new[] { 0, 0, 0, 8 - Left },
         };
         axis["splitNumber"] = 3;
         return axis;

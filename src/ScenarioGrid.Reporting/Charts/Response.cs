@@ -10,7 +10,7 @@ internal sealed record Response(int Measure, string Statistic, string Name, Unit
     /// <summary>
     /// Returns the statistics of the objectives, then those of the limits, then the mean of every measure.
     /// </summary>
-    public static IReadOnlyList<Response> Of(ReportData data)
+    public static IReadOnlyList<Response> GetAll(ReportData data)
     {
         var campaign = data.Campaign;
         var objectives = campaign.Objectives.Select(o => (o.Measure, o.Statistic));

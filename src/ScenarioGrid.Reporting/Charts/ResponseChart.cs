@@ -10,11 +10,11 @@ namespace ScenarioGrid.Reporting.Charts;
 public static class ResponseChart
 {
     /// <summary>Creates the chart. Returns null if a heat map applies or nothing is swept.</summary>
-    public static Chart? Of(ReportData data, ChartData cells)
+    public static Chart? Create(ReportData data, ChartData cells)
     {
         ArgumentNullException.ThrowIfNull(data);
         ArgumentNullException.ThrowIfNull(cells);
-        if (data.Outcome.Grid.SweptAxes.Count == 0 || cells.Rows.Count < 2 || data.Judged is null)
+        if (data.Outcome.Grid.SweptAxes.Count == 0 || cells.Rows.Count < 2 || data.Reported is null)
         {
             return null;
         }
@@ -30,8 +30,8 @@ public static class ResponseChart
     private static Chart Line(ReportData data)
     {
         var slice = new Slice(data);
-        var responses = Response.Of(data);
-        var axis = Parts.CategoryAxis(Parts.Short(data.Axes[0].Name), slice.Labels(0), isLower: true);
+        var responses = Response.GetAll(data);
+        var axis = ChartOptions.CategoryAxis(ChartOptions.Shorten(data.Axes[0].Name), slice.Labels(0), isLower: true);
         axis["boundaryGap"] = true;
         return new Chart
         {
@@ -41,30 +41,30 @@ public static class ResponseChart
             Option = new
             {
                 animation = false,
-                textStyle = Parts.TextStyle,
-                tooltip = Parts.TooltipOf("category", "axis"),
-                grid = Parts.Grid(top: 20),
+                textStyle = ChartOptions.TextStyle,
+                tooltip = ChartOptions.CreateTooltip("category", "axis"),
+                grid = ChartOptions.Grid(top: 20),
                 xAxis = axis,
-                yAxis = Parts.ValueAxis(null),
+                yAxis = ChartOptions.ValueAxis(null),
                 series = new object[]
                 {
                     new
                     {
-                        type = "custom", name = "95 % interval", renderItem = Parts.Render("band"), silent = true,
+                        type = "custom", name = "95 % interval", renderItem = ChartOptions.Render("band"), silent = true,
                         encode = new { x = 0, y = new[] { 1, 2 } },
-                        itemStyle = new { color = Parts.Color("accent"), opacity = 0.2 },
+                        itemStyle = new { color = ChartOptions.Color("accent"), opacity = 0.2 },
                     },
                     new
                     {
                         type = "line", name = "estimate", symbolSize = 8, symbol = "circle",
-                        barMaxWidth = Parts.BarWidth,
-                        itemStyle = new { color = Parts.Color("accent") },
-                        lineStyle = new { color = Parts.Color("accent"), width = 2 },
+                        barMaxWidth = ChartOptions.BarWidth,
+                        itemStyle = new { color = ChartOptions.Color("accent") },
+                        lineStyle = new { color = ChartOptions.Color("accent"), width = 2 },
                         markLine = Marks(data, slice),
                     },
                 },
             },
-            Pickers = [new Picker("Measure", [.. responses.Select(r => Parts.Short(r.Name))])],
+            Pickers = [new Picker("Measure", [.. responses.Select(r => ChartOptions.Shorten(r.Name))])],
             Patches = responses.Select((r, i) => (Key: $"{i}", Patch: LinePatch(data, slice, r)))
                 .ToDictionary(p => p.Key, p => p.Patch),
             Table = "columns",
@@ -78,35 +78,35 @@ public static class ResponseChart
     {
         silent = true,
         symbol = "none",
-        lineStyle = new { color = Parts.Color("choice"), type = "dashed" },
-        label = new { color = Parts.Color("choice"), formatter = "\u25c6" },
+        lineStyle = new { color = ChartOptions.Color("choice"), type = "dashed" },
+        label = new { color = ChartOptions.Color("choice"), formatter = "\u25c6" },
         data = slice.Named(0).Where(n => n.Cell != data.Recommendation?.Cell.Index).Select(n => (object)new
         {
             xAxis = Array.IndexOf(slice.Levels(0), data.Outcome.Grid.Level(n.Cell, 0)),
-            lineStyle = new { color = Parts.Color("muted") },
-            label = new { color = Parts.Color("ink"), formatter = n.Name },
+            lineStyle = new { color = ChartOptions.Color("muted") },
+            label = new { color = ChartOptions.Color("ink"), formatter = n.Name },
         }).Concat(slice.IsChosen ? [new { xAxis = Array.IndexOf(slice.Levels(0), slice.Level(0)) }] : []).ToArray(),
     };
 
     private static object LinePatch(ReportData data, Slice slice, Response response)
     {
         var estimates = slice.Levels(0).Select(l =>
-            data.EstimateOf(slice.At(slice.Centre, 0, l), response.Measure, response.Statistic)).ToList();
-        var unit = DisplayUnit.Of(response.Unit, estimates.Select(e => e?.Value ?? 0));
-        double? Show(double? value) => value is { } v ? unit.Show(v) : null;
+            data.GetEstimate(slice.At(slice.Centre, 0, l), response.Measure, response.Statistic)).ToList();
+        var unit = DisplayUnit.Choose(response.Unit, estimates.Select(e => e?.Value ?? 0));
+        double? Show(double? value) => value is { } v ? unit.Convert(v) : null;
         return new
         {
-            yAxis = new { name = unit.Label(Parts.Short(response.Name)), scale = !data.IsNamed(0) },
+            yAxis = new { name = unit.Label(ChartOptions.Shorten(response.Name)), scale = !data.IsCategorical(0) },
             series = new object[]
             {
                 new
                 {
-                    renderItem = Parts.Render(data.IsNamed(0) ? "whisker" : "band"),
+                    renderItem = ChartOptions.Render(data.IsCategorical(0) ? "whisker" : "band"),
                     data = estimates.Select((e, i) => new[] { i, Show(e?.Low), Show(e?.High) }).ToArray(),
                 },
                 new
                 {
-                    type = Parts.LineOrBar(data.IsNamed(0)),
+                    type = ChartOptions.LineOrBar(data.IsCategorical(0)),
                     data = estimates.Select((e, i) => new[] { i, Show(e?.Value) }).ToArray(),
                 },
             },
@@ -115,7 +115,7 @@ public static class ResponseChart
 
     private static Chart Points(ReportData data, ChartData cells)
     {
-        var names = data.Outcome.Grid.SweptAxes.Select(a => Parts.Short(a.Name)).ToList();
+        var names = data.Outcome.Grid.SweptAxes.Select(a => ChartOptions.Shorten(a.Name)).ToList();
         var isSingle = names.Count == 1;
         var patches = new Dictionary<string, object>();
         for (var o = 0; o < cells.Objectives.Count; o++)
@@ -133,7 +133,7 @@ public static class ResponseChart
             }
         }
 
-        var objectives = new Picker("Objective", [.. cells.Objectives.Select(o => Parts.Short(o.Name))]);
+        var objectives = new Picker("Objective", [.. cells.Objectives.Select(o => ChartOptions.Shorten(o.Name))]);
         return new Chart
         {
             Id = "response",
@@ -153,46 +153,46 @@ public static class ResponseChart
     private static object PointBase(bool isSingle) => new
     {
         animation = false,
-        textStyle = Parts.TextStyle,
-        tooltip = Parts.TooltipOf("cell"),
-        grid = Parts.Grid(top: 12, bottom: 64),
+        textStyle = ChartOptions.TextStyle,
+        tooltip = ChartOptions.CreateTooltip("cell"),
+        grid = ChartOptions.Grid(top: 12, bottom: 64),
         dataset = new object[]
         {
-            new { source = Parts.Rows("all"), sourceHeader = false },
-            new { source = Parts.Rows("recommended"), sourceHeader = false },
-            new { source = Parts.Rows("named"), sourceHeader = false },
+            new { source = ChartOptions.Rows("all"), sourceHeader = false },
+            new { source = ChartOptions.Rows("recommended"), sourceHeader = false },
+            new { source = ChartOptions.Rows("named"), sourceHeader = false },
         },
-        visualMap = Parts.ColorScale,
+        visualMap = ChartOptions.ColorScale,
         series = new object[]
         {
             new
             {
                 type = "scatter", datasetIndex = 0, cells = true, progressive = 0, symbolSize = isSingle ? 9 : 10,
-                itemStyle = new { borderColor = Parts.Color("line"), borderWidth = 0.5 },
-                emphasis = new { scale = 1.6, itemStyle = new { borderColor = Parts.Color("ink"), borderWidth = 2 } },
+                itemStyle = new { borderColor = ChartOptions.Color("line"), borderWidth = 0.5 },
+                emphasis = new { scale = 1.6, itemStyle = new { borderColor = ChartOptions.Color("ink"), borderWidth = 2 } },
             },
             new
             {
                 type = "scatter", datasetIndex = 1, symbol = "diamond", symbolSize = 20, silent = true,
-                itemStyle = Parts.ChoiceStyle,
+                itemStyle = ChartOptions.ChoiceStyle,
             },
-            Parts.NamedPoints(2),
+            ChartOptions.NamedPoints(2),
         },
     };
 
     private static object PointPatch(ReportData data, ChartData cells, int x, int y, int objective)
     {
-        var column = cells.ObjectiveAt(objective);
+        var column = cells.GetObjectiveColumn(objective);
         double[] values = [.. cells.Rows.Select(r => r[column] ?? double.NaN).Where(double.IsFinite).DefaultIfEmpty(0)];
         var low = values.Min();
         var high = values.Max();
         var unit = data.ObjectiveUnits[objective];
-        var encode = new { x = ChartData.SettingAt + x, y = y < 0 ? column : ChartData.SettingAt + y };
+        var encode = new { x = ChartData.FirstSettingColumn + x, y = y < 0 ? column : ChartData.FirstSettingColumn + y };
         return new
         {
             xAxis = Axis(cells.Settings[x], true),
             yAxis = y < 0
-                ? Parts.ValueAxis(unit.Label(Parts.Short(cells.Objectives[objective].Name)))
+                ? ChartOptions.ValueAxis(unit.Label(ChartOptions.Shorten(cells.Objectives[objective].Name)))
                 : Axis(cells.Settings[y], false),
             visualMap = new
             {
@@ -204,6 +204,6 @@ public static class ResponseChart
     }
 
     private static Dictionary<string, object?> Axis(SettingColumn column, bool isLower) => column.Labels is { } labels
-        ? Parts.CategoryAxis(Parts.Short(column.Name), labels, isLower: isLower)
-        : Parts.ValueAxis(new DisplayUnit(1, column.Unit).Label(Parts.Short(column.Name)), isLower: isLower);
+        ? ChartOptions.CategoryAxis(ChartOptions.Shorten(column.Name), labels, isLower: isLower)
+        : ChartOptions.ValueAxis(new DisplayUnit(1, column.Unit).Label(ChartOptions.Shorten(column.Name)), isLower: isLower);
 }

@@ -9,7 +9,7 @@ namespace ScenarioGrid.Reporting.Charts;
 internal sealed class Slice(ReportData data)
 {
     /// <summary>The cell through which the slice passes.</summary>
-    public long Centre { get; } = data.Outcome.Grid.Nearest(data.Judged!.Index);
+    public long Centre { get; } = data.Outcome.Grid.Nearest(data.Reported!.Index);
 
     /// <summary>True if the centre is the chosen cell itself, rather than the grid cell nearest to a preset.</summary>
     public bool IsChosen => data.Recommendation?.Cell.Index == Centre;
@@ -18,7 +18,7 @@ internal sealed class Slice(ReportData data)
     public const int MaxLevels = 60;
 
     /// <summary>Returns the named cells that lie in the slice along the given axes.</summary>
-    public IEnumerable<(long Cell, string Name)> Named(params int[] axes) => data.Named
+    public IEnumerable<(long Cell, string Name)> Named(params int[] axes) => data.NamedCells
         .Where(c => c.IsSwept && Enumerable.Range(0, data.Axes.Count).Except(axes)
             .All(a => data.Outcome.Grid.Level(c.Index, a) == Level(a)))
         .Select(c => (c.Index, data.Campaign.GetCellName(c.Index)!));

@@ -16,7 +16,7 @@ public static class VerdictChart
     /// Creates the chart. Returns null without limits or with only one cell. If every parameter has too many levels,
     /// all cells form one bar.
     /// </summary>
-    public static Chart? Of(ReportData data, ChartData cells)
+    public static Chart? Create(ReportData data, ChartData cells)
     {
         ArgumentNullException.ThrowIfNull(data);
         ArgumentNullException.ThrowIfNull(cells);
@@ -33,34 +33,34 @@ public static class VerdictChart
             settings.Add((-1, "all", ["all configurations"]));
         }
 
-        var axis = Parts.CategoryAxis(null, [], isUpright: true);
+        var axis = ChartOptions.CategoryAxis(null, [], isUpright: true);
         axis["inverse"] = true;
         return new Chart
         {
             Id = "verdicts",
             Title = "Configurations that meet the limits",
             About = "Number of configurations that pass, are undecided or fail at each level of a parameter."
-                + (data.Named.Count > 0 ? $" Separate bars: {data.NamedWords}." : ""),
+                + (data.NamedCells.Count > 0 ? $" Separate bars: {data.NamedCellsLabel}." : ""),
             Option = new
             {
                 animation = false,
-                textStyle = Parts.TextStyle,
-                tooltip = Parts.TooltipOf("category", "axis"),
-                legend = Parts.Legend([.. VerdictColours.Select(p => ReportData.Words(p.Verdict))]),
-                grid = Parts.Grid(top: 36),
-                xAxis = Parts.ValueAxis("configurations", scale: false, isLower: true),
+                textStyle = ChartOptions.TextStyle,
+                tooltip = ChartOptions.CreateTooltip("category", "axis"),
+                legend = ChartOptions.Legend([.. VerdictColours.Select(p => ReportData.FormatVerdict(p.Verdict))]),
+                grid = ChartOptions.Grid(top: 36),
+                xAxis = ChartOptions.ValueAxis("configurations", scale: false, isLower: true),
                 yAxis = axis,
                 series = VerdictColours.Select(p => new
                 {
-                    type = "bar", stack = "verdicts", name = ReportData.Words(p.Verdict), barMaxWidth = 20,
-                    itemStyle = new { color = Parts.Color(p.Color), borderColor = Parts.Color("panel") },
+                    type = "bar", stack = "verdicts", name = ReportData.FormatVerdict(p.Verdict), barMaxWidth = 20,
+                    itemStyle = new { color = ChartOptions.Color(p.Color), borderColor = ChartOptions.Color("panel") },
                 }).ToArray(),
             },
-            Pickers = [new Picker("Setting", [.. settings.Select(s => Parts.Short(s.Name))])],
+            Pickers = [new Picker("Setting", [.. settings.Select(s => ChartOptions.Shorten(s.Name))])],
             Patches = settings.Select((s, i) => (Key: $"{i}", Patch: Patch(data, s.Axis, s.Labels)))
                 .ToDictionary(p => p.Key, p => p.Patch),
             Table = "columns",
-            Head = ["level", .. VerdictColours.Select(p => ReportData.Words(p.Verdict))],
+            Head = ["level", .. VerdictColours.Select(p => ReportData.FormatVerdict(p.Verdict))],
             Height = 110 + 28 * (settings.Max(s => s.Labels.Count) + Named(data).Count()),
         };
     }
@@ -74,7 +74,7 @@ public static class VerdictChart
 
     /// <summary>Returns the cells that get their own bar.</summary>
     private static IEnumerable<(string Name, Verdict Verdict)> Named(ReportData data) =>
-        data.Named.Take(MaxNamedCells).Select(c => (data.Campaign.GetCellName(c.Index)!, c.Verdict));
+        data.NamedCells.Take(MaxNamedCells).Select(c => (data.Campaign.GetCellName(c.Index)!, c.Verdict));
 
     private static object Patch(ReportData data, int axis, IReadOnlyList<string> levels)
     {

@@ -13,7 +13,7 @@ public static class CampaignComparison
     private const int MaxLevelsListed = 8;
 
     /// <summary>Returns the settings that differ.</summary>
-    public static IReadOnlyList<SettingDifference> Of(Campaign from, Campaign to)
+    public static IReadOnlyList<SettingDifference> Compare(Campaign from, Campaign to)
     {
         ArgumentNullException.ThrowIfNull(from);
         ArgumentNullException.ThrowIfNull(to);
@@ -41,7 +41,7 @@ public static class CampaignComparison
         foreach (var limits in campaign.Limits.GroupBy(t => $"{campaign.Measures[t.Measure].Name}.{t.Statistic}"))
         {
             settings[$"limit on {limits.Key}"] = string.Join(", ", limits.Select(
-                l => $"{l.Sign} {DisplayUnit.Text(l.Limit, campaign.GetUnit(l.Measure, l.Statistic))}"));
+                l => $"{l.Sign} {DisplayUnit.Format(l.Limit, campaign.GetUnit(l.Measure, l.Statistic))}"));
         }
 
         return settings;

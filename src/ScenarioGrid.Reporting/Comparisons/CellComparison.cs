@@ -18,7 +18,7 @@ public sealed record CellComparison(IReadOnlyList<SettingDifference> Settings, C
     public Verdict Verdict => Assessment.Verdict;
 
     /// <summary>Compares a baseline cell with another cell, and evaluates limits on the changes.</summary>
-    public static CellComparison Of(ComparedCell from, ComparedCell to, IReadOnlyList<ChangeLimit> limits)
+    public static CellComparison Compare(ComparedCell from, ComparedCell to, IReadOnlyList<ChangeLimit> limits)
     {
         ArgumentNullException.ThrowIfNull(from);
         ArgumentNullException.ThrowIfNull(to);

@@ -28,7 +28,7 @@ public static class ComparedMeasureText
             { Difference.StandardError: double.PositiveInfinity } => "too few paths",
             { Change: Change.Better } => "better",
             { Change: Change.Worse } => "worse",
-            { Change: Change.WithinNoise } => "not significant",
+            { Change: Change.NotSignificant } => "not significant",
             _ => "differs",
         };
     }
@@ -36,7 +36,7 @@ public static class ComparedMeasureText
     private static string FormatSigned(double value, UnitInfo unit) => value switch
     {
         0 => "none",
-        > 0 => "+" + DisplayUnit.Difference(value, unit),
-        _ => DisplayUnit.Difference(value, unit),
+        > 0 => "+" + DisplayUnit.FormatDifference(value, unit),
+        _ => DisplayUnit.FormatDifference(value, unit),
     };
 }

@@ -29,8 +29,8 @@ public static class SettingsText
         {
             ["seed"] = campaign.Seed.ToString(System.Globalization.CultureInfo.InvariantCulture),
             ["paths"] = QuantityFormat.Number(campaign.Paths),
-            ["tick"] = DisplayUnit.Text(campaign.TickSeconds, Second.Info),
-            ["horizon"] = DisplayUnit.Text(campaign.TickSeconds * campaign.Ticks, Second.Info),
+            ["tick"] = DisplayUnit.Format(campaign.TickSeconds, Second.Info),
+            ["horizon"] = DisplayUnit.Format(campaign.TickSeconds * campaign.Ticks, Second.Info),
         };
         foreach (var instance in campaign.Instances)
         {
@@ -69,7 +69,7 @@ public static class SettingsText
             if (time is not null)
             {
                 settings[$"{name}.{field}"] = i == StressTime.SeverityField || field == "scale"
-                    ? QuantityFormat.Number(time.Field(i)) : DisplayUnit.Text(time.Field(i), Second.Info);
+                    ? QuantityFormat.Number(time.Field(i)) : DisplayUnit.Format(time.Field(i), Second.Info);
             }
         }
     }

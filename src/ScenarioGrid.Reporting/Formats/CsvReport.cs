@@ -44,7 +44,7 @@ public sealed class CsvReport : ReportFormat
 
     private static IEnumerable<string> GetFields(ReportData data, CellResult result)
     {
-        var cell = data.Cell(result.Cell);
+        var cell = data.FindCell(result.Cell);
         var count = data.Campaign.Measures.Count * data.Campaign.Statistics.Count;
         var settings = data.Outcome.Grid.Settings(result.Cell)
             .Select((v, i) => data.Axes[i].Unit is null || !double.IsFinite(v) ? data.Label(i, v) : Number(v));
@@ -58,7 +58,7 @@ public sealed class CsvReport : ReportFormat
             result.Cell.ToString(CultureInfo.InvariantCulture),
             result.Error is null ? "measured" : "failed",
             data.IsOnFrontier(result.Cell) ? "1" : "0",
-            cell is null ? "" : Number(data.Membership(result.Cell)),
+            cell is null ? "" : Number(data.GetFrontierProbability(result.Cell)),
             data.Campaign.GetCellName(result.Cell) ?? "",
             .. settings,
             .. numbers,
@@ -75,10 +75,10 @@ public sealed class CsvReport : ReportFormat
         double.IsFinite(value) ? value.ToString("R", CultureInfo.InvariantCulture) : "";
 
     private static void WriteRow(StreamWriter writer, IEnumerable<string> fields) =>
-        writer.WriteLine(string.Join(',', fields.Select(Quoted)));
+        writer.WriteLine(string.Join(',', fields.Select(Escape)));
 
     /// <summary>Quotes a field if necessary, and prevents a spreadsheet from running it as a formula.</summary>
-    public static string Quoted(string field)
+    public static string Escape(string field)
     {
         var isFormula = field.Length > 0 && field[0] is '=' or '+' or '-' or '@' or '\t' or '\r'
             && !double.TryParse(field, NumberStyles.Float, CultureInfo.InvariantCulture, out _);

@@ -79,7 +79,7 @@ public sealed class JsonReport : ReportFormat
             ["unit"] = data.Campaign.GetUnit(t.Measure, t.Statistic).Symbol,
         })),
         ["recommendation"] = data.Recommendation is { } choice ? ConvertRecommendation(data, choice) : null,
-        ["feedback"] = List(data.Outcome.Loops.Select(ConvertFeedback)),
+        ["feedback"] = List(data.Outcome.Feedback.Select(ConvertFeedback)),
     };
 
     /// <summary>Converts a feedback attribution, which compares a cell with and without price impact.</summary>
@@ -88,11 +88,11 @@ public sealed class JsonReport : ReportFormat
         ["cell"] = loop.Cell,
         ["instance"] = loop.Instance,
         ["loopGain"] = Number(loop.Gain),
-        ["isMaterial"] = loop.Adds,
-        ["liquidated"] = Number(loop.Liquidated.Whole),
-        ["liquidatedWithoutImpact"] = Number(loop.Liquidated.Cut),
-        ["badDebt"] = Number(loop.BadDebt.Whole),
-        ["badDebtWithoutImpact"] = Number(loop.BadDebt.Cut),
+        ["isMaterial"] = loop.IsMaterial,
+        ["liquidated"] = Number(loop.Liquidated.WithImpact),
+        ["liquidatedWithoutImpact"] = Number(loop.Liquidated.WithoutImpact),
+        ["badDebt"] = Number(loop.BadDebt.WithImpact),
+        ["badDebtWithoutImpact"] = Number(loop.BadDebt.WithoutImpact),
     };
 
     private static JsonObject ConvertRecommendation(ReportData data, Recommendation choice) => new()
@@ -101,7 +101,7 @@ public sealed class JsonReport : ReportFormat
         ["name"] = data.Campaign.GetCellName(choice.Cell.Index),
         ["passes"] = choice.Passes,
         ["rule"] = JsonNamingPolicy.CamelCase.ConvertName(choice.Rule.ToString()),
-        ["settings"] = data.Settings(choice.Cell.Settings),
+        ["settings"] = data.FormatSettings(choice.Cell.Settings),
         ["cellsPassing"] = choice.Passing,
         ["reasons"] = List(data.Reasons.Select(reason => JsonValue.Create(reason))),
         ["runnersUp"] = List(choice.RunnersUp.Select(r => new JsonObject
@@ -120,7 +120,7 @@ public sealed class JsonReport : ReportFormat
             ["parameters"] = new JsonObject(data.Axes.Select((a, i) =>
                 KeyValuePair.Create<string, JsonNode?>(a.Name, Setting(data, a, i, settings[i])))),
         };
-        if (data.Cell(result.Cell) is not { } cell)
+        if (data.FindCell(result.Cell) is not { } cell)
         {
             node["error"] = result.Error;
             return node;
@@ -131,7 +131,7 @@ public sealed class JsonReport : ReportFormat
             .Select(t => JsonValue.Create(t.Verdict.ToString().ToLowerInvariant())));
         node["passes"] = cell.Passes;
         node["onFrontier"] = data.IsOnFrontier(result.Cell);
-        node["frontierProbability"] = Number(data.Membership(result.Cell));
+        node["frontierProbability"] = Number(data.GetFrontierProbability(result.Cell));
         node["isRecommended"] = data.Recommendation?.Cell.Index == result.Cell;
         return node;
     }

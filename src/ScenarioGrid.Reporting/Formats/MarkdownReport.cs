@@ -24,8 +24,8 @@ public sealed class MarkdownReport : ReportFormat
             writer.WriteLine($"{Plain(data.Campaign.Description)}\n");
         }
 
-        writer.WriteLine($"**{Plain(VerdictText.Line(data))}**\n");
-        writer.WriteLine($"{Plain(string.Join(' ', ExecutiveSummary.Of(data)))}\n");
+        writer.WriteLine($"**{Plain(VerdictText.GetHeadline(data))}**\n");
+        writer.WriteLine($"{Plain(string.Join(' ', ExecutiveSummary.GetSentences(data)))}\n");
         WriteLimits(data, writer);
         writer.Write(outcome.Service is { } service ? $"{Plain(ServiceText.Describe(service))}\n\n" : "");
         WriteFeedback(data, writer);
@@ -40,18 +40,18 @@ public sealed class MarkdownReport : ReportFormat
 
     private static void WriteLimits(ReportData data, StreamWriter writer)
     {
-        if (data.Judged is null || data.Campaign.Limits.Count == 0)
+        if (data.Reported is null || data.Campaign.Limits.Count == 0)
         {
             return;
         }
 
         foreach (var cell in data.CellsWithLimitTables)
         {
-            var head = cell.Index == data.Judged.Index ? "limit" : "limit (current configuration)";
+            var head = cell.Index == data.Reported.Index ? "limit" : "limit (current configuration)";
             writer.WriteLine($"| {head} | value | 95 % interval | verdict |\n|---|--:|--:|---|");
-            foreach (var line in VerdictText.Thresholds(data, cell))
+            foreach (var line in VerdictText.GetLimitRows(data, cell))
             {
-                WriteRow([line.Text, line.Value, line.Interval, ReportData.Words(line.Verdict)], writer);
+                WriteRow([line.Text, line.Value, line.Interval, ReportData.FormatVerdict(line.Verdict)], writer);
             }
 
             writer.WriteLine();
@@ -60,16 +60,16 @@ public sealed class MarkdownReport : ReportFormat
 
     private static void WriteFeedback(ReportData data, StreamWriter writer)
     {
-        var sentences = FeedbackText.Sentences(data).ToList();
+        var sentences = FeedbackText.GetSentences(data).ToList();
         if (sentences.Count == 0)
         {
             return;
         }
 
         writer.WriteLine($"{Plain(string.Join(' ', sentences))}\n");
-        WriteRow(FeedbackText.Head, writer);
+        WriteRow(FeedbackText.Headings, writer);
         writer.WriteLine("|---|---|--:|--:|--:|--:|--:|");
-        foreach (var (_, texts) in FeedbackText.Rows(data))
+        foreach (var (_, texts) in FeedbackText.GetRows(data))
         {
             WriteRow(texts, writer);
         }
@@ -92,10 +92,10 @@ public sealed class MarkdownReport : ReportFormat
             writer.WriteLine($"- {Plain(reason)}");
         }
 
-        var others = data.Others.Where(o => choice.RunnersUp.All(r => r.Cell.Index != o.Cell.Index)).ToList();
+        var others = data.NamedAlternatives.Where(o => choice.RunnersUp.All(r => r.Cell.Index != o.Cell.Index)).ToList();
         if (others.Count > 0)
         {
-            writer.WriteLine($"\nFor comparison ({data.NamedWords}):\n");
+            writer.WriteLine($"\nFor comparison ({data.NamedCellsLabel}):\n");
             others.ForEach(o => writer.WriteLine($"- {Plain(data.Describe(o))}"));
         }
 

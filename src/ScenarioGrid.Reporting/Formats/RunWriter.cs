@@ -19,9 +19,9 @@ public static class RunWriter
                 s => WriteSeriesAsync(s, outcome.Series).GetAwaiter().GetResult());
         }
 
-        if (outcome.Loops.Count > 0)
+        if (outcome.Feedback.Count > 0)
         {
-            FeedbackTable.Write(folder, outcome.Loops);
+            FeedbackTable.Write(folder, outcome.Feedback);
         }
 
         AtomicFile.Write(Path.Combine(folder.FullPath, "checks.json"), s => WriteChecks(s, outcome));

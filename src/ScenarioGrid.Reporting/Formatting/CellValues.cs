@@ -31,5 +31,5 @@ public static class CellValues
     }
 
     /// <summary>Formats a quantity. The value is in base units and the text uses a unit that suits its size.</summary>
-    public static FormattedValue Quantity(double value, UnitInfo unit) => new(value, DisplayUnit.Text(value, unit));
+    public static FormattedValue Quantity(double value, UnitInfo unit) => new(value, DisplayUnit.Format(value, unit));
 }

@@ -13,7 +13,7 @@ public readonly record struct DisplayUnit(double Factor, string Name)
         [new(86_400, "d"), new(3600, "h"), new(60, "min"), new(1, "s"), new(1e-3, "ms")];
 
     /// <summary>Chooses a unit in which the largest value has only a few digits before the decimal point.</summary>
-    public static DisplayUnit Of(UnitInfo? unit, IEnumerable<double> values)
+    public static DisplayUnit Choose(UnitInfo? unit, IEnumerable<double> values)
     {
         var largest = values.Where(double.IsFinite).Select(Math.Abs).DefaultIfEmpty(0).Max();
         if (unit is null || IsRate(unit))
@@ -44,20 +44,20 @@ public readonly record struct DisplayUnit(double Factor, string Name)
     }
 
     /// <summary>Converts a value to this unit, with six significant digits. Returns null if it is not finite.</summary>
-    public double? Show(double value) => double.IsFinite(value) ? Round(QuantityFormat.Divide(value, Factor)) : null;
+    public double? Convert(double value) => double.IsFinite(value) ? Round(QuantityFormat.Divide(value, Factor)) : null;
 
     /// <summary>Appends the unit to a name, as in "vaults.badDebt.es99 (M USD)".</summary>
     public string Label(string name) => Name.Length == 0 ? name : $"{name} ({Name})";
 
     /// <summary>Formats a value that is given in base units, with a unit that suits its size.</summary>
-    public static string Text(double value, UnitInfo? unit)
+    public static string Format(double value, UnitInfo? unit)
     {
         return value switch
         {
             double.NaN => QuantityFormat.NoData,
             double.PositiveInfinity => "\u221e",
             double.NegativeInfinity => "\u2212\u221e",
-            _ when unit is not null && IsOdds(value, unit) => OneIn(value),
+            _ when unit is not null && IsTinyShare(value, unit) => FormatOneIn(value),
             _ when unit is not null && IsRate(unit) && RateSuffix(unit, Math.Abs(value)) is { Suffix: not null } suffix
                 => QuantityFormat.Text(value, unit, suffix),
             _ => QuantityFormat.Text(value, unit),
@@ -65,17 +65,17 @@ public readonly record struct DisplayUnit(double Factor, string Name)
     }
 
     /// <summary>Returns true if a share is too small to be readable as a percentage.</summary>
-    internal static bool IsOdds(double value, UnitInfo unit) =>
+    internal static bool IsTinyShare(double value, UnitInfo unit) =>
         unit.IsCompatibleWith(Fraction.Info) && value is > 0 and < 1e-5;
 
     /// <summary>Formats a small probability, as in "1 in 2.7M".</summary>
-    internal static string OneIn(double probability) =>
+    internal static string FormatOneIn(double probability) =>
         $"1 in {QuantityFormat.Text(QuantityFormat.Rounded(1 / probability, 2), Count.Info)}";
 
     /// <summary>Formats a difference between two values. Percentages differ by points.</summary>
-    public static string Difference(double value, UnitInfo unit)
+    public static string FormatDifference(double value, UnitInfo unit)
     {
-        var text = Text(value, unit);
+        var text = Format(value, unit);
         return unit.IsCompatibleWith(Fraction.Info) && text.EndsWith(" %", StringComparison.Ordinal)
             ? $"{text[..^2]} points" : text;
     }

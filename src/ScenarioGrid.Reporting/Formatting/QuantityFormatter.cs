@@ -20,24 +20,24 @@ public static class QuantityFormatter
         [(Day, "day"), (Hour, "hour"), (60, "minute"), (1, "second"), (1e-3, "millisecond")];
 
     /// <summary>Formats a value, as in "2.4M USD", "15 minutes" or "98.5 %".</summary>
-    public static string Text(double value, UnitInfo? unit) => Text(value, unit, Digits);
+    public static string Format(double value, UnitInfo? unit) => Format(value, unit, Digits);
 
     /// <summary>Formats two values, with more digits if they would otherwise look equal.</summary>
-    public static (string From, string To) Pair(double from, double to, UnitInfo? unit)
+    public static (string From, string To) FormatPair(double from, double to, UnitInfo? unit)
     {
-        var first = Text(from, unit);
-        var second = Text(to, unit);
+        var first = Format(from, unit);
+        var second = Format(to, unit);
         return first == second && from != to
-            ? (Text(from, unit, PreciseDigits), Text(to, unit, PreciseDigits))
+            ? (Format(from, unit, PreciseDigits), Format(to, unit, PreciseDigits))
             : (first, second);
     }
 
     /// <summary>Formats a duration, preferring the largest unit in which it is an integer.</summary>
-    public static string Time(double seconds)
+    public static string FormatDuration(double seconds)
     {
         var unit = Times.FirstOrDefault(
             t => seconds >= t.Seconds && IsInteger(seconds / t.Seconds), ChooseTimeUnit(seconds));
-        return Time(seconds, unit, PreciseDigits);
+        return FormatDuration(seconds, unit, PreciseDigits);
     }
 
     /// <summary>
@@ -50,7 +50,7 @@ public static class QuantityFormatter
         return seconds == 0 ? Times[3] : Times.FirstOrDefault(Fits, Times[^1]);
     }
 
-    private static string Time(double seconds, (double Seconds, string Name) unit, int digits)
+    private static string FormatDuration(double seconds, (double Seconds, string Name) unit, int digits)
     {
         var count = QuantityFormat.Number(QuantityFormat.Rounded(seconds / unit.Seconds, digits));
         return $"{count} {unit.Name}{(count == "1" ? "" : "s")}";
@@ -58,7 +58,7 @@ public static class QuantityFormatter
 
     private static bool IsInteger(double value) => Math.Abs(value - Math.Round(value)) < 1e-9;
 
-    private static string Text(double value, UnitInfo? unit, int digits)
+    private static string Format(double value, UnitInfo? unit, int digits)
     {
         if (double.IsPositiveInfinity(value) && unit?.Symbol == "s")
         {
@@ -67,17 +67,17 @@ public static class QuantityFormatter
 
         if (!double.IsFinite(value) || unit is null)
         {
-            return DisplayUnit.Text(QuantityFormat.Rounded(value, digits), unit);
+            return DisplayUnit.Format(QuantityFormat.Rounded(value, digits), unit);
         }
 
         if (unit.Symbol == "s")
         {
-            return Time(value, ChooseTimeUnit(value), digits);
+            return FormatDuration(value, ChooseTimeUnit(value), digits);
         }
 
-        if (DisplayUnit.IsOdds(value, unit))
+        if (DisplayUnit.IsTinyShare(value, unit))
         {
-            return DisplayUnit.OneIn(value);
+            return DisplayUnit.FormatOneIn(value);
         }
 
         if (unit.IsCompatibleWith(Fraction.Info))
@@ -89,6 +89,6 @@ public static class QuantityFormatter
             return Math.Round(percent, 8).ToString("0.########", CultureInfo.InvariantCulture) + " %";
         }
 
-        return DisplayUnit.Text(QuantityFormat.Rounded(value, digits), unit);
+        return DisplayUnit.Format(QuantityFormat.Rounded(value, digits), unit);
     }
 }

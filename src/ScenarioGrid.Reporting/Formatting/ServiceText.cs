@@ -34,7 +34,7 @@ public static class ServiceText
             + $"{Duration(loss.DegradedSeconds)} in total and {recovery}";
     }
 
-    private static string Percent(double level) => QuantityFormatter.Text(level, Fraction.Info);
+    private static string Percent(double level) => QuantityFormatter.Format(level, Fraction.Info);
 
-    private static string Duration(double seconds) => QuantityFormatter.Text(seconds, Second.Info);
+    private static string Duration(double seconds) => QuantityFormatter.Format(seconds, Second.Info);
 }

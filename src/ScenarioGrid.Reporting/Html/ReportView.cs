@@ -15,7 +15,7 @@ public sealed class ReportView
     internal ReportView(ReportData data)
     {
         _data = data;
-        Charts = ChartSet.Of(data);
+        Charts = ChartSet.Create(data);
         SectionView[] sections =
         [
             new VerdictView(data, Charts), new LimitsView(data), new StressCasesView(data), new FeedbackView(data),
@@ -50,7 +50,7 @@ public sealed class ReportView
             var campaign = _data.Campaign;
             var count = _data.Outcome.Grid.Count;
             var noun = count == 1 ? "configuration" : "configurations";
-            var horizon = DisplayUnit.Text(campaign.Ticks * campaign.TickSeconds, Second.Info);
+            var horizon = DisplayUnit.Format(campaign.Ticks * campaign.TickSeconds, Second.Info);
             return $"{count:N0} {noun} \u00d7 {campaign.PathsText} paths over {horizon}, seed {campaign.Seed}, "
                 + $"run {_data.Outcome.Provenance.Run}";
         }

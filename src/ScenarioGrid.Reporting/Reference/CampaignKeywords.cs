@@ -4,7 +4,7 @@ namespace ScenarioGrid.Reporting.Reference;
 public static class CampaignKeywords
 {
     /// <summary>Every key with its meaning and an example. Nested keys follow their parent.</summary>
-    public static IReadOnlyList<FileWord> All { get; } =
+    public static IReadOnlyList<CampaignKeyword> All { get; } =
     [
         new("version", "Version of the file format.", "version: 1"),
         new("campaign", "Name of the campaign, which is also used to name its runs.", "campaign: oracle-window"),
@@ -40,4 +40,4 @@ public static class CampaignKeywords
 /// <param name="Name">The full path of the key, such as "scenario.tick".</param>
 /// <param name="Meaning">A short description.</param>
 /// <param name="Example">An example in YAML.</param>
-public sealed record FileWord(string Name, string Meaning, string Example);
+public sealed record CampaignKeyword(string Name, string Meaning, string Example);

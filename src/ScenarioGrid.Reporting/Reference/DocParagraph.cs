@@ -14,7 +14,7 @@ public sealed partial record DocParagraph(string Text, bool IsCode)
         string.Join("\n\n", paragraphs.Select(p => p.Text)).Trim();
 
     /// <summary>Splits a documentation element into paragraphs.</summary>
-    internal static IReadOnlyList<DocParagraph> Of(XElement element)
+    internal static IReadOnlyList<DocParagraph> Parse(XElement element)
     {
         var paragraphs = new List<(StringBuilder Text, bool IsCode)> { (new StringBuilder(), false) };
         Append(element, paragraphs);

@@ -4,19 +4,19 @@ namespace ScenarioGrid.Reporting.Reference;
 
 /// <summary>The reference page of a kind, parameter, port, statistic or unit.</summary>
 /// <param name="Subject">The full name, such as "twap-oracle.window".</param>
-/// <param name="What">The category of the subject, such as "parameter" or "statistic".</param>
+/// <param name="Category">The category of the subject, such as "parameter" or "statistic".</param>
 /// <param name="Summary">A short description. May be empty.</param>
 /// <param name="Remarks">Equations, assumptions and sources. May be empty.</param>
 /// <param name="Facts">Named properties, such as the unit, bounds and default.</param>
 /// <param name="Tables">Tables of its members, such as parameters, slots and ports.</param>
 public sealed record Explanation(
-    string Subject, string What, string Summary, IReadOnlyList<DocParagraph> Remarks, IReadOnlyList<Fact> Facts,
+    string Subject, string Category, string Summary, IReadOnlyList<DocParagraph> Remarks, IReadOnlyList<Fact> Facts,
     IReadOnlyList<FactTable> Tables);
 
 /// <summary>A named property on a reference page.</summary>
 public sealed record Fact(string Name, FormattedValue Value)
 {
-    public static Fact Of(string name, string text) => new(name, new FormattedValue(text, text));
+    public static Fact FromText(string name, string text) => new(name, new FormattedValue(text, text));
 }
 
 /// <summary>A table of facts.</summary>
@@ -24,7 +24,7 @@ public sealed record FactTable(
     string Name, IReadOnlyList<string> Columns, IReadOnlyList<IReadOnlyList<FormattedValue>> Rows)
 {
     /// <summary>Creates a table that contains only text.</summary>
-    public static FactTable Of(string name, IReadOnlyList<string> columns, IEnumerable<IReadOnlyList<string>> rows) =>
+    public static FactTable FromText(string name, IReadOnlyList<string> columns, IEnumerable<IReadOnlyList<string>> rows) =>
         new(name, columns,
             [.. rows.Select(r => (IReadOnlyList<FormattedValue>)[.. r.Select(t => new FormattedValue(t, t))])]);
 }

@@ -28,17 +28,17 @@ public sealed class Glossary(ComponentCatalog catalog)
         ArgumentNullException.ThrowIfNull(name);
         if (FindKind(name) is { } kind)
         {
-            return KindPages.Kind(kind);
+            return KindPages.CreateKindPage(kind);
         }
 
         if (FindOwner(name) is { } owner)
         {
-            return KindPages.Part(owner, name[(owner.Name.Length + 1)..]);
+            return KindPages.CreateMemberPage(owner, name[(owner.Name.Length + 1)..]);
         }
 
         if (CrisisLibrary.Find(name) is { } crisis)
         {
-            return KindPages.Crisis(crisis);
+            return KindPages.CreateCrisisPage(crisis);
         }
 
         if (StatisticCatalog.Find(name) is { } statistic)
@@ -51,13 +51,13 @@ public sealed class Glossary(ComponentCatalog catalog)
     }
 
     /// <summary>Returns the error message for an unknown name, with a suggestion if there is a similar one.</summary>
-    public string Missing(string name)
+    public string DescribeUnknownName(string name)
     {
         ArgumentNullException.ThrowIfNull(name);
         if (FindOwner(name) is { } owner)
         {
             var member = name[(owner.Name.Length + 1)..];
-            return $"{owner.NameWithArticle} has no '{member}'{Suggestion.Text(member, KindPages.PartNames(owner))}";
+            return $"{owner.NameWithArticle} has no '{member}'{Suggestion.Text(member, KindPages.GetMemberNames(owner))}";
         }
 
         return $"'{name}' is not a kind, statistic, shock, crisis or unit{Hint(name)}";
@@ -83,7 +83,7 @@ public sealed class Glossary(ComponentCatalog catalog)
             return null;
         }
 
-        var syntax = Fact.Of("syntax", $"INSTANCE.{first.Port.Name}.{statistic.Name}");
+        var syntax = Fact.FromText("syntax", $"INSTANCE.{first.Port.Name}.{statistic.Name}");
         return new Explanation(
             label, "statistic of a measure", statistic.Definition, [], [syntax], [CreateMeasureTable(matches)]);
     }
@@ -97,12 +97,12 @@ public sealed class Glossary(ComponentCatalog catalog)
            select (kind, port),
     ];
 
-    private static FactTable CreateMeasureTable(List<(ComponentKind Kind, PortInfo Port)> measures) => FactTable.Of(
+    private static FactTable CreateMeasureTable(List<(ComponentKind Kind, PortInfo Port)> measures) => FactTable.FromText(
         "measures", ["name", "meaning"],
         measures.Select(m => new[] { $"{m.Kind.Name}.{m.Port.Name}", GetFirstSentence(XmlDocs.Summary(m.Port)) }));
 
     /// <summary>Returns the index page.</summary>
-    public Explanation All()
+    public Explanation GetIndex()
     {
         var components = catalog.Components.Values.Where(k => !k.IsAttack).OrderBy(k => k.Stage)
             .ThenBy(k => k.Family.ToString(), StringComparer.Ordinal)
@@ -110,23 +110,23 @@ public sealed class Glossary(ComponentCatalog catalog)
         var attacks = catalog.Components.Values.Where(k => k.IsAttack).OrderBy(k => k.Name, StringComparer.Ordinal);
         return new Explanation("scenariogrid", "index of everything that a campaign can use", "", [], [],
         [
-            FactTable.Of("kinds", ["family", "name", "meaning"], components.Select(k => (IReadOnlyList<string>)
+            FactTable.FromText("kinds", ["family", "name", "meaning"], components.Select(k => (IReadOnlyList<string>)
                 [k.Family.ToString(), k.Name, GetFirstSentence(XmlDocs.Summary(k.Type))])),
             Kinds("attacks", attacks),
             Kinds("shocks", catalog.Shocks.Values.OrderBy(k => k.Name, StringComparer.Ordinal)),
-            FactTable.Of("crises", ["name", "meaning"], CrisisLibrary.All.Select(c => (IReadOnlyList<string>)
+            FactTable.FromText("crises", ["name", "meaning"], CrisisLibrary.All.Select(c => (IReadOnlyList<string>)
                 [c.Name, GetFirstSentence(c.Description)])),
-            FactTable.Of("statistics", ["name", "meaning"], StatisticCatalog.Names.Select(n => (IReadOnlyList<string>)
+            FactTable.FromText("statistics", ["name", "meaning"], StatisticCatalog.Names.Select(n => (IReadOnlyList<string>)
                 [n, StatisticCatalog.Find(n)!.Definition])),
-            FactTable.Of("units", ["name", "accepted", "example"], Units.Select(u => (IReadOnlyList<string>)
+            FactTable.FromText("units", ["name", "accepted", "example"], Units.Select(u => (IReadOnlyList<string>)
                 [GetName(u), string.Join(", ", u.Suffixes.Select(a => a.Suffix)), u.Example])),
-            FactTable.Of("formats", ["name", "file"],
+            FactTable.FromText("formats", ["name", "file"],
                 ReportFormats.All.Select(f => (IReadOnlyList<string>)[f.Key, f.Value.FileName])),
-            FactTable.Of("skipped", ["class"], catalog.Skipped.Select(s => (IReadOnlyList<string>)[s])),
+            FactTable.FromText("skipped", ["class"], catalog.Skipped.Select(s => (IReadOnlyList<string>)[s])),
         ]);
     }
 
-    private static FactTable Kinds(string name, IEnumerable<ComponentKind> kinds) => FactTable.Of(
+    private static FactTable Kinds(string name, IEnumerable<ComponentKind> kinds) => FactTable.FromText(
         name, ["name", "meaning"],
             kinds.Select(k => (IReadOnlyList<string>)[k.Name, GetFirstSentence(XmlDocs.Summary(k.Type))]));
 
@@ -136,14 +136,14 @@ public sealed class Glossary(ComponentCatalog catalog)
     private static string GetFirstSentence(string text) => text.ReplaceLineEndings(" ").Split(". ")[0].TrimEnd('.');
 
     private static Explanation CreatePage(Statistic statistic) => new(statistic.Name, "statistic", statistic.Definition,
-        XmlDocs.Remarks(statistic.GetType()), [Fact.Of("interval", "95 % confidence")], []);
+        XmlDocs.Remarks(statistic.GetType()), [Fact.FromText("interval", "95 % confidence")], []);
 
     private static Explanation CreatePage(UnitInfo unit)
     {
         Fact[] facts =
         [
-            Fact.Of("base unit", unit.Symbol.Length > 0 ? unit.Symbol : "1"),
-            Fact.Of("suffix", unit.AllowsNoSuffix ? "optional" : "required"),
+            Fact.FromText("base unit", unit.Symbol.Length > 0 ? unit.Symbol : "1"),
+            Fact.FromText("suffix", unit.AllowsNoSuffix ? "optional" : "required"),
         ];
         var rows = unit.Suffixes.Select(a => new FormattedValue[]
         {
@@ -179,7 +179,7 @@ public sealed class Glossary(ComponentCatalog catalog)
         }
 
         var owners = catalog.Components.Values.Concat(catalog.Shocks.Values)
-            .Where(k => KindPages.PartNames(k).Contains(name)).Select(k => $"{k.Name}.{name}")
+            .Where(k => KindPages.GetMemberNames(k).Contains(name)).Select(k => $"{k.Name}.{name}")
                 .Order(StringComparer.Ordinal).Take(5).ToList();
         return owners.Count > 0 ? $" (did you mean {string.Join(" or ", owners)}?)"
             : "; run 'scenariogrid explain' for a list";

@@ -17,27 +17,27 @@ public static class KindPages
     private static readonly string[] ParameterColumns = ["name", "default", "low", "high", "unit", "meaning"];
 
     /// <summary>Creates the page of a component, attack or shock.</summary>
-    public static Explanation Kind(ComponentKind kind) => new(
-        kind.Name, WhatOf(kind), XmlDocs.Summary(kind.Type), XmlDocs.Remarks(kind), GetFacts(kind),
+    public static Explanation CreateKindPage(ComponentKind kind) => new(
+        kind.Name, GetCategory(kind), XmlDocs.Summary(kind.Type), XmlDocs.Remarks(kind), GetFacts(kind),
             GetTables(kind));
 
     /// <summary>Creates the page of a crisis from the library.</summary>
-    public static Explanation Crisis(Crisis crisis)
+    public static Explanation CreateCrisisPage(Crisis crisis)
     {
         Fact[] facts =
         [
-            Fact.Of("source", crisis.Source),
-            Fact.Of("number", crisis.Id),
-            Fact.Of("schedule", $"{string.Join(", ", StressTime.Fields)}; after, with"),
+            Fact.FromText("source", crisis.Source),
+            Fact.FromText("number", crisis.Id),
+            Fact.FromText("schedule", $"{string.Join(", ", StressTime.Fields)}; after, with"),
         ];
-        var roles = FactTable.Of(
+        var roles = FactTable.FromText(
             "roles", ["name", "meaning"], crisis.Roles.Select(r => new[] { r.Name, r.Description }));
-        var events = FactTable.Of("events", ["kind", "settings"], crisis.Events.Select(e => CreateEventRow(e.Entry)));
+        var events = FactTable.FromText("events", ["kind", "settings"], crisis.Events.Select(e => CreateEventRow(e.Entry)));
         return new Explanation(crisis.Name, "crisis", crisis.Description, [], facts, [roles, events]);
     }
 
     /// <summary>Creates the page of a parameter, port or slot. Returns null if the kind has no such member.</summary>
-    public static Explanation? Part(ComponentKind kind, string name)
+    public static Explanation? CreateMemberPage(ComponentKind kind, string name)
     {
         if (kind.IndexOf(name) is >= 0 and var index)
         {
@@ -53,11 +53,11 @@ public static class KindPages
     }
 
     /// <summary>Returns the names of a kind's parameters, ports and slots.</summary>
-    public static IEnumerable<string> PartNames(ComponentKind kind) => kind.Parameters.Select(p => p.Name)
+    public static IEnumerable<string> GetMemberNames(ComponentKind kind) => kind.Parameters.Select(p => p.Name)
         .Concat(kind.Ports.Select(p => p.Name)).Concat(kind.Slots.Select(s => s.Name));
 
     /// <summary>Returns "attack", "shock" or, for example, "component of Oracles".</summary>
-    public static string WhatOf(ComponentKind kind) => kind switch
+    public static string GetCategory(ComponentKind kind) => kind switch
     {
         { Shock: not null } => "shock",
         { IsAttack: true } => "attack",
@@ -77,24 +77,24 @@ public static class KindPages
         {
             return
             [
-                Fact.Of("applies to", $"the instance named by {shock.Slot}"),
-                Fact.Of("stress input", shock.StressInput),
-                Fact.Of("schedule", "at (start time), severity (1 is full size, 0 is off), jitter (random delay, as a "
+                Fact.FromText("applies to", $"the instance named by {shock.Slot}"),
+                Fact.FromText("stress input", shock.StressInput),
+                Fact.FromText("schedule", "at (start time), severity (1 is full size, 0 is off), jitter (random delay, as a "
                     + "share of the start time), scale (2 takes twice as long); after, with"),
             ];
         }
 
-        var facts = new List<Fact> { Fact.Of("stage", kind.Stage.ToString()) };
+        var facts = new List<Fact> { Fact.FromText("stage", kind.Stage.ToString()) };
         if (kind.Parameters.Any(p => p.Uncertainty is not null))
         {
-            facts.Add(Fact.Of("uncertain", string.Join(", ", kind.Parameters.Where(p => p.Uncertainty is not null)
+            facts.Add(Fact.FromText("uncertain", string.Join(", ", kind.Parameters.Where(p => p.Uncertainty is not null)
                 .Select(p => $"{p.Name} ({p.Uncertainty!.StressCase})"))));
         }
 
         if (kind.IsAttack)
         {
             var resources = string.Join(", ", kind.Parameters.Where(p => p.IsAttackResource).Select(p => p.Name));
-            facts.Add(Fact.Of(
+            facts.Add(Fact.FromText(
                 "schedule",
                 $"at (start time), severity (1 is full size, 0 is off; multiplies {resources}); after, with"));
         }
@@ -105,7 +105,7 @@ public static class KindPages
     private static IReadOnlyList<FactTable> GetTables(ComponentKind kind) =>
     [
         new FactTable("parameters", ParameterColumns, [.. kind.Parameters.Select(p => ParameterRow(p))]),
-        FactTable.Of("slots", ["name", "takes", "required", "reads"], kind.Slots.Select(s => (IReadOnlyList<string>)
+        FactTable.FromText("slots", ["name", "takes", "required", "reads"], kind.Slots.Select(s => (IReadOnlyList<string>)
             [s.Name, s.IsList ? "names" : "a name", DescribeRequirement(kind, s),
                 string.Join(", ", s.Ports.Select(p => p.Name))])),
         Ports("measures", kind, p => p.Aggregation != Aggregation.None),
@@ -128,7 +128,7 @@ public static class KindPages
 
     private static FactTable Cases(ComponentKind kind) => new("reference cases",
         ["id", "case", "expected", "reproduced", "allowed error", "error", "source"],
-        [.. ReferenceTables.Of(kind).Select(c => (IReadOnlyList<FormattedValue>)
+        [.. ReferenceTables.GetCases(kind).Select(c => (IReadOnlyList<FormattedValue>)
             [Text(c.Id), Abbreviate(c.Case), Abbreviate(string.Join(" ", c.Expected.Select(Number))),
                 Text(c.UsesTestOracle ? "through a test oracle" : "directly"), Text(Number(c.Tolerance)),
                 Text(ErrorText(c)), Text(c.Source)])]);
@@ -145,7 +145,7 @@ public static class KindPages
 
     private static string Number(double value) => value.ToString("R", CultureInfo.InvariantCulture);
 
-    private static FactTable Ports(string name, ComponentKind kind, Func<PortInfo, bool> belongs) => FactTable.Of(
+    private static FactTable Ports(string name, ComponentKind kind, Func<PortInfo, bool> belongs) => FactTable.FromText(
         name, ["name", "role", "unit", "meaning"], kind.Ports.Where(belongs).Select(p => (IReadOnlyList<string>)
             [p.Name, DescribeRole(p), Symbol(p.Unit), GetFirstSentence(XmlDocs.Summary(p))]));
 
@@ -161,20 +161,20 @@ public static class KindPages
 
     private static Explanation Parameter(ComponentKind kind, ParameterInfo parameter)
     {
-        var facts = new List<Fact> { Fact.Of("unit", DescribeType(parameter)),
+        var facts = new List<Fact> { Fact.FromText("unit", DescribeType(parameter)),
             new("default", Value(parameter, parameter.Default)) };
         if (parameter.Unit is { } unit)
         {
             facts.Add(new Fact("low", Value(parameter, parameter.Low)));
             facts.Add(new Fact("high", Value(parameter, parameter.High)));
-            facts.Add(Fact.Of("syntax", $"{unit.Name} such as {unit.Example}"
+            facts.Add(Fact.FromText("syntax", $"{unit.Name} such as {unit.Example}"
                 + (parameter.IsInteger ? ", integers only" : "") + (parameter.AllowsNone ? ", or none" : "")));
         }
 
         if (parameter.Uncertainty is { } uncertainty)
         {
             var operation = uncertainty.Direction == AdverseDirection.Higher ? "multiplies" : "divides";
-            facts.Add(Fact.Of("uncertain", $"the default stress case '{uncertainty.StressCase}' {operation} it by 1.5, "
+            facts.Add(Fact.FromText("uncertain", $"the default stress case '{uncertainty.StressCase}' {operation} it by 1.5, "
                 + "unless the campaign declares its own uncertainties"));
         }
 
@@ -184,11 +184,11 @@ public static class KindPages
 
     private static Explanation Port(ComponentKind kind, PortInfo port)
     {
-        var facts = new List<Fact> { Fact.Of("role", DescribeRole(port)),
-            Fact.Of("unit", $"{port.Unit.Name} {Symbol(port.Unit)}".Trim()) };
+        var facts = new List<Fact> { Fact.FromText("role", DescribeRole(port)),
+            Fact.FromText("unit", $"{port.Unit.Name} {Symbol(port.Unit)}".Trim()) };
         if (port is { Kind: not LaneKind.Output, Route: { } route })
         {
-            facts.Add(Fact.Of(port.Kind == LaneKind.Push ? "writes" : "reads", route.ToString()));
+            facts.Add(Fact.FromText(port.Kind == LaneKind.Push ? "writes" : "reads", route.ToString()));
         }
 
         if (port.Fallback is { } absent)

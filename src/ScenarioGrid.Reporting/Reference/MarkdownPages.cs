@@ -7,20 +7,20 @@ namespace ScenarioGrid.Reporting.Reference;
 public static class MarkdownPages
 {
     /// <summary>Returns the pages by file name: one per component, attack and shock, and an index.</summary>
-    public static IReadOnlyDictionary<string, string> All(ComponentCatalog catalog)
+    public static IReadOnlyDictionary<string, string> RenderAll(ComponentCatalog catalog)
     {
         ArgumentNullException.ThrowIfNull(catalog);
         var glossary = new Glossary(catalog);
         var names = catalog.Components.Keys.Concat(catalog.Shocks.Keys).ToList();
         var pages = names.ToDictionary(n => $"{n}.md", n => Page(glossary.Find(n)!, _ => null), StringComparer.Ordinal);
-        pages["README.md"] = Page(glossary.All(), name => names.Contains(name) ? $"[{name}]({name}.md)" : null);
+        pages["README.md"] = Page(glossary.GetIndex(), name => names.Contains(name) ? $"[{name}]({name}.md)" : null);
         return pages;
     }
 
     private static string Page(Explanation page, Func<string, string?> link)
     {
         var text = new StringBuilder();
-        text.Append($"# {page.Subject}\n\n*{page.What}* (`scenariogrid explain")
+        text.Append($"# {page.Subject}\n\n*{page.Category}* (`scenariogrid explain")
             .Append(page.Subject == "scenariogrid" ? "" : $" {page.Subject}").Append("`)\n");
         Paragraph(text, Escape(page.Summary));
         Paragraph(text, string.Concat(page.Facts.Select(f => $"- {f.Name}: {Escape(f.Value.Text)}\n")));

@@ -11,7 +11,7 @@ public static class ReferenceTables
     private static readonly ConcurrentDictionary<Assembly, ImmutableArray<ReferenceCase>> Cache = new();
 
     /// <summary>Returns the cases that a kind reproduces, in the order of their tables.</summary>
-    public static IEnumerable<ReferenceCase> Of(ComponentKind kind) =>
+    public static IEnumerable<ReferenceCase> GetCases(ComponentKind kind) =>
         Cache.GetOrAdd(kind.Type.Assembly, ReadAll).Where(c => c.Kinds.Contains(kind.Name));
 
     private static ImmutableArray<ReferenceCase> ReadAll(Assembly assembly)

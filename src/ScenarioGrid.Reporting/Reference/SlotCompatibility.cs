@@ -7,11 +7,11 @@ namespace ScenarioGrid.Reporting.Reference;
 public static class SlotCompatibility
 {
     /// <summary>Returns the names of the kinds that fit a slot, in tick order.</summary>
-    public static IReadOnlyList<string> Fitting(ComponentCatalog catalog, SlotInfo slot) =>
+    public static IReadOnlyList<string> FindKindsForSlot(ComponentCatalog catalog, SlotInfo slot) =>
         [.. InOrder(catalog).Where(k => Fits(k, slot)).Select(k => k.Name)];
 
     /// <summary>Returns the names of the components, attacks and shocks that can use a kind.</summary>
-    public static IReadOnlyList<string> Users(ComponentCatalog catalog, ComponentKind kind)
+    public static IReadOnlyList<string> FindUsers(ComponentCatalog catalog, ComponentKind kind)
     {
         ArgumentNullException.ThrowIfNull(kind);
         return
@@ -22,7 +22,7 @@ public static class SlotCompatibility
     }
 
     /// <summary>Returns the names of the kinds that have the stress input to which a shock applies.</summary>
-    public static IReadOnlyList<string> Struck(ComponentCatalog catalog, ComponentKind shock) =>
+    public static IReadOnlyList<string> FindTargets(ComponentCatalog catalog, ComponentKind shock) =>
         [.. InOrder(catalog).Where(k => IsTarget(k, shock)).Select(k => k.Name)];
 
     private static IEnumerable<ComponentKind> InOrder(ComponentCatalog catalog)

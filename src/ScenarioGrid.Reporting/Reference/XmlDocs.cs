@@ -56,18 +56,18 @@ public static class XmlDocs
     /// <summary>Returns the description of a parameter of a record or primary constructor.</summary>
     public static string Parameter(Type type, string name) =>
         Find(type, null)?.Elements("param").FirstOrDefault(p => (string?)p.Attribute("name") == name) is { } found
-            ? Flow(found)
+            ? ToPlainText(found)
             : "";
 
     /// <summary>Converts a documentation element to plain text.</summary>
-    internal static string Flow(XElement element) => DocParagraph.Join(DocParagraph.Of(element));
+    internal static string ToPlainText(XElement element) => DocParagraph.Join(DocParagraph.Parse(element));
 
     private static IReadOnlyList<DocParagraph> Remarks(XElement? member) =>
-        member?.Element("remarks") is { } found ? DocParagraph.Of(found) : [];
+        member?.Element("remarks") is { } found ? DocParagraph.Parse(found) : [];
 
     private static string Text(Type type, string part) => Text(Find(type, null), part);
 
-    private static string Text(XElement? member, string part) => member?.Element(part) is { } found ? Flow(found) : "";
+    private static string Text(XElement? member, string part) => member?.Element(part) is { } found ? ToPlainText(found) : "";
 
     private static XElement? Find(Type type, PropertyInfo? property)
     {

@@ -18,7 +18,7 @@ internal static class BlockedAttackText
             return null;
         }
 
-        var isReported = finding.Cell == data.Judged?.Index;
+        var isReported = finding.Cell == data.Reported?.Index;
         var subject = isReported ? attack.Name : $"In the current configuration, {attack.Name}";
         if (finding.Figures["attemptRate"] > 0)
         {
@@ -26,7 +26,7 @@ internal static class BlockedAttackText
         }
 
         var current = finding.GetFigure("currentSuccessRate") is > 0 and var share
-            ? $" In the current configuration it succeeds on {QuantityFormatter.Text(share, Fraction.Info)} of paths."
+            ? $" In the current configuration it succeeds on {QuantityFormatter.Format(share, Fraction.Info)} of paths."
             : "";
         return $"{subject} never started: {reason}.{current}";
     }
@@ -67,7 +67,7 @@ return HasStakes(finding)
         var holdTime = attack.Kind.IndexOf(WellKnownNames.Parameters.HoldTime) is >= 0 and var parameter
             ? attack.Values[parameter] : 0;
         return holdTime > 0
-            ? $"{stakes} with the price held for {QuantityFormatter.Time(holdTime)}. "
+            ? $"{stakes} with the price held for {QuantityFormatter.FormatDuration(holdTime)}. "
                 + $"A different {attack.Name}.holdTime may cost less"
             : stakes;
     }
@@ -85,7 +85,7 @@ return HasStakes(finding)
     private static string FormatGain(Finding finding) => FormatDollars(finding.Figures["potentialGain"]);
 
     private static string FormatDollars(double value) =>
-        value is > 0 and < 0.01 ? "less than a cent" : QuantityFormatter.Text(value, Usd.Info);
+        value is > 0 and < 0.01 ? "less than a cent" : QuantityFormatter.Format(value, Usd.Info);
 
     /// <summary>Follows a chain of slot names and returns the name of the last instance. If an instance has no slot of
     /// the given name, its first slot is used.</summary>

@@ -17,26 +17,26 @@ public static class ExecutiveSummary
     private const int MaxCasesNamed = 8;
 
     /// <summary>Returns the sentences of the summary.</summary>
-    public static IReadOnlyList<string> Of(ReportData data)
+    public static IReadOnlyList<string> GetSentences(ReportData data)
     {
         ArgumentNullException.ThrowIfNull(data);
-        List<string> sentences = [First(data)];
+        List<string> sentences = [GetFirstSentence(data)];
         if (data.Recommendation is { } choice)
         {
             sentences.Add(DescribeResults(data, choice));
             sentences.Add(DescribeStressTest(data, choice) + DescribeUnprovenCases(data, choice.Cell));
         }
 
-        return [.. sentences, .. data.Outcome.Breaking, .. FindingText.GetSentences(data, data.Assessment.Findings)];
+        return [.. sentences, .. data.Outcome.ReverseStressNotes, .. FindingText.GetSentences(data, data.Assessment.Findings)];
     }
 
     /// <summary>Returns the sentence that states the recommended settings, or why there are none.</summary>
-    public static string First(ReportData data)
+    public static string GetFirstSentence(ReportData data)
     {
         ArgumentNullException.ThrowIfNull(data);
         return data switch
         {
-            { Outcome.Doubtful: > 0 } => "Do not act on this run until a third silo has resolved its disputed results.",
+            { Outcome.DisputedCells: > 0 } => "Do not act on this run until a third silo has resolved its disputed results.",
             { Recommendation: { } choice } => DescribeChoice(data, choice),
             { Cells.Count: 0 } => "No cell could be computed.",
             _ => "No objectives are set, so no configuration is recommended.",
@@ -44,7 +44,7 @@ public static class ExecutiveSummary
     }
 
     /// <summary>Lists the settings in which a cell differs from another, as in "the window at 15 minutes".</summary>
-    public static string Differences(ReportData data, EvaluatedCell cell, EvaluatedCell from)
+    public static string DescribeDifferences(ReportData data, EvaluatedCell cell, EvaluatedCell from)
     {
         ArgumentNullException.ThrowIfNull(data);
         ArgumentNullException.ThrowIfNull(cell);
@@ -53,7 +53,7 @@ public static class ExecutiveSummary
         {
             var axis = data.Axes[index];
             var isAmbiguous = data.Axes.Count(other => other.Field == axis.Field) > 1;
-            return $"{(isAmbiguous ? AxisWords(axis) : DescribeField(axis))} at {Value(axis, cell.Settings[index])}";
+            return $"{(isAmbiguous ? DescribeAxis(axis) : DescribeField(axis))} at {FormatValue(axis, cell.Settings[index])}";
         }
 
         return Prose.List(
@@ -61,9 +61,9 @@ public static class ExecutiveSummary
     }
 
     /// <summary>Identifies a cell by its differences from another, as in "with the window at 30 minutes".</summary>
-    public static string Which(ReportData data, EvaluatedCell cell, EvaluatedCell from)
+    public static string DescribeCell(ReportData data, EvaluatedCell cell, EvaluatedCell from)
     {
-        var differences = Differences(data, cell, from);
+        var differences = DescribeDifferences(data, cell, from);
         var prefix = data.Campaign.Current == cell.Index ? "in the current configuration, " : "";
         return data.Campaign.Sweep.GetPresetLabel(cell.Index) is { } preset
             ? $"{prefix}with {preset} ({differences})"
@@ -71,14 +71,14 @@ public static class ExecutiveSummary
     }
 
     /// <summary>Describes a stress case by the value that it changes, or else by its name.</summary>
-    public static string World(ReportData data, string name)
+    public static string DescribeStressCase(ReportData data, string name)
     {
         ArgumentNullException.ThrowIfNull(data);
         var cases = data.Campaign.StressCases;
         return cases.IsUserDefined
             && cases.All.FirstOrDefault(w => w.Name == name) is { Uncertainty: >= 0, Settings: { } settings } stressCase
             && cases.Axes[stressCase.Uncertainty] is { Target: not AxisTarget.Substitute } axis
-            ? $"{AxisWords(axis)} at {Value(axis, settings[stressCase.Uncertainty])}"
+            ? $"{DescribeAxis(axis)} at {FormatValue(axis, settings[stressCase.Uncertainty])}"
             : name;
     }
 
@@ -99,7 +99,7 @@ public static class ExecutiveSummary
 
         var hasSettings = (preset is null ? "" : $", {preset},")
             + $" has {(settings.Length == 0 ? "the scenario's settings" : settings)}.";
-        if (data.Outcome.IsGrowing)
+        if (data.Outcome.IsInProgress)
         {
             return $"The best configuration so far{hasSettings}";
         }
@@ -125,7 +125,7 @@ public static class ExecutiveSummary
     {
         var campaign = data.Campaign;
         var results = campaign.Objectives.Select((objective, i) =>
-            $"{data.ObjectiveWords[i]} {GetVerb(data, objective.Measure, i)} {FormatResult(data, choice.Cell, i)}");
+            $"{data.ObjectiveLabels[i]} {GetVerb(data, objective.Measure, i)} {FormatResult(data, choice.Cell, i)}");
         var basis = campaign.StressCases.IsUserDefined ? "Averaged over all cases" : "In this configuration";
         List<string> sentences = [$"{basis}, {Prose.List(results)}."];
         sentences.AddRange(SelectAlternatives(data, choice).Select((o, n) => DescribeAlternative(data, choice, o, n)));
@@ -147,8 +147,8 @@ public static class ExecutiveSummary
 
         // Directly after the current configuration, a list of settings would be read as a change to that one.
         var followsCurrent = position > 0 && campaign.Current is { } current && current != choice.Cell.Index;
-        var prefix = followsCurrent && !data.Named.Contains(cell) ? "as chosen but " : "";
-        var sentence = $"{prefix}{Which(data, cell, choice.Cell)}, {DescribeChanges(data, other)}"
+        var prefix = followsCurrent && !data.NamedCells.Contains(cell) ? "as chosen but " : "";
+        var sentence = $"{prefix}{DescribeCell(data, cell, choice.Cell)}, {DescribeChanges(data, other)}"
             + DescribeFailures(data, choice, cell);
         var currentPasses = choice.Passes && cell.Passes && cell.Index == campaign.Current && cell.Limits.Length > 0;
         return $"{Prose.Capitalise(sentence)}." + (currentPasses ? $" It also meets {DescribeRequirement(data)}." : "");
@@ -160,7 +160,7 @@ public static class ExecutiveSummary
         var name = data.Campaign.Measures[measure].Port.DisplayName;
         var noun = name.Split([" of ", " to ", " on ", " by ", " in "], StringSplitOptions.None)[0];
         var isPlural = noun.EndsWith('s') && !noun.EndsWith("ss", StringComparison.Ordinal);
-        return isPlural && data.ObjectiveWords[objective].StartsWith(name, StringComparison.Ordinal) ? "are" : "is";
+        return isPlural && data.ObjectiveLabels[objective].StartsWith(name, StringComparison.Ordinal) ? "are" : "is";
     }
 
     /// <summary>Formats the value of an objective. A mean over several cases is followed by the worst case.</summary>
@@ -168,9 +168,9 @@ public static class ExecutiveSummary
     {
         var objective = data.Campaign.Objectives[index];
         var unit = data.Campaign.GetUnit(objective.Measure, objective.Statistic);
-        var mean = QuantityFormatter.Text(cell.Means[index].Value, unit);
+        var mean = QuantityFormatter.Format(cell.Means[index].Value, unit);
         var values = cell.StressCases.Select(c => c.Objectives[index].Value).Append(cell.Objectives[index].Value);
-        var worst = QuantityFormatter.Text(objective.Maximise ? values.Min() : values.Max(), unit);
+        var worst = QuantityFormatter.Format(objective.Maximise ? values.Min() : values.Max(), unit);
         var isMean = !ReferenceEquals(cell.Means, cell.Objectives);
         return isMean && worst != mean ? $"{mean} ({worst} in the worst case)" : mean;
     }
@@ -181,13 +181,13 @@ public static class ExecutiveSummary
     /// </summary>
     private static IEnumerable<RunnerUp> SelectAlternatives(ReportData data, Recommendation choice)
     {
-        var named = data.Others.Select(o => o.Cell).ToList();
+        var named = data.NamedAlternatives.Select(o => o.Cell).ToList();
         bool IsEquivalent(RunnerUp other) => !named.Contains(other.Cell)
             && other.Cell.Passes == choice.Passes
-            && other.Changes.All(c => c.Change == Change.WithinNoise);
+            && other.Changes.All(c => c.Change == Change.NotSignificant);
 
         var cells = named.Concat(choice.RunnersUp.Select(r => r.Cell)).Concat(choice.Steps.Select(s => s.Neighbour));
-        return cells.DistinctBy(c => c.Index).Select(c => data.Against(choice.Cell, c))
+        return cells.DistinctBy(c => c.Index).Select(c => data.Compare(choice.Cell, c))
             .OrderBy(IsEquivalent).Take(MaxAlternatives);
     }
 
@@ -198,7 +198,7 @@ public static class ExecutiveSummary
         string Describe(ObjectiveChange change, ObjectiveSpec objective)
         {
             var unit = campaign.GetUnit(objective.Measure, objective.Statistic);
-            return $"{GetShortLabel(campaign, objective)} is {QuantityFormatter.Pair(change.From, change.To, unit).To}";
+            return $"{GetShortLabel(campaign, objective)} is {QuantityFormatter.FormatPair(change.From, change.To, unit).To}";
         }
 
         IEnumerable<string> DescribeLargest(Change kind) => other.Changes.Zip(campaign.Objectives)
@@ -220,12 +220,12 @@ public static class ExecutiveSummary
         if (failures > 0)
         {
             var more = failures == 1 ? "" : $", and it fails {Prose.Count(failures - 1, "more limit")}";
-            return $" ({Missed(campaign, other.Limits)}{more})";
+            return $" ({DescribeViolation(campaign, other.Limits)}{more})";
         }
 
         var failsStressCase = choice.Passes && campaign.StressCases.IsUserDefined && !other.Passes;
         return failsStressCase && other.StressCases.FirstOrDefault(c => c.Fails) is { } failed
-            ? $" (but with {World(data, failed.Name)}, {Missed(campaign, failed.Limits)})"
+            ? $" (but with {DescribeStressCase(data, failed.Name)}, {DescribeViolation(campaign, failed.Limits)})"
             : "";
     }
 
@@ -251,12 +251,12 @@ public static class ExecutiveSummary
 
         if (FailsBaseCase(cell))
         {
-            return $"It fails the base case: {Missed(data.Campaign, cell.Limits)}.";
+            return $"It fails the base case: {DescribeViolation(data.Campaign, cell.Limits)}.";
         }
 
         if (cell.Limits.Any(t => t.Verdict != Verdict.Pass) && !cell.StressCases.Any(c => c.Fails))
         {
-            return $"More paths are needed for a verdict: {Missed(data.Campaign, cell.Limits)}.";
+            return $"More paths are needed for a verdict: {DescribeViolation(data.Campaign, cell.Limits)}.";
         }
 
         if (cell.StressCases.Count == 0)
@@ -267,7 +267,7 @@ public static class ExecutiveSummary
         var weaker = SelectAlternatives(data, choice).Select(o => o.Cell)
             .FirstOrDefault(c => c.Passes && c.PassedCaseCount < cell.PassedCaseCount);
         var contrast = weaker?.StressCases.FirstOrDefault(c => c.Fails) is { } failed
-            ? $" The alternative with {Differences(data, weaker, cell)} fails with {World(data, failed.Name)}."
+            ? $" The alternative with {DescribeDifferences(data, weaker, cell)} fails with {DescribeStressCase(data, failed.Name)}."
             : "";
         return DescribeStressCases(data, cell) + contrast;
     }
@@ -276,7 +276,7 @@ public static class ExecutiveSummary
     {
         static double GetMargin(StressCaseResult result) => result.Limits.Min(t => t.Margin);
         string Describe(StressCaseResult result) =>
-            $"{World(data, result.Name)}, {Missed(data.Campaign, result.Limits)}.";
+            $"{DescribeStressCase(data, result.Name)}, {DescribeViolation(data.Campaign, result.Limits)}.";
 
         var tally = $"The configuration passes {RecommendationText.DescribePassedCases(cell)}";
         var failed = cell.StressCases.Where(c => c.Fails).ToList();
@@ -292,7 +292,7 @@ public static class ExecutiveSummary
             return $"{tally} after {paths} paths. With {Describe(undecided)}";
         }
 
-        var names = cell.StressCases.Take(MaxCasesNamed).Select(c => World(data, c.Name)).ToList();
+        var names = cell.StressCases.Take(MaxCasesNamed).Select(c => DescribeStressCase(data, c.Name)).ToList();
         var unnamed = cell.StressCases.Count - names.Count;
         return $"{tally}: {Prose.List(unnamed > 0 ? names.Append($"{unnamed} more") : names)}.";
     }
@@ -301,7 +301,7 @@ public static class ExecutiveSummary
     /// Describes the limit with the least headroom among those that are not clearly met, as in "VaR 99 of bad debt is
     /// 12M USD, above the limit of 8M USD".
     /// </summary>
-    internal static string Missed(Campaign campaign, IReadOnlyList<LimitVerdict> verdicts)
+    internal static string DescribeViolation(Campaign campaign, IReadOnlyList<LimitVerdict> verdicts)
     {
         var (i, worst) = verdicts.Index().Where(t => t.Item.Verdict != Verdict.Pass || t.Item.Margin < 0)
             .MinBy(t => t.Item.Margin);
@@ -315,7 +315,7 @@ public static class ExecutiveSummary
         var isUpperLimit = limit.Sign[0] == '<';
         var headroom = worst.Margin * (limit.Limit == 0 ? 1 : Math.Abs(limit.Limit));
         var estimate = limit.Limit + (isUpperLimit ? -headroom : headroom);
-        var (value, bound) = QuantityFormatter.Pair(estimate, limit.Limit, unit);
+        var (value, bound) = QuantityFormatter.FormatPair(estimate, limit.Limit, unit);
         var result = $"{MeasureLabels.Get(campaign, limit.Measure, limit.Statistic)} is {value}";
         var side = isUpperLimit ? "above" : "below";
         return worst.Margin < 0
@@ -354,9 +354,9 @@ public static class ExecutiveSummary
             {
                 var owner when owner == (previous?.Name ?? "") => $"its {DisplayNames.FromIdentifier(axis.Field)}",
                 var owner when owner == previous?.Owner => DescribeField(axis),
-                _ => AxisWords(axis),
+                _ => DescribeAxis(axis),
             };
-            phrases.Add($"{name} {preposition} {Value(axis, cell.Settings[index])}");
+            phrases.Add($"{name} {preposition} {FormatValue(axis, cell.Settings[index])}");
             previous = axis;
         }
 
@@ -369,17 +369,17 @@ public static class ExecutiveSummary
     /// </summary>
     private static bool IsListed(ReportData data, Axis axis, int position, EvaluatedCell cell) => axis.IsSwept
         || cell.Settings[position] != axis.Value(0)
-        || (data.Campaign.Current is { } index && data.Cell(index) is { } current
+        || (data.Campaign.Current is { } index && data.FindCell(index) is { } current
             && current.Settings[position] != axis.Value(0));
 
     /// <summary>Describes a parameter, as in "the window of twap".</summary>
-    public static string AxisWords(Axis axis) => axis.Target == AxisTarget.Correlation
+    public static string DescribeAxis(Axis axis) => axis.Target == AxisTarget.Correlation
         ? $"the correlation of {axis.Field.Replace(".", " and ", StringComparison.Ordinal)}"
         : $"{DescribeField(axis)} of {string.Join(" of ", axis.Owner.Split('.').Reverse())}";
 
     private static string DescribeField(Axis axis) => $"the {DisplayNames.FromIdentifier(axis.Field)}";
 
     /// <summary>Formats a value of a parameter. Durations are spelled out, as in "15 minutes".</summary>
-    public static string Value(Axis axis, double value) =>
-        axis.Unit?.Symbol == "s" && double.IsFinite(value) ? QuantityFormatter.Time(value) : axis.Label(value);
+    public static string FormatValue(Axis axis, double value) =>
+        axis.Unit?.Symbol == "s" && double.IsFinite(value) ? QuantityFormatter.FormatDuration(value) : axis.Label(value);
 }

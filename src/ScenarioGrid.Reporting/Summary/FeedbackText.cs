@@ -7,53 +7,53 @@ namespace ScenarioGrid.Reporting.Summary;
 /// <summary>Describes the liquidation feedback loops that have a material effect.</summary>
 public static class FeedbackText
 {
-    /// <summary>The column headings of <see cref="Rows"/>.</summary>
-    public static IReadOnlyList<string> Head { get; } =
+    /// <summary>The column headings of <see cref="GetRows"/>.</summary>
+    public static IReadOnlyList<string> Headings { get; } =
     [
         "configuration", "forced sales of", "additional liquidations per dollar", "liquidated",
         "without price impact", "bad debt", "without price impact",
     ];
 
     /// <summary>Returns one sentence per instance with a material loop, on the first cell in which it occurs.</summary>
-    public static IEnumerable<string> Sentences(ReportData data)
+    public static IEnumerable<string> GetSentences(ReportData data)
     {
         ArgumentNullException.ThrowIfNull(data);
-        return data.Outcome.Loops.Where(l => l.Adds).DistinctBy(l => l.Instance).Select(l => Describe(data, l));
+        return data.Outcome.Feedback.Where(l => l.IsMaterial).DistinctBy(l => l.Instance).Select(l => Describe(data, l));
     }
 
     /// <summary>
     /// Returns a table row for each of these instances in every cell that has a feedback attribution.
     /// </summary>
-    public static IEnumerable<(long Cell, IReadOnlyList<string> Texts)> Rows(ReportData data)
+    public static IEnumerable<(long Cell, IReadOnlyList<string> Texts)> GetRows(ReportData data)
     {
         ArgumentNullException.ThrowIfNull(data);
-        var material = data.Outcome.Loops.Where(l => l.Adds).Select(l => l.Instance).ToHashSet();
-        return data.Outcome.Loops.Where(l => material.Contains(l.Instance)).Select(l => (l.Cell, FormatRow(data, l)));
+        var material = data.Outcome.Feedback.Where(l => l.IsMaterial).Select(l => l.Instance).ToHashSet();
+        return data.Outcome.Feedback.Where(l => material.Contains(l.Instance)).Select(l => (l.Cell, FormatRow(data, l)));
     }
 
     private static IReadOnlyList<string> FormatRow(ReportData data, FeedbackAttribution loop) =>
     [
-        $"{NameCell(data, loop.Cell)}: {data.Settings(data.Outcome.Grid.Settings(loop.Cell))}",
+        $"{NameCell(data, loop.Cell)}: {data.FormatSettings(data.Outcome.Grid.Settings(loop.Cell))}",
         loop.Instance,
         FormatGain(loop),
-        FormatDollars(loop.Liquidated.Whole),
-        FormatDollars(loop.Liquidated.Cut),
-        FormatDollars(loop.BadDebt.Whole),
-        FormatDollars(loop.BadDebt.Cut),
+        FormatDollars(loop.Liquidated.WithImpact),
+        FormatDollars(loop.Liquidated.WithoutImpact),
+        FormatDollars(loop.BadDebt.WithImpact),
+        FormatDollars(loop.BadDebt.WithoutImpact),
     ];
 
     private static string Describe(ReportData data, FeedbackAttribution loop)
     {
-        var reported = data.Judged!;
+        var reported = data.Reported!;
         var context = loop.Cell switch
         {
             var cell when cell == reported.Index => "",
             var cell when cell == data.Campaign.Current => "in the current configuration, ",
-            var cell => $"{ExecutiveSummary.Which(data, data.Cell(cell)!, reported)}, ",
+            var cell => $"{ExecutiveSummary.DescribeCell(data, data.FindCell(cell)!, reported)}, ",
         };
         var subject = Prose.Capitalise($"{context}forced sales of {loop.Instance}");
-        var badDebt = $"Average bad debt is {FormatDollars(loop.BadDebt.Whole)} with price impact and "
-            + $"{FormatDollars(loop.BadDebt.Cut)} without.";
+        var badDebt = $"Average bad debt is {FormatDollars(loop.BadDebt.WithImpact)} with price impact and "
+            + $"{FormatDollars(loop.BadDebt.WithoutImpact)} without.";
         if (!loop.AddsLiquidations)
         {
             return $"{subject} lower their own sale price. {badDebt}";
@@ -63,15 +63,15 @@ public static class FeedbackText
             ? $"each dollar liquidated without price impact leads to {FormatGain(loop)} more"
             : "without price impact, nothing would be liquidated";
         return $"{subject} cause further liquidations: {amplification}. "
-            + (loop.BadDebt.Whole > loop.BadDebt.Cut ? badDebt : "Bad debt does not rise as a result.");
+            + (loop.BadDebt.WithImpact > loop.BadDebt.WithoutImpact ? badDebt : "Bad debt does not rise as a result.");
     }
 
     private static string NameCell(ReportData data, long cell) => data.Recommendation?.Cell.Index == cell
-        ? data.StandingOf(cell)
+        ? data.GetStanding(cell)
         : data.Campaign.GetCellName(cell) ?? "for comparison";
 
     private static string FormatGain(FeedbackAttribution loop) =>
-        QuantityFormatter.Text(Math.Round(loop.Gain, 2), null);
+        QuantityFormatter.Format(Math.Round(loop.Gain, 2), null);
 
-    private static string FormatDollars(double value) => QuantityFormatter.Text(value, Usd.Info);
+    private static string FormatDollars(double value) => QuantityFormatter.Format(value, Usd.Info);
 }

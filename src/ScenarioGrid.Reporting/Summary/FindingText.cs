@@ -50,15 +50,15 @@ public static class FindingText
     {
         var recommendation = data.Recommendation!;
         var neighbour = recommendation.Steps.First(step => step.Neighbour.Index == finding.Cell).Neighbour;
-        var differences = ExecutiveSummary.Differences(data, neighbour, recommendation.Cell);
+        var differences = ExecutiveSummary.DescribeDifferences(data, neighbour, recommendation.Cell);
         return $"The recommendation is close to a limit: with {differences}, "
-            + $"{ExecutiveSummary.Missed(data.Campaign, neighbour.Limits)}.";
+            + $"{ExecutiveSummary.DescribeViolation(data.Campaign, neighbour.Limits)}.";
     }
 
     private static string DescribeBlindSpot(Campaign campaign, Finding finding)
     {
         var direction = campaign.RareEvent!.Falls ? "fall" : "rise";
-        var probability = QuantityFormatter.Text(finding.Figures["probability"], Fraction.Info);
+        var probability = QuantityFormatter.Format(finding.Figures["probability"], Fraction.Info);
         var measure = MeasureLabels.Get(campaign, campaign.RareEvent.Measure);
         return $"The probabilities cover a gradual {direction} of {measure}. "
             + $"An event that occurs in one jump can be missed if its probability is below {probability}.";
@@ -80,19 +80,19 @@ public static class FindingText
 
     private static string FormatMean(Finding finding, UnitInfo unit)
     {
-        var mean = QuantityFormatter.Text(finding.Figures["mean"], unit);
-        var currentMean = finding.GetFigure("currentMean") is { } value ? QuantityFormatter.Text(value, unit) : mean;
+        var mean = QuantityFormatter.Format(finding.Figures["mean"], unit);
+        var currentMean = finding.GetFigure("currentMean") is { } value ? QuantityFormatter.Format(value, unit) : mean;
         return currentMean == mean ? mean : $"{mean} (currently {currentMean})";
     }
 
     private static string DescribePause(Finding finding) =>
         $"The pause by {finding.Subject} outlasts the scenario on "
-        + $"{QuantityFormatter.Text(finding.Figures["share"], Fraction.Info)} of the paths, "
+        + $"{QuantityFormatter.Format(finding.Figures["share"], Fraction.Info)} of the paths, "
         + "so losses after it are not counted.";
 
     private static string DescribeDecision(Finding finding) =>
         $"A decision by {finding.Subject} takes "
-        + $"{QuantityFormatter.Text(finding.Figures["decisionTime"], Second.Info)}, which is "
+        + $"{QuantityFormatter.Format(finding.Figures["decisionTime"], Second.Info)}, which is "
         + "longer than the scenario, so its effect is not simulated.";
 
     private static string DescribeMissingShocks(IReadOnlyList<Finding> findings)
@@ -122,8 +122,8 @@ public static class FindingText
         {
             var axis = data.Axes.First(axis => axis.Name == finding.Subject);
             var side = finding.Code == FindingCode.OptimumAtLowestValue ? "below" : "above";
-            var value = ExecutiveSummary.Value(axis, finding.Figures["value"]);
-            return $"{ExecutiveSummary.AxisWords(axis)} {side} {value}";
+            var value = ExecutiveSummary.FormatValue(axis, finding.Figures["value"]);
+            return $"{ExecutiveSummary.DescribeAxis(axis)} {side} {value}";
         });
         return $"A better configuration may lie outside the swept range: {Prose.List(boundaries)}.";
     }

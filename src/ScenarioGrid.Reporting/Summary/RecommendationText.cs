@@ -176,7 +176,7 @@ public sealed class RecommendationText(
         var gains = ListChanges(Change.Better);
         var losses = ListChanges(Change.Worse);
         var changed = gains.Length > 0 && losses.Length > 0 ? $"{gains} but {losses}" : gains + losses;
-        var unchanged = Prose.List(changes.Where(c => c.Change == Change.WithinNoise).Select(c => c.Measure));
+        var unchanged = Prose.List(changes.Where(c => c.Change == Change.NotSignificant).Select(c => c.Measure));
         if (changed.Length == 0)
         {
             return $"makes no significant difference to {unchanged}";

@@ -26,11 +26,11 @@ public sealed class ReportData
         }
 
         _context = new AssessmentContext(outcome.Campaign, outcome.Grid, outcome.Frontier, outcome.Results);
-        ObjectiveUnits = [.. Campaign.Objectives.Select((o, i) => DisplayUnit.Of(
+        ObjectiveUnits = [.. Campaign.Objectives.Select((o, i) => DisplayUnit.Choose(
             Campaign.GetUnit(o.Measure, o.Statistic), Cells.Select(c => c.Objectives[i].Value)))];
-        ObjectiveWords = [.. Frontier.Objectives.Select(o => o.Label)];
-        Named = [.. new[] { Campaign.Current ?? -1 }.Concat(Campaign.Sweep.Presets.Select(p => p.Cell)).Distinct()
-            .Select(Cell).OfType<EvaluatedCell>()];
+        ObjectiveLabels = [.. Frontier.Objectives.Select(o => o.Label)];
+        NamedCells = [.. new[] { Campaign.Current ?? -1 }.Concat(Campaign.Sweep.Presets.Select(p => p.Cell)).Distinct()
+            .Select(FindCell).OfType<EvaluatedCell>()];
     }
 
     public RunOutcome Outcome { get; }
@@ -49,22 +49,22 @@ public sealed class ReportData
     public IReadOnlyDictionary<long, CellResult> Results => _context.Results;
 
     /// <inheritdoc cref="AssessmentContext.Reported"/>
-    public EvaluatedCell? Judged => _context.Reported;
+    public EvaluatedCell? Reported => _context.Reported;
 
     /// <summary>The cells whose limits are tabulated: the current configuration if it does not pass, because it then
     /// decides the status, and the reported configuration.</summary>
     public IEnumerable<EvaluatedCell> CellsWithLimitTables =>
-        _context.CurrentAndReported.Where(cell => !cell.Passes || cell.Index == Judged!.Index);
+        _context.CurrentAndReported.Where(cell => !cell.Passes || cell.Index == Reported!.Index);
 
     /// <summary>The verdict of the run and its findings.</summary>
     public RunAssessment Assessment =>
-        field ??= RunAssessor.Assess(_context, isFinished: !Outcome.IsGrowing, Outcome.Doubtful);
+        field ??= RunAssessor.Assess(_context, isFinished: !Outcome.IsInProgress, Outcome.DisputedCells);
 
     /// <summary>The cells that have a name: the current configuration, then the presets.</summary>
-    public IReadOnlyList<EvaluatedCell> Named { get; }
+    public IReadOnlyList<EvaluatedCell> NamedCells { get; }
 
-    /// <summary>A collective label for <see cref="Named"/>: "current", "presets" or both.</summary>
-    public string NamedWords => string.Join(" and ", new[]
+    /// <summary>A collective label for <see cref="NamedCells"/>: "current", "presets" or both.</summary>
+    public string NamedCellsLabel => string.Join(" and ", new[]
     {
         Campaign.Current is null ? null : "current", Campaign.Sweep.Presets.Count == 0 ? null : "presets",
     }.OfType<string>());
@@ -73,24 +73,24 @@ public sealed class ReportData
     public IReadOnlyList<DisplayUnit> ObjectiveUnits { get; }
 
     /// <summary>The display label of each objective.</summary>
-    public IReadOnlyList<string> ObjectiveWords { get; }
+    public IReadOnlyList<string> ObjectiveLabels { get; }
 
     /// <summary>Returns true if a parameter is a choice or a switch rather than a quantity.</summary>
-    public bool IsNamed(int axis) => Axes[axis].Unit is null;
+    public bool IsCategorical(int axis) => Axes[axis].Unit is null;
 
     /// <summary>Returns true if a cell is on the frontier.</summary>
     public bool IsOnFrontier(long cell) => _rowByCell.TryGetValue(cell, out var row) && Frontier.IsOnFrontier[row];
 
     /// <summary>Returns the probability that a cell is on the frontier, given the sampling error.</summary>
-    public double Membership(long cell) =>
+    public double GetFrontierProbability(long cell) =>
         _rowByCell.TryGetValue(cell, out var row) ? Frontier.MembershipProbability[row] : 0;
 
     /// <summary>Returns the cell with a given number, or null if it has no valid result.</summary>
-    public EvaluatedCell? Cell(long number) => _rowByCell.TryGetValue(number, out var row) ? Cells[row] : null;
+    public EvaluatedCell? FindCell(long number) => _rowByCell.TryGetValue(number, out var row) ? Cells[row] : null;
 
     /// <summary>The other named cells, each compared with the recommended cell.</summary>
-    public IEnumerable<RunnerUp> Others => Recommendation is { } choice
-        ? Named.Where(c => c.Index != choice.Cell.Index).Select(c => Against(choice.Cell, c)) : [];
+    public IEnumerable<RunnerUp> NamedAlternatives => Recommendation is { } choice
+        ? NamedCells.Where(c => c.Index != choice.Cell.Index).Select(c => Compare(choice.Cell, c)) : [];
 
     /// <summary>The reasons for the recommendation, most important first. It is empty without one.</summary>
     public IReadOnlyList<string> Reasons => Recommendation is { } choice ? Text.GetReasons(choice) : [];
@@ -99,24 +99,24 @@ public sealed class ReportData
         field ??= new RecommendationText([.. Axes.Select(a => a.Name)], Frontier.Objectives, Label, ObjectiveText);
 
     /// <summary>Compares another cell with a chosen one.</summary>
-    public RunnerUp Against(EvaluatedCell choice, EvaluatedCell other) =>
+    public RunnerUp Compare(EvaluatedCell choice, EvaluatedCell other) =>
         RunnerUp.Compare(other, choice, Frontier.Objectives);
 
     /// <inheritdoc cref="RecommendationText.Describe"/>
     public string Describe(RunnerUp alternative) => Text.Describe(alternative);
 
     /// <summary>The label of the chosen cell: "recommended" or "nearest to passing".</summary>
-    public string ChoiceName => NameOf(Recommendation);
+    public string ChoiceName => GetChoiceName(Recommendation);
 
     /// <summary>Returns the label of the cell that a recommendation chose.</summary>
-    public static string NameOf(Recommendation? choice) =>
+    public static string GetChoiceName(Recommendation? choice) =>
         choice is { Passes: false } ? "nearest to passing" : "recommended";
 
     /// <summary>
     /// Returns "recommended", "frontier" or "dominated", followed by the name of the cell if it has one. Without
     /// objectives, every cell is "measured".
     /// </summary>
-    public string StandingOf(long cell)
+    public string GetStanding(long cell)
     {
         var standing = Recommendation switch
         {
@@ -128,11 +128,11 @@ public sealed class ReportData
     }
 
     /// <summary>Returns a statistic of a measure in a cell, or null if the cell could not be computed.</summary>
-    public Estimate? EstimateOf(long cell, int measure, string statistic) =>
+    public Estimate? GetEstimate(long cell, int measure, string statistic) =>
         _context.GetEstimate(cell, measure, statistic);
 
     /// <summary>Returns the value of a statistic by name, or null if there is no such measure or no data.</summary>
-    public double? ValueOf(long cell, string measure, string statistic) => _context.GetValue(cell, measure, statistic);
+    public double? GetValue(long cell, string measure, string statistic) => _context.GetValue(cell, measure, statistic);
 
     /// <summary>Returns "; effective sample size 2.1M" for a probability estimated by importance splitting, and
     /// otherwise an empty string. Crude Monte Carlo would need that many paths for the same standard error.</summary>
@@ -145,7 +145,7 @@ public sealed class ReportData
     }
 
     /// <summary>Formats the settings of a cell, as in "twap.window 30m, vaults.liquidationThreshold 83 %".</summary>
-    public string Settings(double[] settings) => Axes.Count == 0
+    public string FormatSettings(double[] settings) => Axes.Count == 0
         ? "the scenario's settings"
         : string.Join(", ", Axes.Select((a, i) => $"{a.Name} {Label(i, settings[i])}"));
 
@@ -165,11 +165,11 @@ public sealed class ReportData
         { Choices: { } choices } => choices[Math.Clamp((int)value, 0, choices.Count - 1)],
         { IsSwitch: true } => value != 0 ? "on" : "off",
         _ when value is Quantity.None => Quantity.NoneText,
-        _ => DisplayUnit.Text(value, parameter.Unit),
+        _ => DisplayUnit.Format(value, parameter.Unit),
     };
 
     /// <summary>Formats a value of an objective, as in "1.2M USD".</summary>
-    public string ObjectiveText(int objective, double value) => DisplayUnit.Text(
+    public string ObjectiveText(int objective, double value) => DisplayUnit.Format(
         value, Campaign.GetUnit(Campaign.Objectives[objective].Measure, Campaign.Objectives[objective].Statistic));
 
     /// <summary>
@@ -182,18 +182,18 @@ public sealed class ReportData
         var low = Math.Abs(difference.Low);
         var high = Math.Abs(difference.High);
         return FormatRange(
-            DisplayUnit.Difference(Math.Min(low, high), unit), DisplayUnit.Difference(Math.Max(low, high), unit));
+            DisplayUnit.FormatDifference(Math.Min(low, high), unit), DisplayUnit.FormatDifference(Math.Max(low, high), unit));
     }
 
     /// <summary>Formats a confidence interval, which may be open on one or both sides.</summary>
-    public static string Interval(Estimate estimate, UnitInfo unit) => (estimate.Low, estimate.High) switch
+    public static string FormatInterval(Estimate estimate, UnitInfo unit) => (estimate.Low, estimate.High) switch
     {
         _ when !estimate.HasData => "not observed on any path",
         (double.NegativeInfinity, double.PositiveInfinity) => "too few paths for an interval",
-        (double.NegativeInfinity, var high) => $"at most {DisplayUnit.Text(high, unit)}",
-        (var low, double.PositiveInfinity) => $"at least {DisplayUnit.Text(low, unit)}",
+        (double.NegativeInfinity, var high) => $"at most {DisplayUnit.Format(high, unit)}",
+        (var low, double.PositiveInfinity) => $"at least {DisplayUnit.Format(low, unit)}",
         var (low, high) when low == high => "no variation observed",
-        var (low, high) => FormatRange(DisplayUnit.Text(low, unit), DisplayUnit.Text(high, unit)),
+        var (low, high) => FormatRange(DisplayUnit.Format(low, unit), DisplayUnit.Format(high, unit)),
     };
 
     /// <summary>Formats a range, as in "74.99 to 76.78 %". A unit that both ends share is written once.</summary>
@@ -211,13 +211,13 @@ public sealed class ReportData
     }
 
     /// <summary>Returns, for example, ", on 12 of 64 paths" if the measure has no value on the other paths.</summary>
-    public static string Behind(Estimate estimate, CellResult result) =>
+    public static string DescribePathCount(Estimate estimate, CellResult result) =>
         estimate.HasData && estimate.Paths < result.Paths
         ? FormattableString.Invariant($", on {estimate.Paths} of {result.Paths} paths")
         : "";
 
     /// <summary>Formats a verdict with a symbol, so that it can be read without colour.</summary>
-    public static string Words(Verdict verdict) => verdict switch
+    public static string FormatVerdict(Verdict verdict) => verdict switch
     {
         Verdict.Pass => "\u2713 pass",
         Verdict.Fail => "\u2717 fail",

@@ -16,7 +16,7 @@ public static class ReverseStressSummary
     /// <param name="subject">The name of the configuration, as the subject of a sentence.</param>
     public static IReadOnlyList<string> Describe(this ReverseStressResult result, string subject)
     {
-        var breakingPoints = result.CreateText().Sentences(subject, result.SingleStresses, result.CombinedStress);
+        var breakingPoints = result.CreateText().GetSentences(subject, result.SingleStresses, result.CombinedStress);
         List<string> sentences = [.. DescribeAssessment(result), .. breakingPoints];
         if (result.FailedCases.MinBy(failed => failed.Distance) is not { } mildest)
         {

@@ -22,12 +22,12 @@ public sealed class ReverseStressText(
     /// <param name="subject">A plural subject for the sentences, such as "The current settings".</param>
     /// <param name="alone">The breaking point of each direction alone.</param>
     /// <param name="together">The breaking point of the combined stress.</param>
-    public IReadOnlyList<string> Sentences(
+    public IReadOnlyList<string> GetSentences(
         string subject, IReadOnlyList<BreakingPoint?> alone, BreakingPoint? together)
     {
         if (baseCase.ViolatesLimit)
         {
-            return [$"{subject} fail the base case: {Missed(baseCase)}."];
+            return [$"{subject} fail the base case: {DescribeViolation(baseCase)}."];
         }
 
         var nearest = ReverseStressFindings.FindNearest(alone);
@@ -35,12 +35,12 @@ public sealed class ReverseStressText(
         if ((isCombined ? together : nearest) is not { } first)
         {
             var tested = directions.Select(
-                (d, i) => Words(i, Math.Min(d.MaxSeverity, ReverseStressSearch.MaxDistance)));
+                (d, i) => DescribeDirection(i, Math.Min(d.MaxSeverity, ReverseStressSearch.MaxDistance)));
             return [$"{subject} withstand every stress that was tested: {Prose.List(tested)}."];
         }
 
         List<string> sentences =
-            [$"{subject} fail with {DescribeStress(first.Evaluation)}: {Missed(first.Evaluation)}."];
+            [$"{subject} fail with {DescribeStress(first.Evaluation)}: {DescribeViolation(first.Evaluation)}."];
         if (ReverseStressFindings.FindDepletedReserve(searchCampaign, baseCase, first.Evaluation) is { } reserve)
         {
             sentences.Add(DescribeReserve(reserve));
@@ -55,15 +55,15 @@ public sealed class ReverseStressText(
     }
 
     /// <summary>Describes a direction at a given severity, as in "the size of fall at -41 %".</summary>
-    public string Words(int direction, double severity) => directions[direction] is { Axis: >= 0 and var axis }
-        ? $"{ExecutiveSummary.AxisWords(campaign.StressCases.Axes[axis])} at {Value(direction, severity)}"
-        : $"{directions[direction].Name}, {Value(direction, severity)}";
+    public string DescribeDirection(int direction, double severity) => directions[direction] is { Axis: >= 0 and var axis }
+        ? $"{ExecutiveSummary.DescribeAxis(campaign.StressCases.Axes[axis])} at {FormatValue(direction, severity)}"
+        : $"{directions[direction].Name}, {FormatValue(direction, severity)}";
 
     /// <summary>
     /// Formats the value of a direction at a given severity. A direction that moves several parameters is given as a
     /// multiple of the base value.
     /// </summary>
-    public string Value(int direction, double severity)
+    public string FormatValue(int direction, double severity)
     {
         var steps = directions[direction].Steps;
         var index = Array.FindIndex(steps, s => s != 0);
@@ -84,21 +84,21 @@ public sealed class ReverseStressText(
         }
 
         return axis.Unit?.Symbol == "s"
-            ? QuantityFormatter.Text(value, Second.Info)
+            ? QuantityFormatter.Format(value, Second.Info)
             : QuantityFormat.Text(value, axis.Unit, axis.Suffix);
     }
 
     /// <summary>Describes the largest violation of a limit.</summary>
-    public string Missed(StressEvaluation evaluation) => ExecutiveSummary.Missed(searchCampaign, evaluation.Limits);
+    public string DescribeViolation(StressEvaluation evaluation) => ExecutiveSummary.DescribeViolation(searchCampaign, evaluation.Limits);
 
     private string DescribeStress(StressEvaluation evaluation) => Prose.List(evaluation.Severities.Index()
         .Where(s => s.Item > MinNamedShare * evaluation.Distance)
-        .Select(s => Words(s.Index, s.Item)));
+        .Select(s => DescribeDirection(s.Index, s.Item)));
 
     private string DescribeReserve(DepletedReserve reserve)
     {
         var measure = searchCampaign.Measures[reserve.Measure];
-        var share = QuantityFormatter.Text(reserve.RemainingShare, Fraction.Info);
+        var share = QuantityFormatter.Format(reserve.RemainingShare, Fraction.Info);
         return $"At that point, the {measure.Port.DisplayName} of {searchCampaign.Instances[measure.Instance].Name} "
             + $"is down to {share} of its base case value.";
     }

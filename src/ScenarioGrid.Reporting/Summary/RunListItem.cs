@@ -34,7 +34,7 @@ public sealed record RunListItem(
     public long Doubtful { get; init; }
 
     /// <summary>True if the run has results and is small enough for a report.</summary>
-    public bool HasReport => Done > 0 && Cells <= RunFolder.KeptCellsMost;
+    public bool HasReport => Done > 0 && Cells <= RunFolder.MaxCellsInMemory;
 
     /// <summary>Reads a run folder. A folder that cannot be read gives an item in the state "broken".</summary>
     public static async Task<RunListItem> ReadAsync(string path, ComponentCatalog catalog, DateTime nowUtc)
@@ -46,8 +46,8 @@ public sealed record RunListItem(
             var (state, done) = await GetStateAsync(path, manifest, catalog);
             var started = manifest.Attempts.Count > 0 ? manifest.Attempts[0].StartedUtc : "";
             var status = (manifest.Status ?? RunStatus.Incomplete).GivenProgress(
-                manifest.IsFinished, manifest.Doubtful);
-            var verdict = Describe(status, manifest.IsFinished, manifest.Doubtful);
+                manifest.IsFinished, manifest.DisputedCells);
+            var verdict = Describe(status, manifest.IsFinished, manifest.DisputedCells);
             if (status is RunStatus.Pass or RunStatus.Fail or RunStatus.NoLimits)
             {
                 verdict += DescribeRecommendation(path, manifest);
@@ -56,7 +56,7 @@ public sealed record RunListItem(
             return new RunListItem(id, manifest.Campaign, state, manifest.Cells, done, manifest.Paths, started, verdict)
             {
                 Status = status,
-                Doubtful = manifest.Doubtful,
+                Doubtful = manifest.DisputedCells,
                 SecondsLeft = state == "running" ? EstimateSecondsLeft(manifest, done, nowUtc) : null,
             };
         }
@@ -75,7 +75,7 @@ public sealed record RunListItem(
     };
 
     /// <summary>Returns the seconds since a timestamp from a manifest, or null if the timestamp is invalid.</summary>
-    public static double? Age(string startedUtc, DateTime nowUtc) =>
+    public static double? GetAgeSeconds(string startedUtc, DateTime nowUtc) =>
         DateTime.TryParse(startedUtc, CultureInfo.InvariantCulture, DateTimeStyles.AdjustToUniversal, out var at)
             ? Math.Max(0, (nowUtc - at).TotalSeconds) : null;
 
@@ -91,8 +91,8 @@ public sealed record RunListItem(
             return ("completed", manifest.Cells);
         }
 
-        var isLocked = RunFolder.IsHeld(path);
-        if (isLocked && manifest.Cells > RunFolder.KeptCellsMost)
+        var isLocked = RunFolder.IsLocked(path);
+        if (isLocked && manifest.Cells > RunFolder.MaxCellsInMemory)
         {
             return ("running", manifest.Attempts[^1].CellsKnown);
         }
@@ -103,14 +103,14 @@ public sealed record RunListItem(
     }
 
     private static double? EstimateSecondsLeft(RunManifest manifest, long done, DateTime nowUtc) =>
-        manifest.Attempts[^1] is var last && done > last.CellsKnown && Age(last.StartedUtc, nowUtc) is { } seconds
+        manifest.Attempts[^1] is var last && done > last.CellsKnown && GetAgeSeconds(last.StartedUtc, nowUtc) is { } seconds
             ? (manifest.Cells - done) * seconds / (done - last.CellsKnown) : null;
 
     /// <summary>Returns "; recommended: " and the settings in the report, or an empty string if there are
     /// none.</summary>
     private static string DescribeRecommendation(string path, RunManifest manifest)
     {
-        if (manifest.Cells > RunFolder.KeptCellsMost)
+        if (manifest.Cells > RunFolder.MaxCellsInMemory)
         {
             return "";
         }

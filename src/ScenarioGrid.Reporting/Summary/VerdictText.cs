@@ -12,7 +12,7 @@ namespace ScenarioGrid.Reporting.Summary;
 /// <param name="Interval">Its 95 % confidence interval.</param>
 /// <param name="Verdict">The verdict of the limit in the cell.</param>
 /// <param name="Passing">The number of cells that pass the limit.</param>
-public sealed record ThresholdLine(string Text, string Value, string Interval, Verdict Verdict, int Passing);
+public sealed record LimitRow(string Text, string Value, string Interval, Verdict Verdict, int Passing);
 
 /// <summary>Formats a <see cref="RunAssessment"/> for people. It decides nothing.</summary>
 public static class VerdictText
@@ -30,29 +30,29 @@ public static class VerdictText
     };
 
     /// <summary>Returns the headline of a report.</summary>
-    public static string Line(ReportData data) => Line(data.Assessment, data.Campaign.Limits.Count);
+    public static string GetHeadline(ReportData data) => GetHeadline(data.Assessment, data.Campaign.Limits.Count);
 
     /// <summary>Returns the label of the status followed by the reason for it.</summary>
     /// <param name="assessment">The assessment of the run.</param>
     /// <param name="limitCount">The number of limits of the campaign.</param>
-    public static string Line(RunAssessment assessment, int limitCount) =>
+    public static string GetHeadline(RunAssessment assessment, int limitCount) =>
         $"{Label(assessment.Status)}: {GetReason(assessment, limitCount)}.";
 
     /// <summary>Returns the reason for <see cref="RunStatus.Disputed"/>.</summary>
     public static string DescribeDispute(long cells) => Invariant($"silos disagree on {cells:N0} of the results");
 
     /// <summary>Returns every limit with its estimate and verdict in one cell.</summary>
-    public static IEnumerable<ThresholdLine> Thresholds(ReportData data, EvaluatedCell cell) =>
+    public static IEnumerable<LimitRow> GetLimitRows(ReportData data, EvaluatedCell cell) =>
         data.Campaign.Limits.Select((limit, i) =>
         {
             var unit = data.Campaign.GetUnit(limit.Measure, limit.Statistic);
-            var estimate = data.EstimateOf(cell.Index, limit.Measure, limit.Statistic)!.Value;
-            var interval = ReportData.Interval(estimate, unit)
-                + ReportData.Behind(estimate, data.Results[cell.Index])
+            var estimate = data.GetEstimate(cell.Index, limit.Measure, limit.Statistic)!.Value;
+            var interval = ReportData.FormatInterval(estimate, unit)
+                + ReportData.DescribePathCount(estimate, data.Results[cell.Index])
                 + data.DescribeEffectiveSampleSize(limit.Statistic, estimate);
             var passing = data.Cells.Count(other => other.Limits[i].Verdict == Verdict.Pass);
-            var value = DisplayUnit.Text(estimate.Value, unit);
-            return new ThresholdLine(limit.Text, value, interval, cell.Limits[i].Verdict, passing);
+            var value = DisplayUnit.Format(estimate.Value, unit);
+            return new LimitRow(limit.Text, value, interval, cell.Limits[i].Verdict, passing);
         });
 
     private static string GetReason(RunAssessment assessment, int limitCount)

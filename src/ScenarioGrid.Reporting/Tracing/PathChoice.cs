@@ -7,9 +7,9 @@ namespace ScenarioGrid.Reporting.Tracing;
 
 /// <summary>The path of a cell that was selected for tracing.</summary>
 /// <param name="Path">The number of the path.</param>
-/// <param name="Why">The reason for the selection, as a suffix for the heading that names the path.</param>
+/// <param name="Reason">The reason for the selection, as a suffix for the heading that names the path.</param>
 /// <param name="Note">The reason together with the path's value, for machine-readable traces.</param>
-public sealed record PathChoice(int Path, string Why = "", string? Note = null)
+public sealed record PathChoice(int Path, string Reason = "", string? Note = null)
 {
     /// <summary>Selects the path with the worst value of the first objective.</summary>
     public const string Worst = "worst";
@@ -18,17 +18,17 @@ public sealed record PathChoice(int Path, string Why = "", string? Note = null)
     public const string Median = "median";
 
     /// <summary>The caveat for runs with importance splitting, whose paths cannot be replayed.</summary>
-    public const string NotLed =
+    public const string RareEventCaveat =
         "traced paths use crude Monte Carlo, so they differ from the run's paths, which used importance splitting";
 
     /// <summary>Returns true if a campaign has an objective by which its paths can be ranked.</summary>
-    public static bool IsRanked(Campaign campaign) => campaign.Objectives.Count > 0;
+    public static bool CanRank(Campaign campaign) => campaign.Objectives.Count > 0;
 
     /// <summary>Returns true if a path number or selector is valid for a campaign.</summary>
-    public static bool IsThere(Campaign campaign, string text)
+    public static bool Exists(Campaign campaign, string text)
     {
         ArgumentNullException.ThrowIfNull(campaign);
-        return text is Worst or Median ? IsRanked(campaign)
+        return text is Worst or Median ? CanRank(campaign)
             : int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var path)
             && path < campaign.Paths;
     }
@@ -40,11 +40,11 @@ public sealed record PathChoice(int Path, string Why = "", string? Note = null)
     /// <param name="known">The first objective's measure on every path, or null to simulate the paths again.</param>
     /// <param name="maxPaths">The maximum number of paths to simulate again, starting from the first.</param>
     /// <returns>The selection, or null if there is no such path.</returns>
-    public static PathChoice? Of(
+    public static PathChoice? Select(
         ScenarioPlan plan, long cell, string text, double[]? known = null, int maxPaths = int.MaxValue)
     {
         ArgumentNullException.ThrowIfNull(plan);
-        if (!IsThere(plan.Campaign, text))
+        if (!Exists(plan.Campaign, text))
         {
             return null;
         }

@@ -8,16 +8,16 @@ namespace ScenarioGrid.Reporting.Tracing;
 internal static class PathOutcome
 {
     /// <summary>Returns the indices of the measures of the objectives, then those of the limits.</summary>
-    public static IEnumerable<int> Judged(Campaign campaign) => campaign.Objectives.Select(o => o.Measure)
+    public static IEnumerable<int> GetCriterionMeasures(Campaign campaign) => campaign.Objectives.Select(o => o.Measure)
         .Concat(campaign.Limits.Select(t => t.Measure)).Distinct();
 
     /// <summary>Returns one line per measure that has a limit, and one line for all other measures.</summary>
     /// <param name="campaign">The campaign.</param>
     /// <param name="measures">The value of every measure on the path.</param>
-    public static IEnumerable<string> Lines(Campaign campaign, double[] measures)
+    public static IEnumerable<string> GetLines(Campaign campaign, double[] measures)
     {
-        var lines = Judged(campaign).ToLookup(
-            m => campaign.Limits.Any(t => t.Measure == m && IsOfValues(t)), m => Text(campaign, m, measures[m]));
+        var lines = GetCriterionMeasures(campaign).ToLookup(
+            m => campaign.Limits.Any(t => t.Measure == m && AppliesToValues(t)), m => Text(campaign, m, measures[m]));
         return lines[false].Any() ? lines[true].Append(string.Join("; ", lines[false])) : lines[true];
     }
 
@@ -25,10 +25,10 @@ internal static class PathOutcome
     /// Returns true if a limit can be compared with a single value. Limits on a probability or a standard deviation
     /// cannot.
     /// </summary>
-    public static bool IsOfValues(LimitSpec limit) => limit.Statistic is not ("prob" or "sd");
+    public static bool AppliesToValues(LimitSpec limit) => limit.Statistic is not ("prob" or "sd");
 
     /// <summary>Returns true if a value meets a limit.</summary>
-    public static bool Keeps(LimitSpec limit, double value) => LimitVerdict.Evaluate(
+    public static bool Meets(LimitSpec limit, double value) => LimitVerdict.Evaluate(
         limit.Text, Estimate.Exact(value, 1), StressCaseVerdict.ParseComparison(limit.Sign), limit.Limit)
         .Verdict == Verdict.Pass;
 
@@ -36,14 +36,14 @@ internal static class PathOutcome
     {
         var port = campaign.Measures[measure].Port;
         string DescribeLimit(LimitSpec limit) =>
-            $", {(Keeps(limit, value) ? "within" : "beyond")} the limit of "
-            + QuantityFormatter.Text(limit.Limit, port.Unit);
+            $", {(Meets(limit, value) ? "within" : "beyond")} the limit of "
+            + QuantityFormatter.Format(limit.Limit, port.Unit);
 
-        var limits = campaign.Limits.Where(t => t.Measure == measure && IsOfValues(t) && !double.IsNaN(value))
+        var limits = campaign.Limits.Where(t => t.Measure == measure && AppliesToValues(t) && !double.IsNaN(value))
             .DistinctBy(t => (t.Sign, t.Limit))
             .Select(DescribeLimit);
         var occurred = value > 0 ? ": yes" : ": no";
-        var result = port.IsEvent ? occurred : $" {QuantityFormatter.Text(value, port.Unit)}";
+        var result = port.IsEvent ? occurred : $" {QuantityFormatter.Format(value, port.Unit)}";
         return MeasureLabels.Get(campaign, measure) + result + string.Concat(limits);
     }
 }

@@ -22,7 +22,7 @@ public sealed class PathSeries
     {
         Cell = cell;
         Choice = choice;
-        Story = timeline.Told;
+        Timeline = timeline.Entries;
         Fault = timeline.Fault?.Message;
         var settings = plan.Cells.Settings(cell);
         System = plan.WiringVariants.ResolveSlots(settings);
@@ -30,15 +30,15 @@ public sealed class PathSeries
         var recordedTicks = timeline.Prices.Concat(timeline.Losses).Select(t => t.Track.RecordedTicks)
             .DefaultIfEmpty(plan.Campaign.Ticks).Max();
         int[] ticks = recordedTicks == 0
-            ? [] : SelectSampleTicks(recordedTicks, timeline.Told.Select(t => t.Seconds / plan.Campaign.TickSeconds));
+            ? [] : SelectSampleTicks(recordedTicks, timeline.Entries.Select(t => t.Seconds / plan.Campaign.TickSeconds));
         Seconds = [.. ticks.Select(t => t * plan.Campaign.TickSeconds)];
-        Clocks = [.. Seconds.Select(timeline.Clock)];
-        FilmTrack Sample(StoryTrack t) =>
+        Clocks = [.. Seconds.Select(timeline.FormatTime)];
+        SampledTrack Sample(PortTrack t) =>
             new(t.Instance, t.Port, ticks.Length == 0 ? [] : t.Track.GetValuesAfter(ticks));
         Prices = [.. timeline.Prices.Select(Sample)];
         Losses = [.. timeline.Losses.Select(Sample).Where(t => t.Last > 0).OrderByDescending(t => t.Last)];
         var spacing = Horizon / MaxSamples;
-        States = [.. timeline.States.Select(s => new FilmState(s.Instance, s.Words, s.IsClosed, MergeIntervals(
+        States = [.. timeline.States.Select(s => new SampledState(s.Instance, s.Label, s.IsOutage, MergeIntervals(
             s.Spans.Select(p => (p.From * plan.Campaign.TickSeconds, p.Until * plan.Campaign.TickSeconds)), spacing)))];
     }
 
@@ -47,7 +47,7 @@ public sealed class PathSeries
 
     public PathChoice Choice { get; }
 
-    public IReadOnlyList<StoryLine> Story { get; }
+    public IReadOnlyList<TimelineEntry> Timeline { get; }
 
     /// <summary>The violated invariant that ended the path, or null.</summary>
     public string? Fault { get; }
@@ -64,30 +64,30 @@ public sealed class PathSeries
     /// <summary>The sample times, formatted.</summary>
     public IReadOnlyList<string> Clocks { get; }
 
-    public IReadOnlyList<FilmTrack> Prices { get; }
+    public IReadOnlyList<SampledTrack> Prices { get; }
 
     /// <summary>The cumulative losses, largest first. Losses that stay at zero are omitted.</summary>
-    public IReadOnlyList<FilmTrack> Losses { get; }
+    public IReadOnlyList<SampledTrack> Losses { get; }
 
-    public IReadOnlyList<FilmState> States { get; }
+    public IReadOnlyList<SampledState> States { get; }
 
     /// <summary>The mean loss of each instance over all paths of the cell, or null if it is not available.</summary>
     public IReadOnlyList<double>? MeanLosses { get; private init; }
 
     /// <summary>The price of the market that the most instances refer to, or null if there is no market.</summary>
-    public FilmTrack? MainPrice => Prices.MaxBy(
+    public SampledTrack? MainPrice => Prices.MaxBy(
         p => System.Sum(i => i.Slots.Values.Count(names => names.Contains(System[p.Instance].Name))));
 
     /// <summary>Replays an existing path of a run.</summary>
     /// <param name="folder">The run.</param>
     /// <param name="cell">Number of the cell.</param>
-    /// <param name="path">See <see cref="PathChoice.Of"/>.</param>
+    /// <param name="path">See <see cref="PathChoice.Select"/>.</param>
     /// <exception cref="RunFolderException">The replay would take too long.</exception>
-    public static PathSeries Of(RunFolder folder, long cell, string path)
+    public static PathSeries Replay(RunFolder folder, long cell, string path)
     {
         ArgumentNullException.ThrowIfNull(folder);
         var campaign = folder.Campaign;
-        var known = PathTable.Ranking(folder, cell);
+        var known = PathTable.ReadFirstObjective(folder, cell);
         var paths = (int)Math.Min(campaign.Paths, MaxPathTicks / campaign.Ticks);
         if (paths < Math.Min(campaign.Paths, PathTrace.BlockPaths))
         {
@@ -96,9 +96,9 @@ public sealed class PathSeries
         }
 
         var plan = new ScenarioPlan(campaign, folder.Manifest.BlockPaths);
-        var choice = PathChoice.Of(plan, cell, path, known, paths)
+        var choice = PathChoice.Select(plan, cell, path, known, paths)
             ?? throw new ArgumentException($"there is no path '{path}'", nameof(path));
-        return new PathSeries(plan, cell, choice, PathTimeline.Of(plan, cell, choice.Path))
+        return new PathSeries(plan, cell, choice, PathTimeline.Replay(plan, cell, choice.Path))
         {
             MeanLosses = GetMeanLosses(folder, cell),
         };
@@ -154,32 +154,32 @@ public sealed class PathSeries
 }
 
 /// <summary>The values of one port of an instance at the sample times.</summary>
-public sealed record FilmTrack(int Instance, PortInfo Port, IReadOnlyList<double> Values)
+public sealed record SampledTrack(int Instance, PortInfo Port, IReadOnlyList<double> Values)
 {
     public double Last => Values.Count == 0 ? 0 : Values[^1];
 }
 
 /// <summary>The intervals, in seconds, during which an instance was in an abnormal state.</summary>
-public sealed record FilmState(
-    int Instance, string Words, bool IsClosed, IReadOnlyList<(double From, double Until)> Spans);
+public sealed record SampledState(
+    int Instance, string Label, bool IsClosed, IReadOnlyList<(double From, double Until)> Spans);
 
 /// <summary>The cells of a run whose paths can be traced.</summary>
 /// <param name="Campaign">The campaign.</param>
 /// <param name="Grid">Its cells.</param>
 /// <param name="Recommendation">The recommendation from the results so far, or null if there is none.</param>
-public sealed record RunDesigns(Campaign Campaign, CellGrid Grid, Recommendation? Recommendation)
+public sealed record TraceableCells(Campaign Campaign, CellGrid Grid, Recommendation? Recommendation)
 {
     /// <summary>The cell that is shown by default.</summary>
-    public long First => Recommendation?.Cell.Index ?? Campaign.Current ?? 0;
+    public long DefaultCell => Recommendation?.Cell.Index ?? Campaign.Current ?? 0;
 
     /// <summary>The path that is shown by default.</summary>
-    public string FirstPath => PathChoice.IsRanked(Campaign) ? PathChoice.Worst : "0";
+    public string DefaultPath => PathChoice.CanRank(Campaign) ? PathChoice.Worst : "0";
 
     /// <summary>Reads the cells and the recommendation of a run.</summary>
-    public static RunDesigns Of(RunFolder folder)
+    public static TraceableCells Read(RunFolder folder)
     {
         ArgumentNullException.ThrowIfNull(folder);
-        return new RunDesigns(folder.Campaign, folder.Grid, folder.IsLarge ? null
+        return new TraceableCells(folder.Campaign, folder.Grid, folder.IsLarge ? null
             : Frontier.Recommend(folder.Campaign, folder.Grid, folder.Results).Recommendation);
     }
 }

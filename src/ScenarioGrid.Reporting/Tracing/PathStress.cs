@@ -13,7 +13,7 @@ internal static class PathStress
     /// Returns the start time in seconds and a description of each shock and crisis. Events that start together share
     /// one description. Attacks are excluded, because they choose their own start time.
     /// </summary>
-    public static IEnumerable<(double Onset, string Text)> Of(ScenarioPlan plan, long cell, int path)
+    public static IEnumerable<(double Onset, string Text)> Describe(ScenarioPlan plan, long cell, int path)
     {
         var campaign = plan.Campaign;
         var settings = plan.Cells.Settings(cell);
@@ -46,7 +46,7 @@ internal static class PathStress
     /// <summary>Lists the parameters of a shock other than durations and choices, as in "multiple 2.45".</summary>
     private static string Size(ComponentKind kind, double[] values) => string.Join(", ", kind.Parameters.Zip(values)
         .Where(p => p.First.Unit is { } unit && !unit.IsCompatibleWith(Second.Info))
-        .Select(p => $"{DisplayNames.FromIdentifier(p.First.Name)} {DisplayUnit.Text(p.Second, p.First.Unit)}"));
+        .Select(p => $"{DisplayNames.FromIdentifier(p.First.Name)} {DisplayUnit.Format(p.Second, p.First.Unit)}"));
 
     private static string Text(string name, string[] targets, string size, double severity)
     {

@@ -15,7 +15,7 @@ namespace ScenarioGrid.Reporting.Tracing;
 public sealed class PathTimeline
 {
     /// <summary>Maximum number of events in a timeline, excluding the final values.</summary>
-    public const int HappeningsMax = 15;
+    public const int MaxEvents = 15;
 
     /// <summary>Maximum number of intervals in one state that are listed individually.</summary>
     private const int MaxIntervalsListed = 2;
@@ -59,27 +59,27 @@ public sealed class PathTimeline
     {
         get
         {
-            var width = Told.Max(t => t.Time.Length);
-            return [.. Told.Select(t => width > 0 ? $"{t.Time.PadRight(width)}  {t.Text}" : t.Text)];
+            var width = Entries.Max(t => t.Time.Length);
+            return [.. Entries.Select(t => width > 0 ? $"{t.Time.PadRight(width)}  {t.Text}" : t.Text)];
         }
     }
 
     /// <summary>The entries of the timeline.</summary>
-    public IReadOnlyList<StoryLine> Told { get; private set; } = [];
+    public IReadOnlyList<TimelineEntry> Entries { get; private set; } = [];
 
     /// <summary>The market prices over time.</summary>
-    public IEnumerable<StoryTrack> Prices => GetTracks((i, p) => IsPrice(i, p));
+    public IEnumerable<PortTrack> Prices => GetTracks((i, p) => IsPrice(i, p));
 
     /// <summary>The losses over time.</summary>
-    public IEnumerable<StoryTrack> Losses => GetTracks((_, p) => p.IsLoss);
+    public IEnumerable<PortTrack> Losses => GetTracks((_, p) => p.IsLoss);
 
     /// <summary>The intervals during which an instance was down, paused or under a shock.</summary>
-    public IEnumerable<StoryState> States =>
+    public IEnumerable<StateIntervals> States =>
         from source in _sources
         where source.Port.Kind == LaneKind.StressInput || (IsState(source.Port) && source.Track.IsBinary)
         let spans = source.Track.FindIntervals(v => v != GetNormalValue(source))
         where spans.Count > 0
-        select new StoryState(source.Instance, State(source), IsClosed(source.Port), spans);
+        select new StateIntervals(source.Instance, State(source), IsClosed(source.Port), spans);
 
     /// <summary>The violated invariant that ended the path, or null.</summary>
     public ScenarioFaultException? Fault { get; private set; }
@@ -89,7 +89,7 @@ public sealed class PathTimeline
     /// <param name="cell">Number of the cell.</param>
     /// <param name="path">Number of the path.</param>
     /// <param name="stop">Cancels the replay.</param>
-    public static PathTimeline Of(ScenarioPlan plan, long cell, int path, CancellationToken stop = default)
+    public static PathTimeline Replay(ScenarioPlan plan, long cell, int path, CancellationToken stop = default)
     {
         ArgumentNullException.ThrowIfNull(plan);
         var timeline = new PathTimeline(plan, cell, path);
@@ -127,7 +127,7 @@ public sealed class PathTimeline
 
     private bool IsRelevant(int instance, PortInfo port) => port.IsLossOrForcedTransfer || port.IsEvent || IsState(port)
         || IsPrice(instance, port) || (port.Name == Profit && _campaign.Instances[instance].Kind.IsAttack)
-        || PathOutcome.Judged(_campaign).SelectMany(m => _campaign.Measures[m].GetMeasuredTerms(m))
+        || PathOutcome.GetCriterionMeasures(_campaign).SelectMany(m => _campaign.Measures[m].GetMeasuredTerms(m))
             .Any(m => IsMeasured(m, instance, port));
 
     /// <summary>Returns true if a measure refers to this port in this cell.</summary>
@@ -144,26 +144,26 @@ public sealed class PathTimeline
 
     private void BuildEntries(double[]? measures)
     {
-        var stress = PathStress.Of(_plan, _cell, _path).Where(s => s.Onset < SimulatedSeconds)
+        var stress = PathStress.Describe(_plan, _cell, _path).Where(s => s.Onset < SimulatedSeconds)
             .Select(s => new PathEvent(s.Onset, [], $"stress begins: {s.Text}", Rank.Stress, 1));
         var merged = MergeStates(stress.Concat(_sources.SelectMany(FindEvents)));
-        var selected = merged.OrderBy(h => h.Rank).ThenByDescending(h => h.Weight).Take(HappeningsMax);
+        var selected = merged.OrderBy(h => h.Rank).ThenByDescending(h => h.Weight).Take(MaxEvents);
         var entries = selected.OrderBy(h => h.Seconds).ThenByDescending(h => h.Rank == Rank.Stress)
-            .Select(h => new StoryLine(h.Seconds, Clock(h.Seconds), h.Describe()))
+            .Select(h => new TimelineEntry(h.Seconds, FormatTime(h.Seconds), h.Describe()))
             .ToList();
         if (entries.Count == 0)
         {
-            entries.Add(new StoryLine(null, "", "No shock, attack, loss, outage or large price move occurred."));
+            entries.Add(new TimelineEntry(null, "", "No shock, attack, loss, outage or large price move occurred."));
         }
 
-        if (merged.Count > HappeningsMax)
+        if (merged.Count > MaxEvents)
         {
-            entries.Add(new StoryLine(null, "", $"{merged.Count - HappeningsMax} smaller events are omitted"));
+            entries.Add(new TimelineEntry(null, "", $"{merged.Count - MaxEvents} smaller events are omitted"));
         }
 
-        entries.AddRange((measures is null ? [] : PathOutcome.Lines(_campaign, measures))
-            .Select((text, i) => new StoryLine(null, i == 0 ? "end" : "", text)));
-        Told = entries;
+        entries.AddRange((measures is null ? [] : PathOutcome.GetLines(_campaign, measures))
+            .Select((text, i) => new TimelineEntry(null, i == 0 ? "end" : "", text)));
+        Entries = entries;
     }
 
     /// <summary>Merges the events of instances that enter the same state within one tick of each other.</summary>
@@ -210,9 +210,9 @@ public sealed class PathTimeline
         var change = after / before - 1;
         if (Math.Abs(change) >= MinPriceMove)
         {
-            var percent = (change > 0 ? "+" : "") + QuantityFormatter.Text(change, Fraction.Info);
+            var percent = (change > 0 ? "+" : "") + QuantityFormatter.Format(change, Fraction.Info);
             var text = $"price of {Name(source)} {(change < 0 ? "falls" : "rises")} from {Text(before, source)} to "
-                + $"{Text(after, source)} by {Clock(Seconds(until))} ({percent})";
+                + $"{Text(after, source)} by {FormatTime(Seconds(until))} ({percent})";
             yield return new PathEvent(Seconds(from), [], text, Rank.Stress, 1 + Math.Abs(change));
         }
     }
@@ -230,7 +230,7 @@ public sealed class PathTimeline
         if (_sources.Find(t => t.Instance == source.Instance && t.Port.Name == Profit) is { } profit
             && profit.Track.FindGrowth() is { Amount: not 0 } growth)
         {
-            result = $"; by {Clock(Seconds(growth.Until))} it has {(growth.Amount > 0 ? "won" : "lost")} "
+            result = $"; by {FormatTime(Seconds(growth.Until))} it has {(growth.Amount > 0 ? "won" : "lost")} "
                 + Text(Math.Abs(growth.Amount), profit);
         }
 
@@ -254,7 +254,7 @@ public sealed class PathTimeline
         {
             yield return new PathEvent(
                 Seconds(from), [Name(source)], $"{source.Port.DisplayName} {Text(amount, source)}"
-                + (until - from > 1 ? $", most of it by {Clock(Seconds(until))}" : ""), Rank.Loss, Math.Abs(amount));
+                + (until - from > 1 ? $", most of it by {FormatTime(Seconds(until))}" : ""), Rank.Loss, Math.Abs(amount));
         }
     }
 
@@ -265,8 +265,8 @@ public sealed class PathTimeline
             $"{source.Port.DisplayName} {(limit.Sign[0] == '<' ? "above" : "below")} {Text(limit.Limit, source)}";
 
         return _campaign.Limits
-            .Where(t => AppliesTo(t, source) && PathOutcome.IsOfValues(t)).DistinctBy(t => (t.Sign, t.Limit))
-            .SelectMany(t => FindIntervals(source, v => !PathOutcome.Keeps(t, v), Describe(t)));
+            .Where(t => AppliesTo(t, source) && PathOutcome.AppliesToValues(t)).DistinctBy(t => (t.Sign, t.Limit))
+            .SelectMany(t => FindIntervals(source, v => !PathOutcome.Meets(t, v), Describe(t)));
     }
 
     private IEnumerable<PathEvent> FindIntervals(Source source, Func<double, bool> predicate, string state)
@@ -274,7 +274,7 @@ public sealed class PathTimeline
         var spans = source.Track.FindIntervals(predicate);
         PathEvent At(int from, int ticks, string how) => new(Seconds(from), [Name(source)], $"{state} {how}",
             Rank.State, Seconds(ticks), state);
-        string Time(int ticks) => QuantityFormatter.Text(Seconds(ticks), Second.Info);
+        string Time(int ticks) => QuantityFormatter.Format(Seconds(ticks), Second.Info);
         if (spans.Count <= MaxIntervalsListed)
         {
             return spans.Select(s => At(s.From, s.Until - s.From, $"for {Time(s.Until - s.From)}"));
@@ -282,14 +282,14 @@ public sealed class PathTimeline
 
         var (all, from, until) = source.Track.Where(predicate).FindGrowth();
         return [At(from, (int)all, string.Create(CultureInfo.InvariantCulture,
-            $"{spans.Count} times, {Time((int)all)} in all, most of it by {Clock(Seconds(until))}"))];
+            $"{spans.Count} times, {Time((int)all)} in all, most of it by {FormatTime(Seconds(until))}"))];
     }
 
     private bool AppliesTo(LimitSpec limit, Source source) =>
         IsMeasured(limit.Measure, source.Instance, source.Port);
 
-    private IEnumerable<StoryTrack> GetTracks(Func<int, PortInfo, bool> predicate) => _sources
-        .Where(s => predicate(s.Instance, s.Port)).Select(s => new StoryTrack(s.Instance, s.Port, s.Track));
+    private IEnumerable<PortTrack> GetTracks(Func<int, PortInfo, bool> predicate) => _sources
+        .Where(s => predicate(s.Instance, s.Port)).Select(s => new PortTrack(s.Instance, s.Port, s.Track));
 
     /// <summary>
     /// Returns true if a port describes an outage, which is the case for availability flags and shares.
@@ -320,12 +320,12 @@ public sealed class PathTimeline
 
     private string Name(Source source) => _campaign.Instances[source.Instance].Name;
 
-    private static string Text(double value, Source source) => QuantityFormatter.Text(value, source.Port.Unit);
+    private static string Text(double value, Source source) => QuantityFormatter.Format(value, source.Port.Unit);
 
     private double Seconds(int ticks) => ticks * _campaign.TickSeconds;
 
     /// <summary>Formats a time, as in "1d 02:10". Seconds are included if the horizon is under two hours.</summary>
-    public string Clock(double seconds)
+    public string FormatTime(double seconds)
     {
         var horizon = Seconds(_campaign.Ticks);
         var time = TimeSpan.FromSeconds(Math.Round(seconds));
@@ -349,15 +349,15 @@ public sealed class PathTimeline
 /// <param name="Seconds">The time of the event, or null for an entry about the whole path.</param>
 /// <param name="Time">The formatted time.</param>
 /// <param name="Text">The description of the event.</param>
-public sealed record StoryLine(double? Seconds, string Time, string Text);
+public sealed record TimelineEntry(double? Seconds, string Time, string Text);
 
 /// <summary>The values of one port of an instance over a path.</summary>
-public sealed record StoryTrack(int Instance, PortInfo Port, PathTrack Track);
+public sealed record PortTrack(int Instance, PortInfo Port, PathTrack Track);
 
 /// <summary>The intervals during which an instance was in an abnormal state.</summary>
 /// <param name="Instance">The index of the instance.</param>
-/// <param name="Words">The label of the state, such as "down", "paused" or "gas demand".</param>
-/// <param name="IsClosed">True for an outage, and false if the instance is only under stress.</param>
+/// <param name="Label">The label of the state, such as "down", "paused" or "gas demand".</param>
+/// <param name="IsOutage">True for an outage, and false if the instance is only under stress.</param>
 /// <param name="Spans">The first tick of each interval and the first tick after it.</param>
-public sealed record StoryState(
-    int Instance, string Words, bool IsClosed, IReadOnlyList<(int From, int Until)> Spans);
+public sealed record StateIntervals(
+    int Instance, string Label, bool IsOutage, IReadOnlyList<(int From, int Until)> Spans);

@@ -16,7 +16,7 @@ public sealed class DrainMonitor(
     private readonly string _key = StoreKeys.Drain(heartbeat.Silo);
 
     /// <summary>Checks once for a drain request, and stops the silo if there is one.</summary>
-    public async Task LookAsync()
+    public async Task CheckAsync()
     {
         if (await TakeRequestAsync())
         {
@@ -30,7 +30,7 @@ public sealed class DrainMonitor(
         using var timer = new PeriodicTimer(HeartbeatService.Interval, time);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
-            await LookAsync();
+            await CheckAsync();
         }
     }
 

@@ -13,5 +13,5 @@ public sealed class FatalErrorHandler(SiloShutdown shutdown) : IFatalErrorHandle
     public bool IsUnexpected(Exception exception) => exception is not OperationCanceledException;
 
     public void OnFatalException(object? sender, string? context, Exception? exception) =>
-        shutdown.Because(SiloExit.LostMembership, $"{context} {exception?.Message}".Trim());
+        shutdown.Stop(SiloExitCode.LostMembership, $"{context} {exception?.Message}".Trim());
 }

@@ -10,24 +10,24 @@ public static class HealthCheck
 
     /// <summary>Requests a URL once.</summary>
     /// <returns>The exit code: 0 if the status is 200, otherwise 1.</returns>
-    public static async Task<int> AskAsync(string url)
+    public static async Task<int> RunAsync(string url)
     {
         if (!Uri.TryCreate(url, UriKind.Absolute, out var uri) || uri.Scheme is not ("http" or "https"))
         {
             await Console.Error.WriteLineAsync($"scenariogrid silo: {url} is not an HTTP URL");
-            return SiloExit.Unhealthy;
+            return SiloExitCode.Unhealthy;
         }
 
         using var client = new HttpClient { Timeout = RequestTimeout };
         try
         {
             using var response = await client.GetAsync(uri);
-            return response.StatusCode == HttpStatusCode.OK ? SiloExit.Ok : SiloExit.Unhealthy;
+            return response.StatusCode == HttpStatusCode.OK ? SiloExitCode.Ok : SiloExitCode.Unhealthy;
         }
         catch (Exception e) when (e is HttpRequestException or OperationCanceledException)
         {
             await Console.Error.WriteLineAsync($"scenariogrid silo: {uri}: {e.Message}");
-            return SiloExit.Unhealthy;
+            return SiloExitCode.Unhealthy;
         }
     }
 }

@@ -37,14 +37,14 @@ public static class HealthRoutes
     private static IResult CheckLiveness(ISiloHealth health, SiloSettings settings) => CreateResponse(
         (health.SinceHeartbeatAttempt > MaxHeartbeatGap,
             $"no heartbeat for {health.SinceHeartbeatAttempt.TotalSeconds:0} s"),
-        (health.SinceProgress > 2 * settings.WindowMost,
+        (health.SinceProgress > 2 * settings.TimeSliceTimeout,
             $"no time slice finished for {health.SinceProgress.TotalSeconds:0} s"));
 
     private static IResult CheckReadiness(ISiloHealth health, SiloFence fence, StoreProbe store) => CreateResponse(
         (fence.IsFenced, "fenced"),
         (health.IsDraining, "draining"),
         (!health.IsWarm, "warming up"),
-        (store.SinceAnswer > MaxStoreGap, "the job store does not respond"));
+        (store.SinceResponse > MaxStoreGap, "the job store does not respond"));
 
     private static IResult CreateResponse(params (bool IsTrue, string Text)[] problems)
     {

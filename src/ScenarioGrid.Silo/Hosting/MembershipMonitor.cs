@@ -31,7 +31,7 @@ public sealed class MembershipMonitor(
     private bool _isMissing;
 
     /// <summary>Reads the row once, and fences, releases or stops the silo accordingly.</summary>
-    public async Task LookAsync()
+    public async Task CheckAsync()
     {
         var (problem, shouldRestart) = await FindProblemAsync();
         if (problem is null)
@@ -51,7 +51,7 @@ public sealed class MembershipMonitor(
 
         if (missing >= StopAfter && shouldRestart)
         {
-            shutdown.Because(SiloExit.LostMembership, $"{Reason} for {missing.TotalSeconds:0} s: {problem}");
+            shutdown.Stop(SiloExitCode.LostMembership, $"{Reason} for {missing.TotalSeconds:0} s: {problem}");
         }
         else if (missing >= FenceAfter && !fence.Has(Reason))
         {
@@ -73,7 +73,7 @@ public sealed class MembershipMonitor(
         using var timer = new PeriodicTimer(Interval, time);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
-            await LookAsync();
+            await CheckAsync();
         }
     }
 
@@ -107,7 +107,7 @@ public sealed class MembershipMonitor(
         {
             // A restart would not fix a rejected password. The silo resumes once the password file is corrected.
             return await isAuthenticationFailure(e)
-                ? ($"the row cannot be read: Redis {RedisFault.Refused}", false)
+                ? ($"the row cannot be read: Redis {RedisErrors.AuthenticationFailed}", false)
                 : ($"the row cannot be read ({e.GetType().Name}: {e.Message})", true);
         }
     }

@@ -52,7 +52,7 @@ public sealed class PeerMonitor(ISiloStatusOracle silos, TimeProvider time, ILog
     }
 
     /// <summary>Tries to connect to the next group of peers, or to all of them in a small cluster.</summary>
-    public async Task LookAsync(CancellationToken token)
+    public async Task CheckAsync(CancellationToken token)
     {
         var peers = silos.GetActiveSilos().Where(p => !p.Equals(silos.SiloAddress)).ToList();
         foreach (var gone in _failures.Keys.Except(peers).ToList())
@@ -79,7 +79,7 @@ public sealed class PeerMonitor(ISiloStatusOracle silos, TimeProvider time, ILog
         using var timer = new PeriodicTimer(Interval, time);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
-            await LookAsync(stoppingToken);
+            await CheckAsync(stoppingToken);
         }
     }
 

@@ -20,14 +20,14 @@ public sealed class RedisSafetyMonitor(IConnectionMultiplexer redis, TimeProvide
     private string? _lastProblem;
 
     /// <summary>Checks the configuration once, and logs any change.</summary>
-    public async Task LookAsync()
+    public async Task CheckAsync()
     {
         string? problem;
         try
         {
-            problem = await RedisSafety.ProblemAsync(redis);
+            problem = await RedisSafety.CheckAsync(redis);
         }
-        catch (Exception e) when (RedisFault.Is(e))
+        catch (Exception e) when (RedisErrors.IsRedisError(e))
         {
             // The heartbeat service logs the outage.
             return;
@@ -50,7 +50,7 @@ public sealed class RedisSafetyMonitor(IConnectionMultiplexer redis, TimeProvide
         using var timer = new PeriodicTimer(Interval, time);
         do
         {
-            await LookAsync();
+            await CheckAsync();
         }
         while (await timer.WaitForNextTickAsync(stoppingToken));
     }

@@ -71,9 +71,9 @@ public static class SiloHost
         builder.Services.AddSingleton<WarmUp>();
         builder.Services.AddHostedService<WarmUpService>();
         builder.UseOrleans(silo => ConfigureOrleans(silo, settings, options).AddScenarioGrid(
-            catalog, settings.Workers, settings.WindowMost));
+            catalog, settings.Workers, settings.TimeSliceTimeout));
         builder.Services.AddHostedService(s => ActivatorUtilities.CreateInstance<MembershipMonitor>(
-            s, (Func<Exception, Task<bool>>)authProbe.IsClosedAsync));
+            s, (Func<Exception, Task<bool>>)authProbe.IsAuthenticationFailureAsync));
         builder.Services.AddHostedService<PeerMonitor>();
         builder.Services.AddHostedService<DrainMonitor>();
         builder.Services.AddHostedService(s => ActivatorUtilities.CreateInstance<RedisSafetyMonitor>(s, redis));

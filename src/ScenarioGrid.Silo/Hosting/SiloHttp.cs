@@ -13,13 +13,13 @@ public static class SiloHttp
     public static WebApplicationBuilder AddSiloHttp(this WebApplicationBuilder builder, HttpSettings settings)
     {
         builder.Services.AddSingleton<ILoginKeyStore, LoginKeyStore>();
-        return builder.AddHttpFront(settings);
+        return builder.AddHttpApi(settings);
     }
 
     /// <summary>Adds the middleware and maps all endpoints.</summary>
     public static WebApplication UseSiloHttp(this WebApplication app)
     {
-        app.UseHttpFront();
+        app.UseHttpApi();
         app.MapHealth();
         if (app.Services.GetRequiredService<HttpSettings>().HasDashboard)
         {

@@ -28,18 +28,18 @@ public static class SiloProgram
     /// <summary>Runs a silo.</summary>
     /// <param name="args">The command-line arguments.</param>
     /// <param name="catalog">The built-in kinds. The kinds of plug-ins are added to them.</param>
-    /// <returns>An exit code from <see cref="SiloExit"/>.</returns>
+    /// <returns>An exit code from <see cref="SiloExitCode"/>.</returns>
     public static async Task<int> RunAsync(string[] args, ComponentCatalog catalog)
     {
         if (args is ["--help" or "-h"])
         {
-            await Console.Out.WriteLineAsync(Usage + Environment.NewLine + SettingTable.Help());
-            return SiloExit.Ok;
+            await Console.Out.WriteLineAsync(Usage + Environment.NewLine + SettingTable.FormatHelp());
+            return SiloExitCode.Ok;
         }
 
         if (args is ["--health", var address])
         {
-            return await HealthCheck.AskAsync(address);
+            return await HealthCheck.RunAsync(address);
         }
 
         var showConfig = args.Contains("--show-config");
@@ -48,7 +48,7 @@ public static class SiloProgram
             var flags = args.Where(a => a != "--show-config").ToArray();
             var source = SettingSource.Read(flags, Environment.GetEnvironmentVariable, SettingSource.FileName);
             var settings = SiloSettings.From(source);
-            catalog = PluginLoader.Load(catalog, PluginLoader.SplitPaths(source.Text(Setting.Plugin)));
+            catalog = PluginLoader.Load(catalog, PluginLoader.SplitPaths(source.GetText(Setting.Plugin)));
             foreach (var warning in source.Warnings)
             {
                 await Console.Error.WriteLineAsync($"scenariogrid silo: warning: {warning}");
@@ -56,8 +56,8 @@ public static class SiloProgram
 
             if (showConfig)
             {
-                await Console.Out.WriteLineAsync(SettingTable.Of(source, settings));
-                return SiloExit.Ok;
+                await Console.Out.WriteLineAsync(SettingTable.FormatValues(source, settings));
+                return SiloExitCode.Ok;
             }
 
             PortCheck.EnsureFree(settings);
@@ -66,7 +66,7 @@ public static class SiloProgram
         catch (Exception e) when (e is SettingException or PluginException)
         {
             await Console.Error.WriteLineAsync($"scenariogrid silo: {e.Message}");
-            return SiloExit.Settings;
+            return SiloExitCode.Settings;
         }
     }
 
@@ -76,23 +76,23 @@ public static class SiloProgram
         var redis = await RedisStartupWait.ConnectAsync(options, TimeProvider.System, Console.Error.WriteLine);
         if (redis is null)
         {
-            return SiloExit.StoreDown;
+            return SiloExitCode.StoreDown;
         }
 
         try
         {
-            if (!settings.RedisUnsafe && await RedisSafety.ProblemAsync(redis) is { } problem)
+            if (!settings.RedisUnsafe && await RedisSafety.CheckAsync(redis) is { } problem)
             {
                 await redis.DisposeAsync();
                 throw new SettingException($"{problem}, or accept the risk by setting {Setting.RedisUnsafe.Key} "
                     + $"({Setting.RedisUnsafe.Environment}) to true");
             }
         }
-        catch (Exception e) when (RedisFault.Is(e))
+        catch (Exception e) when (RedisErrors.IsRedisError(e))
         {
             await redis.DisposeAsync();
             await Console.Error.WriteLineAsync($"scenariogrid silo: lost the connection to Redis: {e.Message}");
-            return SiloExit.StoreDown;
+            return SiloExitCode.StoreDown;
         }
 
         using var host = SiloHost.Build(settings, catalog, options, redis);
@@ -104,20 +104,20 @@ public static class SiloProgram
         {
             // The silo was stopped before it had joined the cluster.
             await host.StopAsync();
-            return SiloExit.Ok;
+            return SiloExitCode.Ok;
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {
-            await Console.Error.WriteLineAsync($"scenariogrid silo: cannot start: {StartProblem.Of(e)}");
-            return SiloExit.LostMembership;
+            await Console.Error.WriteLineAsync($"scenariogrid silo: cannot start: {StartupError.Describe(e)}");
+            return SiloExitCode.LostMembership;
         }
 
         var shutdown = host.Services.GetRequiredService<SiloShutdown>();
         host.Services.GetRequiredService<ILogger<SiloShutdown>>().LogInformation(
             "silo {Silo} of cluster {Cluster} started with {Workers} workers; store {Store}; http {Http}",
             settings.ToString(), settings.ClusterId, settings.Workers,
-            RedisOptions.Address(redis), HttpApi.Address(host) ?? "none");
+            RedisOptions.FormatAddress(redis), HttpApi.GetUrl(host) ?? "none");
         await host.WaitForShutdownAsync();
-        return shutdown.Code;
+        return shutdown.ExitCode;
     }
 }

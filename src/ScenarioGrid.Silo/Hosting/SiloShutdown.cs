@@ -41,10 +41,10 @@ public sealed class SiloShutdown
     }
 
     /// <summary>The exit code. It is 0 unless the silo stopped because of an error.</summary>
-    public int Code => _code;
+    public int ExitCode => _code;
 
     /// <summary>Stops the silo because of an error. Only the first call has an effect.</summary>
-    public void Because(int code, string reason)
+    public void Stop(int code, string reason)
     {
         if (Interlocked.CompareExchange(ref _code, code, 0) == 0)
         {
@@ -56,14 +56,14 @@ public sealed class SiloShutdown
     private async Task ForceExitAsync()
     {
         await Task.Delay(
-            _code == SiloExit.Ok ? GracefulTimeout : FatalErrorTimeout, _time, _lifetime.ApplicationStopped)
+            _code == SiloExitCode.Ok ? GracefulTimeout : FatalErrorTimeout, _time, _lifetime.ApplicationStopped)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (_lifetime.ApplicationStopped.IsCancellationRequested)
         {
             return;
         }
 
-        var code = _code == SiloExit.Ok ? SiloExit.LostMembership : _code;
+        var code = _code == SiloExitCode.Ok ? SiloExitCode.LostMembership : _code;
         _log.LogCritical("graceful shutdown timed out; exiting with code {Code}", code);
 
         // The console logger writes from a background queue. Disposing of its provider flushes the queue.

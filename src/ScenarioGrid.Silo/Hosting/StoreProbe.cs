@@ -11,11 +11,11 @@ public sealed class StoreProbe(IJobStore store, TimeProvider time) : BackgroundS
     private long _lastResponse = long.MinValue;
 
     /// <summary>The time since the store last responded.</summary>
-    public TimeSpan SinceAnswer =>
+    public TimeSpan SinceResponse =>
         Volatile.Read(ref _lastResponse) is var at && at == long.MinValue ? TimeSpan.MaxValue : time.GetElapsedTime(at);
 
     /// <summary>Checks the store once by reading its clock.</summary>
-    public async Task AskAsync()
+    public async Task CheckAsync()
     {
         try
         {
@@ -33,7 +33,7 @@ public sealed class StoreProbe(IJobStore store, TimeProvider time) : BackgroundS
         using var timer = new PeriodicTimer(Interval, time);
         do
         {
-            await AskAsync();
+            await CheckAsync();
         }
         while (await timer.WaitForNextTickAsync(stoppingToken));
     }

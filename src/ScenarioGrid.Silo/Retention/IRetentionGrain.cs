@@ -14,7 +14,7 @@ public interface IRetentionGrain : IGrainWithIntegerKey, IRemindable
 {
     /// <summary>Sets the retention period and starts the hourly sweep. Zero keeps results indefinitely.</summary>
     [Alias("SetPeriod")]
-    Task Keep(TimeSpan period);
+    Task SetPeriod(TimeSpan period);
 
     /// <summary>Deletes the campaigns that ended longer ago than the retention period.</summary>
     /// <returns>The total number of campaigns that have been deleted in this cluster.</returns>

@@ -16,11 +16,11 @@ public sealed class RetentionGrain(
 
     private static readonly TimeSpan SweepInterval = TimeSpan.FromHours(1);
 
-    public async Task Keep(TimeSpan period)
+    public async Task SetPeriod(TimeSpan period)
     {
-        if (state.State.Time != period)
+        if (state.State.Period != period)
         {
-            state.State.Time = period;
+            state.State.Period = period;
             await state.WriteStateAsync();
         }
 
@@ -39,30 +39,30 @@ public sealed class RetentionGrain(
     public async Task<long> Sweep()
     {
         await campaigns.Tables.SweepAsync();
-        if (state.State.Time == TimeSpan.Zero)
+        if (state.State.Period == TimeSpan.Zero)
         {
-            return state.State.Forgotten;
+            return state.State.DeletedCount;
         }
 
         var now = await store.GetTimeAsync();
         var deleted = 0;
         foreach (var expired in (await campaigns.ListAsync(isActive: false)).Where(c =>
             c.State is CampaignState.Completed or CampaignState.Cancelled
-            && now - c.EndedMs > state.State.Time.TotalMilliseconds))
+            && now - c.EndedMs > state.State.Period.TotalMilliseconds))
         {
             await campaigns.RemoveAsync(expired.Id);
             deleted++;
             log.LogInformation("campaign {Campaign} ended more than {Days} days ago and was deleted",
-                expired.Id, state.State.Time.TotalDays);
+                expired.Id, state.State.Period.TotalDays);
         }
 
         if (deleted > 0)
         {
-            state.State.Forgotten += deleted;
+            state.State.DeletedCount += deleted;
             await state.WriteStateAsync();
         }
 
-        return state.State.Forgotten;
+        return state.State.DeletedCount;
     }
 
     public Task ReceiveReminder(string reminderName, TickStatus status) => Sweep();

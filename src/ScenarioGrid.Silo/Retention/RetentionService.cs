@@ -28,7 +28,7 @@ public sealed class RetentionService(
             {
                 try
                 {
-                    await grains.GetGrain<IRetentionGrain>(0).Keep(settings.Retention);
+                    await grains.GetGrain<IRetentionGrain>(0).SetPeriod(settings.Retention);
                     return;
                 }
                 catch (Exception e) when (e is not OperationCanceledException)

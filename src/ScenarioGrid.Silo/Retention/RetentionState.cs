@@ -9,9 +9,9 @@ public sealed class RetentionState
 {
     /// <summary>The retention period. Zero means no limit.</summary>
     [Id(0)]
-    public TimeSpan Time { get; set; }
+    public TimeSpan Period { get; set; }
 
     /// <summary>Number of campaigns deleted so far.</summary>
     [Id(1)]
-    public long Forgotten { get; set; }
+    public long DeletedCount { get; set; }
 }

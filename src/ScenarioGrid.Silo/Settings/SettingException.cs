@@ -1,6 +1,6 @@
 namespace ScenarioGrid.Silo.Settings;
 
 /// <summary>
-/// The exception for an invalid setting. The silo prints its message and exits with <see cref="SiloExit.Settings"/>.
+/// The exception for an invalid setting. The silo prints its message and exits with <see cref="SiloExitCode.Settings"/>.
 /// </summary>
 public sealed class SettingException(string message) : Exception(message);

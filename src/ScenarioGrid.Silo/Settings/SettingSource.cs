@@ -61,10 +61,10 @@ public sealed class SettingSource
     }
 
     /// <summary>Returns the value of a setting as text, or null.</summary>
-    public string? Text(Setting setting) => _values[setting].Value;
+    public string? GetText(Setting setting) => _values[setting].Value;
 
     /// <summary>Creates an exception that names a setting and the origin of its value.</summary>
-    public SettingException Wrong(Setting setting, string problem) =>
+    public SettingException CreateError(Setting setting, string problem) =>
         new($"{setting.Key} ({_values[setting].Origin}): {problem}");
 
     private static Dictionary<Setting, string> ParseFlags(IReadOnlyList<string> flags)

@@ -6,7 +6,7 @@ public static class SettingTable
     private const string Hidden = "(hidden)";
 
     /// <summary>Formats every setting with its effective value and origin. Secrets are hidden.</summary>
-    public static string Of(SettingSource source, SiloSettings settings)
+    public static string FormatValues(SettingSource source, SiloSettings settings)
     {
         var rows = source.Values.Select(v => (v.Setting.Key, Value: FormatValue(v, settings), v.Origin)).ToList();
         if (settings.RedisPasswordFile is not null)
@@ -18,7 +18,7 @@ public static class SettingTable
     }
 
     /// <summary>Formats every setting with its flag, environment variable, description and default.</summary>
-    public static string Help() => FormatTable(Setting.All.Select(
+    public static string FormatHelp() => FormatTable(Setting.All.Select(
         s => (string[])[$"--{s.Flag}", s.Environment, $"{s.Help}{(s.Default is null ? "" : $" [{s.Default}]")}"]));
 
     private static string FormatValue(SettingValue value, SiloSettings settings) => value.Setting switch

@@ -53,7 +53,7 @@ public sealed record SiloSettings
     /// <summary>
     /// The time after which a worker thread that has not finished its time slice is considered stuck.
     /// </summary>
-    public TimeSpan WindowMost { get; init; }
+    public TimeSpan TimeSliceTimeout { get; init; }
 
     /// <summary>The time for which the results of an ended campaign are kept. Zero means no limit.</summary>
     public TimeSpan Retention { get; init; }
@@ -83,30 +83,30 @@ public sealed record SiloSettings
         return new()
         {
             Redis = ParseRedis(source),
-            RedisUser = source.Text(Setting.RedisUser),
-            RedisPasswordFile = source.Text(Setting.RedisPasswordFile) is { } file
+            RedisUser = source.GetText(Setting.RedisUser),
+            RedisPasswordFile = source.GetText(Setting.RedisPasswordFile) is { } file
                 ? CheckPasswordFile(source, file) : null,
-            RedisTls = Flag(source, Setting.RedisTls),
-            RedisUnsafe = Flag(source, Setting.RedisUnsafe),
+            RedisTls = ParseBoolean(source, Setting.RedisTls),
+            RedisUnsafe = ParseBoolean(source, Setting.RedisUnsafe),
             ClusterId = ParseName(source, Setting.ClusterId),
             ServiceId = ParseName(source, Setting.ServiceId),
             Address = address,
             SiloPort = ParsePort(source, Setting.SiloPort, address),
             GatewayPort = ParsePort(source, Setting.GatewayPort, address),
             Http = HttpSettingsReader.Read(source),
-            Workers = source.Text(Setting.Workers) is null
-                ? Environment.ProcessorCount : Number(source, Setting.Workers, 1, 1024),
-            WindowMost = TimeSpan.FromSeconds(Number(source, Setting.TimeSliceTimeoutSeconds, 1, 86_400)),
-            Retention = TimeSpan.FromDays(Number(source, Setting.RetentionDays, 0, 36_500)),
+            Workers = source.GetText(Setting.Workers) is null
+                ? Environment.ProcessorCount : ParseInteger(source, Setting.Workers, 1, 1024),
+            TimeSliceTimeout = TimeSpan.FromSeconds(ParseInteger(source, Setting.TimeSliceTimeoutSeconds, 1, 86_400)),
+            Retention = TimeSpan.FromDays(ParseInteger(source, Setting.RetentionDays, 0, 36_500)),
             Limits = new AdmissionLimits(
-                Number(source, Setting.CampaignsPerOwner, 1, 1_000_000),
-                Number(source, Setting.CellsWaiting, 1, int.MaxValue),
-                VerifiedShare: Number(source, Setting.VerifiedPercent, 0, 100) / 100.0)
+                ParseInteger(source, Setting.CampaignsPerOwner, 1, 1_000_000),
+                ParseInteger(source, Setting.CellsWaiting, 1, int.MaxValue),
+                VerifiedShare: ParseInteger(source, Setting.VerifiedPercent, 0, 100) / 100.0)
             {
-                TableBytesPerOwner = (long)Number(source, Setting.TableMegabytesPerOwner, 0, 1_000_000) << 20,
+                TableBytesPerOwner = (long)ParseInteger(source, Setting.TableMegabytesPerOwner, 0, 1_000_000) << 20,
             },
             LogFormat = ParseLogFormat(source),
-            Kubernetes = Flag(source, Setting.Kubernetes),
+            Kubernetes = ParseBoolean(source, Setting.Kubernetes),
             Telemetry = ParseTelemetryUrl(source, telemetryOverHttp ? "/v1/metrics" : ""),
             TelemetryOverHttp = telemetryOverHttp,
         };
@@ -115,48 +115,48 @@ public sealed record SiloSettings
     /// <summary>Returns the options for this silo's connections to Redis.</summary>
     public ConfigurationOptions CreateRedisOptions()
     {
-        var options = RedisOptions.Parse(RedisOptions.Text(Redis), RedisPasswordFile);
+        var options = RedisOptions.Parse(RedisOptions.FormatEndpoint(Redis), RedisPasswordFile);
         options.User = RedisUser;
         options.Ssl = RedisTls;
         return options;
     }
 
     /// <summary>Parses a setting as an integer within inclusive bounds.</summary>
-    internal static int Number(SettingSource source, Setting setting, int min, int max)
+    internal static int ParseInteger(SettingSource source, Setting setting, int min, int max)
     {
-        var text = source.Text(setting);
+        var text = source.GetText(setting);
         return int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             && number >= min && number <= max
                 ? number
-                : throw source.Wrong(setting, $"'{text}' must be an integer from {min} to {max}");
+                : throw source.CreateError(setting, $"'{text}' must be an integer from {min} to {max}");
     }
 
     /// <summary>Parses a setting as true or false.</summary>
-    internal static bool Flag(SettingSource source, Setting setting) => source.Text(setting) switch
+    internal static bool ParseBoolean(SettingSource source, Setting setting) => source.GetText(setting) switch
     {
         "true" => true,
         "false" => false,
-        var text => throw source.Wrong(setting, $"'{text}' must be true or false"),
+        var text => throw source.CreateError(setting, $"'{text}' must be true or false"),
     };
 
-    private static LogFormat ParseLogFormat(SettingSource source) => source.Text(Setting.LogFormat) switch
+    private static LogFormat ParseLogFormat(SettingSource source) => source.GetText(Setting.LogFormat) switch
     {
         "text" => LogFormat.Text,
         "json" => LogFormat.Json,
-        var text => throw source.Wrong(Setting.LogFormat, $"'{text}' must be text or json"),
+        var text => throw source.CreateError(Setting.LogFormat, $"'{text}' must be text or json"),
     };
 
     private static string ParseName(SettingSource source, Setting setting)
     {
-        var text = source.Text(setting) ?? "";
+        var text = source.GetText(setting) ?? "";
         return SafeName.IsValid(text)
             ? text
-            : throw source.Wrong(setting, $"'{text}' is not a valid name: {SafeName.Rule}");
+            : throw source.CreateError(setting, $"'{text}' is not a valid name: {SafeName.Rule}");
     }
 
     private static DnsEndPoint ParseRedis(SettingSource source)
     {
-        var text = source.Text(Setting.Redis) ?? "";
+        var text = source.GetText(Setting.Redis) ?? "";
         var colon = text.LastIndexOf(':');
         var host = colon > 0 ? text[..colon].Trim('[', ']') : "";
         if (host.Length == 0 || Uri.CheckHostName(host) == UriHostNameType.Unknown
@@ -164,7 +164,7 @@ public sealed record SiloSettings
             || port == 0)
         {
             // The message omits the value, because it may contain a password.
-            throw source.Wrong(Setting.Redis, "must be host:port; put the password in a file (redisPasswordFile)");
+            throw source.CreateError(Setting.Redis, "must be host:port; put the password in a file (redisPasswordFile)");
         }
 
         return new(host, port);
@@ -172,17 +172,17 @@ public sealed record SiloSettings
 
     private static string CheckPasswordFile(SettingSource source, string file)
     {
-        if (SecretFile.Problem(file) is { } problem)
+        if (SecretFile.CheckPrivate(file) is { } problem)
         {
-            throw source.Wrong(Setting.RedisPasswordFile, problem);
+            throw source.CreateError(Setting.RedisPasswordFile, problem);
         }
 
-        return SecretFile.Read(file) is null ? throw source.Wrong(Setting.RedisPasswordFile, $"{file} is empty") : file;
+        return SecretFile.Read(file) is null ? throw source.CreateError(Setting.RedisPasswordFile, $"{file} is empty") : file;
     }
 
     private static IPAddress ParseAddress(SettingSource source)
     {
-        var text = source.Text(Setting.Address) ?? "";
+        var text = source.GetText(Setting.Address) ?? "";
         if (text == "auto")
         {
             return NetworkInterface.GetAllNetworkInterfaces()
@@ -190,23 +190,23 @@ public sealed record SiloSettings
                 .SelectMany(n => n.GetIPProperties().UnicastAddresses)
                 .Select(u => u.Address)
                 .FirstOrDefault(a => a.AddressFamily == AddressFamily.InterNetwork && !IPAddress.IsLoopback(a))
-                ?? throw source.Wrong(Setting.Address, "auto found no address other than loopback");
+                ?? throw source.CreateError(Setting.Address, "auto found no address other than loopback");
         }
 
         if (!IPAddress.TryParse(text, out var address))
         {
-            throw source.Wrong(Setting.Address, $"'{text}' must be an IP address or auto");
+            throw source.CreateError(Setting.Address, $"'{text}' must be an IP address or auto");
         }
 
         return address.Equals(IPAddress.Any) || address.Equals(IPAddress.IPv6Any)
-            ? throw source.Wrong(
+            ? throw source.CreateError(
                 Setting.Address, $"{text} would open the silo on every network; name one address, or auto")
             : address;
     }
 
     private static int ParsePort(SettingSource source, Setting setting, IPAddress address)
     {
-        var port = Number(source, setting, 0, 65535);
+        var port = ParseInteger(source, setting, 0, 65535);
         if (port > 0)
         {
             return port;
@@ -220,25 +220,25 @@ public sealed record SiloSettings
         }
         catch (SocketException e)
         {
-            throw source.Wrong(Setting.Address, $"no port can be opened on {address}: {e.Message}");
+            throw source.CreateError(Setting.Address, $"no port can be opened on {address}: {e.Message}");
         }
     }
 
-    private static bool IsTelemetryOverHttp(SettingSource source) => source.Text(Setting.TelemetryProtocol) switch
+    private static bool IsTelemetryOverHttp(SettingSource source) => source.GetText(Setting.TelemetryProtocol) switch
     {
         "grpc" => false,
         "http/protobuf" => true,
-        var text => throw source.Wrong(Setting.TelemetryProtocol, $"'{text}' must be grpc or http/protobuf"),
+        var text => throw source.CreateError(Setting.TelemetryProtocol, $"'{text}' must be grpc or http/protobuf"),
     };
 
     /// <summary>Parses the collector's URL, or returns null if none is set.</summary>
     /// <param name="source">The settings.</param>
     /// <param name="path">The path that the protocol appends to the URL for metrics.</param>
-    private static Uri? ParseTelemetryUrl(SettingSource source, string path) => source.Text(Setting.Telemetry) switch
+    private static Uri? ParseTelemetryUrl(SettingSource source, string path) => source.GetText(Setting.Telemetry) switch
     {
         null => null,
         var text when Uri.TryCreate(text, UriKind.Absolute, out var uri) && uri.Scheme is "http" or "https" =>
             new UriBuilder(uri) { Path = uri.AbsolutePath.TrimEnd('/') + path }.Uri,
-        _ => throw source.Wrong(Setting.Telemetry, "must be an http or https URL"),
+        _ => throw source.CreateError(Setting.Telemetry, "must be an http or https URL"),
     };
 }

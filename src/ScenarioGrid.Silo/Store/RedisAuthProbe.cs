@@ -20,12 +20,12 @@ public sealed class RedisAuthProbe(ConfigurationOptions options)
     private Task<string?> _probe = Task.FromResult<string?>(null);
 
     /// <summary>Returns true if a failure was caused by a rejected user name or password.</summary>
-    public async Task<bool> IsClosedAsync(Exception failure)
+    public async Task<bool> IsAuthenticationFailureAsync(Exception failure)
     {
-        if (RedisFault.IsRefusal(failure)
+        if (RedisErrors.IsAuthenticationFailure(failure)
             || failure is TimeoutException or ObjectDisposedException or RedisServerException)
         {
-            return RedisFault.IsRefusal(failure);
+            return RedisErrors.IsAuthenticationFailure(failure);
         }
 
         Task<string?> probe;
@@ -39,6 +39,6 @@ public sealed class RedisAuthProbe(ConfigurationOptions options)
             probe = _probe;
         }
 
-        return await Task.WhenAny(probe, Task.Delay(ProbeTimeout)) == probe && await probe == RedisFault.Refused;
+        return await Task.WhenAny(probe, Task.Delay(ProbeTimeout)) == probe && await probe == RedisErrors.AuthenticationFailed;
     }
 }

@@ -12,13 +12,13 @@ public static class RedisSafety
     /// <summary>Returns a one-line description of an unsafe setting and its fix, or null if there is none.</summary>
     /// <remarks>A setting that a managed service hides is assumed to be safe.</remarks>
     /// <exception cref="RedisException">Redis does not respond.</exception>
-    public static async Task<string?> ProblemAsync(IConnectionMultiplexer redis)
+    public static async Task<string?> CheckAsync(IConnectionMultiplexer redis)
     {
         var server = redis.GetServers()[0];
         var info = (await server.InfoRawAsync() ?? "").Split('\n', StringSplitOptions.TrimEntries);
         var sync = await ReadFsyncPolicyAsync(server);
         var problem = FindProblem(info, sync);
-        return problem is null ? null : $"Redis at {RedisOptions.Address(redis)}: {problem}";
+        return problem is null ? null : $"Redis at {RedisOptions.FormatAddress(redis)}: {problem}";
     }
 
     private static string? FindProblem(string[] info, string? sync)

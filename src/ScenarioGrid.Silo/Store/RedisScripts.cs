@@ -134,7 +134,7 @@ internal static class RedisScripts
     /// The key is the heartbeat hash. The arguments are the silo and the payload. The script returns the current time
     /// and the time of the silo's previous heartbeat, if any, in milliseconds.
     /// </remarks>
-    public const string Beat =
+    public const string WriteHeartbeat =
         """
         local now = redis.call('TIME')
         local ms = tonumber(now[1]) * 1000 + math.floor(tonumber(now[2]) / 1000)
@@ -144,7 +144,7 @@ internal static class RedisScripts
         """;
 
     /// <summary>Returns the time in milliseconds and the heartbeat hash as alternating silos and values.</summary>
-    public const string Beats =
+    public const string ReadHeartbeats =
         """
         local now = redis.call('TIME')
         local ms = tonumber(now[1]) * 1000 + math.floor(tonumber(now[2]) / 1000)

@@ -18,7 +18,7 @@ internal static class RedisStartupWait
         ConfigurationOptions options, TimeProvider time, Action<string> report)
     {
         var started = time.GetTimestamp();
-        var address = string.Join(", ", options.EndPoints.Select(RedisOptions.Text));
+        var address = string.Join(", ", options.EndPoints.Select(RedisOptions.FormatEndpoint));
         string? lastProblem = null;
         while (await RedisProbe.FindProblemAsync(options) is { } problem)
         {

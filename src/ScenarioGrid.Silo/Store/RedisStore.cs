@@ -39,7 +39,7 @@ public sealed class RedisStore : IJobStore, IAsyncDisposable
         _redis = redis;
         _authProbe = authProbe;
         _database = redis.GetDatabase().WithKeyPrefix(prefix);
-        _address = RedisOptions.Address(redis);
+        _address = RedisOptions.FormatAddress(redis);
     }
 
     /// <summary>
@@ -105,14 +105,14 @@ public sealed class RedisStore : IJobStore, IAsyncDisposable
     /// <inheritdoc/>
     public async Task<(long? LastMs, long NowMs)> WriteHeartbeatAsync(string silo, byte[] payload)
     {
-        var reply = (RedisValue[])(await RunAsync(RedisScripts.Beat, [HeartbeatsKey], [silo, payload]))!;
+        var reply = (RedisValue[])(await RunAsync(RedisScripts.WriteHeartbeat, [HeartbeatsKey], [silo, payload]))!;
         return (reply[1].IsNull ? null : (long)reply[1], (long)reply[0]);
     }
 
     /// <inheritdoc/>
     public async Task<HeartbeatRecord[]> GetHeartbeatsAsync()
     {
-        var reply = await RunAsync(RedisScripts.Beats, [HeartbeatsKey], []);
+        var reply = await RunAsync(RedisScripts.ReadHeartbeats, [HeartbeatsKey], []);
         var now = (long)reply[0];
         var fields = (RedisValue[])reply[1]!;
         var heartbeats = new HeartbeatRecord[fields.Length / 2];
@@ -167,9 +167,9 @@ public sealed class RedisStore : IJobStore, IAsyncDisposable
             GridMeter.StoreMilliseconds.Record(Stopwatch.GetElapsedTime(start).TotalMilliseconds);
             return reply;
         }
-        catch (Exception e) when (RedisFault.Is(e))
+        catch (Exception e) when (RedisErrors.IsRedisError(e))
         {
-            throw RedisFault.Named(e, _address, await _authProbe.IsClosedAsync(e).ConfigureAwait(false));
+            throw RedisErrors.ToStoreException(e, _address, await _authProbe.IsAuthenticationFailureAsync(e).ConfigureAwait(false));
         }
     }
 

@@ -16,34 +16,34 @@ public static class CampaignRoutes
     public const string Path = "/api/v1/campaigns";
 
     private const string Yaml = "application/yaml";
-    private const int ReasonLengthMax = 500;
+    private const int MaxReasonLength = 500;
 
     private static readonly UTF8Encoding StrictUtf8 = new(false, throwOnInvalidBytes: true);
 
     public static void MapCampaigns(this IEndpointRouteBuilder app)
     {
         var reading = app.MapGroup(Path).RequireAuthorization(Callers.Viewer).WithTags("campaigns");
-        reading.MapGet("", ListAsync).Produces<CampaignListDocument>().Refuses().WithName("listCampaigns")
+        reading.MapGet("", ListAsync).Produces<CampaignListDocument>().ProducesErrors().WithName("listCampaigns")
             .WithSummary("Lists the campaigns that the caller may see, newest first.");
-        reading.MapGet("{id}", GetStatusAsync).Produces<CampaignDocument>().Refuses(404, 410).WithName("showCampaign")
+        reading.MapGet("{id}", GetStatusAsync).Produces<CampaignDocument>().ProducesErrors(404, 410).WithName("showCampaign")
             .WithSummary("Returns the state and progress of a campaign.");
-        reading.MapGet("{id}/campaign.yaml", GetTextAsync).Produces<string>(200, Yaml).Refuses(404)
+        reading.MapGet("{id}/campaign.yaml", GetTextAsync).Produces<string>(200, Yaml).ProducesErrors(404)
             .WithName("campaignText").WithSummary("Returns the campaign file as it was submitted.");
-        reading.MapGet("{id}/submission", GetSubmissionAsync).Produces<SubmissionDocument>().Refuses(404)
+        reading.MapGet("{id}/submission", GetSubmissionAsync).Produces<SubmissionDocument>().ProducesErrors(404)
             .WithName("campaignSubmission").WithSummary("Returns the campaign file with its submission options.");
-        reading.MapGet("{id}/log", GetLogAsync).Produces<LogDocument>().Refuses(404).WithName("campaignLog")
+        reading.MapGet("{id}/log", GetLogAsync).Produces<LogDocument>().ProducesErrors(404).WithName("campaignLog")
             .WithSummary("Returns a page of a campaign's log, starting at a position.");
 
         var changing = app.MapGroup(Path).RequireAuthorization(Callers.Submitter).WithTags("campaigns");
-        changing.MapPost("", SubmitAsync).Produces<SubmitDocument>(202).Refuses(400, 409, 413, 429)
+        changing.MapPost("", SubmitAsync).Produces<SubmitDocument>(202).ProducesErrors(400, 409, 413, 429)
             .WithName("submitCampaign")
             .WithSummary("Submits the campaign file in the body. The response is sent once the campaign is stored.")
-            .RequireRateLimiting(RequestLimits.Submit).TakesYaml("campaign");
-        changing.MapPost("{id}/cancel", CancelAsync).Produces<CampaignDocument>().Refuses(404)
+            .RequireRateLimiting(RequestLimits.Submit).AcceptsYaml("campaign");
+        changing.MapPost("{id}/cancel", CancelAsync).Produces<CampaignDocument>().ProducesErrors(404)
             .WithName("cancelCampaign").WithSummary("Cancels a running campaign. Finished cells stay readable.");
-        changing.MapPost("{id}/retry", RetryAsync).Produces<CampaignDocument>().Refuses(404, 409)
+        changing.MapPost("{id}/retry", RetryAsync).Produces<CampaignDocument>().ProducesErrors(404, 409)
             .WithName("retryCampaign").WithSummary("Recomputes the failed cells of a completed campaign.");
-        changing.MapDelete("{id}", RemoveAsync).Produces(204).Refuses(404, 409).WithName("removeCampaign")
+        changing.MapDelete("{id}", RemoveAsync).Produces(204).ProducesErrors(404, 409).WithName("removeCampaign")
             .WithSummary("Deletes a campaign that has ended, together with its results.");
     }
 
@@ -81,10 +81,10 @@ public static class CampaignRoutes
         HttpContext http, ICampaignService service, AuditLog audit, int blockPaths = ScenarioPlan.DefaultBlockPaths,
         string priority = "normal", string? id = null, bool partitioned = false)
     {
-        var body = await BodyAsync(http);
+        var body = await ReadBodyAsync(http);
         var submission = new CampaignSubmission(Decode(body), blockPaths, partitioned, ParsePriority(priority), id);
         var submitted = service.SubmitAsync(submission, http.Caller());
-        await audit.SubmittedAsync(http, body, submitted);
+        await audit.LogSubmissionAsync(http, body, submitted);
         var response = await submitted;
         return Results.Accepted(
             $"{Path}/{response.Campaign}", new SubmitDocument(response.Campaign, response.IsNew, response.Cells));
@@ -95,36 +95,36 @@ public static class CampaignRoutes
     {
         ValidateReason(reason);
         var status = service.CancelAsync(id, reason, http.Caller());
-        await audit.ChangedAsync(http, "cancel", id, status);
+        await audit.LogChangeAsync(http, "cancel", id, status);
         return Results.Ok(CampaignDocument.From(await status));
     }
 
     private static async Task<IResult> RetryAsync(string id, HttpContext http, ICampaignService service, AuditLog audit)
     {
         var status = service.RetryAsync(id, http.Caller());
-        await audit.ChangedAsync(http, "retry", id, status);
+        await audit.LogChangeAsync(http, "retry", id, status);
         return Results.Ok(CampaignDocument.From(await status));
     }
 
     private static async Task<IResult> RemoveAsync(
         string id, HttpContext http, ICampaignService service, AuditLog audit)
     {
-        await audit.ChangedAsync(http, "remove", id, service.RemoveAsync(id, http.Caller()));
+        await audit.LogChangeAsync(http, "remove", id, service.RemoveAsync(id, http.Caller()));
         return Results.NoContent();
     }
 
     /// <summary>Rejects a reason for a cancellation that is too long to store.</summary>
     internal static void ValidateReason(string reason)
     {
-        if (reason.Length > ReasonLengthMax)
+        if (reason.Length > MaxReasonLength)
         {
             throw new GridException(
-                GridErrorCode.Invalid, $"the reason has {reason.Length} characters; the limit is {ReasonLengthMax}");
+                GridErrorCode.Invalid, $"the reason has {reason.Length} characters; the limit is {MaxReasonLength}");
         }
     }
 
     /// <summary>Reads the body of a request.</summary>
-    internal static async Task<byte[]> BodyAsync(HttpContext http)
+    internal static async Task<byte[]> ReadBodyAsync(HttpContext http)
     {
         using var buffer = new MemoryStream();
         await http.Request.Body.CopyToAsync(buffer, http.RequestAborted);

@@ -16,17 +16,17 @@ public static class CheckRoutes
     public static void MapChecks(this IEndpointRouteBuilder app)
     {
         var reading = app.MapGroup(Path).RequireAuthorization(Callers.Viewer).WithTags("checks");
-        reading.MapGet("", ListAsync).Produces<CheckListDocument>().Refuses().WithName("listChecks")
+        reading.MapGet("", ListAsync).Produces<CheckListDocument>().ProducesErrors().WithName("listChecks")
             .WithSummary("Lists the running and recently ended model checks that the caller may see.");
-        reading.MapGet("{id}", PollAsync).Produces<CheckDocument>().Refuses(404).WithName("showCheck")
+        reading.MapGet("{id}", PollAsync).Produces<CheckDocument>().ProducesErrors(404).WithName("showCheck")
             .WithSummary("Returns the progress or result of a model check. A check that is not polled for five "
                 + "minutes is cancelled.");
 
         var changing = app.MapGroup(Path).RequireAuthorization(Callers.Submitter).WithTags("checks");
-        changing.MapPost("", SubmitAsync).Produces<CheckDocument>(202).Refuses(400, 413, 429).WithName("submitCheck")
+        changing.MapPost("", SubmitAsync).Produces<CheckDocument>(202).ProducesErrors(400, 413, 429).WithName("submitCheck")
             .WithSummary("Starts a model check. The body is the model; set=name=number overrides a constant.")
-            .RequireRateLimiting(RequestLimits.Submit).TakesYaml("model");
-        changing.MapPost("{id}/cancel", CancelAsync).Produces<CheckDocument>().Refuses(404).WithName("cancelCheck")
+            .RequireRateLimiting(RequestLimits.Submit).AcceptsYaml("model");
+        changing.MapPost("{id}/cancel", CancelAsync).Produces<CheckDocument>().ProducesErrors(404).WithName("cancelCheck")
             .WithSummary("Cancels a running model check.");
     }
 
@@ -40,10 +40,10 @@ public static class CheckRoutes
         HttpContext http, ICampaignService service, AuditLog audit, [FromQuery] string[] set,
         long states = long.MaxValue)
     {
-        var body = await CampaignRoutes.BodyAsync(http);
+        var body = await CampaignRoutes.ReadBodyAsync(http);
         var submitted = service.SubmitCheckAsync(
             new CheckRequest(CampaignRoutes.Decode(body), set, states), http.Caller());
-        await audit.CheckSubmittedAsync(http, body, submitted);
+        await audit.LogCheckSubmissionAsync(http, body, submitted);
         var job = await submitted;
         return Results.Accepted($"{Path}/{job.Id}", new CheckDocument(job));
     }
@@ -53,7 +53,7 @@ public static class CheckRoutes
     {
         CampaignRoutes.ValidateReason(reason);
         var cancelled = service.CancelCheckAsync(id, reason, http.Caller());
-        await audit.CheckCancelledAsync(http, id, cancelled);
+        await audit.LogCheckCancellationAsync(http, id, cancelled);
         return Results.Ok(new CheckDocument(await cancelled));
     }
 }

@@ -15,9 +15,9 @@ public static class ClusterRoutes
     public static void MapCluster(this IEndpointRouteBuilder app)
     {
         var group = app.MapGroup(Path).RequireAuthorization(Callers.Operator).WithTags("cluster");
-        group.MapGet("", GetStatusAsync).Produces<ClusterDocument>().Refuses().WithName("cluster")
+        group.MapGet("", GetStatusAsync).Produces<ClusterDocument>().ProducesErrors().WithName("cluster")
             .WithSummary("Returns the state of the silos and the amount of queued work.");
-        group.MapPost("silos/{id}/drain", DrainAsync).Produces(202).Refuses(404).WithName("drainSilo")
+        group.MapPost("silos/{id}/drain", DrainAsync).Produces(202).ProducesErrors(404).WithName("drainSilo")
             .WithSummary("Asks a silo to finish its current work, take no new work and shut down.");
     }
 
@@ -29,7 +29,7 @@ public static class ClusterRoutes
 
     private static async Task<IResult> DrainAsync(string id, HttpContext http, ICampaignService service, AuditLog audit)
     {
-        await audit.DrainedAsync(http, id, service.DrainAsync(id, http.Caller()));
+        await audit.LogDrainAsync(http, id, service.DrainAsync(id, http.Caller()));
         return Results.Accepted();
     }
 }

@@ -29,17 +29,17 @@ public static class EventRoutes
 
     public static void MapEvents(this IEndpointRouteBuilder app) =>
         app.MapGet($"{CampaignRoutes.Path}/{{id}}/events", StreamEventsAsync).RequireAuthorization(Callers.Viewer)
-            .Produces<CampaignDocument>(200, "text/event-stream").Refuses(404, 429)
+            .Produces<CampaignDocument>(200, "text/event-stream").ProducesErrors(404, 429)
             .WithTags("campaigns").WithName("campaignEvents")
             .WithSummary("Streams progress as server-sent events until the campaign ends.").DisableRequestTimeout();
 
     private static async Task<IResult> StreamEventsAsync(
-        string id, HttpContext http, ICampaignService service, StreamLimit limit, Access access,
+        string id, HttpContext http, ICampaignService service, StreamLimit limit, AcceptedTokens access,
         TimeProvider time, IHostApplicationLifetime lifetime)
     {
         var first = await service.GetStatusAsync(id, http.Caller()).WaitAsync(http.RequestAborted);
         var caller = http.Caller();
-        var token = http.TokenIdOf()!;
+        var token = http.GetTokenId()!;
         if (limit.Open(token) is not { } stream)
         {
             throw new GridException(GridErrorCode.RateLimited, "this token has too many open event streams");
@@ -47,7 +47,7 @@ public static class EventRoutes
 
         http.Response.RegisterForDispose(stream);
         var source = new EventStream(
-            service, id, caller, () => access.StillLetsIn(caller, token), time, lifetime.ApplicationStopping);
+            service, id, caller, () => access.StillAccepts(caller, token), time, lifetime.ApplicationStopping);
         return TypedResults.ServerSentEvents(source.ReadAsync(first, http.RequestAborted));
     }
 

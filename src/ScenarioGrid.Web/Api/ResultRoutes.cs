@@ -12,7 +12,7 @@ public static class ResultRoutes
 {
     public static void MapResults(this IEndpointRouteBuilder app) =>
         app.MapGet($"{CampaignRoutes.Path}/{{id}}/results", GetResultsAsync).RequireAuthorization(Callers.Viewer)
-            .Produces<byte[]>(200, ResultsWire.ContentType).Refuses(400, 404).WithTags("results")
+            .Produces<byte[]>(200, ShardPageFormat.ContentType).ProducesErrors(400, 404).WithTags("results")
             .WithName("campaignResults").WithSummary("Returns a page of a shard's results in a binary format.");
 
     private static async Task<IResult> GetResultsAsync(
@@ -24,6 +24,6 @@ public static class ResultRoutes
         }
 
         var page = await service.GetResultsAsync(id, shard, from, http.Caller()).WaitAsync(http.RequestAborted);
-        return TypedResults.Bytes(ResultsWire.Write(page), ResultsWire.ContentType);
+        return TypedResults.Bytes(ShardPageFormat.Write(page), ShardPageFormat.ContentType);
     }
 }

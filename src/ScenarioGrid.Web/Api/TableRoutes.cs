@@ -15,22 +15,22 @@ public static class TableRoutes
     public static void MapTables(this IEndpointRouteBuilder app)
     {
         app.MapPut(Path, UploadAsync).RequireAuthorization(Callers.Submitter).WithTags("tables")
-            .Produces<TableUploadDocument>().Refuses(400, 413).WithName("uploadTable")
+            .Produces<TableUploadDocument>().ProducesErrors(400, 413).WithName("uploadTable")
             .WithSummary("Stores the body as the 256 KiB chunk at an offset of a table with the given SHA-256 and "
                 + "length. An empty body only asks for the next offset.");
         app.MapGet(Path, DownloadAsync).RequireAuthorization(Callers.Viewer).WithTags("tables")
-            .Produces<TableChunkDocument>().Refuses(400, 404, 409).WithName("downloadTable")
+            .Produces<TableChunkDocument>().ProducesErrors(400, 404, 409).WithName("downloadTable")
             .WithSummary("Returns the chunk at an offset of a table that belongs to the caller or to a campaign.");
     }
 
     private static async Task<IResult> UploadAsync(
         string hash, HttpContext http, ICampaignService service, AuditLog audit, int length = 0, int offset = 0)
     {
-        var chunk = new TableChunk(hash, length, offset, await CampaignRoutes.BodyAsync(http));
+        var chunk = new TableChunk(hash, length, offset, await CampaignRoutes.ReadBodyAsync(http));
         var stored = service.WriteTableAsync(chunk, http.Caller());
         if (chunk.Bytes.Length > 0 && offset == 0)
         {
-            await audit.UploadStartedAsync(http, chunk, stored);
+            await audit.LogUploadAsync(http, chunk, stored);
         }
 
         return Results.Ok(new TableUploadDocument(await stored.WaitAsync(http.RequestAborted)));

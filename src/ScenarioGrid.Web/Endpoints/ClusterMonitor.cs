@@ -16,9 +16,9 @@ internal sealed class ClusterMonitor(RunCache cache)
         Task<ClusterStatus?> status;
         lock (_lock)
         {
-            if (_status is null || cache.NowUtc - _requestedUtc >= RunCache.Every)
+            if (_status is null || cache.NowUtc - _requestedUtc >= RunCache.PollInterval)
             {
-                _status = cache.Source.ClusterAsync(caller);
+                _status = cache.Source.GetClusterStatusAsync(caller);
                 _requestedUtc = cache.NowUtc;
             }
 

@@ -33,10 +33,10 @@ internal static class ClusterPageRoutes
                     ? throw new GridException(GridErrorCode.Forbidden, Forbidden)
                     : await GetPageAsync(http, cache, monitor);
             }
-            catch (Exception e) when (!http.RequestAborted.IsCancellationRequested && !GridFault.Of(e).IsInternal)
+            catch (Exception e) when (!http.RequestAborted.IsCancellationRequested && !GridFault.From(e).IsInternal)
             {
-                var fault = GridFault.Of(e);
-                http.Response.StatusCode = HttpProblem.StatusOf(fault.Code);
+                var fault = GridFault.From(e);
+                http.Response.StatusCode = HttpProblem.GetStatus(fault.Code);
                 return http.Error(new ErrorView(ClusterView.LiveFrame, fault.Detail));
             }
         });
@@ -45,8 +45,8 @@ internal static class ClusterPageRoutes
     private static async Task<IResult> GetPageAsync(HttpContext http, RunCache cache, ClusterMonitor monitor)
     {
         var cluster = await monitor.GetStatusAsync(http.Caller()).WaitAsync(http.RequestAborted);
-        var runs = await cache.NowAsync(http.Caller(), http.RequestAborted);
-        var running = runs.All.Select(run => new RunStatusView(run.Line, cache.NowUtc)).Where(run => run.IsRunning);
+        var runs = await cache.GetRunsAsync(http.Caller(), http.RequestAborted);
+        var running = runs.All.Select(run => new RunStatusView(run.Summary, cache.NowUtc)).Where(run => run.IsRunning);
         var links = ListLinks(http.RequestServices.GetService<HttpSettings>());
         return http.Page<ClusterPage, ClusterView>(new ClusterView(cluster, [.. running], [.. links]));
     }

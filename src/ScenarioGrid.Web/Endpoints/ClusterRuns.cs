@@ -36,7 +36,7 @@ public sealed class ClusterRuns(ICampaignService service, ComponentCatalog catal
 
     public bool IsCluster => true;
 
-    public async Task<IReadOnlyList<RunSnapshot>> AllAsync(
+    public async Task<IReadOnlyList<RunSnapshot>> ListAsync(
         IReadOnlyList<RunSnapshot> known, Caller caller, CancellationToken cancellationToken) =>
         [.. (await service.ListAsync(caller).WaitAsync(cancellationToken)).Select(CreateSnapshot)];
 
@@ -91,7 +91,7 @@ public sealed class ClusterRuns(ICampaignService service, ComponentCatalog catal
 
     public Task CancelAsync(string id, Caller caller) => service.CancelAsync(id, "cancelled on the web page", caller);
 
-    public async Task<ClusterStatus?> ClusterAsync(Caller caller) => await service.GetClusterStatusAsync(caller);
+    public async Task<ClusterStatus?> GetClusterStatusAsync(Caller caller) => await service.GetClusterStatusAsync(caller);
 
     private static long EstimateBytes(RunFolder run) =>
         run.ResultBytes + run.Campaign.Tables.All.Sum(table => (long)table.Bytes.Length) * Table.MaxMemoryFactor;
@@ -120,11 +120,11 @@ public sealed class ClusterRuns(ICampaignService service, ComponentCatalog catal
         var line = new RunListItem(status.Campaign, status.Campaign, state, status.Cells, status.Done, null,
             started.ToString("O", CultureInfo.InvariantCulture), DescribeVerdict(status) + DescribeErrors(status))
         {
-            Owner = status.Owner, Status = status.Status, Doubtful = status.Doubtful,
+            Owner = status.Owner, Status = status.Status, Doubtful = status.DisputedCells,
             SecondsLeft = remaining is { } seconds ? Math.Round(seconds) : null,
         };
         return new RunSnapshot(line, FormattableString.Invariant(
-            $"{state}-{status.Done}-{status.Failed}-{status.Doubtful}-{status.ResultHash}"));
+            $"{state}-{status.Done}-{status.Failed}-{status.DisputedCells}-{status.ResultHash}"));
     }
 
     private static string DescribeErrors(CampaignStatus status) =>
@@ -132,7 +132,7 @@ public sealed class ClusterRuns(ICampaignService service, ComponentCatalog catal
 
     private static string DescribeVerdict(CampaignStatus status) => status.Reason is { Length: > 0 } reason
         ? reason
-        : RunListItem.Describe(status.Status, status.State == CampaignState.Completed, status.Doubtful);
+        : RunListItem.Describe(status.Status, status.State == CampaignState.Completed, status.DisputedCells);
 
     private sealed record EditedTables(string Owner, TableSet Tables);
 }

@@ -27,12 +27,12 @@ internal static class CompareRoutes
     private static async Task<IResult> CompareAsync(
         HttpContext http, RunCache cache, string baselineId, string candidateId)
     {
-        var runs = await cache.NowAsync(http.Caller(), http.RequestAborted);
-        var baseline = runs.All.FirstOrDefault(run => run.Line.Id == baselineId);
-        var candidate = runs.All.FirstOrDefault(run => run.Line.Id == candidateId);
-        if (baseline is not { Line.HasReport: true } || candidate is not { Line.HasReport: true })
+        var runs = await cache.GetRunsAsync(http.Caller(), http.RequestAborted);
+        var baseline = runs.All.FirstOrDefault(run => run.Summary.Id == baselineId);
+        var candidate = runs.All.FirstOrDefault(run => run.Summary.Id == candidateId);
+        if (baseline is not { Summary.HasReport: true } || candidate is not { Summary.HasReport: true })
         {
-            var missing = baseline is { Line.HasReport: true } ? candidateId : baselineId;
+            var missing = baseline is { Summary.HasReport: true } ? candidateId : baselineId;
             return ShowError(http, $"There is no run '{missing}' with results that can be compared.");
         }
 
@@ -48,7 +48,7 @@ internal static class CompareRoutes
     }
 
     private static Task<ComparedRun> ReadAsync(HttpContext http, RunCache cache, RunSnapshot run) =>
-        cache.OnceAsync(run, "compared", http.Caller(), ComparedRun.Read, http.RequestAborted);
+        cache.GetOrComputeAsync(run, "compared", http.Caller(), ComparedRun.Read, http.RequestAborted);
 
     private static IResult ShowError(HttpContext http, string message) =>
         http.Error(new ErrorView(CompareView.SharedFrame, message));

@@ -39,7 +39,7 @@ internal static class EditorRoutes
             }
 
             var text = snapshot is not null
-                ? await cache.OnceAsync(
+                ? await cache.GetOrComputeAsync(
                     snapshot, "text", http.Caller(), folder => folder.Campaign.Text, http.RequestAborted)
                 : Encoding.UTF8.GetString(ExampleCampaigns.Read(ResolveExample(example)));
             return Page(http, text, run is null ? ResolveExample(example) : "", "");
@@ -51,13 +51,13 @@ internal static class EditorRoutes
         });
         app.MapPost("/try/check", async (HttpContext http, CancellationToken _) =>
         {
-            var text = await CampaignRoutes.BodyAsync(http);
+            var text = await CampaignRoutes.ReadBodyAsync(http);
             return Results.Text(Validate(catalog, text, await FindTablesAsync(cache, text, http)), "application/json");
         });
         app.MapPost("/try/time", async (HttpContext http, CancellationToken _) =>
         {
             // There is no estimate for a cluster, because the time depends on its other campaigns.
-            var text = await CampaignRoutes.BodyAsync(http);
+            var text = await CampaignRoutes.ReadBodyAsync(http);
             return Results.Text(
                 cache.Source.IsCluster ? "" : EstimateRunTime(catalog, text, await FindTablesAsync(cache, text, http)));
         });
@@ -70,7 +70,7 @@ internal static class EditorRoutes
                 http.RequireSubmitter();
                 var submission = cache.Source.StartAsync(text, http.Caller());
                 await (http.RequestServices.GetService<AuditLog>()
-                    ?.SubmittedAsync(http, Encoding.UTF8.GetBytes(text), submission) ?? submission);
+                    ?.LogSubmissionAsync(http, Encoding.UTF8.GetBytes(text), submission) ?? submission);
                 return Results.Redirect($"/runs/{Uri.EscapeDataString((await submission).Campaign)}");
             }
             catch (GridException e)
@@ -90,7 +90,7 @@ internal static class EditorRoutes
         cache.Source.FindTablesAsync(TableReferences.Find(Encoding.UTF8.GetString(text)), http.Caller());
 
     private static string ResolveExample(string? example) =>
-        ExampleCampaigns.Names.Contains(example) ? example! : ExampleCampaigns.First;
+        ExampleCampaigns.Names.Contains(example) ? example! : ExampleCampaigns.DefaultName;
 
     /// <summary>
     /// Returns the errors and warnings with their positions, and the size of a valid campaign, as JSON.
@@ -117,7 +117,7 @@ internal static class EditorRoutes
 
         var plan = new ScenarioPlan(campaign);
         var seconds = RunCost.Measure(plan).EstimateSeconds(plan) / Environment.ProcessorCount;
-        return $"It takes about {QuantityFormatter.Text(Math.Max(1, seconds), Second.Info)} on this machine.";
+        return $"It takes about {QuantityFormatter.Format(Math.Max(1, seconds), Second.Info)} on this machine.";
     }
 
     private static string DescribeSize(ScenarioPlan plan) => string.Create(CultureInfo.InvariantCulture,

@@ -10,7 +10,7 @@ public static partial class ExampleCampaigns
     private const string Suffix = ".yaml";
 
     /// <summary>The example that the editor opens by default.</summary>
-    public const string First = "oracle-window";
+    public const string DefaultName = "oracle-window";
 
     /// <summary>The names of the examples, sorted.</summary>
     public static IReadOnlyList<string> Names { get; } =
@@ -25,7 +25,7 @@ public static partial class ExampleCampaigns
         .Distinct().ToLookup(u => u.Used, u => u.n));
 
     /// <summary>Returns the names of the examples that use a kind, shock, attack, crisis or statistic.</summary>
-    public static IReadOnlyList<string> Using(string name) => [.. Uses.Value[name]];
+    public static IReadOnlyList<string> FindByUsage(string name) => [.. Uses.Value[name]];
 
     /// <summary>Returns the campaign file of an example.</summary>
     public static byte[] Read(string name)

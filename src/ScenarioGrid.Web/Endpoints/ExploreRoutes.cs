@@ -17,8 +17,8 @@ internal static class ExploreRoutes
     {
         app.MapRun(cache, PageUrls.Explorer, (http, run, revision) =>
         {
-            var status = new RunStatusView(run.Line, cache.NowUtc);
-            var view = new ExplorerView(status, cache.ShownVersion(run, CacheKey), revision);
+            var status = new RunStatusView(run.Summary, cache.NowUtc);
+            var view = new ExplorerView(status, cache.GetDisplayedVersion(run, CacheKey), revision);
             return Task.FromResult(http.Page<ExplorerPage, ExplorerView>(view));
         });
         MapData(app, cache, "", (_, model) => Results.Bytes(model.Json, JsonType));
@@ -28,14 +28,14 @@ internal static class ExploreRoutes
 
     private static void MapData(
         IEndpointRouteBuilder app, RunCache cache, string pattern, Func<HttpContext, ExplorerModel, IResult> respond) =>
-        app.MapRun(cache, PageUrls.Configurations + pattern, async (http, run, _) => run.Line.HasReport
-            ? respond(http, await cache.OnceAsync(
+        app.MapRun(cache, PageUrls.Configurations + pattern, async (http, run, _) => run.Summary.HasReport
+            ? respond(http, await cache.GetOrComputeAsync(
                 run, CacheKey, http.Caller(), ExplorerModel.Read, http.RequestAborted))
             : Results.NotFound());
 
     private static IResult GetDetails(HttpContext http, ExplorerModel model)
     {
-        if (model.Data.Cell(GetRouteNumber(http, "cell")) is not { } cell)
+        if (model.Data.FindCell(GetRouteNumber(http, "cell")) is not { } cell)
         {
             return Results.NotFound();
         }

@@ -19,7 +19,7 @@ public interface IRunSource
     /// <param name="known">The previous result, from which unchanged runs may be reused.</param>
     /// <param name="caller">The authenticated user.</param>
     /// <param name="stop">Cancels the request.</param>
-    Task<IReadOnlyList<RunSnapshot>> AllAsync(IReadOnlyList<RunSnapshot> known, Caller caller, CancellationToken stop);
+    Task<IReadOnlyList<RunSnapshot>> ListAsync(IReadOnlyList<RunSnapshot> known, Caller caller, CancellationToken stop);
 
     /// <summary>Opens a run with the results that it has so far. The caller must dispose it.</summary>
     /// <exception cref="RunFolderException">The run cannot be read.</exception>
@@ -38,17 +38,17 @@ public interface IRunSource
     Task CancelAsync(string id, Caller caller);
 
     /// <summary>Returns the status of the cluster, or null for local runs.</summary>
-    Task<ClusterStatus?> ClusterAsync(Caller caller);
+    Task<ClusterStatus?> GetClusterStatusAsync(Caller caller);
 }
 
 /// <summary>The state of a run at one time.</summary>
-/// <param name="Line">The summary of the run.</param>
+/// <param name="Summary">The summary of the run.</param>
 /// <param name="Version">A value that changes whenever the state or the results change.</param>
-public sealed record RunSnapshot(RunListItem Line, string Version)
+public sealed record RunSnapshot(RunListItem Summary, string Version)
 {
     /// <summary>
     /// A unique key. The id is not unique, because each owner has separate ids and the id of a deleted run can be
     /// reused.
     /// </summary>
-    public string Key => $"{Line.Owner} {Line.StartedUtc} {Line.Id}";
+    public string Key => $"{Summary.Owner} {Summary.StartedUtc} {Summary.Id}";
 }

@@ -20,7 +20,7 @@ internal static class LoginRoutes
     public static void MapLogin(this IEndpointRouteBuilder routes)
     {
         var app = routes.MapGroup("").AllowAnonymous().WithMetadata(new BrowserPageMetadata()).ExcludeFromDescription()
-            .AddEndpointFilter(PageRoutes.SayAsync);
+            .AddEndpointFilter(PageRoutes.HandleErrorsAsync);
         app.MapGet(Path, (HttpContext http) => http.Page<LoginPage, LoginView>(
             new LoginView("", http.Request.Cookies.ContainsKey(Cookie))));
         app.MapPost(Path, LogInAsync);
@@ -32,19 +32,19 @@ internal static class LoginRoutes
     }
 
     private static async Task<IResult> LogInAsync(
-        HttpContext http, Access access, LoginSessions sessions, FailureLimit failures, AuditLog audit)
+        HttpContext http, AcceptedTokens access, LoginSessions sessions, FailureLimit failures, AuditLog audit)
     {
         var token = (await http.Request.ReadFormAsync(http.RequestAborted))["token"].ToString().Trim();
         if (access.Tokens?.Find(token) is not { } entry)
         {
-            if (failures.Count(http.Connection.RemoteIpAddress) is not null)
+            if (failures.RecordFailure(http.Connection.RemoteIpAddress) is not null)
             {
                 http.Response.StatusCode = StatusCodes.Status429TooManyRequests;
                 return http.Page<LoginPage, LoginView>(
                     new LoginView("Too many invalid tokens were sent from this address. Wait a minute."));
             }
 
-            audit.Denied(http, "unknown or expired token");
+            audit.LogDenial(http, "unknown or expired token");
             return http.Page<LoginPage, LoginView>(new LoginView("The token is unknown or has expired."));
         }
 

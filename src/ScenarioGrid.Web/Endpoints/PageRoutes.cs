@@ -24,7 +24,7 @@ public static class PageRoutes
     /// <param name="cache">The runs to display.</param>
     public static void MapPages(this IEndpointRouteBuilder app, RunCache cache)
     {
-        app = app.MapGroup("").WithMetadata(cache).AddEndpointFilter(SayAsync);
+        app = app.MapGroup("").WithMetadata(cache).AddEndpointFilter(HandleErrorsAsync);
         foreach (var file in PageFiles.All.Values)
         {
             app.MapGet($"/{file.Name}", (HttpContext http) =>
@@ -36,11 +36,11 @@ public static class PageRoutes
 
         app.MapGet("/", async (HttpContext http, string? text, string? state) =>
         {
-            var runs = await cache.NowAsync(http.Caller(), http.RequestAborted);
+            var runs = await cache.GetRunsAsync(http.Caller(), http.RequestAborted);
             var view = new RunListView(
-                [.. runs.All.Select(run => run.Line)], text ?? "", state ?? "", runs.Revision, cache.NowUtc);
+                [.. runs.All.Select(run => run.Summary)], text ?? "", state ?? "", runs.Revision, cache.NowUtc);
             return http.Html(
-                cache.Page(GetPageKey(http), runs.Revision, () => http.RenderPage<RunListPage, RunListView>(view)));
+                cache.GetOrRenderPage(GetPageKey(http), runs.Revision, () => http.RenderPage<RunListPage, RunListView>(view)));
         });
         app.MapEditor(cache);
         app.MapReference(cache.Source.Catalog);
@@ -48,8 +48,8 @@ public static class PageRoutes
         app.MapRun(cache, "", (http, run, revision) =>
         {
             var canCancel = http.Caller().Role >= Role.Submitter;
-            var status = new RunStatusView(run.Line, cache.NowUtc);
-            var view = new RunView(status, cache.ShownVersion(run), revision, canCancel);
+            var status = new RunStatusView(run.Summary, cache.NowUtc);
+            var view = new RunView(status, cache.GetDisplayedVersion(run), revision, canCancel);
             return Task.FromResult(http.Page<RunPage, RunView>(view));
         });
         app.MapPost("/runs/{id}/cancel", async (HttpContext http, string id) =>
@@ -57,26 +57,26 @@ public static class PageRoutes
             http.RequireSubmitter();
             var cancellation = cache.Source.CancelAsync(id, http.Caller());
             var audit = http.RequestServices.GetService<AuditLog>();
-            await (audit?.ChangedAsync(http, "cancel", id, cancellation) ?? cancellation);
+            await (audit?.LogChangeAsync(http, "cancel", id, cancellation) ?? cancellation);
             return Results.Redirect(PageUrls.ForRun(id));
         });
         app.MapRun(cache, "/report", async (http, run, _) =>
         {
-            if (!run.Line.HasReport)
+            if (!run.Summary.HasReport)
             {
-                return RunNotFound(http, run.Line.Id);
+                return RunNotFound(http, run.Summary.Id);
             }
 
             http.Response.Headers.ContentSecurityPolicy = ReportPolicy;
             return Results.Bytes(
-                await cache.ReportOfAsync(run, http.Caller(), http.RequestAborted), "text/html; charset=utf-8");
+                await cache.GetReportAsync(run, http.Caller(), http.RequestAborted), "text/html; charset=utf-8");
         });
         app.MapPaths(cache);
         app.MapExplore(cache);
         app.MapCompare(cache);
         app.MapGet("/events", IResult (HttpContext http, IHostApplicationLifetime lifetime, long after) =>
         {
-            if (cache.Streams.Open(http.TokenIdOf()!) is not { } stream)
+            if (cache.Streams.Open(http.GetTokenId()!) is not { } stream)
             {
                 return http.Reject("this token has too many open pages", StatusCodes.Status429TooManyRequests);
             }
@@ -98,7 +98,7 @@ public static class PageRoutes
         app.MapGet($"/runs/{{id}}{path}", async (HttpContext http, string id) =>
         {
             return await cache.FindAsync(http, id) is { } run
-                ? await respond(http, run, (await cache.NowAsync(http.Caller(), http.RequestAborted)).Revision)
+                ? await respond(http, run, (await cache.GetRunsAsync(http.Caller(), http.RequestAborted)).Revision)
                 : RunNotFound(http, id);
         });
 
@@ -112,7 +112,7 @@ public static class PageRoutes
     {
         if (http.Caller().Role < Role.Submitter)
         {
-            http.RequestServices.GetService<AuditLog>()?.Denied(http, "its role may not");
+            http.RequestServices.GetService<AuditLog>()?.LogDenial(http, "its role may not");
             throw new GridException(
                 GridErrorCode.Forbidden, $"a {http.Caller().Role.ToString().ToLowerInvariant()} has read-only access");
         }
@@ -123,7 +123,7 @@ public static class PageRoutes
         $"{http.Caller()} {http.Request.Path}{http.Request.QueryString}";
 
     /// <summary>An endpoint filter that turns expected exceptions into error pages.</summary>
-    internal static async ValueTask<object?> SayAsync(EndpointFilterInvocationContext call, EndpointFilterDelegate next)
+    internal static async ValueTask<object?> HandleErrorsAsync(EndpointFilterInvocationContext call, EndpointFilterDelegate next)
     {
         try
         {
@@ -131,7 +131,7 @@ public static class PageRoutes
         }
         catch (GridException e) when (e.Code != GridErrorCode.Internal)
         {
-            return call.HttpContext.Reject(e.Message, HttpProblem.StatusOf(e.Code));
+            return call.HttpContext.Reject(e.Message, HttpProblem.GetStatus(e.Code));
         }
         catch (Exception e) when (e is RunFolderException or IOException or UnauthorizedAccessException
             && !call.HttpContext.RequestAborted.IsCancellationRequested)
@@ -170,17 +170,17 @@ public static class PageRoutes
     {
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(stopping, aborted);
         var caller = http.Caller();
-        var token = http.TokenIdOf()!;
-        var access = http.RequestServices.GetService<Access>();
-        while (!ended.IsCancellationRequested && access?.StillLetsIn(caller, token) != false)
+        var token = http.GetTokenId()!;
+        var access = http.RequestServices.GetService<AcceptedTokens>();
+        while (!ended.IsCancellationRequested && access?.StillAccepts(caller, token) != false)
         {
-            if ((await cache.NowAsync(caller, ended.Token)).Revision is var now && now != after)
+            if ((await cache.GetRunsAsync(caller, ended.Token)).Revision is var now && now != after)
             {
                 after = now;
                 yield return new SseItem<string>("", "changed");
             }
 
-            await Task.Delay(cache.Pace, ended.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.Delay(cache.EventInterval, ended.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 }

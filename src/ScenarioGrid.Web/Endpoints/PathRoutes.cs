@@ -19,20 +19,20 @@ internal static class PathRoutes
     private static async Task<IResult> GetPageAsync(HttpContext http, RunCache cache, RunSnapshot run, string page)
     {
         var caller = http.Caller();
-        var configurations = await cache.OnceAsync(run, "grid", caller, RunDesigns.Of, http.RequestAborted);
-        var cell = ParseCell(http.Request.Query["cell"]) ?? configurations.First;
+        var configurations = await cache.GetOrComputeAsync(run, "grid", caller, TraceableCells.Read, http.RequestAborted);
+        var cell = ParseCell(http.Request.Query["cell"]) ?? configurations.DefaultCell;
         var path = (string?)http.Request.Query["path"] is { Length: > 0 } requested
             ? requested
-            : configurations.FirstPath;
-        var selection = new PathSelection(run.Line.Id, page, configurations, cell, path);
+            : configurations.DefaultPath;
+        var selection = new PathSelection(run.Summary.Id, page, configurations, cell, path);
         if (selection.Error is not null)
         {
             return http.Page<MissingPathPage, MissingPathView>(new MissingPathView(selection));
         }
 
         // The path is replayed once for both pages and all users.
-        var series = await cache.OnceAsync(
-            run, $"path {cell} {path}", caller, folder => PathSeries.Of(folder, cell, path), http.RequestAborted);
+        var series = await cache.GetOrComputeAsync(
+            run, $"path {cell} {path}", caller, folder => PathSeries.Replay(folder, cell, path), http.RequestAborted);
         return page == PageUrls.Path
             ? http.Page<PathPage, PathView>(new PathView(selection, series))
             : http.Page<SystemMapPage, SystemMapView>(new SystemMapView(selection, configurations.Campaign, series));

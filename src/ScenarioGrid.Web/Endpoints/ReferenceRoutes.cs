@@ -23,12 +23,12 @@ internal static class ReferenceRoutes
     {
         if (index.Glossary.Find(name) is { } entry)
         {
-            var view = new ReferenceEntryView(index, entry, ExampleCampaigns.Using(name));
+            var view = new ReferenceEntryView(index, entry, ExampleCampaigns.FindByUsage(name));
             return http.Page<ReferenceEntryPage, ReferenceEntryView>(view);
         }
 
         http.Response.StatusCode = StatusCodes.Status404NotFound;
-        return http.Error(new ErrorView(ReferenceView.SharedFrame, index.Glossary.Missing(name))
+        return http.Error(new ErrorView(ReferenceView.SharedFrame, index.Glossary.DescribeUnknownName(name))
         {
             Back = new LinkView("All entries", PageUrls.Reference),
         });

@@ -18,7 +18,7 @@ namespace ScenarioGrid.Web.Endpoints;
 public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
 {
     /// <summary>The interval at which the source is polled.</summary>
-    public static readonly TimeSpan Every = TimeSpan.FromSeconds(1);
+    public static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>
     /// A value for a running campaign is reused for this multiple of the time that it took to compute.
@@ -58,7 +58,7 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
     /// The minimum time between two change events of one page. Each event causes a request, so the interval grows with
     /// the number of pages to keep the total at ten per second.
     /// </summary>
-    public TimeSpan Pace => Every * Math.Max(1, Streams.Count / 10.0);
+    public TimeSpan EventInterval => PollInterval * Math.Max(1, Streams.Count / 10.0);
 
     /// <summary>The source of the runs.</summary>
     public IRunSource Source => source;
@@ -68,24 +68,24 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
     /// immediately after it has started.
     /// </summary>
     public async Task<RunSnapshot?> FindAsync(string id, Caller caller, CancellationToken cancellationToken) =>
-        (await NowAsync(caller, cancellationToken)).All.FirstOrDefault(r => r.Line.Id == id)
-            ?? (await NowAsync(caller, TimeSpan.Zero, cancellationToken)).All.FirstOrDefault(r => r.Line.Id == id);
+        (await GetRunsAsync(caller, cancellationToken)).All.FirstOrDefault(r => r.Summary.Id == id)
+            ?? (await GetRunsAsync(caller, TimeSpan.Zero, cancellationToken)).All.FirstOrDefault(r => r.Summary.Id == id);
 
     /// <summary>Returns all runs that a caller may see.</summary>
-    public Task<Runs> NowAsync(Caller caller, CancellationToken cancellationToken) =>
-        NowAsync(caller, Every, cancellationToken);
+    public Task<RunList> GetRunsAsync(Caller caller, CancellationToken cancellationToken) =>
+        GetRunsAsync(caller, PollInterval, cancellationToken);
 
-    private async Task<Runs> NowAsync(Caller caller, TimeSpan maxAge, CancellationToken cancellationToken)
+    private async Task<RunList> GetRunsAsync(Caller caller, TimeSpan maxAge, CancellationToken cancellationToken)
     {
         var semaphore = _listLocks.GetOrAdd(caller, _ => new SemaphoreSlim(1, 1));
         await semaphore.WaitAsync(cancellationToken);
         try
         {
-            var list = _lists.GetValueOrDefault(caller) ?? new CachedList(new Runs(0, []), default);
+            var list = _lists.GetValueOrDefault(caller) ?? new CachedList(new RunList(0, []), default);
             if (time.GetUtcNow() - list.At >= maxAge)
             {
-                var all = await source.AllAsync(list.Runs.All, caller, cancellationToken);
-                var runs = all.SequenceEqual(list.Runs.All) ? list.Runs : new Runs(list.Runs.Revision + 1, all);
+                var all = await source.ListAsync(list.Runs.All, caller, cancellationToken);
+                var runs = all.SequenceEqual(list.Runs.All) ? list.Runs : new RunList(list.Runs.Revision + 1, all);
                 list = _lists[caller] = new CachedList(runs, time.GetUtcNow());
             }
 
@@ -101,28 +101,28 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
     /// Returns the version of the results to display, or null if there are none. For a running campaign this is the
     /// cached version until it expires.
     /// </summary>
-    public string? ShownVersion(RunSnapshot run, string name = "report")
+    public string? GetDisplayedVersion(RunSnapshot run, string name = "report")
     {
         ArgumentNullException.ThrowIfNull(run);
-        return !run.Line.HasReport ? null
-            : run.Line.State == "running" && _values.TryGetValue((run.Key, name), out var old)
+        return !run.Summary.HasReport ? null
+            : run.Summary.State == "running" && _values.TryGetValue((run.Key, name), out var old)
             && time.GetUtcNow() < old.Until ? old.Version : run.Version;
     }
 
     /// <summary>Returns the HTML report of the results that a run has so far.</summary>
     /// <exception cref="RunFolderException">The run is damaged.</exception>
-    public Task<byte[]> ReportOfAsync(RunSnapshot run, Caller caller, CancellationToken cancellationToken) =>
-        OnceAsync(run, "report", caller, folder =>
+    public Task<byte[]> GetReportAsync(RunSnapshot run, Caller caller, CancellationToken cancellationToken) =>
+        GetOrComputeAsync(run, "report", caller, folder =>
         {
             var writer = ReportFormats.Find("html");
-            var isCompleted = run.Line.State == "completed";
+            var isCompleted = run.Summary.State == "completed";
             if (isCompleted && folder.FindFile(writer.FileName) is { } file)
             {
                 return BoundedFile.ReadToLength(file);
             }
 
             using var page = new MemoryStream();
-            writer.Write(Pipeline.Outcome(folder, withSeries: isCompleted), page);
+            writer.Write(StoredRun.Analyse(folder, withSeries: isCompleted), page);
             return page.ToArray();
         }, cancellationToken);
 
@@ -133,7 +133,7 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
     /// <param name="key">Identifies the page and everything else that its content depends on.</param>
     /// <param name="revision">The revision of the run list.</param>
     /// <param name="render">Renders the page.</param>
-    public string Page(string key, long revision, Func<string> render)
+    public string GetOrRenderPage(string key, long revision, Func<string> render)
     {
         ArgumentNullException.ThrowIfNull(render);
         if (_pages.TryGetValue(key, out var old) && old.Revision == revision
@@ -157,7 +157,7 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
     /// <param name="compute">Computes the value.</param>
     /// <param name="cancellationToken">Cancels the wait, but not a computation that has started.</param>
     /// <exception cref="RunFolderException">The run is damaged.</exception>
-    public async Task<T> OnceAsync<T>(
+    public async Task<T> GetOrComputeAsync<T>(
         RunSnapshot run, string name, Caller caller, Func<RunFolder, T> compute, CancellationToken cancellationToken)
         where T : notnull
     {
@@ -167,7 +167,7 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
             return cached;
         }
 
-        var lockKey = run.Line.Cells > MaxConcurrentCells ? LargeRunsKey : run.Key;
+        var lockKey = run.Summary.Cells > MaxConcurrentCells ? LargeRunsKey : run.Key;
         var semaphore = _computeLocks.GetOrAdd(lockKey, _ => new SemaphoreSlim(1, 1));
         await semaphore.WaitAsync(cancellationToken);
         try
@@ -177,11 +177,11 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
                 return computedMeanwhile;
             }
 
-            var version = ShownVersion(run, name) ?? run.Version;
+            var version = GetDisplayedVersion(run, name) ?? run.Version;
             var started = time.GetTimestamp();
 
             // The computation continues if the request is aborted, because the next request can use the result.
-            using var folder = await source.OpenAsync(run.Line.Id, caller, CancellationToken.None);
+            using var folder = await source.OpenAsync(run.Summary.Id, caller, CancellationToken.None);
             var value = await Task.Run(() => compute(folder), CancellationToken.None);
             var until = time.GetUtcNow() + ReuseFactor * time.GetElapsedTime(started);
             AddValue((run.Key, name), new CachedValue(version, value, until, EstimateBytes(value, folder)));
@@ -214,7 +214,7 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
     /// <summary>Returns the cached value for the displayed version of the results, or null.</summary>
     private object? FindValue(RunSnapshot run, string name)
     {
-        var version = ShownVersion(run, name) ?? run.Version;
+        var version = GetDisplayedVersion(run, name) ?? run.Version;
         return _values.TryGetValue((run.Key, name), out var entry) && entry.Version == version ? entry.Value : null;
     }
 
@@ -235,7 +235,7 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
 
     private sealed record CachedPage(long Revision, long At, string Text);
 
-    private sealed record CachedList(Runs Runs, DateTimeOffset At);
+    private sealed record CachedList(RunList Runs, DateTimeOffset At);
 
     private sealed record CachedValue(string Version, object Value, DateTimeOffset Until, long Bytes);
 }
@@ -243,4 +243,4 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
 /// <summary>The list of runs at one time.</summary>
 /// <param name="Revision">A number that increases with every change.</param>
 /// <param name="All">The runs, sorted by name.</param>
-public sealed record Runs(long Revision, IReadOnlyList<RunSnapshot> All);
+public sealed record RunList(long Revision, IReadOnlyList<RunSnapshot> All);

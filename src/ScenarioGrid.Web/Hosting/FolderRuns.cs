@@ -28,10 +28,10 @@ public sealed class FolderRuns(string root, ComponentCatalog catalog, Func<RunFo
 
     public bool IsCluster => false;
 
-    public async Task<IReadOnlyList<RunSnapshot>> AllAsync(
+    public async Task<IReadOnlyList<RunSnapshot>> ListAsync(
         IReadOnlyList<RunSnapshot> known, Caller caller, CancellationToken stop)
     {
-        var old = known.ToDictionary(r => r.Line.Id);
+        var old = known.ToDictionary(r => r.Summary.Id);
         var all = new List<RunSnapshot>();
         foreach (var id in RunFolder.ListIds(root))
         {
@@ -92,7 +92,7 @@ public sealed class FolderRuns(string root, ComponentCatalog catalog, Func<RunFo
         await run.Ended;
     }
 
-    public Task<ClusterStatus?> ClusterAsync(Caller caller) => Task.FromResult<ClusterStatus?>(null);
+    public Task<ClusterStatus?> GetClusterStatusAsync(Caller caller) => Task.FromResult<ClusterStatus?>(null);
 
     /// <summary>Cancels the runs that this process is computing. Their results so far are kept.</summary>
     public async ValueTask DisposeAsync()
@@ -169,6 +169,6 @@ public sealed class FolderRuns(string root, ComponentCatalog catalog, Func<RunFo
             // Files are created and deleted while a run finishes. The next poll sees the final state.
         }
 
-        return string.Create(CultureInfo.InvariantCulture, $"{last:x}-{length:x}-{(RunFolder.IsHeld(path) ? 1 : 0)}");
+        return string.Create(CultureInfo.InvariantCulture, $"{last:x}-{length:x}-{(RunFolder.IsLocked(path) ? 1 : 0)}");
     }
 }

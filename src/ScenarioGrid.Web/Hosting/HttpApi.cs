@@ -38,7 +38,7 @@ public static class HttpApi
     private static readonly TimeSpan PageTimeout = TimeSpan.FromMinutes(5);
 
     /// <summary>Configures Kestrel and registers the services of the API and the pages.</summary>
-    public static WebApplicationBuilder AddHttpFront(this WebApplicationBuilder builder, HttpSettings http)
+    public static WebApplicationBuilder AddHttpApi(this WebApplicationBuilder builder, HttpSettings http)
     {
         var limits = http.Limits;
         var services = builder.Services;
@@ -46,7 +46,7 @@ public static class HttpApi
         services.AddSingleton(http);
         services.TryAddSingleton(TimeProvider.System);
         services.AddSingleton<AuditLog>();
-        services.AddSingleton(new StreamLimit(limits.StreamsMax));
+        services.AddSingleton(new StreamLimit(limits.MaxStreams));
         services.AddSingleton(s => new FailureLimit(limits.FailuresPerMinute, s.GetRequiredService<TimeProvider>()));
         services.AddSingleton(CreateAccess);
         services.AddSingleton<LoginSessions>();
@@ -58,7 +58,7 @@ public static class HttpApi
         services.AddRateLimiter(o => RequestLimits.Configure(o, limits));
         services.AddRequestTimeouts(o => o.DefaultPolicy = new RequestTimeoutPolicy
         {
-            Timeout = limits.RequestTime,
+            Timeout = limits.RequestTimeout,
             WriteTimeoutResponse = c => HttpProblem.WriteAsync(
                 c, GridErrorCode.Timeout, GridFault.TimeoutDetail),
         });
@@ -75,7 +75,7 @@ public static class HttpApi
     /// <summary>
     /// Adds the middleware and maps the routes. Host, token, rate limits and role are checked before any route runs.
     /// </summary>
-    public static WebApplication UseHttpFront(this WebApplication app)
+    public static WebApplication UseHttpApi(this WebApplication app)
     {
         app.UseTrustedProxies(app.Services.GetRequiredService<HttpSettings>());
         app.UseSecurityHeaders();
@@ -106,25 +106,25 @@ public static class HttpApi
     }
 
     /// <summary>Returns the URL on which a started host listens, or null if it has no HTTP server.</summary>
-    public static string? Address(IHost host) =>
+    public static string? GetUrl(IHost host) =>
         host.Services.GetService<IServer>()?.Features.Get<IServerAddressesFeature>()?.Addresses.FirstOrDefault();
 
     private static void Configure(KestrelServerOptions kestrel, HttpSettings http)
     {
         kestrel.AddServerHeader = false;
-        kestrel.Limits.MaxRequestBodySize = http.Limits.BodyBytesMax;
+        kestrel.Limits.MaxRequestBodySize = http.Limits.MaxBodyBytes;
         kestrel.Limits.MaxRequestHeadersTotalSize = MaxHeaderBytes;
         kestrel.Limits.MaxConcurrentConnections = MaxConnections;
-        kestrel.Limits.RequestHeadersTimeout = http.Limits.HeaderTime;
+        kestrel.Limits.RequestHeadersTimeout = http.Limits.HeaderTimeout;
 
         // This also limits the wait for the first byte, so that idle connections cannot crowd out health probes.
-        kestrel.Limits.KeepAliveTimeout = 2 * http.Limits.HeaderTime;
-        kestrel.Limits.MinRequestBodyDataRate = new(MinBytesPerSecond, http.Limits.SlowBodyTime);
-        kestrel.Limits.MinResponseDataRate = new(MinBytesPerSecond, http.Limits.SlowBodyTime);
+        kestrel.Limits.KeepAliveTimeout = 2 * http.Limits.HeaderTimeout;
+        kestrel.Limits.MinRequestBodyDataRate = new(MinBytesPerSecond, http.Limits.SlowBodyGracePeriod);
+        kestrel.Limits.MinResponseDataRate = new(MinBytesPerSecond, http.Limits.SlowBodyGracePeriod);
         kestrel.Listen(http.Address, http.Port, o => o.Protocols = HttpProtocols.Http1);
     }
 
-    private static Access CreateAccess(IServiceProvider services)
+    private static AcceptedTokens CreateAccess(IServiceProvider services)
     {
         if (services.GetRequiredService<HttpSettings>().TokensFile is not { } file)
         {
@@ -149,12 +149,12 @@ public static class HttpApi
                 && context.Response.ContentType is null)
             {
                 await HttpProblem.WriteAsync(
-                    context, HttpProblem.CodeOf(status), "no route can serve this request");
+                    context, HttpProblem.GetCode(status), "no route can serve this request");
             }
         }
         catch (Exception e) when (!context.Response.HasStarted && !context.RequestAborted.IsCancellationRequested)
         {
-            if (GridFault.Of(e).IsInternal)
+            if (GridFault.From(e).IsInternal)
             {
                 log.LogError(e, "{Method} {Path} failed", context.Request.Method, context.Request.Path.Value);
             }

@@ -46,7 +46,7 @@ public sealed class PageAccess(Action<string> secretReplaced)
 
         if (hasSession)
         {
-            http.User = Callers.Principal(Caller.Local, Callers.LocalId, Callers.LocalId);
+            http.User = Callers.CreatePrincipal(Caller.Local, Callers.LocalId, Callers.LocalId);
             return next(http);
         }
 

@@ -17,11 +17,11 @@ public sealed record GridFault(GridErrorCode Code, string Detail)
     public bool IsInternal => Code == GridErrorCode.Internal;
 
     /// <summary>Classifies an exception.</summary>
-    public static GridFault Of(Exception e) => e switch
+    public static GridFault From(Exception e) => e switch
     {
         GridException { Code: not GridErrorCode.Internal } grid => new(grid.Code, grid.Message),
         StoreException store => new(GridErrorCode.StoreDown, store.Message),
-        BadHttpRequestException bad => new(HttpProblem.CodeOf(bad.StatusCode), bad.Message),
+        BadHttpRequestException bad => new(HttpProblem.GetCode(bad.StatusCode), bad.Message),
         ObjectDisposedException => new(GridErrorCode.StoreDown, "this silo is shutting down; retry with another one"),
         TimeoutException => new(GridErrorCode.Timeout, TimeoutDetail),
         _ => new(GridErrorCode.Internal, InternalDetail),

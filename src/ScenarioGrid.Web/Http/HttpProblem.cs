@@ -12,7 +12,7 @@ public static class HttpProblem
     private static readonly TimeSpan DefaultRetryAfter = TimeSpan.FromSeconds(5);
 
     /// <summary>Returns the HTTP status for an error code.</summary>
-    public static int StatusOf(GridErrorCode code) => code switch
+    public static int GetStatus(GridErrorCode code) => code switch
     {
         GridErrorCode.Invalid or GridErrorCode.HostNotAllowed => StatusCodes.Status400BadRequest,
         GridErrorCode.Unauthenticated => StatusCodes.Status401Unauthorized,
@@ -31,7 +31,7 @@ public static class HttpProblem
     };
 
     /// <summary>Returns the error code for a status that ASP.NET Core produced.</summary>
-    public static GridErrorCode CodeOf(int status) => status switch
+    public static GridErrorCode GetCode(int status) => status switch
     {
         StatusCodes.Status401Unauthorized => GridErrorCode.Unauthenticated,
         StatusCodes.Status403Forbidden => GridErrorCode.Forbidden,
@@ -48,7 +48,7 @@ public static class HttpProblem
     /// <summary>Creates the problem document for an exception. It never contains a stack trace.</summary>
     public static ProblemDocument FromException(Exception e)
     {
-        var fault = GridFault.Of(e);
+        var fault = GridFault.From(e);
         var problem = CreateDocument(fault.Code, fault.Detail);
         return e is GridException grid ? problem with { Code = grid.CodeText } : problem;
     }
@@ -82,7 +82,7 @@ public static class HttpProblem
 
     private static ProblemDocument CreateDocument(GridErrorCode code, string detail)
     {
-        var status = StatusOf(code);
+        var status = GetStatus(code);
         return new(code.ToText(), ReasonPhrases.GetReasonPhrase(status), status, detail);
     }
 }

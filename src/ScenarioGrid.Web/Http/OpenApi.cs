@@ -24,7 +24,7 @@ public static class OpenApi
         services.AddOpenApi(Document, options => options.AddDocumentTransformer(DescribeApiAsync));
 
     /// <summary>Documents the error statuses of a route, in addition to those that all routes can return.</summary>
-    public static RouteHandlerBuilder Refuses(this RouteHandlerBuilder route, params int[] statuses)
+    public static RouteHandlerBuilder ProducesErrors(this RouteHandlerBuilder route, params int[] statuses)
     {
         foreach (var status in CommonErrorStatuses.Union(statuses).Order())
         {
@@ -35,7 +35,7 @@ public static class OpenApi
     }
 
     /// <summary>Documents that the request body is a campaign or model file, which the route reads itself.</summary>
-    public static void TakesYaml(this RouteHandlerBuilder route, string fileKind) =>
+    public static void AcceptsYaml(this RouteHandlerBuilder route, string fileKind) =>
         route.AddOpenApiOperationTransformer((operation, _, _) =>
         {
             var text = new OpenApiMediaType { Schema = new OpenApiSchema { Type = JsonSchemaType.String } };

@@ -41,7 +41,7 @@ public sealed class ClusterView(
     private List<string> BusyWorkers =>
         field ??= [.. Responsive.SelectMany(silo => silo.Slots).Where(worker => worker != IdleWorker)];
 
-    private static string FormatRate(double perSecond) => DisplayUnit.Text(Math.Round(perSecond), Count.Info);
+    private static string FormatRate(double perSecond) => DisplayUnit.Format(Math.Round(perSecond), Count.Info);
 
     private static BadgeView CreateBadge(string state) => new(state, state switch
     {
@@ -55,7 +55,7 @@ public sealed class ClusterView(
         Workers = $"{silo.Slots.Count(worker => worker != IdleWorker)} of {silo.Slots.Length}",
         Throughput = FormatRate(silo.PathTicksPerSecond),
         CellsDone = FormattableString.Invariant($"{silo.Cells:N0}"),
-        HeartbeatAge = RunStatusView.FormatDuration(silo.SilentMs / 1000.0),
+        HeartbeatAge = RunStatusView.FormatDuration(silo.HeartbeatAgeMs / 1000.0),
         Uptime = RunStatusView.FormatDuration(Math.Max(0, cluster.StoreMs - silo.StartedMs) / 1000.0),
     };
 

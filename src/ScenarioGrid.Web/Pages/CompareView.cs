@@ -44,11 +44,11 @@ public sealed class CompareView : IPageView
     ];
 
     public IReadOnlyList<MeasureRow> Measures =>
-        field ??= [.. CellComparison.Of(_baseline.Cell!, _candidate.Cell!, []).Measures.Select(CreateMeasureRow)];
+        field ??= [.. CellComparison.Compare(_baseline.Cell!, _candidate.Cell!, []).Measures.Select(CreateMeasureRow)];
 
     public IReadOnlyList<ValueRow> CampaignDifferences => field ??=
     [
-        .. CampaignComparison.Of(_baseline.Campaign, _candidate.Campaign)
+        .. CampaignComparison.Compare(_baseline.Campaign, _candidate.Campaign)
             .Select(difference => new ValueRow(difference.Name, difference.From ?? NotSet, difference.To ?? NotSet)),
     ];
 
@@ -59,13 +59,13 @@ public sealed class CompareView : IPageView
         var position = cell.Grid.Axes.ToList().FindIndex(swept => swept.Name == axis.Name);
         if (position >= 0)
         {
-            return ExecutiveSummary.Value(cell.Grid.Axes[position], cell.Grid.Settings(cell.Result.Cell)[position]);
+            return ExecutiveSummary.FormatValue(cell.Grid.Axes[position], cell.Grid.Settings(cell.Result.Cell)[position]);
         }
 
         var instance = run.Campaign.Instances.FirstOrDefault(candidate => candidate.Name == axis.Owner);
         var index = instance?.Kind.Parameters.ToList().FindIndex(parameter => parameter.Name == axis.Field) ?? -1;
         return index >= 0 && axis is { Target: AxisTarget.Instance, Unit: not null }
-            ? ExecutiveSummary.Value(axis, instance!.Values[index])
+            ? ExecutiveSummary.FormatValue(axis, instance!.Values[index])
             : SettingsText.Format(cell).GetValueOrDefault(axis.Name, NotSet);
     }
 
@@ -75,10 +75,10 @@ public sealed class CompareView : IPageView
             from entry in run.Campaign.Limits.Index()
             let limit = entry.Item
             where limit.Statistic == measure.Statistic && run.Campaign.Measures[limit.Measure].Name == measure.Measure
-            let text = $"{limit.Sign} {DisplayUnit.Text(limit.Limit, measure.Unit)}"
+            let text = $"{limit.Sign} {DisplayUnit.Format(limit.Limit, measure.Unit)}"
             select (text, BadgeView.FromVerdict(run.Evaluation!.Limits[entry.Index].Verdict));
-        var value = DisplayUnit.Text(estimate.Value, measure.Unit);
-        return new Outcome(value, ReportData.Interval(estimate, measure.Unit), limits);
+        var value = DisplayUnit.Format(estimate.Value, measure.Unit);
+        return new Outcome(value, ReportData.FormatInterval(estimate, measure.Unit), limits);
     }
 
     private ValueRow CreateSettingRow(Axis axis) => new(
@@ -95,7 +95,7 @@ public sealed class CompareView : IPageView
             (_candidate.Id, CreateOutcome(_candidate, measure, measure.To)),
         ];
         var change = new ChangeView(measure.DifferenceText, style, measure.ChangeText);
-        return new MeasureRow(Prose.Capitalise(measure.Words), outcomes, change, measure.IntervalText);
+        return new MeasureRow(Prose.Capitalise(measure.Label), outcomes, change, measure.IntervalText);
     }
 
     public sealed record ValueRow(string Name, string Baseline, string Candidate);

@@ -24,7 +24,7 @@ internal sealed record ComparedRun(
         var number = data.Recommendation?.Cell.Index ?? (folder.Grid.Count == 1 ? 0 : null);
         var result = results.FirstOrDefault(candidate => candidate.Cell == number && candidate.Error is null);
         var cell = result is null ? null : new ComparedCell(folder.Campaign, folder.Grid, result);
-        var evaluation = result is null ? null : data.Cell(result.Cell);
-        return new ComparedRun(folder.Id, folder.Campaign, ExecutiveSummary.First(data), cell, evaluation);
+        var evaluation = result is null ? null : data.FindCell(result.Cell);
+        return new ComparedRun(folder.Id, folder.Campaign, ExecutiveSummary.GetFirstSentence(data), cell, evaluation);
     }
 }

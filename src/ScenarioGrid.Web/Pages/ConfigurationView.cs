@@ -52,7 +52,7 @@ public sealed class ConfigurationView
 
             var summary = $"It passes {RecommendationText.DescribePassedCases(_cell)}";
             return _cell.StressCases.FirstOrDefault(result => result.Fails) is { } failure
-                ? $"{summary}, and fails first with {ExecutiveSummary.World(_data, failure.Name)}."
+                ? $"{summary}, and fails first with {ExecutiveSummary.DescribeStressCase(_data, failure.Name)}."
                 : $"{summary}.";
         }
     }
@@ -73,7 +73,7 @@ public sealed class ConfigurationView
 
             foreach (var (i, limit) in campaign.Limits.Index())
             {
-                var bound = DisplayUnit.Text(limit.Limit, campaign.GetUnit(limit.Measure, limit.Statistic));
+                var bound = DisplayUnit.Format(limit.Limit, campaign.GetUnit(limit.Measure, limit.Statistic));
                 var row = CreateResultRow(
                     campaign.Objectives.Count + i, limit.Measure, limit.Statistic, $"{limit.Sign} {bound}");
                 yield return row with { Verdict = BadgeView.FromVerdict(_cell.Limits[i].Verdict) };
@@ -84,7 +84,7 @@ public sealed class ConfigurationView
     /// <summary>The effect of moving to this configuration from each named or recommended one.</summary>
     public IReadOnlyList<ComparisonRow> Baselines => field ??=
     [
-        .. _data.Named.Append(_data.Recommendation?.Cell).OfType<EvaluatedCell>().DistinctBy(other => other.Index)
+        .. _data.NamedCells.Append(_data.Recommendation?.Cell).OfType<EvaluatedCell>().DistinctBy(other => other.Index)
             .Where(other => other.Index != Cell).Select(CreateBaselineRow),
     ];
 
@@ -99,7 +99,7 @@ public sealed class ConfigurationView
     {
         var label = Prose.Capitalise(ExplorerData.GetLabel(axis));
         var value = _data.Label(index, _cell.Settings[index]);
-        if (_data.Campaign.Current is not { } number || number == Cell || _data.Cell(number) is not { } current)
+        if (_data.Campaign.Current is not { } number || number == Cell || _data.FindCell(number) is not { } current)
         {
             return new SettingRow(label, value, Current: null);
         }
@@ -113,7 +113,7 @@ public sealed class ConfigurationView
         var estimate = _model.GetCriteria(Cell)[index];
         var unit = _data.Campaign.GetUnit(measure, statistic);
         var label = Prose.Capitalise(MeasureLabels.Get(_data.Campaign, measure, statistic));
-        var value = new EstimateView(DisplayUnit.Text(estimate.Value, unit), ReportData.Interval(estimate, unit));
+        var value = new EstimateView(DisplayUnit.Format(estimate.Value, unit), ReportData.FormatInterval(estimate, unit));
         return new ResultRow(label, value, criterion);
     }
 
@@ -125,10 +125,10 @@ public sealed class ConfigurationView
 
     private ComparisonRow Compare(long linkedCell, string label, EvaluatedCell from, EvaluatedCell to)
     {
-        var changes = _data.Against(from, to).Changes
+        var changes = _data.Compare(from, to).Changes
             .Select((change, i) => ChangeView.Create(_data, i, to.Means[i], change));
         return new ComparisonRow(
-            linkedCell, label, ExecutiveSummary.Differences(_data, to, from), _data.ObjectiveWords.Zip(changes));
+            linkedCell, label, ExecutiveSummary.DescribeDifferences(_data, to, from), _data.ObjectiveLabels.Zip(changes));
     }
 
     public sealed record SettingRow(string Label, string Value, string? Current);

@@ -68,7 +68,7 @@ internal sealed class ExplorerData(ExplorerModel model)
 
     /// <summary>The names of the current configuration and the presets, by cell number.</summary>
     public IReadOnlyDictionary<long, string> Names =>
-        _data.Named.ToDictionary(cell => cell.Index, cell => _campaign.GetCellName(cell.Index)!);
+        _data.NamedCells.ToDictionary(cell => cell.Index, cell => _campaign.GetCellName(cell.Index)!);
 
     /// <summary>The cell that the report recommends, or null if none passes.</summary>
     public long? Recommended => _data.Recommendation is { Passes: true } passing ? passing.Cell.Index : null;
@@ -77,7 +77,7 @@ internal sealed class ExplorerData(ExplorerModel model)
     public long? Nearest => _data.Recommendation is { Passes: false } failing ? failing.Cell.Index : null;
 
     /// <summary>Returns the label of an axis without its article, such as "window of twap".</summary>
-    internal static string GetLabel(Axis axis) => ExecutiveSummary.AxisWords(axis)["the ".Length..];
+    internal static string GetLabel(Axis axis) => ExecutiveSummary.DescribeAxis(axis)["the ".Length..];
 
     private static char EncodeBaseVerdict(EvaluatedCell cell)
     {
@@ -102,14 +102,14 @@ internal sealed class ExplorerData(ExplorerModel model)
 
     private Column CreateSettingColumn(Axis axis, int index)
     {
-        var column = ChartData.Column.Of(_data, index, _data.Cells);
+        var column = ChartData.Column.Create(_data, index, _data.Cells);
         var values = _data.Cells.Select(cell => cell.Settings[index]);
 
         // Fractions keep the unit of the campaign file, so that 30 bps is not displayed as 0.3 %.
         if (column.Info.Labels is null && axis.Suffix.Suffix.Length > 0 && axis.Unit!.IsCompatibleWith(Fraction.Info))
         {
             var unit = new DisplayUnit(axis.Suffix.Factor, axis.Suffix.Suffix);
-            return new Column(axis.Name, GetLabel(axis), unit.Name, [.. values.Select(unit.Show)]);
+            return new Column(axis.Name, GetLabel(axis), unit.Name, [.. values.Select(unit.Convert)]);
         }
 
         return new Column(axis.Name, GetLabel(axis), column.Info.Unit, [.. values.Select(value => column.Place(value))])
@@ -124,15 +124,15 @@ internal sealed class ExplorerData(ExplorerModel model)
         var values = _data.Cells.Select(cell => model.GetCriteria(cell.Index)[index].Value).ToArray();
         var unit = isObjective
             ? _data.ObjectiveUnits[index]
-            : DisplayUnit.Of(_campaign.GetUnit(measure, statistic), values);
+            : DisplayUnit.Choose(_campaign.GetUnit(measure, statistic), values);
         var limits = _campaign.Limits.Where(limit => limit.Measure == measure && limit.Statistic == statistic).ToList();
         var isHigherBetter = isObjective ? _campaign.Objectives[index].Maximise : limits[0].Sign[0] == '>';
         var id = $"{_campaign.Measures[measure].Name}.{statistic}";
         var label = MeasureLabels.Get(_campaign, measure, statistic);
-        return new Column(id, label, unit.Name, [.. values.Select(unit.Show)])
+        return new Column(id, label, unit.Name, [.. values.Select(unit.Convert)])
         {
             Better = isHigherBetter ? "high" : "low",
-            Limits = [.. limits.Select(limit => unit.Show(limit.Limit))],
+            Limits = [.. limits.Select(limit => unit.Convert(limit.Limit))],
         };
     }
 
@@ -146,9 +146,9 @@ internal sealed class ExplorerData(ExplorerModel model)
         }
 
         var objectives = _data.ObjectiveUnits.Select((unit, objective) =>
-            results.Select(result => result is null ? null : unit.Show(result.Objectives[objective].Value)));
+            results.Select(result => result is null ? null : unit.Convert(result.Objectives[objective].Value)));
         var verdicts = string.Concat(results.Select(EncodeVerdict));
-        return new StressCaseColumns(number, ExecutiveSummary.World(_data, name), verdicts, objectives);
+        return new StressCaseColumns(number, ExecutiveSummary.DescribeStressCase(_data, name), verdicts, objectives);
     }
 
     /// <summary>The values of one setting or statistic.</summary>

@@ -24,7 +24,7 @@ internal sealed class ExplorerModel
         _criteria = criteria;
         _means = means;
         _neighbourhood = new Neighbourhood(data.Cells, data.Axes.Count);
-        Json = ChartJson.Bytes(new ExplorerData(this));
+        Json = ChartJson.SerialiseToUtf8(new ExplorerData(this));
     }
 
     /// <summary>The <see cref="ExplorerData"/> of the run as JSON.</summary>
@@ -65,8 +65,8 @@ internal sealed class ExplorerModel
         var frontier = Frontier.Recommend(folder.Campaign, folder.Grid, results);
         return new ReportData(new RunOutcome(folder.Campaign, folder.Grid, [], frontier, [], provenance)
         {
-            Doubtful = manifest.Doubtful,
-            IsGrowing = !manifest.IsFinished,
+            DisputedCells = manifest.DisputedCells,
+            IsInProgress = !manifest.IsFinished,
         });
     }
 
@@ -79,8 +79,8 @@ internal sealed class ExplorerModel
         }
 
         var means = _means[measure].Select(mean => (double)mean).ToList();
-        var unit = DisplayUnit.Of(Data.Campaign.GetUnit(measure, "mean"), means);
-        return ChartJson.Bytes(new { unit = unit.Name, values = means.Select(unit.Show) });
+        var unit = DisplayUnit.Choose(Data.Campaign.GetUnit(measure, "mean"), means);
+        return ChartJson.SerialiseToUtf8(new { unit = unit.Name, values = means.Select(unit.Convert) });
     }
 
     /// <summary>Returns the estimates of the objectives of a cell, followed by those of its limits.</summary>

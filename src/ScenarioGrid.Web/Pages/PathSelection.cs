@@ -11,7 +11,7 @@ namespace ScenarioGrid.Web.Pages;
 /// <param name="configurations">The configurations of the run.</param>
 /// <param name="cell">The requested cell, which may not exist.</param>
 /// <param name="path">The requested path, which may not exist: a number, "worst" or "median".</param>
-public sealed class PathSelection(string run, string page, RunDesigns configurations, long cell, string path)
+public sealed class PathSelection(string run, string page, TraceableCells configurations, long cell, string path)
 {
     public string Run => run;
 
@@ -36,7 +36,7 @@ public sealed class PathSelection(string run, string page, RunDesigns configurat
             }
 
             var names = RankedPaths.Length > 0 ? ", worst or median" : "";
-            return PathChoice.IsThere(configurations.Campaign, path)
+            return PathChoice.Exists(configurations.Campaign, path)
                 ? null
                 : $"There is no path '{path}'. Choose 0 to {MaxPath}{names}.";
         }
@@ -49,7 +49,7 @@ public sealed class PathSelection(string run, string page, RunDesigns configurat
         {
             if (configurations.Recommendation is { } recommendation)
             {
-                yield return CreateLink(ReportData.NameOf(recommendation), recommendation.Cell.Index, path);
+                yield return CreateLink(ReportData.GetChoiceName(recommendation), recommendation.Cell.Index, path);
             }
 
             if (configurations.Campaign.Current is { } current)
@@ -76,13 +76,13 @@ public sealed class PathSelection(string run, string page, RunDesigns configurat
 
             if (configurations.Campaign.RareEvent is not null)
             {
-                yield return $"{Prose.Capitalise(PathChoice.NotLed)}.";
+                yield return $"{Prose.Capitalise(PathChoice.RareEventCaveat)}.";
             }
         }
     }
 
     private string[] RankedPaths =>
-        PathChoice.IsRanked(configurations.Campaign) ? [PathChoice.Worst, PathChoice.Median] : [];
+        PathChoice.CanRank(configurations.Campaign) ? [PathChoice.Worst, PathChoice.Median] : [];
 
     internal PageFrame CreateFrame(params string[] scripts) =>
         PageFrame.ForRun(run, page, PageUrls.CreatePathQuery(cell, path)) with { Scripts = scripts };
@@ -93,12 +93,12 @@ public sealed class PathSelection(string run, string page, RunDesigns configurat
         var recommendation = configurations.Recommendation;
         string?[] names =
         [
-            recommendation?.Cell.Index == cell ? ReportData.NameOf(recommendation) : null,
+            recommendation?.Cell.Index == cell ? ReportData.GetChoiceName(recommendation) : null,
             configurations.Campaign.GetCellName(cell),
         ];
         var name = string.Join(", ", names.OfType<string>());
         var suffix = name.Length > 0 ? $" ({name})" : "";
-        return $"Configuration {cell}{suffix}, path {series.Choice.Path}{series.Choice.Why}";
+        return $"Configuration {cell}{suffix}, path {series.Choice.Path}{series.Choice.Reason}";
     }
 
     private LinkView CreateLink(string text, long toCell, string toPath) =>

@@ -14,7 +14,7 @@ public sealed class PathView(PathSelection selection, PathSeries series) : IPage
     public string Title => selection.CreateTitle(series);
 
     public IEnumerable<(string Time, string Text)> Events =>
-        series.Story.Where(line => line.Seconds is not null).Select(line => (line.Time, line.Text));
+        series.Timeline.Where(line => line.Seconds is not null).Select(line => (line.Time, line.Text));
 
     /// <summary>The error that ended the path early, or null.</summary>
     public string? Error => series.Fault;
@@ -22,15 +22,15 @@ public sealed class PathView(PathSelection selection, PathSeries series) : IPage
     /// <summary>Remarks on the timeline. They are the untimed lines before the first one with a label.</summary>
     public IReadOnlyList<string> Remarks => field ??=
     [
-        .. series.Story.Where(line => line.Seconds is null).TakeWhile(line => line.Time.Length == 0)
+        .. series.Timeline.Where(line => line.Seconds is null).TakeWhile(line => line.Time.Length == 0)
             .Select(line => line.Text),
     ];
 
     /// <summary>The final results of the path. They are the untimed lines after the remarks.</summary>
     public IReadOnlyList<string> Outcomes =>
-        field ??= [.. series.Story.Where(line => line.Seconds is null).Skip(Remarks.Count).Select(line => line.Text)];
+        field ??= [.. series.Timeline.Where(line => line.Seconds is null).Skip(Remarks.Count).Select(line => line.Text)];
 
-    public ChartSet Charts { get; } = PathChart.Of(series);
+    public ChartSet Charts { get; } = PathChart.Create(series);
 
     public FigureView Figure => FigureView.FromChart(Charts.Charts[0]);
 

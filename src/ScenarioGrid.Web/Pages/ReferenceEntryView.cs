@@ -32,7 +32,7 @@ public sealed partial class ReferenceEntryView : IPageView
     {
         get
         {
-            var category = Prose.Capitalise(_entry.What);
+            var category = Prose.Capitalise(_entry.Category);
             var group = _index.Groups.FirstOrDefault(g => g.Entries.Any(entry => entry.Name == _entry.Subject));
             if (group is not null)
             {
@@ -104,11 +104,11 @@ public sealed partial class ReferenceEntryView : IPageView
         var catalog = _index.Catalog;
         if (catalog.Components.TryGetValue(_entry.Subject, out var component))
         {
-            return SlotCompatibility.Users(catalog, component);
+            return SlotCompatibility.FindUsers(catalog, component);
         }
 
         return catalog.Shocks.TryGetValue(_entry.Subject, out var shock)
-            ? SlotCompatibility.Struck(catalog, shock)
+            ? SlotCompatibility.FindTargets(catalog, shock)
             : [];
     }
 
@@ -134,7 +134,7 @@ public sealed partial class ReferenceEntryView : IPageView
         if (table.Name == "slots")
         {
             var slot = _index.Catalog.Components[_entry.Subject].Slots[row];
-            var kinds = SlotCompatibility.Fitting(_index.Catalog, slot);
+            var kinds = SlotCompatibility.FindKindsForSlot(_index.Catalog, slot);
             yield return ("kinds", LinkAll(kinds, PageUrls.ForReferenceEntry));
         }
     }

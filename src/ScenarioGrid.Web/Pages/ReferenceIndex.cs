@@ -28,7 +28,7 @@ internal sealed class ReferenceIndex
 
     private IEnumerable<Group> ReadGroups()
     {
-        var tables = Glossary.All().Tables.ToDictionary(table => table.Name, table => table.Rows);
+        var tables = Glossary.GetIndex().Tables.ToDictionary(table => table.Name, table => table.Rows);
         foreach (var family in tables["kinds"].GroupBy(row => row[0].Text))
         {
             yield return new(family.Key, [.. family.Select(row => CreateKindEntry(row[1].Text, row[2].Text))]);

@@ -31,7 +31,7 @@ public sealed class RunStatusView(RunListItem run, DateTime nowUtc)
     public string TimeRemaining => run.SecondsLeft is { } seconds ? FormatDuration(seconds) : "";
 
     /// <summary>The time since the start, such as "5 minutes ago", or null if it is unknown.</summary>
-    public string? Started => RunListItem.Age(run.StartedUtc, nowUtc) is { } age ? $"{FormatDuration(age)} ago" : null;
+    public string? Started => RunListItem.GetAgeSeconds(run.StartedUtc, nowUtc) is { } age ? $"{FormatDuration(age)} ago" : null;
 
     public BadgeView State => new(run.State, run.State switch
     {
@@ -46,7 +46,7 @@ public sealed class RunStatusView(RunListItem run, DateTime nowUtc)
         { State: "broken" } => run.Verdict,
         { Doubtful: > 0 } => $"Do not act on this run: {VerdictText.DescribeDispute(run.Doubtful)}. "
             + $"Start a third silo, then run: scenariogrid retry {run.Id}",
-        { Cells: > RunFolder.KeptCellsMost } =>
+        { Cells: > RunFolder.MaxCellsInMemory } =>
             $"The run is too large for a report. Query it with: scenariogrid query {run.Id} \"select ...\"",
         { Done: 0 } => "There are no results yet.",
         { State: "completed" } => "",
@@ -55,5 +55,5 @@ public sealed class RunStatusView(RunListItem run, DateTime nowUtc)
         _ => $"The report covers only some of the cells. Continue with: scenariogrid resume {run.Id}",
     };
 
-    internal static string FormatDuration(double seconds) => QuantityFormatter.Text(Math.Round(seconds), Second.Info);
+    internal static string FormatDuration(double seconds) => QuantityFormatter.Format(Math.Round(seconds), Second.Info);
 }

@@ -62,15 +62,15 @@ public sealed class SystemMapView : IPageView
     {
         get
         {
-            var unit = DisplayUnit.Of(Usd.Info, _pathLosses);
-            var events = _series.Story.Where(line => line.Seconds is not null)
+            var unit = DisplayUnit.Choose(Usd.Info, _pathLosses);
+            var events = _series.Timeline.Where(line => line.Seconds is not null)
                 .Select(line => new { at = line.Seconds, text = $"{line.Time}  {line.Text}" });
             return new
             {
                 seconds = _series.Seconds,
                 clocks = _series.Clocks,
                 unit = unit.Name,
-                minIncrease = unit.Show(MinHighlightedShare * _pathLosses.Sum()),
+                minIncrease = unit.Convert(MinHighlightedShare * _pathLosses.Sum()),
                 events,
                 edges = _edges,
                 instances = Instances.Select(instance => CreateScriptData(instance.Index, unit)),
@@ -80,15 +80,15 @@ public sealed class SystemMapView : IPageView
 
     private string LossScope => _series.MeanLosses is null ? "on this path" : "on average over all paths";
 
-    private static string FormatUsd(double amount) => QuantityFormatter.Text(amount, Usd.Info);
+    private static string FormatUsd(double amount) => QuantityFormatter.Format(amount, Usd.Info);
 
     private object CreateScriptData(int index, DisplayUnit unit)
     {
         var losses = _series.Losses.Where(loss => loss.Instance == index).ToList();
-        var totals = _series.Seconds.Select((_, sample) => unit.Show(losses.Sum(loss => loss.Values[sample])));
+        var totals = _series.Seconds.Select((_, sample) => unit.Convert(losses.Sum(loss => loss.Values[sample])));
         var states = _series.States.Where(state => state.Instance == index).Select(state => new
         {
-            label = state.Words,
+            label = state.Label,
             closed = state.IsClosed,
             spans = state.Spans.Select(span => new[] { span.From, span.Until }),
         });
@@ -137,7 +137,7 @@ public sealed class SystemMapView : IPageView
         from state in _series.States
         where state.Instance == index
         let seconds = state.Spans.Sum(span => span.Until - span.From)
-        select $"{state.Words} {QuantityFormatter.Text(seconds, Second.Info)}");
+        select $"{state.Label} {QuantityFormatter.Format(seconds, Second.Info)}");
 
     public sealed record Instance(int Index, string Name, string Kind, string Description)
     {

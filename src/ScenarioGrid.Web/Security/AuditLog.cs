@@ -23,13 +23,13 @@ public sealed class AuditLog(ILoggerFactory loggers)
     /// <param name="context">The request.</param>
     /// <param name="spec">The bytes of the campaign file; their hash is logged.</param>
     /// <param name="task">The pending response.</param>
-    public Task SubmittedAsync(HttpContext context, byte[] spec, Task<SubmitResponse> task) =>
+    public Task LogSubmissionAsync(HttpContext context, byte[] spec, Task<SubmitResponse> task) =>
         LogWhenDoneAsync(context, task, by => _log.LogInformation(
             "submit campaign={Campaign} spec={Hash} by={Name} token={Token} from={Address}",
             task.Result.Campaign, Convert.ToHexStringLower(SHA256.HashData(spec)), by.Name, by.Token, by.Address));
 
     /// <summary>Logs the cancellation, retry or removal of a campaign once it is stored.</summary>
-    public Task ChangedAsync(HttpContext context, string action, string campaign, Task change) =>
+    public Task LogChangeAsync(HttpContext context, string action, string campaign, Task change) =>
         LogWhenDoneAsync(context, change, by => _log.LogInformation(
             "{Action} campaign={Campaign} by={Name} token={Token} from={Address}",
             action, campaign, by.Name, by.Token, by.Address));
@@ -38,29 +38,29 @@ public sealed class AuditLog(ILoggerFactory loggers)
     /// <param name="context">The request.</param>
     /// <param name="model">The bytes of the model file; their hash is logged.</param>
     /// <param name="task">The pending response.</param>
-    public Task CheckSubmittedAsync(HttpContext context, byte[] model, Task<CheckJob> task) =>
+    public Task LogCheckSubmissionAsync(HttpContext context, byte[] model, Task<CheckJob> task) =>
         LogWhenDoneAsync(context, task, by => _log.LogInformation(
             "submit check={Check} spec={Hash} by={Name} token={Token} from={Address}",
             task.Result.Id, Convert.ToHexStringLower(SHA256.HashData(model)), by.Name, by.Token, by.Address));
 
     /// <summary>Logs the cancellation of a model check once it is stored.</summary>
-    public Task CheckCancelledAsync(HttpContext context, string check, Task change) =>
+    public Task LogCheckCancellationAsync(HttpContext context, string check, Task change) =>
         LogWhenDoneAsync(context, change, by => _log.LogInformation(
             "cancel check={Check} by={Name} token={Token} from={Address}", check, by.Name, by.Token, by.Address));
 
     /// <summary>Logs the first chunk of a table once it is stored.</summary>
-    public Task UploadStartedAsync(HttpContext context, TableChunk chunk, Task change) =>
+    public Task LogUploadAsync(HttpContext context, TableChunk chunk, Task change) =>
         LogWhenDoneAsync(context, change, by => _log.LogInformation(
             "upload table={Hash} bytes={Length} by={Name} token={Token} from={Address}",
             chunk.Hash, chunk.Length, by.Name, by.Token, by.Address));
 
     /// <summary>Logs a request to drain a silo once it is stored.</summary>
-    public Task DrainedAsync(HttpContext context, string silo, Task change) => LogWhenDoneAsync(context, change, by =>
+    public Task LogDrainAsync(HttpContext context, string silo, Task change) => LogWhenDoneAsync(context, change, by =>
         _log.LogInformation(
             "drain silo={Silo} by={Name} token={Token} from={Address}", silo, by.Name, by.Token, by.Address));
 
     /// <summary>Logs a request that was denied.</summary>
-    public void Denied(HttpContext context, string reason)
+    public void LogDenial(HttpContext context, string reason)
     {
         var by = Requester.From(context);
         _log.LogWarning(
@@ -86,7 +86,7 @@ public sealed class AuditLog(ILoggerFactory loggers)
     private sealed record Requester(string Name, string Token, string Address)
     {
         public static Requester From(HttpContext context) => new(
-            context.User.Identity?.Name ?? "-", context.TokenIdOf() ?? "-",
+            context.User.Identity?.Name ?? "-", context.GetTokenId() ?? "-",
             context.Connection.RemoteIpAddress?.ToString() ?? "-");
     }
 }

@@ -27,7 +27,7 @@ public static class Callers
     /// <param name="caller">The caller.</param>
     /// <param name="tokenId">The id that distinguishes the tokens of one owner.</param>
     /// <param name="scheme">The name of the authentication scheme.</param>
-    public static ClaimsPrincipal Principal(Caller caller, string tokenId, string scheme) => new(new ClaimsIdentity(
+    public static ClaimsPrincipal CreatePrincipal(Caller caller, string tokenId, string scheme) => new(new ClaimsIdentity(
         [new(ClaimTypes.Name, caller.Name), new(ClaimTypes.Role, caller.Role.ToString()), new(TokenId, tokenId)],
         scheme));
 
@@ -36,7 +36,7 @@ public static class Callers
         new(context.User.FindFirstValue(ClaimTypes.Name)!, GetRole(context.User)!.Value);
 
     /// <summary>Returns the id of the caller's token, or null if the request is not authenticated.</summary>
-    public static string? TokenIdOf(this HttpContext context) => context.User.FindFirstValue(TokenId);
+    public static string? GetTokenId(this HttpContext context) => context.User.FindFirstValue(TokenId);
 
     /// <summary>Adds the policies. A route without a policy denies every request.</summary>
     public static void AddPolicies(AuthorizationBuilder authorization)

@@ -16,7 +16,7 @@ public sealed class FailureLimit(int maxFailures, TimeProvider time)
 
     /// <summary>Records one failure.</summary>
     /// <returns>Null if the address is within its limit; otherwise the time until the limit resets.</returns>
-    public TimeSpan? Count(IPAddress? address)
+    public TimeSpan? RecordFailure(IPAddress? address)
     {
         var key = Normalise(address ?? IPAddress.None);
         lock (_lock)

@@ -15,17 +15,17 @@ public sealed record HttpLimits
     public int FailuresPerMinute { get; init; } = 10;
 
     /// <summary>Maximum number of open event streams for one token.</summary>
-    public int StreamsMax { get; init; } = 4;
+    public int MaxStreams { get; init; } = 4;
 
     /// <summary>Maximum size of a request body, in bytes.</summary>
-    public int BodyBytesMax { get; init; } = 256 * 1024;
+    public int MaxBodyBytes { get; init; } = 256 * 1024;
 
     /// <summary>The timeout of a request. It does not apply to event streams.</summary>
-    public TimeSpan RequestTime { get; init; } = TimeSpan.FromSeconds(10);
+    public TimeSpan RequestTimeout { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>The time within which a client must send its headers.</summary>
-    public TimeSpan HeaderTime { get; init; } = TimeSpan.FromSeconds(10);
+    public TimeSpan HeaderTimeout { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>The time for which a body may be transferred at less than 240 bytes per second.</summary>
-    public TimeSpan SlowBodyTime { get; init; } = TimeSpan.FromSeconds(5);
+    public TimeSpan SlowBodyGracePeriod { get; init; } = TimeSpan.FromSeconds(5);
 }

@@ -16,7 +16,7 @@ namespace ScenarioGrid.Web.Security;
 /// <param name="access">The accepted tokens.</param>
 /// <param name="store">The store that holds the signing key.</param>
 /// <param name="time">The clock.</param>
-public sealed class LoginSessions(Access access, ILoginKeyStore store, TimeProvider time)
+public sealed class LoginSessions(AcceptedTokens access, ILoginKeyStore store, TimeProvider time)
 {
     /// <summary>The path of the login page.</summary>
     public const string LoginPath = "/login";

@@ -41,7 +41,7 @@ public static class RequestLimits
 
     /// <summary>Returns the token id to count against, or null if the request has no token.</summary>
     private static string? GetKey(HttpContext context) =>
-        context.TokenIdOf() is { } id && id != Callers.LocalId ? id : null;
+        context.GetTokenId() is { } id && id != Callers.LocalId ? id : null;
 
     private static TokenBucketRateLimiterOptions RequestOptions(HttpLimits limits) => new()
     {

@@ -15,7 +15,7 @@ namespace ScenarioGrid.Web.Security;
 /// (<see cref="LoginSessions"/>).
 /// </summary>
 public sealed class TokenAuthentication(
-    IOptionsMonitor<AuthenticationSchemeOptions> options, ILoggerFactory loggers, UrlEncoder encoder, Access access,
+    IOptionsMonitor<AuthenticationSchemeOptions> options, ILoggerFactory loggers, UrlEncoder encoder, AcceptedTokens access,
     LoginSessions sessions, FailureLimit failures, AuditLog audit)
     : AuthenticationHandler<AuthenticationSchemeOptions>(options, loggers, encoder)
 {
@@ -64,23 +64,23 @@ public sealed class TokenAuthentication(
         if (Context.GetEndpoint()?.Metadata.GetMetadata<BrowserPageMetadata>() is not null)
         {
             if ((await HandleAuthenticateOnceAsync()).Failure is not null
-                && failures.Count(Context.Connection.RemoteIpAddress) is null)
+                && failures.RecordFailure(Context.Connection.RemoteIpAddress) is null)
             {
-                audit.Denied(Context, "unknown or expired token");
+                audit.LogDenial(Context, "unknown or expired token");
             }
 
             Response.Redirect(GetLoginUrl(Request));
             return;
         }
 
-        if (failures.Count(Context.Connection.RemoteIpAddress) is { } wait)
+        if (failures.RecordFailure(Context.Connection.RemoteIpAddress) is { } wait)
         {
             await HttpProblem.WriteAsync(Context, GridErrorCode.RateLimited, "too many invalid tokens", wait);
             return;
         }
 
         var reason = Request.Headers.Authorization.Count == 0 ? "no token" : "unknown or expired token";
-        audit.Denied(Context, reason);
+        audit.LogDenial(Context, reason);
         Response.Headers.WWWAuthenticate = "Bearer";
         await HttpProblem.WriteAsync(
             Context, GridErrorCode.Unauthenticated, $"{reason}; send Authorization: Bearer sg_...");
@@ -88,7 +88,7 @@ public sealed class TokenAuthentication(
 
     protected override async Task HandleForbiddenAsync(AuthenticationProperties properties)
     {
-        audit.Denied(Context, "insufficient role");
+        audit.LogDenial(Context, "insufficient role");
         await HttpProblem.WriteAsync(
             Context, GridErrorCode.Forbidden, $"the role {Context.Caller().Role} may not {Request.Method} this URL");
     }
@@ -100,5 +100,5 @@ public sealed class TokenAuthentication(
             : LoginSessions.LoginPath;
 
     private AuthenticateResult Succeed(Caller caller, string tokenId) => AuthenticateResult.Success(
-        new(Callers.Principal(caller, tokenId, Scheme.Name), Scheme.Name));
+        new(Callers.CreatePrincipal(caller, tokenId, Scheme.Name), Scheme.Name));
 }

@@ -48,7 +48,7 @@ public sealed class TokenFile
     /// <param name="expiry">The time at which the token expires.</param>
     /// <returns>The token, which is not stored anywhere, and the line.</returns>
     /// <exception cref="ArgumentException">The name is not valid.</exception>
-    public static (string Token, string Line) NewLine(string name, Role role, DateTimeOffset expiry)
+    public static (string Token, string Line) CreateToken(string name, Role role, DateTimeOffset expiry)
     {
         if (!SafeName.IsValid(name))
         {
@@ -61,9 +61,9 @@ public sealed class TokenFile
     }
 
     /// <summary>Checks a tokens file. Returns a description of the first problem, or null.</summary>
-    public static string? Problem(string file)
+    public static string? Validate(string file)
     {
-        if (SecretFile.WriteProblem(file) is { } problem)
+        if (SecretFile.CheckWriteProtected(file) is { } problem)
         {
             return problem;
         }

@@ -27,21 +27,21 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
     /// <summary>Runs after a round was computed, and receives its number, counted from 1.</summary>
     private Action<FakeCampaign, int> _afterRound = (_, _) => { };
 
-    private FakeFront Front => _cluster.Front;
+    private FakeCampaignService Front => _cluster.Service;
 
     private string RoundsPath => _runs[SearchRounds.FolderName];
 
     public async Task InitializeAsync()
     {
-        _cluster = await FakeCluster.Start();
-        Front.Accepts = submission =>
+        _cluster = await FakeCluster.StartAsync();
+        Front.OnSubmit = submission =>
         {
             var campaign = FakeCampaign.Completed(submission, Compute(submission));
             _rounds++;
             _afterRound(campaign, _rounds);
             return campaign;
         };
-        Front.Retried = campaign => Replace(campaign, Compute(campaign.Submission));
+        Front.OnRetry = campaign => Replace(campaign, Compute(campaign.Submission));
     }
 
     public async Task DisposeAsync() => await _cluster.DisposeAsync();
@@ -73,7 +73,7 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
         Assert.Empty(disputed.Out);
         Assert.False(Directory.Exists(_runs["found"]));
         var (id, evidence) = Assert.Single(Front.Campaigns);
-        Assert.Equal(2, RunManifest.Read(Path.Combine(RoundsPath, id, "manifest.json")).Doubtful);
+        Assert.Equal(2, RunManifest.Read(Path.Combine(RoundsPath, id, "manifest.json")).DisputedCells);
         (await BalanceAsync()).Expect(ExitCode.Failed);
 
         evidence.Status.Counts[CounterNames.Disputed] = 0;
@@ -136,14 +136,14 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
         var expected = (await BreakAsync()).Expect(ExitCode.Ok);
         var allRounds = _rounds;
         _rounds = 0;
-        Front.Before = call => call == nameof(Front.SubmitAsync) && _rounds == 1
+        Front.BeforeCall = call => call == nameof(Front.SubmitAsync) && _rounds == 1
             ? throw new GridException(GridErrorCode.Busy, "the quota is used up")
             : Task.CompletedTask;
 
         (await BreakAsync()).Expect(ExitCode.Busy);
         Assert.Empty(Front.Campaigns);
 
-        Front.Before = _ => Task.CompletedTask;
+        Front.BeforeCall = _ => Task.CompletedTask;
         _afterRound = (campaign, _) => campaign.Status.Counts[CounterNames.Conflicts] = conflicts;
         Assert.Equal(expected.Out, (await BreakAsync()).Expect(ExitCode.Ok).Out);
         Assert.Equal(allRounds + repeatedRounds, _rounds);
@@ -153,12 +153,12 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
     public async Task An_interrupted_search_cancels_and_removes_its_running_round()
     {
         using var stop = new CancellationTokenSource();
-        Front.Accepts = FakeCampaign.Running;
-        Front.Before = call => call == nameof(Front.GetResultsAsync) ? stop.CancelAsync() : Task.CompletedTask;
+        Front.OnSubmit = FakeCampaign.Running;
+        Front.BeforeCall = call => call == nameof(Front.GetResultsAsync) ? stop.CancelAsync() : Task.CompletedTask;
         string[] arguments = [SmallRun.File, "--cluster", _cluster.Address, "--runs", _runs.Path];
         var configuration = new CommandContext(new(BuiltInComponents.Catalog)) { ProcessTerminationTimeout = null };
 
-        var ended = await ConsoleRun.Of(
+        var ended = await ConsoleRun.RunAsync(
             () => BalanceCommand.Create().Parse(arguments).InvokeAsync(configuration, stop.Token));
 
         ended.Expect(ExitCode.Interrupted);
@@ -182,7 +182,7 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
                 Replace(campaign, Fail(campaign));
             }
         };
-        Front.Retried = campaign =>
+        Front.OnRetry = campaign =>
             Replace(campaign, campaign == failing ? Fail(campaign) : Compute(campaign.Submission));
 
         var ended = (await BreakAsync()).Expect(ExitCode.Failed);
@@ -193,13 +193,13 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
     [Theory]
     [InlineData(0.001, 0.002, "pass", ExitCode.Ok)]
     [InlineData(0.001, 0.02, "undecided", ExitCode.Undecided)]
-    [InlineData(0.02, 0.03, "fail", ExitCode.Threshold)]
+    [InlineData(0.02, 0.03, "fail", ExitCode.LimitViolated)]
     public async Task Break_has_the_verdict_of_its_base_case(double low, double high, string status, int exit)
     {
         void SetEstimates(FakeCampaign campaign) => Replace(
             campaign, WithInterval(Compute(campaign.Submission), low, high));
         _afterRound = (campaign, _) => SetEstimates(campaign);
-        Front.Retried = SetEstimates;
+        Front.OnRetry = SetEstimates;
 
         using var json = JsonDocument.Parse((await BreakAsync()).Expect(exit).Out);
 
@@ -225,14 +225,14 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
     private static void Replace(FakeCampaign campaign, IReadOnlyList<CellResult> results)
     {
         campaign.Status = campaign.Status with { Done = 0, Failed = 0 };
-        campaign.Bring(results);
+        campaign.AddResults(results);
         campaign.Complete(results);
     }
 
-    private Task<Ended> BalanceAsync() =>
-        ConsoleRun.Of("balance", SmallRun.File, "--cluster", _cluster.Address, "--runs", _runs.Path, "--id", "found");
+    private Task<CliResult> BalanceAsync() =>
+        ConsoleRun.RunAsync("balance", SmallRun.File, "--cluster", _cluster.Address, "--runs", _runs.Path, "--id", "found");
 
-    private Task<Ended> BreakAsync() => ConsoleRun.Of(
+    private Task<CliResult> BreakAsync() => ConsoleRun.RunAsync(
         "reverse-stress", SmallRun.File, "--cell", "11", "--cluster", _cluster.Address, "--runs", _runs.Path, "-o",
         "json",
         "--set", "uncertainties={eth.volatility: [150 %/yr]}", "--set", "limits=[twap.lag.mean < 1 %]");

@@ -17,9 +17,9 @@ public class CompareCommandTests(SmallRun run)
     }
 
     [Theory]
-    [InlineData("done:0", "done:8", "twap.lag.mean > +5 %", ExitCode.Threshold)]
+    [InlineData("done:0", "done:8", "twap.lag.mean > +5 %", ExitCode.LimitViolated)]
     [InlineData("done:8", "done:0", "twap.lag.mean > +5 %", ExitCode.Ok)]
-    [InlineData("done:8", "done:0", "twap.lag.mean < -1 %", ExitCode.Threshold)]
+    [InlineData("done:8", "done:0", "twap.lag.mean < -1 %", ExitCode.LimitViolated)]
     [InlineData("done:0", "done:8", "twap.lag.p95 > +5 %", ExitCode.Undecided)]
     [InlineData("done", "done", "twap.lag.p95 > +0 %", ExitCode.Ok)]
     [InlineData("done:0", "done:8", "pool.volume.mean > +0 USD", ExitCode.Ok)]
@@ -31,7 +31,7 @@ public class CompareCommandTests(SmallRun run)
     public async Task Two_runs_of_the_same_file_do_not_differ()
     {
         using var folder = new TempFolder();
-        (await ConsoleRun.Of("run", SmallRun.File, "--runs", folder.Path, "--id", "again", "--workers", "1"))
+        (await ConsoleRun.RunAsync("run", SmallRun.File, "--runs", folder.Path, "--id", "again", "--workers", "1"))
             .Expect(ExitCode.Ok);
         var ended = (await CompareAsync("done:3", Path.Combine(folder.Path, "again") + ":3")).Expect(ExitCode.Ok);
         Assert.StartsWith("Both have the same settings.", ended.Out, StringComparison.Ordinal);
@@ -64,7 +64,7 @@ public class CompareCommandTests(SmallRun run)
             paths: 8
             scenario: {horizon: 1h, tick: 10m, instances: {btc: {kind: gbm-market}}}
             """);
-        (await ConsoleRun.Of("run", folder["other.yaml"], "--runs", folder.Path, "--id", "other")).Expect(ExitCode.Ok);
+        (await ConsoleRun.RunAsync("run", folder["other.yaml"], "--runs", folder.Path, "--id", "other")).Expect(ExitCode.Ok);
         var other = folder["other"] + ":0";
 
         foreach (var (from, to) in new[] { ("done:0", other), (other, "done:0") })
@@ -74,5 +74,5 @@ public class CompareCommandTests(SmallRun run)
         }
     }
 
-    private Task<Ended> CompareAsync(params string[] args) => ConsoleRun.Of(["compare", .. args, "--runs", run.Root]);
+    private Task<CliResult> CompareAsync(params string[] args) => ConsoleRun.RunAsync(["compare", .. args, "--runs", run.Root]);
 }

@@ -35,14 +35,14 @@ public class LargeCampaignTests
             "big", Encoding.UTF8.GetBytes(text), BuiltInComponents.Catalog, new DiagnosticBag())!;
         var grid = new CellGrid(campaign.Sweep, campaign.Seed);
         var estimates = campaign.Measures.Count * campaign.Statistics.Count;
-        await using var cluster = await FakeCluster.Start();
+        await using var cluster = await FakeCluster.StartAsync();
         using var hash = new ResultHash();
         for (var cell = 0L; cell < grid.Count; cell++)
         {
             hash.Add(CreateResult(cell, estimates));
         }
 
-        cluster.Front.Accepts = s =>
+        cluster.Service.OnSubmit = s =>
         {
             var made = FakeCampaign.Running(s);
             made.Entries = shard => [PackedResults.Pack([.. Enumerable.Range(0, Shard.CountCells(shard, grid.Count))
@@ -53,10 +53,10 @@ public class LargeCampaignTests
             };
             return made;
         };
-        using var child = Child.Start("submit", folder["big.yaml"], "--cluster", cluster.Address, "--runs",
+        using var child = CliProcess.Start("submit", folder["big.yaml"], "--cluster", cluster.Address, "--runs",
             folder["runs"], "--id", "big");
         var peak = MeasurePeakMemoryAsync(child);
-        var ended = (await child.End(TimeSpan.FromMinutes(30))).Expect(ExitCode.Ok);
+        var ended = (await child.WaitForExitAsync(TimeSpan.FromMinutes(30))).Expect(ExitCode.Ok);
 
         Assert.Contains($"big  {grid.Count}/{grid.Count} cells", ended.Out, StringComparison.Ordinal);
         Assert.Contains("best maximise eth.price.mean: ", ended.Out, StringComparison.Ordinal);
@@ -65,7 +65,7 @@ public class LargeCampaignTests
             "or report; read the results with: scenariogrid query big", ended.Error, StringComparison.Ordinal);
         var manifest = RunManifest.Read(Path.Combine(folder["runs"], "big", "manifest.json"));
         Assert.Equal(hash.ToString(), manifest.ResultHash);
-        var query = await ConsoleRun.Of(
+        var query = await ConsoleRun.RunAsync(
             "query", "big", "--runs", folder["runs"], "select count(*) as n, max(eth_price_mean) as m from cells", "-o",
             "csv");
         Assert.Equal(
@@ -81,7 +81,7 @@ public class LargeCampaignTests
     }
 
     /// <summary>Polls a process until it exits, and returns its peak memory in megabytes.</summary>
-    private static async Task<long> MeasurePeakMemoryAsync(Child child)
+    private static async Task<long> MeasurePeakMemoryAsync(CliProcess child)
     {
         var peak = 0L;
         using var timer = new PeriodicTimer(s_sampleInterval);

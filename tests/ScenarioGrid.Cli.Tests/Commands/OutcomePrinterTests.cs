@@ -49,10 +49,10 @@ public class OutcomePrinterTests(SmallRun run)
     private async Task<RunOutcome> Outcome()
     {
         using var folder = await RunFolder.OpenAsync(run.Run, BuiltInComponents.Catalog);
-        return Pipeline.Outcome(folder, withSeries: false);
+        return StoredRun.Analyse(folder, withSeries: false);
     }
 
-    private static async Task<string[]> PrintAsync(RunOutcome outcome) => (await ConsoleRun.Of(() =>
+    private static async Task<string[]> PrintAsync(RunOutcome outcome) => (await ConsoleRun.RunAsync(() =>
     {
         OutcomePrinter.Print(outcome, "table", new Terminal(noColor: true));
         return Task.FromResult(0);

@@ -31,16 +31,16 @@ public sealed class PriceTableTests : IDisposable
         await using var cluster = await FakeCluster.StartForAsync(grid.Service);
         string[] remote = ["--cluster", cluster.Address, "--runs", _folder["remote"]];
 
-        (await ConsoleRun.Of("run", Campaign, "--id", "year", "--runs", _folder["local"])).Expect(ExitCode.Ok);
+        (await ConsoleRun.RunAsync("run", Campaign, "--id", "year", "--runs", _folder["local"])).Expect(ExitCode.Ok);
         File.Delete(_folder["eth.csv"]);
         File.Delete(_folder["btc.csv"]);
-        (await ConsoleRun.Of(["submit", _folder["local/year/campaign.yaml"], "--id", "year", .. remote]))
+        (await ConsoleRun.RunAsync(["submit", _folder["local/year/campaign.yaml"], "--id", "year", .. remote]))
             .Expect(ExitCode.Ok);
 
         var local = RunManifest.Read(_folder["local/year/manifest.json"]);
         Assert.NotNull(local.ResultHash);
         Assert.Equal(local.ResultHash, RunManifest.Read(_folder["remote/year/manifest.json"]).ResultHash);
-        (await ConsoleRun.Of("verify", "year", "--runs", _folder["remote"])).Expect(ExitCode.Ok);
+        (await ConsoleRun.RunAsync("verify", "year", "--runs", _folder["remote"])).Expect(ExitCode.Ok);
         await AssertPagesAsync(
             new ClusterRuns(grid.Service, BuiltInComponents.Catalog, cluster.Address, TimeProvider.System), "year");
 
@@ -59,19 +59,19 @@ public sealed class PriceTableTests : IDisposable
     {
         WriteCampaign(500);
         string[] run = ["small", "--runs", _folder["runs"]];
-        (await ConsoleRun.Of(["run", Campaign, "--id", .. run])).Expect(ExitCode.Ok);
+        (await ConsoleRun.RunAsync(["run", Campaign, "--id", .. run])).Expect(ExitCode.Ok);
         File.Delete(_folder["eth.csv"]);
         File.Delete(_folder["btc.csv"]);
 
-        (await ConsoleRun.Of(["verify", .. run])).Expect(ExitCode.Ok);
-        (await ConsoleRun.Of(["trace", .. run, "--cell", "0"])).Expect(ExitCode.Ok);
-        (await ConsoleRun.Of(["report", .. run])).Expect(ExitCode.Ok);
-        (await ConsoleRun.Of(["resume", .. run, "--paths", "32"])).Expect(ExitCode.Ok);
+        (await ConsoleRun.RunAsync(["verify", .. run])).Expect(ExitCode.Ok);
+        (await ConsoleRun.RunAsync(["trace", .. run, "--cell", "0"])).Expect(ExitCode.Ok);
+        (await ConsoleRun.RunAsync(["report", .. run])).Expect(ExitCode.Ok);
+        (await ConsoleRun.RunAsync(["resume", .. run, "--paths", "32"])).Expect(ExitCode.Ok);
         await AssertPagesAsync(UiCommand.OpenFolder(_folder["runs"], BuiltInComponents.Catalog), "small");
 
         var table = Directory.GetFiles(_folder["runs/small/tables"])[0];
         await File.AppendAllTextAsync(table, "x");
-        var damaged = await ConsoleRun.Of(["verify", .. run]);
+        var damaged = await ConsoleRun.RunAsync(["verify", .. run]);
         Assert.NotEqual(ExitCode.Ok, damaged.Exit);
         Assert.Contains($"{table} is damaged", damaged.Error, StringComparison.Ordinal);
     }
@@ -84,9 +84,9 @@ public sealed class PriceTableTests : IDisposable
         await using var cluster = await FakeCluster.StartForAsync(grid.Service);
         string[] run = ["found", "--runs", _folder["runs"]];
 
-        (await ConsoleRun.Of(["balance", Campaign, "--cluster", cluster.Address, "--id", .. run])).Expect(ExitCode.Ok);
+        (await ConsoleRun.RunAsync(["balance", Campaign, "--cluster", cluster.Address, "--id", .. run])).Expect(ExitCode.Ok);
 
-        (await ConsoleRun.Of(["verify", .. run])).Expect(ExitCode.Ok);
+        (await ConsoleRun.RunAsync(["verify", .. run])).Expect(ExitCode.Ok);
         Assert.Contains("read from eth.csv", await File.ReadAllTextAsync(_folder["runs/found/campaign.yaml"]),
             StringComparison.Ordinal);
         await AssertNotStoredAsync(grid.Service, Path.GetFileName(Directory.GetFiles(_folder["runs/found/tables"])[0]));
@@ -97,11 +97,11 @@ public sealed class PriceTableTests : IDisposable
     {
         WriteCampaign(500);
         string[] run = ["small", "--runs", _folder["runs"]];
-        (await ConsoleRun.Of(["run", Campaign, "--id", .. run])).Expect(ExitCode.Ok);
+        (await ConsoleRun.RunAsync(["run", Campaign, "--id", .. run])).Expect(ExitCode.Ok);
         File.Delete(_folder["runs/small/report.html"]);
         File.CreateSymbolicLink(_folder["runs/small/report.html"], _folder["eth.csv"]);
 
-        var ended = await ConsoleRun.Of(["show", .. run]);
+        var ended = await ConsoleRun.RunAsync(["show", .. run]);
 
         Assert.NotEqual(ExitCode.Ok, ended.Exit);
         Assert.Contains("report.html is a symbolic link", ended.Error, StringComparison.Ordinal);

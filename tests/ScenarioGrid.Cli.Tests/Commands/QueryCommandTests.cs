@@ -49,8 +49,8 @@ public class QueryCommandTests(SmallRun run)
             sweep: {twap.venue: [deep, thin], twap.mean: [geometric, arithmetic]}
             objectives: {speed: minimise twap.lag.mean}
             """);
-        (await ConsoleRun.Of("run", file, "--runs", folder.Path)).Expect(ExitCode.Ok);
-        var result = await ConsoleRun.Of("query", "named-01", "--runs", folder.Path, "-o", "csv",
+        (await ConsoleRun.RunAsync("run", file, "--runs", folder.Path)).Expect(ExitCode.Ok);
+        var result = await ConsoleRun.RunAsync("query", "named-01", "--runs", folder.Path, "-o", "csv",
             "select twap_mean from cells where twap_venue = 'thin' order by cell");
         Assert.Equal(["twap_mean", "geometric", "arithmetic"], result.Expect(ExitCode.Ok).OutLines);
     }
@@ -68,7 +68,7 @@ public class QueryCommandTests(SmallRun run)
     [Fact]
     public async Task Query_and_export_print_the_same_numbers()
     {
-        var export = (await ConsoleRun.Of("export", "done", "--runs", run.Root)).Expect(ExitCode.Ok).OutLines;
+        var export = (await ConsoleRun.RunAsync("export", "done", "--runs", run.Root)).Expect(ExitCode.Ok).OutLines;
         var column = Array.IndexOf(export[0].Split(','), "pool_volume_mean");
         using var json = JsonDocument.Parse(
             (await Of(ExitCode.Ok, "select pool_volume_mean from cells order by cell", "-o", "json")).Out);
@@ -117,6 +117,6 @@ public class QueryCommandTests(SmallRun run)
             $"QUERY: timed out after {time}; ", Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
     }
 
-    private async Task<Ended> Of(int exit, params string[] args) =>
-        (await ConsoleRun.Of(["query", "done", .. args, "--runs", run.Root])).Expect(exit);
+    private async Task<CliResult> Of(int exit, params string[] args) =>
+        (await ConsoleRun.RunAsync(["query", "done", .. args, "--runs", run.Root])).Expect(exit);
 }

@@ -11,14 +11,14 @@ namespace ScenarioGrid.Cli.Tests.Commands;
 public class ReadingCommandTests(SmallRun run)
 {
     [Fact]
-    public async Task Show_prints_what_the_run_printed() => Assert.Equal(run.Ended.Out, (await Of("show", "done")).Out);
+    public async Task Show_prints_what_the_run_printed() => Assert.Equal(run.Result.Out, (await Of("show", "done")).Out);
 
     [Fact]
-    public async Task A_unique_prefix_selects_a_run() => Assert.Equal(run.Ended.Out, (await Of("show", "do")).Out);
+    public async Task A_unique_prefix_selects_a_run() => Assert.Equal(run.Result.Out, (await Of("show", "do")).Out);
 
     [Fact]
     public async Task A_folder_path_selects_a_run() =>
-        Assert.Equal(run.Ended.Out, (await ConsoleRun.Of("show", run.Run)).Expect(ExitCode.Ok).Out);
+        Assert.Equal(run.Result.Out, (await ConsoleRun.RunAsync("show", run.Run)).Expect(ExitCode.Ok).Out);
 
     [Fact]
     public async Task List_shows_runs_and_broken_folders_with_their_reason()
@@ -26,7 +26,7 @@ public class ReadingCommandTests(SmallRun run)
         using var folder = new TempFolder();
         Directory.CreateDirectory(folder["broken"]);
         Directory.CreateSymbolicLink(folder["done"], run.Run);
-        var rows = (await ConsoleRun.Of("list", "--runs", folder.Path, "-o", "jsonl")).Expect(ExitCode.Ok).OutLines
+        var rows = (await ConsoleRun.RunAsync("list", "--runs", folder.Path, "-o", "jsonl")).Expect(ExitCode.Ok).OutLines
             .Select(l => JsonDocument.Parse(l).RootElement).ToArray();
 
         Assert.Equal(["broken", "completed"], rows.Select(r => r.GetProperty("state").GetString()));
@@ -41,7 +41,7 @@ public class ReadingCommandTests(SmallRun run)
     [Fact]
     public async Task An_empty_list_explains_how_to_start_a_run()
     {
-        var ended = (await ConsoleRun.Of("list", "--runs", "no-such-folder", "-o", "json")).Expect(ExitCode.Ok);
+        var ended = (await ConsoleRun.RunAsync("list", "--runs", "no-such-folder", "-o", "json")).Expect(ExitCode.Ok);
         Assert.Equal("[]", ended.Out.Trim());
         Assert.Contains("start one with", ended.Error, StringComparison.Ordinal);
     }
@@ -89,7 +89,7 @@ public class ReadingCommandTests(SmallRun run)
 
     [Fact]
     public async Task An_export_to_a_missing_folder_exits_with_74() => Assert.Single(
-        (await ConsoleRun.Of("export", "done", "--runs", run.Root, "--out", "/no/such/folder/x.csv"))
+        (await ConsoleRun.RunAsync("export", "done", "--runs", run.Root, "--out", "/no/such/folder/x.csv"))
             .Expect(ExitCode.CannotWrite).ErrorLines);
 
     [Theory]
@@ -102,7 +102,7 @@ public class ReadingCommandTests(SmallRun run)
 
     [Fact]
     public async Task Verify_reports_a_missing_cell() => Assert.Equal("done has no result of cell 12",
-        Assert.Single((await ConsoleRun.Of("verify", "done", "--runs", run.Root, "--cell", "12"))
+        Assert.Single((await ConsoleRun.RunAsync("verify", "done", "--runs", run.Root, "--cell", "12"))
             .Expect(ExitCode.NotFound).ErrorLines));
 
     [Fact]
@@ -120,13 +120,13 @@ public class ReadingCommandTests(SmallRun run)
             forged.End("completed", 0);
         }
 
-        var ended = (await ConsoleRun.Of("verify", "forged", "--runs", copy.Path, "--cells", "all", "-o", "json"))
+        var ended = (await ConsoleRun.RunAsync("verify", "forged", "--runs", copy.Path, "--cells", "all", "-o", "json"))
             .Expect(ExitCode.Failed);
         using var json = JsonDocument.Parse(ended.Out);
         Assert.Equal([4], json.RootElement.GetProperty("different").EnumerateArray().Select(c => c.GetInt32()));
         Assert.Equal(11, json.RootElement.GetProperty("equal").GetInt32());
     }
 
-    private async Task<Ended> Of(params string[] args) =>
-        (await ConsoleRun.Of([.. args, "--runs", run.Root])).Expect(ExitCode.Ok);
+    private async Task<CliResult> Of(params string[] args) =>
+        (await ConsoleRun.RunAsync([.. args, "--runs", run.Root])).Expect(ExitCode.Ok);
 }

@@ -22,17 +22,17 @@ public class RemoteCommandTests(SmallRun run)
     [Fact]
     public async Task Watch_starts_at_the_current_progress_and_continues_to_the_end()
     {
-        var small = await SmallCampaign.Of(run);
-        await using var cluster = await FakeCluster.Start();
+        var small = await SmallCampaign.ReadAsync(run);
+        await using var cluster = await FakeCluster.StartAsync();
         var campaign = FakeCampaign.Running(small.Submission);
-        campaign.Bring(small.Results.Take(6));
-        cluster.Front.Campaigns["small-01"] = campaign;
+        campaign.AddResults(small.Results.Take(6));
+        cluster.Service.Campaigns["small-01"] = campaign;
         var polls = 0;
-        cluster.Front.Before = call =>
+        cluster.Service.BeforeCall = call =>
         {
             if (call == nameof(ICampaignService.GetStatusAsync) && ++polls == 3)
             {
-                campaign.Bring(small.Results.Skip(6));
+                campaign.AddResults(small.Results.Skip(6));
                 campaign.Complete(small.Results);
             }
 
@@ -46,22 +46,22 @@ public class RemoteCommandTests(SmallRun run)
     [Fact]
     public async Task Ctrl_C_stops_watch_and_prints_how_to_continue()
     {
-        var small = await SmallCampaign.Of(run);
-        await using var cluster = await FakeCluster.Start();
-        cluster.Front.Campaigns["small-01"] = FakeCampaign.Running(small.Submission);
-        using var child = Child.Start("watch", "small-01", "--cluster", cluster.Address);
-        await child.Says("cells 0/12");
+        var small = await SmallCampaign.ReadAsync(run);
+        await using var cluster = await FakeCluster.StartAsync();
+        cluster.Service.Campaigns["small-01"] = FakeCampaign.Running(small.Submission);
+        using var child = CliProcess.Start("watch", "small-01", "--cluster", cluster.Address);
+        await child.WaitForMessageAsync("cells 0/12");
         child.Signal("INT");
         Assert.Contains("small-01 is still running; follow it with: scenariogrid watch small-01",
-            (await child.End()).Expect(ExitCode.Interrupted).Error, StringComparison.Ordinal);
+            (await child.WaitForExitAsync()).Expect(ExitCode.Interrupted).Error, StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task Wait_prints_one_line_per_campaign_and_exits_with_the_worst_code()
     {
-        var small = await SmallCampaign.Of(run);
+        var small = await SmallCampaign.ReadAsync(run);
         await using var cluster = await StartFinishedAsync();
-        cluster.Front.Campaigns["other"] = FakeCampaign.Completed(
+        cluster.Service.Campaigns["other"] = FakeCampaign.Completed(
             small.Submission with { Id = "other" }, small.WithFailed(2));
         (await RunOnAsync(cluster, "wait", "small-01")).Expect(ExitCode.Ok);
         var ended = (await RunOnAsync(cluster, "wait", "small-01", "oth", "--timeout", "1m")).Expect(ExitCode.Failed);
@@ -70,14 +70,14 @@ public class RemoteCommandTests(SmallRun run)
     }
 
     [Theory]
-    [InlineData(0, 0, RunStatus.Fail, ExitCode.Threshold)]
+    [InlineData(0, 0, RunStatus.Fail, ExitCode.LimitViolated)]
     [InlineData(0, 2, RunStatus.Undecided, ExitCode.Undecided)]
     [InlineData(3, 2, RunStatus.Pass, ExitCode.Ok)]
     public async Task Wait_and_watch_report_the_status_and_fetch_no_result(
         long passing, long undecided, RunStatus status, int exit)
     {
         await using var cluster = await StartFinishedAsync();
-        var small = cluster.Front["small-01"];
+        var small = cluster.Service["small-01"];
         small.Status = small.Status with { Passing = passing, Undecided = undecided, AuditedStatus = status };
         foreach (var command in new[] { "wait", "watch" })
         {
@@ -85,15 +85,15 @@ public class RemoteCommandTests(SmallRun run)
             Assert.Contains($"0 failed, {passing} meet every limit, ", ended.Out, StringComparison.Ordinal);
         }
 
-        Assert.DoesNotContain(nameof(ICampaignService.GetResultsAsync), cluster.Front.Calls);
+        Assert.DoesNotContain(nameof(ICampaignService.GetResultsAsync), cluster.Service.Calls);
     }
 
     [Fact]
     public async Task Wait_exits_with_124_on_timeout()
     {
-        var small = await SmallCampaign.Of(run);
-        await using var cluster = await FakeCluster.Start();
-        cluster.Front.Campaigns["small-01"] = FakeCampaign.Running(small.Submission);
+        var small = await SmallCampaign.ReadAsync(run);
+        await using var cluster = await FakeCluster.StartAsync();
+        cluster.Service.Campaigns["small-01"] = FakeCampaign.Running(small.Submission);
         var ended = (await RunOnAsync(cluster, "wait", "small-01", "--timeout", "0.2s")).Expect(ExitCode.TimedOut);
         Assert.Equal("timed out after 0.2s; the campaigns keep running", Assert.Single(ended.ErrorLines));
         (await RunOnAsync(cluster, "wait", "small-01", "--timeout", "soon")).Expect(ExitCode.Usage);
@@ -102,21 +102,21 @@ public class RemoteCommandTests(SmallRun run)
     [Fact]
     public async Task Wait_continues_when_one_API_endpoint_stops()
     {
-        var small = await SmallCampaign.Of(run);
-        await using var cluster = await FakeCluster.Start();
-        await using var other = await FakeCluster.Start(cluster.Front);
+        var small = await SmallCampaign.ReadAsync(run);
+        await using var cluster = await FakeCluster.StartAsync();
+        await using var other = await FakeCluster.StartAsync(cluster.Service);
         var campaign = FakeCampaign.Running(small.Submission);
-        cluster.Front.Campaigns["small-01"] = campaign;
+        cluster.Service.Campaigns["small-01"] = campaign;
         var seen = new TaskCompletionSource();
-        cluster.Front.Before = _ =>
+        cluster.Service.BeforeCall = _ =>
         {
             seen.TrySetResult();
             return Task.CompletedTask;
         };
-        var waiting = ConsoleRun.Of("wait", "small-01", "--cluster", $"{cluster.Address},{other.Address}");
+        var waiting = ConsoleRun.RunAsync("wait", "small-01", "--cluster", $"{cluster.Address},{other.Address}");
         await Task.WhenAny(seen.Task, waiting);
-        await cluster.Die();
-        campaign.Bring(small.Results);
+        await cluster.StopAsync();
+        campaign.AddResults(small.Results);
         campaign.Complete(small.Results);
         Assert.Single((await waiting).Expect(ExitCode.Ok).OutLines);
     }
@@ -133,9 +133,9 @@ public class RemoteCommandTests(SmallRun run)
     [Fact]
     public async Task Cancel_records_its_reason()
     {
-        var small = await SmallCampaign.Of(run);
-        await using var cluster = await FakeCluster.Start();
-        cluster.Front.Campaigns["small-01"] = FakeCampaign.Running(small.Submission);
+        var small = await SmallCampaign.ReadAsync(run);
+        await using var cluster = await FakeCluster.StartAsync();
+        cluster.Service.Campaigns["small-01"] = FakeCampaign.Running(small.Submission);
         var ended = (await RunOnAsync(cluster, "cancel", "small-01", "--reason", "wrong seed & more")).Expect(
             ExitCode.Ok);
         Assert.Equal("small-01 cancelled: 0/12 cells, 0 failed: wrong seed & more; status: incomplete",
@@ -145,10 +145,10 @@ public class RemoteCommandTests(SmallRun run)
     [Fact]
     public async Task Retried_cells_replace_their_failures_in_the_run_folder()
     {
-        var small = await SmallCampaign.Of(run);
-        await using var cluster = await FakeCluster.Start();
+        var small = await SmallCampaign.ReadAsync(run);
+        await using var cluster = await FakeCluster.StartAsync();
         var campaign = FakeCampaign.Completed(small.Submission, small.WithFailed(3, 8));
-        cluster.Front.Campaigns["small-01"] = campaign;
+        cluster.Service.Campaigns["small-01"] = campaign;
         using var folder = new TempFolder();
         string[] show = ["show", "small-01", "--runs", folder.Path];
         Assert.Contains(
@@ -156,9 +156,9 @@ public class RemoteCommandTests(SmallRun run)
 
         Assert.Equal("small-01: 2 cells will be recomputed",
             Assert.Single((await RunOnAsync(cluster, "retry", "small-01")).Expect(ExitCode.Ok).OutLines));
-        campaign.Bring(small.Results.Where(r => r.Cell is 3 or 8));
+        campaign.AddResults(small.Results.Where(r => r.Cell is 3 or 8));
         campaign.Complete(small.Results);
-        Assert.Equal(run.Ended.OutLines[1..], (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok).OutLines[1..]);
+        Assert.Equal(run.Result.OutLines[1..], (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok).OutLines[1..]);
         var part = Path.Combine("cells", "part-0.parquet");
         Assert.Equal(
             await File.ReadAllBytesAsync(Path.Combine(run.Run, part)),
@@ -171,9 +171,9 @@ public class RemoteCommandTests(SmallRun run)
         await using var cluster = await StartFinishedAsync();
         using var folder = new TempFolder();
         (await RunOnAsync(cluster, "show", "small-01", "--runs", folder.Path)).Expect(ExitCode.Ok);
-        cluster.Front.Calls.Clear();
+        cluster.Service.Calls.Clear();
         (await RunOnAsync(cluster, "export", "small-01", "--runs", folder.Path)).Expect(ExitCode.Ok);
-        Assert.DoesNotContain(nameof(ICampaignService.GetResultsAsync), cluster.Front.Calls);
+        Assert.DoesNotContain(nameof(ICampaignService.GetResultsAsync), cluster.Service.Calls);
     }
 
     [Theory]
@@ -187,7 +187,7 @@ public class RemoteCommandTests(SmallRun run)
     {
         await using var cluster = await StartFinishedAsync("done");
         using var folder = new TempFolder();
-        var local = (await ConsoleRun.Of([command, "done", .. rest, "--runs", run.Root])).Expect(ExitCode.Ok);
+        var local = (await ConsoleRun.RunAsync([command, "done", .. rest, "--runs", run.Root])).Expect(ExitCode.Ok);
         var remote = (await RunOnAsync(cluster, [command, "done", .. rest, "--runs", folder.Path])).Expect(ExitCode.Ok);
         Assert.Equal(local.Out, remote.Out);
     }
@@ -205,13 +205,13 @@ public class RemoteCommandTests(SmallRun run)
     public async Task Rm_on_a_cluster_requires_yes_when_the_input_is_not_a_terminal()
     {
         await using var cluster = await StartFinishedAsync();
-        using (var child = Child.Shell($"$SG rm small-01 --cluster {cluster.Address} < /dev/null"))
+        using (var child = CliProcess.StartShell($"$SG rm small-01 --cluster {cluster.Address} < /dev/null"))
         {
-            Assert.Contains("add --yes", (await child.End()).Expect(ExitCode.Usage).Error, StringComparison.Ordinal);
+            Assert.Contains("add --yes", (await child.WaitForExitAsync()).Expect(ExitCode.Usage).Error, StringComparison.Ordinal);
         }
 
         (await RunOnAsync(cluster, "rm", "small-01", "--yes")).Expect(ExitCode.Ok);
-        Assert.Empty(cluster.Front.Campaigns);
+        Assert.Empty(cluster.Service.Campaigns);
     }
 
     [Fact]
@@ -220,12 +220,12 @@ public class RemoteCommandTests(SmallRun run)
         using var folder = new TempFolder();
         Directory.CreateDirectory(folder["thesis"]);
         await File.WriteAllTextAsync(Path.Combine(folder["thesis"], "chapter1.txt"), "years of work");
-        (await ConsoleRun.Of("rm", "thesis", "--runs", folder.Path, "--yes")).Expect(ExitCode.Usage);
+        (await ConsoleRun.RunAsync("rm", "thesis", "--runs", folder.Path, "--yes")).Expect(ExitCode.Usage);
         Assert.True(Directory.Exists(folder["thesis"]));
 
-        (await ConsoleRun.Of("run", SmallRun.File, "--runs", folder.Path, "--id", "few", "--cells", "twap.window=5m"))
+        (await ConsoleRun.RunAsync("run", SmallRun.File, "--runs", folder.Path, "--id", "few", "--cells", "twap.window=5m"))
             .Expect(ExitCode.Ok);
-        (await ConsoleRun.Of("rm", "few", "--runs", folder.Path, "--yes")).Expect(ExitCode.Ok);
+        (await ConsoleRun.RunAsync("rm", "few", "--runs", folder.Path, "--yes")).Expect(ExitCode.Ok);
         Assert.False(Directory.Exists(folder["few"]));
     }
 
@@ -254,7 +254,7 @@ public class RemoteCommandTests(SmallRun run)
         Assert.Equal("'host' is ambiguous; use a or b",
             Assert.Single(
                 (await RunOnAsync(cluster, "cluster", "drain", "host")).Expect(ExitCode.NotFound).ErrorLines));
-        Assert.DoesNotContain(nameof(ICampaignService.DrainAsync), cluster.Front.Calls);
+        Assert.DoesNotContain(nameof(ICampaignService.DrainAsync), cluster.Service.Calls);
         Assert.Equal("b has left; working silos: 1",
             Assert.Single((await RunOnAsync(cluster, "cluster", "drain", "host/b")).Expect(ExitCode.Ok).OutLines));
     }
@@ -278,7 +278,7 @@ public class RemoteCommandTests(SmallRun run)
     public async Task A_rejected_request_prints_its_error_and_sets_the_exit_code(string code, int exit)
     {
         await using var cluster = await StartFinishedAsync();
-        cluster.Front.Before = call => call == nameof(ICampaignService.SubmitAsync)
+        cluster.Service.BeforeCall = call => call == nameof(ICampaignService.SubmitAsync)
             ? throw GridException.FromResponse(code, "injected by the test")
             : Task.CompletedTask;
         var ended = (await RunOnAsync(cluster, "submit", SmallRun.File, "--no-wait")).Expect(exit);
@@ -291,7 +291,7 @@ public class RemoteCommandTests(SmallRun run)
     {
         await using var cluster = await StartFinishedAsync();
         var rejections = 3;
-        cluster.Front.Before = _ => rejections-- > 0
+        cluster.Service.BeforeCall = _ => rejections-- > 0
             ? throw new GridException(GridErrorCode.StoreDown, "the store does not answer")
             : Task.CompletedTask;
         (await RunOnAsync(cluster, "wait", "small-01")).Expect(ExitCode.Ok);
@@ -300,12 +300,12 @@ public class RemoteCommandTests(SmallRun run)
 
     private async Task<FakeCluster> StartFinishedAsync(string id = "small-01")
     {
-        var small = await SmallCampaign.Of(run);
-        var cluster = await FakeCluster.Start();
-        cluster.Front.Campaigns[id] = FakeCampaign.Completed(small.Submission with { Id = id }, small.Results);
+        var small = await SmallCampaign.ReadAsync(run);
+        var cluster = await FakeCluster.StartAsync();
+        cluster.Service.Campaigns[id] = FakeCampaign.Completed(small.Submission with { Id = id }, small.Results);
         return cluster;
     }
 
-    private static Task<Ended> RunOnAsync(FakeCluster cluster, params string[] args) =>
-        ConsoleRun.Of([.. args, "--cluster", cluster.Address]);
+    private static Task<CliResult> RunOnAsync(FakeCluster cluster, params string[] args) =>
+        ConsoleRun.RunAsync([.. args, "--cluster", cluster.Address]);
 }

@@ -15,10 +15,10 @@ public class ResumeCommandTests(SmallRun run)
     public async Task Resuming_a_finished_run_computes_nothing()
     {
         using var copy = Copy();
-        var before = Files(copy["done"]);
-        var ended = (await ConsoleRun.Of("resume", "done", "--runs", copy.Path)).Expect(ExitCode.Ok);
+        var before = HashFiles(copy["done"]);
+        var ended = (await ConsoleRun.RunAsync("resume", "done", "--runs", copy.Path)).Expect(ExitCode.Ok);
         Assert.Contains("0 cells in", ended.Error, StringComparison.Ordinal);
-        Assert.Equal(before, Files(copy["done"]));
+        Assert.Equal(before, HashFiles(copy["done"]));
     }
 
     [Fact]
@@ -28,12 +28,12 @@ public class ResumeCommandTests(SmallRun run)
         // Missing and damaged path files are recomputed.
         File.Delete(Path.Combine(copy["done"], "paths", "part-3.parquet"));
         Flip(Path.Combine(copy["done"], "paths", "part-5.parquet"), 0.5);
-        (await ConsoleRun.Of("query", "done", "select cell from cells", "--runs", copy.Path)).Expect(ExitCode.Ok);
-        (await ConsoleRun.Of("resume", "done", "--paths", "100", "--runs", copy.Path)).Expect(ExitCode.Ok);
-        (await ConsoleRun.Of("run", SmallRun.File, "--paths", "100", "--runs", copy["new"])).Expect(ExitCode.Ok);
-        Assert.Equal(Files(Path.Combine(copy["new"], "small-01")), Files(copy["small-01"]));
+        (await ConsoleRun.RunAsync("query", "done", "select cell from cells", "--runs", copy.Path)).Expect(ExitCode.Ok);
+        (await ConsoleRun.RunAsync("resume", "done", "--paths", "100", "--runs", copy.Path)).Expect(ExitCode.Ok);
+        (await ConsoleRun.RunAsync("run", SmallRun.File, "--paths", "100", "--runs", copy["new"])).Expect(ExitCode.Ok);
+        Assert.Equal(HashFiles(Path.Combine(copy["new"], "small-01")), HashFiles(copy["small-01"]));
 
-        var line = Assert.Single((await ConsoleRun.Of("resume", "done", "--paths", "64", "--runs", copy.Path))
+        var line = Assert.Single((await ConsoleRun.RunAsync("resume", "done", "--paths", "64", "--runs", copy.Path))
             .Expect(ExitCode.Usage).ErrorLines);
         Assert.Equal("--paths 64: done has 64 already; specify more", line);
     }
@@ -44,7 +44,7 @@ public class ResumeCommandTests(SmallRun run)
         using var copy = Copy();
         using var held = await RunFolder.OpenAsync(copy["done"], BuiltInComponents.Catalog);
         held.Resume(DateTime.UnixEpoch);
-        var ended = (await ConsoleRun.Of("resume", "done", "--runs", copy.Path)).Expect(ExitCode.NotFound);
+        var ended = (await ConsoleRun.RunAsync("resume", "done", "--runs", copy.Path)).Expect(ExitCode.NotFound);
         Assert.Equal("done is being computed by another process right now", Assert.Single(ended.ErrorLines));
     }
 
@@ -62,7 +62,7 @@ public class ResumeCommandTests(SmallRun run)
         }
 
         var line = Assert.Single(
-            (await ConsoleRun.Of("show", "done", "--runs", copy.Path)).Expect(ExitCode.NotFound).ErrorLines);
+            (await ConsoleRun.RunAsync("show", "done", "--runs", copy.Path)).Expect(ExitCode.NotFound).ErrorLines);
         Assert.Contains(path, line, StringComparison.Ordinal);
         Assert.Contains(message, line, StringComparison.Ordinal);
     }
@@ -72,7 +72,7 @@ public class ResumeCommandTests(SmallRun run)
     {
         using var copy = Copy();
         await File.AppendAllTextAsync(Path.Combine(copy["done"], "campaign.yaml"), new string(' ', 1 << 20));
-        var ended = (await ConsoleRun.Of("show", "done", "--runs", copy.Path)).Expect(ExitCode.NotFound);
+        var ended = (await ConsoleRun.RunAsync("show", "done", "--runs", copy.Path)).Expect(ExitCode.NotFound);
         Assert.Contains("is larger than", Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
     }
 
@@ -90,8 +90,8 @@ public class ResumeCommandTests(SmallRun run)
 
         foreach (var command in commands)
         {
-            Assert.Empty((await ConsoleRun.Of([.. command, "--runs", run.Root])).Expect(ExitCode.Ok).ErrorLines);
-            Assert.Single((await ConsoleRun.Of([.. command, "--runs", copy.Path])).Expect(ExitCode.Ok).ErrorLines);
+            Assert.Empty((await ConsoleRun.RunAsync([.. command, "--runs", run.Root])).Expect(ExitCode.Ok).ErrorLines);
+            Assert.Single((await ConsoleRun.RunAsync([.. command, "--runs", copy.Path])).Expect(ExitCode.Ok).ErrorLines);
         }
     }
 
@@ -99,10 +99,10 @@ public class ResumeCommandTests(SmallRun run)
     public async Task A_deleted_segment_is_recomputed_identically()
     {
         using var copy = Copy();
-        var before = Files(copy["done"]);
+        var before = HashFiles(copy["done"]);
         File.Delete(Path.Combine(copy["done"], "cells", "part-0.parquet"));
-        (await ConsoleRun.Of("resume", "done", "--runs", copy.Path)).Expect(ExitCode.Ok);
-        Assert.Equal(before, Files(copy["done"]));
+        (await ConsoleRun.RunAsync("resume", "done", "--runs", copy.Path)).Expect(ExitCode.Ok);
+        Assert.Equal(before, HashFiles(copy["done"]));
     }
 
     [Theory]
@@ -116,7 +116,7 @@ public class ResumeCommandTests(SmallRun run)
     {
         using var copy = Copy();
         Flip(Path.Combine(copy["done"], "cells", "part-0.parquet"), 0.4);
-        var ended = (await ConsoleRun.Of([command, "done", .. rest, "--runs", copy.Path])).Expect(ExitCode.NotFound);
+        var ended = (await ConsoleRun.RunAsync([command, "done", .. rest, "--runs", copy.Path])).Expect(ExitCode.NotFound);
         Assert.Equal("", ended.Out);
         Assert.EndsWith("compute it again with: scenariogrid resume done", Assert.Single(ended.ErrorLines),
             StringComparison.Ordinal);
@@ -128,9 +128,9 @@ public class ResumeCommandTests(SmallRun run)
         using var copy = Copy();
         Flip(Path.Combine(copy["done"], "series", "part-0.parquet"), 0.4);
         string[] query = ["query", "done", "select * from series", "--runs", copy.Path];
-        Assert.Single((await ConsoleRun.Of(query)).Expect(ExitCode.NotFound).ErrorLines);
-        (await ConsoleRun.Of("resume", "done", "--runs", copy.Path)).Expect(ExitCode.Ok);
-        (await ConsoleRun.Of(query)).Expect(ExitCode.Ok);
+        Assert.Single((await ConsoleRun.RunAsync(query)).Expect(ExitCode.NotFound).ErrorLines);
+        (await ConsoleRun.RunAsync("resume", "done", "--runs", copy.Path)).Expect(ExitCode.Ok);
+        (await ConsoleRun.RunAsync(query)).Expect(ExitCode.Ok);
     }
 
     [Theory]
@@ -141,27 +141,27 @@ public class ResumeCommandTests(SmallRun run)
     public async Task Damaged_cells_are_recomputed_identically(double where)
     {
         using var copy = Copy();
-        var before = Files(copy["done"]);
+        var before = HashFiles(copy["done"]);
         Flip(Path.Combine(copy["done"], "cells", "part-0.parquet"), where);
-        (await ConsoleRun.Of("resume", "done", "--runs", copy.Path)).Expect(ExitCode.Ok);
-        Assert.Equal(before, Files(copy["done"]));
+        (await ConsoleRun.RunAsync("resume", "done", "--runs", copy.Path)).Expect(ExitCode.Ok);
+        Assert.Equal(before, HashFiles(copy["done"]));
     }
 
     [Fact]
     public async Task Results_that_do_not_match_the_manifest_hash_are_recomputed()
     {
         using var copy = Copy();
-        var before = Files(copy["done"]);
+        var before = HashFiles(copy["done"]);
         var manifest = Path.Combine(copy["done"], "manifest.json");
         var hash = RunManifest.Read(manifest).ResultHash!;
         await File.WriteAllTextAsync(manifest, (await File.ReadAllTextAsync(manifest))
             .Replace(hash, new string('0', hash.Length), StringComparison.Ordinal));
         Assert.Contains("its results hash to", Assert.Single(
-            (await ConsoleRun.Of("show", "done", "--runs", copy.Path)).Expect(ExitCode.NotFound).ErrorLines),
+            (await ConsoleRun.RunAsync("show", "done", "--runs", copy.Path)).Expect(ExitCode.NotFound).ErrorLines),
             StringComparison.Ordinal);
-        Assert.Contains("12 cells in", (await ConsoleRun.Of("resume", "done", "--runs", copy.Path))
+        Assert.Contains("12 cells in", (await ConsoleRun.RunAsync("resume", "done", "--runs", copy.Path))
             .Expect(ExitCode.Ok).Error, StringComparison.Ordinal);
-        Assert.Equal((hash, before), (RunManifest.Read(manifest).ResultHash, Files(copy["done"])));
+        Assert.Equal((hash, before), (RunManifest.Read(manifest).ResultHash, HashFiles(copy["done"])));
     }
 
     /// <summary>Flips one bit at the given fraction of a file's length.</summary>
@@ -181,7 +181,7 @@ public class ResumeCommandTests(SmallRun run)
         var path = Path.Combine(copy["done"], "manifest.json");
         await File.WriteAllTextAsync(
             path, (await File.ReadAllTextAsync(path)).Replace(from, to, StringComparison.Ordinal));
-        var line = Assert.Single((await ConsoleRun.Of("resume", "done", "--runs", copy.Path)).Expect(exit).ErrorLines);
+        var line = Assert.Single((await ConsoleRun.RunAsync("resume", "done", "--runs", copy.Path)).Expect(exit).ErrorLines);
         Assert.Contains(message, line, StringComparison.Ordinal);
     }
 
@@ -191,16 +191,16 @@ public class ResumeCommandTests(SmallRun run)
         using var folder = new TempFolder();
         // A file size limit simulates a full disk. W^X is turned off because the runtime would otherwise map a file for
         // its code pages that exceeds the limit.
-        using var child = Child.Shell("trap '' XFSZ; ulimit -f 100; export DOTNET_EnableWriteXorExecute=0; "
+        using var child = CliProcess.StartShell("trap '' XFSZ; ulimit -f 100; export DOTNET_EnableWriteXorExecute=0; "
             + $"exec $SG run {SmallRun.File} --runs {folder.Path} --id full");
-        var ended = (await child.End()).Expect(ExitCode.CannotWrite);
+        var ended = (await child.WaitForExitAsync()).Expect(ExitCode.CannotWrite);
 
         Assert.Contains("then: scenariogrid resume full", ended.ErrorLines[^1], StringComparison.Ordinal);
         Assert.False(File.Exists(Path.Combine(folder["full"], "report.html")));
         Assert.Empty(Directory.GetFiles(folder["full"], "*.partial", SearchOption.AllDirectories));
         using (JsonDocument.Parse(await File.ReadAllBytesAsync(Path.Combine(folder["full"], "manifest.json"))))
         {
-            (await ConsoleRun.Of("resume", "full", "--runs", folder.Path)).Expect(ExitCode.Ok);
+            (await ConsoleRun.RunAsync("resume", "full", "--runs", folder.Path)).Expect(ExitCode.Ok);
         }
 
         Assert.Equal(RunManifest.Read(Path.Combine(run.Run, "manifest.json")).ResultHash,
@@ -208,7 +208,7 @@ public class ResumeCommandTests(SmallRun run)
     }
 
     /// <summary>Returns the names and hashes of the files that must not depend on interruptions.</summary>
-    internal static string Files(string folder)
+    internal static string HashFiles(string folder)
     {
         var text = new StringBuilder();
         foreach (var file in Directory.GetFiles(Path.Combine(folder, "cells")).Order(StringComparer.Ordinal)

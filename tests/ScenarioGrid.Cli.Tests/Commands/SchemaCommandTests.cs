@@ -54,13 +54,13 @@ public class SchemaCommandTests
     public async Task The_schema_in_the_examples_folder_is_up_to_date()
     {
         var committed = await File.ReadAllTextAsync(Repository.Path("examples", "scenariogrid.schema.json"));
-        var generated = (await ConsoleRun.Of("schema")).Expect(ExitCode.Ok).Out;
+        var generated = (await ConsoleRun.RunAsync("schema")).Expect(ExitCode.Ok).Out;
         Assert.True(committed.ReplaceLineEndings() == generated.ReplaceLineEndings(),
             "regenerate it with: scenariogrid schema > examples/scenariogrid.schema.json");
     }
 
     private static IReadOnlyList<string> Faults(byte[] yaml) =>
-        MiniSchema.Faults(s_schema, Json(SpecReader.Read("f", yaml, new DiagnosticBag())!));
+        MiniSchema.Validate(s_schema, Json(SpecReader.Read("f", yaml, new DiagnosticBag())!));
 
     /// <summary>
     /// Converts YAML to JSON as an editor does. Unquoted numbers and booleans keep their type; all other scalars are

@@ -15,14 +15,14 @@ public class SearchCommandTests(SmallRun run)
     {
         using var folder = new TempFolder();
 
-        var ended = (await ConsoleRun.Of("balance", SmallRun.File, "--runs", folder.Path, "--id", "found"))
+        var ended = (await ConsoleRun.RunAsync("balance", SmallRun.File, "--runs", folder.Path, "--id", "found"))
             .Expect(ExitCode.Ok);
 
         Assert.Contains("the whole grid: 12 cells", ended.Error, StringComparison.Ordinal);
         Assert.Equal([folder["found"]], Directory.GetDirectories(folder.Path));
         Assert.Contains("only: [", await File.ReadAllTextAsync(Path.Combine(folder["found"], "campaign.yaml")),
             StringComparison.Ordinal);
-        (await ConsoleRun.Of("verify", "found", "--runs", folder.Path)).Expect(ExitCode.Ok);
+        (await ConsoleRun.RunAsync("verify", "found", "--runs", folder.Path)).Expect(ExitCode.Ok);
 
         // A grid this small is searched exhaustively, so the results equal those of a normal run bit for bit.
         var found = await ReadRecommendationAsync(folder.Path, "found");
@@ -38,7 +38,7 @@ public class SearchCommandTests(SmallRun run)
         await File.WriteAllTextAsync(file, await File.ReadAllTextAsync(SmallRun.File)
             + "uncertainties: {eth.volatility: [150 %/yr]}\nlimits: [twap.lag.mean < 1 %]\n");
 
-        var ended = (await ConsoleRun.Of("reverse-stress", file, "--cell", "11", "--runs", folder.Path, "-o", "json"))
+        var ended = (await ConsoleRun.RunAsync("reverse-stress", file, "--cell", "11", "--runs", folder.Path, "-o", "json"))
             .Expect(ExitCode.Ok);
 
         using var json = JsonDocument.Parse(ended.Out);
@@ -55,7 +55,7 @@ public class SearchCommandTests(SmallRun run)
     {
         using var folder = new TempFolder();
 
-        var ended = (await ConsoleRun.Of(["reverse-stress", SmallRun.File, "--runs", folder.Path, .. options]))
+        var ended = (await ConsoleRun.RunAsync(["reverse-stress", SmallRun.File, "--runs", folder.Path, .. options]))
             .Expect(ExitCode.Usage);
 
         Assert.StartsWith(message, Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
@@ -64,7 +64,7 @@ public class SearchCommandTests(SmallRun run)
     private static async Task<string> ReadRecommendationAsync(string runs, string id)
     {
         using var folder = await CommonOptions.OpenAsync(runs, id, BuiltInComponents.Catalog);
-        var outcome = Pipeline.Outcome(folder, withSeries: false);
+        var outcome = StoredRun.Analyse(folder, withSeries: false);
         var recommended = outcome.Frontier.Recommendation!.Cell;
         return $"{string.Join(' ', recommended.Settings)}: {string.Join(' ', recommended.Objectives)}";
     }

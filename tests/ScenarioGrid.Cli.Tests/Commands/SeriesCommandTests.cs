@@ -16,7 +16,7 @@ public class SeriesCommandTests
     {
         using var folder = new TempFolder();
         var (eth, btc) = Files(folder);
-        var ended = (await ConsoleRun.Of("series", eth, btc, "-o", "json")).Expect(ExitCode.Ok);
+        var ended = (await ConsoleRun.RunAsync("series", eth, btc, "-o", "json")).Expect(ExitCode.Ok);
         Assert.Contains("btc.csv: dropped 1 of 5 rows", Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
         using var json = JsonDocument.Parse(ended.Out);
         JsonElement Of(string statistic, int file) => json.RootElement.EnumerateArray()
@@ -36,7 +36,7 @@ public class SeriesCommandTests
     {
         using var folder = new TempFolder();
         var (eth, _) = Files(folder);
-        var table = (await ConsoleRun.Of("series", eth, "--to", "1970-01-01 03:00")).Expect(ExitCode.Ok).Out;
+        var table = (await ConsoleRun.RunAsync("series", eth, "--to", "1970-01-01 03:00")).Expect(ExitCode.Ok).Out;
         Assert.Matches("bars +3\n", table);
         Assert.Matches("last bar +1970-01-01 02:00:00\n", table);
         Assert.DoesNotContain("correlation", table, StringComparison.Ordinal);
@@ -46,12 +46,12 @@ public class SeriesCommandTests
     public async Task An_invalid_file_or_date_prints_one_line_and_exits_with_2()
     {
         using var folder = new TempFolder();
-        var none = (await ConsoleRun.Of("series", folder["none.csv"])).Expect(ExitCode.Usage);
+        var none = (await ConsoleRun.RunAsync("series", folder["none.csv"])).Expect(ExitCode.Usage);
         Assert.EndsWith("none.csv: there is no such file", Assert.Single(none.ErrorLines), StringComparison.Ordinal);
         Assert.Empty(none.Out);
 
         var (eth, _) = Files(folder);
-        var date = (await ConsoleRun.Of("series", eth, "--from", "noon")).Expect(ExitCode.Usage);
+        var date = (await ConsoleRun.RunAsync("series", eth, "--from", "noon")).Expect(ExitCode.Usage);
         Assert.Contains("'noon' is not a date; write 2020-03-12", date.Error, StringComparison.Ordinal);
     }
 
@@ -60,14 +60,14 @@ public class SeriesCommandTests
     {
         var wide = Repository.Path("tests", "cases", "prices", "unnamed-index.csv");
         var yahoo = Repository.Path("tests", "cases", "prices", "yfinance.csv");
-        var unnamed = (await ConsoleRun.Of("series", wide)).Expect(ExitCode.Usage);
+        var unnamed = (await ConsoleRun.RunAsync("series", wide)).Expect(ExitCode.Usage);
         Assert.Contains("(columns: WETH, USDC)", unnamed.Error, StringComparison.Ordinal);
 
-        var both = (await ConsoleRun.Of("series", wide, yahoo, "--close", "WETH", "--close", "auto")).Expect(
+        var both = (await ConsoleRun.RunAsync("series", wide, yahoo, "--close", "WETH", "--close", "auto")).Expect(
             ExitCode.Ok);
         Assert.Matches("correlation +1 +1\n", both.Out);
         Assert.Empty(both.Error);
-        (await ConsoleRun.Of("series", wide, "--close", "WETH", "--close", "USDC")).Expect(ExitCode.Usage);
+        (await ConsoleRun.RunAsync("series", wide, "--close", "WETH", "--close", "USDC")).Expect(ExitCode.Usage);
     }
 
     private static (string Eth, string Btc) Files(TempFolder folder)

@@ -13,19 +13,19 @@ public class SubmitCommandTests(SmallRun run)
     [Fact]
     public async Task Submit_without_waiting_prints_only_the_id()
     {
-        await using var cluster = await FakeCluster.Start();
+        await using var cluster = await FakeCluster.StartAsync();
         var ended = (await Submit(cluster, "--no-wait", "--priority", "high", "--block", "128")).Expect(ExitCode.Ok);
         Assert.Equal(["small-01"], ended.OutLines);
         Assert.StartsWith("small-01: 12 cells x 64 paths x 240 ticks", ended.Error, StringComparison.Ordinal);
-        var submission = cluster.Front["small-01"].Submission;
-        Assert.Equal((128, Priority.High, false), (submission.BlockPaths, submission.Priority, submission.Spread));
+        var submission = cluster.Service["small-01"].Submission;
+        Assert.Equal((128, Priority.High, false), (submission.BlockPaths, submission.Priority, submission.IsPartitioned));
         Assert.Equal(await File.ReadAllTextAsync(SmallRun.File), submission.Text);
     }
 
     [Fact]
     public async Task The_JSON_response_is_one_document()
     {
-        await using var cluster = await FakeCluster.Start();
+        await using var cluster = await FakeCluster.StartAsync();
         await Submit(cluster, "--no-wait", "--id", "mine");
         var ended = (await Submit(cluster, "--no-wait", "--id", "mine", "-o", "json")).Expect(ExitCode.Ok);
         using var json = JsonDocument.Parse(ended.Out);
@@ -37,14 +37,14 @@ public class SubmitCommandTests(SmallRun run)
     [Fact]
     public async Task A_submitted_campaign_leaves_the_cells_and_the_output_of_a_local_run()
     {
-        var small = await SmallCampaign.Of(run);
-        await using var cluster = await FakeCluster.Start();
-        cluster.Front.Accepts = s => FakeCampaign.Completed(s, small.Results);
+        var small = await SmallCampaign.ReadAsync(run);
+        await using var cluster = await FakeCluster.StartAsync();
+        cluster.Service.OnSubmit = s => FakeCampaign.Completed(s, small.Results);
         using var folder = new TempFolder();
         var ended = (await Submit(cluster, "--runs", folder.Path)).Expect(ExitCode.Ok);
 
         Assert.Equal("small-01", ended.OutLines[0]);
-        Assert.Equal(run.Ended.OutLines[1..], ended.OutLines[2..]);
+        Assert.Equal(run.Result.OutLines[1..], ended.OutLines[2..]);
         Assert.Contains("small-01 completed in 60 s: 12/12 cells, 0 failed", ended.Error, StringComparison.Ordinal);
         AssertSameCells(run.Run, folder["small-01"]);
         Assert.Equal(
@@ -58,9 +58,9 @@ public class SubmitCommandTests(SmallRun run)
     [Fact]
     public async Task Failed_cells_exit_with_1()
     {
-        var small = await SmallCampaign.Of(run);
-        await using var cluster = await FakeCluster.Start();
-        cluster.Front.Accepts = s => FakeCampaign.Completed(s, small.WithFailed(3));
+        var small = await SmallCampaign.ReadAsync(run);
+        await using var cluster = await FakeCluster.StartAsync();
+        cluster.Service.OnSubmit = s => FakeCampaign.Completed(s, small.WithFailed(3));
         using var folder = new TempFolder();
         var ended = (await Submit(cluster, "--runs", folder.Path)).Expect(ExitCode.Failed);
         Assert.Contains("cell 3 failed: NOT_FINITE: injected by the test", ended.Out, StringComparison.Ordinal);
@@ -70,23 +70,23 @@ public class SubmitCommandTests(SmallRun run)
     [Fact]
     public async Task A_violated_limit_exits_with_99()
     {
-        var small = await SmallCampaign.Of(run);
-        await using var cluster = await FakeCluster.Start();
-        cluster.Front.Accepts = s => FakeCampaign.Completed(s, small.Results);
+        var small = await SmallCampaign.ReadAsync(run);
+        await using var cluster = await FakeCluster.StartAsync();
+        cluster.Service.OnSubmit = s => FakeCampaign.Completed(s, small.Results);
         using var folder = new TempFolder();
         (await Submit(cluster, "--runs", folder.Path, "--set", "limits=[pool.volume.mean > 1B USD]"))
-            .Expect(ExitCode.Threshold);
+            .Expect(ExitCode.LimitViolated);
     }
 
     [Fact]
     public async Task A_cancelled_campaign_exits_with_1_and_shows_its_partial_results()
     {
-        var small = await SmallCampaign.Of(run);
-        await using var cluster = await FakeCluster.Start();
-        cluster.Front.Accepts = s =>
+        var small = await SmallCampaign.ReadAsync(run);
+        await using var cluster = await FakeCluster.StartAsync();
+        cluster.Service.OnSubmit = s =>
         {
             var campaign = FakeCampaign.Running(s);
-            campaign.Bring(small.Results.Take(5));
+            campaign.AddResults(small.Results.Take(5));
             campaign.Status = campaign.Status with { State = CampaignState.Cancelled, Reason = "enough" };
             return campaign;
         };
@@ -99,38 +99,38 @@ public class SubmitCommandTests(SmallRun run)
     [Fact]
     public async Task Ctrl_C_does_not_cancel_the_campaign()
     {
-        await using var cluster = await FakeCluster.Start();
+        await using var cluster = await FakeCluster.StartAsync();
         using var folder = new TempFolder();
-        using var child = Child.Start("submit", SmallRun.File, "--cluster", cluster.Address, "--runs", folder.Path);
-        await child.Says("cells 0/12");
+        using var child = CliProcess.Start("submit", SmallRun.File, "--cluster", cluster.Address, "--runs", folder.Path);
+        await child.WaitForMessageAsync("cells 0/12");
         child.Signal("INT");
-        var ended = (await child.End()).Expect(ExitCode.Interrupted);
+        var ended = (await child.WaitForExitAsync()).Expect(ExitCode.Interrupted);
         Assert.Equal(["small-01"], ended.OutLines);
         Assert.Contains("small-01 is still running; follow it with: scenariogrid watch small-01",
             ended.Error, StringComparison.Ordinal);
-        Assert.DoesNotContain(nameof(ICampaignService.CancelAsync), cluster.Front.Calls);
+        Assert.DoesNotContain(nameof(ICampaignService.CancelAsync), cluster.Service.Calls);
     }
 
     [Fact]
     public async Task Show_completes_the_folder_of_a_killed_submit_with_identical_results()
     {
-        var small = await SmallCampaign.Of(run);
-        await using var cluster = await FakeCluster.Start();
+        var small = await SmallCampaign.ReadAsync(run);
+        await using var cluster = await FakeCluster.StartAsync();
         using var folder = new TempFolder();
-        using (var child = Child.Start("submit", SmallRun.File, "--cluster", cluster.Address, "--runs", folder.Path))
+        using (var child = CliProcess.Start("submit", SmallRun.File, "--cluster", cluster.Address, "--runs", folder.Path))
         {
-            await child.Says("cells 0/12");
-            cluster.Front["small-01"].Bring(small.Results.Take(7).Reverse());
-            await child.Says("cells 7/12");
+            await child.WaitForMessageAsync("cells 0/12");
+            cluster.Service["small-01"].AddResults(small.Results.Take(7).Reverse());
+            await child.WaitForMessageAsync("cells 7/12");
             child.Signal("KILL");
-            Assert.Equal(137, (await child.End()).Exit);
+            Assert.Equal(137, (await child.WaitForExitAsync()).Exit);
         }
 
-        cluster.Front["small-01"].Bring(small.Results.Skip(7));
-        cluster.Front["small-01"].Complete(small.Results);
-        var shown = (await ConsoleRun.Of("show", "small-01", "-c", cluster.Address, "--runs", folder.Path))
+        cluster.Service["small-01"].AddResults(small.Results.Skip(7));
+        cluster.Service["small-01"].Complete(small.Results);
+        var shown = (await ConsoleRun.RunAsync("show", "small-01", "-c", cluster.Address, "--runs", folder.Path))
             .Expect(ExitCode.Ok);
-        Assert.Equal(run.Ended.OutLines[1..], shown.OutLines[1..]);
+        Assert.Equal(run.Result.OutLines[1..], shown.OutLines[1..]);
         AssertSameCells(run.Run, folder["small-01"]);
         Assert.False(Directory.Exists(Path.Combine(folder["small-01"], "journal")));
     }
@@ -138,33 +138,33 @@ public class SubmitCommandTests(SmallRun run)
     [Fact]
     public async Task A_full_disk_exits_with_74_and_show_completes_the_download_later()
     {
-        var small = await SmallCampaign.Of(run);
-        await using var cluster = await FakeCluster.Start();
-        cluster.Front.Accepts = s => FakeCampaign.Completed(s, small.Results);
+        var small = await SmallCampaign.ReadAsync(run);
+        await using var cluster = await FakeCluster.StartAsync();
+        cluster.Service.OnSubmit = s => FakeCampaign.Completed(s, small.Results);
         using var folder = new TempFolder();
-        using (var child = Child.Shell(
+        using (var child = CliProcess.StartShell(
             "trap '' XFSZ; ulimit -f 100; export DOTNET_EnableWriteXorExecute=0; "
             + $"$SG submit {SmallRun.File} --cluster {cluster.Address} --runs {folder.Path}"))
         {
-            var ended = (await child.End()).Expect(ExitCode.CannotWrite);
+            var ended = (await child.WaitForExitAsync()).Expect(ExitCode.CannotWrite);
             Assert.Contains("small-01 is unaffected; free some disk space, then: scenariogrid show small-01",
                 ended.Error,
                 StringComparison.Ordinal);
         }
 
-        (await ConsoleRun.Of("show", "small-01", "-c", cluster.Address, "--runs", folder.Path)).Expect(ExitCode.Ok);
+        (await ConsoleRun.RunAsync("show", "small-01", "-c", cluster.Address, "--runs", folder.Path)).Expect(ExitCode.Ok);
         AssertSameCells(run.Run, folder["small-01"]);
     }
 
     [Fact]
     public async Task A_run_folder_of_another_campaign_is_rejected()
     {
-        var small = await SmallCampaign.Of(run);
-        await using var cluster = await FakeCluster.Start();
-        cluster.Front.Accepts = s => FakeCampaign.Completed(s, small.Results);
+        var small = await SmallCampaign.ReadAsync(run);
+        await using var cluster = await FakeCluster.StartAsync();
+        cluster.Service.OnSubmit = s => FakeCampaign.Completed(s, small.Results);
         using var folder = new TempFolder();
         (await Submit(cluster, "--runs", folder.Path)).Expect(ExitCode.Ok);
-        cluster.Front.Campaigns.Clear();
+        cluster.Service.Campaigns.Clear();
         var ended = (await Submit(cluster, "--runs", folder.Path, "--seed", "8")).Expect(ExitCode.NotFound);
         Assert.Contains("is a run of another campaign file than small-01", ended.Error, StringComparison.Ordinal);
     }
@@ -172,12 +172,12 @@ public class SubmitCommandTests(SmallRun run)
     [Fact]
     public async Task A_run_folder_of_another_engine_is_rejected()
     {
-        var small = await SmallCampaign.Of(run);
-        await using var cluster = await FakeCluster.Start();
-        cluster.Front.Accepts = s => FakeCampaign.Completed(s, small.Results);
+        var small = await SmallCampaign.ReadAsync(run);
+        await using var cluster = await FakeCluster.StartAsync();
+        cluster.Service.OnSubmit = s => FakeCampaign.Completed(s, small.Results);
         using var folder = new TempFolder();
         (await Submit(cluster, "--runs", folder.Path)).Expect(ExitCode.Ok);
-        cluster.Front["small-01"].Status = cluster.Front["small-01"].Status with { Engine = "9.0.0+upgraded" };
+        cluster.Service["small-01"].Status = cluster.Service["small-01"].Status with { Engine = "9.0.0+upgraded" };
 
         var ended = (await Submit(cluster, "--runs", folder.Path)).Expect(ExitCode.NotFound);
 
@@ -187,9 +187,9 @@ public class SubmitCommandTests(SmallRun run)
     [Fact]
     public async Task Results_that_do_not_match_the_audited_hash_get_no_report()
     {
-        var small = await SmallCampaign.Of(run);
-        await using var cluster = await FakeCluster.Start();
-        cluster.Front.Accepts = submission =>
+        var small = await SmallCampaign.ReadAsync(run);
+        await using var cluster = await FakeCluster.StartAsync();
+        cluster.Service.OnSubmit = submission =>
         {
             var campaign = FakeCampaign.Completed(submission, small.Results);
             campaign.Complete(small.WithFailed(3));
@@ -203,8 +203,8 @@ public class SubmitCommandTests(SmallRun run)
         Assert.Empty(Directory.GetFiles(folder["small-01"], "report.*"));
     }
 
-    private static Task<Ended> Submit(FakeCluster cluster, params string[] options) =>
-        ConsoleRun.Of(["submit", SmallRun.File, "--cluster", cluster.Address, .. options]);
+    private static Task<CliResult> Submit(FakeCluster cluster, params string[] options) =>
+        ConsoleRun.RunAsync(["submit", SmallRun.File, "--cluster", cluster.Address, .. options]);
 
     private static void AssertSameCells(string expected, string actual)
     {

@@ -38,16 +38,16 @@ public class TokenCommandTests
         File.SetUnixFileMode(folder["viewer"], UnixFileMode.UserRead | UnixFileMode.GroupRead);
         var ended = (await List(cluster, folder["viewer"])).Expect(ExitCode.Usage);
         Assert.Contains("chmod 600", Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
-        Assert.Empty(cluster.Front.Calls);
+        Assert.Empty(cluster.Service.Calls);
     }
 
     [Fact]
     public async Task A_file_that_receives_a_new_token_is_readable_only_by_its_owner()
     {
         using var folder = new TempFolder();
-        using var created = Child.Shell(
+        using var created = CliProcess.StartShell(
             $"umask 022; $SG token new --name ada --role viewer > {folder["ada"]} 2> {folder["line"]}");
-        (await created.End()).Expect(ExitCode.Ok);
+        (await created.WaitForExitAsync()).Expect(ExitCode.Ok);
         Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(folder["ada"]));
     }
 
@@ -58,11 +58,11 @@ public class TokenCommandTests
     [InlineData("--name", "ada", "--role", "viewer", "--expires", "9999d")]
     [InlineData("--name", "ada", "--role", "viewer", "--expires", "soon")]
     public async Task An_invalid_name_role_or_expiry_is_rejected(params string[] options) =>
-        Assert.Empty((await ConsoleRun.Of(["token", "new", .. options])).Expect(ExitCode.Usage).Out);
+        Assert.Empty((await ConsoleRun.RunAsync(["token", "new", .. options])).Expect(ExitCode.Usage).Out);
 
     private static async Task<FakeCluster> StartWithTokenAsync(TempFolder folder)
     {
-        var created = (await ConsoleRun.Of("token", "new", "--name", "ada", "--role", "viewer", "--expires", "2d"))
+        var created = (await ConsoleRun.RunAsync("token", "new", "--name", "ada", "--role", "viewer", "--expires", "2d"))
             .Expect(ExitCode.Ok);
         var token = Assert.Single(created.OutLines);
         Assert.DoesNotContain(token, created.Error, StringComparison.Ordinal);
@@ -70,15 +70,15 @@ public class TokenCommandTests
         File.SetUnixFileMode(folder["viewer"], UnixFileMode.UserRead | UnixFileMode.UserWrite);
         await File.WriteAllTextAsync(folder["tokens"], created.Error);
         File.SetUnixFileMode(folder["tokens"], UnixFileMode.UserRead | UnixFileMode.UserWrite);
-        return await FakeCluster.Start(tokensFile: folder["tokens"]);
+        return await FakeCluster.StartAsync(tokensFile: folder["tokens"]);
     }
 
-    private static Task<Ended> List(FakeCluster cluster, string token) =>
+    private static Task<CliResult> List(FakeCluster cluster, string token) =>
         With(new() { ["SCENARIOGRID_TOKEN_FILE"] = token }, "list", "-c", cluster.Address);
 
-    private static async Task<Ended> With(Dictionary<string, string> environment, params string[] args)
+    private static async Task<CliResult> With(Dictionary<string, string> environment, params string[] args)
     {
-        using var child = Child.With(environment, args);
-        return await child.End();
+        using var child = CliProcess.StartWith(environment, args);
+        return await child.WaitForExitAsync();
     }
 }

@@ -18,12 +18,12 @@ public class TraceCommandTests(SmallRun run)
     {
         var plan = Plan();
         var values = PathTrace.ComputeValues(plan, 8)[plan.Campaign.Objectives[0].Measure];
-        var ended = (await ConsoleRun.Of("trace", "done", "--runs", run.Root, "--cell", "8")).Expect(ExitCode.Ok);
+        var ended = (await ConsoleRun.RunAsync("trace", "done", "--runs", run.Root, "--cell", "8")).Expect(ExitCode.Ok);
         var worst = Array.IndexOf(values, values.Max());
         Assert.Equal(
             [
                 $"cell 8 (twap.window = 30m, pool.fee = 5 bps), path {worst}: the worst of 64 by oracle lag",
-                .. PathTimeline.Of(plan, 8, worst).Lines,
+                .. PathTimeline.Replay(plan, 8, worst).Lines,
             ],
             ended.OutLines);
         Assert.Empty(ended.ErrorLines);
@@ -36,7 +36,7 @@ public class TraceCommandTests(SmallRun run)
     [InlineData("-o", "table")]
     public async Task Any_tick_option_prints_a_table_of_ticks(params string[] options)
     {
-        var ended = (await ConsoleRun.Of(["trace", SmallRun.File, "--cell", "0", "--path", "0", .. options]))
+        var ended = (await ConsoleRun.RunAsync(["trace", SmallRun.File, "--cell", "0", "--path", "0", .. options]))
             .Expect(ExitCode.Ok);
         Assert.StartsWith("TICK  SECONDS  eth.", ended.Out, StringComparison.OrdinalIgnoreCase);
     }
@@ -46,7 +46,7 @@ public class TraceCommandTests(SmallRun run)
     {
         var plan = Plan();
         var values = PathTrace.ComputeValues(plan, 5);
-        var ended = (await ConsoleRun.Of(
+        var ended = (await ConsoleRun.RunAsync(
             "trace", "done", "--runs", run.Root, "--cell", "5", "--path", "61", "-o", "csv")).Expect(ExitCode.Ok);
 
         Assert.Equal(1 + plan.Campaign.Ticks, ended.OutLines.Length);
@@ -81,7 +81,7 @@ public class TraceCommandTests(SmallRun run)
     {
         var plan = Plan();
         var values = PathTrace.ComputeValues(plan, 8)[plan.Campaign.Objectives[0].Measure];
-        var ended = (await ConsoleRun.Of("trace", SmallRun.File, "--cell", "8", "--ticks", "0..1")).Expect(ExitCode.Ok);
+        var ended = (await ConsoleRun.RunAsync("trace", SmallRun.File, "--cell", "8", "--ticks", "0..1")).Expect(ExitCode.Ok);
         var worst = Array.IndexOf(values, values.Max());
         Assert.Equal(
             string.Create(CultureInfo.InvariantCulture,
@@ -93,7 +93,7 @@ public class TraceCommandTests(SmallRun run)
     public async Task The_median_path_splits_the_paths_into_equal_halves()
     {
         var values = PathTrace.ComputeValues(Plan(), 8)[Plan().Campaign.Objectives[0].Measure];
-        var ended = (await ConsoleRun.Of("trace", "done", "--runs", run.Root, "--cell", "8", "--path", "median"))
+        var ended = (await ConsoleRun.RunAsync("trace", "done", "--runs", run.Root, "--cell", "8", "--path", "median"))
             .Expect(ExitCode.Ok);
         var heading = ended.OutLines[0].Split("path ")[1].Split(':');
         var median = values[int.Parse(heading[0], CultureInfo.InvariantCulture)];
@@ -107,12 +107,12 @@ public class TraceCommandTests(SmallRun run)
     {
         string[] args = ["trace", SmallRun.File, "--cell", "0", "--path", "0", "--instance", "twap", "--ticks",
             "10..12", "-o", "jsonl"];
-        var rows = (await ConsoleRun.Of(args)).Expect(ExitCode.Ok).OutLines;
+        var rows = (await ConsoleRun.RunAsync(args)).Expect(ExitCode.Ok).OutLines;
         Assert.Equal(3, rows.Length);
         Assert.StartsWith("{\"tick\":10,\"seconds\":660,\"twap.", rows[0], StringComparison.Ordinal);
         Assert.DoesNotContain("eth.", rows[0], StringComparison.Ordinal);
 
-        var inner = (await ConsoleRun.Of([.. args, "--state"])).Expect(ExitCode.Ok).OutLines;
+        var inner = (await ConsoleRun.RunAsync([.. args, "--state"])).Expect(ExitCode.Ok).OutLines;
         Assert.True(inner[0].Length > rows[0].Length, "inner state adds columns");
     }
 
@@ -126,7 +126,7 @@ public class TraceCommandTests(SmallRun run)
         "twp")]
     public async Task An_unknown_cell_path_tick_or_instance_is_named_in_the_error(
         string line, int exit, params string[] args) => Assert.Equal(line,
-        Assert.Single((await ConsoleRun.Of(["trace", SmallRun.File, .. args])).Expect(exit).ErrorLines));
+        Assert.Single((await ConsoleRun.RunAsync(["trace", SmallRun.File, .. args])).Expect(exit).ErrorLines));
 
     private static ScenarioPlan Plan() => new(CampaignFile.Read(
         File.ReadAllText(SmallRun.File), BuiltInComponents.Catalog, new DiagnosticBag())!);

@@ -24,7 +24,7 @@ public class ValidateCommandTests
     public async Task A_bad_file_gives_exactly_the_expected_lines_in_half_a_second(string name)
     {
         var file = Path.Combine(BadFolder, name + ".yaml");
-        var ended = (await ConsoleRun.Of("validate", file)).Expect(ExitCode.Usage);
+        var ended = (await ConsoleRun.RunAsync("validate", file)).Expect(ExitCode.Usage);
 
         // The command has compiled the code, so this measures only the work on the file.
         var bytes = await File.ReadAllBytesAsync(file);
@@ -42,14 +42,14 @@ public class ValidateCommandTests
     {
         using var folder = new TempFolder();
         await File.WriteAllBytesAsync(folder["big.yaml"], new byte[300 * 1024]);
-        var ended = (await ConsoleRun.Of("validate", folder["big.yaml"])).Expect(ExitCode.Usage);
+        var ended = (await ConsoleRun.RunAsync("validate", folder["big.yaml"])).Expect(ExitCode.Usage);
         Assert.Equal($"{folder["big.yaml"]}:1:1: SPEC_SIZE: the file has 307200 bytes; the maximum is 262144",
             Assert.Single(ended.ErrorLines));
     }
 
     [Fact]
     public async Task An_endless_device_is_rejected() => Assert.Contains("not a regular file",
-        (await ConsoleRun.Of("validate", "/dev/zero")).Expect(ExitCode.Usage).Error, StringComparison.Ordinal);
+        (await ConsoleRun.RunAsync("validate", "/dev/zero")).Expect(ExitCode.Usage).Error, StringComparison.Ordinal);
 
     [Fact]
     public async Task A_pipe_without_a_writer_does_not_block()
@@ -57,7 +57,7 @@ public class ValidateCommandTests
         using var folder = new TempFolder();
         using var made = Process.Start("mkfifo", [folder["pipe"]]);
         await made.WaitForExitAsync();
-        Assert.Contains("EMPTY", (await ConsoleRun.Of("validate", folder["pipe"])).Expect(ExitCode.Usage).Error,
+        Assert.Contains("EMPTY", (await ConsoleRun.RunAsync("validate", folder["pipe"])).Expect(ExitCode.Usage).Error,
             StringComparison.Ordinal);
     }
 
@@ -67,8 +67,8 @@ public class ValidateCommandTests
         using var folder = new TempFolder();
         var text = await File.ReadAllTextAsync(SmallRun.File);
         await File.WriteAllTextAsync(folder["bad.yaml"], text.Replace("tick:", "tikc:", StringComparison.Ordinal));
-        var plain = (await ConsoleRun.Of("validate", folder["bad.yaml"])).Expect(ExitCode.Usage).ErrorLines;
-        var overridden = (await ConsoleRun.Of(
+        var plain = (await ConsoleRun.RunAsync("validate", folder["bad.yaml"])).Expect(ExitCode.Usage).ErrorLines;
+        var overridden = (await ConsoleRun.RunAsync(
             "validate", folder["bad.yaml"], "--paths", "16", "--set", "description=x")).Expect(ExitCode.Usage)
                 .ErrorLines;
         Assert.Equal(plain, overridden);
@@ -77,19 +77,19 @@ public class ValidateCommandTests
     [Fact]
     public async Task An_error_in_an_override_names_the_override()
     {
-        var ended = (await ConsoleRun.Of("validate", SmallRun.File, "--paths", "0")).Expect(ExitCode.Usage);
+        var ended = (await ConsoleRun.RunAsync("validate", SmallRun.File, "--paths", "0")).Expect(ExitCode.Usage);
         Assert.StartsWith("--set paths:1:1: INT_RANGE", Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task JSON_output_lists_errors_and_warnings()
     {
-        var good = (await ConsoleRun.Of("validate", SmallRun.File, "-o", "json")).Expect(ExitCode.Ok);
+        var good = (await ConsoleRun.RunAsync("validate", SmallRun.File, "-o", "json")).Expect(ExitCode.Ok);
         using var valid = JsonDocument.Parse(good.Out);
         Assert.True(valid.RootElement.GetProperty("valid").GetBoolean());
         Assert.Equal(12, valid.RootElement.GetProperty("cells").GetInt32());
 
-        var bad = (await ConsoleRun.Of(
+        var bad = (await ConsoleRun.RunAsync(
             "validate", Path.Combine(BadFolder, "B13-cycle.yaml"), "-o", "json")).Expect(ExitCode.Usage);
         using var invalid = JsonDocument.Parse(bad.Out);
         var problem = Assert.Single(invalid.RootElement.GetProperty("problems").EnumerateArray());
@@ -99,13 +99,13 @@ public class ValidateCommandTests
 
     [Fact]
     public async Task A_missing_file_is_reported_in_one_line() =>
-        Assert.Equal(["there is no file nowhere.yaml"], (await ConsoleRun.Of("validate", "nowhere.yaml"))
+        Assert.Equal(["there is no file nowhere.yaml"], (await ConsoleRun.RunAsync("validate", "nowhere.yaml"))
             .Expect(ExitCode.Usage).ErrorLines);
 
     [Fact]
     public async Task A_valid_file_is_summarised_on_standard_output()
     {
-        var ended = (await ConsoleRun.Of("validate", SmallRun.File)).Expect(ExitCode.Ok);
+        var ended = (await ConsoleRun.RunAsync("validate", SmallRun.File)).Expect(ExitCode.Ok);
         Assert.Equal($"{SmallRun.File}: valid: 4 instances, 0 shocks, 12 cells x 64 paths x 240 ticks\n", ended.Out);
         Assert.Empty(ended.Error);
     }
@@ -115,7 +115,7 @@ public class ValidateCommandTests
     [InlineData("pol.fee=1 bps", "does not match any key, instance or stress entry")]
     public async Task An_invalid_override_is_rejected(string set, string message)
     {
-        var ended = (await ConsoleRun.Of("validate", SmallRun.File, "--set", set)).Expect(ExitCode.Usage);
+        var ended = (await ConsoleRun.RunAsync("validate", SmallRun.File, "--set", set)).Expect(ExitCode.Usage);
         Assert.Contains(message, Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
     }
 }

@@ -36,11 +36,11 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
         var expected = new ExpectedVerdict(status, exitCode, label, finding);
         string[] campaign = [Repository.Path("tests", "cases", file), "--set", setting, "--id", Id, "--runs", Runs];
 
-        var run = (await ConsoleRun.Of(["run", .. campaign])).Expect(exitCode);
+        var run = (await ConsoleRun.RunAsync(["run", .. campaign])).Expect(exitCode);
 
         Assert.Contains(run.OutLines, line => line.StartsWith(label, StringComparison.Ordinal));
         await AssertRunFolderAsync(expected);
-        (await ConsoleRun.Of("resume", Id, "--runs", Runs)).Expect(exitCode);
+        (await ConsoleRun.RunAsync("resume", Id, "--runs", Runs)).Expect(exitCode);
 
         Directory.Delete(Runs, recursive: true);
         await using var grid = await EmbeddedGrid.StartAsync(BuiltInComponents.Catalog, workers: 1);
@@ -54,10 +54,10 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
     public async Task A_passing_campaign_with_disputed_or_missing_results_has_one_verdict(
         string status, string label, string finding)
     {
-        var campaign = await SmallCampaign.Of(small);
+        var campaign = await SmallCampaign.ReadAsync(small);
         var isDisputed = status == "disputed";
-        await using var cluster = await FakeCluster.Start();
-        cluster.Front.Accepts = submission =>
+        await using var cluster = await FakeCluster.StartAsync();
+        cluster.Service.OnSubmit = submission =>
         {
             var accepted = FakeCampaign.Completed(submission, isDisputed ? campaign.Results : campaign.WithFailed(2));
             accepted.Status.Counts[CounterNames.Disputed] = isDisputed ? 1 : 0;
@@ -68,9 +68,9 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
         await AssertClusterAsync(cluster, [SmallRun.File, "--id", Id, "--runs", Runs], expected);
 
         // Neither resuming the fetched run nor comparing against it may turn it into a pass.
-        (await ConsoleRun.Of("resume", Id, "--runs", Runs)).Expect(ExitCode.Failed);
+        (await ConsoleRun.RunAsync("resume", Id, "--runs", Runs)).Expect(ExitCode.Failed);
         await AssertRunFolderAsync(expected);
-        (await ConsoleRun.Of("compare", $"{Id}:0", $"{Id}:2", "--runs", Runs)).Expect(ExitCode.Failed);
+        (await ConsoleRun.RunAsync("compare", $"{Id}:0", $"{Id}:2", "--runs", Runs)).Expect(ExitCode.Failed);
     }
 
     [Theory]
@@ -81,7 +81,7 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
     {
         var file = Repository.Path("tests", "cases", "attack-too-late.yaml");
 
-        var ended = await ConsoleRun.Of(
+        var ended = await ConsoleRun.RunAsync(
             "reverse-stress", file, "--set", setting, "--set", "uncertainties={pump.budget: [6M USD]}", "--runs", Runs,
             "-o", "json");
 
@@ -91,25 +91,25 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
     [Fact]
     public async Task A_reverse_stress_test_fails_if_a_required_stress_case_fails()
     {
-        var ended = await ConsoleRun.Of(
+        var ended = await ConsoleRun.RunAsync(
             "reverse-stress", VerdictFile, "--cell", "1", "--runs", Runs, "-o", "json",
             "--set", "uncertainties={b.outflow: [310 USD/s, 30000 USD/s]}");
 
-        Assert.Equal("fail", GetStatus(Parse(ended.Expect(ExitCode.Threshold).Out)));
+        Assert.Equal("fail", GetStatus(Parse(ended.Expect(ExitCode.LimitViolated).Out)));
     }
 
     [Fact]
     public async Task Selecting_other_cells_does_not_hide_a_failing_current_configuration()
     {
-        var ended = await ConsoleRun.Of("run", VerdictFile, "--cells", "b.liquidity=20M USD", "--runs", Runs);
+        var ended = await ConsoleRun.RunAsync("run", VerdictFile, "--cells", "b.liquidity=20M USD", "--runs", Runs);
 
-        Assert.Contains(", current)", ended.Expect(ExitCode.Threshold).Out, StringComparison.Ordinal);
+        Assert.Contains(", current)", ended.Expect(ExitCode.LimitViolated).Out, StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task Setting_a_swept_parameter_gives_a_warning()
     {
-        var ended = await ConsoleRun.Of("validate", VerdictFile, "--set", "b.liquidity=20M USD");
+        var ended = await ConsoleRun.RunAsync("validate", VerdictFile, "--set", "b.liquidity=20M USD");
 
         Assert.Contains("--set b.liquidity: SWEPT", ended.Error, StringComparison.Ordinal);
     }
@@ -117,17 +117,17 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
     [Fact]
     public async Task A_submitted_campaign_is_not_mistaken_for_a_local_run_of_the_same_name()
     {
-        (await ConsoleRun.Of("run", VerdictFile, "--set", "current={b.liquidity: 20M USD}", "--runs", Runs))
+        (await ConsoleRun.RunAsync("run", VerdictFile, "--set", "current={b.liquidity: 20M USD}", "--runs", Runs))
             .Expect(ExitCode.Ok);
         await using var grid = await EmbeddedGrid.StartAsync(BuiltInComponents.Catalog, workers: 1);
         await using var cluster = await FakeCluster.StartForAsync(grid.Service);
         string[] submit = ["submit", VerdictFile, "--runs", Runs, "--cluster", cluster.Address];
 
-        var id = (await ConsoleRun.Of(submit)).Expect(ExitCode.Threshold).OutLines[0];
+        var id = (await ConsoleRun.RunAsync(submit)).Expect(ExitCode.LimitViolated).OutLines[0];
 
-        Assert.Equal("fail", GetStatus(Parse((await ConsoleRun.Of("show", id, "--runs", Runs, "-o", "json")).Out)));
-        Assert.Equal(id, (await ConsoleRun.Of([.. submit, "--no-wait"])).OutLines[0]);
-        (await ConsoleRun.Of([.. submit, "--id", "verdict-01"])).Expect(ExitCode.Usage);
+        Assert.Equal("fail", GetStatus(Parse((await ConsoleRun.RunAsync("show", id, "--runs", Runs, "-o", "json")).Out)));
+        Assert.Equal(id, (await ConsoleRun.RunAsync([.. submit, "--no-wait"])).OutLines[0]);
+        (await ConsoleRun.RunAsync([.. submit, "--id", "verdict-01"])).Expect(ExitCode.Usage);
     }
 
     [Fact]
@@ -140,7 +140,7 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
             part.End("interrupted", seconds: 1);
         }
 
-        var shown = await ConsoleRun.Of("show", Id, "--runs", Runs, "-o", "json");
+        var shown = await ConsoleRun.RunAsync("show", Id, "--runs", Runs, "-o", "json");
 
         Assert.Equal("incomplete", GetStatus(Parse(shown.Out)));
         Assert.Equal("incomplete", await GetListedStatusAsync("--runs", Runs));
@@ -163,17 +163,17 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
 
     private static async Task<string?> GetListedStatusAsync(params string[] options)
     {
-        var listed = (await ConsoleRun.Of(["list", "-o", "jsonl", .. options])).Expect(ExitCode.Ok);
+        var listed = (await ConsoleRun.RunAsync(["list", "-o", "jsonl", .. options])).Expect(ExitCode.Ok);
         return GetStatus(Parse(Assert.Single(listed.OutLines)));
     }
 
     private async Task AssertClusterAsync(FakeCluster cluster, string[] campaign, ExpectedVerdict expected)
     {
-        (await ConsoleRun.Of(["submit", .. campaign, "--cluster", cluster.Address])).Expect(expected.ExitCode);
+        (await ConsoleRun.RunAsync(["submit", .. campaign, "--cluster", cluster.Address])).Expect(expected.ExitCode);
         await AssertRunFolderAsync(expected);
         foreach (var command in new[] { "wait", "watch" })
         {
-            var ended = (await ConsoleRun.Of(command, Id, "--cluster", cluster.Address)).Expect(expected.ExitCode);
+            var ended = (await ConsoleRun.RunAsync(command, Id, "--cluster", cluster.Address)).Expect(expected.ExitCode);
             Assert.EndsWith($"status: {expected.Status}", Assert.Single(ended.OutLines), StringComparison.Ordinal);
         }
 
@@ -201,7 +201,7 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
         Assert.Contains($",{expected.Status},", Read("cells.csv"), StringComparison.Ordinal);
         Assert.Equal(expected.Status, await GetListedStatusAsync("--runs", Runs));
 
-        var lines = await ConsoleRun.Of("show", Id, "--runs", Runs, "-o", "jsonl");
+        var lines = await ConsoleRun.RunAsync("show", Id, "--runs", Runs, "-o", "jsonl");
         Assert.Equal(expected.Status, Parse(lines.OutLines[0]).GetProperty("runStatus").GetString());
 
         // Runs that are too large for a report are summarised by this class instead.

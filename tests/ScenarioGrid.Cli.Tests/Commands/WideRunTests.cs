@@ -46,7 +46,7 @@ public sealed class WideRunTests : IDisposable
     {
         var measure = _campaign.Measures.Index().Single(m => m.Item.Name == "twap111.lag").Index;
         var expected = measure * _campaign.Statistics.Count + _campaign.Statistics.Count - 1;
-        var column = ResultTable.Column("twap111.lag", _campaign.Statistics[^1]);
+        var column = ResultTable.GetColumnName("twap111.lag", _campaign.Statistics[^1]);
 
         var ended = await QueryAsync(
             $"select twap0_window, {column.ToUpperInvariant()} * 2, c.\"{column}_ciLo\", count(*) over () "
@@ -92,6 +92,6 @@ public sealed class WideRunTests : IDisposable
             ?? throw new InvalidOperationException(problems.ToString());
     }
 
-    private Task<Ended> QueryAsync(string sql) =>
-        ConsoleRun.Of("query", "wide", sql, "--runs", _folder.Path, "-o", "csv");
+    private Task<CliResult> QueryAsync(string sql) =>
+        ConsoleRun.RunAsync("query", "wide", sql, "--runs", _folder.Path, "-o", "csv");
 }

@@ -12,30 +12,30 @@ public class ClusterCheckTests
     [Fact]
     public async Task An_interrupted_check_is_cancelled_on_the_cluster()
     {
-        await using var cluster = await FakeCluster.Start(new FakeFront { AreChecksEndless = true });
+        await using var cluster = await FakeCluster.StartAsync(new FakeCampaignService { AreChecksEndless = true });
         using var stop = new CancellationTokenSource();
         var terminal = new Terminal(noColor: true);
-        await using var link = await ClusterLink.OpenAsync(ClusterAddress.Parse(cluster.Address), terminal, stop.Token);
+        await using var link = await ClusterConnection.OpenAsync(ClusterAddress.Parse(cluster.Address), terminal, stop.Token);
         var request = new CheckRequest(await File.ReadAllTextAsync(Repository.Path("models", "bridge.yaml")), [], 10);
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(
             () => new ClusterCheck(link, BuiltInComponents.Catalog, terminal).RunAsync(
                 request.ParseModel(), request, _ => stop.Cancel(), stop.Token));
 
-        Assert.Equal(CheckState.Cancelled, cluster.Front.Check!.State);
+        Assert.Equal(CheckState.Cancelled, cluster.Service.Check!.State);
     }
 
     [Fact]
     public async Task A_check_can_be_listed_and_cancelled_by_its_id()
     {
-        await using var cluster = await FakeCluster.Start();
+        await using var cluster = await FakeCluster.StartAsync();
         var owner = new Caller("ann", Role.Submitter);
-        var job = await cluster.Front.SubmitCheckAsync(new CheckRequest("model", [], 10), owner);
+        var job = await cluster.Service.SubmitCheckAsync(new CheckRequest("model", [], 10), owner);
 
-        var listed = (await ConsoleRun.Of("list", "--checks", "-c", cluster.Address, "-o", "csv")).Expect(ExitCode.Ok);
-        (await ConsoleRun.Of("cancel", job.Id, "-c", cluster.Address, "--reason", "too large")).Expect(ExitCode.Ok);
+        var listed = (await ConsoleRun.RunAsync("list", "--checks", "-c", cluster.Address, "-o", "csv")).Expect(ExitCode.Ok);
+        (await ConsoleRun.RunAsync("cancel", job.Id, "-c", cluster.Address, "--reason", "too large")).Expect(ExitCode.Ok);
 
         Assert.StartsWith("check:1,ann,running,", listed.OutLines[1], StringComparison.Ordinal);
-        Assert.Equal((CheckState.Cancelled, "too large"), (cluster.Front.Check!.State, cluster.Front.Check.Reason));
+        Assert.Equal((CheckState.Cancelled, "too large"), (cluster.Service.Check!.State, cluster.Service.Check.Reason));
     }
 }

@@ -21,14 +21,14 @@ internal sealed class FakeCluster : IAsyncDisposable
 
     private FakeCluster(ICampaignService service) => _service = service;
 
-    public FakeFront Front => (FakeFront)_service;
+    public FakeCampaignService Service => (FakeCampaignService)_service;
 
     public string Address { get; private set; } = "";
 
     /// <summary>Starts the API on a free port.</summary>
-    public static async Task<FakeCluster> Start(FakeFront? service = null, string? tokensFile = null)
+    public static async Task<FakeCluster> StartAsync(FakeCampaignService? service = null, string? tokensFile = null)
     {
-        var cluster = new FakeCluster(service ?? new FakeFront());
+        var cluster = new FakeCluster(service ?? new FakeCampaignService());
         await cluster.ListenAsync(0, tokensFile);
         return cluster;
     }
@@ -42,14 +42,14 @@ internal sealed class FakeCluster : IAsyncDisposable
     }
 
     /// <summary>Stops the API, as if its silo had crashed.</summary>
-    public async Task Die()
+    public async Task StopAsync()
     {
         await _app!.DisposeAsync();
         _app = null;
     }
 
     /// <summary>Restarts the API on the same port.</summary>
-    public Task Rise() => ListenAsync(new Uri(Address).Port, null);
+    public Task RestartAsync() => ListenAsync(new Uri(Address).Port, null);
 
     public async ValueTask DisposeAsync()
     {
@@ -70,10 +70,10 @@ internal sealed class FakeCluster : IAsyncDisposable
         builder.Services.AddSingleton(TimeProvider.System);
         builder.Services.AddSingleton(BuiltInComponents.Catalog);
         builder.Services.AddSingleton<StoreProbe>();
-        builder.AddHttpFront(new HttpSettings(IPAddress.Loopback, port, tokensFile));
-        _app = builder.Build().UseHttpFront();
+        builder.AddHttpApi(new HttpSettings(IPAddress.Loopback, port, tokensFile));
+        _app = builder.Build().UseHttpApi();
         await _app.StartAsync();
-        Address = HttpApi.Address(_app)!;
+        Address = HttpApi.GetUrl(_app)!;
     }
 
     private sealed class HealthySilo : ISiloHealth

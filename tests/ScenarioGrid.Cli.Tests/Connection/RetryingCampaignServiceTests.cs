@@ -30,16 +30,16 @@ public class RetryingCampaignServiceTests
     public async Task Waiting_for_a_rate_limit_does_not_count_towards_the_retry_timeout()
     {
         var time = new JumpingTime();
-        var fake = new FakeFront
+        var fake = new FakeCampaignService
         {
-            Before = _ => time.GetElapsedTime(0).TotalSeconds switch
+            BeforeCall = _ => time.GetElapsedTime(0).TotalSeconds switch
             {
                 < 60 => throw new LostConnectionException("rate limit", isBusy: true, TimeSpan.FromSeconds(1)),
                 < 70 => throw new LostConnectionException("connection refused"),
                 _ => Task.CompletedTask,
             },
         };
-        var service = new RetryingCampaignService(fake, "here", ClusterLink.Patience, time, _ => { }, default);
+        var service = new RetryingCampaignService(fake, "here", ClusterConnection.DefaultRetryTimeout, time, _ => { }, default);
 
         Assert.Empty(await service.ListAsync(Caller.Local));
     }
@@ -65,9 +65,9 @@ public class RetryingCampaignServiceTests
     public async Task A_call_whose_response_was_lost_still_succeeds(GridErrorCode rejection)
     {
         var calls = 0;
-        var fake = new FakeFront
+        var fake = new FakeCampaignService
         {
-            Before = _ => calls++ switch
+            BeforeCall = _ => calls++ switch
             {
                 0 => throw new LostConnectionException("no answer in time"),
                 1 => throw new GridException(rejection, "done before"),
@@ -76,7 +76,7 @@ public class RetryingCampaignServiceTests
         };
         fake.Campaigns["a"] = FakeCampaign.Running(new(await File.ReadAllTextAsync(SmallRun.File), 64));
         var service = new RetryingCampaignService(
-            fake, "here", Child.HangLimit, TimeProvider.System, _ => { }, default);
+            fake, "here", CliProcess.HangLimit, TimeProvider.System, _ => { }, default);
         await (rejection == GridErrorCode.NotEnded
             ? service.RetryAsync("a", Caller.Local)
             : service.RemoveAsync("a", Caller.Local));
@@ -113,28 +113,28 @@ public class RetryingCampaignServiceTests
     [Fact]
     public async Task A_call_succeeds_once_the_API_restarts()
     {
-        await using var cluster = await FakeCluster.Start();
-        await cluster.Die();
+        await using var cluster = await FakeCluster.StartAsync();
+        await cluster.StopAsync();
         using var http = new HttpCampaignService([new Uri(cluster.Address)], null);
         var service = new RetryingCampaignService(
             http, cluster.Address, TimeSpan.FromSeconds(30), TimeProvider.System, _ => { }, default);
         var listing = service.ListAsync(Caller.Local);
-        await cluster.Rise();
+        await cluster.RestartAsync();
         Assert.Empty(await listing);
     }
 
     [Fact]
     public async Task An_unexpected_server_exception_is_an_internal_error()
     {
-        await using var cluster = await FakeCluster.Start();
+        await using var cluster = await FakeCluster.StartAsync();
         using var service = new HttpCampaignService([new Uri(cluster.Address)], null);
-        cluster.Front.Before = _ => throw new InvalidOperationException("a bug");
+        cluster.Service.BeforeCall = _ => throw new InvalidOperationException("a bug");
         Assert.Equal(GridErrorCode.Internal,
             (await Assert.ThrowsAsync<GridException>(() => service.ListAsync(Caller.Local))).Code);
     }
 
     private static RetryingCampaignService Front(Func<string, Task> before, CancellationToken stop = default) => new(
-        new FakeFront { Before = before }, "here", s_short, TimeProvider.System, _ => { }, stop)
+        new FakeCampaignService { BeforeCall = before }, "here", s_short, TimeProvider.System, _ => { }, stop)
     {
         MaxRateLimitWait = s_short,
     };

@@ -9,7 +9,7 @@ namespace ScenarioGrid.Cli.Tests.Connection;
 internal sealed record SmallCampaign(CampaignSubmission Submission, IReadOnlyList<CellResult> Results)
 {
     /// <summary>Reads both from a finished run.</summary>
-    public static async Task<SmallCampaign> Of(SmallRun run)
+    public static async Task<SmallCampaign> ReadAsync(SmallRun run)
     {
         using var folder = await RunFolder.OpenAsync(run.Run, BuiltInComponents.Catalog);
         return new SmallCampaign(

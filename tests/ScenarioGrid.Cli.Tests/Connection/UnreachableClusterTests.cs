@@ -11,8 +11,8 @@ public class UnreachableClusterTests
     [Fact]
     public async Task The_error_names_the_address_the_timeout_and_the_remedy()
     {
-        var port = Programs.FreePorts(1)[0];
-        var error = await Assert.ThrowsAsync<ClusterConnectionException>(() => ClusterLink.OpenAsync(
+        var port = Programs.FindFreePorts(1)[0];
+        var error = await Assert.ThrowsAsync<ClusterConnectionException>(() => ClusterConnection.OpenAsync(
             new RedisAddress("127.0.0.1", port, "c", IsTls: false), new Terminal(noColor: true),
             CancellationToken.None, TimeSpan.FromSeconds(1)));
         Assert.Equal((ExitCode.Unreachable, $"no response from redis://127.0.0.1:{port}/c for 1 s: "

@@ -11,14 +11,14 @@ public class DevClusterManagerTests(SmallRun run)
     public async Task Down_without_a_cluster_exits_with_4()
     {
         using var folder = new TempFolder();
-        (await ConsoleRun.Of("cluster", "down", "--dir", folder["none"])).Expect(ExitCode.NotFound);
+        (await ConsoleRun.RunAsync("cluster", "down", "--dir", folder["none"])).Expect(ExitCode.NotFound);
     }
 
     [Fact]
     public async Task Down_deletes_a_stale_state_without_signalling_processes_that_reuse_its_ids()
     {
         using var folder = new TempFolder();
-        var mine = ProcessStamp.Of(Environment.ProcessId)! with { Started = "before" };
+        var mine = ProcessStamp.Find(Environment.ProcessId)! with { Started = "before" };
         new ClusterState
         {
             ClusterId = "laptop",
@@ -26,9 +26,9 @@ public class DevClusterManagerTests(SmallRun run)
             Silos = [new LocalSilo(1, mine, 2, 3, new Uri("http://127.0.0.1:4"), "log")],
         }.Save(folder.Path);
         Assert.Null(ClusterState.Read(folder.Path)!.Address);
-        (await ConsoleRun.Of("cluster", "status", "--dir", folder.Path)).Expect(ExitCode.Unreachable);
+        (await ConsoleRun.RunAsync("cluster", "status", "--dir", folder.Path)).Expect(ExitCode.Unreachable);
 
-        var down = (await ConsoleRun.Of("cluster", "down", "--dir", folder.Path)).Expect(ExitCode.Ok);
+        var down = (await ConsoleRun.RunAsync("cluster", "down", "--dir", folder.Path)).Expect(ExitCode.Ok);
         Assert.Contains("had already exited", down.Error, StringComparison.Ordinal);
         Assert.Null(ClusterState.Read(folder.Path));
     }
@@ -38,7 +38,7 @@ public class DevClusterManagerTests(SmallRun run)
     {
         using var folder = new TempFolder();
         await File.WriteAllTextAsync(folder["cluster.json"], "{\"schema\": 1, \"sto");
-        var ended = (await ConsoleRun.Of("cluster", "down", "--dir", folder.Path)).Expect(ExitCode.Usage);
+        var ended = (await ConsoleRun.RunAsync("cluster", "down", "--dir", folder.Path)).Expect(ExitCode.Usage);
         Assert.Contains("is damaged", Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
     }
 
@@ -46,8 +46,8 @@ public class DevClusterManagerTests(SmallRun run)
     public async Task A_command_that_needs_a_cluster_explains_how_to_start_one()
     {
         using var folder = new TempFolder();
-        using var child = Child.In(folder.Path, "watch", "small-01");
-        var ended = (await child.End()).Expect(ExitCode.Usage);
+        using var child = CliProcess.StartIn(folder.Path, "watch", "small-01");
+        var ended = (await child.WaitForExitAsync()).Expect(ExitCode.Usage);
         Assert.Contains("scenariogrid cluster up", Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
         Assert.NotEmpty(run.Run);
     }

@@ -11,13 +11,13 @@ public class ProcessStampTests
         using var sleeper = Process.Start("sleep", "60")!;
         try
         {
-            var stamp = ProcessStamp.Of(sleeper.Id)!;
+            var stamp = ProcessStamp.Find(sleeper.Id)!;
             Assert.True(stamp.IsAlive);
             var older = stamp with { Started = "before" };
             Assert.False(older.IsAlive);
             older.Signal(ProcessStamp.Kill);
             Assert.False(sleeper.HasExited);
-            Assert.Empty(await Daemon.EndAsync([older], TimeSpan.FromSeconds(5)));
+            Assert.Empty(await Daemon.StopAsync([older], TimeSpan.FromSeconds(5)));
             Assert.True(stamp.IsAlive);
         }
         finally
@@ -30,10 +30,10 @@ public class ProcessStampTests
     public async Task A_process_is_stopped_through_its_stamp()
     {
         using var sleeper = Process.Start("sleep", "60")!;
-        var stamp = ProcessStamp.Of(sleeper.Id)!;
-        Assert.Empty(await Daemon.EndAsync([stamp], TimeSpan.FromSeconds(30)));
+        var stamp = ProcessStamp.Find(sleeper.Id)!;
+        Assert.Empty(await Daemon.StopAsync([stamp], TimeSpan.FromSeconds(30)));
         Assert.False(stamp.IsAlive);
-        Assert.Null(ProcessStamp.Of(sleeper.Id));
+        Assert.Null(ProcessStamp.Find(sleeper.Id));
         await sleeper.WaitForExitAsync();
     }
 
@@ -46,8 +46,8 @@ public class ProcessStampTests
             RedirectStandardOutput = true,
         })!;
         await stubborn.StandardOutput.ReadLineAsync();
-        var stamp = ProcessStamp.Of(stubborn.Id)!;
-        Assert.Equal([stamp], await Daemon.EndAsync([stamp], TimeSpan.FromMilliseconds(300)));
+        var stamp = ProcessStamp.Find(stubborn.Id)!;
+        Assert.Equal([stamp], await Daemon.StopAsync([stamp], TimeSpan.FromMilliseconds(300)));
         await stubborn.WaitForExitAsync();
     }
 
@@ -55,5 +55,5 @@ public class ProcessStampTests
     [InlineData(0)]
     [InlineData(-1)]
     [InlineData(int.MaxValue)]
-    public void An_id_without_a_process_has_no_stamp(int pid) => Assert.Null(ProcessStamp.Of(pid));
+    public void An_id_without_a_process_has_no_stamp(int pid) => Assert.Null(ProcessStamp.Find(pid));
 }

@@ -53,23 +53,23 @@ public class ReadmeWalkTests
     private static bool HasRedis => (Environment.GetEnvironmentVariable("PATH") ?? "").Split(':')
         .Any(f => File.Exists(Path.Combine(f, "redis-server")));
 
-    private static async Task<Ended> Run(TempFolder folder, params string[] args)
+    private static async Task<CliResult> Run(TempFolder folder, params string[] args)
     {
-        using var child = Child.In(folder.Path, args);
-        return await child.End();
+        using var child = CliProcess.StartIn(folder.Path, args);
+        return await child.WaitForExitAsync();
     }
 
     /// <summary>Runs a command that connects as an Orleans client instead of through HTTP.</summary>
-    private static async Task<Ended> RunWithOrleansAsync(TempFolder folder, string state, params string[] args)
+    private static async Task<CliResult> RunWithOrleansAsync(TempFolder folder, string state, params string[] args)
     {
         var store = ClusterState.Read(state)!.Store;
         var variables = new Dictionary<string, string>
         {
             ["SCENARIOGRID_REDIS_PASSWORD_FILE"] = Path.Combine(state, "store.password"),
         };
-        using var child = Child.With(variables,
+        using var child = CliProcess.StartWith(variables,
             [.. args, "--cluster", FormattableString.Invariant($"redis://127.0.0.1:{store.Port}/laptop")]);
-        return await child.End();
+        return await child.WaitForExitAsync();
     }
 
     /// <summary>Stops the cluster and asserts that none of its processes remains.</summary>

@@ -32,7 +32,7 @@ public class TerminalTests
         var values = Enumerable.Range(10, 12).Select(i => $"{i}.5M USD").ToArray();
         string[] headings = ["CELL", .. values.Select((_, i) => $"mean of loss{i}")];
 
-        var lines = Draw(terminal => terminal.Table(headings, [["key", .. values]]));
+        var lines = Draw(terminal => terminal.WriteTable(headings, [["key", .. values]]));
 
         var rows = lines.Where(line => line.Contains("USD", StringComparison.Ordinal)).ToList();
         Assert.All(rows, row => Assert.StartsWith("key ", row, StringComparison.Ordinal));
@@ -43,7 +43,7 @@ public class TerminalTests
     [Fact]
     public void Long_text_wraps_inside_its_column()
     {
-        var lines = Draw(terminal => terminal.Table(
+        var lines = Draw(terminal => terminal.WriteTable(
             ["N", "MEANING"], [["1", "a description that is longer than the terminal is wide"], ["22", ""]]));
 
         Assert.Equal([" N  MEANING", " 1  a description that is longer than", "    the terminal is wide", "22"], lines);
@@ -58,7 +58,7 @@ public class TerminalTests
         {
             terminal.WriteParagraph(StyledText.Bold(Hostile));
             terminal.WriteItem("- ", Hostile);
-            terminal.Table([Hostile], [[Hostile]]);
+            terminal.WriteTable([Hostile], [[Hostile]]);
         });
 
         Assert.Equal(4, lines.Length);

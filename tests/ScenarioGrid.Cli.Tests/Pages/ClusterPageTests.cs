@@ -10,13 +10,13 @@ namespace ScenarioGrid.Cli.Tests.Pages;
 /// <summary>Live updates of the cluster page.</summary>
 public sealed class ClusterPageTests : IAsyncLifetime
 {
-    private readonly FakeFront _service = new();
+    private readonly FakeCampaignService _service = new();
     private PageSite _site = null!;
 
     public async Task InitializeAsync()
     {
         await _service.SubmitAsync(
-            new CampaignSubmission(Encoding.UTF8.GetString(ExampleCampaigns.Read(ExampleCampaigns.First)), 64),
+            new CampaignSubmission(Encoding.UTF8.GetString(ExampleCampaigns.Read(ExampleCampaigns.DefaultName)), 64),
             Caller.Local);
         _site = await PageSite.StartAsync(
             new ClusterRuns(_service, BuiltInComponents.Catalog, "http://grid.example", TimeProvider.System));
@@ -50,7 +50,7 @@ public sealed class ClusterPageTests : IAsyncLifetime
     public async Task Concurrent_requests_share_one_status_query()
     {
         var release = new TaskCompletionSource();
-        _service.Before = name => name == nameof(ICampaignService.GetClusterStatusAsync)
+        _service.BeforeCall = name => name == nameof(ICampaignService.GetClusterStatusAsync)
             ? release.Task : Task.CompletedTask;
         var client = _site.Client;
         var pages = Enumerable.Range(0, 8).Select(_ => client.GetStringAsync("/cluster")).ToArray();

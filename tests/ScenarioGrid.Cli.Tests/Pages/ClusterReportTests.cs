@@ -12,12 +12,12 @@ public sealed class ClusterReportTests(SmallRun run) : IAsyncLifetime
 {
     private const string Id = "small-01";
 
-    private readonly FakeFront _service = new();
+    private readonly FakeCampaignService _service = new();
     private SmallCampaign _small = null!;
 
     public async Task InitializeAsync()
     {
-        _small = await SmallCampaign.Of(run);
+        _small = await SmallCampaign.ReadAsync(run);
         _service.Campaigns[Id] = FakeCampaign.Completed(_small.Submission, _small.Results);
     }
 
@@ -45,10 +45,10 @@ public sealed class ClusterReportTests(SmallRun run) : IAsyncLifetime
         var campaign = FakeCampaign.Running(_small.Submission);
         _service.Campaigns[Id] = campaign;
         var runs = CreateRuns(long.MaxValue);
-        campaign.Bring(_small.Results.Take(5));
+        campaign.AddResults(_small.Results.Take(5));
         var growing = await runs.OpenAsync(Id, Caller.Local, default);
 
-        campaign.Bring(_small.Results.Skip(5));
+        campaign.AddResults(_small.Results.Skip(5));
         campaign.Complete(_small.Results);
         var complete = await runs.OpenAsync(Id, Caller.Local, default);
 
@@ -87,11 +87,11 @@ public sealed class ClusterReportTests(SmallRun run) : IAsyncLifetime
     {
         var runs = CreateRuns(long.MaxValue);
         using var cache = new RunCache(runs, TimeProvider.System);
-        var small = Assert.Single(await runs.AllAsync([], Caller.Local, default));
+        var small = Assert.Single(await runs.ListAsync([], Caller.Local, default));
         var release = new TaskCompletionSource();
-        _service.Before = _ => release.Task;
-        Task<string> Read(string owner, long cells) => cache.OnceAsync(
-            small with { Line = small.Line with { Owner = owner, Cells = cells } }, "text", Caller.Local,
+        _service.BeforeCall = _ => release.Task;
+        Task<string> Read(string owner, long cells) => cache.GetOrComputeAsync(
+            small with { Summary = small.Summary with { Owner = owner, Cells = cells } }, "text", Caller.Local,
             folder => folder.Campaign.Text, default);
 
         Task[] pages = [Read("ada", 5_000), Read("bob", 5_000), Read("cy", 12)];

@@ -9,9 +9,9 @@ namespace ScenarioGrid.Cli.Tests.Pages;
 /// <summary>The campaigns of a cluster as the source of the pages.</summary>
 public sealed class ClusterRunsTests
 {
-    private static readonly string Text = Encoding.UTF8.GetString(ExampleCampaigns.Read(ExampleCampaigns.First));
+    private static readonly string Text = Encoding.UTF8.GetString(ExampleCampaigns.Read(ExampleCampaigns.DefaultName));
 
-    private readonly FakeFront _front = new();
+    private readonly FakeCampaignService _front = new();
 
     [Theory]
     [InlineData("bob", 1)]
@@ -27,9 +27,9 @@ public sealed class ClusterRunsTests
             _front.Campaigns.Clear();
             await runs.StartAsync(text, caller);
             _front["small-01"].Status = _front["small-01"].Status with { SubmittedMs = when };
-            var run = Assert.Single(await runs.AllAsync([], caller, default));
+            var run = Assert.Single(await runs.ListAsync([], caller, default));
 
-            Assert.Equal(text, await board.OnceAsync(run, "text", caller, folder => folder.Campaign.Text, default));
+            Assert.Equal(text, await board.GetOrComputeAsync(run, "text", caller, folder => folder.Campaign.Text, default));
         }
     }
 
@@ -43,8 +43,8 @@ public sealed class ClusterRunsTests
             State = CampaignState.Completed, Passing = 3, Counts = new() { [CounterNames.Disputed] = 2 },
         };
 
-        var run = Assert.Single(await runs.AllAsync([], Caller.Local, default));
+        var run = Assert.Single(await runs.ListAsync([], Caller.Local, default));
 
-        Assert.Equal("? Disputed: silos disagree on 2 of the results", run.Line.Verdict);
+        Assert.Equal("? Disputed: silos disagree on 2 of the results", run.Summary.Verdict);
     }
 }

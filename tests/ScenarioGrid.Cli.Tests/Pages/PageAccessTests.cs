@@ -8,7 +8,7 @@ namespace ScenarioGrid.Cli.Tests.Pages;
 /// <summary>Other users of the machine cannot use the pages of <c>scenariogrid ui</c>.</summary>
 public sealed class PageAccessTests : IAsyncLifetime
 {
-    private readonly FakeFront _service = new();
+    private readonly FakeCampaignService _service = new();
     private PageSite _site = null!;
 
     public async Task InitializeAsync() =>

@@ -35,7 +35,7 @@ internal sealed class PageSite : IAsyncDisposable
     {
         var site = new PageSite(source);
         await site._app.StartAsync();
-        site.Client.BaseAddress = new Uri(HttpApi.Address(site._app)!);
+        site.Client.BaseAddress = new Uri(HttpApi.GetUrl(site._app)!);
         (await site.Client.GetAsync(site.GetLoginUrl("page.css"))).EnsureSuccessStatusCode();
         return site;
     }

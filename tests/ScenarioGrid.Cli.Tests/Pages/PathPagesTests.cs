@@ -17,7 +17,7 @@ public sealed class PathPagesTests : IAsyncLifetime
     {
         _site = await PageSite.StartAsync();
         var file = Path.Combine(AppContext.BaseDirectory, "Campaigns", "crash.yaml");
-        (await ConsoleRun.Of("run", file, "--runs", _site.Root, "--id", "crash")).Expect(ExitCode.Ok);
+        (await ConsoleRun.RunAsync("run", file, "--runs", _site.Root, "--id", "crash")).Expect(ExitCode.Ok);
         Directory.Move(Path.Combine(_site.Root, "crash"), Path.Combine(_site.Root, Hostile));
     }
 

@@ -93,10 +93,10 @@ public sealed class RunPagesTests(SmallRun small) : IAsyncLifetime
     {
         using var run = await RunFolder.OpenAsync(small.Run, BuiltInComponents.Catalog);
 
-        var choice = PathChoice.Of(new ScenarioPlan(run.Campaign), 0, "worst", maxPaths: 5)!;
+        var choice = PathChoice.Select(new ScenarioPlan(run.Campaign), 0, "worst", maxPaths: 5)!;
 
         Assert.InRange(choice.Path, 0, 4);
-        Assert.Contains($"a subset of the {run.Campaign.Paths} paths", choice.Why, StringComparison.Ordinal);
+        Assert.Contains($"a subset of the {run.Campaign.Paths} paths", choice.Reason, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -111,7 +111,7 @@ public sealed class RunPagesTests(SmallRun small) : IAsyncLifetime
     public async Task A_port_in_use_is_reported()
     {
         var port = _site.Client.BaseAddress!.Port.ToString(System.Globalization.CultureInfo.InvariantCulture);
-        var ended = (await ConsoleRun.Of("ui", "--port", port)).Expect(ExitCode.Usage);
+        var ended = (await ConsoleRun.RunAsync("ui", "--port", port)).Expect(ExitCode.Usage);
 
         Assert.StartsWith($"port {port} is in use", ended.Error, StringComparison.Ordinal);
     }
@@ -119,11 +119,11 @@ public sealed class RunPagesTests(SmallRun small) : IAsyncLifetime
     [Fact]
     public async Task Ctrl_C_stops_the_server()
     {
-        using var child = Child.Start("ui", "--port", "0", "--runs", _site.Root);
-        await child.Says("Ctrl-C");
+        using var child = CliProcess.Start("ui", "--port", "0", "--runs", _site.Root);
+        await child.WaitForMessageAsync("Ctrl-C");
         child.Signal("INT");
 
-        Assert.Matches(@"^http://127\.0\.0\.1:\d+/\?secret=[\w-]{43}\n$", (await child.End()).Expect(ExitCode.Ok).Out);
+        Assert.Matches(@"^http://127\.0\.0\.1:\d+/\?secret=[\w-]{43}\n$", (await child.WaitForExitAsync()).Expect(ExitCode.Ok).Out);
     }
 
     private void Copy(string id)

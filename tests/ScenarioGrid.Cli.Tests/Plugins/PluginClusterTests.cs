@@ -31,8 +31,8 @@ public sealed class PluginClusterTests : IDisposable
         string[] show = ["show", "first", "--cluster", cluster.Address, "--runs", _runs["other"]];
 
         (await SubmitAsync(cluster, PluginCopy.Original)).Expect(ExitCode.Ok);
-        var without = (await ConsoleRun.Of(show)).Expect(ExitCode.NotFound);
-        var otherBuild = (await ConsoleRun.Of([.. show, "--plugin", rebuilt.Dll])).Expect(ExitCode.NotFound);
+        var without = (await ConsoleRun.RunAsync(show)).Expect(ExitCode.NotFound);
+        var otherBuild = (await ConsoleRun.RunAsync([.. show, "--plugin", rebuilt.Dll])).Expect(ExitCode.NotFound);
 
         var expected = await CampaignRunner.RunAsync(CampaignLoader.Load(PluginCopy.Campaign, WithPlugin));
         Assert.Equal(expected.ResultHash, RunManifest.Read(Path.Combine(_runs["first"], "manifest.json")).ResultHash);
@@ -73,7 +73,7 @@ public sealed class PluginClusterTests : IDisposable
         await using var silo = await EmbeddedGrid.StartAsync(WithPlugin, 1);
         await using var cluster = await FakeCluster.StartForAsync(silo.Service);
 
-        (await ConsoleRun.Of("submit", SmallRun.File, "--cluster", cluster.Address, "--runs", _runs.Path))
+        (await ConsoleRun.RunAsync("submit", SmallRun.File, "--cluster", cluster.Address, "--runs", _runs.Path))
             .Expect(ExitCode.Ok);
     }
 
@@ -81,10 +81,10 @@ public sealed class PluginClusterTests : IDisposable
     [Trait("Length", "Long")]
     public async Task A_local_cluster_passes_its_plug_ins_to_its_silos_and_is_not_extended_with_others()
     {
-        async Task<Ended> RunAsync(params string[] arguments)
+        async Task<CliResult> RunAsync(params string[] arguments)
         {
-            using var child = Child.In(_runs.Path, arguments);
-            return await child.End();
+            using var child = CliProcess.StartIn(_runs.Path, arguments);
+            return await child.WaitForExitAsync();
         }
 
         try
@@ -101,7 +101,7 @@ public sealed class PluginClusterTests : IDisposable
         }
     }
 
-    private Task<Ended> SubmitAsync(FakeCluster cluster, string plugin, params string[] options) => ConsoleRun.Of(
+    private Task<CliResult> SubmitAsync(FakeCluster cluster, string plugin, params string[] options) => ConsoleRun.RunAsync(
     [
         "submit", PluginCopy.Campaign, "--id", "first", "--cluster", cluster.Address, "--runs", _runs.Path,
         "--plugin", plugin, .. options,

@@ -23,7 +23,7 @@ public sealed class PluginCommandTests : IDisposable
     [Fact]
     public async Task A_campaign_cannot_use_a_kind_whose_plug_in_is_not_loaded()
     {
-        var ended = (await ConsoleRun.Of("validate", PluginCopy.Campaign)).Expect(ExitCode.Usage);
+        var ended = (await ConsoleRun.RunAsync("validate", PluginCopy.Campaign)).Expect(ExitCode.Usage);
 
         Assert.Contains("UNKNOWN_KIND", ended.Error + ended.Out);
     }
@@ -63,7 +63,7 @@ public sealed class PluginCommandTests : IDisposable
             string[] arguments = [.. command, "first", "--runs", _runs.Path];
             (await WithPluginAsync(arguments)).Expect(ExitCode.Ok);
 
-            var without = (await ConsoleRun.Of(arguments)).Expect(ExitCode.NotFound);
+            var without = (await ConsoleRun.RunAsync(arguments)).Expect(ExitCode.NotFound);
             Assert.StartsWith("PLUGIN_MISSING", Assert.Single(without.ErrorLines));
             Assert.Contains($"{PluginCopy.Name}.dll", without.Error);
         }
@@ -75,7 +75,7 @@ public sealed class PluginCommandTests : IDisposable
         (await WithPluginAsync("run", SmallRun.File, "--runs", _runs.Path, "--id", "first")).Expect(ExitCode.Ok);
 
         Assert.Null(Manifest.Plugins);
-        (await ConsoleRun.Of("verify", "first", "--runs", _runs.Path)).Expect(ExitCode.Ok);
+        (await ConsoleRun.RunAsync("verify", "first", "--runs", _runs.Path)).Expect(ExitCode.Ok);
     }
 
     [Theory]
@@ -87,8 +87,8 @@ public sealed class PluginCommandTests : IDisposable
         using var rebuilt = new PluginCopy().Touch(changedFile);
         string[] arguments = ["first", "--runs", _runs.Path, "--plugin", rebuilt.Dll];
 
-        (await ConsoleRun.Of(["show", .. arguments])).Expect(ExitCode.Ok);
-        (await ConsoleRun.Of(["resume", .. arguments])).Expect(ExitCode.Usage);
+        (await ConsoleRun.RunAsync(["show", .. arguments])).Expect(ExitCode.Ok);
+        (await ConsoleRun.RunAsync(["resume", .. arguments])).Expect(ExitCode.Usage);
     }
 
     [Fact]
@@ -98,7 +98,7 @@ public sealed class PluginCommandTests : IDisposable
         await RunAsync("--set", "objectives={robustness: minimise fund.shortfall.mean}");
         using var rebuilt = new PluginCopy().Rename("CarryingCost", "TreasuryCost");
 
-        var ended = await ConsoleRun.Of("show", "first", "--runs", _runs.Path, "--plugin", rebuilt.Dll);
+        var ended = await ConsoleRun.RunAsync("show", "first", "--runs", _runs.Path, "--plugin", rebuilt.Dll);
 
         Assert.StartsWith("LAYOUT_CHANGED", Assert.Single(ended.Expect(ExitCode.NotFound).ErrorLines));
         Assert.Empty(ended.Out);
@@ -116,7 +116,7 @@ public sealed class PluginCommandTests : IDisposable
 
         using var bare = new PluginCopy();
         File.Delete(bare[$"{PluginCopy.Name}.xml"]);
-        var undocumented = (await ConsoleRun.Of([.. command, "--plugin", bare.Dll])).Expect(ExitCode.Ok);
+        var undocumented = (await ConsoleRun.RunAsync([.. command, "--plugin", bare.Dll])).Expect(ExitCode.Ok);
         Assert.Contains("reserve-fund", undocumented.Out);
         Assert.DoesNotContain(Description, undocumented.Out);
         Assert.Contains($"{PluginCopy.Name}.xml is missing", Assert.Single(undocumented.ErrorLines));
@@ -139,7 +139,7 @@ public sealed class PluginCommandTests : IDisposable
         using var copy = new PluginCopy();
 
         var original = (await WithPluginAsync("version")).Expect(ExitCode.Ok);
-        var copied = await ConsoleRun.Of("version", "--plugin", copy.Dll, "--plugin", PluginCopy.Original);
+        var copied = await ConsoleRun.RunAsync("version", "--plugin", copy.Dll, "--plugin", PluginCopy.Original);
 
         Assert.Contains($"{PluginCopy.Name}@", original.Out);
         Assert.Equal(original.Out, copied.Out);
@@ -149,14 +149,14 @@ public sealed class PluginCommandTests : IDisposable
     [Trait("Length", "Long")]
     public async Task The_environment_names_plug_ins_when_the_command_line_does_not()
     {
-        using var child = Child.With(
+        using var child = CliProcess.StartWith(
             new() { [PluginLoader.EnvironmentVariable] = PluginCopy.Original }, "validate", PluginCopy.Campaign);
 
-        (await child.End()).Expect(ExitCode.Ok);
+        (await child.WaitForExitAsync()).Expect(ExitCode.Ok);
     }
 
-    private static Task<Ended> WithPluginAsync(params string[] arguments) =>
-        ConsoleRun.Of([.. arguments, "--plugin", PluginCopy.Original]);
+    private static Task<CliResult> WithPluginAsync(params string[] arguments) =>
+        ConsoleRun.RunAsync([.. arguments, "--plugin", PluginCopy.Original]);
 
     private async Task RunAsync(params string[] options) =>
         (await WithPluginAsync(["run", PluginCopy.Campaign, "--runs", _runs.Path, "--id", "first", .. options]))

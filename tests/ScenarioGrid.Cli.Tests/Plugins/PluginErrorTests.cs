@@ -78,7 +78,7 @@ public sealed class PluginErrorTests : IDisposable
     [Fact]
     public async Task Two_builds_of_one_plug_in_are_rejected()
     {
-        var ended = await ConsoleRun.Of("version", "--plugin", PluginCopy.Original, "--plugin", _plugin.Touch().Dll);
+        var ended = await ConsoleRun.RunAsync("version", "--plugin", PluginCopy.Original, "--plugin", _plugin.Touch().Dll);
 
         Assert.Contains("another build", Assert.Single(ended.Expect(ExitCode.Usage).ErrorLines));
     }
@@ -88,7 +88,7 @@ public sealed class PluginErrorTests : IDisposable
     {
         var missing = _plugin["other.dll"];
 
-        var ended = await ConsoleRun.Of("silo", "--plugin", missing, "--plugin", _plugin.Dll);
+        var ended = await ConsoleRun.RunAsync("silo", "--plugin", missing, "--plugin", _plugin.Dll);
 
         Assert.NotEqual(ExitCode.Ok, ended.Exit);
         Assert.Contains($"plug-in {missing}: ", Assert.Single(ended.ErrorLines));
@@ -96,7 +96,7 @@ public sealed class PluginErrorTests : IDisposable
 
     private static async Task AssertRejectedAsync(string path, params string[] fragments)
     {
-        var ended = (await ConsoleRun.Of("version", "--plugin", path)).Expect(ExitCode.Usage);
+        var ended = (await ConsoleRun.RunAsync("version", "--plugin", path)).Expect(ExitCode.Usage);
 
         var line = Assert.Single(ended.ErrorLines);
         Assert.StartsWith($"plug-in {path}: ", line);

@@ -25,7 +25,7 @@ public sealed class PartitionLossTests
         var service = cluster.Cluster.GetSiloServiceProvider(cluster.Cluster.Silos[0].SiloAddress)
             .GetRequiredService<ICampaignService>();
         var client = new CampaignClient(service, Caller.Local);
-        var campaign = (await client.SubmitAsync(new CampaignSubmission(Text, 64, Spread: true))).Campaign;
+        var campaign = (await client.SubmitAsync(new CampaignSubmission(Text, 64, IsPartitioned: true))).Campaign;
         var results = new List<CellResult>();
         var stopping = Task.CompletedTask;
         using var stop = new CancellationTokenSource(TimeSpan.FromSeconds(120));

@@ -38,7 +38,7 @@ public sealed class StoreLossTests
         });
 
         // The campaign is written directly to the store, so no silo has its plan and each must read its text.
-        var submission = new CampaignSubmission(Text, 64, Id: "job", Spread: isPartitioned);
+        var submission = new CampaignSubmission(Text, 64, Id: "job", IsPartitioned: isPartitioned);
         await new CampaignRepository(cluster.Store, new AdmissionLimits()).AcceptAsync(
             submission, "job", 12, Caller.Local.Name, ClusterVersion.Compute(BuiltInComponents.Catalog));
         var (status, _) = await cluster.Run(submission);

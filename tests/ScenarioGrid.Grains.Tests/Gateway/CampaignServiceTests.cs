@@ -80,7 +80,7 @@ public sealed class CampaignServiceTests : IAsyncLifetime
     {
         var text = ReferenceCampaign.Text(paths: 4096, skipIdle: false) + "\nrareEvent: vaults.badDebt\n";
         var error = await AssertRejected(GridErrorCode.Invalid, () => _cluster.Service.SubmitAsync(
-            new CampaignSubmission(text, 64, Spread: true), Caller.Local));
+            new CampaignSubmission(text, 64, IsPartitioned: true), Caller.Local));
         Assert.Contains("cannot be partitioned across silos", error.Message, StringComparison.Ordinal);
     }
 

@@ -36,7 +36,7 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
     {
         var request = Request(name);
         var model = request.ParseModel();
-        var singleThreaded = Exploration.Run(model, 1, request.StatesMost, 1 << 24, _ => { }, default);
+        var singleThreaded = Exploration.Run(model, 1, request.MaxStates, 1 << 24, _ => { }, default);
         var outcome = await RunCheck(silos.Cluster, request);
 
         Assert.Equal(trace, outcome.Rules[0].Trace.Count);
@@ -76,8 +76,8 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
     [Fact]
     public async Task A_search_that_reaches_the_state_limit_stops_at_the_same_level_as_a_single_thread()
     {
-        var request = Request("two-phase", "n=5") with { StatesMost = 1000 };
-        var singleThreaded = Exploration.Run(request.ParseModel(), 1, request.StatesMost, 1 << 24, _ => { }, default);
+        var request = Request("two-phase", "n=5") with { MaxStates = 1000 };
+        var singleThreaded = Exploration.Run(request.ParseModel(), 1, request.MaxStates, 1 << 24, _ => { }, default);
 
         Assert.False(singleThreaded.IsExhaustive);
         Assert.Equal(Text(singleThreaded), Text(await RunCheck(silos.Cluster, request)));

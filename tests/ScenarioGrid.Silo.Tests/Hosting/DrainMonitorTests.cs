@@ -8,19 +8,19 @@ namespace ScenarioGrid.Silo.Tests.Hosting;
 public sealed class DrainMonitorTests
 {
     private readonly MemoryStore _store = new(TimeProvider.System);
-    private readonly Lifetime _lifetime = new();
+    private readonly FakeLifetime _lifetime = new();
 
     [Fact]
     public async Task A_drain_request_stops_only_the_named_silo_and_is_then_deleted()
     {
         var own = CreateMonitor("s1");
         var other = CreateMonitor("s2");
-        await own.LookAsync();
+        await own.CheckAsync();
         Assert.False(_lifetime.IsStopping);
         Assert.True(await _store.ApplyAsync(new StoreChange(StoreKeys.Drain("s1"), 0, [1])));
-        await other.LookAsync();
+        await other.CheckAsync();
         Assert.False(_lifetime.IsStopping);
-        await own.LookAsync();
+        await own.CheckAsync();
         Assert.True(_lifetime.IsStopping);
         Assert.Null((await _store.ReadAsync(StoreKeys.Drain("s1")))[0].Value);
     }

@@ -47,7 +47,7 @@ public class HealthRoutesTests
         Assert.Equal(200, await GetStatusAsync(server, "ready"));
         time.Advance(TimeSpan.FromSeconds(0.1));
         Assert.Equal(503, await GetStatusAsync(server, "ready"));
-        await server.Services.GetRequiredService<StoreProbe>().AskAsync();
+        await server.Services.GetRequiredService<StoreProbe>().CheckAsync();
         Assert.Equal(200, await GetStatusAsync(server, "ready"));
     }
 
@@ -55,11 +55,11 @@ public class HealthRoutesTests
     public async Task The_health_check_command_exits_with_0_only_for_status_200()
     {
         await using var server = await TestApiServer.StartAsync();
-        Assert.Equal(0, await HealthCheck.AskAsync($"{server.Address}health/live"));
+        Assert.Equal(0, await HealthCheck.RunAsync($"{server.Address}health/live"));
         server.Health.SinceHeartbeatAttempt = TimeSpan.MaxValue;
-        Assert.Equal(1, await HealthCheck.AskAsync($"{server.Address}health/live"));
-        Assert.Equal(1, await HealthCheck.AskAsync("http://127.0.0.1:1/health/live"));
-        Assert.Equal(1, await HealthCheck.AskAsync("not an address"));
+        Assert.Equal(1, await HealthCheck.RunAsync($"{server.Address}health/live"));
+        Assert.Equal(1, await HealthCheck.RunAsync("http://127.0.0.1:1/health/live"));
+        Assert.Equal(1, await HealthCheck.RunAsync("not an address"));
     }
 
     private static async Task<int> GetStatusAsync(TestApiServer server, string probe)

@@ -15,7 +15,7 @@ public sealed class MembershipMonitorTests
 
     private readonly ManualTime _time = new();
     private readonly SiloFence _fence = new();
-    private readonly Lifetime _lifetime = new();
+    private readonly FakeLifetime _lifetime = new();
     private Func<Task<MembershipTableData>> _read = () => Task.FromResult(
         CreateTable(Orleans.Runtime.SiloStatus.Active));
 
@@ -41,7 +41,7 @@ public sealed class MembershipMonitorTests
         Assert.False(_lifetime.IsStopping);
         await CheckAfterAsync(monitor, TimeSpan.FromSeconds(5));
         Assert.True(_lifetime.IsStopping);
-        Assert.Equal(70, shutdown.Code);
+        Assert.Equal(70, shutdown.ExitCode);
     }
 
     [Fact]
@@ -52,7 +52,7 @@ public sealed class MembershipMonitorTests
         _read = () => throw new InvalidOperationException("rejected");
         await CheckAfterAsync(monitor, TimeSpan.FromHours(1));
         Assert.True(_fence.IsFenced);
-        Assert.Equal((false, 0), (_lifetime.IsStopping, shutdown.Code));
+        Assert.Equal((false, 0), (_lifetime.IsStopping, shutdown.ExitCode));
         _read = healthyRead;
         await CheckAfterAsync(monitor, TimeSpan.FromSeconds(5));
         Assert.False(_fence.IsFenced);
@@ -76,7 +76,7 @@ public sealed class MembershipMonitorTests
         _read = healthyRead;
         await CheckAfterAsync(monitor, TimeSpan.FromSeconds(5));
         Assert.Equal(SiloFence.StoreLost, _fence.Reason);
-        Assert.Equal(0, shutdown.Code);
+        Assert.Equal(0, shutdown.ExitCode);
     }
 
     [Fact]
@@ -88,7 +88,7 @@ public sealed class MembershipMonitorTests
             await CheckAfterAsync(monitor, TimeSpan.FromSeconds(5));
         }
 
-        Assert.False(_fence.IsFenced || _lifetime.IsStopping || shutdown.Code != 0);
+        Assert.False(_fence.IsFenced || _lifetime.IsStopping || shutdown.ExitCode != 0);
     }
 
     private static Task<MembershipTableData> NeverCompletesAsync() =>
@@ -103,7 +103,7 @@ public sealed class MembershipMonitorTests
         // A read that never completes times out after 5 s, which count towards the elapsed time.
         var readTimeout = TimeSpan.FromSeconds(5);
         _time.Advance(after - readTimeout);
-        var check = monitor.LookAsync();
+        var check = monitor.CheckAsync();
         if (!check.IsCompleted)
         {
             _time.Advance(readTimeout);
@@ -114,15 +114,15 @@ public sealed class MembershipMonitorTests
         // If the read completed immediately, check again at the end of the same period.
         await check;
         _time.Advance(readTimeout);
-        await monitor.LookAsync();
+        await monitor.CheckAsync();
     }
 
     private async Task<(MembershipMonitor Monitor, SiloShutdown Shutdown)> StartMonitorAsync()
     {
         var table = DispatchProxy.Create<IMembershipTable, Proxy>();
-        ((Proxy)(object)table).Answer = _ => _read();
+        ((Proxy)(object)table).Handler = _ => _read();
         var silo = DispatchProxy.Create<ILocalSiloDetails, Proxy>();
-        ((Proxy)(object)silo).Answer = _ => OwnAddress;
+        ((Proxy)(object)silo).Handler = _ => OwnAddress;
         var shutdown = new SiloShutdown(_lifetime, new ManualTime(), NullLogger<SiloShutdown>.Instance, []);
         var monitor = new MembershipMonitor(
             table, silo, _fence, shutdown, _time, NullLogger<MembershipMonitor>.Instance,
@@ -136,8 +136,8 @@ public sealed class MembershipMonitorTests
     /// <summary>A proxy that passes every call to one function.</summary>
     public class Proxy : DispatchProxy
     {
-        public Func<MethodInfo, object?> Answer { get; set; } = _ => null;
+        public Func<MethodInfo, object?> Handler { get; set; } = _ => null;
 
-        protected override object? Invoke(MethodInfo? targetMethod, object?[]? args) => Answer(targetMethod!);
+        protected override object? Invoke(MethodInfo? targetMethod, object?[]? args) => Handler(targetMethod!);
     }
 }

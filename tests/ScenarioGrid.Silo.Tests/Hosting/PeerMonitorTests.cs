@@ -17,16 +17,16 @@ public sealed class PeerMonitorTests
         var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
         var peer = SiloAddress.New((IPEndPoint)listener.LocalEndpoint, 8);
-        var log = new Lines<PeerMonitor>();
+        var log = new RecordingLogger<PeerMonitor>();
         var monitor = new PeerMonitor(CreateOracle(peer), TimeProvider.System, log);
         await RunChecksAsync(monitor, 3);
-        Assert.Empty(log.All);
+        Assert.Empty(log.Messages);
 
         listener.Stop();
         await RunChecksAsync(monitor, 1);
-        Assert.Empty(log.All);
+        Assert.Empty(log.Messages);
         await RunChecksAsync(monitor, 5);
-        var warning = Assert.Single(log.All);
+        var warning = Assert.Single(log.Messages);
         Assert.StartsWith($"Warning silo {OwnAddress.Endpoint} and silo {peer.Endpoint} cannot reach each other",
             warning,
             StringComparison.Ordinal);
@@ -36,13 +36,13 @@ public sealed class PeerMonitorTests
         await RunChecksAsync(monitor, 2);
         listener.Stop();
         var recovery = $"Information silo {OwnAddress.Endpoint} and silo {peer.Endpoint} can reach each other again";
-        Assert.Equal([warning, recovery], log.All);
+        Assert.Equal([warning, recovery], log.Messages);
     }
 
     [Fact]
     public void An_evicted_silo_is_logged_and_a_graceful_departure_is_not()
     {
-        var log = new Lines<PeerMonitor>();
+        var log = new RecordingLogger<PeerMonitor>();
         using var monitor = new PeerMonitor(CreateOracle(), TimeProvider.System, log);
         var killed = Peer(1);
         var left = Peer(2);
@@ -54,12 +54,12 @@ public sealed class PeerMonitorTests
         }
 
         monitor.SiloStatusChangeNotification(old, SiloStatus.Dead);
-        Assert.Empty(log.All);
+        Assert.Empty(log.Messages);
 
         monitor.SiloStatusChangeNotification(killed, SiloStatus.Active);
         monitor.SiloStatusChangeNotification(killed, SiloStatus.Dead);
         monitor.SiloStatusChangeNotification(killed, SiloStatus.Dead);
-        Assert.StartsWith($"Warning the cluster evicted silo {killed.Endpoint}", Assert.Single(log.All),
+        Assert.StartsWith($"Warning the cluster evicted silo {killed.Endpoint}", Assert.Single(log.Messages),
             StringComparison.Ordinal);
 
         static SiloAddress Peer(int port) => SiloAddress.New(IPAddress.Loopback, port, 8);
@@ -71,14 +71,14 @@ public sealed class PeerMonitorTests
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
-        var log = new Lines<PeerMonitor>();
+        var log = new RecordingLogger<PeerMonitor>();
         var time = new LateTime();
         using var monitor = new PeerMonitor(
             CreateOracle(SiloAddress.New((IPEndPoint)listener.LocalEndpoint, 8)), time, log);
         await RunChecksAsync(monitor, 3);
         time.PendingCallbacks.ForEach(tick => tick());
         Assert.Equal(3, time.Timers);
-        Assert.Empty(log.All);
+        Assert.Empty(log.Messages);
     }
 
     [Fact]
@@ -87,7 +87,7 @@ public sealed class PeerMonitorTests
         var listeners = Enumerable.Range(0, 50).Select(_ => new TcpListener(IPAddress.Loopback, 0)).ToList();
         listeners.ForEach(l => l.Start());
         var peers = listeners.Select(l => SiloAddress.New((IPEndPoint)l.LocalEndpoint, 8)).ToArray();
-        var log = new Lines<PeerMonitor>();
+        var log = new RecordingLogger<PeerMonitor>();
         var monitor = new PeerMonitor(CreateOracle(peers), TimeProvider.System, log);
         var tried = new int[listeners.Count];
         for (var check = 0; check < 4; check++)
@@ -101,7 +101,7 @@ public sealed class PeerMonitorTests
         Assert.All(tried, t => Assert.InRange(t, 1, 2));
         listeners[20].Stop();
         await RunChecksAsync(monitor, 5);
-        Assert.Contains($"silo {peers[20].Endpoint} cannot reach each other", Assert.Single(log.All),
+        Assert.Contains($"silo {peers[20].Endpoint} cannot reach each other", Assert.Single(log.Messages),
             StringComparison.Ordinal);
         listeners.ForEach(l => l.Stop());
     }
@@ -121,14 +121,14 @@ public sealed class PeerMonitorTests
     {
         for (var i = 0; i < times; i++)
         {
-            await monitor.LookAsync(CancellationToken.None);
+            await monitor.CheckAsync(CancellationToken.None);
         }
     }
 
     private static ISiloStatusOracle CreateOracle(params SiloAddress[] peers)
     {
         var silos = DispatchProxy.Create<ISiloStatusOracle, MembershipMonitorTests.Proxy>();
-        ((MembershipMonitorTests.Proxy)(object)silos).Answer = member => member.Name switch
+        ((MembershipMonitorTests.Proxy)(object)silos).Handler = member => member.Name switch
         {
             nameof(ISiloStatusOracle.GetActiveSilos) => (SiloAddress[])[.. peers, OwnAddress],
             _ => OwnAddress,

@@ -61,8 +61,8 @@ public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
     [Fact]
     public async Task A_campaign_submitted_to_one_silo_is_readable_at_the_other_and_matches_the_embedded_grid()
     {
-        using var first = new HttpClient { BaseAddress = new(HttpApi.Address(_silos.First)!) };
-        using var second = new HttpClient { BaseAddress = new(HttpApi.Address(_silos.Second)!) };
+        using var first = new HttpClient { BaseAddress = new(HttpApi.GetUrl(_silos.First)!) };
+        using var second = new HttpClient { BaseAddress = new(HttpApi.GetUrl(_silos.Second)!) };
         using var accepted = await first.PostAsync("/api/v1/campaigns?id=small", new StringContent(Text));
         Assert.Equal(HttpStatusCode.Accepted, accepted.StatusCode);
 
@@ -74,7 +74,7 @@ public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
         Assert.Equal((12, 12, 0), (status.Cells, status.Done, status.Failed));
         Assert.Equal(await ComputeEmbeddedHashAsync(), status.ResultHash);
         Assert.Equal(Text, await second.GetStringAsync("/api/v1/campaigns/small/campaign.yaml"));
-        var page = ResultsWire.Read(await second.GetByteArrayAsync("/api/v1/campaigns/small/results?shard=0"));
+        var page = ShardPageFormat.Read(await second.GetByteArrayAsync("/api/v1/campaigns/small/results?shard=0"));
         Assert.True(page.IsComplete);
         var metrics = await first.GetStringAsync("/metrics");
         Assert.Contains("scenariogrid_leases_total", metrics, StringComparison.Ordinal);
@@ -144,11 +144,11 @@ public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
     [Fact]
     public async Task Grain_storage_accepts_only_registered_types()
     {
-        var state = new GrainState<RetentionState>(new() { Forgotten = 7 });
+        var state = new GrainState<RetentionState>(new() { DeletedCount = 7 });
         var storage = _silos.First.Services.GetRequiredService<IGrainStorage>();
         await storage.WriteStateAsync("kept", GrainId.Create("some", "grain"), state);
         await storage.ReadStateAsync("kept", GrainId.Create("some", "grain"), state);
-        Assert.Equal(7, state.State!.Forgotten);
+        Assert.Equal(7, state.State!.DeletedCount);
         await Assert.ThrowsAnyAsync<Exception>(() => storage.WriteStateAsync(
             "kept", GrainId.Create("some", "stranger"), new GrainState<Unknown>(new())));
 

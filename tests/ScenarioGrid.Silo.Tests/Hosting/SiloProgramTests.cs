@@ -109,7 +109,7 @@ public sealed class SiloProgramTests : IDisposable
             + "user auditor on >auditor ~* &* +@all\n");
         var redis = new RedisServer(redis: true, "--aclfile", users);
         await redis.InitializeAsync();
-        var (token, line) = TokenFile.NewLine("alice", Role.Submitter, DateTimeOffset.UtcNow.AddHours(1));
+        var (token, line) = TokenFile.CreateToken("alice", Role.Submitter, DateTimeOffset.UtcNow.AddHours(1));
         var port = RedisServer.FreePort();
         using var silo = Start(
         [
@@ -121,7 +121,7 @@ public sealed class SiloProgramTests : IDisposable
         ]);
         var log = await ReadLogUntilStartedAsync(silo);
         using var client = new HttpClient { BaseAddress = new($"http://127.0.0.1:{port}") };
-        await Eventually.Holds(async () =>
+        await Eventually.GetAsync(async () =>
             (await client.GetAsync("/health/ready")).StatusCode == HttpStatusCode.OK ? client : null);
         Assert.Equal(HttpStatusCode.Unauthorized, (await client.GetAsync("/api/v1/campaigns")).StatusCode);
         client.DefaultRequestHeaders.Authorization = new("Bearer", token);

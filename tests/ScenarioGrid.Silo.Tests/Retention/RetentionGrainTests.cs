@@ -34,11 +34,11 @@ public sealed class RetentionGrainTests(SiloHostTests.TwoSilos silos) : IClassFi
         await campaigns.SubmitAsync(new CampaignSubmission(Text, 8, Id: "old"), Caller.Local);
         await campaigns.CancelAsync("old", "over", Caller.Local);
         var retention = silos.Second.Services.GetRequiredService<IGrainFactory>().GetGrain<IRetentionGrain>(0);
-        await retention.Keep(TimeSpan.FromDays(1));
+        await retention.SetPeriod(TimeSpan.FromDays(1));
         Assert.Equal(0, await retention.Sweep());
         Assert.Equal("old", (await campaigns.GetStatusAsync("old", Caller.Local)).Campaign);
 
-        await retention.Keep(TimeSpan.FromMilliseconds(1));
+        await retention.SetPeriod(TimeSpan.FromMilliseconds(1));
         var ended = (await campaigns.GetStatusAsync("old", Caller.Local)).EndedMs;
         var store = silos.First.Services.GetRequiredService<IJobStore>();
         for (var poll = 0; poll < 100_000 && await store.GetTimeAsync() <= ended + 1; poll++)
@@ -59,15 +59,15 @@ public sealed class RetentionGrainTests(SiloHostTests.TwoSilos silos) : IClassFi
         await campaigns.SubmitAsync(new CampaignSubmission(Text, 8, Id: "kept"), Caller.Local);
         await campaigns.CancelAsync("kept", "over", Caller.Local);
         var retention = services.GetRequiredService<IGrainFactory>().GetGrain<IRetentionGrain>(0);
-        await retention.Keep(TimeSpan.FromDays(30));
+        await retention.SetPeriod(TimeSpan.FromDays(30));
         var reminders = services.GetRequiredService<IReminderTable>();
         var reminder = Assert.Single((await reminders.ReadRows(retention.GetGrainId())).Reminders);
 
         // Setting the period again, as every starting silo does, must not postpone the reminder.
-        await retention.Keep(TimeSpan.FromDays(31));
+        await retention.SetPeriod(TimeSpan.FromDays(31));
         Assert.Equal(reminder.ETag, Assert.Single((await reminders.ReadRows(retention.GetGrainId())).Reminders).ETag);
 
-        await retention.Keep(TimeSpan.Zero);
+        await retention.SetPeriod(TimeSpan.Zero);
         Assert.Empty((await reminders.ReadRows(retention.GetGrainId())).Reminders);
         await retention.Sweep();
         Assert.Equal("kept", (await campaigns.GetStatusAsync("kept", Caller.Local)).Campaign);
@@ -79,7 +79,7 @@ public sealed class RetentionGrainTests(SiloHostTests.TwoSilos silos) : IClassFi
     {
         var services = silos.First.Services;
         var retention = services.GetRequiredService<IGrainFactory>().GetGrain<IRetentionGrain>(0);
-        await retention.Keep(TimeSpan.FromDays(30));
+        await retention.SetPeriod(TimeSpan.FromDays(30));
         using var service = new RetentionService(
             services.GetRequiredService<IGrainFactory>(),
             services.GetRequiredService<SiloSettings>() with { Retention = TimeSpan.Zero },

@@ -38,7 +38,7 @@ public sealed class SiloSettingsTests : IDisposable
 
         var source = SettingSource.Read([flag], _variables.GetValueOrDefault, ConfigFile);
 
-        Assert.Equal(TimeSpan.FromSeconds(7), SiloSettings.From(source).WindowMost);
+        Assert.Equal(TimeSpan.FromSeconds(7), SiloSettings.From(source).TimeSliceTimeout);
         Assert.EndsWith($"use {newName}", Assert.Single(source.Warnings), StringComparison.Ordinal);
     }
 
@@ -194,13 +194,13 @@ public sealed class SiloSettingsTests : IDisposable
         var source = SettingSource.Read(flags, _variables.GetValueOrDefault, ConfigFile);
         var settings = SiloSettings.From(source);
         Assert.Equal("canary-1", settings.CreateRedisOptions().Password);
-        var table = SettingTable.Of(source, settings);
+        var table = SettingTable.FormatValues(source, settings);
         Assert.DoesNotContain("canary", table, StringComparison.Ordinal);
         Assert.DoesNotContain("canary", settings.ToString(), StringComparison.Ordinal);
         Assert.Matches("(?m)^redisPassword +\\(hidden\\) +redisPasswordFile\\r?$", table);
         Assert.Matches("(?m)^siloPort +11111 +default\\r?$", table);
         Assert.All(Setting.All, s => Assert.Contains(s.Key, table, StringComparison.Ordinal));
-        Assert.All(Setting.All, s => Assert.Contains(s.Environment, SettingTable.Help(), StringComparison.Ordinal));
+        Assert.All(Setting.All, s => Assert.Contains(s.Environment, SettingTable.FormatHelp(), StringComparison.Ordinal));
     }
 
     [SkippableTheory]
@@ -211,7 +211,7 @@ public sealed class SiloSettingsTests : IDisposable
     public void A_password_file_that_other_users_can_read_is_rejected(UnixFileMode mode, bool isAccepted)
     {
         Skip.If(OperatingSystem.IsWindows(), "needs Unix modes");
-        var problem = SecretFile.Problem(WriteSecretFile("x", mode));
+        var problem = SecretFile.CheckPrivate(WriteSecretFile("x", mode));
         Assert.Equal(isAccepted, problem is null);
         Assert.True(isAccepted || problem!.Contains("chmod 600", StringComparison.Ordinal));
     }

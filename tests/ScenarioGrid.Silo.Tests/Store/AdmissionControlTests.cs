@@ -41,7 +41,7 @@ public sealed class AdmissionControlTests(RedisServer server) : IClassFixture<Re
             return store.ApplyAsync(new(StoreKeys.Campaign(record.Id), 0, record.ToBytes(),
                 new StoreEffect.Include(StoreKeys.Campaigns, record.Id)));
         }));
-        var (service, _) = await PlainSilo.Start(store, "silo");
+        var (service, _) = await MinimalSilo.StartAsync(store, "silo");
         var all = await service.ListAsync(new Caller("eve", Role.Operator));
         Assert.Equal((1000, "c1199", "c200"), (all.Length, all[0].Campaign, all[^1].Campaign));
         Assert.Equal(120, (await service.ListAsync(new Caller("bob", Role.Viewer))).Length);

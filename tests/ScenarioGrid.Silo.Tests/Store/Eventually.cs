@@ -7,7 +7,7 @@ internal static class Eventually
     private const int MaxAttempts = 2_400;
 
     /// <summary>Calls a function until it returns a value other than null, and returns that value.</summary>
-    public static async Task<T> Holds<T>(Func<Task<T?>> poll)
+    public static async Task<T> GetAsync<T>(Func<Task<T?>> poll)
         where T : class
     {
         using var ticks = new PeriodicTimer(TimeSpan.FromMilliseconds(50));

@@ -16,7 +16,7 @@ public sealed class LostStoreTests(RedisServer server) : IClassFixture<RedisServ
     public async Task Silos_that_start_after_the_store_was_emptied_still_report_the_loss()
     {
         await using var store = await RedisStore.OpenAsync(RedisOptions.Parse(server.Address), "sg:test:");
-        var (old, oldHeartbeat) = await PlainSilo.Start(store, "old");
+        var (old, oldHeartbeat) = await MinimalSilo.StartAsync(store, "old");
         await new CampaignRepository(store, new AdmissionLimits()).AcceptAsync(
             new("text", 8, Id: "mine"), "n", 1, "ann", "1");
         Assert.Equal("mine", (await old.GetStatusAsync("mine", Ann)).Campaign);
@@ -27,7 +27,7 @@ public sealed class LostStoreTests(RedisServer server) : IClassFixture<RedisServ
         await oldHeartbeat.SendAsync();
         await AssertErrorAsync(GridErrorCode.StoreLost, old, "mine");
 
-        var (next, _) = await PlainSilo.Start(store, "next");
+        var (next, _) = await MinimalSilo.StartAsync(store, "next");
         Assert.Contains(
             "submit it again", await AssertErrorAsync(GridErrorCode.StoreLost, next, "mine"), StringComparison.Ordinal);
         await new CampaignRepository(store, new AdmissionLimits()).AcceptAsync(
@@ -50,7 +50,7 @@ public sealed class LostStoreTests(RedisServer server) : IClassFixture<RedisServ
         var redis = new RedisServer(redis: true, "--appendonly", "no", "--enable-debug-command", "yes");
         await redis.InitializeAsync();
         await using var store = await RedisStore.OpenAsync(RedisOptions.Parse(redis.Address), "sg:test:");
-        var (service, heartbeat) = await PlainSilo.Start(store, "silo");
+        var (service, heartbeat) = await MinimalSilo.StartAsync(store, "silo");
         var campaigns = new CampaignRepository(store, new AdmissionLimits());
         await campaigns.AcceptAsync(new("text", 8, Id: "kept"), "n", 1, "ann", "1");
         await using var admin = await ConnectionMultiplexer.ConnectAsync($"{redis.Address},allowAdmin=true");

@@ -47,12 +47,12 @@ public sealed class RedisSafetyTests
             }
 
             server.Kill();
-            await server.Start();
+            await server.StartAsync();
             await using var redis = await ConnectionMultiplexer.ConnectAsync(options);
-            await Eventually.Holds(async () =>
+            await Eventually.GetAsync(async () =>
                 (await redis.GetServers()[0].InfoRawAsync())!.Contains("\nloading:0") ? redis : null);
 
-            Assert.Contains("users.acl", await RedisSafety.ProblemAsync(redis), StringComparison.Ordinal);
+            Assert.Contains("users.acl", await RedisSafety.CheckAsync(redis), StringComparison.Ordinal);
         }
         finally
         {
@@ -75,17 +75,17 @@ public sealed class RedisSafetyTests
         var server = new RedisServer();
         await server.InitializeAsync();
         await using var redis = await ConnectionMultiplexer.ConnectAsync(RedisOptions.Parse(server.Address));
-        var log = new Lines<RedisSafetyMonitor>();
+        var log = new RecordingLogger<RedisSafetyMonitor>();
         var monitor = new RedisSafetyMonitor(redis, TimeProvider.System, log);
-        await monitor.LookAsync();
-        Assert.Empty(log.All);
+        await monitor.CheckAsync();
+        Assert.Empty(log.Messages);
         await redis.GetServers()[0].ConfigSetAsync("maxmemory-policy", "volatile-lru");
-        await monitor.LookAsync();
-        await monitor.LookAsync();
-        Assert.StartsWith("Critical UNSAFE_STORE: ", Assert.Single(log.All), StringComparison.Ordinal);
+        await monitor.CheckAsync();
+        await monitor.CheckAsync();
+        Assert.StartsWith("Critical UNSAFE_STORE: ", Assert.Single(log.Messages), StringComparison.Ordinal);
         await redis.GetServers()[0].ConfigSetAsync("maxmemory-policy", "noeviction");
-        await monitor.LookAsync();
-        Assert.Equal(2, log.All.Count);
+        await monitor.CheckAsync();
+        Assert.Equal(2, log.Messages.Count);
         await server.DisposeAsync();
     }
 
@@ -95,7 +95,7 @@ public sealed class RedisSafetyTests
         try
         {
             await using var redis = await ConnectionMultiplexer.ConnectAsync(RedisOptions.Parse(server.Address));
-            return await RedisSafety.ProblemAsync(redis);
+            return await RedisSafety.CheckAsync(redis);
         }
         finally
         {

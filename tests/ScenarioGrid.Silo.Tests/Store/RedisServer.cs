@@ -48,7 +48,7 @@ public sealed class RedisServer : IAsyncLifetime
     /// <summary>The address in the form host:port.</summary>
     public string Address => $"127.0.0.1:{Port}";
 
-    public Task InitializeAsync() => Start();
+    public Task InitializeAsync() => StartAsync();
 
     public Task DisposeAsync()
     {
@@ -58,7 +58,7 @@ public sealed class RedisServer : IAsyncLifetime
     }
 
     /// <summary>Starts the server with its existing data, and waits until it responds.</summary>
-    public async Task Start()
+    public async Task StartAsync()
     {
         _process = Process.Start(_isRedis ? Redis() : Garnet())!;
         using var ticks = new PeriodicTimer(TimeSpan.FromMilliseconds(50));

@@ -18,7 +18,7 @@ public class StoreProgramTests
             await using var store = await RedisStore.OpenAsync(RedisOptions.Parse(server.Address), "sg:test:");
             Assert.True(await store.ApplyAsync(new("r", 0, [1, 0, 2], new StoreEffect.Include("s", "m"))));
             Assert.Equal(0, server.Terminate());
-            await server.Start();
+            await server.StartAsync();
             await using var again = await RedisStore.OpenAsync(RedisOptions.Parse(server.Address), "sg:test:");
             Assert.Equal([1, 0, 2], (await again.ReadAsync("r"))[0].Value!);
             Assert.Equal(["m"], await again.GetMembersAsync("s"));

@@ -22,7 +22,7 @@ public sealed class StoredRecordTests
     {
         const string stored = """{"Text":"a: b","Constants":["n=7"],"StatesMost":1000}""";
 
-        Assert.Equal(1000, JsonSerializer.Deserialize<CheckRequest>(stored)!.StatesMost);
+        Assert.Equal(1000, JsonSerializer.Deserialize<CheckRequest>(stored)!.MaxStates);
     }
 
     [Theory]

@@ -15,7 +15,7 @@ public class MarginBandsTests
     {
         var data = new ReportData(CampaignRuns.RunAllCells(CampaignRuns.Read("dydx-2023") with { Paths = 64 }));
         double Mean(long cell, string measure) =>
-            data.EstimateOf(cell, data.Campaign.IndexOfMeasure(measure), "mean")!.Value.Value;
+            data.GetEstimate(cell, data.Campaign.IndexOfMeasure(measure), "mean")!.Value.Value;
         Assert.All(data.Cells, cell =>
         {
             Assert.InRange(Mean(cell.Index, "perp.insuranceDraw"), 9e6 / 3, 9e6 * 3);

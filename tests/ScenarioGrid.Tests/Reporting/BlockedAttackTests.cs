@@ -10,7 +10,7 @@ public class BlockedAttackTests
     public void An_attack_that_arbitrage_hides_is_reported_with_a_remedy()
     {
         var data = new ReportData(CampaignRuns.RunAllCells(CampaignRuns.Read("disarmed-venue")));
-        Assert.Equal((0, true), (data.Judged!.Index, data.Judged.Passes));
+        Assert.Equal((0, true), (data.Reported!.Index, data.Reported.Passes));
         Assert.Matches("^pump never started: .*pool.arbitrageTiming: next-tick", Assert.Single(GetSentences(data)));
         Assert.Equal(1, Mean(data, cell: 1, "pump.success"));
         Assert.False(data.Cells[1].Passes);
@@ -20,7 +20,7 @@ public class BlockedAttackTests
     public void The_expected_cost_of_an_attack_allows_for_arbitrage()
     {
         var data = new ReportData(CampaignRuns.RunAllCells(CampaignRuns.Read("disarmed-plan")));
-        Assert.False(data.Judged!.Passes);
+        Assert.False(data.Reported!.Passes);
         Assert.Empty(GetSentences(data));
         Assert.Equal(1, Mean(data, cell: 0, "pump.success"));
         Assert.Equal(Mean(data, cell: 0, "pump.cost"), Mean(data, cell: 0, "pump.expectedCost"), 5000.0);
@@ -106,7 +106,7 @@ public class BlockedAttackTests
     {
         var data = new ReportData(CampaignRuns.RunAllCells(CampaignRuns.Read("thin-pool")));
         Assert.InRange(Mean(data, cell: 0, "lender.attackBadDebt"), 110e6 / 3, 116e6 * 3);
-        Assert.NotEqual(0, data.Judged!.Index);
+        Assert.NotEqual(0, data.Reported!.Index);
         var finding = Assert.Single(data.Assessment.Findings, found => found.Code == FindingCode.AttackOverBudget);
         Assert.Equal("mango-twap-manipulation", finding.Subject);
         Assert.Equal(23e6, finding.Figures["cost"], 0.5e6);
@@ -115,7 +115,7 @@ public class BlockedAttackTests
     }
 
     private static double Mean(ReportData data, long cell, string measure) =>
-        data.EstimateOf(cell, data.Campaign.IndexOfMeasure(measure), "mean")!.Value.Value;
+        data.GetEstimate(cell, data.Campaign.IndexOfMeasure(measure), "mean")!.Value.Value;
 
     private static List<string> GetSentences(ReportData data) => data.GetSentences(
         FindingCode.AttackHiddenByArbitrage, FindingCode.AttackExceedsHorizon, FindingCode.AttackOverBudget,

@@ -11,7 +11,7 @@ public class BoundaryOptimumTests
     [Theory]
     [InlineData(0, Change.Worse, "below 1 minute and the liquidation threshold of vaults below 70 %.")]
     [InlineData(53, Change.Worse, "above 12 hours and the liquidation threshold of vaults above 90 %.")]
-    [InlineData(0, Change.WithinNoise, null)]
+    [InlineData(0, Change.NotSignificant, null)]
     [InlineData(0, Change.Better, null)]
     [InlineData(9, Change.Worse, null)]
     public void A_boundary_is_reported_only_if_the_last_step_was_an_improvement(int cell, Change back, string? ending)

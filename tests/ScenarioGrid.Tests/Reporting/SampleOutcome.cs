@@ -22,7 +22,7 @@ internal static class SampleOutcome
     /// <summary>
     /// The same grid with a preset on it (cell 9), a preset off it (54) and a current configuration (55).
     /// </summary>
-    public static RunOutcome Packages() => Of([Window(9), Threshold(6)], withPresets: true);
+    public static RunOutcome WithPresets() => Of([Window(9), Threshold(6)], withPresets: true);
 
     public static RunOutcome OneAxis() => Of([Window(8)]);
 
@@ -35,7 +35,7 @@ internal static class SampleOutcome
     public static RunOutcome Sampled() => Of([Window(9), Threshold(6), Capital()], design: Design.Sobol, points: 128);
 
     /// <summary>Adds stress cases to the recommended cell, each with a given margin to the first limit.</summary>
-    public static RunOutcome In(RunOutcome outcome, params (string Name, double Margin)[] cases)
+    public static RunOutcome AddStressCases(RunOutcome outcome, params (string Name, double Margin)[] cases)
     {
         var choice = outcome.Frontier.Recommendation!;
         var cell = choice.Cell with

@@ -13,7 +13,7 @@ public class WordingSnapshotTests
     [Fact]
     public Task The_markdown_report_matches_the_snapshot()
     {
-        var outcome = SampleOutcome.In(SampleOutcome.Packages(), ("thinner pools", 0.2), ("a larger budget", -0.4));
+        var outcome = SampleOutcome.AddStressCases(SampleOutcome.WithPresets(), ("thinner pools", 0.2), ("a larger budget", -0.4));
         return VerifyText(Write("md", AddFeedback(outcome)), "markdown-report");
     }
 
@@ -28,7 +28,7 @@ public class WordingSnapshotTests
     [Fact]
     public Task The_reference_pages_match_the_snapshot()
     {
-        var pages = MarkdownPages.All(new ComponentCatalog(typeof(SampleMarket).Assembly));
+        var pages = MarkdownPages.RenderAll(new ComponentCatalog(typeof(SampleMarket).Assembly));
         string[] kinds = ["sample-market", "sample-vaults", "sample-crash"];
         return VerifyText(string.Join('\n', kinds.Select(kind => pages[$"{kind}.md"])), "explain");
     }
@@ -38,7 +38,7 @@ public class WordingSnapshotTests
         var cell = outcome.Frontier.Recommendation!.Cell.Index;
         var liquidated = new LoopEffect(30e6, 6e6, 20e6);
         var badDebt = new LoopEffect(5.4e6, 0, 5e6);
-        return outcome with { Loops = [new FeedbackAttribution(cell, "vaults", liquidated, badDebt)] };
+        return outcome with { Feedback = [new FeedbackAttribution(cell, "vaults", liquidated, badDebt)] };
     }
 
     private static string Write(string format, RunOutcome outcome) =>

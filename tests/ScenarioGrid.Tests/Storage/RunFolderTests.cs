@@ -32,7 +32,7 @@ public sealed class RunFolderTests : IDisposable
     public async Task Results_that_were_stored_under_other_measure_names_are_rejected()
     {
         using var folder = RunFolder.Create(_root, "run", s_campaign, 64, DateTime.UnixEpoch);
-        folder.Add([.. Enumerable.Range(0, RunFolder.PartCells).Select(c => Good(c))]);
+        folder.Add([.. Enumerable.Range(0, RunFolder.CellsPerShard).Select(c => Good(c))]);
         var reordered = s_campaign with { Measures = [.. s_campaign.Measures.Reverse()] };
 
         await Assert.ThrowsAsync<InvalidDataException>(
@@ -53,7 +53,7 @@ public sealed class RunFolderTests : IDisposable
             }
         }).ToList();
         var folder = Assert.Single(made, f => f is not null)!;
-        Assert.True(RunFolder.IsHeld(folder.FullPath));
+        Assert.True(RunFolder.IsLocked(folder.FullPath));
         folder.Dispose();
         Assert.Equal([Path.Combine(_root, "one")], Directory.GetFileSystemEntries(_root));
     }
@@ -140,7 +140,7 @@ public sealed class RunFolderTests : IDisposable
     {
         var path = Path.Combine(_root, "large");
         using (var folder = RunFolder.Create(
-            _root, "large", Read(RunFolder.KeptCellsMost + 1), 64, DateTime.UnixEpoch))
+            _root, "large", Read(RunFolder.MaxCellsInMemory + 1), 64, DateTime.UnixEpoch))
         {
             folder.Add([.. Enumerable.Range(0, 512).Select(c => Good(c))]);
         }
@@ -172,7 +172,7 @@ public sealed class RunFolderTests : IDisposable
     [Fact]
     public async Task A_large_run_reads_its_results_from_disk()
     {
-        var large = Read(RunFolder.KeptCellsMost + 1);
+        var large = Read(RunFolder.MaxCellsInMemory + 1);
         using (var folder = RunFolder.Create(_root, "large", large, 64, DateTime.UnixEpoch))
         {
             Assert.True(folder.IsLarge);

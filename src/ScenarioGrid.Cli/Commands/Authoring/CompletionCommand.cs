@@ -53,7 +53,7 @@ public static class CompletionCommand
         {
             shell,
         };
-        command.SetAction(parsed => Terminal.Line(parsed.GetValue(shell) switch
+        command.SetAction(parsed => Terminal.WriteLine(parsed.GetValue(shell) switch
         {
             "zsh" => Zsh,
             "fish" => Fish,

@@ -38,7 +38,7 @@ public static class ExplainCommand
             if (parsed.GetValue(pages) is { } folder)
             {
                 folder.Create();
-                foreach (var (file, text) in MarkdownPages.All(parsed.GetDocumentedCatalog()))
+                foreach (var (file, text) in MarkdownPages.RenderAll(parsed.GetDocumentedCatalog()))
                 {
                     File.WriteAllText(Path.Combine(folder.FullName, file), text);
                 }
@@ -49,8 +49,8 @@ public static class ExplainCommand
             var glossary = new Glossary(parsed.GetDocumentedCatalog());
             var page = parsed.GetValue(name) is { Length: > 0 } asked
                 ? glossary.Find(GetCurrentName(asked)) ?? throw new CommandException(
-                    ExitCode.NotFound, glossary.Missing(asked))
-                : glossary.All();
+                    ExitCode.NotFound, glossary.DescribeUnknownName(asked))
+                : glossary.GetIndex();
             page.Print(parsed.GetValue(output)!, new Terminal(parsed.GetValue(noColor)));
         });
         return command;

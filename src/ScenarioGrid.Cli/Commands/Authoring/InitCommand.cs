@@ -18,7 +18,7 @@ public static class InitCommand
         {
             Description = "Template to start from: " + string.Join(", ", ExampleCampaigns.Names),
             HelpName = "template",
-            DefaultValueFactory = _ => ExampleCampaigns.First,
+            DefaultValueFactory = _ => ExampleCampaigns.DefaultName,
         };
         template.CompletionSources.Add(_ => ExampleCampaigns.Names);
         var folder = new Option<string>("--dir")
@@ -54,7 +54,7 @@ public static class InitCommand
         var schema = Path.Combine(folder, "scenariogrid.schema.json");
         foreach (var file in (string[])[campaign, schema])
         {
-            CommonOptions.Check(!File.Exists(file),
+            CommonOptions.Require(!File.Exists(file),
                 $"{file} exists and is not overwritten; choose another folder with --dir");
         }
 
@@ -62,8 +62,8 @@ public static class InitCommand
         AtomicFile.Write(schema,
             s => s.Write(System.Text.Encoding.UTF8.GetBytes(XmlDocs.CreateSchema(catalog) + "\n")));
         AtomicFile.Write(campaign, s => s.Write(ExampleCampaigns.Read(template)));
-        Terminal.Line(campaign);
-        Terminal.Line(schema);
-        new Terminal(noColor: true).Note($"next: scenariogrid plan {campaign} | scenariogrid run {campaign}");
+        Terminal.WriteLine(campaign);
+        Terminal.WriteLine(schema);
+        new Terminal(noColor: true).WriteMessage($"next: scenariogrid plan {campaign} | scenariogrid run {campaign}");
     }
 }

@@ -74,20 +74,20 @@ public static class PlanCommand
             _ => string.Join(" x ", plan.Cells.SweptAxes.Select(a => Text($"{a.Name} {a.Levels}"))),
         } + string.Concat(named.Take(MaxCellsShown)) + (named.Count > MaxCellsShown ? ", ..." : "");
         var tick = QuantityFormat.Text(campaign.TickSeconds, Second.Info);
-        var work = Text($"{Terminal.Short(PathTicks(plan))} path-ticks of {cost.SecondsPerPathTick * 1e9:0} ns");
+        var work = Text($"{Terminal.FormatCount(PathTicks(plan))} path-ticks of {cost.SecondsPerPathTick * 1e9:0} ns");
         var cores = Text($"{parallel} of {Environment.ProcessorCount} cores");
         terminal.WriteParagraph(StyledText.Bold(campaign.Name));
         terminal.WriteItem("cells      ", Text($"{plan.Cells.Count:N0}  ({design})"));
-        Terminal.Line(Text($"paths      {campaign.PathsText} per cell, in blocks of {plan.BlockPaths}"));
-        Terminal.Line(Text($"ticks      {campaign.Ticks:N0} of {tick}"));
-        Terminal.Line(Text($"instances  {campaign.Instances.Count}, and {campaign.Shocks.Count} shocks"));
-        Terminal.Line($"memory     {FormatBytes(cost.Bytes)} per worker");
-        terminal.WriteItem("time       ", $"{Terminal.Duration(seconds)} on {cores} ({work})");
-        Terminal.Line();
+        Terminal.WriteLine(Text($"paths      {campaign.PathsText} per cell, in blocks of {plan.BlockPaths}"));
+        Terminal.WriteLine(Text($"ticks      {campaign.Ticks:N0} of {tick}"));
+        Terminal.WriteLine(Text($"instances  {campaign.Instances.Count}, and {campaign.Shocks.Count} shocks"));
+        Terminal.WriteLine($"memory     {FormatBytes(cost.Bytes)} per worker");
+        terminal.WriteItem("time       ", $"{Terminal.FormatDuration(seconds)} on {cores} ({work})");
+        Terminal.WriteLine();
     }
 
     private static void PrintJson(
-        ScenarioPlan plan, RunCost cost, int parallel, double seconds) => JsonOut.Print(json =>
+        ScenarioPlan plan, RunCost cost, int parallel, double seconds) => JsonOutput.Print(json =>
     {
         json.WriteString("campaign", plan.Campaign.Name);
         json.WriteNumber("cells", plan.Cells.Count);
@@ -126,7 +126,7 @@ public static class PlanCommand
 
         if (plan.Cells.Count > MaxCellsShown)
         {
-            terminal.Note(Text($"showing {MaxCellsShown} of {plan.Cells.Count:N0} cells"));
+            terminal.WriteMessage(Text($"showing {MaxCellsShown} of {plan.Cells.Count:N0} cells"));
         }
     }
 

@@ -13,7 +13,7 @@ public static class SchemaCommand
         var command = new Command("schema",
             "Print the JSON Schema of campaign files, for editors.\n\n"
             + "Example: scenariogrid schema > scenariogrid.schema.json");
-        command.SetAction(parsed => Terminal.Line(XmlDocs.CreateSchema(parsed.GetDocumentedCatalog())));
+        command.SetAction(parsed => Terminal.WriteLine(XmlDocs.CreateSchema(parsed.GetDocumentedCatalog())));
         return command;
     }
 }

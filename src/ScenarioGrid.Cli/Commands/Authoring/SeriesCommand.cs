@@ -64,7 +64,7 @@ public static class SeriesCommand
         var options = new PriceFileOptions();
         foreach (var (option, given) in values.Where(pair => pair.Value.Length > 0))
         {
-            CommonOptions.Check(given.Length == 1 || given.Length == fileCount,
+            CommonOptions.Require(given.Length == 1 || given.Length == fileCount,
                 $"{option.Flag} is given {given.Length} times for {fileCount} files; give it once, or once per file");
             var value = given[given.Length == 1 ? 0 : file];
             options = value == "auto" ? options : options.With(option, value);

@@ -33,7 +33,7 @@ public static class ValidateCommand
                     return ExitCode.Ok;
                 }
 
-                Terminal.Line(FormattableString.Invariant(
+                Terminal.WriteLine(FormattableString.Invariant(
                     $"{parsed.GetValue(input.File)}: valid: {campaign.Instances.Count} instances, ")
                     + FormattableString.Invariant($"{campaign.Shocks.Count} shocks, {cells} cells ")
                     + FormattableString.Invariant($"x {campaign.PathsText} paths x {campaign.Ticks} ticks"));
@@ -50,7 +50,7 @@ public static class ValidateCommand
 
     private static void PrintJson(
         IReadOnlyList<Diagnostic> problems, IReadOnlyList<Diagnostic> warnings, long? cells) =>
-        JsonOut.Print(json =>
+        JsonOutput.Print(json =>
         {
             json.WriteBoolean("valid", problems.Count == 0);
             if (cells is { } count)

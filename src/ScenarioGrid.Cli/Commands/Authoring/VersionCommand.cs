@@ -29,7 +29,7 @@ public static class VersionCommand
             ];
             if (parsed.GetValue(output) == "json")
             {
-                JsonOut.Print(json =>
+                JsonOutput.Print(json =>
                 {
                     foreach (var (name, text) in facts)
                     {
@@ -41,7 +41,7 @@ public static class VersionCommand
 
             foreach (var (name, text) in facts)
             {
-                Terminal.Line($"{name,-14}{text}");
+                Terminal.WriteLine($"{name,-14}{text}");
             }
         });
         return command;

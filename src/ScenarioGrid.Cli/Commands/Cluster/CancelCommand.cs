@@ -10,7 +10,7 @@ public static class CancelCommand
 {
     public static Command Create()
     {
-        var verb = new ClusterVerb();
+        var verb = new CampaignCommandBuilder();
         var reason = new Option<string>("--reason")
         {
             Description = "Reason to record in the log",
@@ -25,13 +25,13 @@ public static class CancelCommand
             if (name.StartsWith(CheckJob.IdPrefix, StringComparison.Ordinal))
             {
                 var job = await link.Client.CancelCheckAsync(name, parsed.GetValue(reason)!);
-                Terminal.Line($"{job.Id} {job.State.ToString().ToLowerInvariant()}");
+                Terminal.WriteLine($"{job.Id} {job.State.ToString().ToLowerInvariant()}");
                 return ExitCode.Ok;
             }
 
             var id = (await link.FindAsync(name)).Campaign;
-            var status = await link.Front.CancelAsync(id, parsed.GetValue(reason)!, ClusterLink.Caller);
-            Terminal.Line(ClusterProgress.Summary(status));
+            var status = await link.Service.CancelAsync(id, parsed.GetValue(reason)!, ClusterConnection.Caller);
+            Terminal.WriteLine(ClusterProgress.Summarise(status));
             return ExitCode.Ok;
         }, reason);
     }

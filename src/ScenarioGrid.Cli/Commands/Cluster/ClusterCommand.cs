@@ -52,16 +52,16 @@ public static class ClusterCommand
         {
             var count = parsed.GetValue(silos);
             var first = parsed.GetValue(port);
-            CommonOptions.Check(count is >= 1 and <= MaxSilos, $"--silos must be between 1 and {MaxSilos}");
-            CommonOptions.Check(first is null or (>= 1024 and <= 65_000), "--port must be between 1024 and 65000");
+            CommonOptions.Require(count is >= 1 and <= MaxSilos, $"--silos must be between 1 and {MaxSilos}");
+            CommonOptions.Require(first is null or (>= 1024 and <= 65_000), "--port must be between 1024 and 65000");
             var path = parsed.GetValue(folder)!;
             var terminal = new Terminal(noColor: true);
-            terminal.Note($"starting a store and {count} silos; logs are in {path}");
+            terminal.WriteMessage($"starting a store and {count} silos; logs are in {path}");
             var manager = new DevClusterManager(path, terminal) { Plugins = Plugin.FindAll(parsed.GetCatalog()) };
             var state = await manager.UpAsync(count, first, stop);
             Print(state);
             var flag = path == ClusterState.DefaultFolder ? "" : $" --cluster {state.Address?.Text}";
-            terminal.Note($"next: scenariogrid submit examples/coupled-crisis.yaml{flag} | scenariogrid cluster status"
+            terminal.WriteMessage($"next: scenariogrid submit examples/coupled-crisis.yaml{flag} | scenariogrid cluster status"
                 + (flag.Length > 0 ? $" --dir {path}" : ""));
             return ExitCode.Ok;
         });
@@ -88,11 +88,11 @@ public static class ClusterCommand
 
     private static void Print(ClusterState state)
     {
-        Terminal.Line(string.Create(CultureInfo.InvariantCulture,
+        Terminal.WriteLine(string.Create(CultureInfo.InvariantCulture,
             $"store   pid {state.Store.Process.Pid,-8} 127.0.0.1:{state.Store.Port} ({state.Store.Program})"));
         foreach (var silo in state.Silos)
         {
-            Terminal.Line(string.Create(CultureInfo.InvariantCulture,
+            Terminal.WriteLine(string.Create(CultureInfo.InvariantCulture,
                 $"silo {silo.Number}  pid {silo.Process.Pid,-8} {silo.Http.ToString().TrimEnd('/')}"));
         }
     }

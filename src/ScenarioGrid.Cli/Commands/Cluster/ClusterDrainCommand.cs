@@ -32,13 +32,13 @@ public static class ClusterDrainCommand
         };
         command.SetAction(async (parsed, stop) =>
         {
-            await using var link = await ClusterLink.OpenAsync(
-                ClusterOption.Need(parsed.GetValue(cluster)), new Terminal(noColor: true), stop);
-            var status = await link.Front.GetClusterStatusAsync(ClusterLink.Caller);
+            await using var link = await ClusterConnection.OpenAsync(
+                ClusterOption.GetRequired(parsed.GetValue(cluster)), new Terminal(noColor: true), stop);
+            var status = await link.Service.GetClusterStatusAsync(ClusterConnection.Caller);
             var found = Find(status.Silos, parsed.GetValue(silo)!);
-            await link.Front.DrainAsync(found.Silo, ClusterLink.Caller);
+            await link.Service.DrainAsync(found.Silo, ClusterConnection.Caller);
             var left = await WaitUntilLeftAsync(link, found.Silo, stop);
-            Terminal.Line(FormattableString.Invariant($"{found.Silo} has left; working silos: {left}"));
+            Terminal.WriteLine(FormattableString.Invariant($"{found.Silo} has left; working silos: {left}"));
             return ExitCode.Ok;
         });
         return command;
@@ -59,7 +59,7 @@ public static class ClusterDrainCommand
     }
 
     /// <summary>Waits until the silo has left the cluster, and returns the number of silos still working.</summary>
-    private static async Task<int> WaitUntilLeftAsync(ClusterLink link, string silo, CancellationToken stop)
+    private static async Task<int> WaitUntilLeftAsync(ClusterConnection link, string silo, CancellationToken stop)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
         limit.CancelAfter(s_timeout);
@@ -67,7 +67,7 @@ public static class ClusterDrainCommand
         {
             while (true)
             {
-                var silos = (await link.Front.GetClusterStatusAsync(ClusterLink.Caller)).Silos;
+                var silos = (await link.Service.GetClusterStatusAsync(ClusterConnection.Caller)).Silos;
                 if (silos.All(s => s.Silo != silo))
                 {
                     return silos.Count(s => s.State == HeartbeatService.Working);

@@ -35,7 +35,7 @@ public static class ClusterStatusCommand
         command.SetAction(async (parsed, stop) =>
         {
             var terminal = new Terminal(parsed.GetValue(noColor));
-            var address = ClusterOption.FindNamed(parsed.GetValue(cluster));
+            var address = ClusterOption.FindSpecified(parsed.GetValue(cluster));
             if (address is null && ClusterState.Read(parsed.GetValue(folder)!) is { } state)
             {
                 NoteProcesses(state, terminal);
@@ -44,9 +44,9 @@ public static class ClusterStatusCommand
                         ExitCode.Unreachable, "no silo is running; start one with: scenariogrid cluster up");
             }
 
-            await using var link = await ClusterLink.OpenAsync(
-                address ?? ClusterOption.Need(parsed.GetValue(cluster)), terminal, stop);
-            Print(await link.Front.GetClusterStatusAsync(ClusterLink.Caller), parsed.GetValue(output)!, terminal);
+            await using var link = await ClusterConnection.OpenAsync(
+                address ?? ClusterOption.GetRequired(parsed.GetValue(cluster)), terminal, stop);
+            Print(await link.Service.GetClusterStatusAsync(ClusterConnection.Caller), parsed.GetValue(output)!, terminal);
             return ExitCode.Ok;
         });
         return command;
@@ -57,13 +57,13 @@ public static class ClusterStatusCommand
     {
         foreach (var silo in state.Silos.Where(s => !s.Process.IsAlive))
         {
-            terminal.Note($"silo {silo.Number} (pid {silo.Process.Pid}) has exited; restart it with: "
+            terminal.WriteMessage($"silo {silo.Number} (pid {silo.Process.Pid}) has exited; restart it with: "
                 + FormattableString.Invariant($"scenariogrid cluster up --silos {state.Silos.Count}"));
         }
 
         if (!state.Store.Process.IsAlive)
         {
-            terminal.Note(
+            terminal.WriteMessage(
                 $"the store (pid {state.Store.Process.Pid}) has exited; restart it with: scenariogrid cluster up");
         }
     }
@@ -72,7 +72,7 @@ public static class ClusterStatusCommand
     {
         if (output == "json")
         {
-            JsonOut.Print(json => Write(json, status));
+            JsonOutput.Print(json => Write(json, status));
             return;
         }
 
@@ -97,10 +97,10 @@ public static class ClusterStatusCommand
         return
         [
             silo.Silo, silo.Host, silo.State, silo.Slots.Count(s => s != "idle"), silo.Slots.Length, silo.Cells,
-            new FormattedValue(silo.PathTicksPerSecond, Terminal.Short(silo.PathTicksPerSecond)), silo.SilentMs,
+            new FormattedValue(silo.PathTicksPerSecond, Terminal.FormatCount(silo.PathTicksPerSecond)), silo.HeartbeatAgeMs,
             silo.Engine,
             new FormattedValue(started.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture),
-                Terminal.Duration(Math.Max(0, (nowMs - silo.StartedMs) / 1000.0)) + " ago"),
+                Terminal.FormatDuration(Math.Max(0, (nowMs - silo.StartedMs) / 1000.0)) + " ago"),
         ];
     }
 
@@ -120,7 +120,7 @@ public static class ClusterStatusCommand
                 RowWriter.WriteValue(json, row[i]);
             }
 
-            json.Strings("work", silo.Slots);
+            json.WriteStrings("work", silo.Slots);
             json.WriteEndObject();
         }
 

@@ -13,7 +13,7 @@ public static class LogsCommand
 
     public static Command Create()
     {
-        var verb = new ClusterVerb();
+        var verb = new CampaignCommandBuilder();
         var follow = new Option<bool>("--follow", "-f") { Description = "Keep printing until the campaign ends" };
         return verb.Create("logs", "Print the event log of a campaign.\n\n"
             + "Example: scenariogrid logs coupled-crisis-01 --follow", async (link, parsed, _, stop) =>
@@ -23,7 +23,7 @@ public static class LogsCommand
             {
                 // Read the status first. If the campaign has ended by then, the log is complete.
                 var hasEnded = !parsed.GetValue(follow)
-                    || (await link.Front.GetStatusAsync(id, ClusterLink.Caller)).HasEnded;
+                    || (await link.Service.GetStatusAsync(id, ClusterConnection.Caller)).HasEnded;
                 next = await PrintAsync(link, id, next);
                 if (hasEnded)
                 {
@@ -33,17 +33,17 @@ public static class LogsCommand
         }, follow);
     }
 
-    private static async Task<long> PrintAsync(ClusterLink link, string id, long next)
+    private static async Task<long> PrintAsync(ClusterConnection link, string id, long next)
     {
         LogPage page;
         do
         {
-            page = await link.Front.GetLogAsync(id, next, ClusterLink.Caller);
+            page = await link.Service.GetLogAsync(id, next, ClusterConnection.Caller);
             foreach (var line in page.Lines)
             {
                 var time = DateTimeOffset.FromUnixTimeMilliseconds(line.Ms).UtcDateTime;
                 var text = time.ToString("yyyy-MM-ddTHH:mm:ss.fffZ", CultureInfo.InvariantCulture);
-                Terminal.Line($"{text}  {line.Text}");
+                Terminal.WriteLine($"{text}  {line.Text}");
             }
 
             next = page.Next;

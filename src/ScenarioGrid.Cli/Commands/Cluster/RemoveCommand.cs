@@ -40,7 +40,7 @@ public static class RemoveCommand
             if (parsed.GetValue(cluster) is null or ClusterAddress.None)
             {
                 // Resolve all names first, so that a wrong one is reported before anything is deleted.
-                var paths = named.Select(name => CommonOptions.Need(parsed.GetValue(runs)!, name)).Distinct().ToList();
+                var paths = named.Select(name => CommonOptions.GetRunPath(parsed.GetValue(runs)!, name)).Distinct().ToList();
                 return paths.Select(path => RemoveLocal(path, isConfirmed)).FirstOrDefault(
                     exit => exit != ExitCode.Ok, ExitCode.Ok);
             }
@@ -49,7 +49,7 @@ public static class RemoveCommand
             for (var i = 0; i < named.Length && exitCode == ExitCode.Ok; i++)
             {
                 exitCode = await RemoveRemoteAsync(
-                    ClusterOption.Need(parsed.GetValue(cluster)), named[i], isConfirmed, stop);
+                    ClusterOption.GetRequired(parsed.GetValue(cluster)), named[i], isConfirmed, stop);
             }
 
             return exitCode;
@@ -59,13 +59,13 @@ public static class RemoveCommand
 
     private static int RemoveLocal(string path, bool isConfirmed)
     {
-        if (RunFolder.IsHeld(path))
+        if (RunFolder.IsLocked(path))
         {
             throw new CommandException(ExitCode.Usage, $"{path} is being written by another process right now");
         }
 
         // A mistyped path must not delete an unrelated folder.
-        CommonOptions.Check(File.Exists(Path.Combine(path, "manifest.json")),
+        CommonOptions.Require(File.Exists(Path.Combine(path, "manifest.json")),
             $"{path} is not a run folder: it has no manifest.json");
         if (!isConfirmed && !Confirm($"remove {path}?"))
         {
@@ -73,29 +73,29 @@ public static class RemoveCommand
         }
 
         Directory.Delete(path, recursive: true);
-        Terminal.Line($"removed {path}");
+        Terminal.WriteLine($"removed {path}");
         return ExitCode.Ok;
     }
 
     private static async Task<int> RemoveRemoteAsync(
         ClusterAddress address, string name, bool isConfirmed, CancellationToken stop)
     {
-        await using var link = await ClusterLink.OpenAsync(address, new Terminal(noColor: true), stop);
+        await using var link = await ClusterConnection.OpenAsync(address, new Terminal(noColor: true), stop);
         var id = (await link.FindAsync(name)).Campaign;
         if (!isConfirmed && !Confirm($"remove {id} and its results from {link.Address}?"))
         {
             return ExitCode.Interrupted;
         }
 
-        await link.Front.RemoveAsync(id, ClusterLink.Caller);
-        Terminal.Line($"removed {id} from {link.Address}");
+        await link.Service.RemoveAsync(id, ClusterConnection.Caller);
+        Terminal.WriteLine($"removed {id} from {link.Address}");
         return ExitCode.Ok;
     }
 
     /// <summary>Asks for confirmation. Throws a usage error if standard input is not a terminal.</summary>
     private static bool Confirm(string question)
     {
-        CommonOptions.Check(!Console.IsInputRedirected, $"{question} The input is not a terminal; add --yes");
+        CommonOptions.Require(!Console.IsInputRedirected, $"{question} The input is not a terminal; add --yes");
         Console.Error.Write($"{StyledText.Sanitise(question)} [y/N] ");
         return Console.In.ReadLine()?.Trim() is "y" or "Y" or "yes";
     }

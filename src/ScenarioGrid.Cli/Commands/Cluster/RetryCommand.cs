@@ -9,7 +9,7 @@ public static class RetryCommand
 {
     public static Command Create()
     {
-        var verb = new ClusterVerb();
+        var verb = new CampaignCommandBuilder();
         return verb.Create("retry", "Recompute the failed, damaged or disputed cells.\n\n"
             + "The campaign must have completed. The next 'show' updates the local run folder.\n\n"
             + "Example: scenariogrid retry coupled-crisis-01",
@@ -17,11 +17,11 @@ public static class RetryCommand
         {
             var before = await link.FindAsync(parsed.GetValue(verb.Campaign)!);
             var id = before.Campaign;
-            await link.Front.RetryAsync(id, ClusterLink.Caller);
-            Terminal.Line(before.Failed > 0
+            await link.Service.RetryAsync(id, ClusterConnection.Caller);
+            Terminal.WriteLine(before.Failed > 0
                 ? FormattableString.Invariant($"{id}: {before.Failed} cells will be recomputed")
                 : $"{id}: no cell failed; checking all results and recomputing any that are damaged");
-            terminal.Note($"next: scenariogrid watch {id} | scenariogrid show {id}");
+            terminal.WriteMessage($"next: scenariogrid watch {id} | scenariogrid show {id}");
             return ExitCode.Ok;
         });
     }

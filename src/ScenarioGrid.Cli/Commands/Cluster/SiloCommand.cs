@@ -30,7 +30,7 @@ public static class SiloCommand
     /// <summary>
     /// Returns whether the arguments start a silo, which parses its own settings and handles signals itself.
     /// </summary>
-    public static bool IsMeant(string[] args) => args is [Name, ..];
+    public static bool Matches(string[] args) => args is [Name, ..];
 
     /// <summary>Runs the silo.</summary>
     public static Task<int> RunAsync(string[] args) => SiloProgram.RunAsync(args[1..], BuiltInComponents.Catalog);

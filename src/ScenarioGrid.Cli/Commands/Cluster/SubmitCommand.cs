@@ -49,12 +49,12 @@ public static class SubmitCommand
             CommonOptions.CheckName(parsed.GetValue(id));
             var campaign = await input.ReadAsync(parsed);
             var terminal = new Terminal(parsed.GetValue(noColor));
-            var address = ClusterOption.Need(parsed.GetValue(cluster));
+            var address = ClusterOption.GetRequired(parsed.GetValue(cluster));
             var submission = new CampaignSubmission(campaign.Text, paths, parsed.GetValue(partitioned),
                 Enum.Parse<Priority>(parsed.GetValue(priority)!, ignoreCase: true), parsed.GetValue(id));
             var chosenId = SubmissionId.Choose(submission, campaign, parsed.GetValue(runs)!);
             submission = submission with { Id = chosenId };
-            await using var link = await ClusterLink.OpenAsync(address, terminal, stop);
+            await using var link = await ClusterConnection.OpenAsync(address, terminal, stop);
             var response = await PluginSubmission.SubmitAsync(link.Client, submission, campaign);
             CommonOptions.CheckCampaign(response.Campaign);
             var isDetached = parsed.GetValue(noWait);
@@ -73,11 +73,11 @@ public static class SubmitCommand
         Campaign campaign, SubmitResponse response, string output, bool isDetached, Terminal terminal)
     {
         var known = response.IsNew ? "" : ", already submitted";
-        terminal.Note(FormattableString.Invariant($"{response.Campaign}: {response.Cells} cells ")
+        terminal.WriteMessage(FormattableString.Invariant($"{response.Campaign}: {response.Cells} cells ")
             + FormattableString.Invariant($"x {campaign.PathsText} paths x {campaign.Ticks} ticks{known}"));
         if (isDetached && output == "json")
         {
-            JsonOut.Print(json =>
+            JsonOutput.Print(json =>
             {
                 json.WriteString("campaign", response.Campaign);
                 json.WriteBoolean("isNew", response.IsNew);
@@ -91,43 +91,43 @@ public static class SubmitCommand
         }
         else if (output == "table")
         {
-            Terminal.Line(response.Campaign);
+            Terminal.WriteLine(response.Campaign);
         }
 
         if (isDetached)
         {
-            terminal.Note($"next: scenariogrid watch {response.Campaign} | scenariogrid show {response.Campaign}");
+            terminal.WriteMessage($"next: scenariogrid watch {response.Campaign} | scenariogrid show {response.Campaign}");
         }
     }
 
     /// <summary>Downloads results into a run folder until the campaign ends, and prints them.</summary>
     private static async Task<int> CollectAsync(
-        ClusterLink link, ComponentCatalog catalog, string id, string runs, string output, Terminal terminal,
+        ClusterConnection link, ComponentCatalog catalog, string id, string runs, string output, Terminal terminal,
         CancellationToken stop)
     {
         try
         {
             using var folder = await RemoteRun.OpenAsync(link.ToRemoteCluster(catalog), id, runs);
-            folder.Go(DateTime.UtcNow);
+            folder.Continue(DateTime.UtcNow);
             var progress = new ClusterProgress(terminal);
             var silos = new SiloCount(link);
             var run = new RemoteRun(link.Client, folder);
             var status = await run.FollowAsync(
-                Pipeline.Finish, async s => progress.Show(s, await silos.NowAsync()), stop);
-            terminal.ClearLive();
+                StoredRun.WriteReports, async s => progress.Show(s, await silos.GetAsync()), stop);
+            terminal.HideProgress();
             var exit = await RunCompletion.ShowAsync(folder, run.Outcome, output, terminal, stop);
-            RunCompletion.NoteNext(folder, ClusterProgress.Summary(status), terminal);
+            RunCompletion.PrintNextSteps(folder, ClusterProgress.Summarise(status), terminal);
             return exit;
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
-            terminal.Note($"{id} is still running; follow it with: scenariogrid watch {id} | "
+            terminal.WriteMessage($"{id} is still running; follow it with: scenariogrid watch {id} | "
                 + $"scenariogrid show {id} | stop it with: scenariogrid cancel {id}");
             return ExitCode.Interrupted;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            terminal.Note(
+            terminal.WriteMessage(
                 $"cannot write: {e.Message}; {id} is unaffected; free some disk space, then: scenariogrid show {id}");
             return ExitCode.CannotWrite;
         }

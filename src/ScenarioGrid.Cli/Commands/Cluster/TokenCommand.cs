@@ -39,10 +39,10 @@ public static class TokenCommand
         {
             CommonOptions.CheckName(parsed.GetValue(name));
             var until = ParseExpiry(parsed.GetValue(expires)!, DateTimeOffset.UtcNow);
-            var (token, line) = TokenFile.NewLine(
+            var (token, line) = TokenFile.CreateToken(
                 parsed.GetValue(name)!, Enum.Parse<Role>(parsed.GetValue(role)!, ignoreCase: true), until);
             RestrictOutputToOwner();
-            Terminal.Line(token);
+            Terminal.WriteLine(token);
             Terminal.WriteError(line);
             return ExitCode.Ok;
         });
@@ -74,7 +74,7 @@ public static class TokenCommand
 
         var isDate = DateTimeOffset.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture,
             DateTimeStyles.AssumeUniversal, out var day);
-        CommonOptions.Check(isDate && day.AddDays(1) > now && day <= now.AddDays(MaxDays),
+        CommonOptions.Require(isDate && day.AddDays(1) > now && day <= now.AddDays(MaxDays),
             $"--expires is '{text}'; write a day such as 2027-01-31, or 90d, at most {MaxDays} days from now");
         return day.AddDays(1).AddSeconds(-1);
     }

@@ -19,7 +19,7 @@ public static class WaitCommand
             HelpName = "id",
             Arity = ArgumentArity.OneOrMore,
         };
-        var timeout = TimeLimit.Create(defaultValue: null);
+        var timeout = TimeoutOption.Create(defaultValue: null);
         var cluster = ClusterOption.Create();
         var command = new Command("wait", "Wait until campaigns have ended.\n\nPrints one line per campaign. "
             + "The exit code is 1 if one is incomplete or disputed, otherwise 99 if one fails, "
@@ -33,19 +33,19 @@ public static class WaitCommand
             using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
             if (parsed.GetValue(timeout) is { } text)
             {
-                limit.CancelAfter(TimeLimit.Of(text));
+                limit.CancelAfter(TimeoutOption.Parse(text));
             }
 
             var terminal = new Terminal(noColor: true);
             try
             {
-                await using var link = await ClusterLink.OpenAsync(
-                    ClusterOption.Need(parsed.GetValue(cluster)), terminal, limit.Token);
+                await using var link = await ClusterConnection.OpenAsync(
+                    ClusterOption.GetRequired(parsed.GetValue(cluster)), terminal, limit.Token);
                 return await WaitForAllAsync(link, parsed.GetValue(ids)!, terminal, limit.Token);
             }
             catch (OperationCanceledException) when (limit.IsCancellationRequested && !stop.IsCancellationRequested)
             {
-                terminal.Note($"timed out after {parsed.GetValue(timeout)}; the campaigns keep running");
+                terminal.WriteMessage($"timed out after {parsed.GetValue(timeout)}; the campaigns keep running");
                 return ExitCode.TimedOut;
             }
         });
@@ -53,7 +53,7 @@ public static class WaitCommand
     }
 
     private static async Task<int> WaitForAllAsync(
-        ClusterLink link, string[] names, Terminal terminal, CancellationToken stop)
+        ClusterConnection link, string[] names, Terminal terminal, CancellationToken stop)
     {
         var pending = new List<string>();
         foreach (var name in names)
@@ -67,12 +67,12 @@ public static class WaitCommand
         {
             foreach (var id in pending.ToList())
             {
-                var status = await link.Front.GetStatusAsync(id, ClusterLink.Caller);
-                progress.NoteTrouble(status);
+                var status = await link.Service.GetStatusAsync(id, ClusterConnection.Caller);
+                progress.ReportProblem(status);
                 if (status.HasEnded)
                 {
                     pending.Remove(id);
-                    Terminal.Line(ClusterProgress.Summary(status));
+                    Terminal.WriteLine(ClusterProgress.Summarise(status));
                     statuses.Add(status.Status);
                 }
             }

@@ -12,7 +12,7 @@ public static class WatchCommand
 
     public static Command Create()
     {
-        var verb = new ClusterVerb();
+        var verb = new CampaignCommandBuilder();
         return verb.Create("watch", "Show the progress of a campaign until it ends.\n\n"
             + "After Ctrl-C the campaign keeps running. "
             + "The exit code is that of 'run': 99 fail, 98 undecided or not tested, 1 incomplete or "
@@ -23,13 +23,13 @@ public static class WatchCommand
             try
             {
                 var status = await WatchAsync(link, id, terminal, stop);
-                terminal.ClearLive();
-                Terminal.Line(ClusterProgress.Summary(status));
+                terminal.HideProgress();
+                Terminal.WriteLine(ClusterProgress.Summarise(status));
                 return ExitCode.FromStatus(status.Status);
             }
             catch (OperationCanceledException) when (stop.IsCancellationRequested)
             {
-                terminal.Note($"{id} is still running; follow it with: scenariogrid watch {id} | stop it with: "
+                terminal.WriteMessage($"{id} is still running; follow it with: scenariogrid watch {id} | stop it with: "
                     + $"scenariogrid cancel {id}");
                 return ExitCode.Interrupted;
             }
@@ -37,20 +37,20 @@ public static class WatchCommand
     }
 
     private static async Task<CampaignStatus> WatchAsync(
-        ClusterLink link, string id, Terminal terminal, CancellationToken stop)
+        ClusterConnection link, string id, Terminal terminal, CancellationToken stop)
     {
         var progress = new ClusterProgress(terminal);
         var silos = new SiloCount(link);
         while (true)
         {
-            var status = await link.Front.GetStatusAsync(id, ClusterLink.Caller);
+            var status = await link.Service.GetStatusAsync(id, ClusterConnection.Caller);
             if (status.HasEnded)
             {
-                progress.NoteTrouble(status);
+                progress.ReportProblem(status);
                 return status;
             }
 
-            progress.Show(status, await silos.NowAsync());
+            progress.Show(status, await silos.GetAsync());
             await Task.Delay(s_pollInterval, stop);
         }
     }

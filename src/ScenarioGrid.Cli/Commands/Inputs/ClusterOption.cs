@@ -31,15 +31,15 @@ public static class ClusterOption
 
     /// <summary>Returns the cluster for a command that requires one.</summary>
     /// <exception cref="CommandException">No cluster is specified and no local cluster is running.</exception>
-    public static ClusterAddress Need(string? flag) => Find(flag) ?? throw new CommandException(ExitCode.Usage,
+    public static ClusterAddress GetRequired(string? flag) => Find(flag) ?? throw new CommandException(ExitCode.Usage,
         "no cluster is specified or running here; use --cluster, or start one with: scenariogrid cluster up");
 
     /// <summary>Returns the specified cluster, otherwise the running local cluster, otherwise null.</summary>
     public static ClusterAddress? Find(string? flag) =>
-        string.IsNullOrEmpty(GetSpecified(flag)) ? Local(ClusterState.DefaultFolder) : FindNamed(flag);
+        string.IsNullOrEmpty(GetSpecified(flag)) ? Local(ClusterState.DefaultFolder) : FindSpecified(flag);
 
     /// <summary>Returns the cluster specified by the option or the environment variable, or null.</summary>
-    public static ClusterAddress? FindNamed(string? flag) =>
+    public static ClusterAddress? FindSpecified(string? flag) =>
         GetSpecified(flag) is { Length: > 0 } text && text != ClusterAddress.None ? Parse(text) : null;
 
     private static string? GetSpecified(string? flag) => flag ?? Environment.GetEnvironmentVariable(Variable);

@@ -22,14 +22,14 @@ internal static class SubmissionId
     /// <exception cref="CommandException">The requested id belongs to a local run of another campaign file.</exception>
     public static string? Choose(CampaignSubmission submission, Campaign campaign, string runsFolder)
     {
-        var inputHash = RunFolder.HashOf(Encoding.UTF8.GetBytes(submission.Text));
+        var inputHash = RunFolder.ComputeInputHash(Encoding.UTF8.GetBytes(submission.Text));
         var otherRuns = RunFolder.ListIds(runsFolder)
             .Select(id => TryReadManifest(Path.Combine(runsFolder, id)))
             .OfType<RunManifest>()
             .Where(run => run.Cluster is null && run.InputHash != inputHash);
         if (submission.Id is { } requested)
         {
-            CommonOptions.Check(otherRuns.All(run => run.Run != requested),
+            CommonOptions.Require(otherRuns.All(run => run.Run != requested),
                 $"--id {requested}: {runsFolder} has a run of another campaign file with this id; choose another id");
             return requested;
         }
@@ -42,8 +42,8 @@ internal static class SubmissionId
         // The id depends only on what is submitted, so submitting the same file twice gives the same campaign.
         var version = ClusterVersion.Compute(campaign.Catalog);
         var content = FormattableString.Invariant(
-            $"{inputHash} {submission.BlockPaths} {submission.Spread} {submission.Priority} {version}");
-        var suffix = RunFolder.HashOf(Encoding.UTF8.GetBytes(content))[..HashLength];
+            $"{inputHash} {submission.BlockPaths} {submission.IsPartitioned} {submission.Priority} {version}");
+        var suffix = RunFolder.ComputeInputHash(Encoding.UTF8.GetBytes(content))[..HashLength];
         return $"{campaign.Name[..Math.Min(campaign.Name.Length, MaxNameLength)]}-{suffix}";
     }
 

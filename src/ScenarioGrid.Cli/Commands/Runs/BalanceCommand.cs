@@ -34,7 +34,7 @@ public static class BalanceCommand
         {
             CommonOptions.CheckName(parsed.GetValue(id));
             var campaign = await input.ReadAsync(parsed);
-            CommonOptions.Check(campaign is { Objectives.Count: > 0, Sweep: { Axes.Count: > 0, Only: null } },
+            CommonOptions.Require(campaign is { Objectives.Count: > 0, Sweep: { Axes.Count: > 0, Only: null } },
                 "a search needs objectives and a sweep without 'only'");
             return await search.RunAsync(parsed, campaign, async (rounds, terminal) =>
             {
@@ -51,9 +51,9 @@ public static class BalanceCommand
                 folder.End("completed", clock.Elapsed.TotalSeconds);
                 rounds.MarkSucceeded();
                 var exit = await RunCompletion.ShowAsync(folder, outcome, parsed.GetValue(output)!, terminal, stop);
-                RunCompletion.NoteNext(folder, FormattableString.Invariant(
-                    $"{found.Count} of {campaign.Sweep.Cells} cells, {Terminal.Short(rounds.PathTicks)} path-ticks in ")
-                    + Terminal.Duration(clock.Elapsed.TotalSeconds), terminal);
+                RunCompletion.PrintNextSteps(folder, FormattableString.Invariant(
+                    $"{found.Count} of {campaign.Sweep.Cells} cells, {Terminal.FormatCount(rounds.PathTicks)} path-ticks in ")
+                    + Terminal.FormatDuration(clock.Elapsed.TotalSeconds), terminal);
                 return exit;
             }, stop);
         });

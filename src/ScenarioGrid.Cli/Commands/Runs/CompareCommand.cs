@@ -20,7 +20,7 @@ public static class CompareCommand
 
     public static Command Create()
     {
-        var from = new RunChoice(Cell(
+        var from = new RunInput(Cell(
             "from", "Baseline: a run, or run:cell, where cell is a number, a preset, current or recommended"));
         var to = Cell("to", "Run or cell to compare with the baseline");
         var limits = new Option<string[]>("--fail-if")
@@ -50,7 +50,7 @@ public static class CompareCommand
             var b = Read(second ?? first, other.Cell);
             var problems = new DiagnosticBag();
             var changeLimits = (parsed.GetValue(limits) ?? [])
-                .Select(l => ChangeLimit.Read(l, b.Campaign, problems)).ToList();
+                .Select(l => ChangeLimit.Parse(l, b.Campaign, problems)).ToList();
             Terminal.WriteWarnings(problems.Warnings);
             foreach (var limit in changeLimits.OfType<ChangeLimit>().Where(l => a.Find(l.Measure, l.Statistic) is null))
             {
@@ -64,7 +64,7 @@ public static class CompareCommand
                 throw new CommandException(problems);
             }
 
-            var comparison = CellComparison.Of(a, b, [.. changeLimits.Select(w => w!)]);
+            var comparison = CellComparison.Compare(a, b, [.. changeLimits.Select(w => w!)]);
             if (parsed.GetValue(output) == "table")
             {
                 Print(comparison, Title(baseline.Run, a), Title(other.Run, b), terminal);
@@ -76,7 +76,7 @@ public static class CompareCommand
 
             return comparison.Verdict switch
             {
-                Verdict.Fail => ExitCode.Threshold,
+                Verdict.Fail => ExitCode.LimitViolated,
                 Verdict.Undecided => ExitCode.Undecided,
                 _ => ExitCode.Ok,
             };
@@ -100,16 +100,16 @@ public static class CompareCommand
 
     private static ComparedCell Read(RunFolder folder, string cell)
     {
-        if (folder.Manifest.Doubtful > 0)
+        if (folder.Manifest.DisputedCells > 0)
         {
             throw new CommandException(
-                ExitCode.Failed, $"{folder.Id}: {ClusterProgress.Doubt(folder.Id, folder.Manifest.Doubtful)}");
+                ExitCode.Failed, $"{folder.Id}: {ClusterProgress.DescribeDispute(folder.Id, folder.Manifest.DisputedCells)}");
         }
 
         var number = long.TryParse(cell, NumberStyles.None, CultureInfo.InvariantCulture, out var given)
             ? given
             : FindNamedCell(folder, cell);
-        CommonOptions.Check(number < folder.Grid.Count, string.Create(CultureInfo.InvariantCulture,
+        CommonOptions.Require(number < folder.Grid.Count, string.Create(CultureInfo.InvariantCulture,
             $"{folder.Id} has no cell {number}; its cells are 0 to {folder.Grid.Count - 1}"));
         var result = folder.Read().FirstOrDefault(r => r.Cell == number) ?? throw new CommandException(
             ExitCode.NotFound, FormattableString.Invariant($"cell {number} of {folder.Id} has no result yet"));
@@ -125,16 +125,16 @@ public static class CompareCommand
             return preset.Cell;
         }
 
-        CommonOptions.Check(cell is "" or "current" or "recommended",
+        CommonOptions.Require(cell is "" or "current" or "recommended",
             $"'{cell}' is not a cell; write its number, current or recommended, or the name of a preset");
         if (cell != "recommended" && folder.Campaign.Current is { } current)
         {
             return current;
         }
 
-        CommonOptions.Check(
+        CommonOptions.Require(
             cell != "current", $"{folder.Id} has no current configuration; add current: to its campaign");
-        CommonOptions.Check(
+        CommonOptions.Require(
             !folder.IsLarge, $"{folder.Id} is too large for a recommendation; name a cell by its number");
         return ComparedCell.FindDefault(folder.Campaign, folder.Grid, folder.Results) ?? throw new CommandException(
             ExitCode.Usage, $"{folder.Id} recommends no cell; name one by its number");
@@ -147,25 +147,25 @@ public static class CompareCommand
     {
         if (comparison.Settings.Count == 0)
         {
-            Terminal.Line("Both have the same settings.");
+            Terminal.WriteLine("Both have the same settings.");
         }
         else
         {
-            terminal.Table(["SETTING", from, to],
+            terminal.WriteTable(["SETTING", from, to],
                 [.. comparison.Settings.Select(s => (IReadOnlyList<StyledText>)[s.Name, s.From ?? "-", s.To ?? "-"])]);
         }
 
-        Terminal.Line();
-        terminal.Table(["MEASURE", from, to, "DIFFERENCE", "95 % INTERVAL", ""], [.. comparison.Measures.Select(m =>
+        Terminal.WriteLine();
+        terminal.WriteTable(["MEASURE", from, to, "DIFFERENCE", "95 % INTERVAL", ""], [.. comparison.Measures.Select(m =>
             (IReadOnlyList<StyledText>)
             [
-                m.Words, OutcomePrinter.Value(m.From.Value, m.Unit), OutcomePrinter.Value(m.To.Value, m.Unit),
+                m.Label, OutcomePrinter.FormatValue(m.From.Value, m.Unit), OutcomePrinter.FormatValue(m.To.Value, m.Unit),
                 m.DifferenceText, m.IntervalText, FormatChange(m),
             ])]);
         if (comparison.Limits.Count > 0)
         {
-            Terminal.Line();
-            terminal.Table(["FAIL IF", "VERDICT"],
+            Terminal.WriteLine();
+            terminal.WriteTable(["FAIL IF", "VERDICT"],
                 [.. comparison.Limits.Select(l =>
                     (IReadOnlyList<StyledText>)[l.Text, OutcomePrinter.FormatVerdict(l.Verdict)])]);
         }

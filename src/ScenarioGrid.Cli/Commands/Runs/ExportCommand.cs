@@ -18,7 +18,7 @@ public static class ExportCommand
 
     public static Command Create()
     {
-        var run = new RunChoice();
+        var run = new RunInput();
         var format = new Option<string>("--format")
         {
             Description = "File format",
@@ -43,9 +43,9 @@ public static class ExportCommand
             var file = parsed.GetValue(to) ?? "-";
             if (parsed.GetValue(format) == "parquet")
             {
-                CommonOptions.Check(file != "-" || Console.IsOutputRedirected,
+                CommonOptions.Require(file != "-" || Console.IsOutputRedirected,
                     "Parquet is a binary format; specify a file with --out");
-                CommonOptions.Check(!folder.IsLarge, $"{folder.Id} is too large for one Parquet file; use its files: "
+                CommonOptions.Require(!folder.IsLarge, $"{folder.Id} is too large for one Parquet file; use its files: "
                     + Path.Combine(folder.FullPath, "cells", "part-*.parquet"));
                 WriteParquet(folder, [.. results], file);
             }
@@ -62,7 +62,7 @@ public static class ExportCommand
                 });
             }
 
-            ShowCommand.NoteUnreliable(folder, new Terminal(noColor: true));
+            ShowCommand.WarnIfUnreliable(folder, new Terminal(noColor: true));
             return ExitCode.Ok;
         });
         return command;
@@ -99,7 +99,7 @@ public static class ExportCommand
             var settings = folder.Grid.Settings(result.Cell)
                 .Select((v, a) => (object?)CellValues.Setting(folder.Grid.Axes[a], v));
             rows.Add([result.Cell, .. settings, result.Paths,
-                result.Error ?? "", .. table.Numbers(result)]);
+                result.Error ?? "", .. table.GetValues(result)]);
         }
     }
 }

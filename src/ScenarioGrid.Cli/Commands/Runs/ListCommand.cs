@@ -40,15 +40,15 @@ public static class ListCommand
             var terminal = new Terminal(parsed.GetValue(noColor));
             if (parsed.GetValue(checks))
             {
-                await using var link = await ClusterLink.OpenAsync(
-                    ClusterOption.Need(parsed.GetValue(cluster)), terminal, stop);
+                await using var link = await ClusterConnection.OpenAsync(
+                    ClusterOption.GetRequired(parsed.GetValue(cluster)), terminal, stop);
                 await ListChecksAsync(link, parsed.GetValue(output)!, terminal);
                 return ExitCode.Ok;
             }
 
-            if (ClusterOption.FindNamed(parsed.GetValue(cluster)) is { } address)
+            if (ClusterOption.FindSpecified(parsed.GetValue(cluster)) is { } address)
             {
-                await using var link = await ClusterLink.OpenAsync(address, terminal, stop);
+                await using var link = await ClusterConnection.OpenAsync(address, terminal, stop);
                 await ListCampaignsAsync(link, parsed.GetValue(output)!, terminal);
                 return ExitCode.Ok;
             }
@@ -66,12 +66,12 @@ public static class ListCommand
 
             if (ids.Count == 0)
             {
-                terminal.Note($"no runs in {root}; start one with: scenariogrid run <file>");
+                terminal.WriteMessage($"no runs in {root}; start one with: scenariogrid run <file>");
             }
 
             if (ClusterOption.Find(parsed.GetValue(cluster)) is not null)
             {
-                terminal.Note("a local cluster is running; list its campaigns with: scenariogrid list --cluster local");
+                terminal.WriteMessage("a local cluster is running; list its campaigns with: scenariogrid list --cluster local");
             }
 
             return ExitCode.Ok;
@@ -79,9 +79,9 @@ public static class ListCommand
         return command;
     }
 
-    private static async Task ListChecksAsync(ClusterLink link, string output, Terminal terminal)
+    private static async Task ListChecksAsync(ClusterConnection link, string output, Terminal terminal)
     {
-        var checks = await link.Front.ListChecksAsync(ClusterLink.Caller);
+        var checks = await link.Service.ListChecksAsync(ClusterConnection.Caller);
         using var rows = new RowWriter(Console.Out, output, ["id", "owner", "state", "submitted"], terminal);
         foreach (var check in checks)
         {
@@ -92,9 +92,9 @@ public static class ListCommand
         }
     }
 
-    private static async Task ListCampaignsAsync(ClusterLink link, string output, Terminal terminal)
+    private static async Task ListCampaignsAsync(ClusterConnection link, string output, Terminal terminal)
     {
-        var campaigns = await link.Front.ListAsync(ClusterLink.Caller);
+        var campaigns = await link.Service.ListAsync(ClusterConnection.Caller);
         var now = DateTime.UtcNow;
         using (var rows = new RowWriter(Console.Out, output, CampaignColumns, terminal))
         {
@@ -102,17 +102,17 @@ public static class ListCommand
             {
                 var submitted = DateTimeOffset.FromUnixTimeMilliseconds(campaign.SubmittedMs).UtcDateTime;
                 var text = submitted.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture);
-                rows.Add(campaign.Campaign, campaign.Owner, ClusterProgress.StateText(campaign.State), campaign.Cells,
+                rows.Add(campaign.Campaign, campaign.Owner, ClusterProgress.FormatState(campaign.State), campaign.Cells,
                     campaign.Done, campaign.Failed, campaign.Priority.ToString().ToLowerInvariant(),
                     new FormattedValue(text, Age(text, now)), campaign.Status.ToCode());
             }
         }
 
         var progress = new ClusterProgress(terminal);
-        Array.ForEach(campaigns, progress.NoteTrouble);
+        Array.ForEach(campaigns, progress.ReportProblem);
         if (campaigns.Length == 0)
         {
-            terminal.Note($"no campaigns at {link.Address}; start one with: scenariogrid submit <file>");
+            terminal.WriteMessage($"no campaigns at {link.Address}; start one with: scenariogrid submit <file>");
         }
     }
 
@@ -121,5 +121,5 @@ public static class ListCommand
             new FormattedValue(run.StartedUtc, Age(run.StartedUtc, nowUtc)), run.Status.ToCode(), run.Verdict];
 
     private static string Age(string started, DateTime nowUtc) =>
-        RunListItem.Age(started, nowUtc) is { } seconds ? Terminal.Duration(seconds) + " ago" : "";
+        RunListItem.GetAgeSeconds(started, nowUtc) is { } seconds ? Terminal.FormatDuration(seconds) + " ago" : "";
 }

@@ -20,7 +20,7 @@ public static partial class QueryCommand
 
     public static Command Create()
     {
-        var run = new RunChoice();
+        var run = new RunInput();
         var sql = new Argument<string>("sql")
         {
             Description = "A SELECT over the tables cells (one row per cell), paths (one row per path in the base "
@@ -29,7 +29,7 @@ public static partial class QueryCommand
             HelpName = "sql",
         };
         var output = CommonOptions.Output();
-        var timeout = TimeLimit.Create("1m");
+        var timeout = TimeoutOption.Create("1m");
         var noColor = CommonOptions.NoColor();
         var command = new Command("query",
             "Query the results of a run with SQL.\n\nThe dialect is DuckDB. Only the run's tables can be read.\n\n"
@@ -43,7 +43,7 @@ public static partial class QueryCommand
             var terminal = new Terminal(parsed.GetValue(noColor));
             var statement = parsed.GetValue(sql)!;
             using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
-            limit.CancelAfter(TimeLimit.Of(parsed.GetValue(timeout)!));
+            limit.CancelAfter(TimeoutOption.Parse(parsed.GetValue(timeout)!));
             var stopOrTimeout = limit.Token;
             var scratch = Directory.CreateTempSubdirectory("scenariogrid-").FullName;
             try
@@ -54,7 +54,7 @@ public static partial class QueryCommand
                     var tables = await GetTablesAsync(folder, scratch, statement, terminal, stopOrTimeout);
                     using var query = new RunQuery(tables, MemoryBytes, GetLabels(folder));
                     Query(query, statement, parsed.GetValue(output)!, terminal, stopOrTimeout);
-                    ShowCommand.NoteUnreliable(folder, terminal);
+                    ShowCommand.WarnIfUnreliable(folder, terminal);
                     return ExitCode.Ok;
                 }, s_grace, stopOrTimeout);
             }
@@ -77,7 +77,7 @@ public static partial class QueryCommand
 
     /// <summary>Returns the labels of categorical axes, so that queries use the same names as exports.</summary>
     private static IEnumerable<(string, IEnumerable<(double, string)>)> GetLabels(RunFolder folder) =>
-        folder.Grid.Axes.Where(a => a.Unit is null).Select(a => (ResultTable.Column(a.Name, null),
+        folder.Grid.Axes.Where(a => a.Unit is null).Select(a => (ResultTable.GetColumnName(a.Name, null),
             (a.ListedLevels ?? []).Concat(a.ExtraLabels.Keys).Select(v => (v, ReportData.Label(a, v)))));
 
     private static void Query(RunQuery query, string sql, string output, Terminal terminal, CancellationToken stop)
@@ -109,7 +109,7 @@ public static partial class QueryCommand
 
         // Opening a table verifies its checksum, so only the tables that the query mentions are opened. A query that
         // mentions none, such as "show tables", gets all of them.
-        string[] optionalTables = ["series", FeedbackTable.Name, PathTable.Expected, PathTable.Others];
+        string[] optionalTables = ["series", FeedbackTable.Name, PathTable.BaseCaseTable, PathTable.StressCaseTable];
         bool IsMentioned(string name) => sql.Contains(name, StringComparison.OrdinalIgnoreCase);
         foreach (var name in optionalTables.Append("cells").Any(IsMentioned)
             ? optionalTables.Where(IsMentioned) : optionalTables)
@@ -121,10 +121,10 @@ public static partial class QueryCommand
                     tables[name] = files;
                 }
             }
-            catch (RunFolderException e) when (name is PathTable.Expected or PathTable.Others)
+            catch (RunFolderException e) when (name is PathTable.BaseCaseTable or PathTable.StressCaseTable)
             {
                 // No result depends on the path tables, so the other tables remain usable.
-                terminal.Note($"the table {name} is unavailable: {e.Message.Split(';')[0]}");
+                terminal.WriteMessage($"the table {name} is unavailable: {e.Message.Split(';')[0]}");
             }
         }
 
@@ -154,7 +154,7 @@ public static partial class QueryCommand
         }
 
         var files = new List<string>();
-        foreach (var results in folder.Read().Chunk(RunFolder.PartCells).DefaultIfEmpty(Array.Empty<CellResult>()))
+        foreach (var results in folder.Read().Chunk(RunFolder.CellsPerShard).DefaultIfEmpty(Array.Empty<CellResult>()))
         {
             stop.ThrowIfCancellationRequested();
             var file = Path.Combine(scratch, FormattableString.Invariant($"cells-{files.Count}.parquet"));

@@ -13,7 +13,7 @@ public static class ReportCommand
 {
     public static Command Create()
     {
-        var run = new RunChoice();
+        var run = new RunInput();
         var formats = ReportFormats.All.Keys.ToArray();
         var format = new Option<string>("--format")
         {
@@ -33,14 +33,14 @@ public static class ReportCommand
         command.SetAction(async (parsed, stop) =>
         {
             using var folder = await run.OpenAsync(parsed, new Terminal(noColor: true), stop);
-            CommonOptions.Check(!folder.IsLarge, FormattableString.Invariant(
-                $"{folder.Id} has {folder.Grid.Count} cells, but reports are limited to {RunFolder.KeptCellsMost}; ")
+            CommonOptions.Require(!folder.IsLarge, FormattableString.Invariant(
+                $"{folder.Id} has {folder.Grid.Count} cells, but reports are limited to {RunFolder.MaxCellsInMemory}; ")
                 + $"read the results with: scenariogrid query {folder.Id} \"select ...\"");
             var writer = ReportFormats.Find(parsed.GetValue(format)!);
-            var outcome = await RunCompletion.PromptlyAsync(() => Pipeline.Outcome(folder, withSeries: true), stop);
+            var outcome = await RunCompletion.RunCancellableAsync(() => StoredRun.Analyse(folder, withSeries: true), stop);
             var file = parsed.GetValue(to) ?? Path.Combine(folder.FullPath, writer.FileName);
             OutputFile.Write(file, stream => writer.Write(outcome, stream));
-            ShowCommand.NoteUnfinished(folder, new Terminal(noColor: true));
+            ShowCommand.WarnIfUnfinished(folder, new Terminal(noColor: true));
             return ExitCode.Ok;
         });
         return command;

@@ -53,7 +53,7 @@ public static class ResumeCommand
             CommonOptions.CheckMemory(new ScenarioPlan(folder.Campaign, folder.Manifest.BlockPaths), count);
             if (folder.Manifest.Cluster is { } cluster && folder.Count < folder.Grid.Count)
             {
-                terminal.Note(
+                terminal.WriteMessage(
                     $"{folder.Id} was fetched from {cluster}; the missing cells are computed on this machine; "
                     + $"to fetch them instead: scenariogrid show {folder.Id} --cluster {cluster}");
             }
@@ -74,9 +74,9 @@ public static class ResumeCommand
                 $"--paths {paths}: {folder.Id} has {folder.Campaign.PathsText} already; specify more"));
         }
 
-        if (!Directory.Exists(Path.Combine(folder.FullPath, PathTable.Expected)))
+        if (!Directory.Exists(Path.Combine(folder.FullPath, PathTable.BaseCaseTable)))
         {
-            terminal.Note($"all paths will be recomputed: {folder.Id} did not store them, because it has too many, "
+            terminal.WriteMessage($"all paths will be recomputed: {folder.Id} did not store them, because it has too many, "
                 + "uses importance splitting or was made by an earlier version");
         }
 

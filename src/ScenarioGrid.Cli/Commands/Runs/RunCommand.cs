@@ -59,36 +59,36 @@ public static class RunCommand
     {
         var clock = Stopwatch.StartNew();
         var known = folder.Count;
-        var progress = new ProgressLine(terminal, known, folder.Campaign.Ticks);
+        var progress = new LocalProgress(terminal, known, folder.Campaign.Ticks);
         var knownText = known > 0 ? FormattableString.Invariant($", {known} cells already done") : "";
-        terminal.Note(FormattableString.Invariant(
+        terminal.WriteMessage(FormattableString.Invariant(
             $"{folder.Id}: {folder.Grid.Count} cells x {folder.Campaign.PathsText} paths x ")
             + FormattableString.Invariant($"{folder.Campaign.Ticks} ticks, {workers} workers{knownText}"));
         try
         {
             var outcome = await ComputeAsync(folder, workers, progress.Show, stop, earlier);
-            terminal.ClearLive();
+            terminal.HideProgress();
             var exit = await RunCompletion.ShowAsync(folder, outcome, output, terminal, stop);
-            var took = Terminal.Duration(clock.Elapsed.TotalSeconds);
+            var took = Terminal.FormatDuration(clock.Elapsed.TotalSeconds);
             var what = FormattableString.Invariant($"{folder.Count - known} cells in {took}");
-            RunCompletion.NoteNext(folder, what, terminal);
+            RunCompletion.PrintNextSteps(folder, what, terminal);
             return exit;
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
-            terminal.Note(FormattableString.Invariant(
+            terminal.WriteMessage(FormattableString.Invariant(
                 $"interrupted with {folder.Count} of {folder.Grid.Count} cells; ")
                 + $"continue with: scenariogrid resume {folder.Id}");
             return ExitCode.Interrupted;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            terminal.Note($"cannot write: {e.Message}; free some disk space, then: scenariogrid resume {folder.Id}");
+            terminal.WriteMessage($"cannot write: {e.Message}; free some disk space, then: scenariogrid resume {folder.Id}");
             return ExitCode.CannotWrite;
         }
         catch (Exception)
         {
-            terminal.Note($"aborted; the finished cells are saved; continue with: scenariogrid resume {folder.Id}");
+            terminal.WriteMessage($"aborted; the finished cells are saved; continue with: scenariogrid resume {folder.Id}");
             throw;
         }
     }
@@ -102,7 +102,7 @@ public static class RunCommand
         {
             var cells = new EmbeddedCellSource(
                 folder.Campaign.Catalog, folder.Id, workers, new PathTable(folder, earlier));
-            await Pipeline.RunAsync(folder, cells, progress, stop);
+            await StoredRun.RunMissingCellsAsync(folder, cells, progress, stop);
             var outcome = await RunCompletion.WriteAsync(folder, stop);
             folder.End("completed", clock.Elapsed.TotalSeconds);
             return outcome;

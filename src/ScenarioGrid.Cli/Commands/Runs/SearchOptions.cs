@@ -45,7 +45,7 @@ public sealed class SearchOptions
         {
             if (parsed.GetValue(_cluster) is { } address)
             {
-                await using var link = await ClusterLink.OpenAsync(ClusterOption.Need(address), terminal, stop);
+                await using var link = await ClusterConnection.OpenAsync(ClusterOption.GetRequired(address), terminal, stop);
                 return await RunOnAsync(SearchGrid.FromCluster(link, campaign.Catalog));
             }
 
@@ -55,7 +55,7 @@ public sealed class SearchOptions
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
-            terminal.Note("interrupted; run the same command again to continue");
+            terminal.WriteMessage("interrupted; run the same command again to continue");
             return ExitCode.Interrupted;
         }
     }

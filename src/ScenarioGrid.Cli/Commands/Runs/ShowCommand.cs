@@ -12,7 +12,7 @@ public static class ShowCommand
 {
     public static Command Create()
     {
-        var run = new RunChoice();
+        var run = new RunInput();
         var output = CommonOptions.Output();
         var noColor = CommonOptions.NoColor();
         var command = new Command("show", "Show the verdict, frontier and recommendation of a run.\n\n"
@@ -24,40 +24,40 @@ public static class ShowCommand
             var terminal = new Terminal(parsed.GetValue(noColor));
             using var folder = await run.OpenAsync(parsed, terminal, stop);
             await RunCompletion.ShowAsync(folder, null, parsed.GetValue(output)!, terminal, stop);
-            NoteUnfinished(folder, terminal);
+            WarnIfUnfinished(folder, terminal);
             return ExitCode.Ok;
         });
         return command;
     }
 
     /// <summary>Notes that a run is disputed or incomplete, for commands whose output has no status.</summary>
-    public static void NoteUnreliable(RunFolder folder, Terminal terminal)
+    public static void WarnIfUnreliable(RunFolder folder, Terminal terminal)
     {
-        NoteUnfinished(folder, terminal);
+        WarnIfUnfinished(folder, terminal);
         var hasAllCells = folder.Count == folder.Grid.Count;
         if (hasAllCells && folder.Manifest is { State: "completed", Status: RunStatus.Incomplete })
         {
-            terminal.Note($"{folder.Id} is incomplete; see the reason with: scenariogrid show {folder.Id}");
+            terminal.WriteMessage($"{folder.Id} is incomplete; see the reason with: scenariogrid show {folder.Id}");
         }
     }
 
     /// <summary>
     /// Warns about missing or disputed cells, so that partial results are not mistaken for final ones.
     /// </summary>
-    public static void NoteUnfinished(RunFolder folder, Terminal terminal)
+    public static void WarnIfUnfinished(RunFolder folder, Terminal terminal)
     {
-        if (folder.Manifest.Doubtful > 0)
+        if (folder.Manifest.DisputedCells > 0)
         {
-            terminal.Note($"{folder.Id}: {ClusterProgress.Doubt(folder.Id, folder.Manifest.Doubtful)}");
+            terminal.WriteMessage($"{folder.Id}: {ClusterProgress.DescribeDispute(folder.Id, folder.Manifest.DisputedCells)}");
         }
 
         if (folder.Count < folder.Grid.Count)
         {
-            terminal.Note(DescribeMissingCells(folder));
+            terminal.WriteMessage(DescribeMissingCells(folder));
         }
         else if (folder.Manifest.State != "completed")
         {
-            terminal.Note($"{folder.Id} has every cell but no report; write it with: scenariogrid resume {folder.Id}");
+            terminal.WriteMessage($"{folder.Id} has every cell but no report; write it with: scenariogrid resume {folder.Id}");
         }
     }
 
@@ -65,7 +65,7 @@ public static class ShowCommand
     {
         var id = folder.Id;
         var count = FormattableString.Invariant($"{folder.Count} of {folder.Grid.Count} cells");
-        if (!folder.IsHolding && RunFolder.IsHeld(folder.FullPath))
+        if (!folder.HasLock && RunFolder.IsLocked(folder.FullPath))
         {
             return $"{id} is running: {count} so far";
         }

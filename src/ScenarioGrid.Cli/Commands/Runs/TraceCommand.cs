@@ -23,7 +23,7 @@ public static class TraceCommand
         var source = new Argument<string>(
             "run|file") { Description = "Run id or campaign file", HelpName = "run|file" };
         source.CompletionSources.Add(_ => RunFolder.ListIds(CommonOptions.DefaultRuns));
-        var run = new RunChoice(source);
+        var run = new RunInput(source);
         var cell = new Option<long>("--cell") { Description = "Cell number", HelpName = "n", Required = true };
         var path = new Option<string>("--path")
         {
@@ -59,12 +59,12 @@ public static class TraceCommand
             var number = CheckCell(plan, parsed.GetValue(cell));
             if (plan.Campaign.RareEvent is not null)
             {
-                terminal.Note(PathChoice.NotLed);
+                terminal.WriteMessage(PathChoice.RareEventCaveat);
             }
 
             var window = ParseTickRange(parsed.GetValue(ticks), plan.Campaign.Ticks);
             var columns = Columns(plan, number, parsed.GetValue(instance), parsed.GetValue(state));
-            var traced = await RunCompletion.PromptlyAsync(
+            var traced = await RunCompletion.RunCancellableAsync(
                 () => ChoosePath(plan, number, parsed.GetValue(path)!, ranking), stop);
             Option[] tickOptions = [ticks, instance, state, output];
             if (!tickOptions.Any(o => parsed.GetResult(o) is { Implicit: false }))
@@ -74,7 +74,7 @@ public static class TraceCommand
 
             if (traced.Note is { } note)
             {
-                terminal.Note(note);
+                terminal.WriteMessage(note);
             }
 
             return Replay(plan, number, traced.Path, window, columns, parsed.GetValue(output)!, terminal, stop);
@@ -86,7 +86,7 @@ public static class TraceCommand
     /// Returns the plan and, if the run stored them, the values by which the cell's paths are ranked.
     /// </summary>
     private static async Task<(ScenarioPlan Plan, double[]? Known)> PlanAsync(
-        RunChoice run, ParseResult parsed, long cell, Terminal terminal, CancellationToken stop)
+        RunInput run, ParseResult parsed, long cell, Terminal terminal, CancellationToken stop)
     {
         if (parsed.GetValue(run.Run) is { } source && File.Exists(source))
         {
@@ -94,16 +94,16 @@ public static class TraceCommand
         }
 
         using var folder = await run.OpenAsync(parsed, terminal, stop);
-        return (new ScenarioPlan(folder.Campaign, folder.Manifest.BlockPaths), PathTable.Ranking(folder, cell));
+        return (new ScenarioPlan(folder.Campaign, folder.Manifest.BlockPaths), PathTable.ReadFirstObjective(folder, cell));
     }
 
     private static int PrintTimeline(
         ScenarioPlan plan, long cell, PathChoice traced, Terminal terminal, CancellationToken stop)
     {
-        var settings = OutcomePrinter.Settings(plan.Cells, plan.Cells.Settings(cell));
+        var settings = OutcomePrinter.FormatSettings(plan.Cells, plan.Cells.Settings(cell));
         terminal.WriteParagraph(StyledText.Bold(string.Create(CultureInfo.InvariantCulture, $"cell {cell}"))
-            + string.Create(CultureInfo.InvariantCulture, $" ({settings}), path {traced.Path}{traced.Why}"));
-        var timeline = PathTimeline.Of(plan, cell, traced.Path, stop);
+            + string.Create(CultureInfo.InvariantCulture, $" ({settings}), path {traced.Path}{traced.Reason}"));
+        var timeline = PathTimeline.Replay(plan, cell, traced.Path, stop);
         foreach (var line in timeline.Lines)
         {
             terminal.WriteParagraph(line);
@@ -114,7 +114,7 @@ public static class TraceCommand
             return ExitCode.Ok;
         }
 
-        terminal.Note(timeline.Fault.Message);
+        terminal.WriteMessage(timeline.Fault.Message);
         return ExitCode.Failed;
     }
 
@@ -141,7 +141,7 @@ public static class TraceCommand
             }
             catch (ScenarioFaultException fault)
             {
-                terminal.Note(fault.Message);
+                terminal.WriteMessage(fault.Message);
                 exit = ExitCode.Failed;
             }
         }
@@ -157,14 +157,14 @@ public static class TraceCommand
     /// <summary>Prints the measures of the path to standard error, so that standard output remains one table.</summary>
     private static void NoteMeasures(Campaign campaign, long cell, int path, double[] measures, Terminal terminal)
     {
-        terminal.Note(string.Create(
+        terminal.WriteMessage(string.Create(
             CultureInfo.InvariantCulture, $"cell {cell}, path {path}, measures of the whole path:"));
         var width = campaign.Measures.Max(m => m.Name.Length);
         for (var m = 0; m < measures.Length; m++)
         {
             var name = campaign.Measures[m].Name.PadRight(width);
             var unit = campaign.Measures[m].Port.Unit.Symbol;
-            terminal.Note(string.Create(CultureInfo.InvariantCulture, $"  {name}  {measures[m]:R} {unit}").TrimEnd());
+            terminal.WriteMessage(string.Create(CultureInfo.InvariantCulture, $"  {name}  {measures[m]:R} {unit}").TrimEnd());
         }
     }
 
@@ -187,16 +187,16 @@ public static class TraceCommand
             && int.TryParse(parts[0], NumberStyles.None, CultureInfo.InvariantCulture, out first)
             && int.TryParse(parts[^1], NumberStyles.None, CultureInfo.InvariantCulture, out last)
             && first <= last && last < ticks;
-        CommonOptions.Check(isRange,
+        CommonOptions.Require(isRange,
             FormattableString.Invariant($"--ticks is '{text}'; write first..last within 0..{ticks - 1}"));
         return (first, last);
     }
 
     private static PathChoice ChoosePath(ScenarioPlan plan, long cell, string text, double[]? ranking)
     {
-        CommonOptions.Check(text is not (PathChoice.Worst or PathChoice.Median) || PathChoice.IsRanked(plan.Campaign),
+        CommonOptions.Require(text is not (PathChoice.Worst or PathChoice.Median) || PathChoice.CanRank(plan.Campaign),
             $"the campaign has no objective by which to choose the {text} path; specify a path number");
-        return PathChoice.Of(plan, cell, text, ranking) ?? throw new CommandException(ExitCode.NotFound,
+        return PathChoice.Select(plan, cell, text, ranking) ?? throw new CommandException(ExitCode.NotFound,
             FormattableString.Invariant(
                 $"there is no path '{text}'; paths are 0 to {plan.Campaign.Paths - 1}, worst or median"));
     }

@@ -34,13 +34,13 @@ public static class UiCommand
         command.SetAction(async (parsed, stop) =>
         {
             var portNumber = parsed.GetValue(port);
-            CommonOptions.Check(portNumber is >= 0 and <= ushort.MaxValue, "--port must be between 0 and 65535");
+            CommonOptions.Require(portNumber is >= 0 and <= ushort.MaxValue, "--port must be between 0 and 65535");
             if (parsed.GetValue(cluster) is { } address)
             {
-                await using var link = await ClusterLink.OpenAsync(
-                    ClusterOption.Need(address), new Terminal(noColor: true), stop);
+                await using var link = await ClusterConnection.OpenAsync(
+                    ClusterOption.GetRequired(address), new Terminal(noColor: true), stop);
                 var campaigns = new ClusterRuns(
-                    link.Front, parsed.GetDocumentedCatalog(), link.Address, TimeProvider.System);
+                    link.Service, parsed.GetDocumentedCatalog(), link.Address, TimeProvider.System);
                 return await ServeAsync(campaigns, portNumber, stop);
             }
 
@@ -61,7 +61,7 @@ public static class UiCommand
         var terminal = new Terminal(noColor: true);
         var address = "";
         string GetUrl(string secret) => $"{address}/?{PageAccess.Parameter}={secret}";
-        var access = new PageAccess(next => terminal.Note($"A browser logged in. For another one: {GetUrl(next)}"));
+        var access = new PageAccess(next => terminal.WriteMessage($"A browser logged in. For another one: {GetUrl(next)}"));
         await using var app = PageServer.Build(cache, portNumber, access);
         try
         {
@@ -73,9 +73,9 @@ public static class UiCommand
                 $"port {portNumber} is in use; choose another with --port, or use --port 0 for any free port"));
         }
 
-        address = HttpApi.Address(app)!;
-        Terminal.Line(GetUrl(access.Secret));
-        terminal.Note("This URL works once. Ctrl-C stops the server.");
+        address = HttpApi.GetUrl(app)!;
+        Terminal.WriteLine(GetUrl(access.Secret));
+        terminal.WriteMessage("This URL works once. Ctrl-C stops the server.");
         await Task.Delay(Timeout.Infinite, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await app.StopAsync(CancellationToken.None);
         return ExitCode.Ok;

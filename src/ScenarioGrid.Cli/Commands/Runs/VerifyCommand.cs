@@ -17,7 +17,7 @@ public static class VerifyCommand
 
     public static Command Create()
     {
-        var run = new RunChoice();
+        var run = new RunInput();
         var cells = new Option<string?>("--cells")
         {
             Description = "Number of cells to check, or all (default: 5 % of the cells, between 3 and 50)",
@@ -52,7 +52,7 @@ public static class VerifyCommand
             var done = 0;
             var different = ReproducibilityCheck.FindMismatches(plan, sample, () =>
                 ShowProgress(terminal, Interlocked.Increment(ref done), sample.Count), stop);
-            terminal.ClearLive();
+            terminal.HideProgress();
             Print(folder, sample.Count, different, parsed.GetValue(output)!);
             return different.Count > 0 ? ExitCode.Failed : ExitCode.Ok;
         });
@@ -65,10 +65,10 @@ public static class VerifyCommand
         var runVersion = folder.Manifest.Engine;
         var currentVersion = EngineVersion.Compute(folder.Campaign.Catalog);
         var text = $"{folder.Id} was computed by version {runVersion}, this is {currentVersion}; results may differ";
-        CommonOptions.Check(runVersion.Split('+')[0] == currentVersion.Split('+')[0], text);
+        CommonOptions.Require(runVersion.Split('+')[0] == currentVersion.Split('+')[0], text);
         if (!EngineVersion.Matches(runVersion, folder.Campaign.Catalog))
         {
-            terminal.Note(text);
+            terminal.WriteMessage(text);
         }
     }
 
@@ -85,18 +85,18 @@ public static class VerifyCommand
         }
 
         var isNumber = int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var count);
-        CommonOptions.Check(isNumber && count > 0, $"--cells is '{text}'; write a positive integer, or all");
+        CommonOptions.Require(isNumber && count > 0, $"--cells is '{text}'; write a positive integer, or all");
         return count;
     }
 
     private static void ShowProgress(Terminal terminal, int done, int cells) =>
-        terminal.Live(FormattableString.Invariant($"checked {done}/{cells}"), (double)done / cells);
+        terminal.ShowProgress(FormattableString.Invariant($"checked {done}/{cells}"), (double)done / cells);
 
     private static void Print(RunFolder folder, int count, IReadOnlyList<long> different, string output)
     {
         if (output == "json")
         {
-            JsonOut.Print(json =>
+            JsonOutput.Print(json =>
             {
                 json.WriteString("run", folder.Id);
                 json.WriteNumber("checked", count);
@@ -113,11 +113,11 @@ public static class VerifyCommand
         }
 
         var equal = count - different.Count;
-        Terminal.Line(FormattableString.Invariant($"{folder.Id}: {count} of {folder.Count} cells checked, ")
+        Terminal.WriteLine(FormattableString.Invariant($"{folder.Id}: {count} of {folder.Count} cells checked, ")
             + FormattableString.Invariant($"{equal} equal, {different.Count} different"));
         foreach (var cell in different.Take(20))
         {
-            Terminal.Line(FormattableString.Invariant($"cell {cell} differs"));
+            Terminal.WriteLine(FormattableString.Invariant($"cell {cell} differs"));
         }
     }
 }

@@ -10,10 +10,10 @@ public sealed record BadgeView(string Text, string Style = "plain")
 {
     /// <summary>Returns the badge of a verdict.</summary>
     public static BadgeView FromVerdict(Verdict verdict) =>
-        new(ReportData.Words(verdict), verdict.ToString().ToLowerInvariant());
+        new(ReportData.FormatVerdict(verdict), verdict.ToString().ToLowerInvariant());
 
     /// <summary>Returns the badge that marks a configuration as recommended, on the frontier or dominated.</summary>
     public static BadgeView FromStatus(ReportData data, long cell) => data.Recommendation?.Cell.Index == cell
-        ? new BadgeView($"\u25c6 {data.StandingOf(cell)}", "choice")
-        : new BadgeView(data.StandingOf(cell));
+        ? new BadgeView($"\u25c6 {data.GetStanding(cell)}", "choice")
+        : new BadgeView(data.GetStanding(cell));
 }

@@ -71,8 +71,8 @@ public sealed class ChartSectionView : SectionView<ChartSection, ChartSectionVie
         var grid = data.Outcome.Grid;
         if (chart?.Id == "heat" && data.Axes.Count > 2)
         {
-            var centre = grid.Nearest(data.Judged!.Index);
-            yield return $"Cell {centre} has {data.Settings(grid.Settings(centre))}. "
+            var centre = grid.Nearest(data.Reported!.Index);
+            yield return $"Cell {centre} has {data.FormatSettings(grid.Settings(centre))}. "
                 + "The heat map varies two settings and keeps the others at these values.";
         }
 

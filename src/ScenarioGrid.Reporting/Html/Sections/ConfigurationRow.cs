@@ -24,11 +24,11 @@ public sealed record ConfigurationRow(
 {
     internal static ConfigurationRow Create(ReportData data, EvaluatedCell cell)
     {
-        var objectives = cell.Objectives.Select((estimate, i) => (data.ObjectiveWords[i], Format(data, i, estimate)));
+        var objectives = cell.Objectives.Select((estimate, i) => (data.ObjectiveLabels[i], Format(data, i, estimate)));
         var limits = data.Campaign.Limits.Count == 0 ? null : CreateVerdict(cell);
         var probability = data.Campaign.Objectives.Count == 0
             ? null
-            : DisplayUnit.Text(data.Membership(cell.Index), Fraction.Info);
+            : DisplayUnit.Format(data.GetFrontierProbability(cell.Index), Fraction.Info);
         var status = BadgeView.FromStatus(data, cell.Index);
         return new ConfigurationRow(cell.Index, status, FormatSettings(data, cell), objectives, limits, probability);
     }
@@ -41,7 +41,7 @@ public sealed record ConfigurationRow(
     {
         var spec = data.Campaign.Objectives[objective];
         var unit = data.Campaign.GetUnit(spec.Measure, spec.Statistic);
-        return new EstimateView(data.ObjectiveText(objective, estimate.Value), ReportData.Interval(estimate, unit));
+        return new EstimateView(data.ObjectiveText(objective, estimate.Value), ReportData.FormatInterval(estimate, unit));
     }
 
     private static BadgeView CreateVerdict(EvaluatedCell cell)

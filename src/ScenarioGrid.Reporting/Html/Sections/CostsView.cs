@@ -22,7 +22,7 @@ public sealed class CostsView(ReportData data) : SectionView<CostsSection, Costs
 
     public override string Title => "Costs and benefits";
 
-    public override bool HasContent => data.Outcome.Ledgers.Count > 0;
+    public override bool HasContent => data.Outcome.CostBenefits.Count > 0;
 
     public string Summary => DescribeNetBenefit() + DescribeBreakEven() + DescribePresentValue();
 
@@ -31,21 +31,21 @@ public sealed class CostsView(ReportData data) : SectionView<CostsSection, Costs
     public string RecommendationTitle => data.ChoiceName;
 
     public IEnumerable<CostRow> Costs => Total.Lines.Select(line => new CostRow(
-        Prose.Capitalise(line.Cause), FormatUsd(line.From), FormatUsd(line.To), FormatChange(line.More)));
+        Prose.Capitalise(line.Cause), FormatUsd(line.From), FormatUsd(line.To), FormatChange(line.Increase)));
 
     /// <summary>The net benefit of changing each setting on its own.</summary>
     public IReadOnlyList<ChangeRow> SingleChanges =>
-        field ??= [.. data.Outcome.Ledgers.Skip(1).Select(CreateChangeRow)];
+        field ??= [.. data.Outcome.CostBenefits.Skip(1).Select(CreateChangeRow)];
 
-    private CostBenefit Total => data.Outcome.Ledgers[0];
+    private CostBenefit Total => data.Outcome.CostBenefits[0];
 
     private bool IsSignificant => Total.NetBenefit.Low > 0 || Total.NetBenefit.High < 0;
 
     private double HorizonSeconds => data.Campaign.Ticks * data.Campaign.TickSeconds;
 
-    private string Horizon => QuantityFormatter.Time(HorizonSeconds);
+    private string Horizon => QuantityFormatter.FormatDuration(HorizonSeconds);
 
-    private static string FormatUsd(double value) => DisplayUnit.Text(value, Usd.Info);
+    private static string FormatUsd(double value) => DisplayUnit.Format(value, Usd.Info);
 
     private static string FormatSigned(double value) => (value < 0 ? "\u2212" : "+") + FormatUsd(Math.Abs(value));
 
@@ -53,26 +53,26 @@ public sealed class CostsView(ReportData data) : SectionView<CostsSection, Costs
         new(FormatSigned(change.Value), $"{FormatSigned(change.Low)} to {FormatSigned(change.High)}");
 
     private ChangeRow CreateChangeRow(CostBenefit change) => new(
-        ExecutiveSummary.Differences(data, data.Cell(change.To)!, data.Cell(change.From)!),
+        ExecutiveSummary.DescribeDifferences(data, data.FindCell(change.To)!, data.FindCell(change.From)!),
         FormatChange(change.NetBenefit));
 
     private string DescribeNetBenefit()
     {
-        var added = QuantityFormatter.Text(Total.Dearer, Usd.Info);
-        var avoided = QuantityFormatter.Text(Total.Cheaper, Usd.Info);
+        var added = QuantityFormatter.Format(Total.AddedCosts, Usd.Info);
+        var avoided = QuantityFormatter.Format(Total.Savings, Usd.Info);
         return $"Compared with the current configuration, the change adds {added} of expected costs over {Horizon} "
             + $"and avoids {avoided}." + (IsSignificant ? "" : " The net benefit is not statistically significant.");
     }
 
     private string DescribeBreakEven()
     {
-        var isClearBenefit = Total.Dearer > 0 && Total.Cheaper > 2 * Total.Dearer;
+        var isClearBenefit = Total.AddedCosts > 0 && Total.Savings > 2 * Total.AddedCosts;
         if (!isClearBenefit)
         {
             return "";
         }
 
-        var ratio = QuantityFormat.Number(QuantityFormat.Rounded(Total.Cheaper / Total.Dearer, 2));
+        var ratio = QuantityFormat.Number(QuantityFormat.Rounded(Total.Savings / Total.AddedCosts, 2));
         return $" It breaks even if the avoided losses are {ratio} times rarer than simulated.";
     }
 
@@ -85,8 +85,8 @@ public sealed class CostsView(ReportData data) : SectionView<CostsSection, Costs
         }
 
         var value = PresentValue.Compute(DiscountRate, Enumerable.Repeat(Total.NetBenefit.Value / years, BenefitYears));
-        return $" It justifies a one-off cost of up to {QuantityFormatter.Text(value, Usd.Info)}, the present value of "
-            + $"{BenefitYears} years of net benefit at {QuantityFormatter.Text(DiscountRate, Fraction.Info)}.";
+        return $" It justifies a one-off cost of up to {QuantityFormatter.Format(value, Usd.Info)}, the present value of "
+            + $"{BenefitYears} years of net benefit at {QuantityFormatter.Format(DiscountRate, Fraction.Info)}.";
     }
 
     public sealed record CostRow(string Cause, string Current, string Recommended, EstimateView Difference);

@@ -12,10 +12,10 @@ public sealed class FeedbackView(ReportData data) : SectionView<FeedbackSection,
 
     public override bool HasContent => Sentences.Count > 0;
 
-    public IReadOnlyList<string> Sentences => field ??= [.. FeedbackText.Sentences(data)];
+    public IReadOnlyList<string> Sentences => field ??= [.. FeedbackText.GetSentences(data)];
 
-    public IEnumerable<Row> Rows => FeedbackText.Rows(data).Select(row => new Row(
-        row.Cell, [.. row.Texts.Select((text, i) => new Entry(FeedbackText.Head[i], text, i >= TextColumns))]));
+    public IEnumerable<Row> Rows => FeedbackText.GetRows(data).Select(row => new Row(
+        row.Cell, [.. row.Texts.Select((text, i) => new Entry(FeedbackText.Headings[i], text, i >= TextColumns))]));
 
     public sealed record Row(long Cell, IReadOnlyList<Entry> Entries);
 

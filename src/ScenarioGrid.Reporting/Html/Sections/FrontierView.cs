@@ -22,7 +22,7 @@ public sealed class FrontierView(ReportData data, ChartSet charts)
     public FigureView? Chart => FigureView.Find(charts, "pareto");
 
     public string TableTitle =>
-        data.Named.Count == 0 ? "Frontier and recommendation" : "Frontier, recommendation and named configurations";
+        data.NamedCells.Count == 0 ? "Frontier and recommendation" : "Frontier, recommendation and named configurations";
 
     public IEnumerable<ConfigurationRow> Rows =>
         Listed.Take(MaxRows).Select(cell => ConfigurationRow.Create(data, cell));
@@ -33,12 +33,12 @@ public sealed class FrontierView(ReportData data, ChartSet charts)
 
     private List<EvaluatedCell> Listed => field ??=
     [
-        .. data.Cells.Where(IsListed).OrderByDescending(IsRecommended).ThenByDescending(data.Named.Contains)
-            .ThenByDescending(cell => data.Membership(cell.Index)).ThenBy(cell => cell.Index),
+        .. data.Cells.Where(IsListed).OrderByDescending(IsRecommended).ThenByDescending(data.NamedCells.Contains)
+            .ThenByDescending(cell => data.GetFrontierProbability(cell.Index)).ThenBy(cell => cell.Index),
     ];
 
     private bool IsRecommended(EvaluatedCell cell) => cell.Index == data.Recommendation?.Cell.Index;
 
     private bool IsListed(EvaluatedCell cell) =>
-        data.IsOnFrontier(cell.Index) || IsRecommended(cell) || data.Named.Contains(cell);
+        data.IsOnFrontier(cell.Index) || IsRecommended(cell) || data.NamedCells.Contains(cell);
 }

@@ -10,7 +10,7 @@ public sealed class LimitsView(ReportData data) : SectionView<LimitsSection, Lim
 {
     public override string Title => "Limits";
 
-    public override bool HasContent => data.Judged is not null && data.Campaign.Limits.Count > 0;
+    public override bool HasContent => data.Reported is not null && data.Campaign.Limits.Count > 0;
 
     public IEnumerable<Table> Tables => data.CellsWithLimitTables.Select(CreateTable);
 
@@ -19,13 +19,13 @@ public sealed class LimitsView(ReportData data) : SectionView<LimitsSection, Lim
 
     private Table CreateTable(EvaluatedCell cell)
     {
-        var rows = VerdictText.Thresholds(data, cell).Zip(data.Campaign.Limits, (line, limit) => new Row(
+        var rows = VerdictText.GetLimitRows(data, cell).Zip(data.Campaign.Limits, (line, limit) => new Row(
             DefinitionsView.LinkTo(data.Campaign, limit.Measure, limit.Statistic),
             line.Text,
             new EstimateView(line.Value, line.Interval),
             BadgeView.FromVerdict(line.Verdict),
             $"{line.Passing} of {data.Cells.Count}"));
-        return new Table($"In {cell.Title}: {data.Settings(cell.Settings)}.", [.. rows]);
+        return new Table($"In {cell.Title}: {data.FormatSettings(cell.Settings)}.", [.. rows]);
     }
 
     public sealed record Table(string Caption, IReadOnlyList<Row> Rows);

@@ -17,7 +17,7 @@ public sealed class ParametersView(ReportData data)
     /// <summary>Whether there are presets, or a current configuration that is not part of the sweep.</summary>
     public bool HasNamedConfigurations => data.Campaign.Sweep.Presets.Count + data.Campaign.Sweep.ExtraCells.Count > 0;
 
-    public IEnumerable<NamedRow> Named => data.Named.Select(cell =>
+    public IEnumerable<NamedRow> Named => data.NamedCells.Select(cell =>
         new NamedRow(cell.Index, data.Campaign.GetCellName(cell.Index)!, ConfigurationRow.FormatSettings(data, cell)));
 
     public IEnumerable<Instance> Instances =>
@@ -51,8 +51,8 @@ public sealed class ParametersView(ReportData data)
             return "on, off";
         }
 
-        var low = DisplayUnit.Text(parameter.Low, parameter.Unit);
-        var high = DisplayUnit.Text(parameter.High, parameter.Unit);
+        var low = DisplayUnit.Format(parameter.Low, parameter.Unit);
+        var high = DisplayUnit.Format(parameter.High, parameter.Unit);
         return parameter.AllowsNone ? $"{low} to {high}, or none" : $"{low} to {high}";
     }
 

@@ -24,7 +24,7 @@ public sealed class RecommendationView(ReportData data)
     private Recommendation Recommendation => data.Recommendation!;
 
     private List<RunnerUp> Alternatives =>
-        field ??= [.. data.Others.Concat(Recommendation.RunnersUp).DistinctBy(other => other.Cell.Index)];
+        field ??= [.. data.NamedAlternatives.Concat(Recommendation.RunnersUp).DistinctBy(other => other.Cell.Index)];
 
     private Row CreateRecommendedRow()
     {
@@ -43,7 +43,7 @@ public sealed class RecommendationView(ReportData data)
     }
 
     private Row CreateRow(EvaluatedCell cell, BadgeView label, IEnumerable<ChangeView> values) =>
-        new(cell.Index, label, ConfigurationRow.FormatSettings(data, cell), data.ObjectiveWords.Zip(values));
+        new(cell.Index, label, ConfigurationRow.FormatSettings(data, cell), data.ObjectiveLabels.Zip(values));
 
     public sealed record Row(
         long Cell,

@@ -25,7 +25,7 @@ public sealed class StressCasesView(ReportData data)
         ? "configuration"
         : string.Join(", ", data.Axes.Select(axis => DisplayNames.FromIdentifier(axis.Field)));
 
-    public IEnumerable<string> CaseTitles => ShownCases.Select(name => ExecutiveSummary.World(data, name));
+    public IEnumerable<string> CaseTitles => ShownCases.Select(name => ExecutiveSummary.DescribeStressCase(data, name));
 
     /// <summary>The recommendation, its runners-up and the named configurations, followed by those that pass the
     /// most stress cases.</summary>
@@ -38,7 +38,7 @@ public sealed class StressCasesView(ReportData data)
                 : [];
             var ranked = _evaluated.OrderByDescending(cell => cell.Passes)
                 .ThenByDescending(cell => cell.PassedCaseCount).ThenBy(cell => cell.Index);
-            return recommended.Concat(data.Named).Concat(ranked).Where(cell => cell.StressCases.Count > 0)
+            return recommended.Concat(data.NamedCells).Concat(ranked).Where(cell => cell.StressCases.Count > 0)
                 .DistinctBy(cell => cell.Index).Take(MaxConfigurations).Select(CreateRow);
         }
     }
@@ -90,7 +90,7 @@ public sealed class StressCasesView(ReportData data)
     {
         if (cell.StressCases.FirstOrDefault(result => result.Fails) is { } failure)
         {
-            return $"fails first with {ExecutiveSummary.World(data, failure.Name)}";
+            return $"fails first with {ExecutiveSummary.DescribeStressCase(data, failure.Name)}";
         }
 
         return cell.StressCases.Any(result => result.IsInconclusive) ? "undecided in some cases" : "no failures";

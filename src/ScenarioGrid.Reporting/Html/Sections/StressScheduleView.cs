@@ -38,7 +38,7 @@ public sealed class StressScheduleView(ReportData data)
     private Dictionary<string, int> MarkerNumbers =>
         field ??= FanChart.Onsets(data).ToDictionary(onset => onset.Name, onset => onset.Number);
 
-    private static string FormatTime(double seconds) => DisplayUnit.Text(seconds, Second.Info);
+    private static string FormatTime(double seconds) => DisplayUnit.Format(seconds, Second.Info);
 
     private StressRow CreateShockRow(ShockSpec shock)
     {

@@ -20,14 +20,14 @@ public sealed class TradeOffsView(ReportData data)
 
     private Recommendation Recommendation => data.Recommendation!;
 
-    private static bool IsSignificant(ObjectiveChange change) => change.Change != Change.WithinNoise;
+    private static bool IsSignificant(ObjectiveChange change) => change.Change != Change.NotSignificant;
 
     /// <summary>Formats a difference, such as "5 points", "0.5 /yr" or "240k USD".</summary>
     private static string FormatAmount(double value, UnitInfo unit, UnitSuffix suffix)
     {
         var rounded = QuantityFormat.Rounded(Math.Abs(value), 2);
         return unit.IsCompatibleWith(Fraction.Info) || suffix.Suffix is null or ""
-            ? DisplayUnit.Difference(rounded, unit)
+            ? DisplayUnit.FormatDifference(rounded, unit)
             : QuantityFormat.Text(rounded, unit, suffix);
     }
 
@@ -40,7 +40,7 @@ public sealed class TradeOffsView(ReportData data)
             var effects = group.Select(step => DescribeStep(step, axis)).OfType<string>().ToList();
             if (effects.Count > 0)
             {
-                var setting = Prose.Capitalise(ExecutiveSummary.AxisWords(data.Axes[axis]));
+                var setting = Prose.Capitalise(ExecutiveSummary.DescribeAxis(data.Axes[axis]));
                 yield return $"{setting}: {string.Join("; ", effects)}.";
             }
         }
@@ -68,7 +68,7 @@ public sealed class TradeOffsView(ReportData data)
     {
         var spec = data.Campaign.Objectives[objective];
         var amount = FormatAmount(difference, data.Campaign.GetUnit(spec.Measure, spec.Statistic), default);
-        return $"{data.ObjectiveWords[objective]} by {(difference < 0 ? "\u2212" : "+")}{amount}";
+        return $"{data.ObjectiveLabels[objective]} by {(difference < 0 ? "\u2212" : "+")}{amount}";
     }
 
     /// <summary>Describes the configurations that would be recommended under other limits, weights or stresses.
@@ -79,7 +79,7 @@ public sealed class TradeOffsView(ReportData data)
         foreach (var (cell, condition) in ListConditions(tradeOffs))
         {
             var baseline = tradeOffs.Regret?.Best == cell ? tradeOffs.Regret.Value.Choice : Recommendation.Cell;
-            var comparison = data.Against(baseline, cell);
+            var comparison = data.Compare(baseline, cell);
             if (comparison.Changes.Any(IsSignificant))
             {
                 yield return $"{condition} {data.Describe(comparison)}";
@@ -97,14 +97,14 @@ public sealed class TradeOffsView(ReportData data)
 
         foreach (var other in tradeOffs.WithDoubleWeight)
         {
-            var objective = data.ObjectiveWords[other.Objective];
+            var objective = data.ObjectiveLabels[other.Objective];
             yield return (other.Cell, $"With twice the weight on {objective}, {Consequence}");
         }
 
         if (tradeOffs.Regret is { } regret)
         {
             var where = regret.StressCase is { } name
-                ? $"with {ExecutiveSummary.World(data, name)}"
+                ? $"with {ExecutiveSummary.DescribeStressCase(data, name)}"
                 : "in the base case";
             yield return (regret.Best, $"The regret is largest {where}, where another configuration is best.");
         }

@@ -11,7 +11,7 @@ namespace ScenarioGrid.Reporting.Html.Sections;
 public sealed class VerdictView(ReportData data, ChartSet charts)
     : SectionView<VerdictSection, VerdictView>("verdict", "Verdict")
 {
-    public override string Title => VerdictText.Line(data);
+    public override string Title => VerdictText.GetHeadline(data);
 
     public override string Style => data.Assessment.Status switch
     {
@@ -20,7 +20,7 @@ public sealed class VerdictView(ReportData data, ChartSet charts)
         _ => "verdict",
     };
 
-    public IEnumerable<string> Summary => ExecutiveSummary.Of(data);
+    public IEnumerable<string> Summary => ExecutiveSummary.GetSentences(data);
 
     /// <summary>One tile per objective, or null without a recommendation.</summary>
     public IEnumerable<Tile>? Tiles => data.Recommendation?.Cell.Means.Select(CreateTile);
@@ -38,9 +38,9 @@ public sealed class VerdictView(ReportData data, ChartSet charts)
         var scope = data.Campaign.StressCases.IsUserDefined ? "mean of base and stress cases, " : "";
         return new Tile(
             $"{objective.Axis}",
-            QuantityFormatter.Text(estimate.Value, unit),
+            QuantityFormatter.Format(estimate.Value, unit),
             DefinitionsView.LinkTo(data.Campaign, objective.Measure, objective.Statistic),
-            $"{scope}95 %: {ReportData.Interval(estimate, unit)}");
+            $"{scope}95 %: {ReportData.FormatInterval(estimate, unit)}");
     }
 
     public sealed record Tile(string Objective, string Value, LinkView Measure, string Interval);

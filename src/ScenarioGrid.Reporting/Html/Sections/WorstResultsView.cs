@@ -31,7 +31,7 @@ public sealed class WorstResultsView(ReportData data)
 
             return data.Campaign.Objectives.Count == 0
                 ? null
-                : $"The worst configurations by {data.ObjectiveWords[0]}.";
+                : $"The worst configurations by {data.ObjectiveLabels[0]}.";
         }
     }
 
@@ -41,7 +41,7 @@ public sealed class WorstResultsView(ReportData data)
     public IReadOnlyList<ErrorRow> Errors => field ??=
     [
         .. data.Frontier.Failed.Take(MaxErrorRows).Select(result =>
-            new ErrorRow(result.Cell, data.Settings(data.Outcome.Grid.Settings(result.Cell)), result.Error!)),
+            new ErrorRow(result.Cell, data.FormatSettings(data.Outcome.Grid.Settings(result.Cell)), result.Error!)),
     ];
 
     public string TraceCommand => $"scenariogrid trace {data.Outcome.Provenance.Run} --cell N";

@@ -45,6 +45,6 @@ public class RedisOptionsTests
     {
         await using var redis = await ConnectionMultiplexer.ConnectAsync(
             RedisOptions.Parse("localhost:1,user=grid,password=canary"));
-        Assert.Equal("localhost:1", RedisOptions.Address(redis));
+        Assert.Equal("localhost:1", RedisOptions.FormatAddress(redis));
     }
 }

@@ -36,13 +36,13 @@ public sealed class RedisPasswordTests : IAsyncLifetime
         await admin.GetDatabase().ExecuteAsync("CLIENT", "KILL", "TYPE", "normal", "SKIPME", "yes");
         await admin.CloseAsync(allowCommandsToComplete: false);
 
-        var error = await Eventually.Holds(async () =>
+        var error = await Eventually.GetAsync(async () =>
     await GetErrorAsync(store) is { } error && error.Contains(" rejects ") ? error : null);
 Assert.Contains($"Redis at {_server.Address} rejects the user name", error, StringComparison.Ordinal);
         Assert.Contains("SCENARIOGRID_REDIS_PASSWORD_FILE", error, StringComparison.Ordinal);
         Assert.DoesNotContain("canary", error, StringComparison.Ordinal);
         await File.WriteAllTextAsync(_file, "canary-new\n");
-        await Eventually.Holds(async () => await GetErrorAsync(store) is null ? "" : null);
+        await Eventually.GetAsync(async () => await GetErrorAsync(store) is null ? "" : null);
     }
 
     private static async Task<string?> GetErrorAsync(IJobStore store)

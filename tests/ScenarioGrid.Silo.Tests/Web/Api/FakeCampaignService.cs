@@ -122,7 +122,7 @@ public sealed class FakeCampaignService : ICampaignService
     public async Task<CheckJob> SubmitCheckAsync(CheckRequest request, Caller caller)
     {
         await BeginCallAsync();
-        var status = CheckStatus.From(new ExplorationProgress(request.Text.Length, request.StatesMost, 2, 3)) with
+        var status = CheckStatus.From(new ExplorationProgress(request.Text.Length, request.MaxStates, 2, 3)) with
         {
             Rules = [.. request.Constants.Select(c => new CheckedRule(c, "", null, ["", "go"], ["0", "1"]))],
         };

@@ -30,7 +30,7 @@ public sealed class TestApiServer : IAsyncDisposable
         _app = app;
         _tokens = tokens;
         _log = log;
-        Address = new(HttpApi.Address(app)!);
+        Address = new(HttpApi.GetUrl(app)!);
     }
 
     public Uri Address { get; }
@@ -62,7 +62,7 @@ public sealed class TestApiServer : IAsyncDisposable
         var tokensByRole = new Dictionary<Role, string>();
         foreach (var role in Enum.GetValues<Role>())
         {
-            var (token, line) = TokenFile.NewLine(FakeCampaignService.Owner, role, DateTimeOffset.UtcNow.AddDays(1));
+            var (token, line) = TokenFile.CreateToken(FakeCampaignService.Owner, role, DateTimeOffset.UtcNow.AddDays(1));
             tokensByRole[role] = token;
             await File.AppendAllTextAsync(tokens, line + "\n");
         }
@@ -95,7 +95,7 @@ public sealed class TestApiServer : IAsyncDisposable
         });
         var app = builder.Build().UseSiloHttp();
         await app.StartAsync();
-        await app.Services.GetRequiredService<StoreProbe>().AskAsync();
+        await app.Services.GetRequiredService<StoreProbe>().CheckAsync();
         var server = new TestApiServer(app, tokens, log);
         foreach (var (role, token) in tokensByRole)
         {

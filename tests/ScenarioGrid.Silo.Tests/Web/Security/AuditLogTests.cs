@@ -143,7 +143,7 @@ Assert.DoesNotContain(server.Log.TrimEnd(), char.IsControl);
         var context = new DefaultHttpContext
         {
             RequestServices = server.Services, RequestAborted = disconnect,
-            User = Callers.Principal(new(FakeCampaignService.Owner, Role.Operator), "0123456789ab", "test"),
+            User = Callers.CreatePrincipal(new(FakeCampaignService.Owner, Role.Operator), "0123456789ab", "test"),
         };
         context.Connection.RemoteIpAddress = IPAddress.Loopback;
         context.Request.RouteValues["id"] = FakeCampaignService.Mine;

@@ -80,13 +80,13 @@ public sealed class LimitTests
     public void Failures_are_counted_per_IPv4_address_and_per_IPv6_network()
     {
         var limit = new FailureLimit(2, new ManualTime());
-        Assert.Null(limit.Count(IPAddress.Parse("2001:db8::1")));
-        Assert.Null(limit.Count(IPAddress.Parse("2001:db8::ffff:1")));
-        Assert.NotNull(limit.Count(IPAddress.Parse("2001:db8::2")));
-        Assert.Null(limit.Count(IPAddress.Parse("2001:db8:0:1::1")));
-        Assert.Null(limit.Count(IPAddress.Parse("192.0.2.1")));
-        Assert.Null(limit.Count(IPAddress.Parse("::ffff:192.0.2.1")));
-        Assert.NotNull(limit.Count(IPAddress.Parse("192.0.2.1")));
+        Assert.Null(limit.RecordFailure(IPAddress.Parse("2001:db8::1")));
+        Assert.Null(limit.RecordFailure(IPAddress.Parse("2001:db8::ffff:1")));
+        Assert.NotNull(limit.RecordFailure(IPAddress.Parse("2001:db8::2")));
+        Assert.Null(limit.RecordFailure(IPAddress.Parse("2001:db8:0:1::1")));
+        Assert.Null(limit.RecordFailure(IPAddress.Parse("192.0.2.1")));
+        Assert.Null(limit.RecordFailure(IPAddress.Parse("::ffff:192.0.2.1")));
+        Assert.NotNull(limit.RecordFailure(IPAddress.Parse("192.0.2.1")));
     }
 
     [Fact]
@@ -105,7 +105,7 @@ public sealed class LimitTests
     [Fact]
     public async Task A_slow_service_gives_status_504()
     {
-        await using var server = await TestApiServer.StartAsync(new() { RequestTime = TimeSpan.FromMilliseconds(200) });
+        await using var server = await TestApiServer.StartAsync(new() { RequestTimeout = TimeSpan.FromMilliseconds(200) });
         var gate = new TaskCompletionSource();
         server.Service.Gate = gate.Task;
         using var client = server.CreateClient(Role.Viewer);
@@ -123,8 +123,8 @@ public sealed class LimitTests
     {
         await using var server = await TestApiServer.StartAsync(new()
         {
-            HeaderTime = TimeSpan.FromSeconds(1),
-            SlowBodyTime = TimeSpan.FromSeconds(1.1),
+            HeaderTimeout = TimeSpan.FromSeconds(1),
+            SlowBodyGracePeriod = TimeSpan.FromSeconds(1.1),
         });
         using var tcp = new TcpClient();
         await tcp.ConnectAsync(server.Address.Host, server.Address.Port);

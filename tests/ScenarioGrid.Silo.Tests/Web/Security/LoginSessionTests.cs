@@ -59,7 +59,7 @@ public sealed class LoginSessionTests
         await using var server = await TestApiServer.StartAsync();
         var cookie = await LogInAsync(server);
         var parts = cookie.Value.Value!.Split('.');
-        var operatorId = server.Services.GetRequiredService<Access>().Tokens!.Find(server.Tokens[Role.Operator])!.Id;
+        var operatorId = server.Services.GetRequiredService<AcceptedTokens>().Tokens!.Find(server.Tokens[Role.Operator])!.Id;
 
         string[] forgeries =
         [
@@ -77,7 +77,7 @@ public sealed class LoginSessionTests
     {
         await using var server = await TestApiServer.StartAsync();
         var session = (await LogInAsync(server)).Value.Value!;
-        var access = server.Services.GetRequiredService<Access>();
+        var access = server.Services.GetRequiredService<AcceptedTokens>();
         var sameStore = server.Services.GetRequiredService<ILoginKeyStore>();
         var otherStore = new LoginKeyStore(new MemoryStore(TimeProvider.System));
 

@@ -15,7 +15,7 @@ public sealed class TokenFileTests : IDisposable
     public void A_token_has_256_random_bits_and_its_line_contains_only_the_hash()
     {
         var tokens = Enumerable.Range(0, 100)
-            .Select(_ => TokenFile.NewLine("alice", Role.Submitter, _time.GetUtcNow().AddDays(1))).ToList();
+            .Select(_ => TokenFile.CreateToken("alice", Role.Submitter, _time.GetUtcNow().AddDays(1))).ToList();
         Assert.Equal(100, tokens.Select(t => t.Token).Distinct().Count());
         Assert.All(tokens, t =>
         {
@@ -32,7 +32,7 @@ public sealed class TokenFileTests : IDisposable
     [InlineData("a\nb operator")]
     [InlineData("aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa")]
     public void An_invalid_name_is_rejected(string name) =>
-        Assert.Throws<ArgumentException>(() => TokenFile.NewLine(name, Role.Viewer, _time.GetUtcNow()));
+        Assert.Throws<ArgumentException>(() => TokenFile.CreateToken(name, Role.Viewer, _time.GetUtcNow()));
 
     [Fact]
     public void A_token_is_accepted_until_it_expires()
@@ -92,16 +92,16 @@ public sealed class TokenFileTests : IDisposable
         File.AppendAllText(_file, "# a comment\n\n" + text);
         Assert.NotNull(Open().Find(token));
         Assert.Contains($"{_file}:4:", Assert.Single(_warnings), StringComparison.Ordinal);
-        Assert.Contains($"{_file}:4:", TokenFile.Problem(_file), StringComparison.Ordinal);
+        Assert.Contains($"{_file}:4:", TokenFile.Validate(_file), StringComparison.Ordinal);
     }
 
     [SkippableFact]
     public void A_file_that_other_users_can_change_is_rejected()
     {
         Skip.If(OperatingSystem.IsWindows(), "needs Unix modes");
-        Assert.Null(TokenFile.Problem(_file));
+        Assert.Null(TokenFile.Validate(_file));
         Chmod(UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.OtherWrite);
-        Assert.Contains("other users can change", TokenFile.Problem(_file), StringComparison.Ordinal);
+        Assert.Contains("other users can change", TokenFile.Validate(_file), StringComparison.Ordinal);
     }
 
     private void Chmod(UnixFileMode mode)
@@ -114,7 +114,7 @@ public sealed class TokenFileTests : IDisposable
 
     private string Add(string name, Role role, TimeSpan lifetime)
     {
-        var (token, line) = TokenFile.NewLine(name, role, _time.GetUtcNow() + lifetime);
+        var (token, line) = TokenFile.CreateToken(name, role, _time.GetUtcNow() + lifetime);
         File.AppendAllText(_file, line + "\n");
         return token;
     }

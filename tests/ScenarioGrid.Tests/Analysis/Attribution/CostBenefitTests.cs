@@ -51,12 +51,12 @@ public class CostBenefitTests
         var campaign = TestCampaigns.Parse(Text);
         double[][] GetValues(long cell) => SeriesRecorder.Record(new ScenarioPlan(campaign), cell, []).FinalValues;
 
-        var change = CostBenefit.Of(campaign, 0, 3, GetValues);
+        var change = CostBenefit.Compute(campaign, 0, 3, GetValues);
 
         Assert.Equal(["thefts", "upkeep twice", "capital", "total cost"], change.Lines.Select(l => l.Cause));
-        Assert.Equal(change.Lines.SkipLast(1).Sum(l => l.More.Value), change.Lines[^1].More.Value, 1e-3);
-        Assert.Equal(-change.Lines[^1].More.Value, change.NetBenefit.Value);
-        Assert.Equal((0, 0), (change.Lines[2].More.Value, change.Lines[2].More.StandardError));
+        Assert.Equal(change.Lines.SkipLast(1).Sum(l => l.Increase.Value), change.Lines[^1].Increase.Value, 1e-3);
+        Assert.Equal(-change.Lines[^1].Increase.Value, change.NetBenefit.Value);
+        Assert.Equal((0, 0), (change.Lines[2].Increase.Value, change.Lines[2].Increase.StandardError));
     }
 
     // Spending 25k USD a year prevents 80 % of five losses of 15k USD each, which is a return of 1.4.
@@ -71,10 +71,10 @@ public class CostBenefitTests
             _ => [0.0, 0],
         })];
 
-        var change = CostBenefit.Of(
+        var change = CostBenefit.Compute(
             campaign, 0, 1, cell => cell == 0 ? GetValues(75_000, 0) : GetValues(15_000, 25_000));
 
-        Assert.Equal(1.4, (change.Cheaper - change.Dearer) / change.Dearer, 1e-12);
+        Assert.Equal(1.4, (change.Savings - change.AddedCosts) / change.AddedCosts, 1e-12);
     }
 
     [Theory]

@@ -16,7 +16,7 @@ public class FeedbackAttributionTests
     {
         var loop = Loop("loop-calm");
         Assert.InRange(loop.Gain, -0.1, 0.1);
-        Assert.Equal((0, 0, false), (loop.BadDebt.Whole, loop.BadDebt.Cut, loop.Adds));
+        Assert.Equal((0, 0, false), (loop.BadDebt.WithImpact, loop.BadDebt.WithoutImpact, loop.IsMaterial));
     }
 
     [Fact]
@@ -24,20 +24,20 @@ public class FeedbackAttributionTests
     {
         var loop = Loop("loop-thin");
         Assert.InRange(loop.Gain, 2, 6);
-        Assert.InRange(loop.BadDebt.Whole, 4e6, 7e6);
-        Assert.Equal((0, true), (loop.BadDebt.Cut, loop.Adds));
+        Assert.InRange(loop.BadDebt.WithImpact, 4e6, 7e6);
+        Assert.Equal((0, true), (loop.BadDebt.WithoutImpact, loop.IsMaterial));
     }
 
     [Fact]
     public void Feedback_is_attributed_for_the_cells_that_a_report_compares()
     {
         var outcome = CampaignRuns.RunAllCells(TestCampaigns.Parse(TestCampaigns.ReadCase("loop-thin")));
-        var looped = DiagnosticReruns.Looped(outcome.Campaign, outcome.Frontier);
+        var looped = DiagnosticReruns.SelectFeedbackCells(outcome.Campaign, outcome.Frontier);
         Assert.Equal([0, Indebted], looped);
-        var (series, loops, _, _) = DiagnosticReruns.Of(new ScenarioPlan(outcome.Campaign), outcome.Frontier, looped);
+        var (series, loops, _, _) = DiagnosticReruns.Run(new ScenarioPlan(outcome.Campaign), outcome.Frontier, looped);
         Assert.Equal([0], series.Select(s => s.Cell).Distinct());
-        Assert.Equal([(0, false), (Indebted, true)], loops.Select(l => (l.Cell, l.Adds)));
-        Assert.Single(FeedbackText.Sentences(new ReportData(outcome with { Loops = loops })));
+        Assert.Equal([(0, false), (Indebted, true)], loops.Select(l => (l.Cell, l.IsMaterial)));
+        Assert.Single(FeedbackText.GetSentences(new ReportData(outcome with { Feedback = loops })));
     }
 
     [Fact]
@@ -66,7 +66,7 @@ public class FeedbackAttributionTests
     {
         var campaign = TestCampaigns.Parse(TestCampaigns.ReadCase(name));
         return Assert.Single(
-            FeedbackAttribution.Of(campaign, Indebted, PathTrace.ComputeValues(new ScenarioPlan(campaign), Indebted),
+            FeedbackAttribution.Compute(campaign, Indebted, PathTrace.ComputeValues(new ScenarioPlan(campaign), Indebted),
             PathTrace.ComputeValues(new ScenarioPlan(campaign, withoutFeedback: true), Indebted)));
     }
 }

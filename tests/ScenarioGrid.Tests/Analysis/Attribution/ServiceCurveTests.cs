@@ -31,9 +31,9 @@ public class ServiceCurveTests
     public void A_report_charts_the_service_level_of_the_whole_system()
     {
         var outcome = CampaignRuns.RunAllCells(TestCampaigns.Parse(TestCampaigns.ReadCase("loop-thin")));
-        var service = DiagnosticReruns.Of(new ScenarioPlan(outcome.Campaign), outcome.Frontier, []).Service!;
+        var service = DiagnosticReruns.Run(new ScenarioPlan(outcome.Campaign), outcome.Frontier, []).Service!;
         Assert.StartsWith("In the median case service ", ServiceText.Describe(service), StringComparison.Ordinal);
-        var chart = FanChart.Of(new ReportData(outcome with { Service = service })).Single(c => c.Id == "fan-service");
+        var chart = FanChart.Create(new ReportData(outcome with { Service = service })).Single(c => c.Id == "fan-service");
         Assert.Equal(ServiceText.Describe(service), chart.About);
         Assert.All(service.Series.Quantiles.SelectMany(q => q), level => Assert.InRange(level, 0, 1));
     }

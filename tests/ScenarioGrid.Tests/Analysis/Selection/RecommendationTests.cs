@@ -111,7 +111,7 @@ public class RecommendationTests
         var result = Recommendation.Create(cells, Parameters, Objectives);
         Assert.Equal(2, result.Cell.Index);
         Assert.Equal(1, result.FrontierSize);
-        Assert.Equal([Change.WithinNoise, Change.Worse], Assert.Single(result.Steps).Changes.Select(c => c.Change));
+        Assert.Equal([Change.NotSignificant, Change.Worse], Assert.Single(result.Steps).Changes.Select(c => c.Change));
     }
 
     [Fact]

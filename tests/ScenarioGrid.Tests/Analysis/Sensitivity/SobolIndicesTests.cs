@@ -86,7 +86,7 @@ public class SobolIndicesTests
         Assert.All(effect.Axes, a => Assert.Equal((a.Share, a.TotalShare, 10),
             (a.Indices!.Value.First.Value, a.Indices.Value.Total.Value, a.Indices.Value.Total.Paths)));
         Assert.True(effect.Axes[0].Share > effect.Axes[1].TotalShare);
-        var chart = EffectCharts.Of(new ReportData(outcome)).Single(c => c.Id == "shares");
+        var chart = EffectCharts.Create(new ReportData(outcome)).Single(c => c.Id == "shares");
         Assert.Equal(["setting", "first order (%)", "from", "to", "total (%)", "from", "to"], chart.Head);
     }
 

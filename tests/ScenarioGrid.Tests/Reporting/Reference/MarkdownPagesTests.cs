@@ -5,7 +5,7 @@ namespace ScenarioGrid.Tests.Reporting.Reference;
 
 public class MarkdownPagesTests
 {
-    private static readonly IReadOnlyDictionary<string, string> Pages = MarkdownPages.All(BuiltInComponents.Catalog);
+    private static readonly IReadOnlyDictionary<string, string> Pages = MarkdownPages.RenderAll(BuiltInComponents.Catalog);
 
     [Fact]
     public void A_page_has_equations_parameters_measures_and_reference_cases()

@@ -21,7 +21,7 @@ public class ExecutiveSummaryTests
     [Fact]
     public void A_failed_stress_case_is_named_with_its_value_and_limit()
     {
-        var sentences = Summarise(SampleOutcome.In(
+        var sentences = Summarise(SampleOutcome.AddStressCases(
             SampleOutcome.TwoAxes(), ("thinner pools", 0.2), ("richer attackers", -0.4)));
         Assert.Matches("1 of 2 .*richer attackers.* 3.5M USD.* 2.5M USD", sentences[2]);
     }
@@ -29,7 +29,7 @@ public class ExecutiveSummaryTests
     [Fact]
     public void The_stress_cases_are_listed_if_all_pass()
     {
-        var sentences = Summarise(SampleOutcome.In(
+        var sentences = Summarise(SampleOutcome.AddStressCases(
             SampleOutcome.TwoAxes(), ("thinner pools", 0.2), ("richer attackers", 0.1)));
         Assert.Matches("2 of 2 .*thinner pools and richer attackers", sentences[2]);
     }
@@ -37,7 +37,7 @@ public class ExecutiveSummaryTests
     [Fact]
     public void A_stress_case_with_too_few_paths_gets_a_caveat()
     {
-        var outcome = SampleOutcome.In(SampleOutcome.TwoAxes(), ("thinner pools", 0.2));
+        var outcome = SampleOutcome.AddStressCases(SampleOutcome.TwoAxes(), ("thinner pools", 0.2));
         var choice = outcome.Frontier.Recommendation!;
         var stressCase = choice.Cell.StressCases[0];
         stressCase =
@@ -83,9 +83,9 @@ public class ExecutiveSummaryTests
     [Fact]
     public void A_run_in_progress_gives_only_a_provisional_result()
     {
-        var growing = SampleOutcome.TwoAxes() with { IsGrowing = true };
+        var growing = SampleOutcome.TwoAxes() with { IsInProgress = true };
         Assert.Contains("so far", Summarise(growing)[0], StringComparison.Ordinal);
-        Assert.StartsWith("? Incomplete: ", VerdictText.Line(new ReportData(growing)), StringComparison.Ordinal);
+        Assert.StartsWith("? Incomplete: ", VerdictText.GetHeadline(new ReportData(growing)), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -98,5 +98,5 @@ public class ExecutiveSummaryTests
         Assert.StartsWith("Keep ", Summarise(With(choice))[0], StringComparison.Ordinal);
     }
 
-    private static IReadOnlyList<string> Summarise(RunOutcome outcome) => ExecutiveSummary.Of(new ReportData(outcome));
+    private static IReadOnlyList<string> Summarise(RunOutcome outcome) => ExecutiveSummary.GetSentences(new ReportData(outcome));
 }

@@ -27,7 +27,7 @@ public class VerdictTextTests
             objectives: {near: minimise pool.mispricing.mean}
             limits: [pool.mispricing.mean < 0.005]
             """)));
-        Assert.Equal((status, line), (data.Assessment.Status, VerdictText.Line(data)));
+        Assert.Equal((status, line), (data.Assessment.Status, VerdictText.GetHeadline(data)));
     }
 
     [Fact]
@@ -35,6 +35,6 @@ public class VerdictTextTests
     {
         var data = new ReportData(CampaignRuns.RunAllCells(CampaignRuns.Read("disarmed-venue")));
         Assert.Equal(RunStatus.NotTested, data.Assessment.Status);
-        Assert.Matches(@"^\? Not tested: .*, but pump cannot work in this scenario\.$", VerdictText.Line(data));
+        Assert.Matches(@"^\? Not tested: .*, but pump cannot work in this scenario\.$", VerdictText.GetHeadline(data));
     }
 }

@@ -23,7 +23,7 @@ public class PathTimelineTests
                 "0d 06:00  lender and other: paused for 2 hours",
                 "end       bad debt 3M USD, beyond the limit of 2M USD",
             ],
-            PathTimeline.Of(plan, 0, 0).Lines.Where(l => !l.Contains("price of", StringComparison.Ordinal)));
+            PathTimeline.Replay(plan, 0, 0).Lines.Where(l => !l.Contains("price of", StringComparison.Ordinal)));
     }
 
     [Fact]
@@ -32,12 +32,12 @@ public class PathTimelineTests
             "     No shock, attack, loss, outage or large price move occurred.",
             "end  bad debt 0 USD, within the limit of 2M USD",
         ],
-        PathTimeline.Of(Plan("hourlyLoss: 0 USD", ""), 0, 0).Lines);
+        PathTimeline.Replay(Plan("hourlyLoss: 0 USD", ""), 0, 0).Lines);
 
     [Fact]
     public void Simultaneous_shocks_and_crises_share_one_line()
     {
-        var timeline = PathTimeline.Of(Plan("hourlyLoss: 0 USD",
+        var timeline = PathTimeline.Replay(Plan("hourlyLoss: 0 USD",
             "{at: 6h, crisis: dai-spike-2020, dai: eth, severity: 0.5}, "
             + "{at: 6h, shock: volatility, market: eth, multiple: 2}, "
             + "{at: 6h, shock: correlation, market: eth, severity: 0}"), 0, 0);
@@ -49,7 +49,7 @@ public class PathTimelineTests
     [Fact]
     public void The_timeline_of_a_faulty_path_ends_at_the_fault()
     {
-        var timeline = PathTimeline.Of(Plan("breaksAt: 20", "{at: 40h, shock: volatility, market: eth}"), 0, 0);
+        var timeline = PathTimeline.Replay(Plan("breaksAt: 20", "{at: 40h, shock: volatility, market: eth}"), 0, 0);
         Assert.Equal("lender", timeline.Fault?.Instance);
         Assert.Equal(
             [
@@ -64,8 +64,8 @@ public class PathTimelineTests
     public void Losses_take_priority_when_there_are_too_many_events()
     {
         var shocks = Enumerable.Range(8, 30).Select(hour => $"{{at: {hour}h, shock: volatility, market: eth}}");
-        var lines = PathTimeline.Of(Plan("hourlyLoss: 1M USD", string.Join(", ", shocks)), 0, 0).Lines;
-        Assert.Equal(PathTimeline.HappeningsMax + 2, lines.Count);
+        var lines = PathTimeline.Replay(Plan("hourlyLoss: 1M USD", string.Join(", ", shocks)), 0, 0).Lines;
+        Assert.Equal(PathTimeline.MaxEvents + 2, lines.Count);
         Assert.Equal(2, lines.Count(l => l.Contains("bad debt 3M USD, most", StringComparison.Ordinal)));
         Assert.Matches("^ +[0-9]+ smaller events are omitted$", lines[^2]);
     }

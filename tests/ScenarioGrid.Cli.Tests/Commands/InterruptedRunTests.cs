@@ -8,7 +8,7 @@ namespace ScenarioGrid.Cli.Tests.Commands;
 /// <remarks>A named pipe in place of a file that the report reads keeps the run from completing. The signal therefore
 /// always arrives in time, and the campaign can be small.</remarks>
 [Collection(SmallRun.Collection)]
-public sealed class BrokenOffRunTests(SmallRun reference) : IDisposable
+public sealed class InterruptedRunTests(SmallRun reference) : IDisposable
 {
     private const string Id = "done";
 
@@ -26,12 +26,12 @@ public sealed class BrokenOffRunTests(SmallRun reference) : IDisposable
         Assert.Equal(137, (await RunUntilSignalAsync("KILL")).Exit);
 
         Assert.Equal("running", State);
-        var listed = (await ConsoleRun.Of("list", "--runs", _folder.Path)).Expect(ExitCode.Ok);
+        var listed = (await ConsoleRun.RunAsync("list", "--runs", _folder.Path)).Expect(ExitCode.Ok);
         Assert.Contains("killed", listed.Out, StringComparison.Ordinal);
-        var resumed = (await ConsoleRun.Of("resume", Id, "--runs", _folder.Path)).Expect(ExitCode.Ok);
+        var resumed = (await ConsoleRun.RunAsync("resume", Id, "--runs", _folder.Path)).Expect(ExitCode.Ok);
         Assert.Matches(
             @"done: 12 cells x 64 paths x 240 ticks, \d+ workers, \d+ cells already done", resumed.ErrorLines[0]);
-        Assert.Equal(ResumeCommandTests.Files(reference.Run), ResumeCommandTests.Files(_folder[Id]));
+        Assert.Equal(ResumeCommandTests.HashFiles(reference.Run), ResumeCommandTests.HashFiles(_folder[Id]));
     }
 
     [Fact]
@@ -42,13 +42,13 @@ public sealed class BrokenOffRunTests(SmallRun reference) : IDisposable
         Assert.Matches(
             @"^interrupted with [1-9]\d* of 12 cells; continue with: scenariogrid resume done$", ended.ErrorLines[^1]);
         Assert.Equal("interrupted", State);
-        var shown = (await ConsoleRun.Of("show", Id, "--runs", _folder.Path)).Expect(ExitCode.Ok);
+        var shown = (await ConsoleRun.RunAsync("show", Id, "--runs", _folder.Path)).Expect(ExitCode.Ok);
 
         // The signal arrives before or after the last cell. Both notes end with the command that resumes.
         Assert.Contains("with: scenariogrid resume done", shown.Error, StringComparison.Ordinal);
     }
 
-    private async Task<Ended> RunUntilSignalAsync(string signal)
+    private async Task<CliResult> RunUntilSignalAsync(string signal)
     {
         using (var model = await RunFolder.OpenAsync(reference.Run, BuiltInComponents.Catalog))
         {
@@ -56,10 +56,10 @@ public sealed class BrokenOffRunTests(SmallRun reference) : IDisposable
         }
 
         NamedPipe.Create(Pipe);
-        using var child = Child.Start("resume", Id, "--runs", _folder.Path, "--workers", "1");
-        await child.Says(" ETA ");
+        using var child = CliProcess.Start("resume", Id, "--runs", _folder.Path, "--workers", "1");
+        await child.WaitForMessageAsync(" ETA ");
         child.Signal(signal);
-        var ended = await child.End();
+        var ended = await child.WaitForExitAsync();
         File.Delete(Pipe);
         return ended;
     }

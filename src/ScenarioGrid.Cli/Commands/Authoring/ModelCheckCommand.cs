@@ -14,7 +14,7 @@ using ScenarioGrid.ModelChecking;
 namespace ScenarioGrid.Cli.Commands.Authoring;
 
 /// <summary>The <c>model-check</c> command: explores every reachable state of a small model.</summary>
-public static class CheckCommand
+public static class ModelCheckCommand
 {
     private const string Description = "Check every reachable state of a protocol model.\n\n"
         + "Prints the shortest counterexample to each violated property. The exit code is 99 if a property is "
@@ -60,7 +60,7 @@ public static class CheckCommand
             var problems = new DiagnosticBag();
             var printer = new CheckPrinter(terminal, parsed.GetValue(output) == "json");
             await using var link = parsed.GetValue(cluster) is { } address
-                ? await ClusterLink.OpenAsync(ClusterOption.Need(address), terminal, stop) : null;
+                ? await ClusterConnection.OpenAsync(ClusterOption.GetRequired(address), terminal, stop) : null;
             foreach (var point in GetSweepPoints(path, bytes, constants))
             {
                 var values = new Dictionary<string, BigInteger>(constants, StringComparer.Ordinal);
@@ -81,8 +81,8 @@ public static class CheckCommand
                 var request = CreateRequest(bytes, values, maxStates);
                 var (outcome, time) = link is not null
                     ? await new ClusterCheck(link, parsed.GetCatalog(), terminal).RunAsync(model, request, Show, stop)
-                    : (await RunCompletion.PromptlyAsync(Explore, stop), clock.Elapsed);
-                terminal.ClearLive();
+                    : (await RunCompletion.RunCancellableAsync(Explore, stop), clock.Elapsed);
+                terminal.HideProgress();
                 printer.Add(model, outcome, point, time);
                 if (parsed.GetValue(replay) is { } to
                     && outcome.Rules.FirstOrDefault(r => r.Holds == false) is { } violated)
@@ -91,7 +91,7 @@ public static class CheckCommand
                 }
             }
 
-            printer.End();
+            printer.PrintResults();
             return printer.ExitCode;
         });
         return command;
@@ -105,7 +105,7 @@ public static class CheckCommand
     /// <summary>Rejects a model whose counterexamples cannot be replayed, before time is spent on the search.</summary>
     private static void CheckReplay(CheckModel model, ComponentCatalog catalog)
     {
-        CommonOptions.Check(model.Replay is not null, $"--replay: {model.Name} has no 'replay' section; add one that "
+        CommonOptions.Require(model.Replay is not null, $"--replay: {model.Name} has no 'replay' section; add one that "
             + "maps its actions to shocks and attacks, or remove --replay");
         var problems = new DiagnosticBag();
         _ = Replay.CreateCampaign(model, [], catalog, problems);
@@ -128,19 +128,19 @@ public static class CheckCommand
             var reason = problems.HasErrors
                 ? problems.ToString()
                 : $"no action of the counterexample to {violated.Name} is listed under replay.actions";
-            terminal.Note($"{to} was not written: {reason}");
+            terminal.WriteMessage($"{to} was not written: {reason}");
             return;
         }
 
         File.WriteAllText(to, campaign.Text);
-        terminal.Note($"simulate the counterexample to {violated.Name} with: scenariogrid run {to}");
+        terminal.WriteMessage($"simulate the counterexample to {violated.Name} with: scenariogrid run {to}");
     }
 
     private static void ShowProgress(Terminal terminal, ExplorationProgress now, Stopwatch clock)
     {
-        if (terminal.IsLive)
+        if (terminal.CanShowProgress)
         {
-            terminal.Live(FormattableString.Invariant(
+            terminal.ShowProgress(FormattableString.Invariant(
                 $"{now.Distinct:N0} states, {now.Distinct / clock.Elapsed.TotalSeconds:N0}/s, depth {now.Depth}, ")
                 + FormattableString.Invariant($"frontier {now.Frontier:N0}"));
         }
@@ -153,7 +153,7 @@ public static class CheckCommand
         {
             var (name, value) = CheckConstants.ParseOverride(text)
                 ?? throw new CommandException(ExitCode.Usage, $"'{text}' is not a valid constant; write name=number");
-            CommonOptions.Check(constants.TryAdd(name, value), $"--set gives {name} twice; remove one");
+            CommonOptions.Require(constants.TryAdd(name, value), $"--set gives {name} twice; remove one");
         }
 
         return constants;

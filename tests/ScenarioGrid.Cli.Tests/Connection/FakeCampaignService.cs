@@ -11,7 +11,7 @@ using ScenarioGrid.Models;
 namespace ScenarioGrid.Cli.Tests.Connection;
 
 /// <summary>A campaign service that computes nothing. Tests set the states and results of its campaigns.</summary>
-internal sealed class FakeFront : ICampaignService
+internal sealed class FakeCampaignService : ICampaignService
 {
     private readonly ConcurrentDictionary<string, bool> _drained = new(StringComparer.Ordinal);
     private CheckRequest? _checkRequest;
@@ -22,13 +22,13 @@ internal sealed class FakeFront : ICampaignService
     public ConcurrentQueue<string> Calls { get; } = new();
 
     /// <summary>Runs before each call; may throw or wait.</summary>
-    public Func<string, Task> Before { get; set; } = _ => Task.CompletedTask;
+    public Func<string, Task> BeforeCall { get; set; } = _ => Task.CompletedTask;
 
     /// <summary>Creates the campaign for a submission.</summary>
-    public Func<CampaignSubmission, FakeCampaign> Accepts { get; set; } = s => FakeCampaign.Running(s);
+    public Func<CampaignSubmission, FakeCampaign> OnSubmit { get; set; } = s => FakeCampaign.Running(s);
 
     /// <summary>Runs after a campaign was retried; may complete it again.</summary>
-    public Action<FakeCampaign> Retried { get; set; } = _ => { };
+    public Action<FakeCampaign> OnRetry { get; set; } = _ => { };
 
     /// <summary>The model check that was submitted last, or null.</summary>
     public CheckJob? Check { get; private set; }
@@ -42,7 +42,7 @@ internal sealed class FakeFront : ICampaignService
     {
         await RecordCallAsync(nameof(SubmitAsync));
         var id = submission.Id ?? "small-01";
-        var isNew = Campaigns.TryAdd(id, Accepts(submission));
+        var isNew = Campaigns.TryAdd(id, OnSubmit(submission));
         Campaigns[id].Status = Campaigns[id].Status with { Campaign = id, Owner = caller.Name };
         return new SubmitResponse(id, isNew, Campaigns[id].Status.Cells);
     }
@@ -100,7 +100,7 @@ internal sealed class FakeFront : ICampaignService
             State = CampaignState.Running, Done = known.Status.Done - known.Status.Failed, Failed = 0,
             ResultHash = null,
         };
-        Retried(known);
+        OnRetry(known);
         return known.Status;
     }
 
@@ -151,7 +151,7 @@ internal sealed class FakeFront : ICampaignService
         }
 
         var outcome = Exploration.Run(
-            _checkRequest!.ParseModel(), 1, _checkRequest.StatesMost, 1 << 24, _ => { }, default);
+            _checkRequest!.ParseModel(), 1, _checkRequest.MaxStates, 1 << 24, _ => { }, default);
         return Check! with { State = CheckState.Completed,
             Status = CheckStatus.From(outcome, TimeSpan.FromSeconds(1)) };
     }
@@ -177,7 +177,7 @@ internal sealed class FakeFront : ICampaignService
     private async Task RecordCallAsync(string name)
     {
         Calls.Enqueue(name);
-        await Before(name);
+        await BeforeCall(name);
     }
 }
 
@@ -214,13 +214,13 @@ internal sealed class FakeCampaign
     public static FakeCampaign Completed(CampaignSubmission submission, IReadOnlyList<CellResult> results)
     {
         var fake = Running(submission);
-        fake.Bring(results);
+        fake.AddResults(results);
         fake.Complete(results);
         return fake;
     }
 
     /// <summary>Adds results, as one batch per shard.</summary>
-    public void Bring(IEnumerable<CellResult> results)
+    public void AddResults(IEnumerable<CellResult> results)
     {
         foreach (var shard in results.GroupBy(r => (int)(r.Cell / Shard.Capacity)))
         {

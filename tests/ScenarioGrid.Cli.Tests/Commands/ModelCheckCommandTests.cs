@@ -4,13 +4,13 @@ using ScenarioGrid.Cli.Tests.Connection;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
 
-public class CheckCommandTests
+public class ModelCheckCommandTests
 {
     [Theory]
     [InlineData("x <= 1", "", ExitCode.Usage, "has no 'replay' section")]
     [InlineData("x = 0", "", ExitCode.Usage, "has no 'replay' section")]
     [InlineData("x = 0", "replay: {actions: {}, campaign: {}}", ExitCode.Usage, "step")]
-    [InlineData("x = 0", "replay: {step: 1h, actions: {}, campaign: {}}", ExitCode.Threshold, "was not written")]
+    [InlineData("x = 0", "replay: {step: 1h, actions: {}, campaign: {}}", ExitCode.LimitViolated, "was not written")]
     public async Task An_impossible_replay_is_rejected_before_the_search_or_leaves_the_verdict_visible(
         string invariant, string replay, int exit, string message)
     {
@@ -27,7 +27,7 @@ public class CheckCommandTests
             {replay}
             """);
 
-        var ended = (await ConsoleRun.Of("model-check", folder["model.yaml"], "--replay", folder["out.yaml"])).Expect(
+        var ended = (await ConsoleRun.RunAsync("model-check", folder["model.yaml"], "--replay", folder["out.yaml"])).Expect(
             exit);
 
         Assert.Contains(message, ended.Error, StringComparison.Ordinal);
@@ -36,25 +36,25 @@ public class CheckCommandTests
     }
 
     [Theory]
-    [InlineData("lending", "G=1", ExitCode.Threshold)]
+    [InlineData("lending", "G=1", ExitCode.LimitViolated)]
     [InlineData("bridge", "C=2", ExitCode.Ok)]
     public async Task A_check_on_a_cluster_is_polled_until_it_ends_and_matches_the_local_result(
         string model, string constant, int exit)
     {
-        await using var cluster = await FakeCluster.Start();
+        await using var cluster = await FakeCluster.StartAsync();
         string[] command = ["model-check", Repository.Path("models", $"{model}.yaml"), "--set", constant, "-o", "json"];
 
-        var remote = (await ConsoleRun.Of([.. command, "--cluster", cluster.Address])).Expect(exit);
+        var remote = (await ConsoleRun.RunAsync([.. command, "--cluster", cluster.Address])).Expect(exit);
 
-        Assert.Equal(["SubmitCheckAsync", "PollCheckAsync", "PollCheckAsync"], cluster.Front.Calls);
-        Assert.Equal((await ConsoleRun.Of(command)).Expect(exit).Out, remote.Out);
+        Assert.Equal(["SubmitCheckAsync", "PollCheckAsync", "PollCheckAsync"], cluster.Service.Calls);
+        Assert.Equal((await ConsoleRun.RunAsync(command)).Expect(exit).Out, remote.Out);
     }
 
     [Theory]
-    [InlineData("overflow", "", ExitCode.Threshold, "fail", "capped: BROKEN in 11")]
-    [InlineData("rounding-18-decimals", "", ExitCode.Threshold, "fail", "worth: BROKEN in 2")]
+    [InlineData("overflow", "", ExitCode.LimitViolated, "fail", "capped: BROKEN in 11")]
+    [InlineData("rounding-18-decimals", "", ExitCode.LimitViolated, "fail", "worth: BROKEN in 2")]
     [InlineData("rounding-18-decimals", "UP=1", ExitCode.Ok, "pass", "worth: holds in 0")]
-    [InlineData("index-write", "", ExitCode.Threshold, "fail", "untouched: not proven in 0, index: BROKEN in 3")]
+    [InlineData("index-write", "", ExitCode.LimitViolated, "fail", "untouched: not proven in 0, index: BROKEN in 3")]
     [InlineData(
         "vacuous", "", ExitCode.Undecided, "not-tested",
         "served: not tested in 0, ask: not tested in 0, pay: not tested in 0")]
@@ -62,11 +62,11 @@ public class CheckCommandTests
         string name, string constant, int exit, string verdict, string rules)
     {
         string[] command = ["model-check", CasePath(name), .. constant.Length == 0 ? [] : new[] { "--set", constant }];
-        await using var cluster = await FakeCluster.Start();
+        await using var cluster = await FakeCluster.StartAsync();
         string[] remote = [.. command, "--cluster", cluster.Address];
 
-        var json = (await ConsoleRun.Of([.. command, "-o", "json"])).Expect(exit).Out;
-        var table = (await ConsoleRun.Of(command)).Expect(exit);
+        var json = (await ConsoleRun.RunAsync([.. command, "-o", "json"])).Expect(exit).Out;
+        var table = (await ConsoleRun.RunAsync(command)).Expect(exit);
 
         using var document = JsonDocument.Parse(json);
         var results = document.RootElement.GetProperty("models")[0].GetProperty("rules").EnumerateArray()
@@ -75,8 +75,8 @@ public class CheckCommandTests
         Assert.Equal(rules, string.Join(", ", results));
         Assert.Equal(verdict, document.RootElement.GetProperty("verdict").GetString());
         Assert.Equal($"Verdict: {verdict.Replace('-', ' ')}", table.OutLines[^1]);
-        Assert.Equal(json, (await ConsoleRun.Of([.. remote, "-o", "json"])).Expect(exit).Out);
-        Assert.Equal(WithoutSpeed(table), WithoutSpeed((await ConsoleRun.Of(remote)).Expect(exit)));
+        Assert.Equal(json, (await ConsoleRun.RunAsync([.. remote, "-o", "json"])).Expect(exit).Out);
+        Assert.Equal(WithoutSpeed(table), WithoutSpeed((await ConsoleRun.RunAsync(remote)).Expect(exit)));
     }
 
     [Theory]
@@ -85,14 +85,14 @@ public class CheckCommandTests
     [InlineData("index-read", "debt[3] does not exist")]
     public async Task An_invalid_case_is_rejected_with_one_message(string name, string reason)
     {
-        var ended = (await ConsoleRun.Of("model-check", CasePath(name))).Expect(ExitCode.Usage);
+        var ended = (await ConsoleRun.RunAsync("model-check", CasePath(name))).Expect(ExitCode.Usage);
 
         Assert.Contains(reason, Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task An_endless_device_is_rejected() =>
-        (await ConsoleRun.Of("model-check", "/dev/zero")).Expect(ExitCode.Usage);
+        (await ConsoleRun.RunAsync("model-check", "/dev/zero")).Expect(ExitCode.Usage);
 
     [Fact]
     public async Task A_sweep_shows_the_findings_of_each_combination_and_exits_with_the_worst_verdict()
@@ -106,7 +106,7 @@ public class CheckCommandTests
             invariants: {small: x <= 1}
             """);
 
-        var rows = (await ConsoleRun.Of("model-check", folder["sweep.yaml"])).Expect(ExitCode.Threshold)
+        var rows = (await ConsoleRun.RunAsync("model-check", folder["sweep.yaml"])).Expect(ExitCode.LimitViolated)
             .OutLines[^4..^1];
 
         Assert.Contains("error range", rows[0], StringComparison.Ordinal);
@@ -116,6 +116,6 @@ public class CheckCommandTests
 
     private static string CasePath(string name) => Repository.Path("tests", "cases", "models", $"{name}.yaml");
 
-    private static IEnumerable<string> WithoutSpeed(Ended ended) =>
+    private static IEnumerable<string> WithoutSpeed(CliResult ended) =>
         ended.OutLines.Select(line => line.Contains("states/s", StringComparison.Ordinal) ? line.Split(';')[0] : line);
 }

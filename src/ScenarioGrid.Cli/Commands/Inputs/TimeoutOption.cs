@@ -6,7 +6,7 @@ using ScenarioGrid.Cli.Output;
 namespace ScenarioGrid.Cli.Commands.Inputs;
 
 /// <summary>The <c>--timeout</c> option. A command that exceeds it ends with exit code 124.</summary>
-public static class TimeLimit
+public static class TimeoutOption
 {
     /// <summary>Creates the option.</summary>
     /// <param name="defaultValue">The default, or null for no timeout.</param>
@@ -19,7 +19,7 @@ public static class TimeLimit
 
     /// <summary>Parses a duration such as 90s, 10m or 2h. A number without a unit is in seconds.</summary>
     /// <exception cref="CommandException">The text is not a valid duration.</exception>
-    public static TimeSpan Of(string text)
+    public static TimeSpan Parse(string text)
     {
         const double maxSeconds = 31 * 86_400;
         var seconds = text.Length == 0 ? 0 : text[^1] switch { 'h' => 3600, 'm' => 60, _ => 1 };
@@ -27,7 +27,7 @@ public static class TimeLimit
         var isTime = text.Length - digits.Length <= 1
             && double.TryParse(digits, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out _);
         var number = isTime ? double.Parse(digits, CultureInfo.InvariantCulture) * seconds : -1;
-        CommonOptions.Check(number is >= 0 and <= maxSeconds,
+        CommonOptions.Require(number is >= 0 and <= maxSeconds,
             $"--timeout is '{text}'; write 90s, 10m or 2h, at most 31 days");
         return TimeSpan.FromSeconds(number);
     }

@@ -6,7 +6,7 @@ using ScenarioGrid.Storage;
 namespace ScenarioGrid.Cli.Output;
 
 /// <summary>Prints the summary of a run that is too large for a report.</summary>
-public static class TallyPrinter
+public static class LargeRunPrinter
 {
     /// <summary>Prints the summary as text or JSON, and explains how to get the results of individual cells.</summary>
     public static void Print(RunFolder folder, LargeRunSummary summary, string output, Terminal terminal)
@@ -14,7 +14,7 @@ public static class TallyPrinter
         var counts = summary.Assessment.Counts;
         if (output == "json")
         {
-            JsonOut.Print(json =>
+            JsonOutput.Print(json =>
             {
                 json.WriteString("run", folder.Id);
                 AssessmentJson.WriteProperties(json, summary.Assessment);
@@ -41,8 +41,8 @@ public static class TallyPrinter
             PrintTable(folder, summary, terminal);
         }
 
-        terminal.Note(string.Create(CultureInfo.InvariantCulture,
-            $"runs with more than {RunFolder.KeptCellsMost:N0} cells have no frontier, recommendation or report; ")
+        terminal.WriteMessage(string.Create(CultureInfo.InvariantCulture,
+            $"runs with more than {RunFolder.MaxCellsInMemory:N0} cells have no frontier, recommendation or report; ")
             + $"read the results with: scenariogrid query {folder.Id} \"select ...\" | scenariogrid export {folder.Id} "
             + "--format csv --out cells.csv");
     }
@@ -54,8 +54,8 @@ public static class TallyPrinter
         terminal.WriteParagraph(StyledText.Bold(folder.Id) + string.Create(CultureInfo.InvariantCulture,
             $"  {counts.Done}/{counts.Total} cells  {campaign.PathsText} paths  seed {campaign.Seed}  "
             + $"sha256 {summary.ResultHash[..16]}"));
-        Terminal.Line(VerdictText.Line(summary.Assessment, campaign.Limits.Count));
-        Terminal.Line(string.Create(CultureInfo.InvariantCulture,
+        Terminal.WriteLine(VerdictText.GetHeadline(summary.Assessment, campaign.Limits.Count));
+        Terminal.WriteLine(string.Create(CultureInfo.InvariantCulture,
             $"{counts.Passing} cells meet every limit, {counts.Undecided} are undecided, {counts.Errors} failed"));
         for (var o = 0; o < summary.Best.Count; o++)
         {
@@ -65,11 +65,11 @@ public static class TallyPrinter
             }
 
             var objective = campaign.Objectives[o];
-            var value = OutcomePrinter.Value(
+            var value = OutcomePrinter.FormatValue(
                 cell.Objectives[o].Value, campaign.GetUnit(objective.Measure, objective.Statistic));
-            Terminal.Line(string.Create(CultureInfo.InvariantCulture,
+            Terminal.WriteLine(string.Create(CultureInfo.InvariantCulture,
                 $"best {objective.Text(campaign)}: {value} in {cell.Title} ")
-                + $"({OutcomePrinter.Settings(folder.Grid, cell.Settings)})");
+                + $"({OutcomePrinter.FormatSettings(folder.Grid, cell.Settings)})");
         }
 
         OutcomePrinter.PrintFailed(folder.Id, folder.Grid, summary.FirstFailed, terminal);

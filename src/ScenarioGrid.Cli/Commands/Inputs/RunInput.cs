@@ -10,12 +10,12 @@ using ScenarioGrid.Storage;
 namespace ScenarioGrid.Cli.Commands.Inputs;
 
 /// <summary>The argument and options that select a run, which is fetched from a cluster if necessary.</summary>
-public sealed class RunChoice
+public sealed class RunInput
 {
     /// <summary>The retry timeout when --cluster was not given and a local copy of the run exists.</summary>
     private static readonly TimeSpan s_shortTimeout = TimeSpan.FromSeconds(3);
 
-    public RunChoice(Argument<string>? run = null) => Run = run ?? CommonOptions.Run();
+    public RunInput(Argument<string>? run = null) => Run = run ?? CommonOptions.Run();
 
     public Argument<string> Run { get; }
 
@@ -41,7 +41,7 @@ public sealed class RunChoice
         var root = parsed.GetValue(Runs)!;
         var catalog = parsed.GetCatalog();
         var flag = parsed.GetValue(Cluster);
-        var localPath = CommonOptions.Locate(root, id);
+        var localPath = CommonOptions.FindRunPath(root, id);
         var hasLocalCopy = localPath is not null;
         if (id.Contains('/', StringComparison.Ordinal) || ClusterOption.Find(flag) is not { } address)
         {
@@ -53,27 +53,27 @@ public sealed class RunChoice
         var isExplicit = flag is not null;
         if (isLocalRun && !isExplicit)
         {
-            terminal.Note($"{id} is a local run; for the campaign with this id on the cluster, add --cluster "
+            terminal.WriteMessage($"{id} is a local run; for the campaign with this id on the cluster, add --cluster "
                 + $"{address}");
             return await CommonOptions.OpenAsync(root, id, catalog);
         }
 
         try
         {
-            await using var link = await ClusterLink.OpenAsync(
+            await using var link = await ClusterConnection.OpenAsync(
                 address, terminal, stop, hasLocalCopy && !isExplicit ? s_shortTimeout : null);
             return await FetchAsync(link.ToRemoteCluster(catalog), await link.FindAsync(id), root, terminal, stop);
         }
         catch (Exception e) when (hasLocalCopy && !isExplicit && e is CommandException { Code: ExitCode.NotFound }
             or ClusterConnectionException { Failure: ConnectionFailure.Unreachable })
         {
-            terminal.Note($"{e.Message}; using the results fetched earlier");
+            terminal.WriteMessage($"{e.Message}; using the results fetched earlier");
             return await CommonOptions.OpenAsync(root, id, catalog);
         }
         catch (GridException e) when (hasLocalCopy && !isExplicit
             && e.Code is GridErrorCode.Unauthenticated or GridErrorCode.Forbidden)
         {
-            terminal.Note($"{e.CodeText}: {e.Message}; using the results fetched earlier");
+            terminal.WriteMessage($"{e.CodeText}: {e.Message}; using the results fetched earlier");
             return await CommonOptions.OpenAsync(root, id, catalog);
         }
     }
@@ -82,17 +82,17 @@ public sealed class RunChoice
     {
         if (!status.HasEnded)
         {
-            new ClusterProgress(terminal).NoteTrouble(status);
+            new ClusterProgress(terminal).ReportProblem(status);
         }
 
-        var folder = await RemoteRun.FetchAsync(cluster, status, root, Pipeline.Finish, cells =>
+        var folder = await RemoteRun.FetchAsync(cluster, status, root, StoredRun.WriteReports, cells =>
         {
-            if (terminal.IsLive && cells > 0)
+            if (terminal.CanShowProgress && cells > 0)
             {
-                terminal.Live(FormattableString.Invariant($"fetching {cells} cells ..."));
+                terminal.ShowProgress(FormattableString.Invariant($"fetching {cells} cells ..."));
             }
         }, stop);
-        terminal.ClearLive();
+        terminal.HideProgress();
         return folder;
     }
 }

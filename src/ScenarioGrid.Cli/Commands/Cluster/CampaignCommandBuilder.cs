@@ -7,7 +7,7 @@ using ScenarioGrid.Cli.Output;
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
 /// <summary>Builds commands that act on one campaign of a cluster.</summary>
-public sealed class ClusterVerb
+public sealed class CampaignCommandBuilder
 {
     public Argument<string> Campaign { get; } = new("id")
     {
@@ -23,7 +23,7 @@ public sealed class ClusterVerb
     /// <param name="action">The action, which returns the exit code.</param>
     /// <param name="options">Further options.</param>
     public Command Create(
-        string name, string help, Func<ClusterLink, ParseResult, Terminal, CancellationToken, Task<int>> action,
+        string name, string help, Func<ClusterConnection, ParseResult, Terminal, CancellationToken, Task<int>> action,
         params Option[] options)
     {
         var noColor = CommonOptions.NoColor();
@@ -32,8 +32,8 @@ public sealed class ClusterVerb
         command.SetAction(async (parsed, stop) =>
         {
             var terminal = new Terminal(parsed.GetValue(noColor));
-            await using var link = await ClusterLink.OpenAsync(
-                ClusterOption.Need(parsed.GetValue(Cluster)), terminal, stop);
+            await using var link = await ClusterConnection.OpenAsync(
+                ClusterOption.GetRequired(parsed.GetValue(Cluster)), terminal, stop);
             return await action(link, parsed, terminal, stop);
         });
         return command;

@@ -8,25 +8,25 @@ using ScenarioGrid.Kernel.Components;
 namespace ScenarioGrid.Cli.Connection;
 
 /// <summary>A connection to a cluster.</summary>
-public sealed class ClusterLink : IAsyncDisposable
+public sealed class ClusterConnection : IAsyncDisposable
 {
     /// <summary>The time for which calls to an unresponsive cluster are retried.</summary>
-    public static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    public static readonly TimeSpan DefaultRetryTimeout = TimeSpan.FromSeconds(30);
 
     /// <summary>The time that a cleanup call waits for an unresponsive cluster or a rate limit.</summary>
     private static readonly TimeSpan s_cleanupTimeout = TimeSpan.FromSeconds(5);
 
     private readonly ICampaignService _inner;
 
-    private ClusterLink(ICampaignService service, ICampaignService inner, string address)
+    private ClusterConnection(ICampaignService service, ICampaignService inner, string address)
     {
-        Front = service;
+        Service = service;
         _inner = inner;
         Address = address;
     }
 
     /// <summary>The campaign service, with retries.</summary>
-    public ICampaignService Front { get; }
+    public ICampaignService Service { get; }
 
     /// <summary>The address, without secrets.</summary>
     public string Address { get; }
@@ -35,7 +35,7 @@ public sealed class ClusterLink : IAsyncDisposable
     public static Caller Caller { get; } = new(ToCallerName(Environment.UserName), Role.Operator);
 
     /// <summary>A client that submits and follows work as <see cref="Caller"/>.</summary>
-    public CampaignClient Client => new(Front, Caller);
+    public CampaignClient Client => new(Service, Caller);
 
     /// <summary>A client for cancelling and removing work. It still works after Ctrl-C and gives up quickly.</summary>
     public CampaignClient CleanupClient => new(
@@ -50,25 +50,25 @@ public sealed class ClusterLink : IAsyncDisposable
     /// <param name="address">The address of the cluster.</param>
     /// <param name="terminal">Receives warnings.</param>
     /// <param name="stop">Cancels the connection and all later calls.</param>
-    /// <param name="retryTimeout">The time for which calls are retried, or null for <see cref="Patience"/>.</param>
+    /// <param name="retryTimeout">The time for which calls are retried, or null for <see cref="DefaultRetryTimeout"/>.</param>
     /// <exception cref="ClusterConnectionException">The cluster does not respond.</exception>
-    public static async Task<ClusterLink> OpenAsync(
+    public static async Task<ClusterConnection> OpenAsync(
         ClusterAddress address, Terminal terminal, CancellationToken stop, TimeSpan? retryTimeout = null)
     {
-        var time = retryTimeout ?? Patience;
+        var time = retryTimeout ?? DefaultRetryTimeout;
         ICampaignService service = address switch
         {
-            HttpAddress http => new HttpCampaignService(http.Fronts, Token(http, terminal)),
+            HttpAddress http => new HttpCampaignService(http.Urls, Token(http, terminal)),
             RedisAddress redis => await ConnectAsync(redis, time, stop),
             _ => throw new InvalidOperationException($"unsupported cluster address {address}"),
         };
-        return new ClusterLink(
+        return new ClusterConnection(
             new RetryingCampaignService(
-                service, address.Text, time, TimeProvider.System, terminal.Note, stop), service, address.Text);
+                service, address.Text, time, TimeProvider.System, terminal.WriteMessage, stop), service, address.Text);
     }
 
     /// <summary>Returns the cluster as a source of results, whose campaigns are read with a catalog.</summary>
-    public RemoteCluster ToRemoteCluster(ComponentCatalog catalog) => new(Front, Caller, Address, catalog);
+    public RemoteCluster ToRemoteCluster(ComponentCatalog catalog) => new(Service, Caller, Address, catalog);
 
     /// <summary>Returns the status of a campaign, given its id or a unique prefix of the id.</summary>
     /// <exception cref="CommandException">No campaign matches, or several do.</exception>
@@ -77,11 +77,11 @@ public sealed class ClusterLink : IAsyncDisposable
         CommonOptions.CheckCampaign(id);
         try
         {
-            return await Front.GetStatusAsync(id, Caller);
+            return await Service.GetStatusAsync(id, Caller);
         }
         catch (GridException e) when (e.Code is GridErrorCode.UnknownCampaign or GridErrorCode.StoreLost)
         {
-            var all = await Front.ListAsync(Caller);
+            var all = await Service.ListAsync(Caller);
             var found = all.Where(c => c.Campaign.StartsWith(id, StringComparison.Ordinal)).ToList();
             return found.Count switch
             {
@@ -113,7 +113,7 @@ public sealed class ClusterLink : IAsyncDisposable
     {
         try
         {
-            return await OrleansCampaignService.ConnectAsync(redis, Secrets.RedisPasswordFile(), retryTimeout, stop);
+            return await OrleansCampaignService.ConnectAsync(redis, Secrets.GetRedisPasswordFile(), retryTimeout, stop);
         }
         catch (LostConnectionException e)
         {
@@ -125,10 +125,10 @@ public sealed class ClusterLink : IAsyncDisposable
 
     private static string? Token(HttpAddress http, Terminal terminal)
     {
-        var token = Secrets.Token();
-        if (token is not null && http.Fronts.FirstOrDefault(f => f.Scheme == "http" && !f.IsLoopback) is { } open)
+        var token = Secrets.ReadToken();
+        if (token is not null && http.Urls.FirstOrDefault(f => f.Scheme == "http" && !f.IsLoopback) is { } open)
         {
-            terminal.Note($"warning: the token is sent to {open.Authority} unencrypted; use https on public networks");
+            terminal.WriteMessage($"warning: the token is sent to {open.Authority} unencrypted; use https on public networks");
         }
 
         return token;

@@ -4,7 +4,7 @@ using StackExchange.Redis;
 namespace ScenarioGrid.Client.Redis;
 
 /// <summary>Classifies Redis errors and describes them together with their remedy.</summary>
-public static class RedisFault
+public static class RedisErrors
 {
     private const int MaxMessageLength = 160;
 
@@ -18,7 +18,7 @@ public static class RedisFault
         "Write the current password to that file. It is read at every attempt, and work resumes automatically.";
 
     /// <summary>The description of a failed authentication.</summary>
-    public static readonly string Refused = "rejects the user name or password "
+    public static readonly string AuthenticationFailed = "rejects the user name or password "
         + $"({RedisOptions.UserVariable}, {RedisOptions.PasswordFileVariable})";
 
     private static readonly string[] AuthenticationMarkers = ["WRONGPASS", "NOAUTH", "AuthenticationFailure"];
@@ -41,28 +41,28 @@ public static class RedisFault
     /// Commands that are pending when their connection closes fail with InvalidOperationException ("Reading is not
     /// allowed after reader was completed").
     /// </remarks>
-    public static bool Is(Exception e) =>
+    public static bool IsRedisError(Exception e) =>
         e is RedisException or RedisCommandException or TimeoutException or InvalidOperationException
             or OperationCanceledException or IOException;
 
     /// <summary>Returns true if an exception, or any inner exception, reports a failed authentication.</summary>
-    public static bool IsRefusal(Exception? e) => e is not null
+    public static bool IsAuthenticationFailure(Exception? e) => e is not null
         && (e is RedisConnectionException { FailureType: ConnectionFailureType.AuthenticationFailure }
-            || AuthenticationMarkers.Any(r => e.Message.Contains(r, StringComparison.Ordinal)) || IsRefusal(
+            || AuthenticationMarkers.Any(r => e.Message.Contains(r, StringComparison.Ordinal)) || IsAuthenticationFailure(
                 e.InnerException));
 
     /// <summary>Converts a Redis error to the exception that callers of the job store handle.</summary>
     /// <param name="e">The error.</param>
     /// <param name="address">The hosts and ports of Redis.</param>
     /// <param name="isAuthenticationFailure">True if Redis rejects the user name or password.</param>
-    public static StoreException Named(Exception e, string address, bool isAuthenticationFailure)
+    public static StoreException ToStoreException(Exception e, string address, bool isAuthenticationFailure)
     {
         var (problem, remedy) = e switch
         {
-            _ when isAuthenticationFailure => (Refused, PasswordRemedy),
+            _ when isAuthenticationFailure => (AuthenticationFailed, PasswordRemedy),
             RedisServerException => ($"returned an error: {Shorten(e.Message)}", FindRemedy(e.Message)),
             ObjectDisposedException => ("is closed to this silo", "The silo is stopping. Use another silo."),
-            TimeoutException => ($"did not respond within {RedisOptions.OperationMs} ms", UnreachableRemedy),
+            TimeoutException => ($"did not respond within {RedisOptions.OperationTimeoutMs} ms", UnreachableRemedy),
             _ => ($"is not connected ({Shorten(e.Message.Split(" (")[0])})", UnreachableRemedy),
         };
         return new($"Redis at {address} {problem}. {remedy}", e);

@@ -12,7 +12,7 @@ namespace ScenarioGrid.Client.Contracts;
 /// for each batch: int32 length, followed by that many bytes (see PackedResults)
 /// </code>
 /// </remarks>
-public static class ResultsWire
+public static class ShardPageFormat
 {
     public const string ContentType = "application/octet-stream";
 

@@ -3,9 +3,9 @@ using Microsoft.Extensions.Logging;
 namespace ScenarioGrid.Silo.Tests.Logging;
 
 /// <summary>A logger that records each message, prefixed with its level.</summary>
-internal sealed class Lines<T> : ILogger<T>
+internal sealed class RecordingLogger<T> : ILogger<T>
 {
-    public List<string> All { get; } = [];
+    public List<string> Messages { get; } = [];
 
     public IDisposable? BeginScope<TState>(TState state)
         where TState : notnull => null;
@@ -14,5 +14,5 @@ internal sealed class Lines<T> : ILogger<T>
 
     public void Log<TState>(
         LogLevel logLevel, EventId eventId, TState state, Exception? exception,
-        Func<TState, Exception?, string> formatter) => All.Add($"{logLevel} {formatter(state, exception)}");
+        Func<TState, Exception?, string> formatter) => Messages.Add($"{logLevel} {formatter(state, exception)}");
 }

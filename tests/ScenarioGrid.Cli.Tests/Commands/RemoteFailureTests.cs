@@ -6,22 +6,22 @@ namespace ScenarioGrid.Cli.Tests.Commands;
 
 /// <summary>The output of commands for stalled, damaged and disputed campaigns on a cluster.</summary>
 [Collection(SmallRun.Collection)]
-public class RemoteTroubleTests(SmallRun run)
+public class RemoteFailureTests(SmallRun run)
 {
     [Fact]
     public async Task A_stalled_campaign_is_reported_once_with_the_remedy()
     {
-        var small = await SmallCampaign.Of(run);
-        await using var cluster = await FakeCluster.Start();
+        var small = await SmallCampaign.ReadAsync(run);
+        await using var cluster = await FakeCluster.StartAsync();
         var campaign = FakeCampaign.Running(small.Submission);
         campaign.Status = campaign.Status with { Reason = "no silo of engine 0 is up: cancel it" };
-        cluster.Front.Campaigns["small-01"] = campaign;
+        cluster.Service.Campaigns["small-01"] = campaign;
         const string Warning = "small-01: no silo of engine 0 is up: cancel it";
         Assert.Single((await RunOnAsync(cluster, "list")).Expect(ExitCode.Ok).ErrorLines, Warning);
         using var folder = new TempFolder();
         Assert.Single((await RunOnAsync(cluster, "show", "small-01", "--runs", folder.Path)).ErrorLines, Warning);
         var polls = 0;
-        cluster.Front.Before = call =>
+        cluster.Service.BeforeCall = call =>
         {
             if (call == nameof(ICampaignService.GetStatusAsync) && ++polls == 4)
             {
@@ -36,14 +36,14 @@ public class RemoteTroubleTests(SmallRun run)
     [Fact]
     public async Task Resuming_a_fetched_run_warns_that_it_computes_locally()
     {
-        var small = await SmallCampaign.Of(run);
-        await using var cluster = await FakeCluster.Start();
+        var small = await SmallCampaign.ReadAsync(run);
+        await using var cluster = await FakeCluster.StartAsync();
         var campaign = FakeCampaign.Running(small.Submission);
-        campaign.Bring(small.Results.Take(6));
-        cluster.Front.Campaigns["small-01"] = campaign;
+        campaign.AddResults(small.Results.Take(6));
+        cluster.Service.Campaigns["small-01"] = campaign;
         using var folder = new TempFolder();
         (await RunOnAsync(cluster, "show", "small-01", "--runs", folder.Path)).Expect(ExitCode.Ok);
-        var resumed = (await ConsoleRun.Of("resume", "small-01", "--runs", folder.Path)).Expect(ExitCode.Ok);
+        var resumed = (await ConsoleRun.RunAsync("resume", "small-01", "--runs", folder.Path)).Expect(ExitCode.Ok);
         Assert.StartsWith(
             $"small-01 was fetched from {cluster.Address}; the missing cells are computed on this machine; ",
             resumed.ErrorLines[0], StringComparison.Ordinal);
@@ -52,10 +52,10 @@ public class RemoteTroubleTests(SmallRun run)
     [Fact]
     public async Task Results_that_arrive_damaged_are_reported_and_not_shown()
     {
-        var small = await SmallCampaign.Of(run);
-        await using var cluster = await FakeCluster.Start();
+        var small = await SmallCampaign.ReadAsync(run);
+        await using var cluster = await FakeCluster.StartAsync();
         var campaign = FakeCampaign.Completed(small.Submission, small.Results);
-        cluster.Front.Campaigns["small-01"] = campaign;
+        cluster.Service.Campaigns["small-01"] = campaign;
         var intact = campaign.Entries;
         campaign.Entries = shard => [.. intact(shard).Select(e => e.Select((b, i) => i == 99 ? (byte)(b ^ 1) : b)
             .ToArray())];
@@ -72,11 +72,11 @@ public class RemoteTroubleTests(SmallRun run)
     [Fact]
     public async Task A_disputed_campaign_is_always_reported_as_disputed()
     {
-        var small = await SmallCampaign.Of(run);
-        await using var cluster = await FakeCluster.Start();
+        var small = await SmallCampaign.ReadAsync(run);
+        await using var cluster = await FakeCluster.StartAsync();
         var campaign = FakeCampaign.Completed(small.Submission, small.Results);
         campaign.Status = campaign.Status with { Counts = new() { [CounterNames.Disputed] = 2 } };
-        cluster.Front.Campaigns["small-01"] = campaign;
+        cluster.Service.Campaigns["small-01"] = campaign;
         const string Warning =
             "small-01: DISPUTED: silos disagree on 2 cells; list them with: scenariogrid logs small-01; "
             + "recompute them on a third silo with: scenariogrid retry small-01";
@@ -90,7 +90,7 @@ public class RemoteTroubleTests(SmallRun run)
         using var folder = new TempFolder();
         string[] show = ["show", "small-01", "--runs", folder.Path];
         Assert.Contains(Warning, (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok).ErrorLines);
-        Assert.Contains(Warning, (await ConsoleRun.Of(show)).Expect(ExitCode.Ok).ErrorLines);
+        Assert.Contains(Warning, (await ConsoleRun.RunAsync(show)).Expect(ExitCode.Ok).ErrorLines);
         string Report() => File.ReadAllText(Path.Combine(folder.Path, "small-01", "report.html"));
         Assert.Contains("Do not act on this run", Report(), StringComparison.Ordinal);
         campaign.Status = campaign.Status with { Counts = [] };
@@ -101,26 +101,26 @@ public class RemoteTroubleTests(SmallRun run)
     [Fact]
     public async Task Results_that_were_replaced_after_they_were_read_are_read_again()
     {
-        var small = await SmallCampaign.Of(run);
-        await using var cluster = await FakeCluster.Start();
+        var small = await SmallCampaign.ReadAsync(run);
+        await using var cluster = await FakeCluster.StartAsync();
         var campaign = FakeCampaign.Running(small.Submission);
         var wrong = small.Results.Select(r => r with { Estimates = [.. r.Estimates.Reverse()] }).ToList();
-        campaign.Bring(wrong);
-        cluster.Front.Campaigns["small-01"] = campaign;
+        campaign.AddResults(wrong);
+        cluster.Service.Campaigns["small-01"] = campaign;
         using var folder = new TempFolder();
         string[] show = ["show", "small-01", "--runs", folder.Path];
         (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok);
-        campaign.Bring(small.Results);
+        campaign.AddResults(small.Results);
         campaign.Complete(small.Results);
-        Assert.Equal(run.Ended.OutLines[1..], (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok).OutLines[1..]);
+        Assert.Equal(run.Result.OutLines[1..], (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok).OutLines[1..]);
     }
 
     [Fact]
     public async Task A_damaged_local_copy_is_fetched_again()
     {
-        var small = await SmallCampaign.Of(run);
-        await using var cluster = await FakeCluster.Start();
-        cluster.Front.Campaigns["small-01"] = FakeCampaign.Completed(small.Submission, small.Results);
+        var small = await SmallCampaign.ReadAsync(run);
+        await using var cluster = await FakeCluster.StartAsync();
+        cluster.Service.Campaigns["small-01"] = FakeCampaign.Completed(small.Submission, small.Results);
         using var folder = new TempFolder();
         string[] show = ["show", "small-01", "--runs", folder.Path];
         var before = (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok).Out;
@@ -129,10 +129,10 @@ public class RemoteTroubleTests(SmallRun run)
         bytes[bytes.Length / 2] ^= 1;
         await File.WriteAllBytesAsync(part, bytes);
         Assert.EndsWith($"fetch it again with: scenariogrid show small-01 --cluster {cluster.Address}",
-            Assert.Single((await ConsoleRun.Of(show)).Expect(ExitCode.NotFound).ErrorLines), StringComparison.Ordinal);
+            Assert.Single((await ConsoleRun.RunAsync(show)).Expect(ExitCode.NotFound).ErrorLines), StringComparison.Ordinal);
         Assert.Equal(before, (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok).Out);
     }
 
-    private static Task<Ended> RunOnAsync(FakeCluster cluster, params string[] args) =>
-        ConsoleRun.Of([.. args, "--cluster", cluster.Address]);
+    private static Task<CliResult> RunOnAsync(FakeCluster cluster, params string[] args) =>
+        ConsoleRun.RunAsync([.. args, "--cluster", cluster.Address]);
 }

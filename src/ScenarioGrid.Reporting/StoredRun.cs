@@ -12,14 +12,14 @@ namespace ScenarioGrid.Reporting;
 /// The operations on a run that is stored in a folder: simulating its cells, analysing the results and writing the
 /// reports.
 /// </summary>
-public static class Pipeline
+public static class StoredRun
 {
     /// <summary>Simulates the cells that have no result yet.</summary>
     /// <param name="folder">The run, with the results of any earlier attempts.</param>
     /// <param name="cells">Simulates cells, in this process or on a cluster.</param>
     /// <param name="progress">Receives progress updates.</param>
     /// <param name="stop">Cancels the simulation. Results that have arrived are kept.</param>
-    public static Task RunAsync(
+    public static Task RunMissingCellsAsync(
         RunFolder folder, ICellSource cells, Action<RunProgress> progress, CancellationToken stop)
     {
         return cells.RunAsync(CreatePlan(folder), folder.Results, folder.Add, progress, stop);
@@ -28,10 +28,10 @@ public static class Pipeline
     /// <summary>Analyses a run that has all its results, and writes its reports.</summary>
     /// <param name="folder">The run.</param>
     /// <param name="disputedCells">The number of disputed cells, or null to use the number in the manifest.</param>
-    public static RunOutcome Finish(RunFolder folder, long? disputedCells = null)
+    public static RunOutcome WriteReports(RunFolder folder, long? disputedCells = null)
     {
-        var outcome = Outcome(folder, withSeries: true);
-        outcome = outcome with { IsGrowing = false, Doubtful = disputedCells ?? outcome.Doubtful };
+        var outcome = Analyse(folder, withSeries: true);
+        outcome = outcome with { IsInProgress = false, DisputedCells = disputedCells ?? outcome.DisputedCells };
         RunWriter.Write(folder, outcome);
         return outcome;
     }
@@ -42,25 +42,25 @@ public static class Pipeline
     /// True to simulate a few cells again for their time series and, unless the run has stored it, their feedback
     /// attribution.
     /// </param>
-    public static RunOutcome Outcome(RunFolder folder, bool withSeries)
+    public static RunOutcome Analyse(RunFolder folder, bool withSeries)
     {
         var plan = CreatePlan(folder);
         var results = folder.Results;
         var frontier = Frontier.Compute(folder.Campaign, plan.Cells, results);
-        var feedbackCells = DiagnosticReruns.Looped(folder.Campaign, frontier);
+        var feedbackCells = DiagnosticReruns.SelectFeedbackCells(folder.Campaign, frontier);
         var storedFeedback = FeedbackTable.Read(folder, feedbackCells);
         var missingFeedback = storedFeedback is null ? feedbackCells : [];
-        var reruns = withSeries ? DiagnosticReruns.Of(plan, frontier, missingFeedback) : DiagnosticResults.None;
+        var reruns = withSeries ? DiagnosticReruns.Run(plan, frontier, missingFeedback) : DiagnosticResults.None;
         var provenance = new Provenance(
             folder.Id, folder.Manifest.Engine, folder.Manifest.InputHash,
             CellResult.Hash(results), folder.Manifest.Machine);
         return new RunOutcome(folder.Campaign, plan.Cells, results, frontier, reruns.Series, provenance)
         {
-            Loops = storedFeedback ?? reruns.Feedback,
-            Ledgers = reruns.CostBenefits,
-            Breaking = RunNotes.Read(folder),
-            IsGrowing = !folder.Manifest.IsFinished,
-            Doubtful = folder.Manifest.Doubtful,
+            Feedback = storedFeedback ?? reruns.Feedback,
+            CostBenefits = reruns.CostBenefits,
+            ReverseStressNotes = RunNotes.Read(folder),
+            IsInProgress = !folder.Manifest.IsFinished,
+            DisputedCells = folder.Manifest.DisputedCells,
             Service = reruns.Service,
         };
     }

@@ -10,7 +10,7 @@ using ScenarioGrid.Reporting.Summary;
 namespace ScenarioGrid.Cli.Commands.Runs;
 
 /// <summary>The <c>reverse-stress</c> command: finds the smallest stress that makes a configuration fail.</summary>
-public static class BreakCommand
+public static class ReverseStressCommand
 {
     public static Command Create()
     {
@@ -35,18 +35,18 @@ public static class BreakCommand
             var campaign = await input.ReadAsync(parsed);
             var grid = new CellGrid(campaign.Sweep, campaign.Seed);
             var number = parsed.GetValue(cell) ?? campaign.Current ?? (grid.Count == 1 ? 0 : null);
-            CommonOptions.Check(number is null || (number >= 0 && number < grid.Count),
+            CommonOptions.Require(number is null || (number >= 0 && number < grid.Count),
                 FormattableString.Invariant($"--cell must be 0 to {grid.Count - 1}"));
             return await search.RunAsync(parsed, campaign, async (rounds, terminal) =>
             {
                 var found = await rounds.SearchAsync(
                     runRound => ReverseStressTest.RunAndAssessAsync(campaign, number, runRound), stop);
-                CommonOptions.Check(found is not null,
+                CommonOptions.Require(found is not null,
                     "there is nothing to test: the campaign needs 'limits' and 'uncertainties'");
                 rounds.MarkSucceeded();
                 if (found!.UnscaledUncertainties.Select(axis => axis.Name).ToList() is [_, ..] unscaled)
                 {
-                    terminal.Note($"not varied, because they cannot be scaled: {string.Join(", ", unscaled)}");
+                    terminal.WriteMessage($"not varied, because they cannot be scaled: {string.Join(", ", unscaled)}");
                 }
 
                 var sentences = found.Describe(DescribeSubject(number, campaign));
@@ -75,10 +75,10 @@ public static class BreakCommand
     private static void PrintJson(ReverseStressResult result, IEnumerable<string> sentences, string engine)
     {
         var text = result.CreateText();
-        JsonOut.Print(json =>
+        JsonOutput.Print(json =>
         {
             json.WriteString("status", result.Status.ToCode());
-            json.Strings("sentences", sentences);
+            json.WriteStrings("sentences", sentences);
             json.WriteString("engine", engine);
             json.WriteNumber("failedCases", result.FailedCases.Count);
             json.WriteStartArray("points");
@@ -89,14 +89,14 @@ public static class BreakCommand
                 {
                     if (severity > 0)
                     {
-                        json.NumberOrNull(direction.Name, severity);
+                        json.WriteNumberOrNull(direction.Name, severity);
                     }
                 }
 
-                json.NumberOrNull("distance", point.Evaluation.Distance);
-                json.NumberOrNull("lastPass", point.LastPassDistance);
-                json.NumberOrNull("firstFailure", point.FirstFailureDistance);
-                json.WriteString("violation", text.Missed(point.Evaluation));
+                json.WriteNumberOrNull("distance", point.Evaluation.Distance);
+                json.WriteNumberOrNull("lastPass", point.LastPassDistance);
+                json.WriteNumberOrNull("firstFailure", point.FirstFailureDistance);
+                json.WriteString("violation", text.DescribeViolation(point.Evaluation));
                 json.WriteEndObject();
             }
 
@@ -113,8 +113,8 @@ public static class BreakCommand
 
         if (result.SingleStresses.Count > 0)
         {
-            Terminal.Line();
-            terminal.Table(
+            Terminal.WriteLine();
+            terminal.WriteTable(
                 ["STRESS", "BASE", "DECLARED", "LAST PASS", "BREAKING POINT", "FIRST FAILURE", "VIOLATION"],
                 Enumerable.Range(0, result.Directions.Count).Select(index => CreateRow(result, index)));
         }
@@ -124,7 +124,7 @@ public static class BreakCommand
     private static IReadOnlyList<StyledText> CreateRow(ReverseStressResult result, int index)
     {
         var text = result.CreateText();
-        string Format(double severity) => text.Value(index, severity);
+        string Format(double severity) => text.FormatValue(index, severity);
 
         var direction = result.Directions[index];
         StyledText[] declared = [direction.Name, Format(0), Format(1)];
@@ -138,7 +138,7 @@ public static class BreakCommand
         return
         [
             .. declared, Format(point.LastPassDistance), Format(point.Evaluation.Distance), firstFailure,
-            text.Missed(point.Evaluation),
+            text.DescribeViolation(point.Evaluation),
         ];
     }
 }

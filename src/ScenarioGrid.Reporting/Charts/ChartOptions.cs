@@ -3,7 +3,7 @@ using System.Globalization;
 namespace ScenarioGrid.Reporting.Charts;
 
 /// <summary>The fragments of ECharts options that all charts share.</summary>
-internal static class Parts
+internal static class ChartOptions
 {
     public const string Font = "system-ui, -apple-system, 'Segoe UI', Roboto, 'Helvetica Neue', Arial, sans-serif";
 
@@ -23,9 +23,9 @@ internal static class Parts
     public static object Color(string name) => new Dictionary<string, object> { ["$color"] = name };
 
     /// <summary>Returns a marker that formats numbers with a given number of significant digits.</summary>
-    public static object NumberOf(int digits) => new Dictionary<string, object> { ["$number"] = digits };
+    public static object NumberFormat(int digits) => new Dictionary<string, object> { ["$number"] = digits };
 
-    public static object Number { get; } = NumberOf(4);
+    public static object Number { get; } = NumberFormat(4);
 
     /// <summary>A marker that formats a point as the name of its cell.</summary>
     public static object Name { get; } = new Dictionary<string, object> { ["$name"] = true };
@@ -60,10 +60,10 @@ internal static class Parts
     };
 
     /// <summary>The colour scale below a chart. The chart's patches set its range.</summary>
-    public static object ColorScale { get; } = ColorScaleOf(null);
+    public static object ColorScale { get; } = CreateColorScale(null);
 
     /// <summary>Creates a colour scale for one dimension of the data, with values from 0 to 1.</summary>
-    public static object ColorScaleOf(int? dimension) => new
+    public static object CreateColorScale(int? dimension) => new
     {
         dimension,
         min = 0,
@@ -90,7 +90,7 @@ internal static class Parts
     public static object TextStyle { get; } = new { fontFamily = Font, fontSize = 12 };
 
     /// <summary>Creates a tooltip. Its formatter sets only text, so user input cannot inject markup.</summary>
-    public static object TooltipOf(string kind, string trigger = "item") => new
+    public static object CreateTooltip(string kind, string trigger = "item") => new
     {
         trigger,
         confine = true,
@@ -149,7 +149,7 @@ internal static class Parts
     /// <summary>
     /// Shortens a label. In an identifier, the instance name is shortened first, so that the measure stays readable.
     /// </summary>
-    public static string Short(string name)
+    public static string Shorten(string name)
     {
         if (name.Contains(' ', StringComparison.Ordinal))
         {
@@ -168,7 +168,7 @@ internal static class Parts
     }
 
     /// <summary>Returns an axis range that contains two values and has round ends and ticks.</summary>
-    public static AxisRange Nice(double low, double high)
+    public static AxisRange ChooseScale(double low, double high)
     {
         var span = high > low ? high - low : Math.Max(Math.Abs(high), 1);
         var power = PowerBelow(span / 5);

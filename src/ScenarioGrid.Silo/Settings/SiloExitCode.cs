@@ -1,7 +1,7 @@
 namespace ScenarioGrid.Silo.Settings;
 
 /// <summary>The exit codes of a silo.</summary>
-public static class SiloExit
+public static class SiloExitCode
 {
     public const int Ok = 0;
 

@@ -8,7 +8,7 @@ namespace ScenarioGrid.Cli.Output;
 /// <param name="terminal">The output.</param>
 /// <param name="initialCells">The number of cells that were complete before this run started.</param>
 /// <param name="ticks">The number of ticks per path.</param>
-public sealed class ProgressLine(Terminal terminal, long initialCells, int ticks)
+public sealed class LocalProgress(Terminal terminal, long initialCells, int ticks)
 {
     private readonly Stopwatch _clock = Stopwatch.StartNew();
     private int _tenth;
@@ -18,14 +18,14 @@ public sealed class ProgressLine(Terminal terminal, long initialCells, int ticks
     {
         var seconds = _clock.Elapsed.TotalSeconds;
         var share = progress.Cells == 0 ? 1 : (double)progress.Done / progress.Cells;
-        if (terminal.IsLive)
+        if (terminal.CanShowProgress)
         {
-            terminal.Live($"cells {FormatProgress(progress, share, seconds)}", share);
+            terminal.ShowProgress($"cells {FormatProgress(progress, share, seconds)}", share);
         }
         else if ((int)(share * 10) > _tenth)
         {
             _tenth = (int)(share * 10);
-            terminal.Note($"cells {FormatProgress(progress, share, seconds)}");
+            terminal.WriteMessage($"cells {FormatProgress(progress, share, seconds)}");
         }
     }
 
@@ -33,10 +33,10 @@ public sealed class ProgressLine(Terminal terminal, long initialCells, int ticks
     {
         var computed = progress.Done - initialCells;
         var left = computed > 0 ? (progress.Cells - progress.Done) * seconds / computed : double.NaN;
-        var eta = double.IsNaN(left) ? "" : $"  ETA {Terminal.Duration(left)}";
+        var eta = double.IsNaN(left) ? "" : $"  ETA {Terminal.FormatDuration(left)}";
         var failed = progress.Failed > 0 ? string.Create(CultureInfo.InvariantCulture, $"  failed {progress.Failed}")
             : "";
-        var rate = Terminal.Short(progress.PathTicks / (double)ticks / Math.Max(seconds, 1e-3));
+        var rate = Terminal.FormatCount(progress.PathTicks / (double)ticks / Math.Max(seconds, 1e-3));
         return string.Create(CultureInfo.InvariantCulture,
             $"{progress.Done}/{progress.Cells}: {share:0 %}  {rate} paths/s{eta}{failed}");
     }

@@ -5,7 +5,7 @@ using System.Text.Json;
 namespace ScenarioGrid.Cli.Output;
 
 /// <summary>Helpers that write one JSON object to standard output.</summary>
-public static class JsonOut
+public static class JsonOutput
 {
     private static readonly JsonWriterOptions Options = new()
     {
@@ -15,10 +15,10 @@ public static class JsonOut
     };
 
     /// <summary>Prints an object whose members are written by the action.</summary>
-    public static void Print(Action<Utf8JsonWriter> members) => Console.Out.WriteLine(Text(members));
+    public static void Print(Action<Utf8JsonWriter> members) => Console.Out.WriteLine(Serialise(members));
 
     /// <summary>Returns the text of an object whose members are written by the action.</summary>
-    public static string Text(Action<Utf8JsonWriter> members)
+    public static string Serialise(Action<Utf8JsonWriter> members)
     {
         using var stream = new MemoryStream();
         using (var json = new Utf8JsonWriter(stream, Options))
@@ -32,7 +32,7 @@ public static class JsonOut
     }
 
     /// <summary>Writes an array of strings.</summary>
-    public static void Strings(this Utf8JsonWriter json, string name, IEnumerable<string> items)
+    public static void WriteStrings(this Utf8JsonWriter json, string name, IEnumerable<string> items)
     {
         json.WriteStartArray(name);
         foreach (var item in items)
@@ -44,7 +44,7 @@ public static class JsonOut
     }
 
     /// <summary>Writes a number, or null when it is not finite.</summary>
-    public static void NumberOrNull(this Utf8JsonWriter json, string name, double value)
+    public static void WriteNumberOrNull(this Utf8JsonWriter json, string name, double value)
     {
         json.WritePropertyName(name);
         RowWriter.WriteValue(json, value);

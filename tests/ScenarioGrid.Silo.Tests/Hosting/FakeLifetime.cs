@@ -3,7 +3,7 @@ using Microsoft.Extensions.Hosting;
 namespace ScenarioGrid.Silo.Tests.Hosting;
 
 /// <summary>An application lifetime that only records whether a stop was requested.</summary>
-internal sealed class Lifetime : IHostApplicationLifetime
+internal sealed class FakeLifetime : IHostApplicationLifetime
 {
     public bool IsStopping { get; private set; }
 

@@ -2,7 +2,7 @@ using ScenarioGrid.Reporting.Charts;
 
 namespace ScenarioGrid.Tests.Reporting.Charts;
 
-public class PartsTests
+public class ChartOptionsTests
 {
     [Theory]
     [InlineData("v.badDebt.es99", "v.badDebt.es99")]
@@ -10,7 +10,7 @@ public class PartsTests
     [InlineData("the-collateral-of-everybody.badDebt.es99", "the-co")]
     public void A_long_instance_name_is_shortened_and_the_measure_is_kept(string name, string beginning)
     {
-        var text = Parts.Short(name);
+        var text = ChartOptions.Shorten(name);
         Assert.StartsWith(beginning, text, StringComparison.Ordinal);
         Assert.EndsWith(name[name.IndexOf('.', StringComparison.Ordinal)..], text, StringComparison.Ordinal);
     }

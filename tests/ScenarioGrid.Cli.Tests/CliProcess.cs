@@ -4,7 +4,7 @@ using System.Text;
 namespace ScenarioGrid.Cli.Tests;
 
 /// <summary>The CLI running as a child process with closed standard input. Disposal kills it.</summary>
-internal sealed class Child : IDisposable
+internal sealed class CliProcess : IDisposable
 {
     /// <summary>The time after which a process counts as hung. No test may need a noticeable part of it.</summary>
     public static readonly TimeSpan HangLimit = TimeSpan.FromMinutes(4);
@@ -15,7 +15,7 @@ internal sealed class Child : IDisposable
     private readonly Task<string> _out;
     private readonly Task _reading;
 
-    private Child(ProcessStartInfo start)
+    private CliProcess(ProcessStartInfo start)
     {
         _process = Process.Start(start)!;
         _process.StandardInput.Close();
@@ -26,26 +26,26 @@ internal sealed class Child : IDisposable
     public int Id => _process.Id;
 
     /// <summary>Starts the CLI.</summary>
-    public static Child Start(params string[] args) => With(new Dictionary<string, string>(), args);
+    public static CliProcess Start(params string[] args) => StartWith(new Dictionary<string, string>(), args);
 
     /// <summary>Starts the CLI with additional environment variables.</summary>
-    public static Child With(Dictionary<string, string> environment, params string[] args) =>
+    public static CliProcess StartWith(Dictionary<string, string> environment, params string[] args) =>
         // A shell may have started the tests in the background with SIGINT ignored, which children would inherit.
         OperatingSystem.IsLinux()
             ? Launch("env", environment, ["--default-signal=INT", "dotnet", "exec", Dll, .. args])
             : Launch("dotnet", environment, ["exec", Dll, .. args]);
 
     /// <summary>Starts the CLI in a working directory.</summary>
-    public static Child In(string folder, params string[] args) =>
+    public static CliProcess StartIn(string folder, params string[] args) =>
         Launch("dotnet", [], ["exec", Dll, .. args], folder);
 
     /// <summary>Runs a shell command in which "$SG" starts the CLI.</summary>
-    public static Child Shell(string line) =>
+    public static CliProcess StartShell(string line) =>
         Launch("bash", new Dictionary<string, string> { ["SG"] = $"dotnet exec {Dll}", ["SG_DLL"] = Dll },
             ["-c", line]);
 
     /// <summary>Completes when a line of standard error contains the text.</summary>
-    public async Task Says(string text)
+    public async Task WaitForMessageAsync(string text)
     {
         var seen = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         lock (_awaited)
@@ -72,12 +72,12 @@ internal sealed class Child : IDisposable
 
     /// <summary>Waits for the process to exit.</summary>
     /// <param name="timeout">The timeout, or null for <see cref="HangLimit"/>.</param>
-    public async Task<Ended> End(TimeSpan? timeout = null)
+    public async Task<CliResult> WaitForExitAsync(TimeSpan? timeout = null)
     {
         using var limit = new CancellationTokenSource(timeout ?? HangLimit);
         await _process.WaitForExitAsync(limit.Token);
         await _reading.WaitAsync(limit.Token);
-        return new Ended(_process.ExitCode, await _out.WaitAsync(limit.Token), _error.ToString());
+        return new CliResult(_process.ExitCode, await _out.WaitAsync(limit.Token), _error.ToString());
     }
 
     public void Dispose()
@@ -92,7 +92,7 @@ internal sealed class Child : IDisposable
 
     private static string Dll => Path.Combine(AppContext.BaseDirectory, "ScenarioGrid.Cli.dll");
 
-    private static Child Launch(
+    private static CliProcess Launch(
         string program, Dictionary<string, string> environment, string[] args, string folder = "")
     {
         var start = new ProcessStartInfo(program, args)
@@ -107,7 +107,7 @@ internal sealed class Child : IDisposable
             start.Environment[name] = value;
         }
 
-        return new Child(start);
+        return new CliProcess(start);
     }
 
     private async Task ReadErrorAsync()

@@ -1,10 +1,10 @@
 namespace ScenarioGrid.Silo.Hosting;
 
 /// <summary>The one-line description of a failure to start the silo.</summary>
-public static class StartProblem
+public static class StartupError
 {
     /// <summary>Describes the innermost exception. The outer ones only report that starting failed.</summary>
-    public static string Of(Exception e)
+    public static string Describe(Exception e)
     {
         while ((e is AggregateException many ? many.InnerExceptions.FirstOrDefault() : e.InnerException) is { } inner)
         {

@@ -5,13 +5,13 @@ using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Tests.Reporting.Charts;
 
-public class TellingChartsTests
+public class DegenerateChartTests
 {
     [Fact]
     public void A_heat_map_of_constant_values_is_omitted()
     {
-        Assert.NotNull(HeatMapChart.Of(With(e => e)));
-        Assert.Null(HeatMapChart.Of(With(e => Estimate.Exact(0, e.Paths))));
+        Assert.NotNull(HeatMapChart.Create(With(e => e)));
+        Assert.Null(HeatMapChart.Create(With(e => Estimate.Exact(0, e.Paths))));
     }
 
     [Fact]
@@ -22,7 +22,7 @@ public class TellingChartsTests
         Assert.DoesNotContain("log colours", usual, StringComparison.Ordinal);
         Assert.Contains("log colours", extreme, StringComparison.Ordinal);
 
-        static string Text(ReportData data) => JsonSerializer.Serialize(HeatMapChart.Of(data)!.Patches["0|0"]);
+        static string Text(ReportData data) => JsonSerializer.Serialize(HeatMapChart.Create(data)!.Patches["0|0"]);
     }
 
     [Fact]
@@ -31,7 +31,7 @@ public class TellingChartsTests
         var outcome = SampleOutcome.TwoAxes();
         var constant = outcome.Series.Select(s => s.Measure != "vaults.badDebt" ? s
             : s with { Quantiles = [.. s.Quantiles.Select(q => new double[q.Length])] });
-        var charts = FanChart.Of(new ReportData(outcome with { Series = [.. constant] })).ToList();
+        var charts = FanChart.Create(new ReportData(outcome with { Series = [.. constant] })).ToList();
         Assert.All(charts, c => Assert.Equal(["equity"], c.Pickers[0].Choices));
         Assert.All(charts, c => Assert.Contains("unchanged: bad debt 0 USD", c.Notes));
     }

@@ -8,7 +8,7 @@ using StackExchange.Redis;
 namespace ScenarioGrid.Silo.Tests.Client.Redis;
 
 /// <summary>Tests the behaviour and messages of the job store when Redis fails.</summary>
-public sealed class RedisFaultTests : IAsyncLifetime
+public sealed class RedisErrorsTests : IAsyncLifetime
 {
     private const int Tries = 2_400;
 
@@ -32,7 +32,7 @@ public sealed class RedisFaultTests : IAsyncLifetime
         var error = await Assert.ThrowsAsync<StoreException>(() => store.ReadAsync("r"));
         Assert.Contains($"Redis at {_server.Address}", error.Message, StringComparison.Ordinal);
         Assert.Contains("Check that it is running", error.Message, StringComparison.Ordinal);
-        await _server.Start();
+        await _server.StartAsync();
         var read = await RetryAsync(() => store.ReadAsync("r"));
         Assert.Equal(100, read[0].Version);
         Assert.Equal(99, BitConverter.ToInt32(read[0].Value!));
@@ -48,7 +48,7 @@ public sealed class RedisFaultTests : IAsyncLifetime
         _server.Kill();
         await using var store = await OpenAsync();
         await Assert.ThrowsAsync<StoreException>(() => store.GetTimeAsync());
-        await _server.Start();
+        await _server.StartAsync();
         Assert.True(await RetryAsync(() => store.GetTimeAsync()) > 0);
     }
 
