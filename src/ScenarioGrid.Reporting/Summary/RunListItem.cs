@@ -31,7 +31,7 @@ public sealed record RunListItem(
     public string Owner { get; init; } = "";
 
     /// <summary>The number of cells with disputed results.</summary>
-    public long Doubtful { get; init; }
+    public long DisputedCells { get; init; }
 
     /// <summary>True if the run has results and is small enough for a report.</summary>
     public bool HasReport => Done > 0 && Cells <= RunFolder.MaxCellsInMemory;
@@ -56,7 +56,7 @@ public sealed record RunListItem(
             return new RunListItem(id, manifest.Campaign, state, manifest.Cells, done, manifest.Paths, started, verdict)
             {
                 Status = status,
-                Doubtful = manifest.DisputedCells,
+                DisputedCells = manifest.DisputedCells,
                 SecondsLeft = state == "running" ? EstimateSecondsLeft(manifest, done, nowUtc) : null,
             };
         }

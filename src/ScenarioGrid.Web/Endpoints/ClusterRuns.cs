@@ -120,7 +120,7 @@ public sealed class ClusterRuns(ICampaignService service, ComponentCatalog catal
         var line = new RunListItem(status.Campaign, status.Campaign, state, status.Cells, status.Done, null,
             started.ToString("O", CultureInfo.InvariantCulture), DescribeVerdict(status) + DescribeErrors(status))
         {
-            Owner = status.Owner, Status = status.Status, Doubtful = status.DisputedCells,
+            Owner = status.Owner, Status = status.Status, DisputedCells = status.DisputedCells,
             SecondsLeft = remaining is { } seconds ? Math.Round(seconds) : null,
         };
         return new RunSnapshot(line, FormattableString.Invariant(
