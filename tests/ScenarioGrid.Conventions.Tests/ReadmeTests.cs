@@ -95,9 +95,10 @@ public partial class ReadmeTests
     [GeneratedRegex(@"(?:\\.|[^ ])+")]
     private static partial Regex Word();
 
-    /// <summary>Returns true for a path that must exist. Run folders are created by the commands.</summary>
+    /// <summary>Returns true for a path that must exist. The commands create run folders and packages.</summary>
     private static bool IsFile(string word) => !word.StartsWith('-')
         && !word.StartsWith("runs", StringComparison.Ordinal)
+        && !word.StartsWith("artifacts/", StringComparison.Ordinal)
         && !word.Contains("://", StringComparison.Ordinal)
         && (word.Contains('/', StringComparison.Ordinal)
             || Suffixes.Any(s => word.EndsWith(s, StringComparison.Ordinal)));
