@@ -18,7 +18,7 @@ using ScenarioGrid.Storage;
 namespace ScenarioGrid.Cli;
 
 /// <summary>The entry point of the CLI. It runs a command and maps exceptions to a message and an exit code.</summary>
-public static class ConsoleApp
+internal static class ConsoleApp
 {
     /// <summary>Runs one command line.</summary>
     public static async Task<int> RunAsync(string[] args)

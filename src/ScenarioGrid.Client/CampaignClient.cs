@@ -198,7 +198,7 @@ public sealed class CampaignClient(ICampaignService service, Caller caller, stri
 /// <param name="campaign">The campaign's id.</param>
 /// <param name="caller">The user on whose behalf the results are read.</param>
 /// <param name="canSkip">Returns true for a shard that need not be read. Pass null to read all shards.</param>
-public sealed class ResultReader(
+internal sealed class ResultReader(
     ICampaignService service, string campaign, Caller caller, Func<int, bool>? canSkip = null)
 {
     private readonly SortedDictionary<int, long> _readPositions = [];

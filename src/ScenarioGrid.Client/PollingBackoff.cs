@@ -3,7 +3,7 @@ namespace ScenarioGrid.Client;
 /// <summary>
 /// An exponential backoff for polling. The delay doubles after each empty poll and resets when results arrive.
 /// </summary>
-public sealed class PollingBackoff
+internal sealed class PollingBackoff
 {
     private static readonly TimeSpan MinDelay = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan MaxDelay = TimeSpan.FromSeconds(1);

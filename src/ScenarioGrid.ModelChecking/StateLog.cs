@@ -8,7 +8,7 @@ namespace ScenarioGrid.ModelChecking;
 /// </summary>
 /// <param name="isWide">True for states of two words.</param>
 /// <param name="maxChunks">The maximum number of chunks kept in memory.</param>
-public sealed class StateLog(bool isWide, int maxChunks) : IDisposable
+internal sealed class StateLog(bool isWide, int maxChunks) : IDisposable
 {
     /// <summary>Number of states per chunk.</summary>
     public const int ChunkStates = 1 << 16;

@@ -7,7 +7,7 @@ namespace ScenarioGrid.ModelChecking;
 /// <remarks>For a given high word, the key is a bijection of the low word. The key and the high word therefore identify
 /// a state, and two states are never confused.</remarks>
 /// <param name="isWide">True for states of two words. Otherwise the high word is 0 and is not stored.</param>
-public sealed class StateSet(bool isWide)
+internal sealed class StateSet(bool isWide)
 {
     private const double MaxLoadFactor = 0.6;
 

@@ -1,7 +1,7 @@
 namespace ScenarioGrid.Analysis.Assessment;
 
 /// <summary>A check that looks for one kind of detail or caveat in a run. Rules never change the status.</summary>
-public interface IFindingRule
+internal interface IFindingRule
 {
     /// <summary>Returns the findings of this rule, in a deterministic order.</summary>
     IEnumerable<Finding> Apply(AssessmentContext context);

@@ -7,7 +7,7 @@ namespace ScenarioGrid.Analysis.Pareto;
 /// for two objectives and a prefix-minimum tree over the second for three (Kung, Luccio and Preparata, JACM 22, 1975).
 /// For more, a tree of bounding boxes finds a dominating point if there is one.
 /// </remarks>
-public static class Dominance
+internal static class Dominance
 {
     /// <summary>Marks the points that no other point dominates.</summary>
     /// <param name="points">One row per point, one column per objective.</param>

@@ -8,7 +8,7 @@ namespace ScenarioGrid.Analysis.Pareto;
 /// More use the exclusive volumes of While, Bradstreet and Barone, "A fast way of calculating exact hypervolumes"
 /// (IEEE TEC 16, 2012). A point that is not better than the reference on every objective contributes nothing.
 /// </remarks>
-public static class Hypervolume
+internal static class Hypervolume
 {
     /// <summary>Largest number of objectives.</summary>
     public const int MaxObjectives = 6;

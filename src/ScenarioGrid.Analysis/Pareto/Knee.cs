@@ -8,7 +8,7 @@ namespace ScenarioGrid.Analysis.Pareto;
 /// through them is sum x_i = 1 (the line through both ends for two objectives). The knee lies furthest below that
 /// plane: distance (1 - sum x_i) / sqrt(k) (Das, "On characterizing the knee of the Pareto curve", 1999).
 /// </remarks>
-public static class Knee
+internal static class Knee
 {
     /// <summary>
     /// Minimum distance of a knee from the plane. Below it, the frontier is treated as having no knee.
@@ -89,4 +89,4 @@ public static class Knee
 }
 
 /// <summary>The change in cost per unit of gain between two adjacent points of a frontier.</summary>
-public readonly record struct MarginalRate(int From, int To, double Rate);
+internal readonly record struct MarginalRate(int From, int To, double Rate);

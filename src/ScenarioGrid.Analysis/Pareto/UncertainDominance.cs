@@ -29,7 +29,7 @@ namespace ScenarioGrid.Analysis.Pareto;
 /// need n^2 comparisons.
 /// </para>
 /// </remarks>
-public static class UncertainDominance
+internal static class UncertainDominance
 {
     /// <summary>Tolerance in standard errors of the difference.</summary>
     public const double ToleranceErrors = BatchResiduals.CriticalValue;

@@ -11,7 +11,7 @@ namespace ScenarioGrid.Analysis.Search;
 /// True for a screening run with few paths, which guides the search but does not affect verdicts.
 /// </param>
 /// <param name="phase">The phase of the search, for progress output.</param>
-public delegate Task<IReadOnlyList<CellResult>> CellRun(
+internal delegate Task<IReadOnlyList<CellResult>> CellRun(
     IReadOnlyList<long> cells, bool isScreening, SearchPhase phase);
 
 /// <summary>
@@ -32,7 +32,7 @@ public delegate Task<IReadOnlyList<CellResult>> CellRun(
 /// so a few paths are enough to rank two cells even though each estimate is imprecise.
 /// </para>
 /// </remarks>
-public sealed class AdaptiveSearch(Campaign campaign, CellRun run)
+internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
 {
     /// <summary>Largest grid that is run exhaustively, because a search would save little.</summary>
     private const int MaxExhaustiveCells = 500;

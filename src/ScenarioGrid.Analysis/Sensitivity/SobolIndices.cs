@@ -19,7 +19,7 @@ namespace ScenarioGrid.Analysis.Sensitivity;
 /// Physics Communications 117 (1999); A. Saltelli et al., "Variance based sensitivity analysis of model output",
 /// Computer Physics Communications 181 (2010).</para>
 /// </remarks>
-public static class SobolIndices
+internal static class SobolIndices
 {
     /// <summary>Returns the number of cells per row for the given number of parameters.</summary>
     public static int GetRowLength(int parameterCount) => parameterCount + 2;

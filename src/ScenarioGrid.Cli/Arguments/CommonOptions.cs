@@ -8,7 +8,7 @@ using ScenarioGrid.Storage;
 namespace ScenarioGrid.Cli.Arguments;
 
 /// <summary>Options, arguments and checks that several commands share.</summary>
-public static class CommonOptions
+internal static class CommonOptions
 {
     /// <summary>The output formats.</summary>
     public static readonly string[] Outputs = ["table", "json", "jsonl", "csv"];

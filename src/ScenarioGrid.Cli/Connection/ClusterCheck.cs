@@ -10,7 +10,7 @@ namespace ScenarioGrid.Cli.Connection;
 /// <param name="link">The cluster.</param>
 /// <param name="catalog">The catalog of this process.</param>
 /// <param name="terminal">Receives the check's id and warnings.</param>
-public sealed class ClusterCheck(ClusterConnection link, ComponentCatalog catalog, Terminal terminal)
+internal sealed class ClusterCheck(ClusterConnection link, ComponentCatalog catalog, Terminal terminal)
 {
     /// <summary>Runs the check on the cluster, then decides here any leads-to property that was too large for a
     /// silo.</summary>

@@ -8,7 +8,7 @@ using ScenarioGrid.Kernel.Components;
 namespace ScenarioGrid.Cli.Connection;
 
 /// <summary>A connection to a cluster.</summary>
-public sealed class ClusterConnection : IAsyncDisposable
+internal sealed class ClusterConnection : IAsyncDisposable
 {
     /// <summary>The time for which calls to an unresponsive cluster are retried.</summary>
     public static readonly TimeSpan DefaultRetryTimeout = TimeSpan.FromSeconds(30);

@@ -8,7 +8,7 @@ namespace ScenarioGrid.Cli.Connection;
 /// Reads secrets from files or environment variables. Arguments are visible to every process, so they never carry
 /// secrets.
 /// </summary>
-public static class Secrets
+internal static class Secrets
 {
     /// <summary>Returns the token for the HTTP API, or null if none is set.</summary>
     /// <exception cref="CommandException">The token file is missing, empty or readable by other users.</exception>

@@ -7,7 +7,7 @@ namespace ScenarioGrid.Cli.Connection;
 /// A cached count of the working silos. It is unknown to callers who may not read the cluster status.
 /// </summary>
 /// <param name="link">The cluster.</param>
-public sealed class SiloCount(ClusterConnection link)
+internal sealed class SiloCount(ClusterConnection link)
 {
     private static readonly TimeSpan s_refreshInterval = TimeSpan.FromSeconds(2);
 

@@ -11,7 +11,7 @@ namespace ScenarioGrid.Cli.DevCluster;
 /// The processes that <c>cluster up</c> started. The state is saved after each start, so that <c>cluster down</c> finds
 /// every process.
 /// </summary>
-public sealed record ClusterState
+internal sealed record ClusterState
 {
     /// <summary>The version of the state file format.</summary>
     public const int CurrentSchema = 1;
@@ -80,7 +80,7 @@ public sealed record ClusterState
 /// <param name="Process">Its process.</param>
 /// <param name="Port">Its port on loopback.</param>
 /// <param name="Program">The name of the program: redis-server or ScenarioGrid.Store.</param>
-public sealed record LocalStore(ProcessStamp Process, int Port, string Program);
+internal sealed record LocalStore(ProcessStamp Process, int Port, string Program);
 
 /// <summary>A silo of a development cluster.</summary>
 /// <param name="Number">Its number, starting at 1.</param>
@@ -89,7 +89,7 @@ public sealed record LocalStore(ProcessStamp Process, int Port, string Program);
 /// <param name="GatewayPort">Port for Orleans clients.</param>
 /// <param name="Http">The URL of its HTTP API.</param>
 /// <param name="Log">The path of its log file.</param>
-public sealed record LocalSilo(int Number, ProcessStamp Process, int SiloPort, int GatewayPort, Uri Http, string Log);
+internal sealed record LocalSilo(int Number, ProcessStamp Process, int SiloPort, int GatewayPort, Uri Http, string Log);
 
 [JsonSourceGenerationOptions(WriteIndented = true, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
 [JsonSerializable(typeof(ClusterState))]

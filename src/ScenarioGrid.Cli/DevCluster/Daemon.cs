@@ -5,7 +5,7 @@ using ScenarioGrid.Cli.Output;
 namespace ScenarioGrid.Cli.DevCluster;
 
 /// <summary>Starts and stops background processes that outlive the CLI and its terminal.</summary>
-public static class Daemon
+internal static class Daemon
 {
     /// <summary>
     /// Starts the program in a new session, so that Ctrl-C and closing the terminal do not affect it. <c>exec</c>

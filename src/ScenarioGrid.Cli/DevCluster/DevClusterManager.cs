@@ -9,7 +9,7 @@ namespace ScenarioGrid.Cli.DevCluster;
 /// <summary>Manages a development cluster: a job store and silos that run as local processes on loopback.</summary>
 /// <param name="folder">Folder of its state, logs and data.</param>
 /// <param name="terminal">Receives progress messages.</param>
-public sealed class DevClusterManager(string folder, Terminal terminal)
+internal sealed class DevClusterManager(string folder, Terminal terminal)
 {
     private static readonly TimeSpan s_startTimeout = TimeSpan.FromSeconds(120);
     private static readonly TimeSpan s_stopTimeout = TimeSpan.FromSeconds(15);

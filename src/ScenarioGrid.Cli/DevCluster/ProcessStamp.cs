@@ -9,7 +9,7 @@ namespace ScenarioGrid.Cli.DevCluster;
 /// </summary>
 /// <param name="Pid">Process id.</param>
 /// <param name="Started">The start time, as an opaque string that is only compared for equality.</param>
-public sealed record ProcessStamp(int Pid, string Started)
+internal sealed record ProcessStamp(int Pid, string Started)
 {
     private const string BootFile = "/proc/sys/kernel/random/boot_id";
 

@@ -5,7 +5,7 @@ using System.Net.Sockets;
 namespace ScenarioGrid.Cli.DevCluster;
 
 /// <summary>Command lines and ports for starting the programs of this build.</summary>
-public static class Programs
+internal static class Programs
 {
     /// <summary>Returns the command line that starts this CLI.</summary>
     public static IReadOnlyList<string> GetCliCommand() => GetDotnetCommand(typeof(Programs).Assembly.Location);

@@ -9,7 +9,7 @@ namespace ScenarioGrid.Cli.DevCluster;
 /// <summary>
 /// Runs the job store of a development cluster: redis-server if it is installed, otherwise ScenarioGrid.Store.
 /// </summary>
-public static class StoreProgram
+internal static class StoreProgram
 {
     private const string Redis = "redis-server";
     private const string PasswordFile = "store.password";

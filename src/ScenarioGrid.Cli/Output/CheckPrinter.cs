@@ -6,7 +6,7 @@ using ScenarioGrid.ModelChecking;
 namespace ScenarioGrid.Cli.Output;
 
 /// <summary>Prints the results of a model check: one model with its counterexamples, or a sweep as a table.</summary>
-public sealed class CheckPrinter(Terminal terminal, bool isJson)
+internal sealed class CheckPrinter(Terminal terminal, bool isJson)
 {
     private readonly List<Entry> _entries = [];
 

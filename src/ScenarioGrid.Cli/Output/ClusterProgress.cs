@@ -8,7 +8,7 @@ namespace ScenarioGrid.Cli.Output;
 /// <summary>
 /// Shows the progress of a campaign on a cluster: as a bar on a terminal, otherwise as a line every 10 %.
 /// </summary>
-public sealed class ClusterProgress(Terminal terminal)
+internal sealed class ClusterProgress(Terminal terminal)
 {
     private static readonly TimeSpan s_rateWindow = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan s_maxLineInterval = TimeSpan.FromSeconds(30);

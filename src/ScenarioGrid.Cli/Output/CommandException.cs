@@ -3,7 +3,7 @@ using ScenarioGrid.Engine.Diagnostics;
 namespace ScenarioGrid.Cli.Output;
 
 /// <summary>An error that ends a command with a message and an exit code.</summary>
-public sealed class CommandException(int exitCode, string message) : Exception(message)
+internal sealed class CommandException(int exitCode, string message) : Exception(message)
 {
     /// <summary>Creates a usage error from the diagnostics of an input file.</summary>
     public CommandException(DiagnosticBag problems)

@@ -5,7 +5,7 @@ using ScenarioGrid.Engine.Statistics;
 namespace ScenarioGrid.Cli.Output;
 
 /// <summary>Exit codes, as documented in the help.</summary>
-public static class ExitCode
+internal static class ExitCode
 {
     public const int Ok = 0;
 

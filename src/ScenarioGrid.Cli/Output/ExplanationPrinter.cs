@@ -5,7 +5,7 @@ using ScenarioGrid.Reporting.Reference;
 namespace ScenarioGrid.Cli.Output;
 
 /// <summary>Prints the output of <c>explain</c>.</summary>
-public static partial class ExplanationPrinter
+internal static partial class ExplanationPrinter
 {
     /// <summary>Prints an explanation as text or as JSON.</summary>
     public static void Print(this Explanation page, string output, Terminal terminal)

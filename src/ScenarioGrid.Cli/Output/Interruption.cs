@@ -6,7 +6,7 @@ namespace ScenarioGrid.Cli.Output;
 /// <remarks>Native code, libraries and long computations do not observe a cancellation token. Work that has not stopped
 /// after a grace period is abandoned and ends with the process. Run folders stay valid, as they do after a crash.
 /// </remarks>
-public static class Interruption
+internal static class Interruption
 {
     /// <summary>The grace period of a command that saves results or stops other processes.</summary>
     /// <remarks>It is below the 30 s after which Kubernetes kills a process.</remarks>

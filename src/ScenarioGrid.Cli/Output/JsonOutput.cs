@@ -5,7 +5,7 @@ using System.Text.Json;
 namespace ScenarioGrid.Cli.Output;
 
 /// <summary>Helpers that write one JSON object to standard output.</summary>
-public static class JsonOutput
+internal static class JsonOutput
 {
     private static readonly JsonWriterOptions Options = new()
     {

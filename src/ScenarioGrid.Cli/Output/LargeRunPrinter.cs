@@ -6,7 +6,7 @@ using ScenarioGrid.Storage;
 namespace ScenarioGrid.Cli.Output;
 
 /// <summary>Prints the summary of a run that is too large for a report.</summary>
-public static class LargeRunPrinter
+internal static class LargeRunPrinter
 {
     /// <summary>Prints the summary as text or JSON, and explains how to get the results of individual cells.</summary>
     public static void Print(RunFolder folder, LargeRunSummary summary, string output, Terminal terminal)

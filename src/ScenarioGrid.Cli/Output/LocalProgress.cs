@@ -8,7 +8,7 @@ namespace ScenarioGrid.Cli.Output;
 /// <param name="terminal">The output.</param>
 /// <param name="initialCells">The number of cells that were complete before this run started.</param>
 /// <param name="ticks">The number of ticks per path.</param>
-public sealed class LocalProgress(Terminal terminal, long initialCells, int ticks)
+internal sealed class LocalProgress(Terminal terminal, long initialCells, int ticks)
 {
     private readonly Stopwatch _clock = Stopwatch.StartNew();
     private int _tenth;

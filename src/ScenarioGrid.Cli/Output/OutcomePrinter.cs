@@ -14,7 +14,7 @@ using ScenarioGrid.Reporting.Summary;
 namespace ScenarioGrid.Cli.Output;
 
 /// <summary>Prints the results of a run: verdict, limits, Pareto frontier and recommendation.</summary>
-public static class OutcomePrinter
+internal static class OutcomePrinter
 {
     private const int MaxFrontierRows = 15;
     private const int MaxFailedCells = 5;

@@ -4,7 +4,7 @@ using ScenarioGrid.Storage;
 namespace ScenarioGrid.Cli.Output;
 
 /// <summary>A file that a command writes, or standard output for "-".</summary>
-public static class OutputFile
+internal static class OutputFile
 {
     /// <summary>Writes a file atomically and prints its path. For "-", prints the content instead.</summary>
     /// <exception cref="IOException">The file cannot be written. No partial file is left.</exception>

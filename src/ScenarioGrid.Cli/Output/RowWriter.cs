@@ -12,7 +12,7 @@ namespace ScenarioGrid.Cli.Output;
 /// The machine-readable formats use full precision and base units. A number that is not finite is null in JSON and
 /// empty in CSV. <see cref="Dispose"/> writes the end of the output.
 /// </remarks>
-public sealed class RowWriter : IDisposable
+internal sealed class RowWriter : IDisposable
 {
     private const int ChunkLength = 65_536;
 

@@ -6,7 +6,7 @@ using ScenarioGrid.Storage;
 namespace ScenarioGrid.Cli.Output;
 
 /// <summary>The final steps of a local or remote run: writing the report and printing the results.</summary>
-public static class RunCompletion
+internal static class RunCompletion
 {
     /// <summary>Writes the report of a run that has all its results.</summary>
     /// <returns>The outcome, or null for a large run, which gets no report.</returns>

@@ -7,7 +7,7 @@ namespace ScenarioGrid.Cli.Output;
 /// <summary>Text for the terminal, in which each segment can have a colour or an emphasis.</summary>
 /// <remarks>Styles are kept apart from the text, which is never parsed as markup. Control characters are replaced
 /// on creation, so text from campaign files or other users cannot send commands to the terminal.</remarks>
-public sealed partial class StyledText
+internal sealed partial class StyledText
 {
     private readonly (string Text, Style Style)[] _segments;
 

@@ -8,7 +8,7 @@ namespace ScenarioGrid.Cli.Output;
 /// </summary>
 /// <remarks>On a terminal, text and tables are coloured and wrapped to its width. Redirected output is plain, with
 /// one line per paragraph or row, so that scripts can search it. Control characters are always replaced.</remarks>
-public sealed class Terminal
+internal sealed class Terminal
 {
     private static readonly Lock s_progressLock = new();
 

@@ -10,7 +10,7 @@ namespace ScenarioGrid.Cli.Search;
 /// <param name="Cluster">The grid's API, the caller and the address.</param>
 /// <param name="CleanupClient">A client that still works after the search was interrupted.</param>
 /// <param name="Embedded">The silo inside this process; null for a cluster.</param>
-public sealed record SearchGrid(RemoteCluster Cluster, CampaignClient CleanupClient, EmbeddedGrid? Embedded)
+internal sealed record SearchGrid(RemoteCluster Cluster, CampaignClient CleanupClient, EmbeddedGrid? Embedded)
 {
     /// <summary>Creates the grid of a search on a cluster.</summary>
     public static SearchGrid FromCluster(ClusterConnection link, ComponentCatalog catalog) =>

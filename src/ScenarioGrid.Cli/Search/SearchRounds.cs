@@ -24,7 +24,7 @@ namespace ScenarioGrid.Cli.Search;
 /// <param name="root">The folder that contains all runs.</param>
 /// <param name="blockPaths">The number of paths stepped together.</param>
 /// <param name="terminal">Receives progress and notes.</param>
-public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, Terminal terminal) : IAsyncDisposable
+internal sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, Terminal terminal) : IAsyncDisposable
 {
     /// <summary>Name of the hidden folder, in the folder of runs, that contains the rounds of searches.</summary>
     public const string FolderName = ".searches";

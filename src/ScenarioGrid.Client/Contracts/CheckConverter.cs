@@ -5,20 +5,20 @@ namespace ScenarioGrid.Client.Contracts;
 /// <summary>The serialisation surrogate for <see cref="FoundState"/>.</summary>
 [GenerateSerializer]
 [Alias("ScenarioGrid.FirstViolationMessage")]
-public readonly record struct FirstViolationMessage(
+internal readonly record struct FirstViolationMessage(
     [property: Id(0)] int Level, [property: Id(1)] ulong Low, [property: Id(2)] ulong High,
     [property: Id(3)] int Action);
 
 /// <summary>The serialisation surrogate for <see cref="LevelSummary"/>.</summary>
 [GenerateSerializer]
 [Alias("ScenarioGrid.LevelEndMessage")]
-public readonly record struct LevelEndMessage(
+internal readonly record struct LevelEndMessage(
     [property: Id(0)] long Frontier, [property: Id(1)] long Distinct, [property: Id(2)] long Generated,
     [property: Id(3)] long Bytes, [property: Id(4)] FoundState?[] FirstViolations);
 
 /// <summary>The converter between the model checker's types and the surrogates that are sent between silos.</summary>
 [RegisterConverter]
-public sealed class CheckConverter
+internal sealed class CheckConverter
     : IConverter<FoundState, FirstViolationMessage>, IConverter<LevelSummary, LevelEndMessage>
 {
     public FoundState ConvertFromSurrogate(in FirstViolationMessage m) => new(m.Level, m.Low, m.High, m.Action);

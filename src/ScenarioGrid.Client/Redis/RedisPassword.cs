@@ -8,7 +8,7 @@ namespace ScenarioGrid.Client.Redis;
 /// a restart.
 /// </summary>
 /// <param name="file">The password file. While it cannot be read, the previous password is used.</param>
-public sealed class RedisPassword(string file) : DefaultOptionsProvider
+internal sealed class RedisPassword(string file) : DefaultOptionsProvider
 {
     private string? _last;
 

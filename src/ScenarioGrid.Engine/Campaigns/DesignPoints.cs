@@ -3,7 +3,7 @@ using ScenarioGrid.Kernel.Numerics;
 namespace ScenarioGrid.Engine.Campaigns;
 
 /// <summary>The points of a sampling design. Each point can be computed from its index alone.</summary>
-public sealed class DesignPoints
+internal sealed class DesignPoints
 {
     private readonly SobolSequence? _sobol;
     private readonly LatinHypercube? _hypercube;

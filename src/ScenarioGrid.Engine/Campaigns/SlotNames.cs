@@ -4,13 +4,13 @@ namespace ScenarioGrid.Engine.Campaigns;
 /// <param name="Owner">The name of the instance that has the slot.</param>
 /// <param name="Slot">The name of the slot.</param>
 /// <param name="Instance">The name of the instance that is put in the slot.</param>
-public sealed record SlotAssignment(string Owner, string Slot, string Instance);
+internal sealed record SlotAssignment(string Owner, string Slot, string Instance);
 
 /// <summary>
 /// The resolver of slot references. <c>vaults.oracle</c> refers to the instance in the slot <c>oracle</c> of
 /// <c>vaults</c>, which may vary between configurations.
 /// </summary>
-public static class SlotNames
+internal static class SlotNames
 {
     private const int MaxDepth = 8;
 

@@ -5,7 +5,7 @@ namespace ScenarioGrid.Engine.MarketData;
 /// <see cref="FileSystemInfo.ResolveLinkTarget"/> removes <c>..</c> from a link's target textually. For the target
 /// <c>other/../file</c>, where <c>other</c> is itself a link, it names a different file than the one that is opened.
 /// </remarks>
-public static class RealPath
+internal static class RealPath
 {
     private const int MaxLinks = 40;
 

@@ -7,7 +7,7 @@ namespace ScenarioGrid.Engine.Simulation;
 /// The generator of correlated random factors. It draws an independent normal variate for each instance and multiplies
 /// the draws by the Cholesky factor of the correlation matrix.
 /// </summary>
-public sealed class CorrelatedFactors
+internal sealed class CorrelatedFactors
 {
     private readonly Lane[] _lanes;
     private readonly PhiloxKey[] _keys;

@@ -12,7 +12,7 @@ namespace ScenarioGrid.Engine.Simulation;
 /// A mean per item (such as latency per request) weights each tick by its number of items. If the measured event did
 /// not occur on a path, the value of that path is NaN.
 /// </remarks>
-public sealed class MeasureAccumulator
+internal sealed class MeasureAccumulator
 {
     private readonly Lane _port;
     private readonly Aggregation _aggregation;

@@ -1,7 +1,7 @@
 namespace ScenarioGrid.Engine.Statistics;
 
 /// <summary>The computation of a cell's result from the per-path values of its measures.</summary>
-public static class CellStatistics
+internal static class CellStatistics
 {
     /// <summary>Returns the statistics with these names.</summary>
     /// <exception cref="ArgumentException">There is no statistic of that name.</exception>

@@ -17,7 +17,7 @@ namespace ScenarioGrid.Engine.Statistics;
 /// </para>
 /// </remarks>
 [Statistic("es{percent}", "es90", "es95", "es99")]
-public sealed class ExpectedShortfall(string name, decimal percent) : Statistic(name), IWeightedStatistic
+internal sealed class ExpectedShortfall(string name, decimal percent) : Statistic(name), IWeightedStatistic
 {
     private readonly double _tail = (double)((100 - percent) / 100);
 

@@ -3,7 +3,7 @@ namespace ScenarioGrid.Engine.Statistics;
 /// <summary>Largest value over the simulated paths.</summary>
 /// <remarks>The value is exact for these paths but does not bound other paths. For inference, use a quantile.</remarks>
 [Statistic("max")]
-public sealed class Maximum() : Statistic("max")
+internal sealed class Maximum() : Statistic("max")
 {
     public override string Definition =>
         "Largest value over the simulated paths (exact for them, no inference beyond).";

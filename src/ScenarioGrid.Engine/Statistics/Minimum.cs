@@ -3,7 +3,7 @@ namespace ScenarioGrid.Engine.Statistics;
 /// <summary>Smallest value over the simulated paths.</summary>
 /// <remarks>The value is exact for these paths but does not bound other paths. For inference, use a quantile.</remarks>
 [Statistic("min")]
-public sealed class Minimum() : Statistic("min")
+internal sealed class Minimum() : Statistic("min")
 {
     public override string Definition =>
         "Smallest value over the simulated paths (exact for them, no inference beyond).";

@@ -8,7 +8,7 @@ namespace ScenarioGrid.Engine.Statistics;
 /// of n) therefore still counts as uncertain when cells are compared.
 /// </remarks>
 [Statistic("prob")]
-public sealed class Probability() : Statistic("prob"), IWeightedStatistic
+internal sealed class Probability() : Statistic("prob"), IWeightedStatistic
 {
     public override string Definition => "Share of the paths on which the measure is above 0.";
 

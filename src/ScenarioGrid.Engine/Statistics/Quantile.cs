@@ -16,7 +16,7 @@ namespace ScenarioGrid.Engine.Statistics;
 /// </para>
 /// </remarks>
 [Statistic("p{percent}", "p1", "p5", "p25", "p50", "p75", "p90", "p95", "p99", "p99.9")]
-public sealed class Quantile(string name, decimal percent) : Statistic(name), IWeightedStatistic
+internal sealed class Quantile(string name, decimal percent) : Statistic(name), IWeightedStatistic
 {
     private readonly double _share = (double)(percent / 100);
 

@@ -6,7 +6,7 @@ namespace ScenarioGrid.Engine.Statistics;
 /// confidence interval. For example, a p99 needs 368 paths, as does showing that an event that never occurs has a
 /// probability below 1 %.
 /// </remarks>
-public static class RequiredSampleSize
+internal static class RequiredSampleSize
 {
     /// <summary>Largest sample size that the search tries.</summary>
     public const int MaxPaths = 1_000_000;

@@ -6,7 +6,7 @@ namespace ScenarioGrid.Engine.Statistics;
 /// "Mathematical Methods of Statistics", 27.4 and 28.3). This requires a finite fourth moment but not normality.
 /// </remarks>
 [Statistic("sd")]
-public sealed class StandardDeviation() : Statistic("sd")
+internal sealed class StandardDeviation() : Statistic("sd")
 {
     public override string Definition => "Standard deviation over all paths (divisor n - 1).";
 

@@ -67,7 +67,7 @@ internal interface IWeightedStatistic
 /// </param>
 /// <param name="examples">Names that help texts and suggestions list for a family.</param>
 [AttributeUsage(AttributeTargets.Class)]
-public sealed class StatisticAttribute(string name, params string[] examples) : Attribute
+internal sealed class StatisticAttribute(string name, params string[] examples) : Attribute
 {
     /// <summary>Name or pattern.</summary>
     public string Name { get; } = name;

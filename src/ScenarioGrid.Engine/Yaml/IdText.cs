@@ -5,7 +5,7 @@ using ScenarioGrid.Engine.Diagnostics;
 namespace ScenarioGrid.Engine.Yaml;
 
 /// <summary>The check that keys and identifiers are ASCII, which rules out look-alike characters.</summary>
-public static class IdText
+internal static class IdText
 {
     /// <summary>Returns an <c>ID_CHARS</c> error at the first character outside printable ASCII, or null.</summary>
     public static Fault? Check(string id)

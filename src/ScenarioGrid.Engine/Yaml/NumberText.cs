@@ -7,7 +7,7 @@ namespace ScenarioGrid.Engine.Yaml;
 /// A number is <c>-?digits[.digits][(e|E)[+-]digits]</c> with ASCII digits and no needless leading zero. YAML readers
 /// disagree about <c>010</c>, <c>0x10</c>, <c>1_000</c>, <c>1:30</c> and <c>yes</c>, so none of these is accepted.
 /// </remarks>
-public static class NumberText
+internal static class NumberText
 {
     private static readonly string[] s_notFinite = ["nan", "inf", "infinity"];
 

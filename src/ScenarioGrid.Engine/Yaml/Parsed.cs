@@ -6,11 +6,11 @@ namespace ScenarioGrid.Engine.Yaml;
 /// <param name="Code">Stable name of the rule, such as <c>NUMBER_FORMAT</c>.</param>
 /// <param name="Message">A description of the error or of the expected input.</param>
 /// <param name="Offset">Index of the first invalid character. See <see cref="SpecScalar.ColumnOf"/>.</param>
-public sealed record Fault(string Code, string Message, int Offset = 0);
+internal sealed record Fault(string Code, string Message, int Offset = 0);
 
 /// <summary>The result of parsing: either a value or an error.</summary>
 /// <typeparam name="T">Type of the value.</typeparam>
-public readonly record struct Parsed<T>
+internal readonly record struct Parsed<T>
     where T : struct
 {
     private Parsed(T value, Fault? error)

@@ -6,7 +6,7 @@ namespace ScenarioGrid.Engine.Yaml;
 /// <param name="Number">The number in the written unit (83 for <c>83 %</c>), with k, M or B applied.</param>
 /// <param name="Unit">The unit symbol as written, or empty if there is none.</param>
 /// <param name="UnitOffset">Index of the symbol in the text, or the length of the text if there is none.</param>
-public readonly record struct QuantityText(double Number, string Unit, int UnitOffset)
+internal readonly record struct QuantityText(double Number, string Unit, int UnitOffset)
 {
     /// <summary>
     /// Parses text such as <c>40M USD</c>, <c>93 %/yr</c>, <c>12s</c> or <c>0.80</c>. The letters k, M and B directly

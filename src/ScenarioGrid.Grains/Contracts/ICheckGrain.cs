@@ -8,7 +8,7 @@ namespace ScenarioGrid.Grains.Contracts;
 /// its silo is lost, the next poll starts the check again on another silo.</remarks>
 [Alias("ScenarioGrid.ICheckGrain")]
 [GrainInterfaceType("ScenarioGrid.ICheckGrain")]
-public interface ICheckGrain : IGrainWithStringKey
+internal interface ICheckGrain : IGrainWithStringKey
 {
     /// <summary>Starts the check unless it is running, and returns its progress.</summary>
     /// <param name="check">The id of the admitted check.</param>

@@ -8,7 +8,7 @@ namespace ScenarioGrid.Grains.Contracts;
 /// partition.</summary>
 [Alias("ScenarioGrid.ICheckPartitionGrain")]
 [GrainInterfaceType("ScenarioGrid.ICheckPartitionGrain")]
-public interface ICheckPartitionGrain : IGrainWithStringKey
+internal interface ICheckPartitionGrain : IGrainWithStringKey
 {
     /// <summary>Creates the partition and adds the initial state if this partition owns it.</summary>
     [Alias("Start")]

@@ -12,7 +12,7 @@ namespace ScenarioGrid.Grains.Contracts;
 /// </remarks>
 [Alias("ScenarioGrid.IInstanceGrain")]
 [GrainInterfaceType("ScenarioGrid.IInstanceGrain")]
-public interface IInstanceGrain : IGrainWithStringKey
+internal interface IInstanceGrain : IGrainWithStringKey
 {
     /// <summary>Checks the instance out. The fencing token must be higher than all previous tokens.</summary>
     /// <exception cref="GridException">

@@ -11,7 +11,7 @@ namespace ScenarioGrid.Grains.Contracts;
 /// </remarks>
 [Alias("ScenarioGrid.IPartitionGrain")]
 [GrainInterfaceType("ScenarioGrid.IPartitionGrain")]
-public interface IPartitionGrain : IGrainWithStringKey
+internal interface IPartitionGrain : IGrainWithStringKey
 {
     /// <summary>
     /// Initialises the partition for one block of paths, using the settings of a cell in one stress case.

@@ -6,7 +6,7 @@ namespace ScenarioGrid.Grains.Contracts;
 /// </summary>
 [Alias("ScenarioGrid.IScenarioGrain")]
 [GrainInterfaceType("ScenarioGrid.IScenarioGrain")]
-public interface IScenarioGrain : IGrainWithStringKey
+internal interface IScenarioGrain : IGrainWithStringKey
 {
     /// <summary>Assigns the cells of a lease to this grain. Unfinished cells of an earlier lease are dropped.</summary>
     [Alias("Begin")]

@@ -13,14 +13,14 @@ namespace ScenarioGrid.Grains.Contracts;
 /// another silo throws.
 /// </summary>
 [Immutable]
-public sealed class InstanceHandle(Instance instance)
+internal sealed class InstanceHandle(Instance instance)
 {
     public Instance Instance { get; } = instance;
 }
 
 /// <summary>A codec that always throws, so that a handle cannot leave its silo.</summary>
 [RegisterSerializer]
-public sealed class InstanceHandleCodec : IFieldCodec<InstanceHandle>
+internal sealed class InstanceHandleCodec : IFieldCodec<InstanceHandle>
 {
     public void WriteField<TBufferWriter>(
         ref Writer<TBufferWriter> writer, uint fieldIdDelta, Type? expectedType, InstanceHandle? value)
@@ -37,7 +37,7 @@ public sealed class InstanceHandleCodec : IFieldCodec<InstanceHandle>
 
 /// <summary>A copier that passes a handle by reference within a silo.</summary>
 [RegisterCopier]
-public sealed class InstanceHandleCopier : IDeepCopier<InstanceHandle>
+internal sealed class InstanceHandleCopier : IDeepCopier<InstanceHandle>
 {
     public InstanceHandle? DeepCopy(InstanceHandle? input, CopyContext context) => input;
 }

@@ -12,7 +12,7 @@ namespace ScenarioGrid.Grains.Contracts;
 /// after construction.
 /// </summary>
 [Immutable]
-public sealed class LaneBlock(int address, double[] values)
+internal sealed class LaneBlock(int address, double[] values)
 {
     /// <summary>Index of the boundary lane or measure.</summary>
     public int Address { get; } = address;
@@ -25,7 +25,7 @@ public sealed class LaneBlock(int address, double[] values)
 /// A codec that writes a lane as raw bytes, which is about 70 times cheaper than serialising a list of doubles.
 /// </summary>
 [RegisterSerializer]
-public sealed class LaneBlockCodec : IFieldCodec<LaneBlock>
+internal sealed class LaneBlockCodec : IFieldCodec<LaneBlock>
 {
     public void WriteField<TBufferWriter>(
         ref Writer<TBufferWriter> writer, uint fieldIdDelta, Type? expectedType, LaneBlock? value)
@@ -53,7 +53,7 @@ public sealed class LaneBlockCodec : IFieldCodec<LaneBlock>
 
 /// <summary>A copier that returns the original object. This is safe because a lane block is immutable.</summary>
 [RegisterCopier]
-public sealed class LaneBlockCopier : IDeepCopier<LaneBlock>
+internal sealed class LaneBlockCopier : IDeepCopier<LaneBlock>
 {
     public LaneBlock? DeepCopy(LaneBlock? input, CopyContext context) => input;
 }

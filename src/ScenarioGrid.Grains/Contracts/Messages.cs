@@ -46,7 +46,7 @@ public sealed record WorkReport(
 [GenerateSerializer]
 [Alias("ScenarioGrid.InstanceView")]
 [Immutable]
-public sealed record InstanceView(
+internal sealed record InstanceView(
     [property: Id(0)] string Kind, [property: Id(1)] bool IsCheckedOut, [property: Id(2)] long FencingToken,
     [property: Id(3)] long Cell, [property: Id(4)] int Block, [property: Id(5)] int Tick,
     [property: Id(6)] long Bytes);

@@ -7,7 +7,7 @@ namespace ScenarioGrid.Grains.Execution;
 /// A call filter that converts exceptions leaving a grain to <see cref="GridException"/>, which every silo and client
 /// can deserialise.
 /// </summary>
-public sealed class GridExceptionFilter : IIncomingGrainCallFilter
+internal sealed class GridExceptionFilter : IIncomingGrainCallFilter
 {
     public async Task Invoke(IIncomingGrainCallContext context)
     {

@@ -9,7 +9,7 @@ namespace ScenarioGrid.Grains.Execution;
 /// The instance grains of one scenario grain. All instances are checked out for a time slice under one fencing token,
 /// and checked in afterwards.
 /// </summary>
-public sealed class InstanceCheckout(IGrainFactory grains, string key, Lease lease, IReadOnlyList<InstanceSpec> specs)
+internal sealed class InstanceCheckout(IGrainFactory grains, string key, Lease lease, IReadOnlyList<InstanceSpec> specs)
 {
     private readonly IInstanceGrain[] _grains =
         [.. specs.Select(i => grains.GetGrain<IInstanceGrain>(

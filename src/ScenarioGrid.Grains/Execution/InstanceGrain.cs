@@ -7,7 +7,7 @@ namespace ScenarioGrid.Grains.Execution;
 /// <summary>
 /// The base class of all instance grains. It hosts one instance, which can be checked out, inspected and saved.
 /// </summary>
-public abstract class InstanceGrain(PlanCache plans) : Grain, IInstanceGrain
+internal abstract class InstanceGrain(PlanCache plans) : Grain, IInstanceGrain
 {
     private Instance? _instance;
     private long _fencingToken;

@@ -8,22 +8,22 @@ namespace ScenarioGrid.Grains.Execution;
 [PreferLocalPlacement]
 [GrainDirectory(SiloDirectory.Name)]
 [GrainType("protocols")]
-public sealed class ProtocolGrain(PlanCache plans) : InstanceGrain(plans);
+internal sealed class ProtocolGrain(PlanCache plans) : InstanceGrain(plans);
 
 /// <summary>The host of a liquidity venue, or of a route through several venues.</summary>
 [PreferLocalPlacement]
 [GrainDirectory(SiloDirectory.Name)]
 [GrainType("venues")]
-public sealed class VenueGrain(PlanCache plans) : InstanceGrain(plans);
+internal sealed class VenueGrain(PlanCache plans) : InstanceGrain(plans);
 
 /// <summary>The host of a cross-chain bridge.</summary>
 [PreferLocalPlacement]
 [GrainDirectory(SiloDirectory.Name)]
 [GrainType("bridges")]
-public sealed class BridgeGrain(PlanCache plans) : InstanceGrain(plans);
+internal sealed class BridgeGrain(PlanCache plans) : InstanceGrain(plans);
 
 /// <summary>The mapping from component families to grain types.</summary>
-public static class GrainTypes
+internal static class GrainTypes
 {
     /// <summary>Returns the grain type that hosts the components of a family.</summary>
     public static string FromFamily(Family family) => family switch

@@ -8,7 +8,7 @@ namespace ScenarioGrid.Grains.Execution;
 
 /// <inheritdoc cref="IPartitionGrain"/>
 [GrainType("partition")]
-public sealed class PartitionGrain(PlanCache plans, ComputePool compute) : Grain, IPartitionGrain
+internal sealed class PartitionGrain(PlanCache plans, ComputePool compute) : Grain, IPartitionGrain
 {
     private ScenarioPartition? _partition;
     private IReadOnlyList<LaneAddress> _boundary = [];

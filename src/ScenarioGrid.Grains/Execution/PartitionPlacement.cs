@@ -7,7 +7,7 @@ namespace ScenarioGrid.Grains.Execution;
 /// The placement policy for partitions. Eligible silos run the same engine version, send heartbeats and are neither
 /// draining nor fenced.
 /// </summary>
-public sealed class PartitionPlacement(
+internal sealed class PartitionPlacement(
     ClusterView cluster, ISiloStatusOracle members, ILocalSiloDetails local, HeartbeatService heartbeat)
 {
     /// <summary>The address of this silo.</summary>

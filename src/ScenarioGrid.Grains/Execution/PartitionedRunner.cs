@@ -15,7 +15,7 @@ namespace ScenarioGrid.Grains.Execution;
 /// When a silo leaves, its partitions are lost, which is not an error in the cell. The block restarts on the remaining
 /// silos, excluding those that have failed. The last resort is the local silo.
 /// </remarks>
-public sealed class PartitionedRunner(
+internal sealed class PartitionedRunner(
     ScenarioPlan plan, Lease lease, string key, PartitionPlacement placement, IGrainFactory grains, TimeProvider time)
 {
     /// <summary>

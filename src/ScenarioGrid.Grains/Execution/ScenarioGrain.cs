@@ -10,7 +10,7 @@ namespace ScenarioGrid.Grains.Execution;
 [PreferLocalPlacement]
 [GrainDirectory(SiloDirectory.Name)]
 [GrainType("scenario")]
-public sealed class ScenarioGrain(
+internal sealed class ScenarioGrain(
     PlanCache plans, ComputePool compute, PartitionPlacement placement, IGrainFactory grains, TimeProvider time,
     IPathValueCache? pathValues = null) : Grain, IScenarioGrain
 {

@@ -11,7 +11,7 @@ namespace ScenarioGrid.Grains.Execution;
 /// The default Orleans directory stores a grain's address on the silo that its hash maps to. If that silo were
 /// unresponsive, a worker on a healthy silo could not activate its grains.
 /// </remarks>
-public sealed class SiloDirectory : IGrainDirectory
+internal sealed class SiloDirectory : IGrainDirectory
 {
     /// <summary>Name of the directory.</summary>
     public const string Name = "silo";

@@ -11,7 +11,7 @@ namespace ScenarioGrid.Grains.Gateway;
 /// If another owner already uses an id, the campaign is stored as <c>id@owner</c>. The owner never sees the suffix, so
 /// responses do not reveal whether the id was taken. Operators see the stored ids.
 /// </remarks>
-public sealed class CampaignIds(CampaignRepository campaigns)
+internal sealed class CampaignIds(CampaignRepository campaigns)
 {
     /// <summary>
     /// Returns the campaign that a caller refers to, or null if there is none that the caller may see.

@@ -13,7 +13,7 @@ namespace ScenarioGrid.Grains.Gateway;
 /// The implementation of the grid's API. It serves requests from the job store and runs on every silo, whether embedded
 /// or in a cluster.
 /// </summary>
-public sealed class CampaignService(
+internal sealed class CampaignService(
     IJobStore store, CampaignRepository campaigns, PlanCache plans, ClusterView cluster, Dispatcher dispatcher,
     HeartbeatService heartbeat, SiloFence fence, IGrainFactory grains, ILogger<CampaignService> log) : ICampaignService
 {

@@ -8,7 +8,7 @@ namespace ScenarioGrid.Grains.Gateway;
 [StatelessWorker]
 [Reentrant]
 [GrainType("campaign-service")]
-public sealed class CampaignServiceGrain(CampaignService service) : Grain, ICampaignServiceGrain
+internal sealed class CampaignServiceGrain(CampaignService service) : Grain, ICampaignServiceGrain
 {
     public Task<SubmitResponse> SubmitAsync(CampaignSubmission submission, Caller caller) =>
         service.SubmitAsync(submission, caller);

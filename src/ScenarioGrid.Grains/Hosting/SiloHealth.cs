@@ -4,7 +4,7 @@ using ScenarioGrid.Grains.Liveness;
 namespace ScenarioGrid.Grains.Hosting;
 
 /// <inheritdoc cref="ISiloHealth"/>
-public sealed class SiloHealth(HeartbeatService heartbeat, ComputePool compute, WarmUp? warmUp = null) : ISiloHealth
+internal sealed class SiloHealth(HeartbeatService heartbeat, ComputePool compute, WarmUp? warmUp = null) : ISiloHealth
 {
     public TimeSpan SinceHeartbeatAttempt => heartbeat.SinceHeartbeatAttempt;
 

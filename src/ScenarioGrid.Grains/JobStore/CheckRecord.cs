@@ -7,7 +7,7 @@ namespace ScenarioGrid.Grains.JobStore;
 /// <param name="Job">The check as clients see it, without progress or result.</param>
 /// <param name="Attempt">Distinguishes this run of the check from earlier runs with the same id.</param>
 /// <param name="TouchedMs">Time of the last poll, or of the end, by the store's clock.</param>
-public sealed record CheckRecord(CheckJob Job, Guid Attempt, long TouchedMs)
+internal sealed record CheckRecord(CheckJob Job, Guid Attempt, long TouchedMs)
 {
     /// <summary>Time without a poll after which a running check counts as cancelled.</summary>
     public static readonly TimeSpan MaxIdleTime = TimeSpan.FromMinutes(5);

@@ -11,7 +11,7 @@ namespace ScenarioGrid.Grains.JobStore;
 /// </summary>
 /// <param name="store">The store.</param>
 /// <param name="campaigns">The campaigns in the same store.</param>
-public sealed class CheckRepository(IJobStore store, CampaignRepository campaigns)
+internal sealed class CheckRepository(IJobStore store, CampaignRepository campaigns)
 {
     /// <summary>Time after its last change for which a check stays readable.</summary>
     public static readonly TimeSpan Retention = TimeSpan.FromMinutes(15);

@@ -7,5 +7,5 @@ namespace ScenarioGrid.Grains.JobStore;
 /// <param name="Conflicts">Number of results that differ from the stored ones.</param>
 /// <param name="IsLive">True if the lease is still valid, so that the worker may continue.</param>
 /// <param name="IsComplete">True if every cell of the shard has a result.</param>
-public readonly record struct CommitSummary(
+internal readonly record struct CommitSummary(
     int Stored, int Repeated, int Stale, int Conflicts, bool IsLive, bool IsComplete);

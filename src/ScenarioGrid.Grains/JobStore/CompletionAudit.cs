@@ -14,7 +14,7 @@ namespace ScenarioGrid.Grains.JobStore;
 /// <param name="campaigns">The stored campaigns.</param>
 /// <param name="store">The job store.</param>
 /// <param name="createAssessor">Creates the assessor for the results of a campaign.</param>
-public sealed class CompletionAudit(
+internal sealed class CompletionAudit(
     CampaignRepository campaigns, IJobStore store, Func<CampaignRecord, Task<RunAssessor>> createAssessor)
 {
     private const int PageSize = 64;

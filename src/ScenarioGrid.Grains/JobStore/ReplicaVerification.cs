@@ -12,7 +12,7 @@ namespace ScenarioGrid.Grains.JobStore;
 /// that returned a different result is marked as faulty. A silo that restarts at the same address counts as the same
 /// machine, so it cannot confirm its own earlier result.
 /// </remarks>
-public sealed class ReplicaVerification
+internal sealed class ReplicaVerification
 {
     /// <summary>Placeholders for two silos that agreed on a result and whose names are no longer stored.</summary>
     private static readonly string[] s_agreeingSilos = ["one", "other"];

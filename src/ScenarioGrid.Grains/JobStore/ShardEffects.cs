@@ -8,7 +8,7 @@ namespace ScenarioGrid.Grains.JobStore;
 /// <param name="campaign">The campaign's id.</param>
 /// <param name="shard">The shard's number.</param>
 /// <param name="nowMs">The store's clock, or 0 to write nothing to the campaign's log.</param>
-public sealed class ShardEffects(string campaign, int shard, long nowMs)
+internal sealed class ShardEffects(string campaign, int shard, long nowMs)
 {
     private const int MaxStoredConflicts = 100;
 

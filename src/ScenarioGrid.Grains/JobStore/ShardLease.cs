@@ -33,7 +33,7 @@ public sealed record ShardLease(
 /// <param name="Errors">Number of times that the engine failed on the cell.</param>
 /// <param name="LastDeadSilo">The silo that most recently died while computing the cell, or null.</param>
 /// <param name="FailedOn">The silos on which the engine failed, or null if there are none.</param>
-public readonly record struct CellFailures(
+internal readonly record struct CellFailures(
     int Attempts, int Deaths, int Errors, string? LastDeadSilo, IReadOnlyList<string>? FailedOn = null)
 {
     /// <summary>
@@ -58,7 +58,7 @@ public readonly record struct CellFailures(
 /// <param name="Slot">The worker's slot.</param>
 /// <param name="MaxCells">Maximum number of cells to lease.</param>
 /// <param name="OtherSilos">The other silos that could compute the campaign, or null if they are not known.</param>
-public readonly record struct LeaseRequest(
+internal readonly record struct LeaseRequest(
     string Silo, int Slot, int MaxCells, IReadOnlyList<string>? OtherSilos = null);
 
 /// <summary>The state of the worker that holds a lease.</summary>

@@ -13,7 +13,7 @@ namespace ScenarioGrid.Grains.JobStore;
 /// leased again to another silo for verification (<see cref="ReplicaVerification"/>).
 /// </para>
 /// </remarks>
-public sealed partial class ShardRecord
+internal sealed partial class ShardRecord
 {
     /// <summary>Silo deaths after which a cell is quarantined.</summary>
     public const int MaxDeaths = 2;

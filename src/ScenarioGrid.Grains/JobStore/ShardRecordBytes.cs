@@ -1,7 +1,7 @@
 namespace ScenarioGrid.Grains.JobStore;
 
 /// <content>Binary serialisation of the shard record.</content>
-public sealed partial class ShardRecord
+internal sealed partial class ShardRecord
 {
     private const byte Format = 1;
 

@@ -21,7 +21,7 @@ namespace ScenarioGrid.Grains.JobStore;
 /// </param>
 /// <param name="content">Hash of the submission, which is copied into each lease.</param>
 /// <param name="cellsToVerify">Indices of the cells that a second silo must verify, or null for none.</param>
-public sealed class ShardRepository(
+internal sealed class ShardRepository(
     IJobStore store, string campaign, int shard, int cells, byte[]? incarnation = null, string content = "",
     IEnumerable<int>? cellsToVerify = null)
 {

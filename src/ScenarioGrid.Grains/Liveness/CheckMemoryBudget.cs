@@ -6,7 +6,7 @@ namespace ScenarioGrid.Grains.Liveness;
 /// <remarks>One owner may use three quarters of the budget, so that a single user cannot block all other
 /// checks.</remarks>
 /// <param name="maxBytes">The budget in bytes.</param>
-public sealed class CheckMemoryBudget(long maxBytes)
+internal sealed class CheckMemoryBudget(long maxBytes)
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<string, long> _bytesByOwner = new(StringComparer.Ordinal);

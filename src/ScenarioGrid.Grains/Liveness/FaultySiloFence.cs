@@ -13,7 +13,7 @@ namespace ScenarioGrid.Grains.Liveness;
 /// <param name="silo">The silo's name.</param>
 /// <param name="fence">The silo's fence, which is set permanently if the silo is faulty.</param>
 /// <param name="log">The silo's log.</param>
-public sealed class FaultySiloFence(IJobStore store, string silo, SiloFence fence, ILogger log)
+internal sealed class FaultySiloFence(IJobStore store, string silo, SiloFence fence, ILogger log)
 {
     /// <summary>The fencing reason for a faulty silo.</summary>
     public const string WrongResults = "WRONG_RESULTS";

@@ -6,7 +6,7 @@ namespace ScenarioGrid.Grains.Liveness;
 /// <summary>
 /// The evaluation of leads-to (liveness) properties on the silo that coordinates a check, within its memory budget.
 /// </summary>
-public static class SiloLiveness
+internal static class SiloLiveness
 {
     /// <summary>Memory for the graph of a model with symmetry, whose full size the search has not measured.</summary>
     private const long SymmetricGraphBytes = 64 << 20;

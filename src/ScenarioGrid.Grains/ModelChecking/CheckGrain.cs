@@ -8,7 +8,7 @@ namespace ScenarioGrid.Grains.ModelChecking;
 /// <inheritdoc cref="ICheckGrain"/>
 [CollectionAgeLimit(Minutes = 6)]
 [GrainType("check")]
-public sealed class CheckGrain(CheckRepository checks, CheckRunner runner) : Grain, ICheckGrain, IDisposable
+internal sealed class CheckGrain(CheckRepository checks, CheckRunner runner) : Grain, ICheckGrain, IDisposable
 {
     private static readonly TimeSpan WatchInterval = TimeSpan.FromSeconds(1);
 

@@ -12,7 +12,7 @@ namespace ScenarioGrid.Grains.ModelChecking;
 [Reentrant]
 [CollectionAgeLimit(Minutes = 5)]
 [GrainType("check-partition")]
-public sealed class CheckPartitionGrain(ComputePool compute, CheckMemoryBudget budget)
+internal sealed class CheckPartitionGrain(ComputePool compute, CheckMemoryBudget budget)
     : Grain, ICheckPartitionGrain, IDisposable
 {
     private readonly CheckPartition _partition = new(compute, budget);

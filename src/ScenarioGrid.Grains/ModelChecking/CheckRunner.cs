@@ -16,7 +16,7 @@ namespace ScenarioGrid.Grains.ModelChecking;
 /// <param name="heartbeat">The heartbeat service, which knows the version of this silo.</param>
 /// <param name="time">The clock.</param>
 /// <param name="log">The silo's log.</param>
-public sealed class CheckRunner(
+internal sealed class CheckRunner(
     CheckRepository checks, IGrainFactory grains, PartitionPlacement placement, ComputePool compute,
     CheckMemoryBudget budget,
     HeartbeatService heartbeat, TimeProvider time, ILogger<CheckRunner> log)

@@ -5,7 +5,7 @@ using ScenarioGrid.Grains.JobStore;
 namespace ScenarioGrid.Grains.Scheduling;
 
 /// <summary>One silo's local scheduling state for a campaign that it works on.</summary>
-public sealed class CampaignWork(CampaignRecord record, IJobStore store)
+internal sealed class CampaignWork(CampaignRecord record, IJobStore store)
 {
     private const double DeadlineFactor = 3;
     private const double MinDeadlineMs = 3000;
@@ -184,4 +184,4 @@ public sealed class CampaignWork(CampaignRecord record, IJobStore store)
 }
 
 /// <summary>A lease together with its shard repository and the local state of its campaign.</summary>
-public sealed record WorkItem(Lease Lease, ShardRepository Shard, CampaignWork Campaign);
+internal sealed record WorkItem(Lease Lease, ShardRepository Shard, CampaignWork Campaign);

@@ -11,7 +11,7 @@ namespace ScenarioGrid.Grains.Scheduling;
 /// The scheduler that chooses a campaign, a shard and cells for each worker of one silo. It communicates only with the
 /// job store, so no other silo can block it.
 /// </summary>
-public sealed class Dispatcher(
+internal sealed class Dispatcher(
     IJobStore store, CampaignRepository campaigns, PlanCache plans, ClusterView cluster, HeartbeatService heartbeat,
     SiloFence fence, WorkSignal signal, TimeProvider time, ILogger<Dispatcher> log)
 {

@@ -11,7 +11,7 @@ namespace ScenarioGrid.Grains.Scheduling;
 /// the lowest pass value is served next. A campaign that is new, or has had no work available, starts from the pass
 /// value of the campaign served last. It therefore neither starves nor monopolises the workers.
 /// </remarks>
-public sealed class FairShare
+internal sealed class FairShare
 {
     private readonly Dictionary<string, double> _passes = new(StringComparer.Ordinal);
     private double _lastServedPass;

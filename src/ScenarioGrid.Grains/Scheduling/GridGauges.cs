@@ -6,7 +6,7 @@ using ScenarioGrid.Grains.Telemetry;
 namespace ScenarioGrid.Grains.Scheduling;
 
 /// <summary>The gauges that report a silo's state and its cached view of the queue.</summary>
-public sealed class GridGauges : IDisposable
+internal sealed class GridGauges : IDisposable
 {
     private readonly Meter _meter = new(GridMeter.Name);
 

@@ -5,7 +5,7 @@ using ScenarioGrid.Grains.Telemetry;
 namespace ScenarioGrid.Grains.Scheduling;
 
 /// <summary>A buffer for the results of a lease that have not been stored yet.</summary>
-public sealed class PendingResults(WorkItem work, TimeProvider time)
+internal sealed class PendingResults(WorkItem work, TimeProvider time)
 {
     private static readonly TimeSpan FlushInterval = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(5);

@@ -1,7 +1,7 @@
 namespace ScenarioGrid.Grains.Scheduling;
 
 /// <summary>The signal that wakes this silo's idle workers when a campaign is submitted to it.</summary>
-public sealed class WorkSignal
+internal sealed class WorkSignal
 {
     private readonly Lock _lock = new();
     private List<TaskCompletionSource> _waiting = [];

@@ -10,7 +10,7 @@ namespace ScenarioGrid.Grains.Scheduling;
 /// The lifecycle participant that runs a silo's workers and heartbeat. They start once the silo is active, and are the
 /// first to stop when it shuts down.
 /// </summary>
-public sealed class WorkerService(
+internal sealed class WorkerService(
     IGrainFactory grains, ComputePool compute, Dispatcher dispatcher, HeartbeatService heartbeat, SiloFence fence,
     WorkSignal signal, GridGauges gauges, TimeProvider time, ILoggerFactory logs)
     : ILifecycleParticipant<ISiloLifecycle>, IDisposable

@@ -18,7 +18,7 @@ namespace ScenarioGrid.Grains.Scheduling;
 /// <param name="signal">The signal that wakes the worker when a campaign is submitted.</param>
 /// <param name="time">The clock.</param>
 /// <param name="log">The silo's log.</param>
-public sealed class WorkerSlot(
+internal sealed class WorkerSlot(
     int slot, Dispatcher dispatcher, HeartbeatService heartbeat, SiloFence fence,
     Func<string, IScenarioGrain> scenarios, WorkSignal signal, TimeProvider time, ILogger log)
 {

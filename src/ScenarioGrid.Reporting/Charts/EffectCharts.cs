@@ -6,7 +6,7 @@ using ScenarioGrid.Reporting.Summary;
 namespace ScenarioGrid.Reporting.Charts;
 
 /// <summary>The sensitivity charts, which show each parameter's share of variance and its main effect.</summary>
-public static class EffectCharts
+internal static class EffectCharts
 {
     /// <summary>Creates both charts, or none if nothing was swept or no objective is finite in every cell.</summary>
     public static IEnumerable<Chart> Create(ReportData data)

@@ -7,7 +7,7 @@ using ScenarioGrid.Reporting.Summary;
 namespace ScenarioGrid.Reporting.Charts;
 
 /// <summary>A fan chart, which shows the quantiles of a measure over time and marks the shocks.</summary>
-public static class FanChart
+internal static class FanChart
 {
     /// <summary>Start times that are closer than this share of the horizon share one label.</summary>
     private const double OnsetGap = 0.05;

@@ -6,7 +6,7 @@ using ScenarioGrid.Reporting.Summary;
 namespace ScenarioGrid.Reporting.Charts;
 
 /// <summary>A heat map of one statistic over two parameters, with the others fixed as in the reported cell.</summary>
-public static class HeatMapChart
+internal static class HeatMapChart
 {
     /// <summary>Maximum total number of values in all views of a heat map. Further measures are omitted.</summary>
     private const int MaxValues = 100_000;

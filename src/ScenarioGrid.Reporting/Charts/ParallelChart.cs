@@ -5,7 +5,7 @@ namespace ScenarioGrid.Reporting.Charts;
 /// <summary>
 /// A parallel coordinates chart, which draws each cell as a line through its settings and objectives.
 /// </summary>
-public static class ParallelChart
+internal static class ParallelChart
 {
     private const int AxisWidth = 128;
     private const int NameLength = 20;

@@ -3,7 +3,7 @@ using ScenarioGrid.Reporting.Summary;
 namespace ScenarioGrid.Reporting.Charts;
 
 /// <summary>A scatter chart of the cells over two objectives, which highlights the Pareto frontier.</summary>
-public static class ParetoChart
+internal static class ParetoChart
 {
     /// <summary>Maximum number of frontier cells for which confidence intervals are drawn.</summary>
     private const int MaxCrosses = 60;

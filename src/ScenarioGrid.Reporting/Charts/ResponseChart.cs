@@ -7,7 +7,7 @@ namespace ScenarioGrid.Reporting.Charts;
 /// <summary>
 /// The alternative to the heat map: a line chart for one parameter, or a scatter chart for a sampled design.
 /// </summary>
-public static class ResponseChart
+internal static class ResponseChart
 {
     /// <summary>Creates the chart. Returns null if a heat map applies or nothing is swept.</summary>
     public static Chart? Create(ReportData data, ChartData cells)

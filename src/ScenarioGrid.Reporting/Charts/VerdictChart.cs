@@ -4,7 +4,7 @@ using ScenarioGrid.Reporting.Summary;
 namespace ScenarioGrid.Reporting.Charts;
 
 /// <summary>A bar chart of the configurations that pass, are undecided or fail at each level of a parameter.</summary>
-public static class VerdictChart
+internal static class VerdictChart
 {
     private static readonly (Verdict Verdict, string Color)[] VerdictColours =
         [(Verdict.Pass, "good"), (Verdict.Undecided, "unsure"), (Verdict.Fail, "bad")];

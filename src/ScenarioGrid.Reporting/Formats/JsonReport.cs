@@ -12,7 +12,7 @@ namespace ScenarioGrid.Reporting.Formats;
 
 /// <summary>A JSON report for programs. Numbers are in base units, and those that are not finite are null.</summary>
 [ReportFormat("json")]
-public sealed class JsonReport : ReportFormat
+internal sealed class JsonReport : ReportFormat
 {
     /// <summary>
     /// The version of the format. It increases when a field changes or is removed, but not when one is added.

@@ -10,7 +10,7 @@ namespace ScenarioGrid.Reporting.Formats;
 /// A short Markdown summary for a forum post, with the verdict, limits, recommendation and provenance.
 /// </summary>
 [ReportFormat("md")]
-public sealed class MarkdownReport : ReportFormat
+internal sealed class MarkdownReport : ReportFormat
 {
     public override string FileName => "summary.md";
 

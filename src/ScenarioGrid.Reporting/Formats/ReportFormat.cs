@@ -6,7 +6,7 @@ namespace ScenarioGrid.Reporting.Formats;
 /// <summary>Registers a report format under the name that users select it by, such as "html".</summary>
 /// <param name="name">Name of the format.</param>
 [AttributeUsage(AttributeTargets.Class)]
-public sealed class ReportFormatAttribute(string name) : Attribute
+internal sealed class ReportFormatAttribute(string name) : Attribute
 {
     public string Name { get; } = name;
 }

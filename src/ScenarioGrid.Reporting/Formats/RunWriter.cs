@@ -7,7 +7,7 @@ using ScenarioGrid.Storage;
 namespace ScenarioGrid.Reporting.Formats;
 
 /// <summary>Writes the derived files of a finished run.</summary>
-public static class RunWriter
+internal static class RunWriter
 {
     /// <summary>Writes the time series, the feedback attribution, the checks and the report in every format.</summary>
     public static void Write(RunFolder folder, RunOutcome outcome)

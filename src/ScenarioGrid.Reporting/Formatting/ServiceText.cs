@@ -4,7 +4,7 @@ using ScenarioGrid.Kernel.Units;
 namespace ScenarioGrid.Reporting.Formatting;
 
 /// <summary>The sentences that describe a <see cref="ServiceCurve"/>.</summary>
-public static class ServiceText
+internal static class ServiceText
 {
     /// <summary>Describes how far service falls, for how long, and whether it recovers.</summary>
     public static string Describe(ServiceCurve curve)

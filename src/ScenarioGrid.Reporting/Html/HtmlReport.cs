@@ -11,7 +11,7 @@ namespace ScenarioGrid.Reporting.Html;
 /// <remarks>The content security policy allows only the embedded scripts and style sheet, so text from a campaign
 /// file can never run as code.</remarks>
 [ReportFormat("html")]
-public sealed class HtmlReport : ReportFormat
+internal sealed class HtmlReport : ReportFormat
 {
     public override string FileName => "report.html";
 

@@ -12,7 +12,7 @@ namespace ScenarioGrid.Reporting.Reference;
 /// Builds the reference pages of kinds and their parameters, ports and slots from the catalog and the XML
 /// documentation.
 /// </summary>
-public static class KindPages
+internal static class KindPages
 {
     private static readonly string[] ParameterColumns = ["name", "default", "low", "high", "unit", "meaning"];
 

@@ -6,7 +6,7 @@ using ScenarioGrid.Kernel.Components;
 namespace ScenarioGrid.Reporting.Reference;
 
 /// <summary>The reference cases that ship with the models.</summary>
-public static class ReferenceTables
+internal static class ReferenceTables
 {
     private static readonly ConcurrentDictionary<Assembly, ImmutableArray<ReferenceCase>> Cache = new();
 

@@ -7,7 +7,7 @@ namespace ScenarioGrid.Reporting.Summary;
 
 /// <summary>Writes the caveats among a run's findings as sentences.</summary>
 /// <remarks>Findings about the status, limits and stress cases are covered by the headline and the tables.</remarks>
-public static class FindingText
+internal static class FindingText
 {
     private const int MaxTermsNamed = 4;
     private const int MaxInstancesNamed = 3;

@@ -9,7 +9,7 @@ namespace ScenarioGrid.Silo.Hosting;
 /// <summary>
 /// The service that shuts the silo down gracefully when an operator has requested a drain through any silo.
 /// </summary>
-public sealed class DrainMonitor(
+internal sealed class DrainMonitor(
     IJobStore store, HeartbeatService heartbeat, IHostApplicationLifetime lifetime, TimeProvider time,
     ILogger<DrainMonitor> log) : BackgroundService
 {

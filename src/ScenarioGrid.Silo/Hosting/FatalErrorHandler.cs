@@ -8,7 +8,7 @@ namespace ScenarioGrid.Silo.Hosting;
 /// an exit code, instead of aborting with a core dump.
 /// </summary>
 /// <remarks>The job store rejects any late results for cells that other silos have taken over.</remarks>
-public sealed class FatalErrorHandler(SiloShutdown shutdown) : IFatalErrorHandler
+internal sealed class FatalErrorHandler(SiloShutdown shutdown) : IFatalErrorHandler
 {
     public bool IsUnexpected(Exception exception) => exception is not OperationCanceledException;
 

@@ -4,7 +4,7 @@ using ScenarioGrid.Silo.Settings;
 namespace ScenarioGrid.Silo.Hosting;
 
 /// <summary>A client for the health endpoints. The container image has no other HTTP client, such as curl.</summary>
-public static class HealthCheck
+internal static class HealthCheck
 {
     private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(5);
 

@@ -13,7 +13,7 @@ namespace ScenarioGrid.Silo.Hosting;
 /// <remarks>
 /// They allow anonymous requests, because probes carry no token. The responses reveal nothing about campaigns.
 /// </remarks>
-public static class HealthRoutes
+internal static class HealthRoutes
 {
     /// <summary>The longest time without a heartbeat attempt for which a silo is still live.</summary>
     public static readonly TimeSpan MaxHeartbeatGap = TimeSpan.FromSeconds(30);

@@ -13,7 +13,7 @@ namespace ScenarioGrid.Silo.Hosting;
 /// Orleans keeps a silo running indefinitely, without any error, if its row is deleted. This monitor fences such a silo
 /// after 20 s and stops it after 60 s, so that its supervisor starts a new one.
 /// </remarks>
-public sealed class MembershipMonitor(
+internal sealed class MembershipMonitor(
     IMembershipTable table, ILocalSiloDetails silo, SiloFence fence, SiloShutdown shutdown, TimeProvider time,
     ILogger<MembershipMonitor> log, Func<Exception, Task<bool>> isAuthenticationFailure) : BackgroundService
 {

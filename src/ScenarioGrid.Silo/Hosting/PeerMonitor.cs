@@ -19,7 +19,7 @@ namespace ScenarioGrid.Silo.Hosting;
 /// the number of silos. With 1,000 silos, every pair is tried about every five minutes.
 /// </para>
 /// </remarks>
-public sealed class PeerMonitor(ISiloStatusOracle silos, TimeProvider time, ILogger<PeerMonitor> log)
+internal sealed class PeerMonitor(ISiloStatusOracle silos, TimeProvider time, ILogger<PeerMonitor> log)
     : BackgroundService, ISiloStatusListener
 {
     /// <summary>Number of consecutive failed checks after which a peer is reported.</summary>

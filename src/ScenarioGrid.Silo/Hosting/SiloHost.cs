@@ -26,7 +26,7 @@ using StackExchange.Redis;
 namespace ScenarioGrid.Silo.Hosting;
 
 /// <summary>Builds the host of a silo: Orleans on Redis, the ScenarioGrid services and the HTTP server.</summary>
-public static class SiloHost
+internal static class SiloHost
 {
     /// <summary>
     /// The time allowed for a graceful shutdown: 10 s to finish work, and the rest to leave the cluster.

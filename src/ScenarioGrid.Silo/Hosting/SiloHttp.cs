@@ -7,7 +7,7 @@ using ScenarioGrid.Web.Security;
 namespace ScenarioGrid.Silo.Hosting;
 
 /// <summary>The HTTP server of a silo: the API and pages, plus the health checks and the Orleans dashboard.</summary>
-public static class SiloHttp
+internal static class SiloHttp
 {
     /// <summary>Registers the services of the HTTP server.</summary>
     public static WebApplicationBuilder AddSiloHttp(this WebApplicationBuilder builder, HttpSettings settings)

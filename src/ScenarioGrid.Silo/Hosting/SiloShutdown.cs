@@ -5,7 +5,7 @@ using ScenarioGrid.Silo.Settings;
 namespace ScenarioGrid.Silo.Hosting;
 
 /// <summary>Stops the silo with a given exit code, and forces the process to exit if a shutdown hangs.</summary>
-public sealed class SiloShutdown
+internal sealed class SiloShutdown
 {
     /// <summary>The time allowed for a graceful shutdown before the process is forced to exit.</summary>
     private static readonly TimeSpan GracefulTimeout = TimeSpan.FromSeconds(30);

@@ -1,7 +1,7 @@
 namespace ScenarioGrid.Silo.Hosting;
 
 /// <summary>The one-line description of a failure to start the silo.</summary>
-public static class StartupError
+internal static class StartupError
 {
     /// <summary>Describes the innermost exception. The outer ones only report that starting failed.</summary>
     public static string Describe(Exception e)

@@ -4,7 +4,7 @@ using ScenarioGrid.Grains.JobStore;
 namespace ScenarioGrid.Silo.Hosting;
 
 /// <summary>A background check of the job store, so that health probes can respond without waiting for it.</summary>
-public sealed class StoreProbe(IJobStore store, TimeProvider time) : BackgroundService
+internal sealed class StoreProbe(IJobStore store, TimeProvider time) : BackgroundService
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(3);
 

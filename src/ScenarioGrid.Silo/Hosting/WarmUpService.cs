@@ -5,7 +5,7 @@ using ScenarioGrid.Grains.Liveness;
 namespace ScenarioGrid.Silo.Hosting;
 
 /// <summary>The service that runs the JIT warm-up on a compute thread while the silo joins its cluster.</summary>
-public sealed class WarmUpService(WarmUp warmUp, ComputePool compute, HeartbeatService heartbeat) : BackgroundService
+internal sealed class WarmUpService(WarmUp warmUp, ComputePool compute, HeartbeatService heartbeat) : BackgroundService
 {
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
         warmUp.RunAsync(compute.RunAsync, () => heartbeat.BusySlots > 0 || stoppingToken.IsCancellationRequested);

@@ -10,7 +10,7 @@ namespace ScenarioGrid.Silo.Retention;
 /// <remarks>A late or lost reminder is harmless. Results are then kept for longer.</remarks>
 [Alias("ScenarioGrid.IRetentionGrain")]
 [GrainInterfaceType("ScenarioGrid.IRetentionGrain")]
-public interface IRetentionGrain : IGrainWithIntegerKey, IRemindable
+internal interface IRetentionGrain : IGrainWithIntegerKey, IRemindable
 {
     /// <summary>Sets the retention period and starts the hourly sweep. Zero keeps results indefinitely.</summary>
     [Alias("SetPeriod")]

@@ -8,7 +8,7 @@ namespace ScenarioGrid.Silo.Retention;
 
 /// <inheritdoc cref="IRetentionGrain"/>
 [GrainType("retention")]
-public sealed class RetentionGrain(
+internal sealed class RetentionGrain(
     [PersistentState("retention")] IPersistentState<RetentionState> state, CampaignRepository campaigns,
     IJobStore store, ILogger<RetentionGrain> log) : Grain, IRetentionGrain
 {

@@ -11,7 +11,7 @@ namespace ScenarioGrid.Silo.Retention;
 /// <param name="lifetime">The host's lifetime.</param>
 /// <param name="time">The clock.</param>
 /// <param name="log">The logger.</param>
-public sealed class RetentionService(
+internal sealed class RetentionService(
     IGrainFactory grains, SiloSettings settings, IHostApplicationLifetime lifetime, TimeProvider time,
     ILogger<RetentionService> log) : BackgroundService
 {

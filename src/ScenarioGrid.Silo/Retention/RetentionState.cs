@@ -5,7 +5,7 @@ namespace ScenarioGrid.Silo.Retention;
 /// <summary>The persistent state of the retention grain.</summary>
 [GenerateSerializer]
 [Alias("ScenarioGrid.RetentionState")]
-public sealed class RetentionState
+internal sealed class RetentionState
 {
     /// <summary>The retention period. Zero means no limit.</summary>
     [Id(0)]

@@ -4,7 +4,7 @@ using ScenarioGrid.Web.Security;
 namespace ScenarioGrid.Silo.Settings;
 
 /// <summary>Reads and validates the settings of the HTTP server.</summary>
-public static class HttpSettingsReader
+internal static class HttpSettingsReader
 {
     /// <summary>Reads the HTTP settings.</summary>
     /// <returns>The settings, or null if the HTTP server is disabled.</returns>

@@ -8,7 +8,7 @@ namespace ScenarioGrid.Silo.Settings;
 /// Orleans opens its ports in a way that lets two processes share them. A second silo on the same address would treat
 /// the first as its own earlier incarnation and have it declared dead.
 /// </remarks>
-public static class PortCheck
+internal static class PortCheck
 {
     /// <summary>Checks that the silo, gateway and HTTP ports can be opened.</summary>
     /// <exception cref="SettingException">A port is in use.</exception>

@@ -7,10 +7,10 @@ namespace ScenarioGrid.Silo.Settings;
 /// <param name="Setting">The setting.</param>
 /// <param name="Value">The value as text, or null if there is none.</param>
 /// <param name="Origin">The flag, the environment variable, the file name, or "default".</param>
-public sealed record SettingValue(Setting Setting, string? Value, string Origin);
+internal sealed record SettingValue(Setting Setting, string? Value, string Origin);
 
 /// <summary>The raw values of all settings. The order of precedence is flag, environment, file, default.</summary>
-public sealed class SettingSource
+internal sealed class SettingSource
 {
     /// <summary>The name of the settings file in the working directory.</summary>
     public const string FileName = "scenariogrid.config.yaml";

@@ -1,7 +1,7 @@
 namespace ScenarioGrid.Silo.Settings;
 
 /// <summary>The tables of settings that <c>--show-config</c> and <c>--help</c> print.</summary>
-public static class SettingTable
+internal static class SettingTable
 {
     private const string Hidden = "(hidden)";
 

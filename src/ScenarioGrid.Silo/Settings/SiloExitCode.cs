@@ -1,7 +1,7 @@
 namespace ScenarioGrid.Silo.Settings;
 
 /// <summary>The exit codes of a silo.</summary>
-public static class SiloExitCode
+internal static class SiloExitCode
 {
     public const int Ok = 0;
 

@@ -13,7 +13,7 @@ using StackExchange.Redis;
 namespace ScenarioGrid.Silo.Settings;
 
 /// <summary>The validated settings of a silo.</summary>
-public sealed record SiloSettings
+internal sealed record SiloSettings
 {
     /// <summary>Host and port of Redis.</summary>
     public required DnsEndPoint Redis { get; init; }

@@ -6,7 +6,7 @@ namespace ScenarioGrid.Silo.Store;
 
 /// <summary>Keeps the key that signs login cookies in the job store, so that all silos share it.</summary>
 /// <param name="store">The job store.</param>
-public sealed class LoginKeyStore(IJobStore store) : ILoginKeyStore
+internal sealed class LoginKeyStore(IJobStore store) : ILoginKeyStore
 {
     private const int KeyBytes = 32;
 

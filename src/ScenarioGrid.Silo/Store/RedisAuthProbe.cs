@@ -8,7 +8,7 @@ namespace ScenarioGrid.Silo.Store;
 /// The client often reports only how its last connection closed, so the probe opens a new connection.
 /// </remarks>
 /// <param name="options">The Redis options.</param>
-public sealed class RedisAuthProbe(ConfigurationOptions options)
+internal sealed class RedisAuthProbe(ConfigurationOptions options)
 {
     /// <summary>
     /// The time to wait for the probe. It is short, because a rejection arrives immediately and the result only

@@ -7,7 +7,7 @@ namespace ScenarioGrid.Silo.Store;
 /// The check that Redis is configured for durability. It must not evict keys, and it must fsync its append-only file
 /// before it acknowledges a write.
 /// </summary>
-public static class RedisSafety
+internal static class RedisSafety
 {
     /// <summary>Returns a one-line description of an unsafe setting and its fix, or null if there is none.</summary>
     /// <remarks>A setting that a managed service hides is assumed to be safe.</remarks>

@@ -19,7 +19,7 @@ namespace ScenarioGrid.Silo.Store;
 /// </para>
 /// <para>Reading a trimmed list starts at its oldest remaining entry.</para>
 /// </remarks>
-public sealed class RedisStore : IJobStore, IAsyncDisposable
+internal sealed class RedisStore : IJobStore, IAsyncDisposable
 {
     private const string HeartbeatsKey = "beats";
     private const string EpochKey = "epoch";

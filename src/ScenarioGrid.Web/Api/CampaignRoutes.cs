@@ -11,7 +11,7 @@ using ScenarioGrid.Web.Security;
 namespace ScenarioGrid.Web.Api;
 
 /// <summary>The routes for submitting, inspecting, cancelling, retrying and removing campaigns.</summary>
-public static class CampaignRoutes
+internal static class CampaignRoutes
 {
     public const string Path = "/api/v1/campaigns";
 

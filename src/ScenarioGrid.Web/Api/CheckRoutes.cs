@@ -9,7 +9,7 @@ using ScenarioGrid.Web.Security;
 namespace ScenarioGrid.Web.Api;
 
 /// <summary>The routes for submitting, polling, listing and cancelling model checks.</summary>
-public static class CheckRoutes
+internal static class CheckRoutes
 {
     public const string Path = "/api/v1/checks";
 

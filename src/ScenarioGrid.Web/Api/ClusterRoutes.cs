@@ -8,7 +8,7 @@ using ScenarioGrid.Web.Security;
 namespace ScenarioGrid.Web.Api;
 
 /// <summary>The routes with which operators inspect the cluster and drain silos.</summary>
-public static class ClusterRoutes
+internal static class ClusterRoutes
 {
     public const string Path = "/api/v1/cluster";
 

@@ -22,7 +22,7 @@ namespace ScenarioGrid.Web.Api;
 /// prevents proxies from closing an idle stream.
 /// </para>
 /// </remarks>
-public static class EventRoutes
+internal static class EventRoutes
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan PingInterval = TimeSpan.FromSeconds(15);

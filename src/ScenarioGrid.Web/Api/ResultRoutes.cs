@@ -8,7 +8,7 @@ using ScenarioGrid.Web.Security;
 namespace ScenarioGrid.Web.Api;
 
 /// <summary>The route for downloading a campaign's results, one shard at a time.</summary>
-public static class ResultRoutes
+internal static class ResultRoutes
 {
     public static void MapResults(this IEndpointRouteBuilder app) =>
         app.MapGet($"{CampaignRoutes.Path}/{{id}}/results", GetResultsAsync).RequireAuthorization(Callers.Viewer)

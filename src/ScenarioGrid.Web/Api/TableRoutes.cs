@@ -8,7 +8,7 @@ using ScenarioGrid.Web.Security;
 namespace ScenarioGrid.Web.Api;
 
 /// <summary>The routes for uploading and downloading the tables that campaigns refer to.</summary>
-public static class TableRoutes
+internal static class TableRoutes
 {
     public const string Path = "/api/v1/tables/{hash}";
 

@@ -14,7 +14,7 @@ using ScenarioGrid.Web.Security;
 namespace ScenarioGrid.Web.Endpoints;
 
 /// <summary>The pages for people: campaigns, and each with its report as it grows.</summary>
-public static class PageRoutes
+internal static class PageRoutes
 {
     /// <summary>Allows the report inside a frame of the run page. The report contains the rest of its policy.</summary>
     private const string ReportPolicy = "frame-ancestors 'self'";

@@ -6,7 +6,7 @@ namespace ScenarioGrid.Web.Http;
 /// <summary>The part of an exception that is safe to send to a client.</summary>
 /// <param name="Code">The error code.</param>
 /// <param name="Detail">A description of the error. For unexpected errors it contains no details.</param>
-public sealed record GridFault(GridErrorCode Code, string Detail)
+internal sealed record GridFault(GridErrorCode Code, string Detail)
 {
     /// <summary>The description of a request that has timed out.</summary>
     public const string TimeoutDetail = "the cluster did not respond in time";

@@ -6,7 +6,7 @@ using ScenarioGrid.Client.Contracts;
 namespace ScenarioGrid.Web.Http;
 
 /// <summary>Maps between error codes and HTTP statuses, and writes error responses.</summary>
-public static class HttpProblem
+internal static class HttpProblem
 {
     private const string ContentType = "application/problem+json";
     private static readonly TimeSpan DefaultRetryAfter = TimeSpan.FromSeconds(5);

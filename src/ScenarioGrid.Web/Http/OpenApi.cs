@@ -8,7 +8,7 @@ using ScenarioGrid.Client.Contracts;
 namespace ScenarioGrid.Web.Http;
 
 /// <summary>The OpenAPI document and the helpers with which routes describe themselves.</summary>
-public static class OpenApi
+internal static class OpenApi
 {
     public const string Path = "/api/v1/openapi.json";
 

@@ -5,7 +5,7 @@ using ScenarioGrid.Reporting.Html;
 namespace ScenarioGrid.Web.Pages;
 
 /// <summary>The scripts and the style sheet of the pages.</summary>
-public static class PageFiles
+internal static class PageFiles
 {
     private static readonly string[] StyleSheets =
         ["codemirror.css", "page.css", "path.css", "explore.css", "reference.css"];
@@ -33,7 +33,7 @@ public static class PageFiles
 }
 
 /// <summary>A script or style sheet.</summary>
-public sealed record PageFile(string Name, string MediaType, string Text)
+internal sealed record PageFile(string Name, string MediaType, string Text)
 {
     /// <summary>The URL of the file. It contains a hash of the content, so browsers may cache it indefinitely.
     /// </summary>

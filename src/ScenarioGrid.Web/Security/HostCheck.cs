@@ -14,7 +14,7 @@ namespace ScenarioGrid.Web.Security;
 /// cannot be rebound. If tokens are configured, any IP address is accepted, because probes and proxies use whichever
 /// address they see.
 /// </remarks>
-public static class HostCheck
+internal static class HostCheck
 {
     /// <summary>Adds the check for all HTTP methods.</summary>
     public static void UseHostCheck(this WebApplication app, HttpSettings http) => app.Use((context, next) =>

@@ -12,7 +12,7 @@ namespace ScenarioGrid.Web.Security;
 /// operation per request. Cluster-wide quotas are enforced by admission control. The local user of a silo without
 /// tokens is not limited.
 /// </remarks>
-public static class RequestLimits
+internal static class RequestLimits
 {
     /// <summary>The policy for the routes that accept campaigns and model checks.</summary>
     public const string Submit = "submit";

@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Builder;
 namespace ScenarioGrid.Web.Security;
 
 /// <summary>The security headers of every response.</summary>
-public static class SecurityHeaders
+internal static class SecurityHeaders
 {
     /// <summary>The names and values of the headers.</summary>
     public static IReadOnlyList<(string Name, string Value)> All { get; } =

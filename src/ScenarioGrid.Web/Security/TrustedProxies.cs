@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.HttpOverrides;
 namespace ScenarioGrid.Web.Security;
 
 /// <summary>Support for reverse proxies that terminate TLS in front of a silo.</summary>
-public static class TrustedProxies
+internal static class TrustedProxies
 {
     /// <summary>Takes the client's address and scheme from <c>X-Forwarded-For</c> and <c>X-Forwarded-Proto</c>, but
     /// only on connections from <see cref="HttpSettings.TrustedProxies"/>.</summary>

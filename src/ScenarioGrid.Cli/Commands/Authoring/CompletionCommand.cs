@@ -6,7 +6,7 @@ namespace ScenarioGrid.Cli.Commands.Authoring;
 /// <summary>
 /// The <c>completion</c> command: prints a shell script that completes commands, options and run ids.
 /// </summary>
-public static class CompletionCommand
+internal static class CompletionCommand
 {
     private const string Bash = """
         _scenariogrid() {

@@ -8,7 +8,7 @@ using ScenarioGrid.Reporting.Reference;
 namespace ScenarioGrid.Cli.Commands.Authoring;
 
 /// <summary>The <c>explain</c> command: documents a kind, parameter, port, statistic, shock, crisis or unit.</summary>
-public static class ExplainCommand
+internal static class ExplainCommand
 {
     public static Command Create()
     {

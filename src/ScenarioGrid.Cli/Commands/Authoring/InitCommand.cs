@@ -10,7 +10,7 @@ using ScenarioGrid.Web.Endpoints;
 namespace ScenarioGrid.Cli.Commands.Authoring;
 
 /// <summary>The <c>init</c> command: writes a campaign file and its schema. It never overwrites a file.</summary>
-public static class InitCommand
+internal static class InitCommand
 {
     public static Command Create()
     {

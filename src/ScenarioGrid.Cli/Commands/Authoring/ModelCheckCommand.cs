@@ -14,7 +14,7 @@ using ScenarioGrid.ModelChecking;
 namespace ScenarioGrid.Cli.Commands.Authoring;
 
 /// <summary>The <c>model-check</c> command: explores every reachable state of a small model.</summary>
-public static class ModelCheckCommand
+internal static class ModelCheckCommand
 {
     private const string Description = "Check every reachable state of a protocol model.\n\n"
         + "Prints the shortest counterexample to each violated property. The exit code is 99 if a property is "

@@ -14,7 +14,7 @@ namespace ScenarioGrid.Cli.Commands.Authoring;
 /// <summary>
 /// The <c>plan</c> command: estimates the size and duration of a campaign by timing two blocks of paths.
 /// </summary>
-public static class PlanCommand
+internal static class PlanCommand
 {
     private const int MaxCellsShown = 5;
 

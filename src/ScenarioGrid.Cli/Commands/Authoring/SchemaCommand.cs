@@ -6,7 +6,7 @@ using ScenarioGrid.Reporting.Reference;
 namespace ScenarioGrid.Cli.Commands.Authoring;
 
 /// <summary>The <c>schema</c> command: prints the JSON Schema of campaign files.</summary>
-public static class SchemaCommand
+internal static class SchemaCommand
 {
     public static Command Create()
     {

@@ -10,7 +10,7 @@ using ScenarioGrid.Reporting.Formatting;
 namespace ScenarioGrid.Cli.Commands.Authoring;
 
 /// <summary>The <c>series</c> command: prints statistics of the returns in price files.</summary>
-public static class SeriesCommand
+internal static class SeriesCommand
 {
     public static Command Create()
     {

@@ -9,7 +9,7 @@ using ScenarioGrid.Engine.Diagnostics;
 namespace ScenarioGrid.Cli.Commands.Authoring;
 
 /// <summary>The <c>validate</c> command: reports all errors in a campaign file.</summary>
-public static class ValidateCommand
+internal static class ValidateCommand
 {
     public static Command Create()
     {

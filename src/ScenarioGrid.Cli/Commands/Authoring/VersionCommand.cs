@@ -10,7 +10,7 @@ namespace ScenarioGrid.Cli.Commands.Authoring;
 /// <summary>
 /// The <c>version</c> command: prints the engine version and the platform, for bug reports and benchmarks.
 /// </summary>
-public static class VersionCommand
+internal static class VersionCommand
 {
     public static Command Create()
     {

@@ -7,7 +7,7 @@ using ScenarioGrid.Cli.Output;
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
 /// <summary>Builds commands that act on one campaign of a cluster.</summary>
-public sealed class CampaignCommandBuilder
+internal sealed class CampaignCommandBuilder
 {
     public Argument<string> Campaign { get; } = new("id")
     {

@@ -6,7 +6,7 @@ using ScenarioGrid.Client.Contracts;
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
 /// <summary>The <c>cancel</c> command: cancels a campaign or a model check on a cluster.</summary>
-public static class CancelCommand
+internal static class CancelCommand
 {
     public static Command Create()
     {

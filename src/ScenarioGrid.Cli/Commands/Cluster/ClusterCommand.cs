@@ -8,7 +8,7 @@ using ScenarioGrid.Engine.Plugins;
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
 /// <summary>The <c>cluster</c> command: manages a development cluster and inspects any cluster.</summary>
-public static class ClusterCommand
+internal static class ClusterCommand
 {
     private const int MaxSilos = 64;
 

@@ -9,7 +9,7 @@ using ScenarioGrid.Grains.Liveness;
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
 /// <summary>The <c>cluster drain</c> command: shuts one silo down gracefully.</summary>
-public static class ClusterDrainCommand
+internal static class ClusterDrainCommand
 {
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(500);
 

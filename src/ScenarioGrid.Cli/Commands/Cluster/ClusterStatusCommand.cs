@@ -12,7 +12,7 @@ using ScenarioGrid.Reporting.Formatting;
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
 /// <summary>The <c>cluster status</c> command: shows the silos and the queued work.</summary>
-public static class ClusterStatusCommand
+internal static class ClusterStatusCommand
 {
     private static readonly string[] Columns =
         ["silo", "host", "state", "busy", "slots", "cells", "pathTicksPerSecond", "heartbeatAgeMs", "engine",

@@ -7,7 +7,7 @@ using ScenarioGrid.Client.Contracts;
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
 /// <summary>The <c>logs</c> command: prints the event log of a campaign on a cluster.</summary>
-public static class LogsCommand
+internal static class LogsCommand
 {
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
 

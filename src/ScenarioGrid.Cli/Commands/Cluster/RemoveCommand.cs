@@ -9,7 +9,7 @@ using ScenarioGrid.Storage;
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
 /// <summary>The <c>rm</c> command: deletes local runs, or campaigns on a cluster.</summary>
-public static class RemoveCommand
+internal static class RemoveCommand
 {
     public static Command Create()
     {

@@ -5,7 +5,7 @@ using ScenarioGrid.Cli.Output;
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
 /// <summary>The <c>retry</c> command: recomputes the failed, damaged and disputed cells of a campaign.</summary>
-public static class RetryCommand
+internal static class RetryCommand
 {
     public static Command Create()
     {

@@ -7,7 +7,7 @@ using ScenarioGrid.Silo.Hosting;
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
 /// <summary>The <c>silo</c> command: runs one silo of a cluster in this process.</summary>
-public static class SiloCommand
+internal static class SiloCommand
 {
     private const string Name = "silo";
 

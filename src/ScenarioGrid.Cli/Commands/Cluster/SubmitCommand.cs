@@ -12,7 +12,7 @@ using ScenarioGrid.Reporting;
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
 /// <summary>The <c>submit</c> command: runs a campaign on a cluster and, by default, downloads its results.</summary>
-public static class SubmitCommand
+internal static class SubmitCommand
 {
     public static Command Create()
     {

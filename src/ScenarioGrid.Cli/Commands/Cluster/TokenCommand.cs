@@ -8,7 +8,7 @@ using ScenarioGrid.Web.Security;
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
 /// <summary>The <c>token new</c> command: creates an API token and its entry for the tokens file.</summary>
-public static class TokenCommand
+internal static class TokenCommand
 {
     private const int MaxDays = 366;
 

@@ -7,7 +7,7 @@ using ScenarioGrid.Engine.Statistics;
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
 /// <summary>The <c>wait</c> command: blocks until campaigns on a cluster have ended.</summary>
-public static class WaitCommand
+internal static class WaitCommand
 {
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(500);
 

@@ -6,7 +6,7 @@ using ScenarioGrid.Client.Contracts;
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
 /// <summary>The <c>watch</c> command: shows the progress of a campaign on a cluster until it ends.</summary>
-public static class WatchCommand
+internal static class WatchCommand
 {
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(500);
 

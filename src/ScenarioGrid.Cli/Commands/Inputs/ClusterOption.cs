@@ -6,7 +6,7 @@ using ScenarioGrid.Client;
 namespace ScenarioGrid.Cli.Commands.Inputs;
 
 /// <summary>The <c>--cluster</c> option, which selects the cluster that a command connects to.</summary>
-public static class ClusterOption
+internal static class ClusterOption
 {
     /// <summary>The environment variable that provides the default cluster.</summary>
     public const string Variable = "SCENARIOGRID_CLUSTER";

@@ -10,7 +10,7 @@ using ScenarioGrid.Storage;
 namespace ScenarioGrid.Cli.Commands.Inputs;
 
 /// <summary>The argument and options that select a run, which is fetched from a cluster if necessary.</summary>
-public sealed class RunInput
+internal sealed class RunInput
 {
     /// <summary>The retry timeout when --cluster was not given and a local copy of the run exists.</summary>
     private static readonly TimeSpan s_shortTimeout = TimeSpan.FromSeconds(3);

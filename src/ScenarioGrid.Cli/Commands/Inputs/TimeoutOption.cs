@@ -6,7 +6,7 @@ using ScenarioGrid.Cli.Output;
 namespace ScenarioGrid.Cli.Commands.Inputs;
 
 /// <summary>The <c>--timeout</c> option. A command that exceeds it ends with exit code 124.</summary>
-public static class TimeoutOption
+internal static class TimeoutOption
 {
     /// <summary>Creates the option.</summary>
     /// <param name="defaultValue">The default, or null for no timeout.</param>

@@ -11,7 +11,7 @@ using ScenarioGrid.Storage;
 namespace ScenarioGrid.Cli.Commands.Runs;
 
 /// <summary>The <c>balance</c> command: an adaptive search that evaluates only part of a large sweep.</summary>
-public static class BalanceCommand
+internal static class BalanceCommand
 {
     public static Command Create()
     {

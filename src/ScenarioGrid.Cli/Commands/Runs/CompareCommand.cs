@@ -13,7 +13,7 @@ using ScenarioGrid.Storage;
 namespace ScenarioGrid.Cli.Commands.Runs;
 
 /// <summary>The <c>compare</c> command: shows how the settings and results of two cells differ.</summary>
-public static class CompareCommand
+internal static class CompareCommand
 {
     private static readonly string[] Columns =
         ["type", "name", "from", "to", "difference", "differenceLow", "differenceHigh", "verdict"];

@@ -12,7 +12,7 @@ namespace ScenarioGrid.Cli.Commands.Runs;
 /// <summary>
 /// The <c>export</c> command: writes all statistics of all cells, with confidence intervals, as one table.
 /// </summary>
-public static class ExportCommand
+internal static class ExportCommand
 {
     private static readonly string[] Formats = ["csv", "json", "jsonl", "parquet"];
 

@@ -12,7 +12,7 @@ using ScenarioGrid.Storage;
 namespace ScenarioGrid.Cli.Commands.Runs;
 
 /// <summary>The <c>list</c> command: lists local runs, including damaged ones, or the campaigns on a cluster.</summary>
-public static class ListCommand
+internal static class ListCommand
 {
     private static readonly string[] Columns =
         ["id", "campaign", "state", "cells", "done", "paths", "started", "status", "verdict"];

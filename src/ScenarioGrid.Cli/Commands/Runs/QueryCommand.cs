@@ -11,7 +11,7 @@ using ScenarioGrid.Storage;
 namespace ScenarioGrid.Cli.Commands.Runs;
 
 /// <summary>The <c>query</c> command: runs SQL on the tables of a run.</summary>
-public static partial class QueryCommand
+internal static partial class QueryCommand
 {
     private const long MemoryBytes = 1L << 30;
 

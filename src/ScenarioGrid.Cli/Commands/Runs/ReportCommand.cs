@@ -9,7 +9,7 @@ using ScenarioGrid.Storage;
 namespace ScenarioGrid.Cli.Commands.Runs;
 
 /// <summary>The <c>report</c> command: regenerates the report of a run.</summary>
-public static class ReportCommand
+internal static class ReportCommand
 {
     public static Command Create()
     {

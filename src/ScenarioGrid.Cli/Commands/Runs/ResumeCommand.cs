@@ -9,7 +9,7 @@ using ScenarioGrid.Storage;
 namespace ScenarioGrid.Cli.Commands.Runs;
 
 /// <summary>The <c>resume</c> command: computes the missing cells of a run.</summary>
-public static class ResumeCommand
+internal static class ResumeCommand
 {
     public static Command Create()
     {

@@ -10,7 +10,7 @@ using ScenarioGrid.Reporting.Summary;
 namespace ScenarioGrid.Cli.Commands.Runs;
 
 /// <summary>The <c>reverse-stress</c> command: finds the smallest stress that makes a configuration fail.</summary>
-public static class ReverseStressCommand
+internal static class ReverseStressCommand
 {
     public static Command Create()
     {

@@ -12,7 +12,7 @@ using ScenarioGrid.Storage;
 namespace ScenarioGrid.Cli.Commands.Runs;
 
 /// <summary>The <c>run</c> command: runs a campaign in this process and saves the results as they arrive.</summary>
-public static class RunCommand
+internal static class RunCommand
 {
     public static Command Create()
     {

@@ -11,7 +11,7 @@ using ScenarioGrid.Grains.Hosting;
 namespace ScenarioGrid.Cli.Commands.Runs;
 
 /// <summary>The options that determine where a search runs: in this process or on a cluster.</summary>
-public sealed class SearchOptions
+internal sealed class SearchOptions
 {
     private readonly Option<string?> _cluster = ClusterOption.Create();
     private readonly Option<int> _workers = CommonOptions.Workers();

@@ -8,7 +8,7 @@ using ScenarioGrid.Storage;
 namespace ScenarioGrid.Cli.Commands.Runs;
 
 /// <summary>The <c>show</c> command: prints the results of a run, which may be unfinished.</summary>
-public static class ShowCommand
+internal static class ShowCommand
 {
     public static Command Create()
     {

@@ -11,7 +11,7 @@ using ScenarioGrid.Web.Hosting;
 namespace ScenarioGrid.Cli.Commands.Runs;
 
 /// <summary>The <c>ui</c> command: serves web pages for browsing and starting runs.</summary>
-public static class UiCommand
+internal static class UiCommand
 {
     private const int DefaultPort = 5090;
 

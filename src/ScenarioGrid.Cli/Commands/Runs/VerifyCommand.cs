@@ -10,7 +10,7 @@ using ScenarioGrid.Storage;
 namespace ScenarioGrid.Cli.Commands.Runs;
 
 /// <summary>The <c>verify</c> command: recomputes a sample of cells and compares the results bit for bit.</summary>
-public static class VerifyCommand
+internal static class VerifyCommand
 {
     private const int MaxSampleSize = 50;
     private const int MinSampleSize = 3;

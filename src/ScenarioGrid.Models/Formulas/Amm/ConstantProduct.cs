@@ -14,7 +14,7 @@ namespace ScenarioGrid.Models.Formulas.Amm;
 /// <para>The fee stays in the pool, as in Uniswap v2.</para>
 /// <para>Sources: Uniswap v2-core (getAmountOut, getAmountIn), v2-periphery (computeProfitMaximizingTrade).</para>
 /// </remarks>
-public static class ConstantProduct
+internal static class ConstantProduct
 {
     /// <summary>Default relative price move at which depth is measured: 100 bps.</summary>
     public const double DepthMove = 0.01;

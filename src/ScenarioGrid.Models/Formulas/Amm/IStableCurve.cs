@@ -8,7 +8,7 @@ namespace ScenarioGrid.Models.Formulas.Amm;
 /// Pools take the implementing struct as a type argument, so that a two-coin pool avoids the iterations that more coins
 /// need.
 /// </remarks>
-public interface IStableCurve<TSelf>
+internal interface IStableCurve<TSelf>
     where TSelf : struct, IStableCurve<TSelf>
 {
     /// <summary>Creates the curve for an Ann above 1 and a total number of coins, including the first.</summary>

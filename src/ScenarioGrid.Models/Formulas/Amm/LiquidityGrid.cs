@@ -21,7 +21,7 @@ namespace ScenarioGrid.Models.Formulas.Amm;
 /// </para>
 /// <para>Source: Uniswap v3-core @d8b1c635 (SqrtPriceMath, SwapMath), as prefix sums.</para>
 /// </remarks>
-public sealed class LiquidityGrid
+internal sealed class LiquidityGrid
 {
     /// <summary>Replaces 1/0 as the inverse depth of a gap, so that any amount moves the price across it.</summary>
     private const double GapInverseDepth = 1e300;
@@ -316,4 +316,4 @@ public sealed class LiquidityGrid
 /// <param name="Root">Square-root price after the swap.</param>
 /// <param name="Taken">Amount paid in, net of fee; less than offered where the liquidity ran out.</param>
 /// <param name="Out">Amount paid out.</param>
-public readonly record struct GridSwap(Vec Root, Vec Taken, Vec Out);
+internal readonly record struct GridSwap(Vec Root, Vec Taken, Vec Out);

@@ -15,7 +15,7 @@ namespace ScenarioGrid.Models.Formulas.Amm;
 /// approximation).
 /// </para>
 /// </remarks>
-public readonly record struct NoiseTraderFlow
+internal readonly record struct NoiseTraderFlow
 {
     private const double Deviation = 1.5;
     private const double ShareOfDepth = 0.05;

@@ -21,7 +21,7 @@ namespace ScenarioGrid.Models.Formulas.Amm;
 /// <param name="rate">Implied rate per year, continuously compounded.</param>
 /// <param name="years">Time to maturity, positive.</param>
 /// <param name="scalarRoot">Flatness of the curve one year before maturity.</param>
-public struct NotionalCurve(Vec tokens, Vec asset, Vec rate, Vec years, Vec scalarRoot)
+internal struct NotionalCurve(Vec tokens, Vec asset, Vec rate, Vec years, Vec scalarRoot)
 {
     /// <summary>Maximum share of tokens in the pool after a trade.</summary>
     public const double MaxTokenShare = 0.96;

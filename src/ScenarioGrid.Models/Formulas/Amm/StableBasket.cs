@@ -16,7 +16,7 @@ namespace ScenarioGrid.Models.Formulas.Amm;
 /// </code>
 /// <para>Source: derived for this project from the invariant of <see cref="StableSwap"/>.</para>
 /// </remarks>
-public readonly struct StableBasket(double ann, int coins) : IStableCurve<StableBasket>
+internal readonly struct StableBasket(double ann, int coins) : IStableCurve<StableBasket>
 {
     /// <summary>Share of a balance below which a difference of two balances loses at least one digit.</summary>
     private const double SmallShare = 0.1;

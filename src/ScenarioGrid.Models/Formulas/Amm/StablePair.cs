@@ -3,7 +3,7 @@ namespace ScenarioGrid.Models.Formulas.Amm;
 /// <summary>
 /// The StableSwap curve for two coins, which uses closed forms and a specialised search for everything except D.
 /// </summary>
-public readonly struct StablePair(double ann) : IStableCurve<StablePair>
+internal readonly struct StablePair(double ann) : IStableCurve<StablePair>
 {
     public static StablePair Create(double ann, int coins) => new(ann);
 

@@ -18,7 +18,7 @@ namespace ScenarioGrid.Models.Formulas.Amm;
 /// </para>
 /// <para>Source: Egorov, "StableSwap" (2019); curve-contract @574f4402, tests/simulation.py.</para>
 /// </remarks>
-public static class StableSwap
+internal static class StableSwap
 {
     /// <summary>
     /// Maximum number of steps of any iteration. A dozen suffice while no coin exceeds 99.9 % of the pool.

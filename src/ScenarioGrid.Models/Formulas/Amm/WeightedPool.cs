@@ -20,7 +20,7 @@ namespace ScenarioGrid.Models.Formulas.Amm;
 /// <para>Sources: Martinelli and Mushegian, "Balancer" (2019); Balancer v2 WeightedMath; arbitrage:
 /// CFMMRouter.jl @5932e42e (geom_arb), Evans, "Liquidity provider returns in geometric mean markets" (2020).</para>
 /// </remarks>
-public static class WeightedPool
+internal static class WeightedPool
 {
     /// <summary>
     /// Returns the output for an input of at least 0 that includes the fee. The output is below the reserve. The

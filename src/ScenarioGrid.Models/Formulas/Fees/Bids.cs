@@ -11,7 +11,7 @@ namespace ScenarioGrid.Models.Formulas.Fees;
 /// March 2020, 36 % of Maker auctions were won by zero bids (whiterabbit, "Black Thursday for MakerDAO").
 /// </para>
 /// </remarks>
-public static class Bids
+internal static class Bids
 {
     /// <summary>
     /// Returns the probability that a bid for block space is included: Phi(ln(bid / price) / spread).

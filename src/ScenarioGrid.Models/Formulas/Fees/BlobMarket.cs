@@ -25,7 +25,7 @@ namespace ScenarioGrid.Models.Formulas.Fees;
 /// <param name="updateFraction">Excess blob gas that multiplies the fee by e.</param>
 /// <param name="elasticity">The exponent e.</param>
 /// <param name="reference">The fee f0 in gwei, at least one wei.</param>
-public sealed class BlobMarket(
+internal sealed class BlobMarket(
     double target, double maxBlobs, double updateFraction, double elasticity, double reference)
 {
     /// <summary>Gas of one blob: 2^17.</summary>

@@ -30,7 +30,7 @@ namespace ScenarioGrid.Models.Formulas.Fees;
 /// <param name="reference">The fee b0 in gwei.</param>
 /// <param name="keep">Share of the backlog that is still waiting after a slot.</param>
 /// <param name="feeMin">Minimum base fee in gwei, at least <see cref="ProtocolMinFee"/>.</param>
-public sealed class FeeMarket(
+internal sealed class FeeMarket(
     double elasticity, double denominator, double demandElasticity, double reference, double keep,
     double feeMin = FeeMarket.ProtocolMinFee)
 {

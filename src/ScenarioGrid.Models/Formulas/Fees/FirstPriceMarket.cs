@@ -16,7 +16,7 @@ namespace ScenarioGrid.Models.Formulas.Fees;
 /// <param name="demandElasticity">The exponent e.</param>
 /// <param name="reference">The price b0 in gwei.</param>
 /// <param name="keep">Share of the backlog that is still waiting after a slot; below 1.</param>
-public sealed class FirstPriceMarket(double demandElasticity, double reference, double keep)
+internal sealed class FirstPriceMarket(double demandElasticity, double reference, double keep)
 {
     private const double MinDemand = 1e-12;
 

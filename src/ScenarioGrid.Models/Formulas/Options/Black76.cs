@@ -3,7 +3,7 @@ namespace ScenarioGrid.Models.Formulas.Options;
 /// <summary>The Black-76 formula for undiscounted European options on a forward.</summary>
 /// <remarks>Source: F. Black, "The pricing of commodity contracts", Journal of Financial Economics 3
 /// (1976).</remarks>
-public static class Black76
+internal static class Black76
 {
     /// <summary>Returns the option price w (F N(w d1) - K N(w d2)).</summary>
     /// <remarks>

@@ -5,7 +5,7 @@ namespace ScenarioGrid.Models.Formulas.Options;
 /// <param name="LogMoneyness">ln(F / K), with the forward F of its expiry.</param>
 /// <param name="StdDev">Implied volatility times the square root of the years to expiry.</param>
 /// <param name="Sign">1 for a call, -1 for a put.</param>
-public readonly record struct DeriveOption(Vec Strike, Vec LogMoneyness, Vec StdDev, double Sign);
+internal readonly record struct DeriveOption(Vec Strike, Vec LogMoneyness, Vec StdDev, double Sign);
 
 /// <summary>An expiry, whose options follow each other in the list of all options.</summary>
 /// <param name="FirstOption">Index of its first option.</param>
@@ -14,7 +14,7 @@ public readonly record struct DeriveOption(Vec Strike, Vec LogMoneyness, Vec Std
 /// <param name="Forward">Forward price.</param>
 /// <param name="Rate">Interest rate per year; not negative.</param>
 /// <param name="Confidence">Lowest confidence of the spot, forward, rate and volatility feeds, from 0 to 1.</param>
-public readonly record struct DeriveExpiry(
+internal readonly record struct DeriveExpiry(
     int FirstOption, int OptionCount, double Years, Vec Forward, double Rate = 0, double Confidence = 1);
 
 /// <summary>The market in which margins are computed.</summary>
@@ -22,7 +22,7 @@ public readonly record struct DeriveExpiry(
 /// <param name="expiries">The expiries.</param>
 /// <param name="options">The options of all expiries.</param>
 /// <param name="stablePrice">Price of the settlement coin in USD.</param>
-public readonly ref struct DeriveMarket(
+internal readonly ref struct DeriveMarket(
     Vec spot, ReadOnlySpan<DeriveExpiry> expiries, ReadOnlySpan<DeriveOption> options, double stablePrice = 1)
 {
     /// <summary>Price of the underlying.</summary>
@@ -43,7 +43,7 @@ public readonly ref struct DeriveMarket(
 /// <param name="Exposure">Value that moves one to one with the underlying.</param>
 /// <param name="MaintenanceAddOn">Contingencies that are part of both margins.</param>
 /// <param name="InitialAddOn">Further contingencies in the initial margin.</param>
-public readonly record struct DeriveAccount(
+internal readonly record struct DeriveAccount(
     int Portfolio, Vec Exposure = default, Vec MaintenanceAddOn = default, Vec InitialAddOn = default);
 
 /// <summary>Derive's portfolio margin (PMRM2): the equity that an account needs, in the settlement coin.</summary>
@@ -65,7 +65,7 @@ public readonly record struct DeriveAccount(
 /// defaults of <see cref="DeriveMarginRules"/>.</para>
 /// <para>Source: Derive, v2-core, PMRMLib_2.</para>
 /// </remarks>
-public sealed class DeriveMargin(DeriveMarginRules rules)
+internal sealed class DeriveMargin(DeriveMarginRules rules)
 {
     private const double SettlementYears = 1800 / Tick.SecondsPerYear;
 

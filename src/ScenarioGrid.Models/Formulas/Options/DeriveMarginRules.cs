@@ -1,7 +1,7 @@
 namespace ScenarioGrid.Models.Formulas.Options;
 
 /// <summary>The change of the implied volatility in a scenario of <see cref="DeriveMargin"/>.</summary>
-public enum DeriveVolatilityShock
+internal enum DeriveVolatilityShock
 {
     /// <summary>Unchanged.</summary>
     None,
@@ -23,16 +23,16 @@ public enum DeriveVolatilityShock
 /// <param name="Move">Relative move of the underlying, above -1.</param>
 /// <param name="Volatility">Change of the implied volatility.</param>
 /// <param name="Weight">Share of the profit or loss that counts (Derive's dampening factor).</param>
-public readonly record struct DeriveScenario(double Move, DeriveVolatilityShock Volatility, double Weight = 1);
+internal readonly record struct DeriveScenario(double Move, DeriveVolatilityShock Volatility, double Weight = 1);
 
 /// <summary>A factor on the value of an expiry in a scenario, with which Derive stresses the interest rate.</summary>
 /// <param name="Base">The factor at expiry.</param>
 /// <param name="RateMultiple">Multiple of the interest rate.</param>
 /// <param name="RateAddOn">Rate per year that is added.</param>
-public readonly record struct DeriveDiscount(double Base, double RateMultiple, double RateAddOn);
+internal readonly record struct DeriveDiscount(double Base, double RateMultiple, double RateAddOn);
 
 /// <summary>A number that depends on the time to expiry T, in years: Constant + Slope sqrt(T).</summary>
-public readonly record struct DeriveTermStructure(double Constant, double Slope)
+internal readonly record struct DeriveTermStructure(double Constant, double Slope)
 {
     /// <summary>Returns the number for the square root of a time to expiry.</summary>
     public double At(double sqrtYears) => Constant + Slope * sqrtYears;
@@ -41,12 +41,12 @@ public readonly record struct DeriveTermStructure(double Constant, double Slope)
 /// <summary>Margin that is added outside the scenarios, as shares of a notional value.</summary>
 /// <param name="Maintenance">Share in both margins.</param>
 /// <param name="Initial">Further share in the initial margin.</param>
-public readonly record struct DeriveContingency(double Maintenance, double Initial);
+internal readonly record struct DeriveContingency(double Maintenance, double Initial);
 
 /// <summary>The parameters of <see cref="DeriveMargin"/>, which Derive's governance sets.</summary>
 /// <remarks>The scenarios and the volatility shocks are those of Derive's mainnet configuration of PMRM2. The other
 /// defaults are those of Derive's published test cases (v2-core); the deployed values may differ.</remarks>
-public sealed record DeriveMarginRules
+internal sealed record DeriveMarginRules
 {
     /// <summary>The scenarios.</summary>
     public IReadOnlyList<DeriveScenario> Scenarios { get; init; } = CreateScenarios(0.18);

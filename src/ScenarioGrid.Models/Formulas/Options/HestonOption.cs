@@ -7,7 +7,7 @@ namespace ScenarioGrid.Models.Formulas.Options;
 /// <param name="Mean">Long-run variance m, per year.</param>
 /// <param name="Volatility">Volatility x of the variance; 0 makes the variance deterministic.</param>
 /// <param name="Correlation">Correlation r between the shocks to the price and to the variance.</param>
-public readonly record struct HestonParameters(double Speed, double Mean, double Volatility, double Correlation);
+internal readonly record struct HestonParameters(double Speed, double Mean, double Volatility, double Correlation);
 
 /// <summary>
 /// European option prices in the Heston stochastic volatility model, with optional jumps (the Bates model).
@@ -31,7 +31,7 @@ public readonly record struct HestonParameters(double Speed, double Mean, double
 /// cancellation at a small x; A. Lewis, "Option valuation under stochastic volatility" (2000); D. Bates, "Jumps and
 /// stochastic volatility" (1996).</para>
 /// </remarks>
-public sealed class HestonOption
+internal sealed class HestonOption
 {
     private const double Step = 0.08;
     private const int MaxNodes = 250;

@@ -22,7 +22,7 @@ namespace ScenarioGrid.Models.Formulas.Options;
 /// rest was derived for this project.
 /// </para>
 /// </remarks>
-public static class ImpliedVolatility
+internal static class ImpliedVolatility
 {
     private const int Steps = 3;
     private const double Tiny = 1e-100;

@@ -35,7 +35,7 @@ public enum OnChainLibrary
 /// <para>Source: F. Black, "The pricing of commodity contracts", Journal of Financial Economics 3 (1976); lyra-utils,
 /// Black76.sol.</para>
 /// </remarks>
-public static class OnChainBlack76
+internal static class OnChainBlack76
 {
     private const long YearSeconds = 31_536_000;
 
@@ -122,4 +122,4 @@ public static class OnChainBlack76
 /// <param name="Call">Price of the call.</param>
 /// <param name="Put">Price of the put.</param>
 /// <param name="Delta">Forward delta of the call.</param>
-public readonly record struct OnChainOptionPrices(BigInteger Call, BigInteger Put, BigInteger Delta);
+internal readonly record struct OnChainOptionPrices(BigInteger Call, BigInteger Put, BigInteger Delta);

@@ -18,7 +18,7 @@ namespace ScenarioGrid.Models.Formulas.Options;
 /// functions", Wilmott (2005), for the normal distribution of lyra-utils; A. K. Choudhury, "A simple approximation to
 /// the area under standard normal curve", Mathematics and Statistics 2 (2014), for that of Premia v2.</para>
 /// </remarks>
-public static class OnChainMath
+internal static class OnChainMath
 {
     /// <summary>Number of fractional bits used inside exp and ln.</summary>
     private const int Bits = 96;

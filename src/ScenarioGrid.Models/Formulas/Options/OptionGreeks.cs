@@ -17,7 +17,7 @@ namespace ScenarioGrid.Models.Formulas.Options;
 /// <param name="Vanna">Derivative of the delta with respect to the volatility.</param>
 /// <param name="Volga">Derivative of the vega with respect to the volatility.</param>
 /// <param name="Charm">Change of the delta per year of elapsed time.</param>
-public readonly record struct OptionGreeks(
+internal readonly record struct OptionGreeks(
     Vec Value, Vec Delta, Vec Gamma, Vec Vega, Vec Theta, Vec Vanna, Vec Volga, Vec Charm)
 {
     /// <summary>Computes the value and all Greeks.</summary>

@@ -11,7 +11,7 @@ namespace ScenarioGrid.Models.Formulas.OrderBooks;
 /// venue's. Source: derived for this project.
 /// </para>
 /// </remarks>
-public static class OrderFill
+internal static class OrderFill
 {
     /// <summary>Filled share from which an order counts as complete. The remainder is rounding error.</summary>
     private const double CompleteShare = 1 - 1e-9;

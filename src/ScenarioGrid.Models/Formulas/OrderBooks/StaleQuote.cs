@@ -7,7 +7,7 @@ namespace ScenarioGrid.Models.Formulas.OrderBooks;
 /// </code>
 /// <para>Source: mean absolute value of a normal log-return over the latency.</para>
 /// </remarks>
-public static class StaleQuote
+internal static class StaleQuote
 {
     private const double RootTwoOverPi = 0.7978845608028654;
 

@@ -1,7 +1,7 @@
 namespace ScenarioGrid.Models.Formulas.Probability;
 
 /// <summary>A birth-death process for n units that fail and are repaired independently at constant rates.</summary>
-public static class BirthDeath
+internal static class BirthDeath
 {
     /// <summary>
     /// Returns the mean time until k of n units are down at once, starting with all of them working. The time unit is

@@ -18,7 +18,7 @@ namespace ScenarioGrid.Models.Formulas.Probability;
 /// "Double spend races", arXiv:1702.02867; Budish, "Trust at scale" (2022), for the majority attack, whose mean
 /// duration was derived for this project; Dembo and others, arXiv:2005.10484, for the delay.</para>
 /// </remarks>
-public static class BlockRace
+internal static class BlockRace
 {
     /// <summary>
     /// Returns the probability that the attacker eventually reverses a payment with the given number of confirmations.

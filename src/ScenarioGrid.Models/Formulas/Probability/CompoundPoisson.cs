@@ -13,7 +13,7 @@ namespace ScenarioGrid.Models.Formulas.Probability;
 /// </remarks>
 /// <param name="count">Expected number of claims n, at most 700.</param>
 /// <param name="claim">Mean claim size mu, above 0.</param>
-public sealed class CompoundPoisson(double count, double claim)
+internal sealed class CompoundPoisson(double count, double claim)
 {
     private const double MinProbability = 1e-18;
 

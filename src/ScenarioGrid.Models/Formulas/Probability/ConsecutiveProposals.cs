@@ -12,7 +12,7 @@ namespace ScenarioGrid.Models.Formulas.Probability;
 /// several slots was derived for this project.
 /// </para>
 /// </remarks>
-public static class ConsecutiveProposals
+internal static class ConsecutiveProposals
 {
     /// <summary>Returns the paths on which a run of at least the required length starts in this tick.</summary>
     /// <param name="share">Probability that the proposer is chosen for a slot.</param>

@@ -10,7 +10,7 @@ namespace ScenarioGrid.Models.Formulas.Probability;
 /// </code>
 /// <para>Weights are integers, in thousandths of all votes. Source: derived for this project.</para>
 /// </remarks>
-public sealed class DelegateTurnout
+internal sealed class DelegateTurnout
 {
     /// <summary>Total weight of all delegates.</summary>
     public const int TotalWeight = 1000;

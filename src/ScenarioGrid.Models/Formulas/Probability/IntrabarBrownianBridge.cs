@@ -20,7 +20,7 @@ namespace ScenarioGrid.Models.Formulas.Probability;
 /// </remarks>
 /// <param name="series">Price series that contains the bars.</param>
 /// <param name="ticks">Number of ticks per bar.</param>
-public readonly struct IntrabarBrownianBridge(PriceSeries series, int ticks)
+internal readonly struct IntrabarBrownianBridge(PriceSeries series, int ticks)
 {
     private const double FourLogTwo = 2.772588722239781;
 
@@ -72,7 +72,7 @@ public readonly struct IntrabarBrownianBridge(PriceSeries series, int ticks)
 /// <param name="Return">ln(close / open).</param>
 /// <param name="High">ln(high / open).</param>
 /// <param name="Low">ln(low / open).</param>
-public readonly record struct BarVec(Vec Return, Vec High, Vec Low)
+internal readonly record struct BarVec(Vec Return, Vec High, Vec Low)
 {
     /// <summary>Reads the bar at each path's index in the series.</summary>
     public static BarVec Read(PriceSeries series, Vec bars)

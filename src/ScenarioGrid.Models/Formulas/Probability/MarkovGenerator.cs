@@ -15,7 +15,7 @@ namespace ScenarioGrid.Models.Formulas.Probability;
 /// 45 (2003), method 3; W. K. Grassmann, M. I. Taksar and D. P. Heyman, "Regenerative analysis and steady state
 /// distributions for Markov chains", Operations Research 33 (1985).</para>
 /// </remarks>
-public static class MarkovGenerator
+internal static class MarkovGenerator
 {
     /// <summary>Maximum number of states.</summary>
     public const int MaxStates = 16;

@@ -12,7 +12,7 @@ namespace ScenarioGrid.Models.Formulas.Probability;
 /// omitted term is at most 17 * 8^-16, and all later terms together add an eighth of that.
 /// </para>
 /// </remarks>
-public static class PowerSeries
+internal static class PowerSeries
 {
     private const int Terms = 16;
 

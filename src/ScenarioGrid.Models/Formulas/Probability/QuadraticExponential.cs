@@ -28,7 +28,7 @@ namespace ScenarioGrid.Models.Formulas.Probability;
 /// Computational Finance 11 (2008), sections 3.2 and 4.3. The multiplier applies the same scheme to c^2 V, whose
 /// volatility of variance is c xi.</para>
 /// </remarks>
-public readonly struct QuadraticExponential
+internal readonly struct QuadraticExponential
 {
     /// <summary>Value of psi at which the scheme switches from the quadratic to the exponential branch.</summary>
     private const double CriticalPsi = 1.5;

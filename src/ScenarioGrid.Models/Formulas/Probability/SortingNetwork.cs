@@ -5,7 +5,7 @@ namespace ScenarioGrid.Models.Formulas.Probability;
 /// Source: Batcher's merge exchange, in Knuth, The Art of Computer Programming 3, 5.2.2, algorithm M. It needs 191
 /// comparisons for 32 rows.
 /// </remarks>
-public static class SortingNetwork
+internal static class SortingNetwork
 {
     /// <summary>
     /// Returns the comparisons for a number of rows, as a flat list of pairs of a lower and a higher row index.

@@ -7,7 +7,7 @@ namespace ScenarioGrid.Models.Formulas.Probability;
 /// </code>
 /// <para>Source: Zipf (1949); the sum is the generalised harmonic number.</para>
 /// </remarks>
-public static class Zipf
+internal static class Zipf
 {
     /// <summary>Returns the share of each rank, largest first. The shares add up to 1.</summary>
     /// <param name="count">Number of ranks, at least 1.</param>

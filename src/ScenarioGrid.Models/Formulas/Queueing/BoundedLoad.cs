@@ -14,7 +14,7 @@ namespace ScenarioGrid.Models.Formulas.Queueing;
 /// hash-balance-factor.
 /// </para>
 /// </remarks>
-public static class BoundedLoad
+internal static class BoundedLoad
 {
     /// <summary>Returns the maximum number of requests that a server may hold.</summary>
     /// <param name="inFlight">Requests in flight, the new one included.</param>

@@ -13,7 +13,7 @@ namespace ScenarioGrid.Models.Formulas.Queueing;
 /// Source: Wilson and Hilferty, "The distribution of chi-square" (1931).
 /// </para>
 /// </remarks>
-public static class GammaTime
+internal static class GammaTime
 {
     /// <summary>Smallest shape for which the approximation is still close to the true quantile.</summary>
     private const double MinShape = 0.15;

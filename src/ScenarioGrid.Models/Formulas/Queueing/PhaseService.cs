@@ -19,7 +19,7 @@ namespace ScenarioGrid.Models.Formulas.Queueing;
 /// this project.
 /// </para>
 /// </remarks>
-public readonly struct PhaseService
+internal readonly struct PhaseService
 {
     /// <param name="variability">Squared coefficient of variation, at least 0.05.</param>
     public PhaseService(double variability)

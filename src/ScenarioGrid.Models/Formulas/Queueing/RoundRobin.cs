@@ -13,7 +13,7 @@ namespace ScenarioGrid.Models.Formulas.Queueing;
 /// overshooting. Source: Kleinrock, "Queueing Systems", volume 1 (1975), section 6.4.
 /// </para>
 /// </remarks>
-public static class RoundRobin
+internal static class RoundRobin
 {
     /// <summary>
     /// Returns the probability sigma that a request finds its server busy. It is 1 for a load of 1 or more.

@@ -17,7 +17,7 @@ namespace ScenarioGrid.Models.Formulas.Risk;
 /// returns are discontinuous" (1976).
 /// </para>
 /// </remarks>
-public sealed class JumpTail
+internal sealed class JumpTail
 {
     private const int BisectionSteps = 60;
 

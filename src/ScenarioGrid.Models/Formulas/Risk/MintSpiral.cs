@@ -17,7 +17,7 @@ namespace ScenarioGrid.Models.Formulas.Risk;
 /// Corless and others, "On the Lambert W function", Advances in Computational Mathematics 5, 1996).
 /// </para>
 /// </remarks>
-public static class MintSpiral
+internal static class MintSpiral
 {
     /// <summary>Largest q at which the market clears: 1/e.</summary>
     public const double MaxPressure = 0.36787944117144233;

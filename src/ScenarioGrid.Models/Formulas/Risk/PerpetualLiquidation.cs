@@ -19,7 +19,7 @@ namespace ScenarioGrid.Models.Formulas.Risk;
 /// GetLiquidationInsuranceFundDelta, OffsetSubaccountPerpetualPosition; its documentation of liquidations for the
 /// liquidation price. Ranking by price gain times leverage: Hyperliquid.</para>
 /// </remarks>
-public static class PerpetualLiquidation
+internal static class PerpetualLiquidation
 {
     /// <summary>
     /// Returns the price at which an account falls below its maintenance margin, if the prices of its other positions

@@ -17,7 +17,7 @@ namespace ScenarioGrid.Models.Formulas.Risk;
 /// <para>Sources: S. Maillard, T. Roncalli and J. Teiletche, "The properties of equally weighted risk contribution
 /// portfolios" (2010); F. Spinu, "An algorithm for computing risk parity weights" (2013).</para>
 /// </remarks>
-public static class RiskBudget
+internal static class RiskBudget
 {
     /// <summary>Maximum number of tokens in a portfolio.</summary>
     public const int MaxTokens = 6;

@@ -12,7 +12,7 @@ namespace ScenarioGrid.Models.Formulas.Routing;
 /// </code>
 /// <para>Source: see <see cref="WaterFilling"/>.</para>
 /// </remarks>
-public readonly ref struct InputCurves
+internal readonly ref struct InputCurves
 {
     /// <summary>Vectors of scratch memory per venue.</summary>
     public const int ScratchPerVenue = 2 * Bins + 2;
@@ -291,4 +291,4 @@ public readonly ref struct InputCurves
 /// <param name="Total">Input absorbed up to w.</param>
 /// <param name="Intercept">Intercept of the segment: the total minus the slope times w.</param>
 /// <param name="Slope">Input per unit of w, just above w.</param>
-public readonly record struct InputCurvePoint(Vec Total, Vec Intercept, Vec Slope);
+internal readonly record struct InputCurvePoint(Vec Total, Vec Intercept, Vec Slope);

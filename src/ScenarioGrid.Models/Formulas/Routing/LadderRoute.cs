@@ -18,7 +18,7 @@ namespace ScenarioGrid.Models.Formulas.Routing;
 /// </para>
 /// <para>Source: derived for this project.</para>
 /// </remarks>
-public static class LadderRoute
+internal static class LadderRoute
 {
     private const int Bins = LiquidityLadder.ExtendedBins;
     private const int Ends = 2 * Bins + 1;

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 namespace ScenarioGrid.Models.Formulas.Routing;
 
 /// <summary>Per-path reductions over a list of vectors, such as one vector per venue, account or token.</summary>
-public static class VecReduce
+internal static class VecReduce
 {
     /// <summary>Returns the sum of the values, added in list order.</summary>
     public static Vec Sum(ReadOnlySpan<Vec> values)

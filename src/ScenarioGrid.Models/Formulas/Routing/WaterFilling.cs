@@ -25,7 +25,7 @@ namespace ScenarioGrid.Models.Formulas.Routing;
 /// <para>Sources: Angeris, Chitra, Evans and Boyd, "Optimal routing for constant function market makers" (2022);
 /// Diamandis, Resnick, Chitra and Angeris, "An efficient algorithm for optimal routing" (2023).</para>
 /// </remarks>
-public readonly ref struct WaterFilling
+internal readonly ref struct WaterFilling
 {
     /// <summary>Vectors of scratch memory per venue.</summary>
     public const int ScratchPerVenue = InputCurves.ScratchPerVenue + 1;

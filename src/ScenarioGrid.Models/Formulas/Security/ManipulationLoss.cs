@@ -8,7 +8,7 @@ namespace ScenarioGrid.Models.Formulas.Security;
 /// </code>
 /// <para>Source: Mackinga, Nadahalli and Wattenhofer, "TWAP oracle attacks: easier done than said?" (2022).</para>
 /// </remarks>
-public static class ManipulationLoss
+internal static class ManipulationLoss
 {
     /// <summary>Returns the attacker's loss in one block when arbitrage restores the price, ignoring fees.</summary>
     public static Vec PerBlock(Vec valuePerSide, Vec spotMultiple)

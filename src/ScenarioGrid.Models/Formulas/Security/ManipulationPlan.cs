@@ -31,7 +31,7 @@ namespace ScenarioGrid.Models.Formulas.Security;
 /// Source: Bentley (Euler, 2021) for the arithmetic and geometric means. The rest was derived for this project.
 /// </para>
 /// </remarks>
-public static class ManipulationPlan
+internal static class ManipulationPlan
 {
     /// <summary>Maximum log of a spot multiple, which corresponds to a multiple of 6e17.</summary>
     private const double MaxLog = 41;

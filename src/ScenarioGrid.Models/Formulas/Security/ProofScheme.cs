@@ -6,7 +6,7 @@ namespace ScenarioGrid.Models.Formulas.Security;
 /// <param name="VerifyGas">Gas of the verification.</param>
 /// <param name="Bytes">Size of a proof's calldata.</param>
 /// <param name="WrapSeconds">Time from proving the last block until the proof can be posted.</param>
-public sealed record ProofScheme(
+internal sealed record ProofScheme(
     HardnessAssumption Assumption, double Bits, double VerifyGas, double Bytes, double WrapSeconds)
 {
     private const double TransactionGas = 21_000;

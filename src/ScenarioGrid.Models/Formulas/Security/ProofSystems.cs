@@ -20,7 +20,7 @@ public enum ProofSystem
 }
 
 /// <summary>The cryptographic primitive that an attacker must break to forge a proof.</summary>
-public enum HardnessAssumption
+internal enum HardnessAssumption
 {
     /// <summary>The curve BN254.</summary>
     Bn254,

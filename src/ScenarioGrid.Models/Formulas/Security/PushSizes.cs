@@ -14,7 +14,7 @@ public enum PushSizing
 /// <summary>The oracle multiples among which an attacker chooses the most profitable.</summary>
 /// <remarks>The distance from 1 grows geometrically by 7 % a step, from 0.2 % to a multiple of about 20. A downward
 /// push uses the reciprocals.</remarks>
-public static class PushSizes
+internal static class PushSizes
 {
     private const double MinDistance = 0.002;
     private const double MaxDistance = 20;
@@ -42,7 +42,7 @@ public static class PushSizes
 /// <param name="Gain">The expected gain in USD, before costs.</param>
 /// <param name="IsReachable">Whether the oracle can be brought to the multiple.</param>
 /// <param name="IsAffordable">Whether the capital needed is within the budget.</param>
-public readonly record struct PushEstimate(
+internal readonly record struct PushEstimate(
     Vec Multiple, Vec SpotMultiple, Vec Cost, Vec Gain, Mask IsReachable, Mask IsAffordable)
 {
     /// <summary>The expected profit in USD; 0 where the push is infeasible or makes a loss.</summary>

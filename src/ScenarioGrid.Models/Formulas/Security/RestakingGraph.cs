@@ -21,7 +21,7 @@ namespace ScenarioGrid.Models.Formulas.Security;
 /// </remarks>
 /// <param name="stakes">Stake of each operator, as a share of the total stake.</param>
 /// <param name="services">The services that the operators secure.</param>
-public sealed class RestakingGraph(double[] stakes, RestakedService[] services)
+internal sealed class RestakingGraph(double[] stakes, RestakedService[] services)
 {
     /// <summary>Maximum number of operators.</summary>
     public const int MaxOperators = 12;
@@ -131,4 +131,4 @@ public sealed class RestakingGraph(double[] stakes, RestakedService[] services)
 /// <param name="Value">Value of the service, as a share of the total value of all services.</param>
 /// <param name="Threshold">Share of the service's stake that is needed to attack it.</param>
 /// <param name="Operators">Bit mask of the operators that secure the service.</param>
-public readonly record struct RestakedService(double Value, double Threshold, int Operators);
+internal readonly record struct RestakedService(double Value, double Threshold, int Operators);

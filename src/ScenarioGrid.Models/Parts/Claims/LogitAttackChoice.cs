@@ -6,7 +6,7 @@ namespace ScenarioGrid.Models.Parts.Claims;
 /// share = 1 / (1 + (cost / gain)^rationality)         one half if cost equals gain, for any rationality
 /// </code>
 /// </remarks>
-public static class LogitAttackChoice
+internal static class LogitAttackChoice
 {
     /// <summary>Returns the share of potential attackers who attack.</summary>
     public static Vec Share(Vec cost, Vec gain, double rationality) => 1 / (1 + OddsAgainst(cost, gain, rationality));

@@ -20,7 +20,7 @@ public enum AuctionPriceDecay
 /// (tend, dent). The closing price of an English auction is derived for this model.
 /// </para>
 /// </remarks>
-public static class AuctionRules
+internal static class AuctionRules
 {
     /// <summary>Returns the price of a Dutch auction at a given time after its start.</summary>
     public static Vec PriceAt(AuctionPriceDecay form, Vec top, Vec seconds, double cut, double step, double tau) =>

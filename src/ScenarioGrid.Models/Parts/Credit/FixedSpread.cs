@@ -4,7 +4,7 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// <param name="Repaid">Debt repaid.</param>
 /// <param name="Seized">Tokens seized.</param>
 /// <param name="Exhausts">Paths on which all the collateral is seized.</param>
-public readonly record struct LiquidationAmounts(Vec Repaid, Vec Seized, Mask Exhausts);
+internal readonly record struct LiquidationAmounts(Vec Repaid, Vec Seized, Mask Exhausts);
 
 /// <summary>Closed-form expressions for over-collateralised debt and for liquidations that pay a fixed bonus.</summary>
 /// <remarks>
@@ -12,7 +12,7 @@ public readonly record struct LiquidationAmounts(Vec Repaid, Vec Seized, Mask Ex
 /// Source: aave-v3-core, LiquidationLogic.sol. The other formulas follow from it algebraically. b is 1 plus the bonus.
 /// </para>
 /// </remarks>
-public static class FixedSpread
+internal static class FixedSpread
 {
     /// <summary>
     /// Computes the largest allowed liquidation: closeFactor times the debt, limited by the collateral.

@@ -3,7 +3,7 @@ namespace ScenarioGrid.Models.Parts.Custody;
 /// <summary>
 /// Analytical rate at which a signing quorum is compromised, an event too rare to estimate from thousands of paths.
 /// </summary>
-public static class KeyCompromiseRate
+internal static class KeyCompromiseRate
 {
     /// <summary>
     /// Minimum key rotation rate per year. Keys without scheduled rotation are assumed to be replaced with the system

@@ -4,14 +4,14 @@ namespace ScenarioGrid.Models.Parts.Options;
 /// <param name="Move">Relative price move.</param>
 /// <param name="Volatility">Direction of the volatility move: 1 up, 0 unchanged, -1 down.</param>
 /// <param name="Weight">Share of the loss that counts.</param>
-public readonly record struct StressPoint(double Move, int Volatility, double Weight = 1);
+internal readonly record struct StressPoint(double Move, int Volatility, double Weight = 1);
 
 /// <summary>Volatility shocks of a margin grid. Relative shocks are smaller for longer expiries.</summary>
 /// <param name="Up">Relative increase in volatility for a 30-day expiry.</param>
 /// <param name="Down">Relative decrease in volatility for a 30-day expiry.</param>
 /// <param name="MinVolatility">Minimum volatility after an upward shock.</param>
 /// <param name="Added">Absolute change in volatility, applied in addition to the relative one.</param>
-public readonly record struct VolatilityMove(double Up, double Down, double MinVolatility = 0, double Added = 0);
+internal readonly record struct VolatilityMove(double Up, double Down, double MinVolatility = 0, double Added = 0);
 
 /// <summary>Scenario-based margin: the worst loss of a portfolio over a grid of price and volatility moves.</summary>
 /// <remarks>
@@ -27,7 +27,7 @@ public readonly record struct VolatilityMove(double Up, double Down, double MinV
 /// </remarks>
 /// <param name="points">The scenarios.</param>
 /// <param name="move">The volatility shocks.</param>
-public sealed class MarginGrid(StressPoint[] points, VolatilityMove move)
+internal sealed class MarginGrid(StressPoint[] points, VolatilityMove move)
 {
     private const int MaxExpiries = 8;
 

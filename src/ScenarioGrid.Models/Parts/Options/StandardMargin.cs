@@ -23,7 +23,7 @@ namespace ScenarioGrid.Models.Parts.Options;
 /// <param name="MaintenanceRate">Maintenance margin of a short option, as a share of P.</param>
 /// <param name="UnpairedInitialScale">Initial margin per unpaired short call, as a multiple of P.</param>
 /// <param name="UnpairedMaintenanceScale">Maintenance margin per unpaired short call, as a multiple of P.</param>
-public sealed record StandardMargin(
+internal sealed record StandardMargin(
     double InitialRate = 0.15,
     double MinInitialRate = 0.13,
     double MaintenanceRate = 0.09,

@@ -46,7 +46,7 @@ public enum SplitRule
 }
 
 /// <summary>Heuristic alternatives to the optimal split of an order.</summary>
-public static class SplitRules
+internal static class SplitRules
 {
     /// <summary>Splits the order in proportion to the input reserves.</summary>
     public static void ProRata(this in OptimalSplit split, Vec order)

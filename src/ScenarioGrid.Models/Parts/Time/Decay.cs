@@ -1,7 +1,7 @@
 namespace ScenarioGrid.Models.Parts.Time;
 
 /// <summary>Time profiles from which shocks are built.</summary>
-public static class Decay
+internal static class Decay
 {
     /// <summary>
     /// Returns the exponential decay factor 2^(-seconds/halfLife). It is 1 for negative times. A half-life of 0 means

@@ -82,7 +82,7 @@ public interface IPoolCurve
 }
 
 /// <summary>The reserves of a pool that keeps its fees.</summary>
-public struct Reserves(Vec baseAmount, Vec quote)
+internal struct Reserves(Vec baseAmount, Vec quote)
 {
     public Vec Base = baseAmount;
     public Vec Quote = quote;

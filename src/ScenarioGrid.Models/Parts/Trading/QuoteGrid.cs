@@ -10,7 +10,7 @@ namespace ScenarioGrid.Models.Parts.Trading;
 /// weight   w(j) = (d(j+1)^b - d(j)^b) / d(levels)^b                          sums to 1
 /// </code>
 /// </remarks>
-public sealed class QuoteGrid
+internal sealed class QuoteGrid
 {
     /// <summary>Creates the grid for the asks, whose prices rise from level to level, or for the bids.</summary>
     public QuoteGrid(BookParameters p, bool isAsk)
