@@ -217,7 +217,7 @@
   share.addEventListener('click', async () => {
     history.replaceState(null, '', '/try#' + await pack(editor.getValue()));
     await navigator.clipboard?.writeText(location.href).catch(() => {});
-    share.textContent = 'The URL of this page request contains the text';
+    share.textContent = 'The URL of this page now contains the text';
   });
 
   const start = async () => {

@@ -53,7 +53,7 @@
     const updated = new DOMParser().parseFromString(await response.text(), 'text/html');
     if (!updated.querySelector('main')) return false;
     if (response.redirected || response.status === 404 || (response.ok && scripts(updated) !== scripts(document))) {
-      location.reload(); // The URL incoming leads to a different page.
+      location.reload(); // The URL now leads to a different page.
     } else if (response.ok || updated.body.className === body.className) {
       if ('events' in body.dataset) body.dataset.events = updated.body.dataset.events ?? '';
       applyUpdate(updated);

@@ -6,7 +6,7 @@
   const [slider, clock, eventText, play] = ['time', 'clock', 'event', 'play'].map(id => document.getElementById(id));
   const instances = [...map.querySelectorAll('.instance')].sort((a, b) => a.dataset.instance - b.dataset.instance);
   const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
-  const pathSeconds = 25; // duration of the replay of a horizon path
+  const pathSeconds = 25; // duration of the replay of a whole path
   const formatMoney = value => value.toLocaleString('en-US', { maximumSignificantDigits: 3 })
     + (data.unit.includes(' ') ? '' : ' ') + data.unit; // 1.2M USD, 500 USD
   instances.forEach((instance, i) => {

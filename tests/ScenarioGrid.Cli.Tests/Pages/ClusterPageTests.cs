@@ -1,9 +1,10 @@
 using System.Text;
+using Microsoft.Playwright;
 using ScenarioGrid.Cli.Tests.Connection;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Models;
-using ScenarioGrid.Tests.Reporting;
 using ScenarioGrid.Web.Endpoints;
+using static Microsoft.Playwright.Assertions;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
 
@@ -25,25 +26,27 @@ public sealed class ClusterPageTests : IAsyncLifetime
     public async Task DisposeAsync() => await _site.DisposeAsync();
 
     [SkippableTheory]
-    [InlineData(1280, "light")]
-    [InlineData(420, "dark")]
-    public async Task The_page_updates_and_keeps_the_focus(int width, string scheme)
+    [Trait("Length", "Long")]
+    [InlineData(1280, ColorScheme.Light)]
+    [InlineData(420, ColorScheme.Dark)]
+    public async Task The_page_updates_and_keeps_the_focus(int width, ColorScheme scheme)
     {
-        Skip.If(Browser.Program is null, "no chromium is installed");
-        await using var browser = await Browser.StartAsync();
-        await using var page = await _site.OpenAsync(browser, "cluster", width, scheme);
-        await PageSite.WaitForAsync(page, "document.querySelector('.tile b').textContent === '1 of 2'");
-        await page.EvaluateAsync("document.querySelector('#queue a').focus()");
+        var page = await _site.OpenAsync("cluster", width, scheme);
+        var siloCount = page.Locator(".tile b").First;
+        var campaignLink = page.GetByRole(AriaRole.Link, new() { Name = "small-01" });
+        await Expect(siloCount).ToHaveTextAsync("1 of 2");
+        await campaignLink.FocusAsync();
+
         await _service.DrainAsync("b", Caller.Local);
 
-        await PageSite.WaitForAsync(page, "document.querySelector('.tile b').textContent === '1 of 1'");
-        Assert.Equal("small-01", (string)(await page.EvaluateAsync("document.activeElement.textContent"))!);
+        await Expect(siloCount).ToHaveTextAsync("1 of 1");
+        await Expect(campaignLink).ToBeFocusedAsync();
         await _site.AssertHealthyAsync(page, $"cluster-{width}-{scheme}");
 
         // When the server stops responding, the page keeps its content and shows a warning.
         await _site.StopAsync();
-        await PageSite.WaitForAsync(page,
-            "!document.getElementById('offline').hidden && document.querySelector('.tile')");
+        await Expect(page.Locator("#offline")).ToBeVisibleAsync();
+        await Expect(siloCount).ToBeVisibleAsync();
     }
 
     [Fact]

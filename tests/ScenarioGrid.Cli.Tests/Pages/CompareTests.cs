@@ -1,4 +1,5 @@
-using ScenarioGrid.Tests.Reporting;
+using Microsoft.Playwright;
+using static Microsoft.Playwright.Assertions;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
 
@@ -7,26 +8,22 @@ namespace ScenarioGrid.Cli.Tests.Pages;
 public class CompareTests
 {
     [SkippableTheory]
-    [InlineData(1280, "light")]
-    [InlineData(420, "dark")]
-    public async Task Two_runs_are_shown_side_by_side(int width, string scheme)
+    [Trait("Length", "Long")]
+    [InlineData(1280, ColorScheme.Light)]
+    [InlineData(420, ColorScheme.Dark)]
+    public async Task Two_runs_are_shown_side_by_side(int width, ColorScheme scheme)
     {
-        Skip.If(Browser.Program is null, "no chromium is installed");
         await using var site = await PageSite.StartAsync();
         SyntheticRun.Write(site.Root, "first", 10, limit: 80);
         SyntheticRun.Write(site.Root, "second", 10, limit: 40);
-        await using var browser = await Browser.StartAsync();
-        await using (var all = await site.OpenAsync(browser, "", width, scheme))
-        {
-            await site.AssertHealthyAsync(all, $"choose-{width}-{scheme}");
-        }
+        var runList = await site.OpenAsync("", width, scheme);
+        await site.AssertHealthyAsync(runList, $"choose-{width}-{scheme}");
 
-        await using var page = await site.OpenAsync(browser, "compare?a=first&b=second", width, scheme);
-        var text = (string)(await page.EvaluateAsync("document.querySelector('main').innerText"))!;
+        var page = await site.OpenAsync("compare?a=first&b=second", width, scheme);
 
-        Assert.Contains("< 80 USD", text, StringComparison.Ordinal);
-        Assert.Contains("< 40 USD", text, StringComparison.Ordinal);
-        Assert.Equal(2, (int)(await page.EvaluateAsync("document.querySelectorAll('.pair section > p').length"))!);
+        await Expect(page.Locator("main")).ToContainTextAsync("< 80 USD", new() { UseInnerText = true });
+        await Expect(page.Locator("main")).ToContainTextAsync("< 40 USD", new() { UseInnerText = true });
+        await Expect(page.Locator(".pair section > p")).ToHaveCountAsync(2);
         await site.AssertHealthyAsync(page, $"compare-{width}-{scheme}");
     }
 

@@ -1,4 +1,6 @@
-using ScenarioGrid.Tests.Reporting;
+using System.Text.RegularExpressions;
+using Microsoft.Playwright;
+using static Microsoft.Playwright.Assertions;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
 
@@ -6,41 +8,48 @@ namespace ScenarioGrid.Cli.Tests.Pages;
 [Collection(SmallRun.Collection)]
 public class EditorPageTests
 {
-    private const string Editor = "document.querySelector('.CodeMirror').CodeMirror";
-
     [SkippableTheory]
-    [InlineData(1280, "light")]
-    [InlineData(420, "dark")]
-    public async Task A_campaign_is_corrected_and_run(int width, string scheme)
+    [Trait("Length", "Long")]
+    [InlineData(1280, ColorScheme.Light)]
+    [InlineData(420, ColorScheme.Dark)]
+    public async Task A_campaign_is_corrected_and_run(int width, ColorScheme scheme)
     {
-        Skip.If(Browser.Program is null, "no chromium is installed");
-        await using var browser = await Browser.StartAsync();
         await using var site = await PageSite.StartAsync();
-        await using var page = await site.OpenAsync(browser, "try?example=oracle-window", width, scheme);
-        await PageSite.WaitForAsync(page, "document.getElementById('facts').textContent.includes('configurations')");
+        var page = await site.OpenAsync("try?example=oracle-window", width, scheme);
+        var runButton = page.GetByRole(AriaRole.Button, new() { Name = "Run", Exact = true });
+        await Expect(page.Locator("#facts")).ToContainTextAsync("configurations");
+        await ReplaceAsync(page, "^paths: .*$", "paths: 8");
 
         // An unknown kind is marked at its line and disables the run button.
-        await page.EvaluateAsync($"{Editor}.setValue({Editor}.getValue().replace('kind: twap-oracle', 'kind: twapp'))");
-        await PageSite.WaitForAsync(page,
-            "document.querySelector('#problems li') && document.querySelector('.main').disabled");
-        Assert.StartsWith("Line 20: there is no kind 'twapp'", (string)(await page.EvaluateAsync(
-            "document.querySelector('#problems').textContent"))!, StringComparison.Ordinal);
+        var line = await ReplaceAsync(page, "kind: twap-oracle", "kind: twapp");
+        await Expect(page.Locator("#problems li").First).ToContainTextAsync(new Regex($"^Line {line}: .*'twapp'"));
+        await Expect(runButton).ToBeDisabledAsync();
         await site.AssertHealthyAsync(page, $"try-wrong-{width}-{scheme}");
 
         // Completion offers the names of kinds.
-        await page.EvaluateAsync($$"""
-            const editor = {{Editor}}, line = editor.getValue().split('\n').findIndex(l => l.includes('twapp'));
-            const end = editor.getLine(line).indexOf('twapp') + 'twap'.length;
-            editor.focus();
-            editor.replaceRange('', { line, ch: end }, { line, ch: end + 1 });
-            editor.setCursor({ line, ch: end });
-            editor.showHint();
-            """);
-        await PageSite.WaitForAsync(page, "document.querySelector('.CodeMirror-hint')?.textContent === 'twap-oracle'");
+        await page.Keyboard.PressAsync("Backspace");
+        await page.Keyboard.PressAsync("Control+Space");
+        var completion = page.Locator(".CodeMirror-hint").First;
+        await Expect(completion).ToHaveTextAsync("twap-oracle");
         await site.AssertHealthyAsync(page, $"try-hint-{width}-{scheme}");
-        await page.EvaluateAsync("document.querySelector('.CodeMirror-hint').click()");
-        await page.EvaluateAsync($"{Editor}.setValue({Editor}.getValue().replace(/^paths: .*$/m, 'paths: 8'))");
-        await PageSite.WaitForAsync(page, "!document.querySelector('.main').disabled");
-        await PageSite.NavigateAsync(page, ".main", "location.pathname === '/runs/oracle-window-01'");
+        await completion.ClickAsync();
+
+        await runButton.ClickAsync();
+        await page.WaitForURLAsync("**/runs/oracle-window-01");
     }
+
+    /// <summary>Replaces the first match in the editor, and leaves the cursor after the new text.</summary>
+    /// <returns>The number of the edited line, counted from 1.</returns>
+    private static Task<int> ReplaceAsync(IPage page, string pattern, string text) =>
+        page.Locator(".CodeMirror").EvaluateAsync<int>(
+            """
+            ({ CodeMirror: editor }, [pattern, text]) => {
+              const match = new RegExp(pattern, 'm').exec(editor.getValue());
+              editor.focus();
+              editor.setSelection(editor.posFromIndex(match.index), editor.posFromIndex(match.index + match[0].length));
+              editor.replaceSelection(text);
+              return editor.getCursor().line + 1;
+            }
+            """,
+            new[] { pattern, text });
 }

@@ -1,6 +1,8 @@
+using System.Text.RegularExpressions;
+using Microsoft.Playwright;
 using ScenarioGrid.Models;
 using ScenarioGrid.Storage;
-using ScenarioGrid.Tests.Reporting;
+using static Microsoft.Playwright.Assertions;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
 
@@ -19,121 +21,120 @@ public class ExploreTests(SmallRun small)
         })
         """;
 
-    /// <summary>User actions. Each returns the time for which it blocked the page.</summary>
+    /// <summary>User actions, run inside the page. Each returns the time for which it blocked the page.</summary>
     private const string UserActions = """
-        window.busy = act => { const from = performance.now(); act(); return performance.now() - from; };
-        window.choose = (key, id) => {
+        const busy = act => { const from = performance.now(); act(); return performance.now() - from; };
+        const choose = (key, id) => {
           const select = document.querySelector(`select[data-key="${key}"]`);
           select.value = id;
           return busy(() => select.dispatchEvent(new Event('change')));
         };
-        window.weigh = (objective, weight) => {
+        const weigh = (objective, weight) => {
           const slider = document.querySelectorAll('#weights input')[objective];
           slider.value = weight;
           const time = busy(() => slider.dispatchEvent(new Event('input')));
           slider.dispatchEvent(new Event('change'));
           return time;
         };
-        window.toggle = where => busy(() => document.querySelector(where + ' input').click());
-        window.best = () => document.querySelector('#best h2').textContent;
+        const toggle = where => busy(() => document.querySelector(where + ' input').click());
         """;
 
     [SkippableTheory]
-    [InlineData(1280, "light")]
-    [InlineData(420, "dark")]
-    public async Task Axes_weights_and_stress_cases_can_be_changed_and_are_kept_in_the_URL(int width, string scheme)
+    [Trait("Length", "Long")]
+    [InlineData(1280, ColorScheme.Light)]
+    [InlineData(420, ColorScheme.Dark)]
+    public async Task Axes_weights_and_stress_cases_can_be_changed_and_are_kept_in_the_URL(
+        int width, ColorScheme scheme)
     {
-        Skip.If(Browser.Program is null, "no chromium is installed");
         await using var site = await PageSite.StartAsync();
         SyntheticRun.Write(site.Root, "many", Levels, limit: 80);
-        await using var browser = await Browser.StartAsync();
-        await using var page = await site.OpenAsync(browser, "runs/many/explore", width, scheme);
-        await PageSite.WaitForAsync(page, "document.getElementById('explorer').dataset.ready");
-        await page.EvaluateAsync(UserActions);
+        var page = await OpenExplorerAsync(site, "runs/many/explore", width, scheme);
+        var best = page.Locator("#best h2");
+        await Expect(best).ToContainTextAsync(" is recommended");
 
-        Assert.EndsWith(" is recommended", (string)(await page.EvaluateAsync("best()"))!, StringComparison.Ordinal);
-        await page.EvaluateAsync("choose('x', 'pool.fee')");
-        Assert.Contains("x=pool.fee", (string)(await page.EvaluateAsync("location.search"))!, StringComparison.Ordinal);
+        await page.Locator("select[data-key=x]").SelectOptionAsync("pool.fee");
+        await Expect(page).ToHaveURLAsync(new Regex("x=pool.fee"));
 
-        var cheap = (string)(await page.EvaluateAsync("weigh(1, 0), best()"))!;
-        var highVolume = (string)(await page.EvaluateAsync("weigh(0, 0), weigh(1, 100), best()"))!;
-        Assert.StartsWith("Configuration 0 ", cheap, StringComparison.Ordinal);
-        Assert.NotEqual(cheap, highVolume);
-        Assert.NotEqual(highVolume, (string)(await page.EvaluateAsync("toggle('#stress-cases'), best()"))!);
-        Assert.StartsWith("It fails 1 of 1 stress cases", (string)(await page.EvaluateAsync(
-            "document.getElementById('caution').textContent"))!, StringComparison.Ordinal);
+        var costWeight = page.Locator("#weights input").Nth(0);
+        var volumeWeight = page.Locator("#weights input").Nth(1);
+        await volumeWeight.FillAsync("0");
+        await Expect(best).ToContainTextAsync("Configuration 0 ");
+        await costWeight.FillAsync("0");
+        await volumeWeight.FillAsync("100");
+        await Expect(best).ToContainTextAsync(new Regex("^Configuration [1-9]"));
 
-        await page.EvaluateAsync("""
-            (() => {
-              const [plot, [left, top]] = [document.querySelector('.plot'), scatterPlot.getPosition(4321)];
-              const box = plot.getBoundingClientRect();
-              plot.dispatchEvent(new MouseEvent('click', { clientX: box.left + left, clientY: box.top + top }));
-            })()
-            """);
-        await PageSite.WaitForAsync(page,
-            "document.querySelector('#configuration h2')?.textContent.startsWith('Configuration ')"
-            + " && location.search.includes('cell=')");
-        Assert.Contains("current", (string)(await page.EvaluateAsync(
-            "document.getElementById('configuration').textContent"))!, StringComparison.Ordinal);
-        Assert.StartsWith("/runs/many/path?cell=", (string)(await page.EvaluateAsync(
-            "new URL(document.querySelector('#configuration a').href).pathname + '?' + "
-            + "document.querySelector('#configuration a').search.slice(1)"))!, StringComparison.Ordinal);
-        await page.EvaluateAsync("scrollTo(0, 0)");
+        var bestWithStressCase = await best.InnerTextAsync();
+        await page.Locator("#stress-cases input").UncheckAsync();
+        await Expect(best).Not.ToHaveTextAsync(bestWithStressCase);
+        await Expect(page.Locator("#caution")).ToContainTextAsync("fails 1 of 1 stress cases");
+
+        var point = await page.EvaluateAsync<float[]>("scatterPlot.getPosition(4321)");
+        await page.Locator(".plot").ClickAsync(new() { Position = new() { X = point[0], Y = point[1] } });
+        var details = page.Locator("#configuration");
+        await Expect(details.Locator("h2")).ToContainTextAsync("Configuration ");
+        await Expect(page).ToHaveURLAsync(new Regex("cell="));
+        await Expect(details).ToContainTextAsync("current");
+        var pathUrl = await details.Locator("a").First.EvaluateAsync<string>("link => link.pathname + link.search");
+        Assert.StartsWith("/runs/many/path?cell=", pathUrl, StringComparison.Ordinal);
         await site.AssertHealthyAsync(page, $"explore-{width}-{scheme}");
 
         // The URL restores the whole selection.
-        var address = (string)(await page.EvaluateAsync("location.pathname.slice(1) + location.search"))!;
-        var headings = (string)(await page.EvaluateAsync(
-            "best() + document.querySelector('#configuration h2').textContent"))!;
-        await using var again = await site.OpenAsync(browser, address, width, scheme);
-        await PageSite.WaitForAsync(again, "document.getElementById('explorer').dataset.ready");
-        await again.EvaluateAsync(UserActions);
-        Assert.Equal(headings, (string)(await again.EvaluateAsync(
-            "best() + document.querySelector('#configuration h2').textContent"))!);
+        const string Headings = "#best h2, #configuration h2";
+        var reopened = await OpenExplorerAsync(site, page.Url, width, scheme);
+        await Expect(reopened.Locator(Headings)).ToHaveTextAsync(await page.Locator(Headings).AllTextContentsAsync());
     }
 
     [SkippableFact]
+    [Trait("Length", "Long")]
     public async Task New_results_are_loaded_only_on_request()
     {
-        Skip.If(Browser.Program is null, "no chromium is installed");
         await using var site = await PageSite.StartAsync();
         using var source = await RunFolder.OpenAsync(small.Run, BuiltInComponents.Catalog);
         using var run = RunFolder.Create(
             site.Root, "live", source.Campaign, source.Manifest.BlockPaths, DateTime.UtcNow);
         run.Add([.. source.Results.Take(2)]);
-        await using var browser = await Browser.StartAsync();
-        await using var page = await site.OpenAsync(browser, "runs/live/explore", 1280, "light");
-        await PageSite.WaitForAsync(page, "document.getElementById('explorer').dataset.ready");
+        var page = await OpenExplorerAsync(site, "runs/live/explore");
+        var rows = page.Locator("#list tbody tr");
+        var showButton = page.Locator("#new-results button");
+
         run.Add([.. source.Results.Skip(2)]);
         run.End("completed", 1);
 
-        await PageSite.WaitForAsync(page, "!document.getElementById('new-results').hidden");
-        Assert.Equal(2, (int)(await page.EvaluateAsync("document.querySelectorAll('#list tbody tr').length"))!);
-        await page.EvaluateAsync("document.querySelector('#new-results button').click()");
-        await PageSite.WaitForAsync(
-            page, $"document.querySelectorAll('#list tbody tr').length === {source.Results.Count}");
+        await Expect(showButton).ToBeVisibleAsync();
+        await Expect(rows).ToHaveCountAsync(2);
+        await showButton.ClickAsync();
+        await Expect(rows).ToHaveCountAsync(source.Results.Count);
         await site.AssertHealthyAsync(page, "explore-live");
     }
 
     [SkippableTheory]
+    [Trait("Length", "Long")]
     [InlineData("choose('y', i % 2 ? 'pool.liquidity' : 'pool.volume.mean')")]
     [InlineData("choose('size', i % 2 ? 'pool.fee' : '')")]
     [InlineData("weigh(0, 10 * i)")]
     [InlineData("toggle('#scatter .pickers')")]
     [InlineData("toggle('#stress-cases')")]
-    public async Task Interactions_stay_fast_with_ten_thousand_configurations(string act)
+    public async Task Interactions_stay_fast_with_ten_thousand_configurations(string action)
     {
-        Skip.If(Browser.Program is null, "no chromium is installed");
         await using var site = await PageSite.StartAsync();
         SyntheticRun.Write(site.Root, "many", Levels, limit: 80);
-        await using var browser = await Browser.StartAsync();
-        await using var page = await site.OpenAsync(browser, "runs/many/explore", 1280, "light");
-        await PageSite.WaitForAsync(page, "document.getElementById('explorer').dataset.ready");
-        await page.EvaluateAsync(UserActions);
+        var page = await OpenExplorerAsync(site, "runs/many/explore");
 
-        var medianRatio = (double)(await page.EvaluateAsync(
-            $"[...Array(9).keys()].map(i => ({act}) / {ReferenceWork}).sort((a, b) => a - b)[4] + 0.001"))!;
+        var medianRatio = await page.EvaluateAsync<double>($$"""
+            () => {
+              {{UserActions}}
+              return [...Array(9).keys()].map(i => {{action}} / {{ReferenceWork}}).sort((a, b) => a - b)[4];
+            }
+            """);
 
         Assert.InRange(medianRatio, 0, 1);
+    }
+
+    private static async Task<IPage> OpenExplorerAsync(
+        PageSite site, string path, int width = 1280, ColorScheme scheme = ColorScheme.Light)
+    {
+        var page = await site.OpenAsync(path, width, scheme);
+        await page.Locator("#explorer[data-ready]").WaitForAsync();
+        return page;
     }
 }

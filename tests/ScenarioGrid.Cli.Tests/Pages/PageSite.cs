@@ -1,7 +1,7 @@
 using Microsoft.AspNetCore.Builder;
+using Microsoft.Playwright;
 using ScenarioGrid.Cli.Commands.Runs;
 using ScenarioGrid.Models;
-using ScenarioGrid.Tests.Reporting;
 using ScenarioGrid.Web.Endpoints;
 using ScenarioGrid.Web.Hosting;
 
@@ -14,6 +14,7 @@ internal sealed class PageSite : IAsyncDisposable
     private readonly IRunSource _source;
     private readonly RunCache _cache;
     private readonly WebApplication _app;
+    private Browser? _browser;
 
     private PageSite(IRunSource? source)
     {
@@ -43,8 +44,12 @@ internal sealed class PageSite : IAsyncDisposable
     /// <summary>Stops the server to simulate an outage.</summary>
     public Task StopAsync() => _app.StopAsync();
 
-    public Task<BrowserPage> OpenAsync(Browser browser, string path, int width, string scheme) =>
-        BrowserPage.OpenAsync(browser, GetLoginUrl(path), width, scheme);
+    /// <summary>Logs in and opens a page in Chromium, or skips the test if none is installed.</summary>
+    public async Task<IPage> OpenAsync(string path, int width = 1280, ColorScheme scheme = ColorScheme.Light)
+    {
+        _browser ??= await Browser.StartAsync();
+        return await _browser.OpenAsync(GetLoginUrl(path), width, scheme);
+    }
 
     /// <summary>Returns the URL of a page with the current one-time secret.</summary>
     public Uri GetLoginUrl(string path)
@@ -55,46 +60,27 @@ internal sealed class PageSite : IAsyncDisposable
         return url.Uri;
     }
 
-    /// <summary>Clicks a link or button that loads another page, and waits for a condition there.</summary>
-    public static async Task NavigateAsync(BrowserPage page, string link, string condition)
-    {
-        await page.EvaluateAsync($"document.querySelector('{link}').click()");
-        for (var retries = 3; ; retries--)
-        {
-            try
-            {
-                await WaitForAsync(page, condition);
-                return;
-            }
-            catch (InvalidOperationException) when (retries > 0)
-            {
-                // The navigation destroyed the old page, so the condition is evaluated again on the new one.
-            }
-        }
-    }
-
-    /// <summary>Waits until a condition holds on a page.</summary>
-    public static Task WaitForAsync(BrowserPage page, string condition) => page.EvaluateAsync($$"""
-        new Promise((done, fail) => {
-          const check = () => { if ({{condition}}) done(true); else requestAnimationFrame(check); };
-          setTimeout(() => fail(new Error('the condition was not met within 30 s')), 30000);
-          check();
-        })
-        """);
-
     /// <summary>Saves a screenshot, and asserts that there are no errors, external requests or overflow.</summary>
-    public async Task AssertHealthyAsync(BrowserPage page, string screenshot)
+    public async Task AssertHealthyAsync(IPage page, string screenshotName)
     {
-        await page.ScreenshotAsync(Path.Combine(AppContext.BaseDirectory, "artifacts", screenshot + ".png"));
-        Assert.Empty(page.Complaints);
-        Assert.All(page.Requests.Where(r => !r.StartsWith("data:", StringComparison.Ordinal)),
-            r => Assert.StartsWith(Client.BaseAddress!.AbsoluteUri, r, StringComparison.Ordinal));
-        Assert.Equal("0 true", (string)(await page.EvaluateAsync(
-            "`${document.images.length} ${document.documentElement.scrollWidth <= innerWidth}`"))!);
+        await Browser.SaveScreenshotAsync(page, screenshotName);
+
+        // No page has images, so an image can only come from a name that was not encoded.
+        Assert.Equal(0, await page.Locator("img").CountAsync());
+        var pageWidth = await page.EvaluateAsync<int>("document.documentElement.scrollWidth");
+        Assert.InRange(pageWidth, 0, page.ViewportSize!.Width);
+        Assert.Empty(_browser!.Errors);
+        var origin = Client.BaseAddress!.AbsoluteUri;
+        Assert.All(_browser.Requests, url => Assert.StartsWith(origin, url, StringComparison.Ordinal));
     }
 
     public async ValueTask DisposeAsync()
     {
+        if (_browser is not null)
+        {
+            await _browser.DisposeAsync();
+        }
+
         Client.Dispose();
         await _app.DisposeAsync();
         _cache.Dispose();

@@ -1,6 +1,8 @@
 using System.Net;
+using System.Text.RegularExpressions;
+using Microsoft.Playwright;
 using ScenarioGrid.Cli.Output;
-using ScenarioGrid.Tests.Reporting;
+using static Microsoft.Playwright.Assertions;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
 
@@ -34,68 +36,58 @@ public sealed class PathPagesTests : IAsyncLifetime
     }
 
     [SkippableTheory]
-    [InlineData(1280, "light")]
-    [InlineData(420, "dark")]
-    public async Task The_timeline_is_shown_and_another_path_can_be_selected(int width, string scheme)
+    [Trait("Length", "Long")]
+    [InlineData(1280, ColorScheme.Light)]
+    [InlineData(420, ColorScheme.Dark)]
+    public async Task The_timeline_is_shown_and_another_path_can_be_selected(int width, ColorScheme scheme)
     {
-        Skip.If(Browser.Program is null, "no chromium is installed");
-        await using var browser = await Browser.StartAsync();
-        await using var page = await _site.OpenAsync(browser, Address("path"), width, scheme);
-        await PageSite.WaitForAsync(page, "document.querySelectorAll('figure svg path').length > 10");
-        Assert.Equal("true true true", (string)(await page.EvaluateAsync("""
-            (() => {
-              const timeline = document.querySelector('.timeline').textContent;
-              document.querySelector('figure summary').click();
-              return `${timeline.includes('vaults: bad debt')} ${timeline.includes('price jump on eth')} `
-                + (document.querySelector('h2').textContent.includes('the worst of 16'));
-            })()
-            """))!);
-        await PageSite.WaitForAsync(page, "document.querySelectorAll('figure tbody tr').length > 50");
-        await page.EvaluateAsync("document.querySelector('figure summary').click()");
+        var page = await _site.OpenAsync(Address("path"), width, scheme);
+        var heading = page.Locator("#timeline h2");
+        await Expect(heading).ToContainTextAsync("the worst of 16");
+        await Expect(page.Locator(".timeline")).ToContainTextAsync("vaults: bad debt");
+        await Expect(page.Locator(".timeline")).ToContainTextAsync("price jump on eth");
+        await Expect(page.Locator("figure svg path").Nth(10)).ToBeAttachedAsync();
+
+        var tableToggle = page.Locator("figure summary");
+        await tableToggle.ClickAsync();
+        await Expect(page.Locator("figure tbody tr").Nth(50)).ToBeAttachedAsync();
+        await tableToggle.ClickAsync();
         await _site.AssertHealthyAsync(page, $"path-{width}-{scheme}");
 
-        // The form submits to the URL of the other path.
-        var next = (string)(await page.EvaluateAsync("""
-            (() => {
-              const form = document.querySelector('.chooser');
-              form.path.value = '3';
-              return `${form.action}?${new URLSearchParams(new FormData(form))}`;
-            })()
-            """))!;
-        Assert.EndsWith("/path?cell=0&path=3", next, StringComparison.Ordinal);
-        await using var other = await _site.OpenAsync(browser, next, width, scheme);
-        Assert.EndsWith("path 3", (string)(await other.EvaluateAsync(
-            "document.querySelector('h2').textContent.trim()"))!, StringComparison.Ordinal);
-        await _site.AssertHealthyAsync(other, $"path-other-{width}-{scheme}");
+        var pathField = page.Locator("input[name=path]");
+        await pathField.FillAsync("3");
+        await pathField.PressAsync("Enter");
+        await page.WaitForURLAsync(url => url.EndsWith("/path?cell=0&path=3", StringComparison.Ordinal));
+        await Expect(heading).ToContainTextAsync(new Regex(@"path 3\s*$"));
+        await _site.AssertHealthyAsync(page, $"path-other-{width}-{scheme}");
     }
 
     [SkippableTheory]
-    [InlineData(1280, "light")]
-    [InlineData(420, "dark")]
-    public async Task The_system_map_replays_a_path(int width, string scheme)
+    [Trait("Length", "Long")]
+    [InlineData(1280, ColorScheme.Light)]
+    [InlineData(420, ColorScheme.Dark)]
+    public async Task The_system_map_replays_a_path(int width, ColorScheme scheme)
     {
-        Skip.If(Browser.Program is null, "no chromium is installed");
-        await using var browser = await Browser.StartAsync();
-        await using var page = await _site.OpenAsync(browser, Address("map"), width, scheme);
-        await PageSite.WaitForAsync(page, "document.querySelectorAll('#edges g').length > 4");
-        const string Chain =
-            "[...document.querySelectorAll('.instance')].find(p => p.textContent.trim().startsWith('ethereum'))";
-        Assert.False((bool)(await page.EvaluateAsync($"{Chain}.classList.contains('closed')"))!);
-        await SeekAsync(page, 15 * 3600);
-        Assert.True((bool)(await page.EvaluateAsync($"{Chain}.classList.contains('closed')"))!);
-        Assert.Contains("at=", (string)(await page.EvaluateAsync("location.search"))!, StringComparison.Ordinal);
+        var page = await _site.OpenAsync(Address("map"), width, scheme);
+        await Expect(page.Locator("#edges g").Nth(4)).ToBeAttachedAsync();
+        var chain = FindInstance(page, "ethereum");
+        await Expect(chain).Not.ToContainClassAsync("closed");
 
-        Assert.Contains("reads ", (string)(await page.EvaluateAsync("""
-            document.querySelector('#edges .hit-area').dispatchEvent(new PointerEvent('pointerenter'));
-            document.getElementById('tip').textContent
-            """))!, StringComparison.Ordinal);
-        await page.EvaluateAsync("document.getElementById('play').click()");
-        await PageSite.WaitForAsync(page, "document.getElementById('clock').textContent > '0d 16:00'");
-        await page.EvaluateAsync("document.getElementById('play').click()");
-        Assert.Contains("of all losses", (string)(await page.EvaluateAsync("""
-            [...document.querySelectorAll('.instance')].find(p => p.textContent.trim().startsWith('vaults')).focus();
-            document.getElementById('tip').textContent
-            """))!, StringComparison.Ordinal);
+        await SeekAsync(page, 15 * 3600);
+        await Expect(chain).ToContainClassAsync("closed");
+        await Expect(page).ToHaveURLAsync(new Regex("[?&]at="));
+
+        // The middle of a curve's bounding box is not always on the curve, so the event is sent directly.
+        var tooltip = page.Locator("#tip");
+        await page.Locator("#edges .hit-area").First.DispatchEventAsync("pointerenter");
+        await Expect(tooltip).ToContainTextAsync("reads ");
+
+        await page.Locator("#play").ClickAsync();
+        await page.WaitForFunctionAsync("() => document.getElementById('clock').textContent > '0d 16:00'");
+        await page.Locator("#play").ClickAsync();
+
+        await FindInstance(page, "vaults").FocusAsync();
+        await Expect(tooltip).ToContainTextAsync("of all losses");
         await _site.AssertHealthyAsync(page, $"map-{width}-{scheme}");
     }
 
@@ -112,13 +104,14 @@ public sealed class PathPagesTests : IAsyncLifetime
 
     private static string Address(string page) => $"runs/{Uri.EscapeDataString(Hostile)}/{page}";
 
+    private static ILocator FindInstance(IPage page, string name) =>
+        page.Locator($".instance:has(b:text-is('{name}'))");
+
     /// <summary>Moves the slider to a time in seconds.</summary>
-    private static Task SeekAsync(BrowserPage page, int seconds) => page.EvaluateAsync($$"""
-        (() => {
-          const data = JSON.parse(document.getElementById('map-data').textContent);
-          const slider = document.getElementById('time');
-          slider.value = data.seconds.findIndex(s => s >= {{seconds}});
-          for (const type of ['input', 'change']) slider.dispatchEvent(new Event(type));
-        })()
-        """);
+    private static async Task SeekAsync(IPage page, int seconds)
+    {
+        var sample = await page.Locator("#map-data").EvaluateAsync<string>(
+            "(data, time) => String(JSON.parse(data.textContent).seconds.findIndex(s => s >= time))", seconds);
+        await page.Locator("#time").FillAsync(sample);
+    }
 }

@@ -1,8 +1,10 @@
 using System.Net;
+using System.Text.RegularExpressions;
+using Microsoft.Playwright;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Models;
-using ScenarioGrid.Tests.Reporting;
+using static Microsoft.Playwright.Assertions;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
 
@@ -75,24 +77,22 @@ public sealed class ReferencePageTests : IAsyncLifetime
     }
 
     [SkippableTheory]
-    [InlineData(1280, "light")]
-    [InlineData(420, "dark")]
-    public async Task The_reference_is_searched_as_the_user_types(int width, string scheme)
+    [Trait("Length", "Long")]
+    [InlineData(1280, ColorScheme.Light)]
+    [InlineData(420, ColorScheme.Dark)]
+    public async Task The_reference_is_searched_as_the_user_types(int width, ColorScheme scheme)
     {
-        Skip.If(Browser.Program is null, "no chromium is installed");
-        await using var browser = await Browser.StartAsync();
-        await using var page = await _site.OpenAsync(browser, "reference", width, scheme);
+        var page = await _site.OpenAsync("reference", width, scheme);
         await _site.AssertHealthyAsync(page, $"reference-{width}-{scheme}");
-        await page.EvaluateAsync("""
-            const field = document.querySelector('#find input');
-            field.value = 'bad debt';
-            field.dispatchEvent(new Event('input', { bubbles: true }));
-            """);
-        await PageSite.WaitForAsync(page, "location.search === '?text=bad%20debt' && document.querySelector('.found')");
+
+        await page.Locator("#find input").PressSequentiallyAsync("bad debt");
+
+        await Expect(page).ToHaveURLAsync(new Regex(@"/reference\?text=bad%20debt$"));
+        await Expect(page.Locator(".found").First).ToBeVisibleAsync();
         await _site.AssertHealthyAsync(page, $"reference-found-{width}-{scheme}");
         foreach (var name in (string[])["twap-oracle", "black-thursday-2020", "price-jump"])
         {
-            await using var entry = await _site.OpenAsync(browser, $"reference/{name}", width, scheme);
+            var entry = await _site.OpenAsync($"reference/{name}", width, scheme);
             await _site.AssertHealthyAsync(entry, $"reference-{name}-{width}-{scheme}");
         }
     }

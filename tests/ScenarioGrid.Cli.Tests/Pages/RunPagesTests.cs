@@ -1,10 +1,11 @@
 using System.Net;
+using Microsoft.Playwright;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Tracing;
 using ScenarioGrid.Storage;
-using ScenarioGrid.Tests.Reporting;
+using static Microsoft.Playwright.Assertions;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
 
@@ -19,50 +20,46 @@ public sealed class RunPagesTests(SmallRun small) : IAsyncLifetime
     public async Task DisposeAsync() => await _site.DisposeAsync();
 
     [SkippableTheory]
-    [InlineData(1280, "light")]
-    [InlineData(420, "dark")]
-    public async Task The_page_of_a_run_updates_until_it_completes(int width, string scheme)
+    [Trait("Length", "Long")]
+    [InlineData(1280, ColorScheme.Light)]
+    [InlineData(420, ColorScheme.Dark)]
+    public async Task The_page_of_a_run_updates_until_it_completes(int width, ColorScheme scheme)
     {
-        Skip.If(Browser.Program is null, "no chromium is installed");
         using var source = await RunFolder.OpenAsync(small.Run, BuiltInComponents.Catalog);
         using var run = RunFolder.Create(
             _site.Root, "live", source.Campaign, source.Manifest.BlockPaths, DateTime.UtcNow);
         Directory.CreateDirectory(Path.Combine(_site.Root, "<img src=x onerror=pwned()>"));
         run.Add([.. source.Results.Take(2)]);
-        await using var browser = await Browser.StartAsync();
-        await using (var all = await _site.OpenAsync(browser, "", width, scheme))
-        {
-            Assert.Contains("2 of ", (string)(await all.EvaluateAsync("document.body.textContent"))!,
-                StringComparison.Ordinal);
-            await _site.AssertHealthyAsync(all, $"all-{width}-{scheme}");
-        }
+        var runList = await _site.OpenAsync("", width, scheme);
+        await Expect(runList.Locator("tr", new() { HasText = "live" })).ToContainTextAsync("2 of ");
+        await _site.AssertHealthyAsync(runList, $"all-{width}-{scheme}");
 
-        await using var page = await _site.OpenAsync(browser, "runs/live", width, scheme);
-        await page.EvaluateAsync("window.before = Date.now()");
+        var page = await _site.OpenAsync("runs/live", width, scheme);
+        var firstLoadTime = await page.EvaluateAsync<double>("Date.now()");
         run.Add([.. source.Results.Skip(2)]);
         run.End("completed", 1);
-        await PageSite.WaitForAsync(page, "document.querySelector('main').textContent.includes('completed')");
-        await PageSite.WaitForAsync(page, "frames[0].performance.timeOrigin > before"
-            + " && frames[0].document.querySelectorAll('svg path').length > 10");
+
+        await Expect(page.Locator("main")).ToContainTextAsync("completed");
+        await page.WaitForFunctionAsync("time => frames[0].performance.timeOrigin > time", firstLoadTime);
+        await Expect(page.FrameLocator("iframe").Locator("svg path").Nth(10)).ToBeAttachedAsync();
         await _site.AssertHealthyAsync(page, $"run-{width}-{scheme}");
     }
 
     [SkippableFact]
+    [Trait("Length", "Long")]
     public async Task The_list_keeps_its_selection_on_updates_and_warns_when_offline()
     {
-        Skip.If(Browser.Program is null, "no chromium is installed");
         Copy("second");
-        await using var browser = await Browser.StartAsync();
-        await using var page = await _site.OpenAsync(browser, "", 1280, "light");
-        await page.EvaluateAsync("document.querySelector('[value=second]').click()");
+        var page = await _site.OpenAsync("");
+        await page.GetByLabel("Compare second").CheckAsync();
 
         Copy("first");
-        await PageSite.WaitForAsync(page, "document.querySelector('[value=first]')");
+        await Expect(page.GetByLabel("Compare first")).ToBeVisibleAsync();
         await _site.StopAsync();
-        await PageSite.WaitForAsync(page, "!document.getElementById('offline').hidden");
+        await Expect(page.Locator("#offline")).ToBeVisibleAsync();
 
-        Assert.Equal("second", (string)(await page.EvaluateAsync(
-            "[...document.querySelectorAll('input:checked')].map(box => box.value).join()"))!);
+        await Expect(page.GetByLabel("Compare second")).ToBeCheckedAsync();
+        await Expect(page.GetByLabel("Compare first")).Not.ToBeCheckedAsync();
     }
 
     [Fact]

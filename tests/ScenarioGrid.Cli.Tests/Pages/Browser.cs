@@ -1,0 +1,101 @@
+using System.Collections.Concurrent;
+using Microsoft.Playwright;
+
+namespace ScenarioGrid.Cli.Tests.Pages;
+
+/// <summary>The installed Chromium, driven by Playwright. It records the errors and requests of its pages.</summary>
+/// <remarks>A test that starts one must be skippable and carry <c>[Trait("Length", "Long")]</c>.</remarks>
+internal sealed class Browser : IAsyncDisposable
+{
+    // This only guards against a hung browser. It is long enough for the largest report on a heavily loaded machine.
+    private const float TimeoutMilliseconds = 120_000;
+
+    private static readonly string? ExecutablePath = FindExecutable();
+
+    private readonly IPlaywright _playwright;
+    private readonly IBrowser _browser;
+    private readonly ConcurrentQueue<string> _errors = new();
+    private readonly ConcurrentQueue<string> _requests = new();
+
+    private Browser(IPlaywright playwright, IBrowser browser)
+    {
+        _playwright = playwright;
+        _browser = browser;
+    }
+
+    /// <summary>Uncaught exceptions and console messages, which include content security policy violations.</summary>
+    public IReadOnlyCollection<string> Errors => _errors;
+
+    /// <summary>The URL of every request.</summary>
+    public IReadOnlyCollection<string> Requests => _requests;
+
+    /// <summary>Starts a headless Chromium, or skips the test if none is installed.</summary>
+    public static async Task<Browser> StartAsync()
+    {
+        Skip.If(ExecutablePath is null, "Chromium is not installed.");
+        Assertions.SetDefaultExpectTimeout(TimeoutMilliseconds);
+        var playwright = await Playwright.CreateAsync();
+        try
+        {
+            var browser = await playwright.Chromium.LaunchAsync(new()
+            {
+                ExecutablePath = ExecutablePath,
+                Args =
+                [
+                    "--disable-background-networking", "--disable-component-update", "--disable-sync",
+                    "--disable-quic", "--disable-gpu",
+                ],
+            });
+            return new Browser(playwright, browser);
+        }
+        catch
+        {
+            playwright.Dispose();
+            throw;
+        }
+    }
+
+    /// <summary>Saves a screenshot for manual review if <c>SCENARIOGRID_PICTURES</c> is 1.</summary>
+    public static async Task SaveScreenshotAsync(IPage page, string name)
+    {
+        if (Environment.GetEnvironmentVariable("SCENARIOGRID_PICTURES") == "1")
+        {
+            // Hiding the caret would inject a style, which the content security policy forbids.
+            var file = Path.Combine(AppContext.BaseDirectory, "artifacts", name + ".png");
+            await page.ScreenshotAsync(new() { Path = file, FullPage = true, Caret = ScreenshotCaret.Initial });
+        }
+    }
+
+    /// <summary>Opens a page with its own cookies and storage, and waits until it has loaded.</summary>
+    public async Task<IPage> OpenAsync(Uri url, int width = 1280, ColorScheme scheme = ColorScheme.Light)
+    {
+        var page = await _browser.NewPageAsync(new()
+        {
+            ViewportSize = new() { Width = width, Height = 900 },
+            ColorScheme = scheme,
+        });
+        page.SetDefaultTimeout(TimeoutMilliseconds);
+        page.Console += (_, message) => _errors.Enqueue($"{message.Type}: {message.Text}");
+        page.PageError += (_, error) => _errors.Enqueue(error);
+        page.Request += (_, request) => _requests.Enqueue(request.Url);
+        await page.GotoAsync(url.AbsoluteUri);
+        return page;
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        using (_playwright)
+        {
+            await _browser.DisposeAsync();
+        }
+    }
+
+    private static string? FindExecutable()
+    {
+        string[] names = ["chromium", "chromium-browser", "google-chrome", "chrome"];
+        var folders = (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator);
+        return folders.SelectMany(folder => names.Select(name => Path.Combine(folder, name)))
+            .Append("/Applications/Google Chrome.app/Contents/MacOS/Google Chrome")
+            .FirstOrDefault(File.Exists);
+    }
+}
