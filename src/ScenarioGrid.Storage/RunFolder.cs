@@ -8,35 +8,65 @@ using ScenarioGrid.Kernel.Components;
 namespace ScenarioGrid.Storage;
 
 /// <summary>The folder of a run, which holds its inputs, manifest, results and reports.</summary>
-public sealed partial class RunFolder : IDisposable
+public sealed class RunFolder : IDisposable
 {
-    private readonly CellGrid _grid;
-    private readonly ResultTable _table;
-    private RunManifest _manifest;
-    private FileStream? _lock;
-    private string? _path;
+    /// <summary>
+    /// The number of cells in a shard. Each complete shard is stored as one Parquet file, called a part.
+    /// </summary>
+    public const int PartCells = 256;
 
-    private RunFolder(string? path, Campaign campaign, RunManifest manifest)
+    /// <summary>The number of cells above which results are not cached, but read one shard at a time.</summary>
+    public const long KeptCellsMost = 200_000;
+
+    private readonly string? _path;
+    private readonly ResultStore _store;
+    private RunLock? _lock;
+
+    private RunFolder(string? path, Campaign campaign, RunManifest manifest, long maxResultBytes = 0)
     {
         _path = path;
         Campaign = campaign;
-        _manifest = manifest;
-        _grid = new CellGrid(campaign.Sweep, campaign.Seed);
-        _table = new ResultTable(campaign, _grid);
-        _index = new ResultIndex(_grid.Count);
+        Manifest = manifest;
+        Grid = new CellGrid(campaign.Sweep, campaign.Seed);
+        _store = new ResultStore(path, manifest, campaign, Grid) { MaxBytes = maxResultBytes };
     }
 
     /// <summary>The path of the folder.</summary>
     /// <exception cref="InvalidOperationException">The run is in memory. See <see cref="FindFile"/>.</exception>
     public string FullPath => _path ?? throw new InvalidOperationException($"{Id} is in memory and has no folder");
 
-    public string Id => _manifest.Run;
+    /// <summary>The ID of the run.</summary>
+    public string Id => Manifest.Run;
 
+    /// <summary>The campaign that the run computes.</summary>
     public Campaign Campaign { get; }
 
-    public RunManifest Manifest => _manifest;
+    /// <summary>The manifest, as it was last read or saved.</summary>
+    public RunManifest Manifest { get; private set; }
 
-    public CellGrid Grid => _grid;
+    /// <summary>The cells of the campaign.</summary>
+    public CellGrid Grid { get; }
+
+    /// <summary>True if this instance holds the lock and may write the run.</summary>
+    public bool IsHolding => _lock is not null;
+
+    /// <summary>Whether the run exists only in memory. Such a run reads and writes no file.</summary>
+    public bool IsInMemory => _path is null;
+
+    /// <summary>The approximate memory that the results occupy, in bytes. Zero for a large run.</summary>
+    public long ResultBytes => _store.Bytes;
+
+    /// <summary>True if the run has too many cells to hold all results in memory.</summary>
+    public bool IsLarge => _store.IsLarge;
+
+    /// <summary>The number of cells with a result.</summary>
+    public long Count => _store.Count;
+
+    /// <summary>All results in cell order. For a large run, stream them with <see cref="Read"/> instead.</summary>
+    public IReadOnlyList<CellResult> Results => [.. Read()];
+
+    /// <summary>SHA-256 of the canonical results in cell order.</summary>
+    public string ResultHash => CellResult.Hash(Read());
 
     /// <summary>
     /// Creates a run folder atomically. Other processes never see it incomplete, and only one of several that request
@@ -56,17 +86,21 @@ public sealed partial class RunFolder : IDisposable
         var draft = Path.Combine(root, $".{Guid.NewGuid():N}.partial");
         var manifest = RunManifest.Create(id, campaign, blockPaths, nowUtc, origin);
         Directory.CreateDirectory(draft);
-        var folder = new RunFolder(draft, campaign, manifest);
+        RunLock? runLock = null;
         try
         {
             RunInputs.Write(draft, campaign);
-            folder.Lock();
-            folder.MoveTo(root, id);
-            return folder;
+            runLock = RunLock.Acquire(draft, manifest.Run);
+            var name = ClaimName(root, id, campaign.Name, candidate =>
+            {
+                WriteManifest(draft, manifest with { Run = candidate });
+                runLock.MoveFolder(Path.Combine(root, candidate));
+            });
+            return new RunFolder(Path.Combine(root, name), campaign, manifest with { Run = name }) { _lock = runLock };
         }
         catch
         {
-            folder.Dispose();
+            runLock?.Dispose();
             if (Directory.Exists(draft))
             {
                 Directory.Delete(draft, recursive: true);
@@ -75,6 +109,18 @@ public sealed partial class RunFolder : IDisposable
             throw;
         }
     }
+
+    /// <summary>Creates an in-memory run for results that a cluster has computed.</summary>
+    /// <param name="id">The ID of the campaign on the cluster.</param>
+    /// <param name="campaign">The campaign.</param>
+    /// <param name="blockPaths">The number of paths in a block.</param>
+    /// <param name="nowUtc">The current time.</param>
+    /// <param name="origin">The cluster that computes the results.</param>
+    /// <param name="maxResultBytes">The memory limit for the results of all cells, in bytes. As soon as the results
+    /// are projected to exceed it, the run drops them and counts as large (<see cref="IsLarge"/>).</param>
+    public static RunFolder CreateInMemory(
+        string id, Campaign campaign, int blockPaths, DateTime nowUtc, RunOrigin origin, long maxResultBytes) =>
+        new(null, campaign, RunManifest.Create(id, campaign, blockPaths, nowUtc, origin), maxResultBytes);
 
     /// <summary>Opens a folder.</summary>
     /// <param name="path">The folder.</param>
@@ -90,20 +136,76 @@ public sealed partial class RunFolder : IDisposable
         var campaign = RunInputs.Read(path, manifest.InputHash, catalog);
         RunCompatibility.CheckLayout(manifest, campaign);
         var folder = new RunFolder(path, campaign, manifest);
-        await folder.LoadAsync(repair);
+        await folder._store.LoadAsync(repair);
+        if (!folder.IsLarge)
+        {
+            folder.CheckAll(repair);
+        }
+
         return folder;
+    }
+
+    /// <summary>
+    /// Returns true if a process is computing the run. The operating system releases the lock when that process ends.
+    /// </summary>
+    public static bool IsHeld(string path) => RunLock.IsHeld(path);
+
+    /// <summary>Enumerates the results in cell order. A large run holds only one shard in memory at a time.</summary>
+    /// <exception cref="RunFolderException">A part is damaged.</exception>
+    public IEnumerable<CellResult> Read() => _store.Read();
+
+    /// <summary>
+    /// Returns true if every cell of a shard has a result without an error, so that none will be replaced.
+    /// </summary>
+    public bool IsSettled(int shard) => _store.IsSettled(shard);
+
+    /// <summary>
+    /// Stores results, replacing any earlier ones for the same cells. A shard's Parquet file is written when its last
+    /// result arrives.
+    /// </summary>
+    /// <exception cref="IOException">The disk is full. Results that were stored earlier remain intact.</exception>
+    public void Add(IReadOnlyList<CellResult> results) => _store.Add(results);
+
+    /// <summary>Returns the files of one of the run's tables, after verifying their checksums.</summary>
+    /// <exception cref="RunFolderException">A file is damaged.</exception>
+    public IReadOnlyList<string> Files(string table) => _store.GetVerifiedFiles(table);
+
+    /// <summary>Returns the full path of a file of the run, or null if the run has no such file.</summary>
+    /// <param name="relativePath">The path within the run's folder.</param>
+    public string? FindFile(string relativePath)
+    {
+        if (IsInMemory)
+        {
+            return null;
+        }
+
+        var path = Path.Combine(FullPath, relativePath);
+        return File.Exists(path) ? path : null;
+    }
+
+    /// <summary>Throws if the run is in memory and too large to hold its results.</summary>
+    /// <exception cref="RunFolderException">The run has dropped its results.</exception>
+    public void ThrowIfResultsWereDropped() => _store.ThrowIfResultsWereDropped();
+
+    /// <summary>Compares the hash of all results with the one recorded when the run completed.</summary>
+    /// <exception cref="RunFolderException">They differ.</exception>
+    public void CheckHash(string hash)
+    {
+        if (Manifest is { State: "completed", ResultHash: { } written } && written != hash)
+        {
+            throw _store.CreateDamageError(
+                FullPath, $"its results have the hash {hash[..16]}, but the manifest records {written}");
+        }
     }
 
     /// <summary>Locks the run, removes damaged results and records a new attempt in the manifest.</summary>
     /// <exception cref="RunFolderException">Another process computes this run right now.</exception>
     public void Resume(DateTime nowUtc)
     {
-        Lock();
-        _damaged.ToList().ForEach(shard => File.Delete(ShardFiles.GetPartPath(shard)));
-        _damaged.Clear();
-        WriteCompleteShards();
-        RunAttempt[] attempts = [.. _manifest.Attempts, RunAttempt.Start(nowUtc, Count)];
-        Save(_manifest with { State = "running", Status = null, Attempts = attempts });
+        _lock = RunLock.Acquire(FullPath, Id);
+        _store.Recover();
+        RunAttempt[] attempts = [.. Manifest.Attempts, RunAttempt.Start(nowUtc, Count)];
+        Save(Manifest with { State = "running", Status = null, Attempts = attempts });
     }
 
     /// <summary>Resumes the run, unless this instance already holds its lock.</summary>
@@ -122,24 +224,24 @@ public sealed partial class RunFolder : IDisposable
     /// <param name="disputedCells">The number of disputed cells; null keeps the number in the manifest.</param>
     public void End(string state, double seconds, long? disputedCells = null)
     {
-        var disputed = disputedCells ?? _manifest.Doubtful;
-        var summary = state == "completed" ? ResultSummary.Compute(Campaign, _grid, Read()) : null;
-        var last = _manifest.Attempts[^1] with
+        var disputed = disputedCells ?? Manifest.Doubtful;
+        var summary = state == "completed" ? ResultSummary.Compute(Campaign, Grid, Read()) : null;
+        var last = Manifest.Attempts[^1] with
         {
             Seconds = Math.Round(seconds, 3),
-            CellsComputed = Count - _manifest.Attempts[^1].CellsKnown,
+            CellsComputed = Count - Manifest.Attempts[^1].CellsKnown,
         };
-        Save(_manifest with
+        Save(Manifest with
         {
             State = state,
             Status = (summary?.Status ?? RunStatus.Incomplete).GivenProgress(summary is not null, disputed),
             ResultHash = summary?.Hash,
             Doubtful = disputed,
-            Attempts = [.. _manifest.Attempts.SkipLast(1), last],
+            Attempts = [.. Manifest.Attempts.SkipLast(1), last],
         });
-        if (state == "completed" && !IsInMemory && Directory.Exists(Path.Combine(FullPath, "journal")))
+        if (state == "completed")
         {
-            Directory.Delete(Path.Combine(FullPath, "journal"), recursive: true);
+            _store.DeleteJournals();
         }
     }
 
@@ -165,28 +267,24 @@ public sealed partial class RunFolder : IDisposable
     /// <summary>Computes the input hash of a campaign file: its SHA-256 in lower-case hexadecimal.</summary>
     public static string HashOf(byte[] text) => Convert.ToHexStringLower(SHA256.HashData(text));
 
+    /// <summary>Closes the run's files and releases its lock.</summary>
     public void Dispose()
     {
-        foreach (var (journal, _) in _open.Values)
-        {
-            journal.Dispose();
-        }
-
-        _open.Clear();
-        if (_lock is not null)
-        {
-            File.Delete(GetLockPath(FullPath));
-            _lock.Dispose();
-            _lock = null;
-        }
+        _store.Dispose();
+        _lock?.Dispose();
+        _lock = null;
     }
 
-    /// <summary>Renames the draft folder. An existing run folder is never empty, so moving onto it fails.</summary>
-    private void MoveTo(string root, string? id)
+    /// <summary>Moves a draft folder to the requested name or to the first free one, and returns that name.</summary>
+    /// <param name="root">The folder that contains the runs.</param>
+    /// <param name="id">The requested name, or null for the campaign's name with the next free number.</param>
+    /// <param name="campaignName">The name of the campaign.</param>
+    /// <param name="moveDraft">Moves the draft. A run folder is never empty, so moving onto one fails.</param>
+    private static string ClaimName(string root, string? id, string campaignName, Action<string> moveDraft)
     {
         for (var number = 1; ; number++)
         {
-            var name = id ?? SafeName.AppendNumber(Campaign.Name, number);
+            var name = id ?? SafeName.AppendNumber(campaignName, number);
             var path = Path.Combine(root, name);
             if (id is null && Directory.Exists(path))
             {
@@ -195,10 +293,8 @@ public sealed partial class RunFolder : IDisposable
 
             try
             {
-                Save(_manifest with { Run = name });
-                Directory.Move(FullPath, path);
-                _path = path;
-                return;
+                moveDraft(name);
+                return name;
             }
             catch (IOException) when (Directory.Exists(path) || File.Exists(path))
             {
@@ -211,12 +307,34 @@ public sealed partial class RunFolder : IDisposable
         }
     }
 
+    private static void WriteManifest(string folder, RunManifest manifest) =>
+        AtomicFile.Write(Path.Combine(folder, "manifest.json"), stream => stream.Write(manifest.ToBytes()));
+
+    /// <summary>
+    /// Verifies the hash of all results. A mismatch does not show which results are wrong, so a repair discards all of
+    /// them.
+    /// </summary>
+    private void CheckAll(bool repair)
+    {
+        try
+        {
+            CheckHash(ResultHash);
+        }
+        catch (RunFolderException) when (repair)
+        {
+            if (Count == Grid.Count)
+            {
+                _store.MarkAllDamaged();
+            }
+        }
+    }
+
     private void Save(RunManifest manifest)
     {
-        _manifest = manifest;
+        Manifest = manifest;
         if (!IsInMemory)
         {
-            AtomicFile.Write(Path.Combine(FullPath, "manifest.json"), s => s.Write(manifest.ToBytes()));
+            WriteManifest(FullPath, manifest);
         }
     }
 }

@@ -5,17 +5,23 @@ namespace ScenarioGrid.Storage;
 /// <param name="shards">The number of shards of the run.</param>
 internal sealed class ShardFiles(string runPath, int shards)
 {
+    /// <summary>The folder that contains the journals.</summary>
+    public string JournalFolder => Path.Combine(runPath, "journal");
+
+    /// <summary>The folder that contains the parts.</summary>
+    public string PartFolder => Path.Combine(runPath, "cells");
+
     /// <summary>Returns the path of a shard's journal.</summary>
-    public string GetJournalPath(int shard) => Path.Combine(runPath, "journal", $"shard-{shard}.journal");
+    public string GetJournalPath(int shard) => Path.Combine(JournalFolder, $"shard-{shard}.journal");
 
     /// <summary>Returns the path of a shard's part.</summary>
-    public string GetPartPath(int shard) => Path.Combine(runPath, "cells", $"part-{shard}.parquet");
+    public string GetPartPath(int shard) => Path.Combine(PartFolder, $"part-{shard}.parquet");
 
     /// <summary>Returns the shards that have a journal.</summary>
-    public IEnumerable<int> FindJournals() => FindShards("journal", "shard-", ".journal");
+    public IEnumerable<int> FindJournals() => FindShards(JournalFolder, "shard-", ".journal");
 
     /// <summary>Returns the shards that have a part.</summary>
-    public IEnumerable<int> FindParts() => FindShards("cells", "part-", ".parquet");
+    public IEnumerable<int> FindParts() => FindShards(PartFolder, "part-", ".parquet");
 
     /// <summary>Deletes a shard's journal if it exists.</summary>
     public void DeleteJournal(int shard)
@@ -28,8 +34,7 @@ internal sealed class ShardFiles(string runPath, int shards)
 
     private IEnumerable<int> FindShards(string folder, string prefix, string suffix)
     {
-        var path = Path.Combine(runPath, folder);
-        foreach (var file in Directory.Exists(path) ? Directory.GetFiles(path, prefix + "*" + suffix) : [])
+        foreach (var file in Directory.Exists(folder) ? Directory.GetFiles(folder, prefix + "*" + suffix) : [])
         {
             if (int.TryParse(Path.GetFileName(file)[prefix.Length..^suffix.Length], out var shard) && shard < shards)
             {

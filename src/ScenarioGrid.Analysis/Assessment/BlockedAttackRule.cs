@@ -47,10 +47,12 @@ internal sealed class BlockedAttackRule : IFindingRule
 
         var current = context.Campaign.Current;
         var finding = new Finding(GetCode(obstacle), GetSeverity(obstacle)) { Subject = attack.Name, Cell = cell };
+        var cost = GetValue(cell, WellKnownNames.Ports.ExpectedCost, "p50");
+        var potentialGain = GetValue(cell, WellKnownNames.Ports.PotentialGain, "p50");
         return finding
             .With("attemptRate", attemptRate)
-            .With("cost", GetValue(cell, WellKnownNames.Ports.ExpectedCost, "p50"))
-            .With("potentialGain", GetValue(cell, WellKnownNames.Ports.PotentialGain, "p50"))
+            .With("cost", cost)
+            .With("potentialGain", potentialGain)
             .With("currentCost", GetValue(current, WellKnownNames.Ports.ExpectedCost, "p50"))
             .With("currentSuccessRate", GetValue(current, WellKnownNames.Ports.Success, "mean"));
     }

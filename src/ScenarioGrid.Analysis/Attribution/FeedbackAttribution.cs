@@ -50,10 +50,15 @@ public sealed record FeedbackAttribution(long Cell, string Instance, LoopEffect 
     }
 
     private static IEnumerable<LoopMeasures> FindLoops(Campaign campaign) =>
-        from instance in campaign.Instances
-        from loop in instance.Kind.Ports.Select(p => p.FeedbackLoop).OfType<(string Forced, string Loss)>().Distinct()
-        let forced = campaign.IndexOfMeasure($"{instance.Name}.{loop.Forced}")
-        select new LoopMeasures(instance.Name, forced, campaign.IndexOfMeasure($"{instance.Name}.{loop.Loss}"));
+        campaign.Instances.SelectMany(instance => FindLoops(campaign, instance));
+
+    private static IEnumerable<LoopMeasures> FindLoops(Campaign campaign, InstanceSpec instance)
+    {
+        int FindMeasure(string port) => campaign.IndexOfMeasure($"{instance.Name}.{port}");
+
+        var loops = instance.Kind.Ports.Select(p => p.FeedbackLoop).OfType<(string Forced, string Loss)>().Distinct();
+        return loops.Select(loop => new LoopMeasures(instance.Name, FindMeasure(loop.Forced), FindMeasure(loop.Loss)));
+    }
 
     private sealed record LoopMeasures(string Instance, int Forced, int Loss);
 }

@@ -36,8 +36,9 @@ public static class ReverseStressFindings
         double GetMean(StressEvaluation evaluation, int measure) =>
             evaluation.Result.At(measure, mean, campaign.Statistics.Count).Value;
 
-        return Enumerable.Range(0, campaign.Measures.Count)
-            .Where(measure => campaign.Measures[measure].Port.IsReserve && GetMean(baseCase, measure) > 0)
+        var reserves = Enumerable.Range(0, campaign.Measures.Count)
+            .Where(measure => campaign.Measures[measure].Port.IsReserve && GetMean(baseCase, measure) > 0);
+        return reserves
             .Select(measure => new DepletedReserve(measure, GetMean(stressed, measure) / GetMean(baseCase, measure)))
             .Where(reserve => reserve.RemainingShare < DepletedShare)
             .MinBy(reserve => reserve.RemainingShare);

@@ -242,7 +242,8 @@ public sealed record SensitivityAnalysis(
 
                 if (!groups.TryGetValue(group, out var cells))
                 {
-                    groups[group] = cells = [];
+                    cells = [];
+                    groups[group] = cells;
                 }
 
                 cells.Add(cell);

@@ -227,14 +227,18 @@ public static class HeatMapChart
         : [[Array.IndexOf(xs, slice.Level(pair.X)), Array.IndexOf(ys, slice.Level(pair.Y))]];
 
     /// <summary>Creates the labels of the named cells.</summary>
-    private static object[] Named(ReportData data, Slice slice, (int X, int Y) pair, int[] xs, int[] ys) =>
-    [
-        .. from named in slice.Named(pair.X, pair.Y)
-           let x = Array.IndexOf(xs, data.Outcome.Grid.Level(named.Cell, pair.X))
-           let y = Array.IndexOf(ys, data.Outcome.Grid.Level(named.Cell, pair.Y))
-           where x >= 0 && y >= 0
-           select new { name = named.Name, value = new[] { x, y } },
-    ];
+    private static object[] Named(ReportData data, Slice slice, (int X, int Y) pair, int[] xs, int[] ys)
+    {
+        var grid = data.Outcome.Grid;
+        var namedCells = slice.Named(pair.X, pair.Y);
+        var labels =
+            from named in namedCells
+            let x = Array.IndexOf(xs, grid.Level(named.Cell, pair.X))
+            let y = Array.IndexOf(ys, grid.Level(named.Cell, pair.Y))
+            where x >= 0 && y >= 0
+            select new { name = named.Name, value = new[] { x, y } };
+        return [.. labels];
+    }
 
     private static string Short(double value) => QuantityFormat.Number(value);
 

@@ -74,19 +74,28 @@ public static class ResponseChart
     }
 
     /// <summary>Creates vertical lines at the chosen cell and at the named cells.</summary>
-    private static object Marks(ReportData data, Slice slice) => new
+    private static object Marks(ReportData data, Slice slice)
     {
-        silent = true,
-        symbol = "none",
-        lineStyle = new { color = Parts.Color("choice"), type = "dashed" },
-        label = new { color = Parts.Color("choice"), formatter = "\u25c6" },
-        data = slice.Named(0).Where(n => n.Cell != data.Recommendation?.Cell.Index).Select(n => (object)new
+        int GetPosition(int level) => Array.IndexOf(slice.Levels(0), level);
+
+        var namedCells = slice.Named(0).Where(named => named.Cell != data.Recommendation?.Cell.Index);
+        var namedLines = namedCells.Select(named => new
         {
-            xAxis = Array.IndexOf(slice.Levels(0), data.Outcome.Grid.Level(n.Cell, 0)),
+            xAxis = GetPosition(data.Outcome.Grid.Level(named.Cell, 0)),
             lineStyle = new { color = Parts.Color("muted") },
-            label = new { color = Parts.Color("ink"), formatter = n.Name },
-        }).Concat(slice.IsChosen ? [new { xAxis = Array.IndexOf(slice.Levels(0), slice.Level(0)) }] : []).ToArray(),
-    };
+            label = new { color = Parts.Color("ink"), formatter = named.Name },
+        });
+        object[] chosenLines = slice.IsChosen ? [new { xAxis = GetPosition(slice.Level(0)) }] : [];
+        object[] lines = [.. namedLines, .. chosenLines];
+        return new
+        {
+            silent = true,
+            symbol = "none",
+            lineStyle = new { color = Parts.Color("choice"), type = "dashed" },
+            label = new { color = Parts.Color("choice"), formatter = "\u25c6" },
+            data = lines,
+        };
+    }
 
     private static object LinePatch(ReportData data, Slice slice, Response response)
     {

@@ -25,8 +25,8 @@ public static class VerdictChart
             return null;
         }
 
-        var settings = cells.Settings.Index().Where(s => s.Item.Labels is not null)
-            .Where(s => data.Axes[s.Index].IsSwept)
+        var swept = cells.Settings.Index().Where(s => s.Item.Labels is not null && data.Axes[s.Index].IsSwept);
+        var settings = swept
             .Select(s => (Axis: s.Index, s.Item.Name, Labels: Swept(data, s.Index, s.Item.Labels!))).ToList();
         if (settings.Count == 0)
         {
@@ -78,9 +78,9 @@ public static class VerdictChart
 
     private static object Patch(ReportData data, int axis, IReadOnlyList<string> levels)
     {
-        var counts = data.Cells.Where(c => c.IsSwept || axis < 0)
-            .Select(c => (axis < 0 ? levels[0] : data.Label(axis, c.Settings[axis]), c.Verdict))
-            .Concat(Named(data)).GroupBy(c => c).ToDictionary(g => g.Key, g => g.Count());
+        var verdicts = data.Cells.Where(c => c.IsSwept || axis < 0)
+            .Select(c => (axis < 0 ? levels[0] : data.Label(axis, c.Settings[axis]), c.Verdict));
+        var counts = verdicts.Concat(Named(data)).CountBy(verdict => verdict).ToDictionary();
         string[] labels = [.. levels, .. Named(data).Select(n => n.Name)];
         return new
         {

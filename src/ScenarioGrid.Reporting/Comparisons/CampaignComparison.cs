@@ -47,8 +47,12 @@ public static class CampaignComparison
         return settings;
     }
 
-    private static string FormatLevels(Axis axis) => axis.Levels <= MaxLevelsListed
-        ? string.Join(", ", Enumerable.Range(0, axis.Levels).Select(l => axis.Label(axis.Value(l))))
-        : FormattableString.Invariant(
-            $"{axis.Label(axis.Value(0))} to {axis.Label(axis.Value(axis.Levels - 1))} in {axis.Levels} steps");
+    private static string FormatLevels(Axis axis)
+    {
+        string FormatLevel(int level) => axis.Label(axis.Value(level));
+
+        return axis.Levels <= MaxLevelsListed
+            ? string.Join(", ", Enumerable.Range(0, axis.Levels).Select(FormatLevel))
+            : FormattableString.Invariant($"{FormatLevel(0)} to {FormatLevel(axis.Levels - 1)} in {axis.Levels} steps");
+    }
 }

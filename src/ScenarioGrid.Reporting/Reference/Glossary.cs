@@ -19,8 +19,10 @@ public sealed class Glossary(ComponentCatalog catalog)
     /// <summary>All top-level names that have a page.</summary>
     public IEnumerable<string> Names => catalog.Components.Keys.Concat(catalog.Shocks.Keys)
         .Concat(CrisisLibrary.All.Select(c => c.Name)).Concat(StatisticCatalog.Names)
-        .Concat(Units.Select(GetName)).Concat(Units.SelectMany(u => u.Suffixes.Select(a => a.Suffix)))
-        .Distinct().Order(StringComparer.Ordinal);
+        .Concat(UnitNames).Distinct().Order(StringComparer.Ordinal);
+
+    private static IEnumerable<string> UnitNames =>
+        Units.Select(GetName).Concat(Units.SelectMany(u => u.Suffixes.Select(a => a.Suffix)));
 
     /// <summary>Returns the page for a name, or null if there is none.</summary>
     public Explanation? Find(string name)

@@ -39,7 +39,8 @@ internal static class BlockedAttackText
             $"the settings of {FollowSlots(campaign, attack, WellKnownNames.Slots.Target)} put its goal out of reach",
         FindingCode.AttackHiddenByArbitrage =>
             "arbitrage restores the price within the tick, so no block records the manipulated price. Set "
-            + $"{FollowSlots(campaign, attack, WellKnownNames.Slots.Target, WellKnownNames.Slots.Venue)}.arbitrageTiming: next-tick to test it",
+            + FollowSlots(campaign, attack, WellKnownNames.Slots.Target, WellKnownNames.Slots.Venue)
+            + ".arbitrageTiming: next-tick to test it",
         FindingCode.AttackExceedsHorizon => "the scenario ends before the attack does. Set a longer horizon to test it",
         FindingCode.AttackWithoutOpportunity => "the opportunity that it waits for did not arise",
         _ => null,
@@ -48,12 +49,12 @@ internal static class BlockedAttackText
     private static string DescribeOverBudget(InstanceSpec attack, Finding finding)
     {
         var remedy = attack.HasDefaultBudget
-    ? $"Set {attack.Name}.budget to the capital that you assume an attacker has"
-    : $"Raise {attack.Name}.budget to test it";
-return HasStakes(finding)
-    ? $"it would cost {FormatCost(finding)} and gain {FormatGain(finding)}, but it needs more capital than "
-        + $"its budget. {remedy}"
-    : $"it needs more capital than its budget. {remedy}";
+            ? $"Set {attack.Name}.budget to the capital that you assume an attacker has"
+            : $"Raise {attack.Name}.budget to test it";
+        return HasStakes(finding)
+            ? $"it would cost {FormatCost(finding)} and gain {FormatGain(finding)}, but it needs more capital than "
+                + $"its budget. {remedy}"
+            : $"it needs more capital than its budget. {remedy}";
     }
 
     private static string DescribeUnprofitable(InstanceSpec attack, Finding finding)

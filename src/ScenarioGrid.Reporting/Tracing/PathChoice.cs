@@ -1,5 +1,5 @@
 using System.Globalization;
-using ScenarioGrid.Analysis.Attribution;
+using ScenarioGrid.Analysis.Tracing;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 
@@ -56,8 +56,8 @@ public sealed record PathChoice(int Path, string Why = "", string? Note = null)
 
         try
         {
-            return SelectByRank(plan.Campaign, text,
-                known ?? PathTrace.ComputeValues(plan, cell, maxPaths)[plan.Campaign.Objectives[0].Measure]);
+            var rank = text == Worst ? PathRank.Worst : PathRank.Median;
+            return Describe(plan.Campaign, text, RankedPath.Find(plan, cell, rank, known, maxPaths));
         }
         catch (ScenarioFaultException fault)
         {
@@ -66,21 +66,20 @@ public sealed record PathChoice(int Path, string Why = "", string? Note = null)
         }
     }
 
-    private static PathChoice SelectByRank(Campaign campaign, string text, double[] values)
+    private static PathChoice Describe(Campaign campaign, string text, RankedPath ranked)
     {
         var objective = campaign.Objectives[0];
-        var path = text == Worst ? PathRanking.FindWorst(objective, values) : PathRanking.FindMedian(objective, values);
         var measure = campaign.Measures[objective.Measure].Name;
         var label = MeasureLabels.Get(campaign, objective.Measure)
-            + (values.Length < campaign.Paths
+            + (ranked.PathCount < campaign.Paths
                 ? $" (a subset of the {campaign.Paths} paths; the trace command uses all of them)" : "");
-        var reason = Array.TrueForAll(values, v => v.Equals(values[path]))
-            ? $": all {values.Length} have the same {label}"
-            : $": the {text} of {values.Length} by {label}";
+        var reason = ranked.AreAllEqual
+            ? $": all {ranked.PathCount} have the same {label}"
+            : $": the {text} of {ranked.PathCount} by {label}";
         return new PathChoice(
-            path,
+            ranked.Path,
             reason,
             string.Create(CultureInfo.InvariantCulture,
-                $"{text} of {values.Length} paths by {measure}: path {path} with {values[path]:R}"));
+                $"{text} of {ranked.PathCount} paths by {measure}: path {ranked.Path} with {ranked.Value:R}"));
     }
 }

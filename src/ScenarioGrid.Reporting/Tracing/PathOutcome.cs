@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Tracing;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
@@ -7,16 +8,12 @@ namespace ScenarioGrid.Reporting.Tracing;
 /// <summary>Describes the values that the measures of the objectives and limits have on one path.</summary>
 internal static class PathOutcome
 {
-    /// <summary>Returns the indices of the measures of the objectives, then those of the limits.</summary>
-    public static IEnumerable<int> Judged(Campaign campaign) => campaign.Objectives.Select(o => o.Measure)
-        .Concat(campaign.Limits.Select(t => t.Measure)).Distinct();
-
     /// <summary>Returns one line per measure that has a limit, and one line for all other measures.</summary>
     /// <param name="campaign">The campaign.</param>
     /// <param name="measures">The value of every measure on the path.</param>
-    public static IEnumerable<string> Lines(Campaign campaign, double[] measures)
+    public static IEnumerable<string> Lines(Campaign campaign, IReadOnlyList<double> measures)
     {
-        var lines = Judged(campaign).ToLookup(
+        var lines = PathRecording.GetAssessedMeasures(campaign).ToLookup(
             m => campaign.Limits.Any(t => t.Measure == m && IsOfValues(t)), m => Text(campaign, m, measures[m]));
         return lines[false].Any() ? lines[true].Append(string.Join("; ", lines[false])) : lines[true];
     }

@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Analysis.Tracing;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Components;
@@ -89,7 +90,7 @@ public sealed class PathSeries
         var campaign = folder.Campaign;
         var known = PathTable.Ranking(folder, cell);
         var paths = (int)Math.Min(campaign.Paths, MaxPathTicks / campaign.Ticks);
-        if (paths < Math.Min(campaign.Paths, PathTrace.BlockPaths))
+        if (paths < Math.Min(campaign.Paths, PathRecording.SimulatedPaths))
         {
             throw new RunFolderException("this would take too long for a page; "
                 + $"use: scenariogrid trace {folder.Id} --cell {cell} --path {path}");
@@ -127,9 +128,9 @@ public sealed class PathSeries
     private static int[] SelectSampleTicks(int ticks, IEnumerable<double?> events)
     {
         var spacing = (ticks + MaxSamples - 1) / MaxSamples;
-        return [.. Enumerable.Range(1, (ticks - 1) / spacing).Select(i => i * spacing)
-            .Concat(events.OfType<double>().Select(e => Math.Clamp((int)Math.Ceiling(e), 1, ticks)))
-            .Append(1).Append(ticks).Distinct().Order()];
+        var evenTicks = Enumerable.Range(1, (ticks - 1) / spacing).Select(i => i * spacing);
+        var eventTicks = events.OfType<double>().Select(e => Math.Clamp((int)Math.Ceiling(e), 1, ticks));
+        return [.. evenTicks.Concat(eventTicks).Append(1).Append(ticks).Distinct().Order()];
     }
 
     /// <summary>Merges intervals whose gap is too short to be visible.</summary>

@@ -1,4 +1,5 @@
 using System.Globalization;
+using ScenarioGrid.Analysis.Tracing;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Components;
@@ -26,7 +27,6 @@ public sealed class PathTimeline
     /// <summary>Smallest loss that is listed, in USD.</summary>
     private const double MinLoss = 1;
 
-    private const string Price = WellKnownNames.Ports.Price;
     private const string Profit = WellKnownNames.Ports.Profit;
     private const string IsUp = WellKnownNames.Ports.IsUp;
     private const string ShareOfTime = "share of time ";
@@ -35,15 +35,16 @@ public sealed class PathTimeline
     private readonly Campaign _campaign;
     private readonly long _cell;
     private readonly int _path;
-    private readonly List<Source> _sources;
+    private readonly PathRecording _recording;
 
-    private PathTimeline(ScenarioPlan plan, long cell, int path)
+    private PathTimeline(ScenarioPlan plan, long cell, int path, PathRecording recording)
     {
         _plan = plan;
         _campaign = plan.Campaign;
         _cell = cell;
         _path = path;
-        _sources = [.. _campaign.Instances.SelectMany(CreateSources)];
+        _recording = recording;
+        Told = BuildEntries();
     }
 
     /// <summary>The priority of an event when there are too many to list, highest first.</summary>
@@ -65,24 +66,25 @@ public sealed class PathTimeline
     }
 
     /// <summary>The entries of the timeline.</summary>
-    public IReadOnlyList<StoryLine> Told { get; private set; } = [];
+    public IReadOnlyList<StoryLine> Told { get; }
 
     /// <summary>The market prices over time.</summary>
-    public IEnumerable<StoryTrack> Prices => GetTracks((i, p) => IsPrice(i, p));
+    public IEnumerable<StoryTrack> Prices => GetTracks(_recording.IsPrice);
 
     /// <summary>The losses over time.</summary>
     public IEnumerable<StoryTrack> Losses => GetTracks((_, p) => p.IsLoss);
 
     /// <summary>The intervals during which an instance was down, paused or under a shock.</summary>
     public IEnumerable<StoryState> States =>
-        from source in _sources
-        where source.Port.Kind == LaneKind.StressInput || (IsState(source.Port) && source.Track.IsBinary)
+        from source in _recording.Ports
+        where source.Port.Kind == LaneKind.StressInput
+            || (PathRecording.IsState(source.Port) && source.Track.IsBinary)
         let spans = source.Track.FindIntervals(v => v != GetNormalValue(source))
         where spans.Count > 0
         select new StoryState(source.Instance, State(source), IsClosed(source.Port), spans);
 
     /// <summary>The violated invariant that ended the path, or null.</summary>
-    public ScenarioFaultException? Fault { get; private set; }
+    public ScenarioFaultException? Fault => _recording.Fault;
 
     /// <summary>Replays a path and builds its timeline.</summary>
     /// <param name="plan">The plan of the campaign.</param>
@@ -92,61 +94,14 @@ public sealed class PathTimeline
     public static PathTimeline Of(ScenarioPlan plan, long cell, int path, CancellationToken stop = default)
     {
         ArgumentNullException.ThrowIfNull(plan);
-        var timeline = new PathTimeline(plan, cell, path);
-        double[]? measures = null;
-        try
-        {
-            measures = PathTrace.Replay(plan, cell, path, (instances, lane, _) =>
-            {
-                stop.ThrowIfCancellationRequested();
-                timeline._sources.ForEach(s => s.Track.Add(instances[s.Instance].Lanes[s.Index][0].Span[lane]));
-            });
-        }
-        catch (ScenarioFaultException fault)
-        {
-            timeline.Fault = fault;
-        }
-
-        timeline.BuildEntries(measures);
-        return timeline;
+        return new PathTimeline(plan, cell, path, PathRecording.Record(plan, cell, path, stop));
     }
 
-    private IEnumerable<Source> CreateSources(InstanceSpec spec, int instance)
-    {
-        var component = spec.Kind.Create(spec.Values);
-        foreach (var (index, port) in spec.Kind.Ports.Index().Where(p => p.Item is { IsList: false, Rows: 1 }))
-        {
-            var isWritten = port.Kind is LaneKind.Output or LaneKind.Push;
-            if (port.Kind == LaneKind.StressInput || (isWritten && IsRelevant(instance, port)))
-            {
-                var track = new PathTrack(_campaign.Ticks, port.Aggregation == Aggregation.Total);
-                yield return new Source(instance, index, port, ((Lane)port.Read(component)).Initial, track);
-            }
-        }
-    }
-
-    private bool IsRelevant(int instance, PortInfo port) => port.IsLossOrForcedTransfer || port.IsEvent || IsState(port)
-        || IsPrice(instance, port) || (port.Name == Profit && _campaign.Instances[instance].Kind.IsAttack)
-        || PathOutcome.Judged(_campaign).SelectMany(m => _campaign.Measures[m].GetMeasuredTerms(m))
-            .Any(m => IsMeasured(m, instance, port));
-
-    /// <summary>Returns true if a measure refers to this port in this cell.</summary>
-    private bool IsMeasured(int measure, int instance, PortInfo port) => _campaign.Measures[measure] is
-        { Terms.Count: 0 } spec && spec.Port.Name == port.Name
-        && _plan.WiringVariants.ResolveMeasure(spec, _plan.Cells.Settings(_cell)).Instance == instance;
-
-    private bool IsPrice(int instance, PortInfo port) =>
-        port.Name == Price && _campaign.Instances[instance].Kind.Stage == Stage.Market;
-
-    private static bool IsState(PortInfo port) => port is { Low: 0, High: 1, MeanOver: null }
-        && port.Unit.IsCompatibleWith(Fraction.Info)
-        && (port.Aggregation == Aggregation.Mean || port.Name == IsUp);
-
-    private void BuildEntries(double[]? measures)
+    private List<StoryLine> BuildEntries()
     {
         var stress = PathStress.Of(_plan, _cell, _path).Where(s => s.Onset < SimulatedSeconds)
             .Select(s => new PathEvent(s.Onset, [], $"stress begins: {s.Text}", Rank.Stress, 1));
-        var merged = MergeStates(stress.Concat(_sources.SelectMany(FindEvents)));
+        var merged = MergeStates(stress.Concat(_recording.Ports.SelectMany(FindEvents)));
         var selected = merged.OrderBy(h => h.Rank).ThenByDescending(h => h.Weight).Take(HappeningsMax);
         var entries = selected.OrderBy(h => h.Seconds).ThenByDescending(h => h.Rank == Rank.Stress)
             .Select(h => new StoryLine(h.Seconds, Clock(h.Seconds), h.Describe()))
@@ -161,9 +116,9 @@ public sealed class PathTimeline
             entries.Add(new StoryLine(null, "", $"{merged.Count - HappeningsMax} smaller events are omitted"));
         }
 
-        entries.AddRange((measures is null ? [] : PathOutcome.Lines(_campaign, measures))
+        entries.AddRange((_recording.Measures is { } measures ? PathOutcome.Lines(_campaign, measures) : [])
             .Select((text, i) => new StoryLine(null, i == 0 ? "end" : "", text)));
-        Told = entries;
+        return entries;
     }
 
     /// <summary>Merges the events of instances that enter the same state within one tick of each other.</summary>
@@ -189,22 +144,22 @@ public sealed class PathTimeline
     }
 
     /// <summary>The simulated time in seconds, which is less than the horizon after a fault.</summary>
-    private double SimulatedSeconds => Seconds(Fault is { TickIndex: >= 0 and var last } ? last + 1 : _campaign.Ticks);
+    private double SimulatedSeconds => Seconds(_recording.SimulatedTicks);
 
-    private IEnumerable<PathEvent> FindEvents(Source source) => source.Port switch
+    private IEnumerable<PathEvent> FindEvents(RecordedPort source) => source.Port switch
     {
         { Kind: LaneKind.StressInput } => [],
-        var port when IsPrice(source.Instance, port) => FindPriceMove(source),
+        var port when _recording.IsPrice(source.Instance, port) => FindPriceMove(source),
         _ when _campaign.Instances[source.Instance].Kind.IsAttack => FindAttack(source),
         { IsEvent: true } => FindOccurrence(source),
         { IsLossOrForcedTransfer: true } or { Aggregation: Aggregation.Total or Aggregation.Final } => FindGrowth(
             source),
-        var port when IsState(port) && source.Track.IsBinary => FindIntervals(
+        var port when PathRecording.IsState(port) && source.Track.IsBinary => FindIntervals(
             source, v => v != GetNormalValue(source), State(source)),
         _ => FindViolations(source),
     };
 
-    private IEnumerable<PathEvent> FindPriceMove(Source source)
+    private IEnumerable<PathEvent> FindPriceMove(RecordedPort source)
     {
         var (before, after, from, until) = source.Track.FindLargestMove();
         var change = after / before - 1;
@@ -218,7 +173,7 @@ public sealed class PathTimeline
     }
 
     /// <summary>Finds the start of an attack and its final profit or loss.</summary>
-    private IEnumerable<PathEvent> FindAttack(Source source)
+    private IEnumerable<PathEvent> FindAttack(RecordedPort source)
     {
         if (source.Port.Name != WellKnownNames.Ports.Attempted || source.Track.FindIntervals(
             v => v > 0) is not [var (from, _), ..])
@@ -227,8 +182,8 @@ public sealed class PathTimeline
         }
 
         var result = "";
-        if (_sources.Find(t => t.Instance == source.Instance && t.Port.Name == Profit) is { } profit
-            && profit.Track.FindGrowth() is { Amount: not 0 } growth)
+        var profit = _recording.Ports.FirstOrDefault(p => p.Instance == source.Instance && p.Port.Name == Profit);
+        if (profit?.Track.FindGrowth() is { Amount: not 0 } growth)
         {
             result = $"; by {Clock(Seconds(growth.Until))} it has {(growth.Amount > 0 ? "won" : "lost")} "
                 + Text(Math.Abs(growth.Amount), profit);
@@ -238,7 +193,7 @@ public sealed class PathTimeline
             Seconds(from), [], $"attack '{Name(source)}' begins{result}", Rank.Loss, double.MaxValue);
     }
 
-    private IEnumerable<PathEvent> FindOccurrence(Source source) =>
+    private IEnumerable<PathEvent> FindOccurrence(RecordedPort source) =>
         source.Track.FindIntervals(v => v > 0).Take(1).Select(s =>
         new PathEvent(Seconds(s.From), [Name(source)], source.Port.DisplayName, Rank.Loss, double.MaxValue));
 
@@ -246,7 +201,7 @@ public sealed class PathTimeline
     /// Finds a loss, or a flow that is concentrated in a quarter of the horizon. Continuous flows appear only in the
     /// final results.
     /// </summary>
-    private IEnumerable<PathEvent> FindGrowth(Source source)
+    private IEnumerable<PathEvent> FindGrowth(RecordedPort source)
     {
         var (amount, from, until) = source.Track.FindGrowth();
         if (source.Port.IsLossOrForcedTransfer
@@ -259,7 +214,7 @@ public sealed class PathTimeline
     }
 
     /// <summary>Finds the intervals during which a measure was beyond its limit.</summary>
-    private IEnumerable<PathEvent> FindViolations(Source source)
+    private IEnumerable<PathEvent> FindViolations(RecordedPort source)
     {
         string Describe(LimitSpec limit) =>
             $"{source.Port.DisplayName} {(limit.Sign[0] == '<' ? "above" : "below")} {Text(limit.Limit, source)}";
@@ -269,7 +224,7 @@ public sealed class PathTimeline
             .SelectMany(t => FindIntervals(source, v => !PathOutcome.Keeps(t, v), Describe(t)));
     }
 
-    private IEnumerable<PathEvent> FindIntervals(Source source, Func<double, bool> predicate, string state)
+    private IEnumerable<PathEvent> FindIntervals(RecordedPort source, Func<double, bool> predicate, string state)
     {
         var spans = source.Track.FindIntervals(predicate);
         PathEvent At(int from, int ticks, string how) => new(Seconds(from), [Name(source)], $"{state} {how}",
@@ -285,10 +240,10 @@ public sealed class PathTimeline
             $"{spans.Count} times, {Time((int)all)} in all, most of it by {Clock(Seconds(until))}"))];
     }
 
-    private bool AppliesTo(LimitSpec limit, Source source) =>
-        IsMeasured(limit.Measure, source.Instance, source.Port);
+    private bool AppliesTo(LimitSpec limit, RecordedPort source) =>
+        _recording.IsMeasured(limit.Measure, source.Instance, source.Port);
 
-    private IEnumerable<StoryTrack> GetTracks(Func<int, PortInfo, bool> predicate) => _sources
+    private IEnumerable<StoryTrack> GetTracks(Func<int, PortInfo, bool> predicate) => _recording.Ports
         .Where(s => predicate(s.Instance, s.Port)).Select(s => new StoryTrack(s.Instance, s.Port, s.Track));
 
     /// <summary>
@@ -296,10 +251,10 @@ public sealed class PathTimeline
     /// </summary>
     private static bool IsClosed(PortInfo port) => port.Unit.IsCompatibleWith(Fraction.Info);
 
-    private static double GetNormalValue(Source source) => source.Port.Name == IsUp ? 1 : source.Neutral;
+    private static double GetNormalValue(RecordedPort source) => source.Port.Name == IsUp ? 1 : source.Initial;
 
     /// <summary>Returns the label of a port's abnormal state, such as "paused" for "share of time paused".</summary>
-    private string State(Source source)
+    private string State(RecordedPort source)
     {
         if (source.Port.Kind == LaneKind.StressInput)
         {
@@ -318,9 +273,9 @@ public sealed class PathTimeline
         return GetNormalValue(source) > 0 ? $"not {words}" : words;
     }
 
-    private string Name(Source source) => _campaign.Instances[source.Instance].Name;
+    private string Name(RecordedPort source) => _campaign.Instances[source.Instance].Name;
 
-    private static string Text(double value, Source source) => QuantityFormatter.Text(value, source.Port.Unit);
+    private static string Text(double value, RecordedPort source) => QuantityFormatter.Text(value, source.Port.Unit);
 
     private double Seconds(int ticks) => ticks * _campaign.TickSeconds;
 
@@ -333,9 +288,6 @@ public sealed class PathTimeline
             (horizon >= 86_400 ? @"d\d\ " : "") + (horizon < 7200 ? @"hh\:mm\:ss" : @"hh\:mm"),
             CultureInfo.InvariantCulture);
     }
-
-    /// <summary>A port whose values are recorded.</summary>
-    private sealed record Source(int Instance, int Index, PortInfo Port, double Neutral, PathTrack Track);
 
     /// <summary>An event. For a change of state, the weight is the duration in seconds.</summary>
     private sealed record PathEvent(

@@ -1,0 +1,123 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
+
+namespace ScenarioGrid.Analysis.Tracing;
+
+/// <summary>The values that were recorded while one path of a cell was replayed.</summary>
+/// <remarks>
+/// The recording covers stress inputs, losses, event indicators, states, market prices, the profits of attacks, and the
+/// measures of the objectives and limits.
+/// </remarks>
+public sealed class PathRecording
+{
+    /// <summary>The number of paths that are simulated to replay one of them.</summary>
+    public const int SimulatedPaths = PathTrace.BlockPaths;
+
+    private readonly ScenarioPlan _plan;
+    private readonly Campaign _campaign;
+    private readonly long _cell;
+    private readonly List<RecordedPort> _ports;
+
+    private PathRecording(ScenarioPlan plan, long cell)
+    {
+        _plan = plan;
+        _campaign = plan.Campaign;
+        _cell = cell;
+        _ports = [.. _campaign.Instances.SelectMany(SelectPorts)];
+    }
+
+    /// <summary>The recorded ports, in the order of their instances.</summary>
+    public IReadOnlyList<RecordedPort> Ports => _ports;
+
+    /// <summary>The final value of every measure, or null if a fault ended the path.</summary>
+    public IReadOnlyList<double>? Measures { get; private set; }
+
+    /// <summary>The violated invariant that ended the path, or null.</summary>
+    public ScenarioFaultException? Fault { get; private set; }
+
+    /// <summary>The number of simulated ticks, which can be less than the horizon after a fault.</summary>
+    public int SimulatedTicks => Fault is { TickIndex: >= 0 and var last } ? last + 1 : _campaign.Ticks;
+
+    /// <summary>Replays a path and records its values.</summary>
+    /// <param name="plan">The plan of the campaign.</param>
+    /// <param name="cell">The number of the cell.</param>
+    /// <param name="path">The number of the path.</param>
+    /// <param name="stop">Cancels the replay.</param>
+    public static PathRecording Record(ScenarioPlan plan, long cell, int path, CancellationToken stop = default)
+    {
+        ArgumentNullException.ThrowIfNull(plan);
+        var recording = new PathRecording(plan, cell);
+        try
+        {
+            recording.Measures = PathTrace.Replay(plan, cell, path, (instances, lane, _) =>
+            {
+                stop.ThrowIfCancellationRequested();
+                foreach (var port in recording._ports)
+                {
+                    port.Track.Add(instances[port.Instance].Lanes[port.Index][0].Span[lane]);
+                }
+            });
+        }
+        catch (ScenarioFaultException fault)
+        {
+            recording.Fault = fault;
+        }
+
+        return recording;
+    }
+
+    /// <summary>Returns the indices of the measures of the objectives, then those of the limits.</summary>
+    public static IEnumerable<int> GetAssessedMeasures(Campaign campaign) =>
+        campaign.Objectives.Select(o => o.Measure).Concat(campaign.Limits.Select(l => l.Measure)).Distinct();
+
+    /// <summary>Returns true if a port holds the degree, from 0 to 1, to which an instance is in a state.</summary>
+    public static bool IsState(PortInfo port) => port is { Low: 0, High: 1, MeanOver: null }
+        && port.Unit.IsCompatibleWith(Fraction.Info)
+        && (port.Aggregation == Aggregation.Mean || port.Name == WellKnownNames.Ports.IsUp);
+
+    /// <summary>Returns true if a port of an instance is a market price.</summary>
+    public bool IsPrice(int instance, PortInfo port) =>
+        port.Name == WellKnownNames.Ports.Price && _campaign.Instances[instance].Kind.Stage == Stage.Market;
+
+    /// <summary>Returns true if a measure refers to a port of an instance in this cell.</summary>
+    public bool IsMeasured(int measure, int instance, PortInfo port) => _campaign.Measures[measure] is
+        { Terms.Count: 0 } spec && spec.Port.Name == port.Name
+        && _plan.WiringVariants.ResolveMeasure(spec, _plan.Cells.Settings(_cell)).Instance == instance;
+
+    private IEnumerable<RecordedPort> SelectPorts(InstanceSpec spec, int instance)
+    {
+        var component = spec.Kind.Create(spec.Values);
+        foreach (var (index, port) in spec.Kind.Ports.Index().Where(p => p.Item is { IsList: false, Rows: 1 }))
+        {
+            var isWritten = port.Kind is LaneKind.Output or LaneKind.Push;
+            if (port.Kind == LaneKind.StressInput || (isWritten && IsRelevant(instance, port)))
+            {
+                var track = new PathTrack(_campaign.Ticks, port.Aggregation == Aggregation.Total);
+                yield return new RecordedPort(instance, index, port, ((Lane)port.Read(component)).Initial, track);
+            }
+        }
+    }
+
+    private bool IsRelevant(int instance, PortInfo port)
+    {
+        var isAttackProfit = port.Name == WellKnownNames.Ports.Profit && _campaign.Instances[instance].Kind.IsAttack;
+        if (port.IsLossOrForcedTransfer || port.IsEvent || IsState(port) || IsPrice(instance, port) || isAttackProfit)
+        {
+            return true;
+        }
+
+        return GetAssessedMeasures(_campaign)
+            .SelectMany(measure => _campaign.Measures[measure].GetMeasuredTerms(measure))
+            .Any(term => IsMeasured(term, instance, port));
+    }
+}
+
+/// <summary>The values of one port of an instance over a path.</summary>
+/// <param name="Instance">The index of the instance.</param>
+/// <param name="Index">The index of the port among those of the instance.</param>
+/// <param name="Port">The port.</param>
+/// <param name="Initial">The value of the port before the first tick.</param>
+/// <param name="Track">The recorded values.</param>
+public sealed record RecordedPort(int Instance, int Index, PortInfo Port, double Initial, PathTrack Track);
