@@ -46,7 +46,7 @@ internal sealed class ResultStore : IDisposable
     private string RunPath =>
         _runPath ?? throw new InvalidOperationException($"{_runId} is in memory and has no folder");
 
-    private int Shards => (int)((_cells + RunFolder.PartCells - 1) / RunFolder.PartCells);
+    private int Shards => (int)((_cells + RunFolder.CellsPerShard - 1) / RunFolder.CellsPerShard);
 
     private ShardFiles ShardFiles => new(RunPath, Shards);
 
@@ -130,7 +130,7 @@ internal sealed class ResultStore : IDisposable
             return;
         }
 
-        foreach (var shard in results.GroupBy(r => (int)(r.Cell / RunFolder.PartCells)))
+        foreach (var shard in results.GroupBy(r => (int)(r.Cell / RunFolder.CellsPerShard)))
         {
             Add(shard.Key, shard);
         }
@@ -297,7 +297,7 @@ internal sealed class ResultStore : IDisposable
         return results;
     }
 
-    private static long GetFirstCell(int shard) => (long)shard * RunFolder.PartCells;
+    private static long GetFirstCell(int shard) => (long)shard * RunFolder.CellsPerShard;
 
     /// <summary>Writes the Parquet files of shards that were completed just before the process ended.</summary>
     private void WriteCompleteShards()
@@ -313,7 +313,7 @@ internal sealed class ResultStore : IDisposable
         }
     }
 
-    private int CountCells(int shard) => (int)Math.Min(RunFolder.PartCells, _cells - GetFirstCell(shard));
+    private int CountCells(int shard) => (int)Math.Min(RunFolder.CellsPerShard, _cells - GetFirstCell(shard));
 
     private void WritePart(int shard, IEnumerable<CellResult> results)
     {

@@ -13,10 +13,10 @@ public sealed class RunFolder : IDisposable
     /// <summary>
     /// The number of cells in a shard. Each complete shard is stored as one Parquet file, called a part.
     /// </summary>
-    public const int PartCells = 256;
+    public const int CellsPerShard = 256;
 
     /// <summary>The number of cells above which results are not cached, but read one shard at a time.</summary>
-    public const long KeptCellsMost = 200_000;
+    public const long MaxCellsInMemory = 200_000;
 
     private readonly string? _path;
     private readonly ResultStore _store;
@@ -48,7 +48,7 @@ public sealed class RunFolder : IDisposable
     public CellGrid Grid { get; }
 
     /// <summary>True if this instance holds the lock and may write the run.</summary>
-    public bool IsHolding => _lock is not null;
+    public bool HasLock => _lock is not null;
 
     /// <summary>Whether the run exists only in memory. Such a run reads and writes no file.</summary>
     public bool IsInMemory => _path is null;
@@ -148,7 +148,7 @@ public sealed class RunFolder : IDisposable
     /// <summary>
     /// Returns true if a process is computing the run. The operating system releases the lock when that process ends.
     /// </summary>
-    public static bool IsHeld(string path) => RunLock.IsHeld(path);
+    public static bool IsLocked(string path) => RunLock.IsHeld(path);
 
     /// <summary>Enumerates the results in cell order. A large run holds only one shard in memory at a time.</summary>
     /// <exception cref="RunFolderException">A part is damaged.</exception>

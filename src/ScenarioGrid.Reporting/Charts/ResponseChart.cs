@@ -91,8 +91,8 @@ internal static class ResponseChart
         {
             silent = true,
             symbol = "none",
-            lineStyle = new { color = Parts.Color("choice"), type = "dashed" },
-            label = new { color = Parts.Color("choice"), formatter = "\u25c6" },
+            lineStyle = new { color = ChartOptions.Color("choice"), type = "dashed" },
+            label = new { color = ChartOptions.Color("choice"), formatter = "\u25c6" },
             data = lines,
         };
     }

@@ -14,7 +14,7 @@ internal static class PathOutcome
     public static IEnumerable<string> GetLines(Campaign campaign, IReadOnlyList<double> measures)
     {
         var lines = PathRecording.GetAssessedMeasures(campaign).ToLookup(
-            m => campaign.Limits.Any(t => t.Measure == m && IsOfValues(t)), m => Text(campaign, m, measures[m]));
+            m => campaign.Limits.Any(t => t.Measure == m && AppliesToValues(t)), m => Text(campaign, m, measures[m]));
         return lines[false].Any() ? lines[true].Append(string.Join("; ", lines[false])) : lines[true];
     }
 

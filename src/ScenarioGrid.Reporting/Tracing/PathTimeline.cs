@@ -44,7 +44,7 @@ public sealed class PathTimeline
         _cell = cell;
         _path = path;
         _recording = recording;
-        Told = BuildEntries();
+        Entries = BuildEntries();
     }
 
     /// <summary>The priority of an event when there are too many to list, highest first.</summary>
@@ -97,7 +97,7 @@ public sealed class PathTimeline
         return new PathTimeline(plan, cell, path, PathRecording.Record(plan, cell, path, stop));
     }
 
-    private List<StoryLine> BuildEntries()
+    private List<TimelineEntry> BuildEntries()
     {
         var stress = PathStress.Describe(_plan, _cell, _path).Where(s => s.Onset < SimulatedSeconds)
             .Select(s => new PathEvent(s.Onset, [], $"stress begins: {s.Text}", Rank.Stress, 1));
@@ -116,8 +116,8 @@ public sealed class PathTimeline
             entries.Add(new TimelineEntry(null, "", $"{merged.Count - MaxEvents} smaller events are omitted"));
         }
 
-        entries.AddRange((_recording.Measures is { } measures ? PathOutcome.Lines(_campaign, measures) : [])
-            .Select((text, i) => new StoryLine(null, i == 0 ? "end" : "", text)));
+        entries.AddRange((_recording.Measures is { } measures ? PathOutcome.GetLines(_campaign, measures) : [])
+            .Select((text, i) => new TimelineEntry(null, i == 0 ? "end" : "", text)));
         return entries;
     }
 

@@ -44,7 +44,7 @@ public sealed class RunStatusView(RunListItem run, DateTime nowUtc)
     public string Caveat => run switch
     {
         { State: "broken" } => run.Verdict,
-        { DisputedCells: > 0 } => $"Do not act on this run: {VerdictText.DescribeDispute(run.Doubtful)}. "
+        { DisputedCells: > 0 } => $"Do not act on this run: {VerdictText.DescribeDispute(run.DisputedCells)}. "
             + $"Start a third silo, then run: scenariogrid retry {run.Id}",
         { Cells: > RunFolder.MaxCellsInMemory } =>
             $"The run is too large for a report. Query it with: scenariogrid query {run.Id} \"select ...\"",
