@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text.RegularExpressions;
 using ScenarioGrid.Cli;
+using ScenarioGrid.Cli.Arguments;
 
 namespace ScenarioGrid.Conventions.Tests;
 
@@ -10,6 +11,9 @@ public partial class ReadmeTests
 {
     private static readonly string[] DotnetSubcommands =
         ["build", "test", "run", "restore", "publish", "format", "pack", "tool"];
+
+    /// <summary>Prefixes of the paths that commands create, which are not in the repository.</summary>
+    private static readonly string[] GeneratedPaths = ["runs", "artifacts/", "bin/", "campaign.yaml"];
 
     private static readonly string[] Suffixes = [".yaml", ".csproj", ".sln", ".cs", ".md", ".txt", ".sh"];
 
@@ -71,14 +75,15 @@ public partial class ReadmeTests
             yield return $"no dotnet subcommand '{words[1]}'";
         }
 
-        if (subcommand is not null && !CommandList.All().Any(c => c.Name == subcommand))
+        var commands = CommandList.CreateGroups().SelectMany(group => group.Commands).ToList();
+        if (subcommand is not null && !commands.Any(c => c.Name == subcommand))
         {
             yield return $"no subcommand '{subcommand}'";
         }
         else if (arguments.Length > 0)
         {
-            var root = new RootCommand();
-            CommandList.All().ToList().ForEach(root.Subcommands.Add);
+            var root = new RootCommand { PluginOption.Create() };
+            commands.ForEach(root.Subcommands.Add);
             foreach (var error in root.Parse(arguments).Errors.Take(1))
             {
                 yield return error.Message;
@@ -95,10 +100,9 @@ public partial class ReadmeTests
     [GeneratedRegex(@"(?:\\.|[^ ])+")]
     private static partial Regex Word();
 
-    /// <summary>Returns true for a path that must exist. The commands create run folders and packages.</summary>
+    /// <summary>Returns true for a path that must exist.</summary>
     private static bool IsFile(string word) => !word.StartsWith('-')
-        && !word.StartsWith("runs", StringComparison.Ordinal)
-        && !word.StartsWith("artifacts/", StringComparison.Ordinal)
+        && !GeneratedPaths.Any(prefix => word.StartsWith(prefix, StringComparison.Ordinal))
         && !word.Contains("://", StringComparison.Ordinal)
         && (word.Contains('/', StringComparison.Ordinal)
             || Suffixes.Any(s => word.EndsWith(s, StringComparison.Ordinal)));
