@@ -21,6 +21,9 @@ public sealed record RemoteCluster(ICampaignService Service, Caller Caller, stri
 {
     /// <summary>The client for this cluster and caller.</summary>
     public CampaignClient Client => new(Service, Caller, Address);
+
+    /// <summary>Returns the origin of the results of one of the cluster's campaigns.</summary>
+    public RunOrigin GetOrigin(CampaignStatus status) => new(Address, status.Engine, status.Layout);
 }
 
 /// <summary>Writes the report of a run whose results are complete and verified.</summary>
@@ -50,7 +53,8 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
     /// <param name="id">The campaign's id, which is also the name of the folder.</param>
     /// <param name="root">The folder that contains all runs.</param>
     /// <exception cref="RunFolderException">
-    /// The folder belongs to a different campaign, or the id is not a valid folder name.
+    /// The folder belongs to a different campaign, the id is not a valid folder name, or the results have a layout
+    /// that this process cannot read.
     /// </exception>
     public static async Task<RunFolder> OpenAsync(RemoteCluster cluster, string id, string root)
     {
@@ -62,6 +66,7 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
         var submission = await cluster.Service.GetSubmissionAsync(id, cluster.Caller);
         var text = Encoding.UTF8.GetBytes(submission.Text);
         var status = await cluster.Client.GetStatusAsync(id);
+        var origin = cluster.GetOrigin(status);
         var path = Path.Combine(root, id);
         if (Directory.Exists(path))
         {
@@ -78,12 +83,12 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
                     + $"{cluster.Address} by {status.Engine}; move it away, or name another folder with --runs");
             }
 
+            origin.CheckLayout(id, existing.Campaign);
             return existing;
         }
 
         var campaign = await ReadCampaignAsync(cluster, status, submission.Text);
-        return RunFolder.Create(root, id, campaign, submission.BlockPaths, DateTime.UtcNow,
-            new RunOrigin(cluster.Address, status.Engine));
+        return RunFolder.Create(root, id, campaign, submission.BlockPaths, DateTime.UtcNow, origin);
     }
 
     /// <summary>Opens the run folder of a campaign and downloads all results that the cluster currently has.</summary>
@@ -134,6 +139,7 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
     /// <param name="maxResultBytes">The memory limit for the results, in bytes. A run above it has no results.</param>
     /// <param name="stop">Cancels the transfer.</param>
     /// <exception cref="GridException">The results are damaged or differ from the cluster's hash.</exception>
+    /// <exception cref="RunFolderException">The results have a layout that this process cannot read.</exception>
     public static async Task<RunFolder> FetchIntoMemoryAsync(
         RemoteCluster cluster, CampaignStatus status, RunFolder? earlier, long maxResultBytes, CancellationToken stop)
     {
@@ -144,7 +150,7 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
 
         var submission = await cluster.Service.GetSubmissionAsync(status.Campaign, cluster.Caller);
         var campaign = earlier?.Campaign ?? await ReadCampaignAsync(cluster, status, submission.Text);
-        var origin = new RunOrigin(cluster.Address, status.Engine);
+        var origin = cluster.GetOrigin(status);
         var folder = RunFolder.CreateInMemory(
             status.Campaign, campaign, submission.BlockPaths, DateTime.UtcNow, origin, maxResultBytes);
         folder.Add(earlier?.Results ?? []);

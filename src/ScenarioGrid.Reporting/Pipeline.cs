@@ -1,6 +1,7 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formats;
@@ -52,7 +53,7 @@ public static class Pipeline
         var missingFeedback = storedFeedback is null ? feedbackCells : [];
         var reruns = withSeries ? DiagnosticReruns.Of(plan, frontier, missingFeedback) : DiagnosticResults.None;
         var provenance = new Provenance(
-            folder.Id, folder.Manifest.Engine, folder.Manifest.InputHash,
+            folder.Id, EngineVersion.Extract(folder.Manifest.Engine), folder.Manifest.InputHash,
             CellResult.Hash(results), folder.Manifest.Machine);
         return new RunOutcome(folder.Campaign, plan.Cells, results, frontier, reruns.Series, provenance)
         {

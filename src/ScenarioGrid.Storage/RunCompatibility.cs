@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using System.Text;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Plugins;
 using ScenarioGrid.Kernel.Components;
@@ -13,22 +11,6 @@ namespace ScenarioGrid.Storage;
 /// </remarks>
 internal static class RunCompatibility
 {
-    private const int LayoutDigits = 16;
-
-    /// <summary>Computes a hash of the names, units and order of the values in a campaign's results.</summary>
-    public static string ComputeLayout(Campaign campaign)
-    {
-        string[] lines =
-        [
-            .. campaign.Measures.Select(measure => $"{measure.Name} {measure.Port.Unit.Symbol}"),
-            .. campaign.Statistics,
-            .. campaign.StressCases.Axes.Select(axis => axis.Name),
-            .. campaign.StressCases.All.Select(stressCase => FormattableString.Invariant($"{stressCase.Uncertainty}")),
-        ];
-        var hash = SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', lines)));
-        return Convert.ToHexStringLower(hash)[..LayoutDigits];
-    }
-
     /// <summary>Returns the plug-ins to record for a new run, or null if its campaign uses none.</summary>
     /// <param name="campaign">The campaign.</param>
     /// <param name="origin">The cluster that computes the results, or null for this process.</param>
@@ -42,6 +24,22 @@ internal static class RunCompatibility
 
         RunPlugin[] used = [.. campaign.GetUsedPlugins().Select(p => new RunPlugin(p.Id.Name, p.Sha256, p.Id.Build))];
         return used.Length == 0 ? null : used;
+    }
+
+    /// <summary>Returns the layout hash to record for a new run.</summary>
+    /// <param name="id">The run's id.</param>
+    /// <param name="campaign">The campaign.</param>
+    /// <param name="origin">The cluster that computes the results, or null for this process.</param>
+    /// <exception cref="RunFolderException">The cluster's results have another layout.</exception>
+    public static string GetLayout(string id, Campaign campaign, RunOrigin? origin)
+    {
+        // The result of a search is assembled from its rounds, and each of those was checked when it was fetched.
+        if (origin is { CanBeFetched: true })
+        {
+            origin.CheckLayout(id, campaign);
+        }
+
+        return ResultLayout.ComputeHash(campaign);
     }
 
     /// <summary>Checks that every plug-in that a run uses is loaded, in any build.</summary>
@@ -60,7 +58,7 @@ internal static class RunCompatibility
     /// <exception cref="RunFolderException">The layout differs.</exception>
     public static void CheckLayout(RunManifest manifest, Campaign campaign)
     {
-        if (manifest.Layout is null || manifest.Layout == ComputeLayout(campaign))
+        if (manifest.Layout is null || manifest.Layout == ResultLayout.ComputeHash(campaign))
         {
             return;
         }

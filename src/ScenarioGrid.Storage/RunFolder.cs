@@ -78,7 +78,9 @@ public sealed class RunFolder : IDisposable
     /// <param name="blockPaths">The number of paths in a block.</param>
     /// <param name="nowUtc">The current time.</param>
     /// <param name="origin">The cluster that computes the results, or null for a local run.</param>
-    /// <exception cref="RunFolderException">The folder exists.</exception>
+    /// <exception cref="RunFolderException">
+    /// The folder exists, or this process cannot read the results of the cluster.
+    /// </exception>
     public static RunFolder Create(
         string root, string? id, Campaign campaign, int blockPaths, DateTime nowUtc, RunOrigin? origin = null)
     {

@@ -112,7 +112,7 @@ public sealed record RunManifest
         Campaign = campaign.Name,
         Engine = origin?.Engine ?? EngineVersion.Compute(campaign.Catalog),
         Plugins = RunCompatibility.GetPlugins(campaign, origin),
-        Layout = RunCompatibility.ComputeLayout(campaign),
+        Layout = RunCompatibility.GetLayout(id ?? campaign.Name, campaign, origin),
         Seed = campaign.Seed,
         Paths = campaign.Paths,
         Cells = new CellGrid(campaign.Sweep, campaign.Seed).Count,
@@ -136,12 +136,6 @@ public sealed record RunAttempt(string StartedUtc, double? Seconds, long CellsKn
     internal static RunAttempt Start(DateTime nowUtc, long cellsKnown) =>
         new(nowUtc.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture), null, cellsKnown, 0);
 }
-
-/// <summary>The origin of results that were fetched from a cluster.</summary>
-/// <param name="Cluster">Address of the cluster.</param>
-/// <param name="Engine">The engine version of the cluster.</param>
-/// <param name="CanBeFetched">False if the cluster has no campaign for the run, as for the result of a search.</param>
-public sealed record RunOrigin(string Cluster, string Engine, bool CanBeFetched = true);
 
 /// <summary>An error in a run folder. The message is one line that can be shown to the user.</summary>
 public sealed class RunFolderException(string message) : Exception(message);

@@ -8,6 +8,9 @@ namespace ScenarioGrid.Cli.Output;
 /// <summary>Prints the results of a model check: one model with its counterexamples, or a sweep as a table.</summary>
 public sealed class CheckPrinter(Terminal terminal, bool isJson)
 {
+    /// <summary>The label of the first step of a trace, which has no action.</summary>
+    private const string InitialStep = "initial state";
+
     private readonly List<Entry> _entries = [];
 
     /// <summary>The exit code for the verdict over all models.</summary>
@@ -91,7 +94,7 @@ public sealed class CheckPrinter(Terminal terminal, bool isJson)
                 .Select(i => variable.Format(model.Layout.GetValue(rule.Trace[step].State, variable.Name, i))));
 
         var rows = rule.Trace.Select((step, i) => (IReadOnlyList<StyledText>)
-            [FormattableString.Invariant($"{i + 1}"), step.Action ?? "begin", .. FormatValues(i)]);
+            [FormattableString.Invariant($"{i + 1}"), step.Action ?? InitialStep, .. FormatValues(i)]);
         terminal.Table(["step", "action", .. names], rows, keyColumns: 2);
     }
 
@@ -175,7 +178,7 @@ public sealed class CheckPrinter(Terminal terminal, bool isJson)
                 json.WriteString("notTested", reason);
             }
 
-            json.Strings("trace", rule.Trace.Select(s => s.Action ?? "begin"));
+            json.Strings("trace", rule.Trace.Select(s => s.Action ?? InitialStep));
             json.WriteEndObject();
         }
 

@@ -52,8 +52,8 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
     public string? Engine { get; private set; }
 
     /// <summary>Origin of a run that is assembled from the rounds; null for a search in this process.</summary>
-    public RunOrigin? Origin => Engine is not null && CreateOrigin(Engine) is { } origin
-        ? origin with { CanBeFetched = false }
+    public RunOrigin? Origin => Engine is not null && grid.Embedded is null
+        ? new RunOrigin(grid.Cluster.Address, Engine, Layout: null, CanBeFetched: false)
         : null;
 
     /// <summary>Runs a search, and runs it again if a cluster corrects results that the search has used.</summary>
@@ -152,9 +152,6 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
         return "search-" + RunFolder.HashOf(Encoding.UTF8.GetBytes(identity))[..16];
     }
 
-    private RunOrigin? CreateOrigin(string engine) =>
-        grid.Embedded is null ? new RunOrigin(grid.Cluster.Address, engine) : null;
-
     /// <summary>Opens the folder that an earlier attempt left, and returns true if its results can be used as they
     /// are.</summary>
     private async Task<bool> TryLoadAsync(string id)
@@ -203,17 +200,17 @@ public sealed class SearchRounds(SearchGrid grid, string root, int blockPaths, T
             await PluginSubmission.SubmitAsync(_client, submission, round);
         }
 
-        var engine = (await _client.GetStatusAsync(id)).Engine;
-        PinEngine(engine);
-        if (_folders.TryGetValue(id, out var earlier) && earlier.Manifest.Engine != engine)
+        var status = await _client.GetStatusAsync(id);
+        PinEngine(status.Engine);
+        if (_folders.TryGetValue(id, out var earlier) && earlier.Manifest.Engine != status.Engine)
         {
             DeleteFolder(id);
         }
 
         if (!_folders.ContainsKey(id))
         {
-            var folder = RunFolder.Create(_roundsPath, id, round, blockPaths, DateTime.UtcNow, CreateOrigin(engine));
-            _folders.Add(id, folder);
+            var origin = grid.Embedded is null ? grid.Cluster.GetOrigin(status) : null;
+            _folders.Add(id, RunFolder.Create(_roundsPath, id, round, blockPaths, DateTime.UtcNow, origin));
         }
     }
 

@@ -24,11 +24,14 @@ namespace ScenarioGrid.Client.Contracts;
 /// null.
 /// </param>
 /// <param name="Status">The verdict: pass, fail, undecided, not-tested, disputed, incomplete or no-limits.</param>
+/// <param name="Layout">
+/// Hash of the names and order of the values in each result. Null if an earlier version accepted the campaign.
+/// </param>
 public sealed record CampaignDocument(
     string Campaign, string Owner, CampaignState State, long Cells, long Done, long Failed,
     Dictionary<string, long> Counts, string? Reason, string? ResultHash, DateTimeOffset Submitted,
-    DateTimeOffset? Ended, string Engine, Priority Priority, long? Passing, long? Undecided, RunStatus Status)
-    : ApiDocument
+    DateTimeOffset? Ended, string Engine, Priority Priority, long? Passing, long? Undecided, RunStatus Status,
+    string? Layout = null) : ApiDocument
 {
     /// <summary>Creates the document for a status.</summary>
     public static CampaignDocument From(CampaignStatus status)
@@ -38,13 +41,13 @@ public sealed record CampaignDocument(
         return new(
             status.Campaign, status.Owner, status.State, status.Cells, status.Done, status.Failed, status.Counts,
             status.Reason, status.ResultHash, submitted, ended, status.Engine, status.Priority, status.Passing,
-            status.Undecided, status.Status);
+            status.Undecided, status.Status, status.Layout);
     }
 
     /// <summary>Converts the document back to a status.</summary>
     public CampaignStatus ToStatus() => new(
         Campaign, Owner, State, Cells, Done, Failed, Counts, Reason, ResultHash, Submitted.ToUnixTimeMilliseconds(),
-        Ended?.ToUnixTimeMilliseconds() ?? 0, Engine, Priority, Passing, Undecided, Status);
+        Ended?.ToUnixTimeMilliseconds() ?? 0, Engine, Priority, Passing, Undecided, Status, Layout);
 }
 
 /// <summary>A list of campaigns, newest first.</summary>

@@ -44,6 +44,9 @@ public enum CampaignState
 /// <param name="AuditedStatus">
 /// The status that the last audit derived from the results. Use <see cref="Status"/> for the verdict.
 /// </param>
+/// <param name="Layout">
+/// Hash of the names and order of the values in each result. Null if an earlier version accepted the campaign.
+/// </param>
 [GenerateSerializer]
 [Alias("ScenarioGrid.CampaignStatus")]
 [Immutable]
@@ -54,7 +57,7 @@ public sealed record CampaignStatus(
     [property: Id(8)] string? ResultHash, [property: Id(9)] long SubmittedMs, [property: Id(10)] long EndedMs,
     [property: Id(11)] string Engine, [property: Id(12)] Priority Priority,
     [property: Id(13)] long? Passing = null, [property: Id(14)] long? Undecided = null,
-    [property: Id(15)] RunStatus AuditedStatus = RunStatus.Incomplete)
+    [property: Id(15)] RunStatus AuditedStatus = RunStatus.Incomplete, [property: Id(16)] string? Layout = null)
 {
     /// <summary>The verdict of the campaign.</summary>
     public RunStatus Status => AuditedStatus.GivenProgress(State == CampaignState.Completed, Doubtful);

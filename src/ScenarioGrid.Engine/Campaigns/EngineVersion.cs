@@ -26,10 +26,16 @@ public static class EngineVersion
     /// <summary>Returns true if a version recorded in a run denotes the same engine as this process.</summary>
     /// <param name="recorded">An engine version, or a cluster's version, which appends a dot and a second hash.</param>
     /// <param name="catalog">The catalog of this process.</param>
-    public static bool Matches(string recorded, ComponentCatalog catalog)
+    public static bool Matches(string recorded, ComponentCatalog catalog) => Extract(recorded) == Compute(catalog);
+
+    /// <summary>Returns the engine version within a version that is recorded in a run.</summary>
+    /// <param name="recorded">An engine version, or a cluster's version, which appends a dot and a second hash.</param>
+    public static string Extract(string recorded)
     {
-        var current = Compute(catalog);
-        return recorded == current || recorded.StartsWith(current + ".", StringComparison.Ordinal);
+        // The release number and the names of plug-ins also contain dots, but only before the last '+' or '@'.
+        var lastHash = recorded.LastIndexOfAny(['+', '@']);
+        var dot = lastHash < 0 ? -1 : recorded.IndexOf('.', lastHash);
+        return dot < 0 ? recorded : recorded[..dot];
     }
 
     /// <summary>Returns the plug-ins that an engine version or a cluster's version names.</summary>

@@ -6,6 +6,7 @@ using ScenarioGrid.Grains.Execution;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Liveness;
 using ScenarioGrid.Grains.Scheduling;
+using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Grains.Gateway;
 
@@ -44,9 +45,10 @@ public sealed class CampaignService(
                 "RARE: a rare-event campaign cannot be partitioned across silos; submit it without --partitioned");
             var problem = WorkerMemory.CheckBudget(plan, heartbeat.WorkerBytes);
             Require(problem is null, problem!);
+            var layout = ResultLayout.ComputeHash(plan.Campaign);
             response = await GuardAsync(
                 () => campaigns.AcceptAsync(submission, plan.Campaign.Name, plan.Cells.Count, caller.Name,
-                heartbeat.Engine, CellSize.From(plan), content));
+                heartbeat.Engine, CellSize.From(plan), content, layout));
             plans.Add(response.Campaign, content, submission, plan);
         }
 

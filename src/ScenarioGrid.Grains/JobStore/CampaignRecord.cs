@@ -24,6 +24,9 @@ public sealed record CampaignRecord(
     /// <summary>Size of one cell. It is stored so that cells can be leased without parsing the campaign.</summary>
     public CellSize Size { get; init; }
 
+    /// <summary>Hash of the layout of the results. Null if an earlier version accepted the campaign.</summary>
+    public string? Layout { get; init; }
+
     /// <summary>Fraction of the cells that a second silo verifies by computing them again.</summary>
     [JsonPropertyName("CheckedShare")]
     public double VerifiedShare { get; init; }
@@ -83,7 +86,7 @@ public sealed record CampaignRecord(
         Id, Owner, State, Cells, counts.GetValueOrDefault(CounterNames.Done), counts.GetValueOrDefault(
             CounterNames.Failed),
         counts, Reason, ResultHash, SubmittedMs, EndedMs, Engine, Priority,
-        Passing, Undecided, AuditedStatus);
+        Passing, Undecided, AuditedStatus, Layout);
 }
 
 /// <summary>The resources that one cell needs.</summary>

@@ -37,10 +37,11 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
     /// <param name="engine">Version of the engine.</param>
     /// <param name="size">Size of one cell.</param>
     /// <param name="content">The result of <see cref="ComputeContentHash"/>, or null to compute it here.</param>
+    /// <param name="layout">Hash of the layout of the campaign's results.</param>
     /// <exception cref="GridException">CONFLICT, BUSY.</exception>
     public async Task<SubmitResponse> AcceptAsync(
         CampaignSubmission submission, string name, long cells, string owner, string engine, CellSize size = default,
-        string? content = null)
+        string? content = null, string? layout = null)
     {
         content ??= ComputeContentHash(submission, owner, engine);
         for (var tries = 0; tries < MaxTries; tries++)
@@ -73,6 +74,7 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
             var record = new CampaignRecord(id, owner, engine, cells, submission.Priority, content, now)
             {
                 Size = size,
+                Layout = layout,
 
                 // Several silos compute a partitioned cell, so a wrong result could not be attributed to one of them.
                 VerifiedShare = submission.Spread ? 0 : limits.VerifiedShare,

@@ -1,6 +1,7 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Charts;
 using ScenarioGrid.Reporting.Formatting;
@@ -60,8 +61,9 @@ internal sealed class ExplorerModel
     public static ReportData Summarise(RunFolder folder, IReadOnlyList<CellResult> results)
     {
         var manifest = folder.Manifest;
+        var engine = EngineVersion.Extract(manifest.Engine);
         var provenance = new Provenance(
-            folder.Id, manifest.Engine, manifest.InputHash, manifest.ResultHash ?? "", manifest.Machine);
+            folder.Id, engine, manifest.InputHash, manifest.ResultHash ?? "", manifest.Machine);
         var frontier = Frontier.Recommend(folder.Campaign, folder.Grid, results);
         return new ReportData(new RunOutcome(folder.Campaign, folder.Grid, [], frontier, [], provenance)
         {

@@ -36,6 +36,16 @@ public class CheckCommandTests
     }
 
     [Theory]
+    [InlineData("table")]
+    [InlineData("json")]
+    public async Task A_trace_starts_with_the_initial_state(string format)
+    {
+        var ended = await ConsoleRun.Of("model-check", CasePath("overflow"), "-o", format);
+
+        Assert.Contains("initial state", ended.Expect(ExitCode.Threshold).Out, StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("lending", "G=1", ExitCode.Threshold)]
     [InlineData("bridge", "C=2", ExitCode.Ok)]
     public async Task A_check_on_a_cluster_is_polled_until_it_ends_and_matches_the_local_result(

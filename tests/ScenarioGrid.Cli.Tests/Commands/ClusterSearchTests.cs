@@ -112,6 +112,20 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    public async Task A_search_stops_and_removes_its_round_if_the_results_have_another_layout()
+    {
+        _afterRound = (campaign, _) => campaign.Status = campaign.Status with { Layout = "0123456789abcdef" };
+
+        foreach (var ended in new[] { await BreakAsync(), await BalanceAsync() })
+        {
+            Assert.StartsWith("LAYOUT_CHANGED", ended.Expect(ExitCode.NotFound).ErrorLines[^1]);
+        }
+
+        Assert.DoesNotContain(nameof(Front.GetResultsAsync), Front.Calls);
+        Assert.Empty(Front.Campaigns);
+    }
+
+    [Fact]
     public async Task An_upgrade_between_rounds_stops_the_search_and_the_next_attempt_uses_only_the_new_engine()
     {
         _afterRound = (campaign, round) =>

@@ -7,6 +7,7 @@ using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.ModelChecking;
 using ScenarioGrid.Models;
+using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Tests.Connection;
 
@@ -204,7 +205,8 @@ internal sealed class FakeCampaign
             Submission = submission,
             Status = new CampaignStatus(submission.Id ?? "small-01", "ada", CampaignState.Running,
                 new CellGrid(campaign.Sweep, campaign.Seed).Count, 0, 0, new() { ["pathTicks"] = 0 }, null, null,
-                1_000, 0, ClusterVersion.Compute(BuiltInComponents.Catalog), Priority.Normal),
+                1_000, 0, ClusterVersion.Compute(BuiltInComponents.Catalog), Priority.Normal,
+                Layout: ResultLayout.ComputeHash(campaign)),
         };
         fake.Entries = shard => fake._entries.TryGetValue(shard, out var list) ? list : [];
         return fake;

@@ -16,6 +16,7 @@ using Orleans.Storage;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Redis;
+using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.Contracts;
 using ScenarioGrid.Grains.Gateway;
@@ -25,6 +26,7 @@ using ScenarioGrid.Silo.Hosting;
 using ScenarioGrid.Silo.Retention;
 using ScenarioGrid.Silo.Settings;
 using ScenarioGrid.Silo.Tests.Store;
+using ScenarioGrid.Storage;
 using ScenarioGrid.Web.Hosting;
 using StackExchange.Redis;
 
@@ -73,6 +75,7 @@ public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
             await second.GetStringAsync("/api/v1/campaigns/small"), ApiDocuments.Options)!;
         Assert.Equal((12, 12, 0), (status.Cells, status.Done, status.Failed));
         Assert.Equal(await ComputeEmbeddedHashAsync(), status.ResultHash);
+        Assert.Equal(ComputeLayout(), status.Layout);
         Assert.Equal(Text, await second.GetStringAsync("/api/v1/campaigns/small/campaign.yaml"));
         var page = ResultsWire.Read(await second.GetByteArrayAsync("/api/v1/campaigns/small/results?shard=0"));
         Assert.True(page.IsComplete);
@@ -99,7 +102,9 @@ public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
         var grains = host.Services.GetRequiredService<IGrainFactory>();
         var service = grains.GetGrain<ICampaignServiceGrain>(0);
         await service.SubmitAsync(new CampaignSubmission(Text, 64, Id: "inside"), Caller.Local);
-        Assert.Equal(12, (await service.GetStatusAsync("inside", Caller.Local)).Cells);
+        var status = await service.GetStatusAsync("inside", Caller.Local);
+        Assert.Equal(12, status.Cells);
+        Assert.Equal(ComputeLayout(), status.Layout);
         Assert.NotNull(await service.ListAsync(Caller.Local));
 
         RequestContext.Set("role", "operator");
@@ -181,6 +186,9 @@ public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
 
     private static async Task AssertForbiddenAsync(Func<Task> call) =>
         Assert.Equal(GridErrorCode.Forbidden, (await Assert.ThrowsAsync<GridException>(call)).Code);
+
+    private static string ComputeLayout() =>
+        ResultLayout.ComputeHash(CampaignLoader.Parse(Text, BuiltInComponents.Catalog));
 
     private static async Task<string?> ComputeEmbeddedHashAsync()
     {

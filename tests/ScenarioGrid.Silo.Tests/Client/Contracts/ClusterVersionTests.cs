@@ -45,6 +45,15 @@ public sealed class ClusterVersionTests
         Assert.False(EngineVersion.Matches("0.0.1+00000000.00000000", catalog));
     }
 
+    [Theory]
+    [InlineData("0.1.0+1a2b3c4d")]
+    [InlineData("0.1.0+1a2b3c4d,Acme.Vaults@9f86d081884c")]
+    public void The_engine_version_can_be_extracted_from_both_kinds_of_version(string engine)
+    {
+        Assert.Equal(engine, EngineVersion.Extract(engine));
+        Assert.Equal(engine, EngineVersion.Extract($"{engine}.00000000"));
+    }
+
     private static IEnumerable<string> GetNamesWithReferences(IEnumerable<Assembly> assemblies) => assemblies
         .SelectMany(assembly => assembly.GetReferencedAssemblies().Append(assembly.GetName()))
         .Select(name => name.Name!)

@@ -145,7 +145,7 @@ public sealed class FakeCampaignService : ICampaignService
 
     private CampaignStatus Status(string campaign, string owner) => new(
         campaign, owner, State, 36, Done, 0, new() { ["done"] = Done }, null, null, 1_767_225_600_000, 0, "0.1.0",
-        Priority.Normal);
+        Priority.Normal, Layout: "0123456789abcdef");
 
     private async Task EnsureVisibleAsync(string campaign, Caller caller)
     {

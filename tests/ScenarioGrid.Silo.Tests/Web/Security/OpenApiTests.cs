@@ -41,6 +41,18 @@ public class OpenApiTests
     }
 
     [Fact]
+    public async Task The_document_describes_the_layout_of_a_campaign_as_optional()
+    {
+        await using var server = await TestApiServer.StartAsync();
+        using var client = server.CreateClient(Role.Viewer);
+        using var document = JsonDocument.Parse(await client.GetStringAsync(OpenApi.Path));
+        var schemas = document.RootElement.GetProperty("components").GetProperty("schemas");
+        var campaign = schemas.GetProperty(nameof(CampaignDocument));
+        Assert.True(campaign.GetProperty("properties").TryGetProperty("layout", out _));
+        Assert.DoesNotContain("layout", campaign.GetProperty("required").EnumerateArray().Select(p => p.GetString()));
+    }
+
+    [Fact]
     public async Task The_document_describes_the_body_and_parameters_of_a_submission()
     {
         await using var server = await TestApiServer.StartAsync();
