@@ -20,15 +20,15 @@ public sealed class FetchedLayoutTests(SmallRun run) : IAsyncLifetime, IDisposab
 
     private CampaignStatus Status
     {
-        get => _cluster.Front[Id].Status;
-        set => _cluster.Front[Id].Status = value;
+        get => _cluster.Service[Id].Status;
+        set => _cluster.Service[Id].Status = value;
     }
 
     public async Task InitializeAsync()
     {
-        var small = await SmallCampaign.Of(run);
-        _cluster = await FakeCluster.Start();
-        _cluster.Front.Campaigns[Id] = FakeCampaign.Completed(small.Submission with { Id = Id }, small.Results);
+        var small = await SmallCampaign.ReadAsync(run);
+        _cluster = await FakeCluster.StartAsync();
+        _cluster.Service.Campaigns[Id] = FakeCampaign.Completed(small.Submission with { Id = Id }, small.Results);
     }
 
     public async Task DisposeAsync() => await _cluster.DisposeAsync();
@@ -45,7 +45,7 @@ public sealed class FetchedLayoutTests(SmallRun run) : IAsyncLifetime, IDisposab
 
         AssertRejected(await RunAsync(args));
 
-        Assert.DoesNotContain(nameof(ICampaignService.GetResultsAsync), _cluster.Front.Calls);
+        Assert.DoesNotContain(nameof(ICampaignService.GetResultsAsync), _cluster.Service.Calls);
         Assert.False(Directory.Exists(_runs[Id]));
     }
 
@@ -91,16 +91,16 @@ public sealed class FetchedLayoutTests(SmallRun run) : IAsyncLifetime, IDisposab
     public async Task The_pages_reject_another_layout()
     {
         Status = Status with { Layout = OtherLayout };
-        var runs = new ClusterRuns(_cluster.Front, BuiltInComponents.Catalog, _cluster.Address, TimeProvider.System);
+        var runs = new ClusterRuns(_cluster.Service, BuiltInComponents.Catalog, _cluster.Address, TimeProvider.System);
 
         var error = await Assert.ThrowsAsync<RunFolderException>(() => runs.OpenAsync(Id, Caller.Local, default));
 
         Assert.StartsWith("LAYOUT_CHANGED", error.Message);
     }
 
-    private static void AssertRejected(Ended ended) =>
+    private static void AssertRejected(CliResult ended) =>
         Assert.StartsWith("LAYOUT_CHANGED", Assert.Single(ended.Expect(ExitCode.NotFound).ErrorLines));
 
-    private Task<Ended> RunAsync(params string[] args) =>
-        ConsoleRun.Of([.. args, "--cluster", _cluster.Address, "--runs", _runs.Path]);
+    private Task<CliResult> RunAsync(params string[] args) =>
+        ConsoleRun.RunAsync([.. args, "--cluster", _cluster.Address, "--runs", _runs.Path]);
 }

@@ -40,9 +40,9 @@ public class ModelCheckCommandTests
     [InlineData("json")]
     public async Task A_trace_starts_with_the_initial_state(string format)
     {
-        var ended = await ConsoleRun.Of("model-check", CasePath("overflow"), "-o", format);
+        var ended = await ConsoleRun.RunAsync("model-check", CasePath("overflow"), "-o", format);
 
-        Assert.Contains("initial state", ended.Expect(ExitCode.Threshold).Out, StringComparison.Ordinal);
+        Assert.Contains("initial state", ended.Expect(ExitCode.LimitViolated).Out, StringComparison.Ordinal);
     }
 
     [Theory]
