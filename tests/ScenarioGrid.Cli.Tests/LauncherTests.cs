@@ -75,7 +75,9 @@ public sealed class LauncherTests : IDisposable
     /// <summary>Runs the script and returns its calls of <c>dotnet</c>.</summary>
     private async Task<string[]> LaunchAsync()
     {
-        using var child = CliProcess.StartShell($"cd {_root.Path}; unset DOTNET_TieredPGO; PATH=$PWD:$PATH bash ./scenariogrid");
-        return [.. (await child.WaitForExitAsync()).ErrorLines.Where(line => line.Contains("pgo=", StringComparison.Ordinal))];
+        using var child = CliProcess.StartShell(
+            $"cd {_root.Path}; unset DOTNET_TieredPGO; PATH=$PWD:$PATH bash ./scenariogrid");
+        return [.. (await child.WaitForExitAsync()).ErrorLines.Where(
+            line => line.Contains("pgo=", StringComparison.Ordinal))];
     }
 }

@@ -49,9 +49,12 @@ public class DocumentationTests
         .Select(p => $"P:{GetId(p.DeclaringType!)}.{p.Name}").Where(id => Summary(id).Length == 0));
 
     [Fact]
-    public void Every_choice_has_a_summary() => Violations.AssertNone(Kinds
-        .SelectMany(k => k.Parameters.Select(p => p.Property.PropertyType)).Where(t => t.IsEnum).Distinct()
-        .SelectMany(t => Enum.GetNames(t).Select(n => $"F:{GetId(t)}.{n}")).Where(id => Summary(id).Length == 0));
+    public void Every_choice_has_a_summary()
+    {
+        var enums = Kinds.SelectMany(k => k.Parameters).Select(p => p.Property.PropertyType).Where(t => t.IsEnum);
+        var choices = enums.Distinct().SelectMany(t => Enum.GetNames(t).Select(name => $"F:{GetId(t)}.{name}"));
+        Violations.AssertNone(choices.Where(id => Summary(id).Length == 0));
+    }
 
     private static IEnumerable<string> FindOmissions(ComponentKind kind)
     {

@@ -67,10 +67,10 @@ public partial class ReadmeTests
     {
         var words = Word().Matches(command).Select(w => w.Value).TakeWhile(w => w[0] != '>' && w != "|").ToArray();
         var separator = Array.IndexOf(words, "--");
-        var arguments = words[0] != "dotnet" ? words[1..] : separator >= 0 ? words[(separator + 1)..] : [];
+        var afterSeparator = separator >= 0 ? words[(separator + 1)..] : [];
+        var arguments = words[0] == "dotnet" ? afterSeparator : words[1..];
         var subcommand = arguments.FirstOrDefault(w => !w.StartsWith('-'));
-        if (words[0] == "dotnet" && words.Length > 1 && !words[1].StartsWith('-') && !DotnetSubcommands.Contains(
-            words[1]))
+        if (words is ["dotnet", var first, ..] && !first.StartsWith('-') && !DotnetSubcommands.Contains(first))
         {
             yield return $"no dotnet subcommand '{words[1]}'";
         }

@@ -38,11 +38,11 @@ public partial class ReferenceCaseTests
 
     [Fact]
     public void Every_listed_case_is_reproduced_by_its_kinds() => Violations.AssertNone(
-        from listing in Rows.SelectMany(row => row.Kinds, (row, kind) => (Row: row, Kind: kind)).GroupBy(l => l.Kind)
-        let code = FindCode(listing.Key)
-        from row in listing.Select(l => l.Row)
-        where !IsReproduced(row, code)
-        select $"{row.Id}: {listing.Key} does not reproduce it by '{row.ComputedBy}'");
+        from kind in Rows.SelectMany(row => row.Kinds).Distinct()
+        let code = FindCode(kind)
+        from row in Rows
+        where row.Kinds.Contains(kind) && !IsReproduced(row, code)
+        select $"{row.Id}: {kind} does not reproduce it by '{row.ComputedBy}'");
 
     [Theory]
     [InlineData("A1", "service-pool", "ConstantProduct.AmountOut")]

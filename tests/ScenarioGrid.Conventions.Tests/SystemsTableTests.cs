@@ -27,13 +27,13 @@ public partial class SystemsTableTests
         var catalog = BuiltInComponents.Catalog;
         using var schema = System.Text.Json.JsonDocument.Parse(Repository.Read("examples/scenariogrid.schema.json"));
         string[] keys = [.. schema.RootElement.GetProperty("properties").EnumerateObject().Select(p => p.Name)];
+        HashSet<string> known = [.. catalog.Components.Keys, .. catalog.Shocks.Keys, .. keys, "model-check"];
         var kinds = Rows().SelectMany(r => Quoted().Matches(r[2])).Select(m => m.Groups[1].Value)
-            .Where(k => !catalog.Components.ContainsKey(k) && !catalog.Shocks.ContainsKey(k)
-                && !keys.Contains(k) && !k.StartsWith("models/", StringComparison.Ordinal) && k != "check");
+            .Where(name => !known.Contains(name) && !name.StartsWith("models/", StringComparison.Ordinal));
         var measures = catalog.Components.Values.SelectMany(k => k.Ports.Where(p => p.Aggregation != Aggregation.None)
             .Select(p => p.Name)).ToHashSet(StringComparer.Ordinal);
         var unknown = Rows().SelectMany(r => Quoted().Matches(r[3])).Select(m => m.Groups[1].Value)
-            .Where(m => !measures.Contains(m) && !keys.Contains(m));
+            .Where(m => !measures.Contains(m) && !keys.Contains(m) && m != "totalCost");
         Violations.AssertNone(kinds.Concat(unknown));
     }
 

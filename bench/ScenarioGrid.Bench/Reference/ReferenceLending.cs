@@ -88,7 +88,9 @@ public sealed class ReferenceLending(ReferenceLending.Parameters p) : Component
             BadDebt[i] += Vec.Max(loss, Vec.Zero);
             if (p.SkipIdle && (OraclePrice[i] >= Trigger[i]).All)
             {
-                Sale[i] = SoldInsolvent[i] = Claimed[i] = Vec.Zero;
+                Sale[i] = Vec.Zero;
+        SoldInsolvent[i] = Vec.Zero;
+        Claimed[i] = Vec.Zero;
                 continue;
             }
 

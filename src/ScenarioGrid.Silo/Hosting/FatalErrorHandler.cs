@@ -1,4 +1,3 @@
-using Orleans.Runtime;
 using ScenarioGrid.Silo.Settings;
 
 namespace ScenarioGrid.Silo.Hosting;

@@ -1,7 +1,5 @@
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using Orleans;
-using Orleans.Runtime;
 using ScenarioGrid.Client.Redis;
 using ScenarioGrid.Grains.Liveness;
 using ScenarioGrid.Silo.Settings;

@@ -12,7 +12,8 @@ namespace ScenarioGrid.Silo.Hosting;
 /// <param name="redis">The connection of the job store.</param>
 /// <param name="time">The clock.</param>
 /// <param name="log">The logger.</param>
-internal sealed class RedisSafetyMonitor(IConnectionMultiplexer redis, TimeProvider time, ILogger<RedisSafetyMonitor> log)
+internal sealed class RedisSafetyMonitor(
+    IConnectionMultiplexer redis, TimeProvider time, ILogger<RedisSafetyMonitor> log)
     : BackgroundService
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);

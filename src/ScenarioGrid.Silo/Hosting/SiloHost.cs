@@ -8,8 +8,6 @@ using OpenTelemetry.Metrics;
 using OpenTelemetry.Resources;
 using Orleans.Configuration;
 using Orleans.Dashboard;
-using Orleans.Hosting;
-using Orleans.Runtime;
 using Orleans.Storage;
 using ScenarioGrid.Grains.Execution;
 using ScenarioGrid.Grains.Gateway;

@@ -1,6 +1,4 @@
 using Microsoft.Extensions.Logging;
-using Orleans;
-using Orleans.Runtime;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Grains.JobStore;
 

@@ -1,6 +1,5 @@
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using Orleans;
 using ScenarioGrid.Silo.Settings;
 
 namespace ScenarioGrid.Silo.Retention;

@@ -1,5 +1,3 @@
-using Orleans;
-
 namespace ScenarioGrid.Silo.Retention;
 
 /// <summary>The persistent state of the retention grain.</summary>

@@ -53,7 +53,8 @@ internal static class HttpSettingsReader
     }
 
     private static string[] ReadList(SettingSource source, Setting setting) =>
-        (source.GetText(setting) ?? "").Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+        (source.GetText(setting) ?? "").Split(
+            ',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
 
     private static IPNetwork ParseProxy(SettingSource source, string text)
     {
@@ -67,7 +68,8 @@ internal static class HttpSettingsReader
             return new IPNetwork(address, 8 * address.GetAddressBytes().Length);
         }
 
-        throw source.CreateError(Setting.TrustedProxies, $"'{text}' must be an IP address or a network such as 10.0.0.0/8");
+        throw source.CreateError(
+            Setting.TrustedProxies, $"'{text}' must be an IP address or a network such as 10.0.0.0/8");
     }
 
     private static IPAddress ParseAddress(SettingSource source, Uri uri)

@@ -1,6 +1,7 @@
 namespace ScenarioGrid.Silo.Settings;
 
 /// <summary>
-/// The exception for an invalid setting. The silo prints its message and exits with <see cref="SiloExitCode.Settings"/>.
+/// The exception for an invalid setting. The silo prints its message and exits with
+/// <see cref="SiloExitCode.Settings"/>.
 /// </summary>
 internal sealed class SettingException(string message) : Exception(message);

@@ -164,7 +164,8 @@ internal sealed record SiloSettings
             || port == 0)
         {
             // The message omits the value, because it may contain a password.
-            throw source.CreateError(Setting.Redis, "must be host:port; put the password in a file (redisPasswordFile)");
+            throw source.CreateError(
+                Setting.Redis, "must be host:port; put the password in a file (redisPasswordFile)");
         }
 
         return new(host, port);
@@ -177,7 +178,8 @@ internal sealed record SiloSettings
             throw source.CreateError(Setting.RedisPasswordFile, problem);
         }
 
-        return SecretFile.Read(file) is null ? throw source.CreateError(Setting.RedisPasswordFile, $"{file} is empty") : file;
+        return SecretFile.Read(file) is null
+            ? throw source.CreateError(Setting.RedisPasswordFile, $"{file} is empty") : file;
     }
 
     private static IPAddress ParseAddress(SettingSource source)

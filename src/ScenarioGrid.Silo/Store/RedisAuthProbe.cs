@@ -39,6 +39,7 @@ internal sealed class RedisAuthProbe(ConfigurationOptions options)
             probe = _probe;
         }
 
-        return await Task.WhenAny(probe, Task.Delay(ProbeTimeout)) == probe && await probe == RedisErrors.AuthenticationFailed;
+        return await Task.WhenAny(probe, Task.Delay(ProbeTimeout)) == probe
+            && await probe == RedisErrors.AuthenticationFailed;
     }
 }

@@ -169,7 +169,8 @@ internal sealed class RedisStore : IJobStore, IAsyncDisposable
         }
         catch (Exception e) when (RedisErrors.IsRedisError(e))
         {
-            throw RedisErrors.ToStoreException(e, _address, await _authProbe.IsAuthenticationFailureAsync(e).ConfigureAwait(false));
+            throw RedisErrors.ToStoreException(
+                e, _address, await _authProbe.IsAuthenticationFailureAsync(e).ConfigureAwait(false));
         }
     }
 

@@ -1,7 +1,6 @@
 using System.Text;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.RateLimiting;
 using Microsoft.AspNetCore.Routing;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Simulation;
@@ -25,7 +24,8 @@ internal static class CampaignRoutes
         var reading = app.MapGroup(Path).RequireAuthorization(Callers.Viewer).WithTags("campaigns");
         reading.MapGet("", ListAsync).Produces<CampaignListDocument>().ProducesErrors().WithName("listCampaigns")
             .WithSummary("Lists the campaigns that the caller may see, newest first.");
-        reading.MapGet("{id}", GetStatusAsync).Produces<CampaignDocument>().ProducesErrors(404, 410).WithName("showCampaign")
+        reading.MapGet("{id}", GetStatusAsync).Produces<CampaignDocument>().ProducesErrors(404, 410).WithName(
+            "showCampaign")
             .WithSummary("Returns the state and progress of a campaign.");
         reading.MapGet("{id}/campaign.yaml", GetTextAsync).Produces<string>(200, Yaml).ProducesErrors(404)
             .WithName("campaignText").WithSummary("Returns the campaign file as it was submitted.");

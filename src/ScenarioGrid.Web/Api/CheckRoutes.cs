@@ -23,10 +23,12 @@ internal static class CheckRoutes
                 + "minutes is cancelled.");
 
         var changing = app.MapGroup(Path).RequireAuthorization(Callers.Submitter).WithTags("checks");
-        changing.MapPost("", SubmitAsync).Produces<CheckDocument>(202).ProducesErrors(400, 413, 429).WithName("submitCheck")
+        changing.MapPost("", SubmitAsync).Produces<CheckDocument>(202).ProducesErrors(400, 413, 429).WithName(
+            "submitCheck")
             .WithSummary("Starts a model check. The body is the model; set=name=number overrides a constant.")
             .RequireRateLimiting(RequestLimits.Submit).AcceptsYaml("model");
-        changing.MapPost("{id}/cancel", CancelAsync).Produces<CheckDocument>().ProducesErrors(404).WithName("cancelCheck")
+        changing.MapPost("{id}/cancel", CancelAsync).Produces<CheckDocument>().ProducesErrors(404).WithName(
+            "cancelCheck")
             .WithSummary("Cancels a running model check.");
     }
 

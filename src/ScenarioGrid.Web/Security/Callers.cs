@@ -27,7 +27,8 @@ public static class Callers
     /// <param name="caller">The caller.</param>
     /// <param name="tokenId">The id that distinguishes the tokens of one owner.</param>
     /// <param name="scheme">The name of the authentication scheme.</param>
-    public static ClaimsPrincipal CreatePrincipal(Caller caller, string tokenId, string scheme) => new(new ClaimsIdentity(
+    public static ClaimsPrincipal CreatePrincipal(Caller caller, string tokenId, string scheme) =>
+        new(new ClaimsIdentity(
         [new(ClaimTypes.Name, caller.Name), new(ClaimTypes.Role, caller.Role.ToString()), new(TokenId, tokenId)],
         scheme));
 

@@ -15,7 +15,8 @@ namespace ScenarioGrid.Web.Security;
 /// (<see cref="LoginSessions"/>).
 /// </summary>
 public sealed class TokenAuthentication(
-    IOptionsMonitor<AuthenticationSchemeOptions> options, ILoggerFactory loggers, UrlEncoder encoder, AcceptedTokens access,
+    IOptionsMonitor<AuthenticationSchemeOptions> options, ILoggerFactory loggers, UrlEncoder encoder,
+    AcceptedTokens access,
     LoginSessions sessions, FailureLimit failures, AuditLog audit)
     : AuthenticationHandler<AuthenticationSchemeOptions>(options, loggers, encoder)
 {

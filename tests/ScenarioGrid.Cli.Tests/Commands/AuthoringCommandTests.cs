@@ -78,7 +78,8 @@ public class AuthoringCommandTests(SmallRun run)
     [InlineData("expected shortfall (ES 99) of bad debt", "INSTANCE.badDebt.es99")]
     [InlineData("Chance of a successful attack (twap-manipulation)", "twap-manipulation.success")]
     public async Task Statistics_units_ports_and_shocks_are_explained(string name, string text) =>
-        Assert.Contains(text, (await ConsoleRun.RunAsync("explain", name)).Expect(ExitCode.Ok).Out, StringComparison.Ordinal);
+        Assert.Contains(
+            text, (await ConsoleRun.RunAsync("explain", name)).Expect(ExitCode.Ok).Out, StringComparison.Ordinal);
 
     [Theory]
     [InlineData("twap-orcle", "(did you mean 'twap-oracle'?)")]
@@ -93,7 +94,8 @@ public class AuthoringCommandTests(SmallRun run)
     [Fact]
     public async Task Explain_without_a_name_lists_everything()
     {
-        using var json = JsonDocument.Parse((await ConsoleRun.RunAsync("explain", "-o", "json")).Expect(ExitCode.Ok).Out);
+        using var json = JsonDocument.Parse(
+            (await ConsoleRun.RunAsync("explain", "-o", "json")).Expect(ExitCode.Ok).Out);
         string[] Names(string table) =>
             [.. json.RootElement.GetProperty(table).EnumerateArray().Select(r => r.GetProperty("name").GetString()!)];
         Assert.Equal(BuiltInComponents.Catalog.Components.Keys.Order(StringComparer.Ordinal), Names("kinds")
@@ -152,7 +154,8 @@ public class AuthoringCommandTests(SmallRun run)
     [Fact]
     public async Task Version_names_runtime_and_cores()
     {
-        using var json = JsonDocument.Parse((await ConsoleRun.RunAsync("version", "-o", "json")).Expect(ExitCode.Ok).Out);
+        using var json = JsonDocument.Parse(
+            (await ConsoleRun.RunAsync("version", "-o", "json")).Expect(ExitCode.Ok).Out);
         Assert.StartsWith(".NET 10", json.RootElement.GetProperty("runtime").GetString(), StringComparison.Ordinal);
         Assert.Contains(json.RootElement.GetProperty("simdBits").GetString(), (string[])["64", "128", "256", "512"]);
     }

@@ -244,7 +244,8 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
     }
 
     private Task<CliResult> BalanceAsync() =>
-        ConsoleRun.RunAsync("balance", SmallRun.File, "--cluster", _cluster.Address, "--runs", _runs.Path, "--id", "found");
+        ConsoleRun.RunAsync("balance", SmallRun.File, "--cluster", _cluster.Address, "--runs", _runs.Path, "--id",
+            "found");
 
     private Task<CliResult> BreakAsync() => ConsoleRun.RunAsync(
         "reverse-stress", SmallRun.File, "--cell", "11", "--cluster", _cluster.Address, "--runs", _runs.Path, "-o",

@@ -64,7 +64,8 @@ public class CompareCommandTests(SmallRun run)
             paths: 8
             scenario: {horizon: 1h, tick: 10m, instances: {btc: {kind: gbm-market}}}
             """);
-        (await ConsoleRun.RunAsync("run", folder["other.yaml"], "--runs", folder.Path, "--id", "other")).Expect(ExitCode.Ok);
+        (await ConsoleRun.RunAsync("run", folder["other.yaml"], "--runs", folder.Path, "--id", "other")).Expect(
+            ExitCode.Ok);
         var other = folder["other"] + ":0";
 
         foreach (var (from, to) in new[] { ("done:0", other), (other, "done:0") })
@@ -74,5 +75,6 @@ public class CompareCommandTests(SmallRun run)
         }
     }
 
-    private Task<CliResult> CompareAsync(params string[] args) => ConsoleRun.RunAsync(["compare", .. args, "--runs", run.Root]);
+    private Task<CliResult> CompareAsync(params string[] args) =>
+        ConsoleRun.RunAsync(["compare", .. args, "--runs", run.Root]);
 }

@@ -27,7 +27,8 @@ public class ModelCheckCommandTests
             {replay}
             """);
 
-        var ended = (await ConsoleRun.RunAsync("model-check", folder["model.yaml"], "--replay", folder["out.yaml"])).Expect(
+        var ended = (await ConsoleRun.RunAsync("model-check", folder["model.yaml"], "--replay", folder["out.yaml"]))
+            .Expect(
             exit);
 
         Assert.Contains(message, ended.Error, StringComparison.Ordinal);

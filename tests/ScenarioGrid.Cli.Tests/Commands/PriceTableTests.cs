@@ -84,7 +84,8 @@ public sealed class PriceTableTests : IDisposable
         await using var cluster = await FakeCluster.StartForAsync(grid.Service);
         string[] run = ["found", "--runs", _folder["runs"]];
 
-        (await ConsoleRun.RunAsync(["balance", Campaign, "--cluster", cluster.Address, "--id", .. run])).Expect(ExitCode.Ok);
+        (await ConsoleRun.RunAsync(["balance", Campaign, "--cluster", cluster.Address, "--id", .. run])).Expect(
+            ExitCode.Ok);
 
         (await ConsoleRun.RunAsync(["verify", .. run])).Expect(ExitCode.Ok);
         Assert.Contains("read from eth.csv", await File.ReadAllTextAsync(_folder["runs/found/campaign.yaml"]),

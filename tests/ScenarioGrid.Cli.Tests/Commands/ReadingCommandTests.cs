@@ -11,7 +11,8 @@ namespace ScenarioGrid.Cli.Tests.Commands;
 public class ReadingCommandTests(SmallRun run)
 {
     [Fact]
-    public async Task Show_prints_what_the_run_printed() => Assert.Equal(run.Result.Out, (await Of("show", "done")).Out);
+    public async Task Show_prints_what_the_run_printed() =>
+        Assert.Equal(run.Result.Out, (await Of("show", "done")).Out);
 
     [Fact]
     public async Task A_unique_prefix_selects_a_run() => Assert.Equal(run.Result.Out, (await Of("show", "do")).Out);
@@ -26,7 +27,8 @@ public class ReadingCommandTests(SmallRun run)
         using var folder = new TempFolder();
         Directory.CreateDirectory(folder["broken"]);
         Directory.CreateSymbolicLink(folder["done"], run.Run);
-        var rows = (await ConsoleRun.RunAsync("list", "--runs", folder.Path, "-o", "jsonl")).Expect(ExitCode.Ok).OutLines
+        var rows = (await ConsoleRun.RunAsync("list", "--runs", folder.Path, "-o", "jsonl")).Expect(ExitCode.Ok)
+            .OutLines
             .Select(l => JsonDocument.Parse(l).RootElement).ToArray();
 
         Assert.Equal(["broken", "completed"], rows.Select(r => r.GetProperty("state").GetString()));

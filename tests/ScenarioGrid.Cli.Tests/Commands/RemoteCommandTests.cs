@@ -207,7 +207,8 @@ public class RemoteCommandTests(SmallRun run)
         await using var cluster = await StartFinishedAsync();
         using (var child = CliProcess.StartShell($"$SG rm small-01 --cluster {cluster.Address} < /dev/null"))
         {
-            Assert.Contains("add --yes", (await child.WaitForExitAsync()).Expect(ExitCode.Usage).Error, StringComparison.Ordinal);
+            Assert.Contains(
+                "add --yes", (await child.WaitForExitAsync()).Expect(ExitCode.Usage).Error, StringComparison.Ordinal);
         }
 
         (await RunOnAsync(cluster, "rm", "small-01", "--yes")).Expect(ExitCode.Ok);
@@ -223,7 +224,8 @@ public class RemoteCommandTests(SmallRun run)
         (await ConsoleRun.RunAsync("rm", "thesis", "--runs", folder.Path, "--yes")).Expect(ExitCode.Usage);
         Assert.True(Directory.Exists(folder["thesis"]));
 
-        (await ConsoleRun.RunAsync("run", SmallRun.File, "--runs", folder.Path, "--id", "few", "--cells", "twap.window=5m"))
+        (await ConsoleRun.RunAsync(
+            "run", SmallRun.File, "--runs", folder.Path, "--id", "few", "--cells", "twap.window=5m"))
             .Expect(ExitCode.Ok);
         (await ConsoleRun.RunAsync("rm", "few", "--runs", folder.Path, "--yes")).Expect(ExitCode.Ok);
         Assert.False(Directory.Exists(folder["few"]));

@@ -129,7 +129,8 @@ public class RemoteFailureTests(SmallRun run)
         bytes[bytes.Length / 2] ^= 1;
         await File.WriteAllBytesAsync(part, bytes);
         Assert.EndsWith($"fetch it again with: scenariogrid show small-01 --cluster {cluster.Address}",
-            Assert.Single((await ConsoleRun.RunAsync(show)).Expect(ExitCode.NotFound).ErrorLines), StringComparison.Ordinal);
+            Assert.Single(
+                (await ConsoleRun.RunAsync(show)).Expect(ExitCode.NotFound).ErrorLines), StringComparison.Ordinal);
         Assert.Equal(before, (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok).Out);
     }
 

@@ -91,7 +91,8 @@ public class ResumeCommandTests(SmallRun run)
         foreach (var command in commands)
         {
             Assert.Empty((await ConsoleRun.RunAsync([.. command, "--runs", run.Root])).Expect(ExitCode.Ok).ErrorLines);
-            Assert.Single((await ConsoleRun.RunAsync([.. command, "--runs", copy.Path])).Expect(ExitCode.Ok).ErrorLines);
+            Assert.Single(
+                (await ConsoleRun.RunAsync([.. command, "--runs", copy.Path])).Expect(ExitCode.Ok).ErrorLines);
         }
     }
 
@@ -116,7 +117,8 @@ public class ResumeCommandTests(SmallRun run)
     {
         using var copy = Copy();
         Flip(Path.Combine(copy["done"], "cells", "part-0.parquet"), 0.4);
-        var ended = (await ConsoleRun.RunAsync([command, "done", .. rest, "--runs", copy.Path])).Expect(ExitCode.NotFound);
+        var ended = (await ConsoleRun.RunAsync([command, "done", .. rest, "--runs", copy.Path])).Expect(
+            ExitCode.NotFound);
         Assert.Equal("", ended.Out);
         Assert.EndsWith("compute it again with: scenariogrid resume done", Assert.Single(ended.ErrorLines),
             StringComparison.Ordinal);
@@ -181,7 +183,8 @@ public class ResumeCommandTests(SmallRun run)
         var path = Path.Combine(copy["done"], "manifest.json");
         await File.WriteAllTextAsync(
             path, (await File.ReadAllTextAsync(path)).Replace(from, to, StringComparison.Ordinal));
-        var line = Assert.Single((await ConsoleRun.RunAsync("resume", "done", "--runs", copy.Path)).Expect(exit).ErrorLines);
+        var line = Assert.Single(
+            (await ConsoleRun.RunAsync("resume", "done", "--runs", copy.Path)).Expect(exit).ErrorLines);
         Assert.Contains(message, line, StringComparison.Ordinal);
     }
 

@@ -26,7 +26,8 @@ public class RunCommandTests(SmallRun run)
     [InlineData("-x y")]
     [InlineData(".")]
     public async Task An_unsafe_run_id_is_rejected(string id) => Assert.StartsWith("OUTPUT_NAME",
-        (await ConsoleRun.RunAsync("run", SmallRun.File, "--runs", run.Root, $"--id={id}")).Expect(ExitCode.Usage).Error,
+        (await ConsoleRun.RunAsync("run", SmallRun.File, "--runs", run.Root, $"--id={id}")).Expect(ExitCode.Usage)
+            .Error,
             StringComparison.Ordinal);
 
     [Fact]
@@ -52,7 +53,8 @@ public class RunCommandTests(SmallRun run)
     [InlineData("twap.window", "'twap.window' is invalid; write setting=level")]
     public async Task A_filter_that_matches_no_cell_is_rejected(string filter, string message) =>
         Assert.Contains(message,
-        (await ConsoleRun.RunAsync("run", SmallRun.File, "--runs", run.Root, "--cells", filter)).Expect(ExitCode.Usage).Error,
+        (await ConsoleRun.RunAsync("run", SmallRun.File, "--runs", run.Root, "--cells", filter)).Expect(ExitCode.Usage)
+            .Error,
             StringComparison.Ordinal);
 
     [Fact]

@@ -38,7 +38,8 @@ public class SearchCommandTests(SmallRun run)
         await File.WriteAllTextAsync(file, await File.ReadAllTextAsync(SmallRun.File)
             + "uncertainties: {eth.volatility: [150 %/yr]}\nlimits: [twap.lag.mean < 1 %]\n");
 
-        var ended = (await ConsoleRun.RunAsync("reverse-stress", file, "--cell", "11", "--runs", folder.Path, "-o", "json"))
+        var ended =
+            (await ConsoleRun.RunAsync("reverse-stress", file, "--cell", "11", "--runs", folder.Path, "-o", "json"))
             .Expect(ExitCode.Ok);
 
         using var json = JsonDocument.Parse(ended.Out);

@@ -18,7 +18,8 @@ public class SubmitCommandTests(SmallRun run)
         Assert.Equal(["small-01"], ended.OutLines);
         Assert.StartsWith("small-01: 12 cells x 64 paths x 240 ticks", ended.Error, StringComparison.Ordinal);
         var submission = cluster.Service["small-01"].Submission;
-        Assert.Equal((128, Priority.High, false), (submission.BlockPaths, submission.Priority, submission.IsPartitioned));
+        Assert.Equal(
+            (128, Priority.High, false), (submission.BlockPaths, submission.Priority, submission.IsPartitioned));
         Assert.Equal(await File.ReadAllTextAsync(SmallRun.File), submission.Text);
     }
 
@@ -101,7 +102,8 @@ public class SubmitCommandTests(SmallRun run)
     {
         await using var cluster = await FakeCluster.StartAsync();
         using var folder = new TempFolder();
-        using var child = CliProcess.Start("submit", SmallRun.File, "--cluster", cluster.Address, "--runs", folder.Path);
+        using var child = CliProcess.Start(
+            "submit", SmallRun.File, "--cluster", cluster.Address, "--runs", folder.Path);
         await child.WaitForMessageAsync("cells 0/12");
         child.Signal("INT");
         var ended = (await child.WaitForExitAsync()).Expect(ExitCode.Interrupted);
@@ -117,7 +119,8 @@ public class SubmitCommandTests(SmallRun run)
         var small = await SmallCampaign.ReadAsync(run);
         await using var cluster = await FakeCluster.StartAsync();
         using var folder = new TempFolder();
-        using (var child = CliProcess.Start("submit", SmallRun.File, "--cluster", cluster.Address, "--runs", folder.Path))
+        using (var child = CliProcess.Start(
+            "submit", SmallRun.File, "--cluster", cluster.Address, "--runs", folder.Path))
         {
             await child.WaitForMessageAsync("cells 0/12");
             cluster.Service["small-01"].AddResults(small.Results.Take(7).Reverse());
@@ -152,7 +155,8 @@ public class SubmitCommandTests(SmallRun run)
                 StringComparison.Ordinal);
         }
 
-        (await ConsoleRun.RunAsync("show", "small-01", "-c", cluster.Address, "--runs", folder.Path)).Expect(ExitCode.Ok);
+        (await ConsoleRun.RunAsync("show", "small-01", "-c", cluster.Address, "--runs", folder.Path)).Expect(
+            ExitCode.Ok);
         AssertSameCells(run.Run, folder["small-01"]);
     }
 

@@ -62,7 +62,8 @@ public class TokenCommandTests
 
     private static async Task<FakeCluster> StartWithTokenAsync(TempFolder folder)
     {
-        var created = (await ConsoleRun.RunAsync("token", "new", "--name", "ada", "--role", "viewer", "--expires", "2d"))
+        var created =
+            (await ConsoleRun.RunAsync("token", "new", "--name", "ada", "--role", "viewer", "--expires", "2d"))
             .Expect(ExitCode.Ok);
         var token = Assert.Single(created.OutLines);
         Assert.DoesNotContain(token, created.Error, StringComparison.Ordinal);

@@ -81,7 +81,8 @@ public class TraceCommandTests(SmallRun run)
     {
         var plan = Plan();
         var values = PathTrace.ComputeValues(plan, 8)[plan.Campaign.Objectives[0].Measure];
-        var ended = (await ConsoleRun.RunAsync("trace", SmallRun.File, "--cell", "8", "--ticks", "0..1")).Expect(ExitCode.Ok);
+        var ended = (await ConsoleRun.RunAsync("trace", SmallRun.File, "--cell", "8", "--ticks", "0..1")).Expect(
+            ExitCode.Ok);
         var worst = Array.IndexOf(values, values.Max());
         Assert.Equal(
             string.Create(CultureInfo.InvariantCulture,

@@ -125,7 +125,8 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
 
         var id = (await ConsoleRun.RunAsync(submit)).Expect(ExitCode.LimitViolated).OutLines[0];
 
-        Assert.Equal("fail", GetStatus(Parse((await ConsoleRun.RunAsync("show", id, "--runs", Runs, "-o", "json")).Out)));
+        Assert.Equal(
+            "fail", GetStatus(Parse((await ConsoleRun.RunAsync("show", id, "--runs", Runs, "-o", "json")).Out)));
         Assert.Equal(id, (await ConsoleRun.RunAsync([.. submit, "--no-wait"])).OutLines[0]);
         (await ConsoleRun.RunAsync([.. submit, "--id", "verdict-01"])).Expect(ExitCode.Usage);
     }
@@ -173,7 +174,8 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
         await AssertRunFolderAsync(expected);
         foreach (var command in new[] { "wait", "watch" })
         {
-            var ended = (await ConsoleRun.RunAsync(command, Id, "--cluster", cluster.Address)).Expect(expected.ExitCode);
+            var ended = (await ConsoleRun.RunAsync(command, Id, "--cluster", cluster.Address)).Expect(
+                expected.ExitCode);
             Assert.EndsWith($"status: {expected.Status}", Assert.Single(ended.OutLines), StringComparison.Ordinal);
         }
 

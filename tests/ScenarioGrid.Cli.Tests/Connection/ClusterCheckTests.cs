@@ -15,7 +15,8 @@ public class ClusterCheckTests
         await using var cluster = await FakeCluster.StartAsync(new FakeCampaignService { AreChecksEndless = true });
         using var stop = new CancellationTokenSource();
         var terminal = new Terminal(noColor: true);
-        await using var link = await ClusterConnection.OpenAsync(ClusterAddress.Parse(cluster.Address), terminal, stop.Token);
+        await using var link = await ClusterConnection.OpenAsync(
+            ClusterAddress.Parse(cluster.Address), terminal, stop.Token);
         var request = new CheckRequest(await File.ReadAllTextAsync(Repository.Path("models", "bridge.yaml")), [], 10);
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(
@@ -32,8 +33,10 @@ public class ClusterCheckTests
         var owner = new Caller("ann", Role.Submitter);
         var job = await cluster.Service.SubmitCheckAsync(new CheckRequest("model", [], 10), owner);
 
-        var listed = (await ConsoleRun.RunAsync("list", "--checks", "-c", cluster.Address, "-o", "csv")).Expect(ExitCode.Ok);
-        (await ConsoleRun.RunAsync("cancel", job.Id, "-c", cluster.Address, "--reason", "too large")).Expect(ExitCode.Ok);
+        var listed = (await ConsoleRun.RunAsync("list", "--checks", "-c", cluster.Address, "-o", "csv")).Expect(
+            ExitCode.Ok);
+        (await ConsoleRun.RunAsync("cancel", job.Id, "-c", cluster.Address, "--reason", "too large")).Expect(
+            ExitCode.Ok);
 
         Assert.StartsWith("check:1,ann,running,", listed.OutLines[1], StringComparison.Ordinal);
         Assert.Equal((CheckState.Cancelled, "too large"), (cluster.Service.Check!.State, cluster.Service.Check.Reason));

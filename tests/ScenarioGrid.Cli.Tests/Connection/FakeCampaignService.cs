@@ -200,11 +200,12 @@ internal sealed class FakeCampaign
     public static FakeCampaign Running(CampaignSubmission submission)
     {
         var campaign = Read(submission);
+        var cells = new CellGrid(campaign.Sweep, campaign.Seed).Count;
         var fake = new FakeCampaign
         {
             Submission = submission,
             Status = new CampaignStatus(submission.Id ?? "small-01", "ada", CampaignState.Running,
-                new CellGrid(campaign.Sweep, campaign.Seed).Count, 0, 0, new() { ["pathTicks"] = 0 }, null, null,
+                cells, 0, 0, new() { ["pathTicks"] = 0 }, null, null,
                 1_000, 0, ClusterVersion.Compute(BuiltInComponents.Catalog), Priority.Normal,
                 Layout: ResultLayout.ComputeHash(campaign)),
         };

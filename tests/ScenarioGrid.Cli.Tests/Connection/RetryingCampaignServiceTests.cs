@@ -39,7 +39,8 @@ public class RetryingCampaignServiceTests
                 _ => Task.CompletedTask,
             },
         };
-        var service = new RetryingCampaignService(fake, "here", ClusterConnection.DefaultRetryTimeout, time, _ => { }, default);
+        var service = new RetryingCampaignService(
+            fake, "here", ClusterConnection.DefaultRetryTimeout, time, _ => { }, default);
 
         Assert.Empty(await service.ListAsync(Caller.Local));
     }

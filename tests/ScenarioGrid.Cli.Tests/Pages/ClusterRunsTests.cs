@@ -29,7 +29,8 @@ public sealed class ClusterRunsTests
             _front["small-01"].Status = _front["small-01"].Status with { SubmittedMs = when };
             var run = Assert.Single(await runs.ListAsync([], caller, default));
 
-            Assert.Equal(text, await board.GetOrComputeAsync(run, "text", caller, folder => folder.Campaign.Text, default));
+            Assert.Equal(
+                text, await board.GetOrComputeAsync(run, "text", caller, folder => folder.Campaign.Text, default));
         }
     }
 

@@ -120,7 +120,8 @@ public sealed class RunPagesTests(SmallRun small) : IAsyncLifetime
         await child.WaitForMessageAsync("Ctrl-C");
         child.Signal("INT");
 
-        Assert.Matches(@"^http://127\.0\.0\.1:\d+/\?secret=[\w-]{43}\n$", (await child.WaitForExitAsync()).Expect(ExitCode.Ok).Out);
+        Assert.Matches(@"^http://127\.0\.0\.1:\d+/\?secret=[\w-]{43}\n$",
+            (await child.WaitForExitAsync()).Expect(ExitCode.Ok).Out);
     }
 
     private void Copy(string id)

@@ -101,7 +101,8 @@ public sealed class PluginClusterTests : IDisposable
         }
     }
 
-    private Task<CliResult> SubmitAsync(FakeCluster cluster, string plugin, params string[] options) => ConsoleRun.RunAsync(
+    private Task<CliResult> SubmitAsync(FakeCluster cluster, string plugin, params string[] options) =>
+        ConsoleRun.RunAsync(
     [
         "submit", PluginCopy.Campaign, "--id", "first", "--cluster", cluster.Address, "--runs", _runs.Path,
         "--plugin", plugin, .. options,

@@ -78,7 +78,8 @@ public sealed class PluginErrorTests : IDisposable
     [Fact]
     public async Task Two_builds_of_one_plug_in_are_rejected()
     {
-        var ended = await ConsoleRun.RunAsync("version", "--plugin", PluginCopy.Original, "--plugin", _plugin.Touch().Dll);
+        var ended = await ConsoleRun.RunAsync(
+            "version", "--plugin", PluginCopy.Original, "--plugin", _plugin.Touch().Dll);
 
         Assert.Contains("another build", Assert.Single(ended.Expect(ExitCode.Usage).ErrorLines));
     }

@@ -54,7 +54,8 @@ public partial class DockerfileTests
     private static IEnumerable<string> FindProjects(string project)
     {
         var folder = Path.GetDirectoryName(project)!;
-        return XDocument.Load(Path.Combine(Repository.Root, project)).Descendants("ProjectReference")
+        var references = XDocument.Load(Path.Combine(Repository.Root, project)).Descendants("ProjectReference");
+        return references
             .Select(r => Path.GetFullPath(Path.Combine(Repository.Root, folder, r.Attribute("Include")!.Value)))
             .SelectMany(p => FindProjects(Path.GetRelativePath(Repository.Root, p).Replace('\\', '/')))
             .Prepend(project).Distinct();

@@ -57,8 +57,9 @@ public partial class KubernetesTests
         Violations.AssertNone(Manifests.OfKind("Service").SelectMany(s => s["spec"]["ports"].Items
             .Where(p => !Manifests.Ports(Manifests.MatchSelector(s["spec"]["selector"].Strings).Single())
                 .ContainsKey(p["targetPort"].Text)).Select(p => p.Location)));
-        Violations.AssertNone(Manifests.Workloads.SelectMany(w => Probes(w)
-            .Select(p => p["httpGet"]["port"].Exists ? p["httpGet"]["port"] : p["tcpSocket"]["port"])
+        static YamlValue GetPort(YamlValue probe) =>
+            probe["httpGet"]["port"].Exists ? probe["httpGet"]["port"] : probe["tcpSocket"]["port"];
+        Violations.AssertNone(Manifests.Workloads.SelectMany(w => Probes(w).Select(GetPort)
             .Where(p => p.Exists && !Manifests.Ports(w).ContainsKey(p.Text)).Select(p => p.Location)));
         Violations.AssertNone(SiloContract.FindMissingScripts(Manifests.Workloads.SelectMany(w => Probes(w)
             .SelectMany(p => p["exec"]["command"].Texts).Concat(Manifests.Container(w)["command"].Texts))));

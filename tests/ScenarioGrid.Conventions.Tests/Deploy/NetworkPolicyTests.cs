@@ -21,10 +21,15 @@ public class NetworkPolicyTests
     }
 
     [Fact]
-    public void No_ingress_rule_is_unrestricted() => Violations.AssertNone(IngressRules()
-        .Where(r => r["from"].Items.Count == 0 || r["ports"].Items.Count == 0
-            || r["from"].Items.Any(f => f.Entries.Values.All(s => s.Entries.Count == 0) || f["ipBlock"].Exists))
-        .Select(r => r.Location));
+    public void No_ingress_rule_is_unrestricted()
+    {
+        static bool IsOpen(YamlValue source) =>
+            source.Entries.Values.All(selector => selector.Entries.Count == 0) || source["ipBlock"].Exists;
+        static bool IsUnrestricted(YamlValue rule) =>
+            rule["from"].Items.Count == 0 || rule["ports"].Items.Count == 0 || rule["from"].Items.Any(IsOpen);
+
+        Violations.AssertNone(IngressRules().Where(IsUnrestricted).Select(rule => rule.Location));
+    }
 
     [Fact]
     public void Silos_can_reach_other_silos_Redis_and_DNS()

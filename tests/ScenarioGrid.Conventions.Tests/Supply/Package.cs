@@ -26,11 +26,13 @@ internal sealed record Package(string Name, string Version, string Licence, stri
         .OrderBy(p => p.Name, StringComparer.OrdinalIgnoreCase).ThenBy(p => p.Version, StringComparer.Ordinal)
         .Select(p => Load(p.Name, p.Version))];
 
-    private static IEnumerable<(string Name, string Version)> ReadLockFile(string file) => JsonDocument
-        .Parse(Repository.Read(file)).RootElement.GetProperty("dependencies").EnumerateObject()
-        .SelectMany(framework => framework.Value.EnumerateObject())
-        .Where(p => p.Value.GetProperty("type").GetString() != "Project")
-        .Select(p => (p.Name, p.Value.GetProperty("resolved").GetString()!));
+    private static IEnumerable<(string Name, string Version)> ReadLockFile(string file)
+    {
+        var frameworks = JsonDocument.Parse(Repository.Read(file)).RootElement.GetProperty("dependencies");
+        return frameworks.EnumerateObject().SelectMany(framework => framework.Value.EnumerateObject())
+            .Where(p => p.Value.GetProperty("type").GetString() != "Project")
+            .Select(p => (p.Name, p.Value.GetProperty("resolved").GetString()!));
+    }
 
     private static Package Load(string name, string version)
     {

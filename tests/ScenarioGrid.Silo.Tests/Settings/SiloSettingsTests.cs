@@ -200,7 +200,8 @@ public sealed class SiloSettingsTests : IDisposable
         Assert.Matches("(?m)^redisPassword +\\(hidden\\) +redisPasswordFile\\r?$", table);
         Assert.Matches("(?m)^siloPort +11111 +default\\r?$", table);
         Assert.All(Setting.All, s => Assert.Contains(s.Key, table, StringComparison.Ordinal));
-        Assert.All(Setting.All, s => Assert.Contains(s.Environment, SettingTable.FormatHelp(), StringComparison.Ordinal));
+        Assert.All(
+            Setting.All, s => Assert.Contains(s.Environment, SettingTable.FormatHelp(), StringComparison.Ordinal));
     }
 
     [SkippableTheory]

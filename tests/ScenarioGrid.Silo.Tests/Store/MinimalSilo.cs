@@ -11,7 +11,8 @@ namespace ScenarioGrid.Silo.Tests.Store;
 /// <summary>The services of a silo that handle client requests, without Orleans and without workers.</summary>
 internal static class MinimalSilo
 {
-    public static async Task<(CampaignService Service, HeartbeatService Heartbeat)> StartAsync(IJobStore store, string name)
+    public static async Task<(CampaignService Service, HeartbeatService Heartbeat)> StartAsync(
+        IJobStore store, string name)
     {
         var fence = new SiloFence();
         var time = TimeProvider.System;

@@ -45,10 +45,13 @@ public sealed class RedisAccessTests : IAsyncLifetime
     public async Task The_ACL_permits_every_job_store_operation()
     {
         await using var store = await OpenStoreAsync(Password);
-        Assert.True(
-            await store.ApplyAsync(new("r", 0, [1], new StoreEffect.Put("p", [1]), new StoreEffect.Add("c", "x", 1),
-            new StoreEffect.Include("s", "m"), new StoreEffect.Exclude("s", "m"), new StoreEffect.Append("l", [1], 1),
-            new StoreEffect.Append("l", [2], 1), new StoreEffect.Delete("p"))));
+        StoreEffect[] everyEffect =
+        [
+            new StoreEffect.Put("p", [1]), new StoreEffect.Add("c", "x", 1), new StoreEffect.Include("s", "m"),
+            new StoreEffect.Exclude("s", "m"), new StoreEffect.Append("l", [1], 1), new StoreEffect.Append("l", [2], 1),
+            new StoreEffect.Delete("p"),
+        ];
+        Assert.True(await store.ApplyAsync(new("r", 0, [1], everyEffect)));
         Assert.True(await store.ApplyAsync(new("r", 1, null)));
         Assert.Equal(0, await store.TakeNextAsync("n", 5, "taken"));
         Assert.Equal(["0"], await store.GetMembersAsync("taken"));

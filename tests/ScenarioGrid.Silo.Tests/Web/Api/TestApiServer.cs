@@ -62,7 +62,8 @@ public sealed class TestApiServer : IAsyncDisposable
         var tokensByRole = new Dictionary<Role, string>();
         foreach (var role in Enum.GetValues<Role>())
         {
-            var (token, line) = TokenFile.CreateToken(FakeCampaignService.Owner, role, DateTimeOffset.UtcNow.AddDays(1));
+            var (token, line) = TokenFile.CreateToken(
+                FakeCampaignService.Owner, role, DateTimeOffset.UtcNow.AddDays(1));
             tokensByRole[role] = token;
             await File.AppendAllTextAsync(tokens, line + "\n");
         }

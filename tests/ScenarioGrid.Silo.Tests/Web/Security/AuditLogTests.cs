@@ -31,16 +31,17 @@ public class AuditLogTests
 
         var lines = server.Log.Split('\n').Where(l => l.Contains(" audit: ", StringComparison.Ordinal)).ToList();
         var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes("text")));
-        Assert.Collection(
-            lines,
-            l => Assert.Matches(
-                $"^[-0-9T:.]+Z info audit: submit campaign=one spec={hash} by=alice token=[0-9a-f]{{12}} from=127", l),
-            l => Assert.Contains("cancel campaign=mine by=alice", l, StringComparison.Ordinal),
-            l => Assert.Contains("retry campaign=mine by=alice", l, StringComparison.Ordinal),
-            l => Assert.Contains("remove campaign=mine by=alice", l, StringComparison.Ordinal),
-            l => Assert.Contains("denied DELETE /api/v1/campaigns/mine by=alice", l, StringComparison.Ordinal),
-            l => Assert.EndsWith("denied GET /api/v1/campaigns by=- token=- from=127.0.0.1: no token", l.TrimEnd(),
-                StringComparison.Ordinal));
+        Assert.Equal(6, lines.Count);
+        Assert.Matches(
+            $"^[-0-9T:.]+Z info audit: submit campaign=one spec={hash} by=alice token=[0-9a-f]{{12}} from=127",
+            lines[0]);
+        Assert.Contains("cancel campaign=mine by=alice", lines[1], StringComparison.Ordinal);
+        Assert.Contains("retry campaign=mine by=alice", lines[2], StringComparison.Ordinal);
+        Assert.Contains("remove campaign=mine by=alice", lines[3], StringComparison.Ordinal);
+        Assert.Contains("denied DELETE /api/v1/campaigns/mine by=alice", lines[4], StringComparison.Ordinal);
+        Assert.EndsWith(
+            "denied GET /api/v1/campaigns by=- token=- from=127.0.0.1: no token", lines[5].TrimEnd(),
+            StringComparison.Ordinal);
     }
 
     /// <summary>The cluster completes a change whether or not the client waits for the response.</summary>

@@ -105,7 +105,8 @@ public sealed class LimitTests
     [Fact]
     public async Task A_slow_service_gives_status_504()
     {
-        await using var server = await TestApiServer.StartAsync(new() { RequestTimeout = TimeSpan.FromMilliseconds(200) });
+        await using var server = await TestApiServer.StartAsync(
+            new() { RequestTimeout = TimeSpan.FromMilliseconds(200) });
         var gate = new TaskCompletionSource();
         server.Service.Gate = gate.Task;
         using var client = server.CreateClient(Role.Viewer);

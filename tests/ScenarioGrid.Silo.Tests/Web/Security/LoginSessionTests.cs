@@ -59,7 +59,8 @@ public sealed class LoginSessionTests
         await using var server = await TestApiServer.StartAsync();
         var cookie = await LogInAsync(server);
         var parts = cookie.Value.Value!.Split('.');
-        var operatorId = server.Services.GetRequiredService<AcceptedTokens>().Tokens!.Find(server.Tokens[Role.Operator])!.Id;
+        var operatorId = server.Services.GetRequiredService<AcceptedTokens>().Tokens!.Find(
+            server.Tokens[Role.Operator])!.Id;
 
         string[] forgeries =
         [
