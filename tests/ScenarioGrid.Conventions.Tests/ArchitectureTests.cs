@@ -69,6 +69,7 @@ public class ArchitectureTests
 
     private static bool IsGenerated(Type type) =>
         type.Namespace?.StartsWith("ScenarioGrid", StringComparison.Ordinal) != true
+        || type.Name == "_Imports"
         || type.IsSubclassOf(typeof(ComponentBase));
 
     private static Assembly Load(string project) => Assembly.Load($"ScenarioGrid.{project}");

@@ -3,7 +3,6 @@ using ScenarioGrid.Bench;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Tests.Scheduling;
-using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Grains.Tests.Execution;
 
@@ -40,7 +39,7 @@ public sealed class StoreLossTests
         // The campaign is written directly to the store, so no silo has its plan and each must read its text.
         var submission = new CampaignSubmission(Text, 64, Id: "job", IsPartitioned: isPartitioned);
         await new CampaignRepository(cluster.Store, new AdmissionLimits()).AcceptAsync(
-            submission, "job", 12, Caller.Local.Name, ClusterVersion.Compute(BuiltInComponents.Catalog));
+            submission, "job", 12, Caller.Local.Name, ClusterVersion.Compute(TestCluster.Catalog));
         var (status, _) = await cluster.Run(submission);
         Assert.True(reads > 6);
         Assert.Equal((CampaignState.Completed, 12, 0), (status.State, status.Done, status.Failed));

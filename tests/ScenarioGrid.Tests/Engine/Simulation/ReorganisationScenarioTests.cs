@@ -9,7 +9,7 @@ public class ReorganisationScenarioTests
         var calm = Run("bitcoin", "0 %");
         var crash = Run("bitcoin", "-60 %");
         Assert.Equal(0, calm("thief.attempted"));
-        Assert.True(crash("thief.attempted") > 0.9, $"engaged {crash("thief.engaged")}");
+        Assert.True(crash("thief.attempted") > 0.9, $"attempted {crash("thief.attempted")}");
         Assert.True(crash("bitcoin.hashPower") < 0.8 * calm("bitcoin.hashPower"));
         Assert.True(crash("desk.expectedLoss") > 10 * calm("desk.expectedLoss"));
     }
