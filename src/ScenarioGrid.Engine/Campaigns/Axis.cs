@@ -30,7 +30,9 @@ public enum AxisTarget
     SlotParameter,
 }
 
-/// <summary>One varied setting, with either a list of levels or a range from which levels are computed.</summary>
+/// <summary>
+/// One varied setting. The values that it takes (its levels) are either listed or computed from a range.
+/// </summary>
 public sealed record Axis
 {
     /// <summary>The name used in the campaign file, such as "twap.window".</summary>
@@ -164,7 +166,8 @@ public sealed record Axis
         while (above - below > 1)
         {
             var middle = (below + above) / 2;
-            (below, above) = Value(middle) <= value == From <= To ? (middle, above) : (below, middle);
+            var isAscending = From <= To;
+            (below, above) = (Value(middle) <= value) == isAscending ? (middle, above) : (below, middle);
         }
 
         return Math.Abs(Value(below) - value) <= Math.Abs(Value(above) - value) ? below : above;

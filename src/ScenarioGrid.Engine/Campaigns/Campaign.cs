@@ -98,7 +98,10 @@ public sealed record Campaign
     /// <summary>The text of the campaign file, with command-line overrides applied.</summary>
     public required string Text { get; init; }
 
-    /// <summary>The tables that <see cref="Text"/> refers to. They must be stored and sent together with it.</summary>
+    /// <summary>
+    /// The input data, such as price series, that <see cref="Text"/> refers to. It must be stored and sent together
+    /// with the text.
+    /// </summary>
     public TableSet Tables { get; init; } = TableSet.Empty;
 
     /// <summary>Likely mistakes that do not prevent a run, ordered by their location in the file.</summary>
@@ -116,8 +119,8 @@ public sealed record Campaign
     public (double Lowest, double Highest) GetBounds(int measure)
     {
         var port = Measures[measure].Port;
-        var times = Measures[measure].Port.Aggregation == Aggregation.Total ? Ticks : 1;
-        return (port.Low * times, port.High * times);
+        var summedTicks = Measures[measure].Port.Aggregation == Aggregation.Total ? Ticks : 1;
+        return (port.Low * summedTicks, port.High * summedTicks);
     }
 
     /// <summary>
@@ -177,7 +180,7 @@ public sealed record InstanceSpec(
 /// <param name="Name">The name used in sweeps. It defaults to the kind, numbered if necessary.</param>
 /// <param name="Kind">The kind of shock.</param>
 /// <param name="Values">Parameter values in the order of the kind.</param>
-/// <param name="Target">The name of the target instance, or a slot reference to it.</param>
+/// <param name="Target">The name of the target instance, or a reference to a slot, such as "vaults.oracle".</param>
 /// <param name="Time">The onset and severity.</param>
 public sealed record ShockSpec(string Name, ComponentKind Kind, double[] Values, string Target, StressTime Time);
 

@@ -19,14 +19,15 @@ public static class CampaignPlugins
     /// <param name="engineVersion">The engine version of the process that computes the campaign.</param>
     public static string? FindPluginMismatch(this Campaign campaign, string engineVersion)
     {
-        var theirs = EngineVersion.GetPlugins(engineVersion);
-        if (campaign.GetUsedPlugins().FirstOrDefault(plugin => !theirs.Contains(plugin.Id)) is not { } ours)
+        var remotePlugins = EngineVersion.GetPlugins(engineVersion);
+        var local = campaign.GetUsedPlugins().FirstOrDefault(plugin => !remotePlugins.Contains(plugin.Id));
+        if (local is null)
         {
             return null;
         }
 
-        var other = theirs.FirstOrDefault(id => id.Name == ours.Id.Name)?.ToString() ?? $"no {ours.Id.Name}";
-        return $"PLUGIN_MISMATCH: {campaign.Name} uses the plug-in {ours.Id} ({ours.FullPath}), but the cluster has "
-            + $"{other}. Pass the same build with --plugin here and on the silos.";
+        var remote = remotePlugins.FirstOrDefault(id => id.Name == local.Id.Name)?.ToString() ?? $"no {local.Id.Name}";
+        return $"PLUGIN_MISMATCH: {campaign.Name} uses the plug-in {local.Id} ({local.FullPath}), "
+            + $"but the cluster has {remote}. Pass the same build with --plugin here and on the silos.";
     }
 }

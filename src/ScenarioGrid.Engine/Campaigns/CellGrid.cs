@@ -71,7 +71,8 @@ public sealed class CellGrid
         for (var axis = 0; axis < settings.Length; axis++)
         {
             settings[axis] = Axes[axis].IsSwept
-                ? Axes[axis].At(_points!.Coordinate(cell, axis)) : Axes[axis].Value(0);
+                ? Axes[axis].At(_points!.Coordinate(cell, axis))
+                : Axes[axis].Value(0);
         }
 
         return settings;

@@ -14,7 +14,8 @@ public static class Correlation
         {
             var i = indexByName[pair.First];
             var j = indexByName[pair.Second];
-            matrix[i][j] = matrix[j][i] = pair.Value;
+            matrix[i][j] = pair.Value;
+            matrix[j][i] = pair.Value;
         }
 
         return matrix;

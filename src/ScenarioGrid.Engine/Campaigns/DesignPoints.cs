@@ -30,8 +30,9 @@ internal sealed class DesignPoints
             return _sobol is not null ? _sobol.Coordinate(point, axis) : _hypercube!.Coordinate(point, axis);
         }
 
-        // A Saltelli row holds point A, point B, and then for each axis point A with that coordinate taken from B.
-        var (row, cell) = Math.DivRem(point, _saltelliAxes + 2);
-        return _sobol!.Coordinate(row, cell == 1 || cell == axis + 2 ? _saltelliAxes + axis : axis);
+        // Saltelli's design comes in rows. A row holds two independent points A and B, followed by one copy of A per
+        // axis in which that axis's coordinate is taken from B.
+        var (row, column) = Math.DivRem(point, _saltelliAxes + 2);
+        return _sobol!.Coordinate(row, column == 1 || column == axis + 2 ? _saltelliAxes + axis : axis);
     }
 }

@@ -14,7 +14,10 @@ public sealed record MeasureSpec(string Name, int Instance, PortInfo Port)
     /// <summary>The declared name of that list item. A substitute instance may list it at another index.</summary>
     public string? ListItemName { get; init; }
 
-    /// <summary>The slot reference whose instance is measured. The instance may vary by configuration.</summary>
+    /// <summary>
+    /// The reference to a slot, such as "vaults.oracle", whose instance is measured. The instance may vary by
+    /// configuration.
+    /// </summary>
     public string? Slot { get; init; }
 
     /// <summary>

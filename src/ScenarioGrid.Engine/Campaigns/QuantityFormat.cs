@@ -49,14 +49,14 @@ public static class QuantityFormat
                 : Number(value * 100) + " %";
         }
 
-        var (text, letter) = Math.Abs(value) switch
+        var (scaled, magnitude) = Math.Abs(value) switch
         {
             >= 1e9 => (value / 1e9, "B"),
             >= 1e6 => (value / 1e6, "M"),
             >= 1e4 => (value / 1e3, "k"),
             _ => (value, ""),
         };
-        return (Number(text) + letter + (unit.Symbol.Length > 0 ? " " + unit.Symbol : "")).Trim();
+        return (Number(scaled) + magnitude + (unit.Symbol.Length > 0 ? " " + unit.Symbol : "")).Trim();
     }
 
     /// <summary>Formats the value of a parameter, which is "none" for a limit that is not set.</summary>
@@ -111,9 +111,9 @@ public static class QuantityFormat
 
     private static string Duration(double seconds) => Math.Abs(seconds) switch
     {
-        >= 172_800 => Number(seconds / 86_400) + " d",
-        >= 7200 => Number(seconds / 3600) + " h",
-        >= 120 => Number(seconds / 60) + " min",
+        >= 2 * TimeSpan.SecondsPerDay => Number(seconds / TimeSpan.SecondsPerDay) + " d",
+        >= 2 * TimeSpan.SecondsPerHour => Number(seconds / TimeSpan.SecondsPerHour) + " h",
+        >= 2 * TimeSpan.SecondsPerMinute => Number(seconds / TimeSpan.SecondsPerMinute) + " min",
         _ => Number(seconds) + " s",
     };
 }

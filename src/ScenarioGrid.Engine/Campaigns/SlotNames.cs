@@ -36,14 +36,14 @@ internal static class SlotNames
         IReadOnlyList<InstanceSpec> instances, params IReadOnlyList<SlotAssignment> swept)
     {
         InstanceSpec[] declared = [.. instances.Select(i => i with { Slots = i.DeclaredSlots })];
-        foreach (var (owner, slot, named) in swept)
+        foreach (var (owner, slot, target) in swept)
         {
             var at = Array.FindIndex(declared, i => i.Name == owner);
             declared[at] = declared[at] with
             {
                 Slots = new Dictionary<string, IReadOnlyList<string>>(declared[at].Slots, StringComparer.Ordinal)
                 {
-                    [slot] = [named],
+                    [slot] = [target],
                 },
             };
         }
@@ -57,35 +57,36 @@ internal static class SlotNames
         })];
     }
 
-    private static InstanceSpec? Find(IReadOnlyList<InstanceSpec> instances, string name, int steps)
+    private static InstanceSpec? Find(IReadOnlyList<InstanceSpec> instances, string name, int depth)
     {
         var dot = name.LastIndexOf('.');
-        if (dot < 0 || steps > MaxDepth)
+        if (dot < 0 || depth > MaxDepth)
         {
-            return steps > MaxDepth ? null : instances.FirstOrDefault(i => i.Name == name);
+            return depth > MaxDepth ? null : instances.FirstOrDefault(i => i.Name == name);
         }
 
-        return Find(instances, name[..dot], steps + 1) is { } owner
-            && owner.Slots.GetValueOrDefault(name[(dot + 1)..]) is [var named]
-            ? Find(instances, named, steps + 1) : null;
+        return Find(instances, name[..dot], depth + 1) is { } owner
+            && owner.Slots.GetValueOrDefault(name[(dot + 1)..]) is [var target]
+            ? Find(instances, target, depth + 1)
+            : null;
     }
 
-    private static string? DescribeAmbiguity(IReadOnlyList<InstanceSpec> instances, string name, int steps)
+    private static string? DescribeAmbiguity(IReadOnlyList<InstanceSpec> instances, string name, int depth)
     {
         var dot = name.LastIndexOf('.');
-        if (dot < 0 || steps > MaxDepth)
+        if (dot < 0 || depth > MaxDepth)
         {
             return null;
         }
 
         if (Find(instances, name[..dot]) is not { } owner)
         {
-            return DescribeAmbiguity(instances, name[..dot], steps + 1);
+            return DescribeAmbiguity(instances, name[..dot], depth + 1);
         }
 
         return owner.Slots.GetValueOrDefault(name[(dot + 1)..]) switch
         {
-            [var one] => DescribeAmbiguity(instances, one, steps + 1),
+            [var one] => DescribeAmbiguity(instances, one, depth + 1),
             [_, ..] all => $"{name} refers to {all.Count} instances; name them directly: {string.Join(", ", all)}",
             _ => null,
         };

@@ -16,8 +16,9 @@ public sealed record StressCase(string Name, double[]? Settings, int Uncertainty
 /// <param name="IsUserDefined">
 /// True for user-defined stress cases. False for default stress cases, which only help to rank configurations.
 /// </param>
-/// <param name="MinPassShare">The share of user-defined stress cases in which a configuration must meet its
-/// limits.</param>
+/// <param name="MinPassShare">
+/// The share of user-defined stress cases in which a configuration must meet its limits.
+/// </param>
 public sealed record StressCaseSet(
     IReadOnlyList<Axis> Axes, double[] BaseValues, IReadOnlyList<StressCase> All, bool IsUserDefined,
     double MinPassShare = 1)
@@ -30,7 +31,9 @@ public sealed record StressCaseSet(
     /// <summary>The empty set, for a campaign that has only a base case.</summary>
     public static StressCaseSet None { get; } = new([], [], [], false);
 
-    /// <summary>Returns the number of paths per stress case. Default stress cases use fewer than the base.</summary>
+    /// <summary>
+    /// Returns the number of paths per stress case. Default stress cases use about an eighth as many as the base case.
+    /// </summary>
     /// <param name="paths">The number of paths in the base case.</param>
     public int GetPathCount(int paths)
     {

@@ -8,8 +8,8 @@ namespace ScenarioGrid.Engine.Campaigns;
 /// <param name="Jitter">The maximum of a uniformly distributed delay on each path, in seconds.</param>
 /// <param name="Scale">The time scale. 2 makes the stress unfold at half the speed.</param>
 /// <param name="Wait">
-/// The mean of an additional exponentially distributed delay on each path. The stress occurs with probability 1 -
-/// exp(-remaining horizon / wait).
+/// The mean of an additional exponentially distributed delay on each path. The stress therefore occurs with probability
+/// 1 - exp(-remainingTime / Wait).
 /// </param>
 /// <param name="After">The name of the entry that this entry follows, or null for the start of the scenario.</param>
 /// <param name="IsNested">

@@ -23,11 +23,16 @@ public readonly record struct ScheduleChange(string Owner, int Field, double Val
 
 /// <summary>The resolver of timing dependencies in the stress schedule of a campaign or configuration.</summary>
 /// <remarks>
+/// An entry can follow another entry, its predecessor. The keys at, severity and scale are those that the entry
+/// declares. If it follows none, its onset is the value of at. If it is <c>after</c> its predecessor:
 /// <code>
-/// onset(x)    = at(x)                                       x follows no entry
-///             = onset(y) + at(x)                            x is after y
-///             = onset(y) + scale(y) at(x)                   x is nested in y
-/// severity(x) = declared severity(x) severity(y)            x is nested in y (likewise for scale)
+/// Onset = predecessor.Onset + at
+/// </code>
+/// If it is nested in its predecessor, it also inherits severity and time scale:
+/// <code>
+/// Onset    = predecessor.Onset + predecessor.Scale * at
+/// Severity = predecessor.Severity * severity
+/// Scale    = predecessor.Scale * scale
 /// </code>
 /// On each path, the jitter and wait of an entry delay all entries that follow it by the same amount.
 /// </remarks>

@@ -44,7 +44,8 @@ public sealed record Sweep(IReadOnlyList<Axis> Axes, Design Design, long Points)
 
     /// <summary>Returns a label that names the presets of a cell, or null if it has none.</summary>
     public string? GetPresetLabel(long cell) => Presets.Any(p => p.Cell == cell)
-        ? string.Join(", ", Presets.Where(p => p.Cell == cell).Select(p => $"preset {p.Name}")) : null;
+        ? string.Join(", ", Presets.Where(p => p.Cell == cell).Select(p => $"preset {p.Name}"))
+        : null;
 }
 
 /// <summary>A named group of settings, such as a published recommendation.</summary>

@@ -17,18 +17,24 @@ public sealed record Wire(LaneAddress From, LaneAddress To, bool Delayed);
 /// <summary>An inbox and everything pushed to it, in tick order.</summary>
 /// <param name="To">The inbox.</param>
 /// <param name="Wires">The pushes.</param>
-/// <param name="Shares">The share of each push that arrives, or null if no wire is cut.</param>
+/// <param name="Shares">
+/// The share of each push that arrives, or null if all arrive in full. Shares below 1 disable a feedback loop.
+/// </param>
 public sealed record InboxWires(LaneAddress To, IReadOnlyList<Wire> Wires, double[]? Shares);
 
 /// <summary>A wiring error: the instance and slot, the name in that slot, and the diagnostic.</summary>
 public sealed record WiringError(string Instance, string Slot, string Target, string Code, string Message);
 
-/// <summary>The connections between lanes, computed once per campaign from slots and routes.</summary>
+/// <summary>The connections between lanes, computed once per campaign.</summary>
+/// <remarks>
+/// Each input and push declares a route: the slots to follow and the port at their end. For example, the route
+/// <c>venue/market.price</c> leads to the price of the market of the instance in the slot <c>venue</c>.
+/// </remarks>
 public sealed class Wiring
 {
     /// <summary>
-    /// The share of an order that passes through a cut wire. It is too small to move a price, but it is not zero,
-    /// because an empty order would never be filled and its sender would keep waiting.
+    /// The share of an order that arrives when its feedback loop is cut (disabled). It is too small to move a price,
+    /// but it is not zero, because an empty order would never be filled and its sender would keep waiting.
     /// </summary>
     private const double CutShare = 1e-3;
 
@@ -73,7 +79,9 @@ public sealed class Wiring
 
     public IReadOnlyList<InboxWires> Inboxes { get; }
 
-    /// <summary>Table lanes, each paired with the lane that determines its number of rows.</summary>
+    /// <summary>
+    /// The lanes without a fixed number of rows, each paired with the lane that determines that number.
+    /// </summary>
     public IReadOnlyList<(LaneAddress Lane, LaneAddress Like)> Tables { get; }
 
     /// <summary>The number of lanes, indexed by instance and then by port.</summary>
@@ -110,7 +118,8 @@ public sealed class Wiring
         var ports = slot.Ports.Where(p => p.Route!.Slots.Count == 1).ToLookup(p => p.Route!.IsOptional);
         var hasOnlyOptionalPorts = ports[true].Any() && !ports[false].Any();
         return hasOnlyOptionalPorts
-            ? ports[true].Any(p => SupportsPort(kind, p)) : ports[false].All(p => SupportsPort(kind, p));
+            ? ports[true].Any(p => SupportsPort(kind, p))
+            : ports[false].All(p => SupportsPort(kind, p));
     }
 
     /// <summary>Returns the instances with every slot entry that names one instance replaced by another.</summary>
@@ -175,10 +184,11 @@ public sealed class Wiring
             return;
         }
 
-        var named = GetSlotTargets(_instances[instance], info.Route!.Slots[0]);
-        for (var item = 0; item < named.Count; item++)
+        var targetNames = GetSlotTargets(_instances[instance], info.Route!.Slots[0]);
+        for (var item = 0; item < targetNames.Count; item++)
         {
-            if (_index.TryGetValue(named[item], out var first) && Follow(instance, info, first, 1) is [var target, ..])
+            if (_index.TryGetValue(targetNames[item], out var first)
+                && Follow(instance, info, first, followed: 1) is [var target, ..])
             {
                 Connect(new LaneAddress(instance, port, item), info, target);
             }
@@ -191,12 +201,12 @@ public sealed class Wiring
         var other = _instances[target];
         var isPush = info.Kind == LaneKind.Push;
         var slot = info.Route!.Slots[0];
-        var named = GetSlotTargets(spec, slot)[source.Item];
+        var targetName = GetSlotTargets(spec, slot)[source.Item];
         if (info.Route.IsOptional && !SupportsPort(other.Kind, info))
         {
             if (!FitsSlot(other.Kind, spec.Kind.Slots.First(s => s.Name == slot)))
             {
-                _errors.Add(new WiringError(spec.Name, slot, named, "WRONG_KIND",
+                _errors.Add(new WiringError(spec.Name, slot, targetName, "WRONG_KIND",
                     $"{spec.Name}.{slot}: '{other.Name}' is {other.Kind.NameWithArticle}, which has no output that "
                     + $"{spec.Kind.NameWithArticle} reads"));
             }
@@ -207,26 +217,26 @@ public sealed class Wiring
         var otherPort = FindPort(other.Kind, info);
         if (otherPort < 0)
         {
-            _errors.Add(new WiringError(spec.Name, slot, named, "WRONG_KIND",
+            _errors.Add(new WiringError(spec.Name, slot, targetName, "WRONG_KIND",
                 $"{spec.Name}.{slot}: '{other.Name}' is {other.Kind.NameWithArticle}, which has no "
                 + $"{(isPush ? "inbox or stress input" : "output")} '{info.Route.Port}' "
                 + $"that {spec.Kind.NameWithArticle} needs"));
         }
         else if (!other.Kind.Ports[otherPort].Unit.IsCompatibleWith(info.Unit))
         {
-            _errors.Add(new WiringError(spec.Name, slot, named, "PORT_UNIT",
+            _errors.Add(new WiringError(spec.Name, slot, targetName, "PORT_UNIT",
                 $"{spec.Name}.{info.Name} takes {info.Unit.Name}, but {other.Name}.{info.Route.Port} is "
                 + other.Kind.Ports[otherPort].Unit.Name));
         }
         else if (!HasRowsFor(other.Kind.Ports[otherPort], info))
         {
-            _errors.Add(new WiringError(spec.Name, slot, named, "PORT_ROWS",
+            _errors.Add(new WiringError(spec.Name, slot, targetName, "PORT_ROWS",
                 $"{spec.Name}.{info.Name} takes {info.Rows} rows, but {other.Name}.{info.Route.Port} has "
                 + other.Kind.Ports[otherPort].Rows));
         }
         else if (info.Requires?.IsMetBy(other.Kind) == false)
         {
-            _errors.Add(new WiringError(spec.Name, slot, named, "WRONG_KIND",
+            _errors.Add(new WiringError(spec.Name, slot, targetName, "WRONG_KIND",
                 $"{spec.Name}.{slot}: '{other.Name}' is {other.Kind.NameWithArticle}, which "
                 + info.Requires.ErrorMessage));
         }
@@ -263,13 +273,13 @@ public sealed class Wiring
                 {
                     var spec = _instances[instance];
                     var first = info.Route.Slots[0];
-                    var named = followed == 0 ? GetSlotTargets(spec, first)[0] : _instances[start].Name;
+                    var targetName = followed == 0 ? GetSlotTargets(spec, first)[0] : _instances[start].Name;
                     var last = _instances[reached[0]];
                     var (code, reason) = last.Kind.Slots.Any(s => s.Name == slot)
                         ? ("UNKNOWN_REF", $"does not set its {slot}, which is needed here")
                         : ("WRONG_KIND", $"is {last.Kind.NameWithArticle}, which has no {slot}");
                     _errors.Add(new WiringError(
-                        spec.Name, first, named, code, $"{spec.Name}.{first}: '{last.Name}' {reason}"));
+                        spec.Name, first, targetName, code, $"{spec.Name}.{first}: '{last.Name}' {reason}"));
                 }
 
                 return [];

@@ -4,7 +4,9 @@ using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Engine.Loading;
 
-/// <summary>The bound instances, stresses and correlations of a scenario.</summary>
+/// <summary>
+/// The instances, stresses and correlations of a scenario, after they have been read from YAML and validated (bound).
+/// </summary>
 /// <param name="Instances">The instances in tick order.</param>
 /// <param name="Shocks">The shocks in the order of the file.</param>
 /// <param name="Crises">The crises in the order of the file.</param>
@@ -32,7 +34,8 @@ internal sealed record BoundScenario(
 
     /// <summary>Describes a slot as a parameter whose choices are the instances in tick order.</summary>
     public ParameterInfo GetSlotParameter(string slot) => new(
-        slot, null, 0, Instances.Count - 1, true, [.. Instances.Select(i => i.Name)], 0, null!);
+        slot, Unit: null, Low: 0, High: Instances.Count - 1, IsInteger: true,
+        Choices: [.. Instances.Select(i => i.Name)], Default: 0, Property: null!);
 
     /// <summary>Returns the base-case value of the setting that an axis varies.</summary>
     public double GetBaseValue(Axis axis) => axis.Target switch

@@ -78,7 +78,7 @@ public static class CampaignFile
         var limits = measures.ReadLimits(keys.OptionalList(map, "limits"));
         var (initialPaths, paths) = ReadPaths(map, keys);
         map.TryGet("rareEvent", out var rareNode);
-        var rare = measures.ReadRareEvent(rareNode, initialPaths, paths);
+        var rareEvent = measures.ReadRareEvent(rareNode, initialPaths, paths);
         var criteria = measures.ExpandSums(objectives.Select(o => o.Measure).Concat(limits.Select(t => t.Measure)));
         var stressCases = new UncertaintyBinder(system, sweep, keys, values)
             .Read(keys.OptionalMap(map, "uncertainties"), criteria, limits.Count > 0);
@@ -89,14 +89,14 @@ public static class CampaignFile
         }
 
         var name = ReadName(map, keys, problems);
-        var seed = keys.Integer(map, "seed", 0, long.MaxValue, 1);
+        var seed = keys.Integer(map, "seed", min: 0, max: long.MaxValue, defaultValue: 1);
         var description = keys.OptionalText(map, "description") ?? "";
         if (problems.HasErrors)
         {
             return null;
         }
 
-        WarnAboutTooFewPaths(keys.OptionalList(map, "limits"), rare is null ? limits : [], paths, problems);
+        WarnAboutTooFewPaths(keys.OptionalList(map, "limits"), rareEvent is null ? limits : [], paths, problems);
         return new Campaign
         {
             Name = name,
@@ -111,8 +111,8 @@ public static class CampaignFile
             Crises = system.Crises,
             Correlations = system.Correlations,
             Sweep = sweep,
-            StressCases = rare is null ? stressCases : stressCases with { GroupSize = RareEventSpec.GroupSize },
-            RareEvent = rare,
+            StressCases = rareEvent is null ? stressCases : stressCases with { GroupSize = RareEventSpec.GroupSize },
+            RareEvent = rareEvent,
             Current = current,
             Objectives = objectives,
             Limits = limits,
@@ -130,10 +130,10 @@ public static class CampaignFile
         SpecMap map, BoundScenario system, KeyReader keys, ValueReader values, bool hasObjectives)
     {
         var sweeps = new SweepBinder(system, keys, values);
-        var given = keys.OptionalMap(map, "sweep");
+        var section = keys.OptionalMap(map, "sweep");
         var (sweep, current) = new PresetBinder(system, keys, values).Read(
-            map, sweeps.Read(given, hasObjectives), hasObjectives);
-        return sweeps.ApplySubset(given, sweep, current);
+            map, sweeps.Read(section, hasObjectives), hasObjectives);
+        return sweeps.ApplySubset(section, sweep, current);
     }
 
     private static void CheckConsistency(
@@ -154,13 +154,13 @@ public static class CampaignFile
         const int MaxPaths = 10_000_000;
         if (!map.TryGet("paths", out var node) || node is not SpecMap range)
         {
-            var all = (int)keys.Integer(map, "paths", 1, MaxPaths, null);
-            return (all, all);
+            var fixedCount = (int)keys.Integer(map, "paths", min: 1, MaxPaths, defaultValue: null);
+            return (fixedCount, fixedCount);
         }
 
         keys.CheckKnown(range, ["from", "to"]);
-        var first = keys.Integer(range, "from", 1, MaxPaths, null);
-        var last = keys.Integer(range, "to", 1, MaxPaths, null);
+        var first = keys.Integer(range, "from", min: 1, MaxPaths, defaultValue: null);
+        var last = keys.Integer(range, "to", min: 1, MaxPaths, defaultValue: null);
         if (first > last)
         {
             keys.Problems.Add(range, "RANGE", $"paths.from ({first}) must not exceed paths.to ({last})");
@@ -232,10 +232,9 @@ public static class CampaignFile
     {
         foreach (var (i, limit) in limits.Index())
         {
-            var needed = RequiredSampleSize.Compute(
-                StatisticCatalog.Find(limit.Statistic)!, StressCaseVerdict.ParseComparison(
-                    limit.Sign), limit.Limit,
-                paths);
+            var statistic = StatisticCatalog.Find(limit.Statistic)!;
+            var comparison = StressCaseVerdict.ParseComparison(limit.Sign);
+            var needed = RequiredSampleSize.Compute(statistic, comparison, limit.Limit, atLeast: paths);
             if (needed > paths)
             {
                 problems.Warn(nodes!.Items[i], "PATHS", FormattableString.Invariant(
@@ -297,10 +296,12 @@ public static class CampaignFile
             return (1, 1);
         }
 
-        var horizon = keys.Required(scenario, "horizon") is { } h
-            ? values.ReadDuration(h, "horizon", 1e-3, 100 * Tick.SecondsPerYear)
+        var horizon = keys.Required(scenario, "horizon") is { } horizonNode
+            ? values.ReadDuration(horizonNode, "horizon", 1e-3, 100 * Tick.SecondsPerYear)
             : null;
-        var tick = keys.Required(scenario, "tick") is { } t ? values.ReadDuration(t, "tick", 1e-3, 86_400 * 30) : null;
+        var tick = keys.Required(scenario, "tick") is { } tickNode
+            ? values.ReadDuration(tickNode, "tick", 1e-3, 30 * TimeSpan.SecondsPerDay)
+            : null;
         if (horizon is null || tick is null)
         {
             return (1, 1);

@@ -5,8 +5,9 @@ namespace ScenarioGrid.Engine.Loading;
 /// <summary>Adds instances that only observe to a campaign that has already been loaded.</summary>
 public static class CampaignObservers
 {
-    /// <summary>Returns the campaign with one more instance, which runs last, and with that instance's
-    /// measures.</summary>
+    /// <summary>
+    /// Returns the campaign with one more instance, which runs last, and with that instance's measures.
+    /// </summary>
     public static Campaign WithObserver(this Campaign campaign, InstanceSpec observer) => campaign with
     {
         Instances = [.. campaign.Instances, observer],

@@ -8,8 +8,11 @@ using ScenarioGrid.Kernel.Components;
 namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>A campaign file on this machine, which may name other files and can be bound with overrides.</summary>
-/// <remarks>Binding replaces each file name by a reference to a table, so the resulting campaign depends only on its
-/// text and its <see cref="Campaign.Tables"/>. Each file is read once.</remarks>
+/// <remarks>
+/// Binding validates the file and turns it into a <see cref="Campaign"/>. It replaces each file name by a reference to
+/// a <see cref="Table"/>, so the campaign depends only on its text and its <see cref="Campaign.Tables"/>. Each file is
+/// read once.
+/// </remarks>
 public sealed class CampaignSource
 {
     private readonly string _file;
@@ -82,7 +85,8 @@ public sealed class CampaignSource
         return campaign is null ? null : campaign with { Text = comments + campaign.Text };
     }
 
-    /// <summary>Formats a line as a YAML comment. A file name cannot end the comment or make the text invalid.
+    /// <summary>
+    /// Formats a line as a YAML comment. A file name cannot end the comment or make the text invalid.
     /// </summary>
     private static string ToComment(string line) =>
         $"# {string.Concat(line.Select(c => char.IsBetween(c, ' ', '~') || char.IsLetter(c) ? c : '?'))}\n";

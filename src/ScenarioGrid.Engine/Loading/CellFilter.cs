@@ -73,9 +73,8 @@ public static class CellFilter
         bool IsWanted(long cell) => wanted.TrueForAll(w => w.Values.Contains(grid.Settings(cell)[w.Axis]));
         if (campaign.Sweep.Presets.Any(p => !IsWanted(p.Cell)))
         {
-            string FormatSettings(long cell) => string.Join(
-                ", ", grid.Axes.Zip(
-                    grid.Settings(cell), (axis, value) => $"{axis.Name}: {FormatExactly(axis, value)}"));
+            string FormatSetting(Axis axis, double value) => $"{axis.Name}: {FormatExactly(axis, value)}";
+            string FormatSettings(long cell) => string.Join(", ", grid.Axes.Zip(grid.Settings(cell), FormatSetting));
             var kept = campaign.Sweep.Presets.Where(p => IsWanted(p.Cell))
                 .Select(p => $"{p.Name}: {{{FormatSettings(p.Cell)}}}");
             yield return $"presets={{{string.Join(", ", kept)}}}";
@@ -134,7 +133,7 @@ public static class CellFilter
             return Quantity.None;
         }
 
-        var scalar = new SpecScalar(null, "", "--cells", 1, 1, text, true, 0);
+        var scalar = new SpecScalar(null, "", "--cells", line: 1, column: 1, text, isPlain: true, textColumn: 0);
         return new ValueReader(new DiagnosticBag()).ReadQuantity(scalar, axis.Name, axis.Unit!, out _);
     }
 }

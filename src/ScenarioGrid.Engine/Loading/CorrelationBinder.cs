@@ -18,18 +18,18 @@ internal sealed class CorrelationBinder(KeyReader keys)
 
     /// <summary>The unit and range of a correlation.</summary>
     public static ParameterInfo Parameter { get; } =
-        new("correlation", Number.Info, -1, 1, false, null, 0, null!);
+        new("correlation", Number.Info, Low: -1, High: 1, IsInteger: false, Choices: null, Default: 0, Property: null!);
 
     public IReadOnlyList<CorrelationSpec> Read(SpecList? list, IReadOnlyList<InstanceSpec> instances)
     {
         var markets = GetMarketNames(instances);
-        var read = new List<CorrelationSpec>();
+        var correlations = new List<CorrelationSpec>();
         foreach (var item in list?.Items ?? [])
         {
             if (keys.As<SpecMap>(item, "an entry of correlations", "a map") is { } map
                 && Read(map, markets) is { } pair)
             {
-                if (read.Any(r => (r.First == pair.First && r.Second == pair.Second)
+                if (correlations.Any(r => (r.First == pair.First && r.Second == pair.Second)
                     || (r.First == pair.Second && r.Second == pair.First)))
                 {
                     keys.Problems.Add(
@@ -37,16 +37,16 @@ internal sealed class CorrelationBinder(KeyReader keys)
                         $"{pair.First} and {pair.Second} already have a correlation; remove one of the two entries");
                 }
 
-                read.Add(pair);
+                correlations.Add(pair);
             }
         }
 
-        if (read.Count > 0 && !keys.Problems.HasErrors)
+        if (correlations.Count > 0 && !keys.Problems.HasErrors)
         {
-            CheckMatrix(list!, read, markets);
+            CheckMatrix(list!, correlations, markets);
         }
 
-        return read;
+        return correlations;
     }
 
     /// <summary>Reads the levels of an uncertain correlation, as in <c>correlation.eth.btc: [0.4, 0.95]</c>.</summary>
@@ -58,8 +58,8 @@ internal sealed class CorrelationBinder(KeyReader keys)
         SpecMap map, SpecEntry entry, IReadOnlyList<CorrelationSpec> declared, ValueReader values)
     {
         var names = entry.Key.Split('.')[1..];
-        var pair = declared.ToList().FindIndex(c => names.Length == 2 && names.Contains(c.First)
-            && names.Contains(c.Second));
+        var pair = declared.ToList()
+            .FindIndex(c => names.Length == 2 && names.Contains(c.First) && names.Contains(c.Second));
         if (pair < 0)
         {
             keys.Problems.Add(map.File, entry.Line, entry.Column, "UNKNOWN_REF",
@@ -99,8 +99,8 @@ internal sealed class CorrelationBinder(KeyReader keys)
         }
 
         var markets = GetMarketNames(system.Instances);
-        for (var corner = 0; corner < 1 << uncertain.Length && !keys.Problems.HasErrors
-            && uncertain.Length > 0; corner++)
+        var corners = uncertain.Length > 0 ? 1 << uncertain.Length : 0;
+        for (var corner = 0; corner < corners && !keys.Problems.HasErrors; corner++)
         {
             var pairs = system.Correlations.ToList();
             foreach (var (number, axis) in uncertain.Index())
@@ -139,19 +139,19 @@ internal sealed class CorrelationBinder(KeyReader keys)
             return null;
         }
 
-        var read = names.Items.OfType<SpecScalar>().ToList();
-        foreach (var name in read.Where(n => !markets.Contains(n.Text)))
+        var nameNodes = names.Items.OfType<SpecScalar>().ToList();
+        foreach (var name in nameNodes.Where(n => !markets.Contains(n.Text)))
         {
             WiringChecks.ReportUnknownName(keys.Problems, name, "market", markets);
         }
 
-        if (read.Count != 2 || read[0].Text == read[1].Text)
+        if (nameNodes.Count != 2 || nameNodes[0].Text == nameNodes[1].Text)
         {
             keys.Problems.Add(names, "SHAPE", "between takes the names of two different markets");
             return null;
         }
 
-        return new CorrelationSpec(read[0].Text, read[1].Text, number);
+        return new CorrelationSpec(nameNodes[0].Text, nameNodes[1].Text, number);
     }
 
     private void CheckMatrix(SpecNode at, List<CorrelationSpec> pairs, List<string> markets)

@@ -6,7 +6,7 @@ namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>A historical crisis or attack, modelled as a schedule of shocks and attacks with sources.</summary>
 /// <param name="Name">The name used in campaign files, such as "black-thursday-2020".</param>
-/// <param name="Id">The identifier in the catalogue of sources, such as "S1".</param>
+/// <param name="Id">A short unique identifier, such as "S1".</param>
 /// <param name="Description">A description of the event, with published figures.</param>
 /// <param name="Source">The source of the figures.</param>
 /// <param name="Roles">The possible targets. A campaign assigns instances to the roles that apply to it.</param>

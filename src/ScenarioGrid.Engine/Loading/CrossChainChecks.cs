@@ -19,11 +19,12 @@ internal static class CrossChainChecks
             from level in Enumerable.Range(0, axis.Levels)
             let name = system.Instances[(int)axis.Value(level)].Name
             select SlotNames.Resolve(system.Instances, new SlotAssignment(axis.Owner, axis.Field, name));
-        foreach (var (trader, home, venue, there) in variants.Prepend(system.Instances).SelectMany(FindCrossChainTrades)
-            .Distinct())
+        var trades = variants.Prepend(system.Instances).SelectMany(FindCrossChainTrades).Distinct();
+        foreach (var (trader, traderChain, venue, venueChain) in trades)
         {
-            problems.Warn(system.Locations[trader], "CHAIN", $"{trader} is on {home} but trades at {venue} on {there}, "
-                + $"with no bridge between them; put both on one chain, for example '{Chain}: {trader}.{Chain}'");
+            problems.Warn(system.Locations[trader], "CHAIN",
+                $"{trader} is on {traderChain} but trades at {venue} on {venueChain}, with no bridge between them; "
+                + $"put both on one chain, for example '{Chain}: {trader}.{Chain}'");
         }
     }
 
@@ -45,8 +46,8 @@ internal static class CrossChainChecks
     }
 
     private static bool SendsOrders(PortInfo port) =>
-        port is { Kind: LaneKind.Push, Route.Port: WellKnownNames.Ports.Sell or WellKnownNames.Ports.Buy,
-            Route.Slots.Count: 1 };
+        port is { Kind: LaneKind.Push, Route.Slots.Count: 1 }
+        && port.Route.Port is WellKnownNames.Ports.Sell or WellKnownNames.Ports.Buy;
 
     private sealed record CrossChainTrade(string Trader, string TraderChain, string Venue, string VenueChain);
 }

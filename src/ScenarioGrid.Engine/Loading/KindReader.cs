@@ -33,27 +33,27 @@ internal sealed class KindReader(KeyReader keys, ValueReader values)
     /// <summary>Reads the parameter values, using the default for each parameter that is omitted.</summary>
     public double[] ReadValues(SpecMap map, ComponentKind kind, IReadOnlyCollection<string> otherKeys)
     {
-        var read = kind.Parameters.Select(p => p.Default).ToArray();
+        var numbers = kind.Parameters.Select(p => p.Default).ToArray();
         List<string> known = [.. otherKeys, .. kind.Parameters.Select(p => p.Name), .. kind.Slots.Select(s => s.Name)];
         keys.CheckKnown(map, known);
         var errorsBefore = keys.Problems.Count;
-        for (var i = 0; i < read.Length; i++)
+        for (var i = 0; i < numbers.Length; i++)
         {
             if (map.TryGet(kind.Parameters[i].Name, out var node))
             {
-                read[i] = values.Read(node, kind.Parameters[i]) ?? read[i];
+                numbers[i] = values.Read(node, kind.Parameters[i]) ?? numbers[i];
             }
         }
 
         if (keys.Problems.Count == errorsBefore)
         {
-            foreach (var (parameter, message) in kind.Check(read))
+            foreach (var (parameter, message) in kind.Check(numbers))
             {
                 keys.Problems.Add(map.TryGet(parameter, out var at) ? at : map, "RANGE", message);
             }
         }
 
-        return read;
+        return numbers;
     }
 
     /// <summary>Reads the instance names in each slot.</summary>

@@ -52,8 +52,10 @@ internal sealed class MeasureBinder
     /// <param name="spec">The instance.</param>
     /// <param name="instance">Its position in tick order.</param>
     public static IEnumerable<MeasureSpec> GetMeasures(InstanceSpec spec, int instance) => spec.Kind.Ports
-        .Where(p => p.Aggregation != Aggregation.None).SelectMany(p => p.IsList
-            ? GetListMeasures(spec, instance, p) : [new MeasureSpec($"{spec.Name}.{p.Name}", instance, p)]);
+        .Where(p => p.Aggregation != Aggregation.None)
+        .SelectMany(p => p.IsList
+            ? GetListMeasures(spec, instance, p)
+            : [new MeasureSpec($"{spec.Name}.{p.Name}", instance, p)]);
 
     /// <summary>Reports measures of different instances whose names map to the same result column.</summary>
     private void CheckColumnCollisions()
@@ -107,8 +109,9 @@ internal sealed class MeasureBinder
             return null;
         }
 
-        if (initialPaths < MinPaths || initialPaths % RareEventSpec.GroupSize != 0 || maxPaths % RareEventSpec.GroupSize
-            != 0)
+        if (initialPaths < MinPaths
+            || initialPaths % RareEventSpec.GroupSize != 0
+            || maxPaths % RareEventSpec.GroupSize != 0)
         {
             _keys.Problems.Add(scalar, "PATHS", FormattableString.Invariant(
                 $"with 'rareEvent', paths must be a multiple of {RareEventSpec.GroupSize} and at least {MinPaths}"));
@@ -121,42 +124,43 @@ internal sealed class MeasureBinder
         }
 
         return FindMeasure(scalar, words[0], words[0]) is { } measure
-            ? new RareEventSpec(measure, words[^1] == "falls") : null;
+            ? new RareEventSpec(measure, Falls: words[^1] == "falls")
+            : null;
     }
 
     public IReadOnlyList<ObjectiveSpec> ReadObjectives(SpecMap? map)
     {
-        var read = new List<ObjectiveSpec>();
+        var objectives = new List<ObjectiveSpec>();
         foreach (var entry in map?.Entries ?? [])
         {
             if (_keys.As<SpecScalar>(entry.Value, entry.Key, "text like 'minimise vaults.badDebt.es99'") is { } scalar
                 && ReadObjective(entry.Key, scalar) is { } objective)
             {
-                read.Add(objective);
+                objectives.Add(objective);
             }
         }
 
-        if (read.Count > 6)
+        if (objectives.Count > 6)
         {
-            _keys.Problems.Add(map!, "RANGE", $"at most 6 objectives are allowed, but there are {read.Count}");
+            _keys.Problems.Add(map!, "RANGE", $"at most 6 objectives are allowed, but there are {objectives.Count}");
         }
 
-        return read;
+        return objectives;
     }
 
     public IReadOnlyList<LimitSpec> ReadLimits(SpecList? list)
     {
-        var read = new List<LimitSpec>();
+        var limits = new List<LimitSpec>();
         foreach (var item in list?.Items ?? [])
         {
             if (_keys.As<SpecScalar>(item, "a limit", "text like 'vaults.badDebt.p99 < 2.5M USD'") is { } scalar
-                && ReadLimit(scalar) is { } threshold)
+                && ReadLimit(scalar) is { } limit)
             {
-                read.Add(threshold);
+                limits.Add(limit);
             }
         }
 
-        return read;
+        return limits;
     }
 
     private ObjectiveSpec? ReadObjective(string axis, SpecScalar scalar)
@@ -170,7 +174,7 @@ internal sealed class MeasureBinder
         }
 
         return Find(scalar, words[1]) is var (measure, statistic)
-            ? new ObjectiveSpec(axis, measure, statistic, words[0][0..2] == "ma")
+            ? new ObjectiveSpec(axis, measure, statistic, Maximise: words[0] is "maximise" or "maximize")
             : null;
     }
 
@@ -194,7 +198,7 @@ internal sealed class MeasureBinder
         var unit = statistic == "prob" ? Fraction.Info : All[measure].Port.Unit;
         var node = new SpecScalar(null, "", scalar.File, scalar.Line,
             scalar.ColumnOf(scalar.Text.IndexOf(limit, at + sign.Length + 1, StringComparison.Ordinal)),
-            limit, true, 0);
+            limit, isPlain: true, textColumn: 0);
         return _values.ReadQuantity(node, "the limit", unit, out _) is { } value
             ? new LimitSpec(measure, statistic, sign, value, scalar.Text)
             : null;
@@ -202,9 +206,10 @@ internal sealed class MeasureBinder
 
     private (int Measure, string Statistic)? Find(SpecScalar at, string text)
     {
+        // The name of a statistic may contain a dot itself, as in p99.9.
         var dot = text.LastIndexOf('.');
-        var number = dot > 0 && char.IsDigit(text[^1]) ? text.LastIndexOf('.', dot - 1) : -1;
-        dot = number > 0 && StatisticCatalog.Find(text[(number + 1)..]) is not null ? number : dot;
+        var previousDot = dot > 0 && char.IsDigit(text[^1]) ? text.LastIndexOf('.', dot - 1) : -1;
+        dot = previousDot > 0 && StatisticCatalog.Find(text[(previousDot + 1)..]) is not null ? previousDot : dot;
         if (FindMeasure(at, text[..Math.Max(0, dot)], text) is not { } measure)
         {
             return null;
@@ -251,14 +256,15 @@ internal sealed class MeasureBinder
         var port = name[(dot + 1)..];
         if (SlotNames.Find(_system.Instances, owner) is not { } instance)
         {
-            if (_all.Where(m => m.Name.StartsWith(owner + ".", StringComparison.Ordinal)).ToList() is [_, ..] each)
+            var ownerMeasures = _all.Where(m => m.Name.StartsWith(owner + ".", StringComparison.Ordinal)).ToList();
+            if (ownerMeasures.Count > 0)
             {
                 Report(at, "UNKNOWN_MEASURE", $"{owner} has no measure {Diagnostic.Quote(port)}", port,
-                    each.Select(m => m.Name[(owner.Length + 1)..]));
+                    ownerMeasures.Select(m => m.Name[(owner.Length + 1)..]));
             }
-            else if (SlotNames.DescribeAmbiguity(_system.Instances, owner) is { } several)
+            else if (SlotNames.DescribeAmbiguity(_system.Instances, owner) is { } ambiguity)
             {
-                Report(at, "SEVERAL", several, "", []);
+                Report(at, "SEVERAL", ambiguity, "", []);
             }
             else if (!_system.Locations.ContainsKey(owner))
             {
@@ -268,8 +274,9 @@ internal sealed class MeasureBinder
         }
         else if (instance.Kind.FindPort(port) is not { Aggregation: not Aggregation.None, IsList: false } found)
         {
-            if (dot > name.IndexOf('.') && _system.Locations[owner.Split('.')[0]].TryGet(
-                owner.Split('.')[1], out var slot)
+            // If the slot itself has an error, a second one about its measure would not help.
+            if (dot > name.IndexOf('.')
+                && _system.Locations[owner.Split('.')[0]].TryGet(owner.Split('.')[1], out var slot)
                 && _keys.Problems.HasErrorAt(slot))
             {
                 return null;

@@ -44,17 +44,18 @@ internal sealed class OnsetChecks(BoundScenario system, StressCaseSet stressCase
 
         foreach (var attack in system.Instances.Where(i => i.Kind.IsAttack))
         {
-            foreach (var (leader, _, _) in _latest.Of(attack.Name).Jitters)
+            foreach (var (predecessor, _, _) in _latest.Of(attack.Name).Jitters)
             {
                 problems.Add(system.Locations[attack.Name], "RANGE",
-                    $"the attack {attack.Name} follows {leader}, whose onset is random, but an attack must start at "
-                    + "the same time on all paths; remove the jitter or wait, or give the attack its own onset");
+                    $"the attack {attack.Name} follows {predecessor}, whose onset is random, but an attack must "
+                    + "start at the same time on all paths; remove the jitter or wait, or give the attack its own "
+                    + "onset");
             }
         }
     }
 
-
     private static ScheduleChange ToLatest(Axis axis, double baseValue) =>
         new(axis.Owner, axis.Parameter, Math.Max(baseValue, Enumerable.Range(0, axis.Levels).Max(axis.Value)));
+
     private static string FormatDuration(double seconds) => QuantityFormat.Text(seconds, Second.Info);
 }

@@ -25,25 +25,25 @@ internal sealed class PresetBinder(BoundScenario system, KeyReader keys, ValueRe
     /// <param name="hasObjectives">True if the campaign has objectives, so presets may not set uncertainties.</param>
     public (Sweep Sweep, long? Current) Read(SpecMap root, Sweep sweep, bool hasObjectives)
     {
-        var given = ReadPresets(GetSection(root, "presets")).ToList();
+        var declared = ReadPresets(GetSection(root, "presets")).ToList();
         var current = GetSection(root, "current");
         if (current is not null)
         {
-            given.Add(("", current));
+            declared.Add(("", current));
         }
 
-        if (given.Count == 0)
+        if (declared.Count == 0)
         {
             return (sweep, null);
         }
 
         var axes = sweep.Axes.ToList();
-        foreach (var (_, map) in given)
+        foreach (var (_, map) in declared)
         {
             axes.AddRange(CreateMissingAxes(root, map, axes, hasObjectives));
         }
 
-        List<double[]> cells = [.. given.Select(p => ReadSettings(p.Map, axes))];
+        List<double[]> cells = [.. declared.Select(p => ReadSettings(p.Map, axes))];
         if (Problems.HasErrors)
         {
             return (sweep, null);
@@ -51,16 +51,17 @@ internal sealed class PresetBinder(BoundScenario system, KeyReader keys, ValueRe
 
         for (var i = 0; i < cells.Count; i++)
         {
-            CheckConstraints(given[i].Map, axes, cells[i]);
+            CheckConstraints(declared[i].Map, axes, cells[i]);
         }
 
-        return AssignCells(sweep, axes, given, cells);
+        return AssignCells(sweep, axes, declared, cells);
     }
 
     /// <summary>Returns a section, or null if it is missing or contains only comments.</summary>
     private SpecMap? GetSection(SpecMap root, string key) =>
         root.TryGet(key, out var node) && node is SpecScalar { Text: "", IsPlain: true }
-            ? null : keys.OptionalMap(root, key);
+            ? null
+            : keys.OptionalMap(root, key);
 
     private IEnumerable<(string Name, SpecMap Map)> ReadPresets(SpecMap? map)
     {
@@ -104,8 +105,8 @@ internal sealed class PresetBinder(BoundScenario system, KeyReader keys, ValueRe
             }
 
             var baseValue = system.GetBaseValue(axis);
-            found.Add(axis with { IsSwept = false, ListedLevels = [baseValue],
-                LevelLabels = [FormatValue(axis, baseValue)] });
+            var label = FormatValue(axis, baseValue);
+            found.Add(axis with { IsSwept = false, ListedLevels = [baseValue], LevelLabels = [label] });
         }
 
         return found;
@@ -144,7 +145,7 @@ internal sealed class PresetBinder(BoundScenario system, KeyReader keys, ValueRe
 
     /// <summary>Assigns each preset the grid cell with the same settings, or else an extra cell.</summary>
     private (Sweep, long?) AssignCells(
-        Sweep sweep, List<Axis> axes, List<(string Name, SpecMap Map)> given, List<double[]> cells)
+        Sweep sweep, List<Axis> axes, List<(string Name, SpecMap Map)> declared, List<double[]> cells)
     {
         var swept = (sweep with { Axes = axes }).Cells;
         var extraCells = new List<double[]>();
@@ -164,19 +165,19 @@ internal sealed class PresetBinder(BoundScenario system, KeyReader keys, ValueRe
                 }
             }
 
-            if (given[i].Name.Length == 0)
+            if (declared[i].Name.Length == 0)
             {
                 current = cell;
             }
             else
             {
-                presets.Add(new Preset(given[i].Name, cell));
+                presets.Add(new Preset(declared[i].Name, cell));
             }
         }
 
         if (swept + extraCells.Count > SweepBinder.MaxCells)
         {
-            Problems.Add(given[0].Map, "GRID_SIZE", string.Create(CultureInfo.InvariantCulture,
+            Problems.Add(declared[0].Map, "GRID_SIZE", string.Create(CultureInfo.InvariantCulture,
                 $"{swept + extraCells.Count:N0} configurations with presets; the limit is {SweepBinder.MaxCells:N0}"));
         }
 

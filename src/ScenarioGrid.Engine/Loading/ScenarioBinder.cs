@@ -77,8 +77,8 @@ internal sealed class ScenarioBinder(ComponentCatalog catalog, KeyReader keys, V
     }
 
     /// <summary>
-    /// Links the series of instances of one kind that have the same number and length of bars, treating them as
-    /// recorded over the same period.
+    /// Links the series of instances of one kind that have the same number and length of bars. They are treated as
+    /// recorded over the same period, so that resampling picks the same bar from each.
     /// </summary>
     private void LinkSeries()
     {
@@ -87,10 +87,10 @@ internal sealed class ScenarioBinder(ComponentCatalog catalog, KeyReader keys, V
             .GroupBy(i => (_instances[i].Kind.Name, SeriesOf(i).Count, SeriesOf(i).BarSeconds));
         foreach (var group in groups.Select(g => g.ToArray()).Where(g => g.Length > 1))
         {
-            var together = PriceSeries.WithSharedRanking([.. group.Select(SeriesOf)]);
+            var linked = PriceSeries.WithSharedRanking([.. group.Select(SeriesOf)]);
             for (var k = 0; k < group.Length; k++)
             {
-                _instances[group[k]] = _instances[group[k]] with { Series = together[k] };
+                _instances[group[k]] = _instances[group[k]] with { Series = linked[k] };
             }
         }
     }
@@ -105,9 +105,9 @@ internal sealed class ScenarioBinder(ComponentCatalog catalog, KeyReader keys, V
             return;
         }
 
-        var read = _kinds.ReadValues(map, kind, kind.ReadsSeries ? ["kind", SeriesKey] : ["kind"]);
+        var parameterValues = _kinds.ReadValues(map, kind, kind.ReadsSeries ? ["kind", SeriesKey] : ["kind"]);
         var series = kind.ReadsSeries && map.TryGet(SeriesKey, out var node) ? _series.Read(node) : null;
-        _instances.Add(new InstanceSpec(name, kind, read, _kinds.ReadSlots(map, kind), null)
+        _instances.Add(new InstanceSpec(name, kind, parameterValues, _kinds.ReadSlots(map, kind), null)
         {
             Series = series?.Series,
             SeriesStart = series?.Start,

@@ -66,9 +66,13 @@ internal sealed class SeriesFiles(InputFolders folders, ComponentCatalog catalog
         return [.. files.Select((file, index) => Encode(file, join, index, problems)).OfType<ImportedTable>()];
     }
 
-    /// <summary>Reports a shift as an error, or as a warning if <c>stamp: start</c> on the later file confirms it.
+    /// <summary>
+    /// Reports that the times of one file lag those of another. This is an error, unless the later file confirms the
+    /// lag with <c>stamp: start</c>, which states that its times are the starts of its bars.
     /// </summary>
-    /// <remarks><c>stamp: end</c> never confirms a shift: it is an attempt to remove one, and has failed.</remarks>
+    /// <remarks>
+    /// <c>stamp: end</c> moves a file's times back by one bar. A lag that remains with it is always an error.
+    /// </remarks>
     private static void ReportShift(MarketFile early, MarketFile late, string message, DiagnosticBag problems)
     {
         if (early.Bars.IsStampedAtEnd || late.Bars.IsStampedAtEnd)

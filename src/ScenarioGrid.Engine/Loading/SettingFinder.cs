@@ -46,9 +46,10 @@ internal sealed class SettingFinder(BoundScenario system, DiagnosticBag problems
         var name = dot < 0 ? "" : entry.Key[(dot + 1)..];
         if (system.Instances.FirstOrDefault(i => i.Name == owner) is { } instance)
         {
-            return (instance.Time is null
-                ? null : ResolveScheduleField(StressTime.GetFields(instance.Kind), owner, name))
-                ?? ResolveParameter(map, entry, instance.Kind, AxisTarget.Instance, owner, name);
+            var scheduleField = instance.Time is null
+                ? null
+                : ResolveScheduleField(StressTime.GetFields(instance.Kind), owner, name);
+            return scheduleField ?? ResolveParameter(map, entry, instance.Kind, AxisTarget.Instance, owner, name);
         }
 
         if (system.Shocks.FirstOrDefault(s => s.Name == owner) is { } shock)
@@ -84,16 +85,16 @@ internal sealed class SettingFinder(BoundScenario system, DiagnosticBag problems
     private ResolvedSetting? ResolveSlot(SpecMap map, SpecEntry entry, SlotInfo slot, string owner)
     {
         var written = system.Instances.First(i => i.Name == owner).DeclaredSlots.GetValueOrDefault(slot.Name, []);
-        var followed = written.FirstOrDefault(n => n.Contains('.', StringComparison.Ordinal));
-        if (!slot.IsList && written.Count > 0 && followed is null)
+        var reference = written.FirstOrDefault(n => n.Contains('.', StringComparison.Ordinal));
+        if (!slot.IsList && written.Count > 0 && reference is null)
         {
             return new ResolvedSetting(AxisTarget.Slot, owner, 0, system.GetSlotParameter(slot.Name));
         }
 
-        var message = (slot.IsList, followed) switch
+        var message = (slot.IsList, reference) switch
         {
             (true, _) => $"{entry.Key} takes a list of names; only a slot that takes one name can be varied",
-            (_, not null) => $"{entry.Key} refers to {followed} in the scenario; to vary it, name an instance there",
+            (_, not null) => $"{entry.Key} refers to {reference} in the scenario; to vary it, name an instance there",
             _ => $"{entry.Key} is not set in the scenario; set it to one of the levels there",
         };
         problems.Add(map.File, entry.Line, entry.Column, "SLOT", message);

@@ -45,8 +45,8 @@ internal sealed class SlotChecks(
             if (FindError(assignments) is { } combinedError)
             {
                 // If one assignment is invalid on its own, only that one is reported.
-                var (error, culprits) = assignments.Select(n => (Fault: FindError(n), Who: new[] { n }))
-                    .FirstOrDefault(f => f.Fault is not null, (combinedError, assignments));
+                var (error, culprits) = assignments.Select(a => (Error: FindError(a), Culprits: new[] { a }))
+                    .FirstOrDefault(single => single.Error is not null, (combinedError, assignments));
                 problems.Add(FindLocation(root, culprits), error!.Value.Code,
                     (culprits.Length > 0 ? $"with {Describe(culprits)}: " : "") + error.Value.Message);
                 return;
@@ -91,9 +91,8 @@ internal sealed class SlotChecks(
         var problems = new DiagnosticBag();
         new WiringChecks(problems, system.Locations, catalog).Check(wired, new Dictionary<string, string>());
         var wiringErrors = problems.Sorted().Select(p => (p.Code, p.Message));
-        var shockErrors = system.Shocks.SelectMany(
-            s => FindMissingPort(
-                wired, s.Target, s.Kind.Shock!.StressInput, s.Name, p => p.Kind == LaneKind.StressInput));
+        var shockErrors = system.Shocks.SelectMany(s =>
+            FindMissingPort(wired, s.Target, s.Kind.Shock!.StressInput, s.Name, p => p.Kind == LaneKind.StressInput));
         var measureErrors = measures.Where(m => m.Slot is not null).SelectMany(
             m => FindMissingPort(wired, m.Slot!, m.Port.Name, m.Name,
                 p => p.Aggregation == m.Port.Aggregation && p.Unit.IsCompatibleWith(m.Port.Unit)));

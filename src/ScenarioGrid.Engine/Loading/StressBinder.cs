@@ -11,6 +11,9 @@ internal sealed class StressBinder(
     ComponentCatalog catalog, KeyReader keys, ValueReader values, KindReader kinds, List<InstanceSpec> instances,
     Dictionary<string, SpecMap> locations, IReadOnlyDictionary<string, string> unbound)
 {
+    /// <summary>Index of scale in <see cref="StressTime.Fields"/>.</summary>
+    private const int ScaleField = 3;
+
     private static readonly string[] CommonKeys = ["name", "enabled", "after", "with", "at"];
 
     private readonly List<ShockSpec> _shocks = [];
@@ -38,11 +41,15 @@ internal sealed class StressBinder(
     /// <summary>Describes a field of <see cref="StressTime"/> as a parameter, so that sweeps can vary it.</summary>
     public static ParameterInfo GetFieldParameter(int field) => field switch
     {
-        1 => new ParameterInfo("severity", Number.Info, 0, 100, false, null, 1, null!),
-        3 => new ParameterInfo("scale", Number.Info, 0.01, 100, false, null, 1, null!),
-        _ => new ParameterInfo(
-            StressTime.Fields[field], Second.Info, 0, 100 * Tick.SecondsPerYear, false, null, 0, null!),
+        StressTime.SeverityField => CreateParameter("severity", Number.Info, low: 0, high: 100, defaultValue: 1),
+        ScaleField => CreateParameter("scale", Number.Info, low: 0.01, high: 100, defaultValue: 1),
+        _ => CreateParameter(
+            StressTime.Fields[field], Second.Info, low: 0, high: 100 * Tick.SecondsPerYear, defaultValue: 0),
     };
+
+    private static ParameterInfo CreateParameter(
+        string name, UnitInfo unit, double low, double high, double defaultValue) =>
+        new(name, unit, low, high, IsInteger: false, Choices: null, defaultValue, Property: null!);
 
     private void ReadAll(SpecList? stress, string? parent)
     {
@@ -88,7 +95,7 @@ internal sealed class StressBinder(
         }
 
         var slot = kind.Shock!.Slot;
-        var read = kinds.ReadValues(map, kind, ["shock", slot, .. CommonKeys, .. StressTime.GetFields(kind)]);
+        var numbers = kinds.ReadValues(map, kind, ["shock", slot, .. CommonKeys, .. StressTime.GetFields(kind)]);
         var time = ReadTime(map, parent);
         if (keys.Text(map, slot) is not { } target)
         {
@@ -101,7 +108,7 @@ internal sealed class StressBinder(
             var name = AddToSchedule(map, kind.Name, time);
             first ??= name;
             CheckTarget(kind, slot, targetName, _crisis is null ? target : _crisis.Map);
-            _shocks.Add(new ShockSpec(name, kind, read, targetName, time));
+            _shocks.Add(new ShockSpec(name, kind, numbers, targetName, time));
             _entries[name] = _crisis?.Map ?? map;
         }
 
@@ -115,8 +122,8 @@ internal sealed class StressBinder(
         {
             WiringChecks.ReportUnknownName(Problems, at, slot, name, instances);
         }
-        else if (target is not null && target.Kind.FindPort(
-            kind.Shock!.StressInput) is not { Kind: LaneKind.StressInput })
+        else if (target is not null
+            && target.Kind.FindPort(kind.Shock!.StressInput) is not { Kind: LaneKind.StressInput })
         {
             Problems.Add(at, "WRONG_KIND",
                 $"{slot}: '{target.Name}' is {target.Kind.NameWithArticle}, which {kind.Name} cannot be applied to");
@@ -131,7 +138,7 @@ internal sealed class StressBinder(
             return null;
         }
 
-        var read = kinds.ReadValues(map, kind, ["attack", .. CommonKeys, .. StressTime.GetFields(kind)]);
+        var numbers = kinds.ReadValues(map, kind, ["attack", .. CommonKeys, .. StressTime.GetFields(kind)]);
         var slots = (IReadOnlyDictionary<string, IReadOnlyList<string>>)kinds.ReadSlots(map, kind);
         if (_crisis is { } crisis)
         {
@@ -148,8 +155,9 @@ internal sealed class StressBinder(
 
         var time = ReadTime(map, parent);
         var name = AddToSchedule(map, kind.Name, time);
-        locations[name] = _entries[name] = _crisis?.Map ?? map;
-        instances.Add(new InstanceSpec(name, kind, read, slots, time)
+        _entries[name] = _crisis?.Map ?? map;
+        locations[name] = _entries[name];
+        instances.Add(new InstanceSpec(name, kind, numbers, slots, time)
         {
             HasDefaultBudget = !map.TryGet(WellKnownNames.Parameters.Budget, out _),
         });
@@ -197,9 +205,9 @@ internal sealed class StressBinder(
         }
 
         _crisis = new ActiveCrisis(map, name, roleTargets);
-        foreach (var part in crisis.Events.Where(p => p.Roles.All(roleTargets.ContainsKey)))
+        foreach (var crisisEvent in crisis.Events.Where(p => p.Roles.All(roleTargets.ContainsKey)))
         {
-            ReadEntry(part.Entry, name);
+            ReadEntry(crisisEvent.Entry, name);
         }
 
         _crisis = null;
@@ -247,8 +255,13 @@ internal sealed class StressBinder(
             roleTargets[role.Name] = names;
         }
 
-        return Problems.HasErrors ? roleTargets.Where(c => c.Value.All(n => SlotNames.Find(instances, n) is not null))
-            .ToDictionary(StringComparer.Ordinal) : roleTargets;
+        if (!Problems.HasErrors)
+        {
+            return roleTargets;
+        }
+
+        return roleTargets.Where(role => role.Value.All(name => SlotNames.Find(instances, name) is not null))
+            .ToDictionary(StringComparer.Ordinal);
     }
 
     private StressTime ReadTime(SpecMap map, string? parent)
@@ -256,8 +269,8 @@ internal sealed class StressBinder(
         var time = new StressTime(0, After: parent, IsNested: parent is not null);
         for (var field = 0; field < StressTime.Fields.Count; field++)
         {
-            if (map.TryGet(StressTime.Fields[field], out var node) && values.Read(
-                node, GetFieldParameter(field)) is { } value)
+            if (map.TryGet(StressTime.Fields[field], out var node)
+                && values.Read(node, GetFieldParameter(field)) is { } value)
             {
                 time = time.With(field, value);
             }

@@ -25,10 +25,10 @@ internal sealed class SubstituteBinder(BoundScenario system, Sweep sweep, KeyRea
             return null;
         }
 
-        if (sweep.Axes.FirstOrDefault(a => a.Target == AxisTarget.Instance && a.Owner == entry.Key) is { } decided)
+        if (sweep.Axes.FirstOrDefault(a => a.Target == AxisTarget.Instance && a.Owner == entry.Key) is { } swept)
         {
             keys.Problems.Add(list, "CHOICE_OR_CHANCE",
-                $"{decided.Name} is a decision variable, but it would have no effect when {entry.Key} is replaced");
+                $"{swept.Name} is a decision variable, but it would have no effect when {entry.Key} is replaced");
         }
 
         var index = _names.IndexOf(entry.Key);
@@ -60,10 +60,11 @@ internal sealed class SubstituteBinder(BoundScenario system, Sweep sweep, KeyRea
     public void CheckCombinations(SpecMap map, IReadOnlyList<Axis> axes, bool isCombined)
     {
         Axis[] substitutions = [.. axes.Where(a => a.Target == AxisTarget.Substitute)];
-        foreach (var idle in axes.Where(a => isCombined && a.Target == AxisTarget.Instance
-            && substitutions.Any(p => p.Owner == a.Owner)))
+        var ineffectiveAxes = axes.Where(
+            a => isCombined && a.Target == AxisTarget.Instance && substitutions.Any(p => p.Owner == a.Owner));
+        foreach (var axis in ineffectiveAxes)
         {
-            keys.Problems.Add(map, "CHOICE", $"{idle.Name} has no effect when {idle.Owner} is replaced; "
+            keys.Problems.Add(map, "CHOICE", $"{axis.Name} has no effect when {axis.Owner} is replaced; "
                 + "remove design and sample, so that uncertainties are varied one at a time");
         }
 
@@ -116,17 +117,19 @@ internal sealed class SubstituteBinder(BoundScenario system, Sweep sweep, KeyRea
         }
 
         var wiringErrors = new Wiring(Wiring.Substitute(wired, replaced, by)).Errors.Select(f => f.Message);
-        var shockErrors = system.Shocks.Where(
-            s => IsReplaced(s.Target) && other.Kind.FindPort(s.Kind.Shock!.StressInput) is null)
+        var shockErrors = system.Shocks
+            .Where(s => IsReplaced(s.Target) && other.Kind.FindPort(s.Kind.Shock!.StressInput) is null)
             .Select(s => $"{s.Name} cannot be applied to {other.Kind.NameWithArticle}");
-        var measureErrors = criteria.Where(
-            m => IsReplaced(m.Slot ?? wired[m.Instance].Name) && !HasMeasure(wired, other, m))
+        var measureErrors = criteria
+            .Where(m => IsReplaced(m.Slot ?? wired[m.Instance].Name) && !HasMeasure(wired, other, m))
             .Select(m => $"an objective or limit uses {m.Name}, and {by} has no such measure");
         return wiringErrors.Concat(shockErrors).Concat(measureErrors).FirstOrDefault();
     }
 
     /// <summary>Returns true if an instance has a measure. For a list measure, it must also list the item.</summary>
     private static bool HasMeasure(IReadOnlyList<InstanceSpec> wired, InstanceSpec other, MeasureSpec measure) =>
-        other.Kind.FindPort(measure.Port.Name) is not null && (measure.ListItemName is not { } listed || other.Slots
-            .GetValueOrDefault(measure.Port.Route!.Slots[0], []).Contains(SlotNames.Find(wired, listed)?.Name));
+        other.Kind.FindPort(measure.Port.Name) is not null
+        && (measure.ListItemName is not { } listed
+            || other.Slots.GetValueOrDefault(measure.Port.Route!.Slots[0], [])
+                .Contains(SlotNames.Find(wired, listed)?.Name));
 }

@@ -80,9 +80,9 @@ internal sealed class SumBinder(
 
         if (causes.Length > 0)
         {
-            var each = causes.Select(c => all[c]).ToList();
-            all.Add(CreateSum(Total, each[0].Port, "total cost", [.. each.SelectMany(m => m.Terms.Zip(m.Factors))],
-                [.. each.SelectMany(m => m.PricedParameters)]));
+            var costs = causes.Select(c => all[c]).ToList();
+            all.Add(CreateSum(Total, costs[0].Port, "total cost", [.. costs.SelectMany(m => m.Terms.Zip(m.Factors))],
+                [.. costs.SelectMany(m => m.PricedParameters)]));
         }
 
         return causes;
@@ -97,16 +97,15 @@ internal sealed class SumBinder(
         }
 
         Term[] terms = [.. read.OfType<Term>()];
-        if (system.Locations.ContainsKey(entry.Key) || ReservedColumns.Contains(
-            entry.Key, StringComparer.OrdinalIgnoreCase)
+        var measures = terms.SelectMany(t => t.Measures).Select(m => all[m.Measure]);
+        if (system.Locations.ContainsKey(entry.Key)
+            || ReservedColumns.Contains(entry.Key, StringComparer.OrdinalIgnoreCase)
             || all.Any(m => SafeName.HaveSameColumn(m.Name, entry.Key)))
         {
             keys.Problems.Add(sum.File, entry.Line, entry.Column, "DUPLICATE_NAME",
                 $"{Diagnostic.Quote(entry.Key)} is already the name of an instance, a measure or a result column");
         }
-        else if (terms.SelectMany(t => t.Measures).Select(m => all[m.Measure]).FirstOrDefault(
-            m => m.Port.CanBeUndefined)
-            is { } partial)
+        else if (measures.FirstOrDefault(m => m.Port.CanBeUndefined) is { } partial)
         {
             keys.Problems.Add(sum, "NO_DATA",
                 $"{partial.Name} is undefined on paths where its event does not occur, so it cannot be part of a sum");
@@ -144,8 +143,8 @@ internal sealed class SumBinder(
     }
 
     /// <summary>
-    /// Reads one term: a measure, a sum or a parameter, optionally multiplied by a price, as in "8 %/yr *
-    /// fund.capital".
+    /// Reads one term: a measure, a sum or a parameter. It may be multiplied by a price, as in <c>8 %/yr *
+    /// fund.capital</c>.
     /// </summary>
     private Term? ReadTerm(SpecScalar at, string text)
     {
@@ -164,7 +163,7 @@ internal sealed class SumBinder(
                 (false, true) => PerYear.Info,
                 _ => Fraction.Info,
             };
-            var node = new SpecScalar(null, "", at.File, at.Line, at.Column, price, true, 0);
+            var node = new SpecScalar(null, "", at.File, at.Line, at.Column, price, isPlain: true, textColumn: 0);
             if (values.ReadQuantity(node, "a price", unit, out _) is not { } value)
             {
                 return null;
@@ -185,7 +184,7 @@ internal sealed class SumBinder(
         if (setting >= 0 && all.All(m => m.Name != name)
             && owner.Item!.Kind.Parameters[setting].Unit is { } settingUnit)
         {
-            return Priced(new Term(name, settingUnit, [], [new PricedParameter(owner.Index, setting, factor)]));
+            return WithPriceUnit(new Term(name, settingUnit, [], [new PricedParameter(owner.Index, setting, factor)]));
         }
 
         if (find(at, name, text) is not { } measure)
@@ -194,10 +193,10 @@ internal sealed class SumBinder(
         }
 
         return all[measure] is { IsSum: true } sum
-            ? Priced(Scale(name, sum, factor))
-            : Priced(new Term(name, all[measure].Port.Unit, [(measure, factor)], []));
+            ? WithPriceUnit(Scale(name, sum, factor))
+            : WithPriceUnit(new Term(name, all[measure].Port.Unit, [(measure, factor)], []));
 
-        Term? Priced(Term term)
+        Term? WithPriceUnit(Term term)
         {
             if (isUsdPrice && !term.Unit.AllowsNoSuffix)
             {

@@ -107,7 +107,7 @@ internal sealed class SweepBinder(BoundScenario system, KeyReader keys, ValueRea
     private (Design, long) ReadSample(SpecMap sample, int axes, string[] designs)
     {
         keys.CheckKnown(sample, ["design", "points"]);
-        var points = keys.Integer(sample, "points", 1, MaxCells, null);
+        var points = keys.Integer(sample, "points", min: 1, MaxCells, defaultValue: null);
         var text = keys.Text(sample, "design");
         var design = text is null ? -1 : Array.IndexOf(designs, text.Text);
         if (text is not null && design < 0)
@@ -117,8 +117,9 @@ internal sealed class SweepBinder(BoundScenario system, KeyReader keys, ValueRea
                 + Suggestion.Text(text.Text, designs));
         }
 
-        var (isSaltelli, maxAxes) = design == 2 ? (true, SobolSequence.MaxDimensions / 2)
-            : (false, SobolSequence.MaxDimensions);
+        // The names of the designs start at the second value of the enumeration, because a grid is not sampled.
+        var isSaltelli = (Design)(design + 1) == Design.Saltelli;
+        var maxAxes = isSaltelli ? SobolSequence.MaxDimensions / 2 : SobolSequence.MaxDimensions;
         if (axes == 0 || axes > maxAxes)
         {
             Problems.Add(sample, "RANGE", $"a sampled design needs 1 to {maxAxes} swept settings; there are {axes}");
@@ -180,11 +181,16 @@ internal sealed class SweepBinder(BoundScenario system, KeyReader keys, ValueRea
             Problems.Add(list, "EMPTY", $"{axis.Name} has no levels");
         }
 
-        return levels.Count == 0
-            ? null
-            : axis with
+        if (levels.Count == 0)
         {
-            ListedLevels = [.. levels], LevelLabels = [.. written], Levels = levels.Count,
+            return null;
+        }
+
+        return axis with
+        {
+            ListedLevels = [.. levels],
+            LevelLabels = [.. written],
+            Levels = levels.Count,
             IsInteger = parameter.IsInteger,
             Suffix = suffix,
         };
@@ -202,7 +208,7 @@ internal sealed class SweepBinder(BoundScenario system, KeyReader keys, ValueRea
         var suffix = new UnitSuffix("", 1);
         var from = keys.Required(range, "from") is { } f ? values.Read(f, parameter, out suffix) : null;
         var to = keys.Required(range, "to") is { } t ? values.Read(t, parameter) : null;
-        var steps = keys.Integer(range, "steps", 2, MaxCells, null);
+        var steps = keys.Integer(range, "steps", min: 2, MaxCells, defaultValue: null);
         var scale = keys.OptionalText(range, "scale") ?? "linear";
         if (scale is not ("linear" or "log"))
         {
@@ -259,12 +265,13 @@ internal sealed class SweepBinder(BoundScenario system, KeyReader keys, ValueRea
     /// </summary>
     private void CheckConstraints(SpecMap map, List<Axis> axes)
     {
+        const int MaxCombinations = 10_000;
         foreach (var group in axes.Where(a => a.Target == AxisTarget.Instance).GroupBy(a => a.Owner))
         {
             var spec = system.Instances.First(i => i.Name == group.Key);
             var instanceAxes = group.ToArray();
-            var combinations = instanceAxes.Aggregate(1L, (n, a) => Math.Min(n * a.Levels, 10_000));
-            if (Problems.HasErrors || combinations >= 10_000)
+            var combinations = instanceAxes.Aggregate(1L, (n, a) => Math.Min(n * a.Levels, MaxCombinations));
+            if (Problems.HasErrors || combinations >= MaxCombinations)
             {
                 continue;
             }

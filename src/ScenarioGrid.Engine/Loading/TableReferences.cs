@@ -5,11 +5,14 @@ using ScenarioGrid.Engine.Yaml;
 
 namespace ScenarioGrid.Engine.Loading;
 
-/// <summary>The search for <c>table:HASH</c> values in a campaign. These tables must be sent with the campaign.
+/// <summary>
+/// The search for <c>table:HASH</c> values in a campaign. Each refers to a <see cref="Table"/> of input data that must
+/// be sent with the campaign.
 /// </summary>
 public static class TableReferences
 {
-    /// <summary>Returns the distinct hashes that a campaign's text refers to, or none if the text is malformed.
+    /// <summary>
+    /// Returns the distinct hashes that a campaign's text refers to, or none if the text is malformed.
     /// </summary>
     public static IReadOnlyList<string> Find(string campaignText)
     {

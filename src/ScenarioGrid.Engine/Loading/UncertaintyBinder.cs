@@ -44,16 +44,17 @@ internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyRe
     private StressCaseSet ReadUserDefined(SpecMap map, IReadOnlyList<MeasureSpec> criteria)
     {
         var settings = new SweepBinder(system, keys, values);
-        var pairs = new CorrelationBinder(keys);
+        var correlationBinder = new CorrelationBinder(keys);
         var substitutes = new SubstituteBinder(system, sweep, keys);
         SpecEntry[] substitutions = [.. map.Entries.Where(e => !Keys.Contains(e.Key) && substitutes.IsSubstitution(e))];
         SpecEntry[] correlations = [.. map.Entries.Where(
             e => e.Key.StartsWith(CorrelationBinder.Prefix, StringComparison.Ordinal))];
         var axes = settings.ReadAxes(map, [.. Keys, .. correlations.Concat(substitutions).Select(e => e.Key)]);
         axes.AddRange(substitutions.Select(p => substitutes.ReadAxis(p, criteria)).OfType<Axis>());
-        axes.AddRange(correlations.Select(c => pairs.ReadAxis(map, c, system.Correlations, values)).OfType<Axis>());
+        axes.AddRange(
+            correlations.Select(c => correlationBinder.ReadAxis(map, c, system.Correlations, values)).OfType<Axis>());
         axes.AddRange(ReadListedAxes(map, axes));
-        pairs.CheckStressCases(map, axes, system);
+        correlationBinder.CheckStressCases(map, axes, system);
         substitutes.CheckCombinations(map, axes, map.TryGet("sample", out _) || map.TryGet("design", out _));
         foreach (var axis in axes.Where(a => sweep.Axes.Any(s => s.Name == a.Name)))
         {
@@ -62,8 +63,11 @@ internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyRe
                 $"{axis.Name} is also listed under sweep; it cannot be both a decision and an uncertainty");
         }
 
-        var share = keys.Problems.HasErrors || !map.TryGet("minPassShare", out var node) ? 1 : values.Read(
-            node, new ParameterInfo("minPassShare", Fraction.Info, 0, 1, false, null, 1, null!)) ?? 1;
+        var shareParameter = new ParameterInfo(
+            "minPassShare", Fraction.Info, Low: 0, High: 1, IsInteger: false, Choices: null, Default: 1, null!);
+        var share = keys.Problems.HasErrors || !map.TryGet("minPassShare", out var node)
+            ? 1
+            : values.Read(node, shareParameter) ?? 1;
         if (keys.Problems.HasErrors || axes.Count == 0)
         {
             return StressCaseSet.None;
@@ -71,9 +75,9 @@ internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyRe
 
         double[] baseValues = [.. axes.Select(system.GetBaseValue)];
         var sample = settings.ReadDesign(map, axes.Count, SweepBinder.SpaceFillingDesigns);
-        if (map.TryGet("sample", out var both) && map.TryGet("design", out _))
+        if (map.TryGet("sample", out var sampleNode) && map.TryGet("design", out _))
         {
-            keys.Problems.Add(both!, "CHOICE", "design and sample cannot be used together; remove one of them");
+            keys.Problems.Add(sampleNode!, "CHOICE", "design and sample cannot be used together; remove one of them");
         }
 
         var cases = sample.Design switch
@@ -82,8 +86,9 @@ internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyRe
             _ when ReadDesign(map) == Designs[1] => CreateFullFactorial(map, axes, baseValues),
             _ => CreateOneAtATime(map, axes, baseValues),
         };
-        var last = cases.FindIndex(w => w.Settings is null) is >= 0 and var all ? all : cases.Count;
-        cases.InsertRange(last, ReadListedCases(map, axes, baseValues));
+        // The combined worst case, which has no fixed settings, stays last.
+        var insertAt = cases.FindIndex(w => w.Settings is null) is >= 0 and var worstCase ? worstCase : cases.Count;
+        cases.InsertRange(insertAt, ReadListedCases(map, axes, baseValues));
         return new StressCaseSet(axes, baseValues, cases, IsUserDefined: true, share);
     }
 
@@ -98,9 +103,9 @@ internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyRe
             {
                 if (finder.Find(stressCase, entry) is { } axis)
                 {
-                    var written = system.GetBaseValue(axis);
-                    named.Add(axis with { ListedLevels = [written],
-                        LevelLabels = [QuantityFormat.Text(written, axis.Unit)] });
+                    var baseValue = system.GetBaseValue(axis);
+                    var label = QuantityFormat.Text(baseValue, axis.Unit);
+                    named.Add(axis with { ListedLevels = [baseValue], LevelLabels = [label] });
                 }
             }
         }
@@ -115,10 +120,13 @@ internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyRe
         {
             if (keys.As<SpecMap>(item, "cases", "maps of settings") is { } stressCase)
             {
-                double[] settings = [.. baseValues.Zip(axes).Select(e => stressCase.TryGet(e.Second.Name, out var node)
-                    ? values.Read(node, system.GetParameter(e.Second)) ?? e.First : e.First)];
-                yield return new StressCase(string.Join(", ", axes.Zip(settings, baseValues)
-                    .Where(s => s.Second != s.Third).Select(s => s.First.Text(s.Second))), settings);
+                double ReadSetting(Axis axis, double baseValue) => stressCase.TryGet(axis.Name, out var node)
+                    ? values.Read(node, system.GetParameter(axis)) ?? baseValue
+                    : baseValue;
+                double[] settings = [.. axes.Zip(baseValues, ReadSetting)];
+                var changed = Enumerable.Range(0, settings.Length).Where(a => settings[a] != baseValues[a]);
+                var name = string.Join(", ", changed.Select(a => axes[a].Text(settings[a])));
+                yield return new StressCase(name, settings);
             }
         }
     }
@@ -169,9 +177,9 @@ internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyRe
         }
 
         var cases = new List<StressCase>();
-        for (var w = 0L; w < count; w++)
+        for (var combination = 0L; combination < count; combination++)
         {
-            var rest = w;
+            var rest = combination;
             var settings = new double[axes.Count];
             for (var a = axes.Count - 1; a >= 0; a--)
             {

@@ -95,7 +95,8 @@ public sealed class ValueReader(DiagnosticBag problems)
     /// <summary>Reads a bounded duration in seconds, for a key such as <c>tick</c> that is not a parameter.</summary>
     public double? ReadDuration(SpecNode node, string key, double low, double high)
     {
-        var parameter = new ParameterInfo(key, Second.Info, low, high, false, null, 0, null!);
+        var parameter = new ParameterInfo(
+            key, Second.Info, low, high, IsInteger: false, Choices: null, Default: 0, Property: null!);
         return Read(node, parameter);
     }
 

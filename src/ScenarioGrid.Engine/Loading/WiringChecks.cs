@@ -46,9 +46,9 @@ internal sealed class WiringChecks(
     public static void ReportUnknownName(
         DiagnosticBag problems, SpecNode at, string slot, string name, IReadOnlyList<InstanceSpec> instances)
     {
-        if (SlotNames.DescribeAmbiguity(instances, name) is { } several)
+        if (SlotNames.DescribeAmbiguity(instances, name) is { } ambiguity)
         {
-            problems.Add(at, "SEVERAL", $"{slot}: {several}");
+            problems.Add(at, "SEVERAL", $"{slot}: {ambiguity}");
         }
         else
         {
@@ -79,9 +79,8 @@ internal sealed class WiringChecks(
             .GroupBy(f => (f.Instance, f.Slot, f.Target)))
         {
             var error = errors.First();
-            problems.Add(
-                FindLocation(error.Instance, error.Slot, error.Target), error.Code, error.Message
-                    + DescribeAcceptedKinds(wiring, error));
+            var message = error.Message + DescribeAcceptedKinds(wiring, error);
+            problems.Add(FindLocation(error.Instance, error.Slot, error.Target), error.Code, message);
         }
     }
 
@@ -107,8 +106,8 @@ internal sealed class WiringChecks(
     /// <summary>Returns a hint that lists the kinds a slot accepts, for a <c>WRONG_KIND</c> error.</summary>
     private string DescribeAcceptedKinds(Wiring wiring, WiringError error)
     {
-        if (error.Code != "WRONG_KIND" || wiring.GetKind(error.Instance).Slots
-            .FirstOrDefault(s => s.Name == error.Slot) is not { } slot)
+        if (error.Code != "WRONG_KIND"
+            || wiring.GetKind(error.Instance).Slots.FirstOrDefault(s => s.Name == error.Slot) is not { } slot)
         {
             return "";
         }
@@ -178,7 +177,10 @@ internal sealed class WiringChecks(
         }
     }
 
-    /// <summary>Reports instances of one kind that share an exclusive input, which would double-count it.</summary>
+    /// <summary>
+    /// Reports instances of one kind that share an input which allows only one reader. Each would count the full
+    /// amount.
+    /// </summary>
     private void CheckExclusiveReaders(IReadOnlyList<InstanceSpec> instances, Wiring wiring)
     {
         PortInfo PortOf(Wire wire) => instances[wire.To.Instance].Kind.Ports[wire.To.Port];

@@ -22,7 +22,7 @@ internal readonly record struct BarGrid(double Step, double Phase)
         var (step, stepCount) = Mode(distances);
         if (step > 0 && !Array.TrueForAll(distances, distance => distance % step == 0))
         {
-            // If every time is slightly late, no distance is frequent.
+            // If every time is slightly late, no distance is frequent. The median then replaces the mode.
             var typical = 4 * stepCount >= distances.Length ? step : distances.Order().ElementAt(distances.Length / 2);
             step = UsualSteps.FirstOrDefault(usual => Math.Abs(typical - usual) <= 0.1 * usual, typical);
         }

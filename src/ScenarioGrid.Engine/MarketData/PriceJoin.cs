@@ -158,8 +158,10 @@ public sealed class PriceJoin
         return returns;
     }
 
-    /// <summary>Computes the uncentred correlation of the signs of x[i] and y[i + lag], transformed to that of normal
-    /// variables by sin(r pi / 2). Signs prevent one pair of outliers from deciding the result.</summary>
+    /// <summary>
+    /// Computes the correlation of x[i] and y[i + lag] from their signs, so that one pair of outliers cannot decide the
+    /// result. If r is the mean product of the signs, normal variables have the correlation sin(r * pi / 2).
+    /// </summary>
     private static (double Correlation, int Count) Correlate(double[] x, double[] y, int lag)
     {
         var agreement = 0;

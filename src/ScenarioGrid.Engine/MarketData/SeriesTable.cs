@@ -6,10 +6,14 @@ namespace ScenarioGrid.Engine.MarketData;
 
 /// <summary>A price series with its start time, and its encoding as a <see cref="Table"/>.</summary>
 /// <remarks>
+/// <para>
+/// The header is the signature "SGS1", a byte of flags, the bar length (double), the start time (double) and the number
+/// of bars (int32). Each bar follows as variable-length integers, in units of 5e-7 of the log price. The first is the
+/// log-return in zigzag encoding, as in Protocol Buffers. With highs and lows, two more follow:
+/// </para>
 /// <code>
-/// "SGS1", flags (1: has highs and lows, 2: has a start time), bar seconds (double), start (double), bars (int32)
-/// per bar, as variable-length integers in units of 5e-7 of the log price:
-///     zigzag(r)   and, with highs and lows,   high - max(0, r),   min(0, r) - low
+/// above = high - max(0, logReturn)
+/// below = min(0, logReturn) - low
 /// </code>
 /// <para>Log prices are rounded and returns are their differences, so rounding errors do not accumulate: no price is
 /// off by more than 2.5e-7 of itself. The bytes are not compressed, because the hash must not depend on the version of

@@ -66,6 +66,6 @@ internal static class PluginChecks
         type.IsDefined(typeof(ComponentAttribute)) || type.IsDefined(typeof(ShockAttribute));
 
     private static bool IsValidKindName(string name) =>
-        name is [>= 'a' and <= 'z', ..] && name.All(
-            c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c) || c == '-');
+        name is [>= 'a' and <= 'z', ..]
+        && name.All(c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c) || c == '-');
 }

@@ -16,15 +16,15 @@ public static class RenameTable
     /// <summary>All renames in the order of the table.</summary>
     public static IReadOnlyList<Rename> All { get; } = Read();
 
-    private static FrozenDictionary<(RenameScope Scope, string Owner, string OldName), Rename> ByOldName { get; } = All
+    private static FrozenDictionary<OwnedName, Rename> ByOldName { get; } = All
         .SelectMany(rename => rename.Owners.Select(owner => (Owner: owner, Rename: rename)))
-        .ToFrozenDictionary(row => (row.Rename.Scope, row.Owner, row.Rename.OldName), row => row.Rename);
+        .ToFrozenDictionary(row => new OwnedName(row.Rename.Scope, row.Owner, row.Rename.OldName), row => row.Rename);
 
     private static FrozenSet<string> OldNames { get; } = All.Select(rename => rename.OldName).ToFrozenSet();
 
     /// <summary>Returns the rename of a name, or null if the owner never had that name or still has it.</summary>
     public static Rename? Find(RenameScope scope, string owner, string name) =>
-        ByOldName.GetValueOrDefault((scope, owner, name));
+        ByOldName.GetValueOrDefault(new OwnedName(scope, owner, name));
 
     /// <summary>Returns a name of the form <c>kind</c> or <c>kind.member</c> with current names.</summary>
     /// <param name="name">The name of a kind, or of one of its parameters or ports.</param>
@@ -64,4 +64,6 @@ public static class RenameTable
         var columns = line.Split(' ', StringSplitOptions.RemoveEmptyEntries);
         return new Rename(Enum.Parse<RenameScope>(columns[0], ignoreCase: true), columns[1], columns[2], columns[3..]);
     }
+
+    private readonly record struct OwnedName(RenameScope Scope, string Owner, string Name);
 }

@@ -4,8 +4,9 @@ using ScenarioGrid.Engine.Yaml;
 namespace ScenarioGrid.Engine.Renames;
 
 /// <summary>The collector of name replacements in a parsed file. It reports one warning for each old name.</summary>
-/// <remarks>Parsed trees are immutable, so <see cref="Apply"/> returns a copy. Its nodes keep their
-/// locations.</remarks>
+/// <remarks>
+/// Parsed trees are immutable, so <see cref="Apply"/> returns a copy. The copied nodes keep their locations.
+/// </remarks>
 public sealed class TreeRenamer(DiagnosticBag problems)
 {
     private readonly Dictionary<SpecEntry, string> _keys = [];
@@ -90,7 +91,8 @@ public sealed class TreeRenamer(DiagnosticBag problems)
 
         if (_added.TryGetValue(map, out var added))
         {
-            var value = new SpecScalar(copy, added.Key, map.File, map.Line, map.Column, added.Text, true, 0);
+            var value = new SpecScalar(
+                copy, added.Key, map.File, map.Line, map.Column, added.Text, isPlain: true, textColumn: 0);
             copy.Append(new SpecEntry(added.Key, map.Line, map.Column, value));
         }
 

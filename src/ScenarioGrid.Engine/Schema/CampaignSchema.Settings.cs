@@ -44,24 +44,25 @@ public sealed partial class CampaignSchema
         levels["minItems"] = 1;
         var map = Map(fixedKeys);
         map["description"] = description;
+        var listOrRange = new JsonArray(levels, WithRequired(range, "from", "to", "steps"));
         map["patternProperties"] = new JsonObject
         {
-            [$@"^{Name}(\.[A-Za-z0-9]+)+$"] = new JsonObject { ["anyOf"] =
-                new JsonArray(levels, WithRequired(range, "from", "to", "steps")) },
+            [$@"^{Name}(\.[A-Za-z0-9]+)+$"] = new JsonObject { ["anyOf"] = listOrRange },
         };
         return map;
     }
 
     private static JsonObject Paths()
     {
-        JsonObject Count(string description) =>
-            new() { ["anyOf"] = new JsonArray(
-                Integer(1, 10_000_000, description), Pattern("[0-9]+[kM]", description)) };
+        JsonObject Count(string description) => new()
+        {
+            ["anyOf"] = new JsonArray(Integer(1, 10_000_000, description), Pattern("[0-9]+[kM]", description)),
+        };
         var range = Map(
             ("from", Count("Initial number of paths per configuration.")),
             ("to", Count("Maximum number of paths. Paths are added only while the result is undecided.")));
-        return new JsonObject { ["anyOf"] =
-            new JsonArray(Count("Number of Monte Carlo paths per configuration."), WithRequired(range, "from", "to")) };
+        var fixedCount = Count("Number of Monte Carlo paths per configuration.");
+        return new JsonObject { ["anyOf"] = new JsonArray(fixedCount, WithRequired(range, "from", "to")) };
     }
 
     private static JsonObject Presets() => new()

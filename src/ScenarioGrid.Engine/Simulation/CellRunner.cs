@@ -4,6 +4,7 @@ namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>The simulation loop, which runs a queue of cells in short time slices.</summary>
 /// <remarks>
+/// A path-tick is the work of simulating one tick of one path.
 /// Direct, embedded and cluster runs all use this loop. A time slice is a bounded amount of work, so between slices the
 /// caller can answer queries, react to cancellation and return the instances to their owners. The slice boundaries have
 /// no effect on the results.
@@ -28,7 +29,7 @@ public sealed class CellRunner
     private readonly Queue<long> _cells;
     private readonly double[][] _values;
     private readonly List<CellResult> _results = [];
-    private StressCaseSequence? _cases;
+    private StressCaseSequence? _stressCases;
     private ScenarioBlock? _block;
     private int _blockIndex;
 
@@ -134,8 +135,8 @@ public sealed class CellRunner
         if (Cell < 0)
         {
             Cell = _cells.Dequeue();
-            _cases = new StressCaseSequence(_plan, Cell, _values, _pathCache);
-            _blockIndex = _cases.FirstBlock - 1;
+            _stressCases = new StressCaseSequence(_plan, Cell, _values, _pathCache);
+            _blockIndex = _stressCases.FirstBlock - 1;
         }
 
         if (_block is null)
@@ -164,19 +165,19 @@ public sealed class CellRunner
 
     private void NextBlock()
     {
-        if (_blockIndex == _cases!.Blocks - 1)
+        if (_blockIndex == _stressCases!.Blocks - 1)
         {
-            EndCase(_cases.Advance());
+            EndCase(_stressCases.Advance());
             return;
         }
 
         if (_blockIndex < 0)
         {
-            ScenarioFactory.CheckRules(_plan, _cases.Settings);
+            ScenarioFactory.CheckRules(_plan, _stressCases.Settings);
         }
 
-        _block = ScenarioFactory.StartBlock(_plan, _cases.Settings, _instances, ++_blockIndex, _block);
-        _block.CellPathCount = _cases.Paths;
+        _block = ScenarioFactory.StartBlock(_plan, _stressCases.Settings, _instances, ++_blockIndex, _block);
+        _block.CellPathCount = _stressCases.Paths;
     }
 
     private void EndCase(bool hasMore)
@@ -185,18 +186,18 @@ public sealed class CellRunner
         {
             // The next case may have different parameters, so the instances must be bound again.
             _block = null;
-            _blockIndex = _cases!.FirstBlock - 1;
+            _blockIndex = _stressCases!.FirstBlock - 1;
         }
         else
         {
-            Finish(_cases!.Complete());
+            Finish(_stressCases!.Complete());
         }
     }
 
     /// <summary>Skips the current stress case if it is optional. Otherwise fails the cell with the error.</summary>
     private void HandleFault(string error)
     {
-        if (_cases is not null && _cases.TrySkip(out var hasMore))
+        if (_stressCases is not null && _stressCases.TrySkip(out var hasMore))
         {
             EndCase(hasMore);
         }
@@ -209,7 +210,7 @@ public sealed class CellRunner
     private void ReadBlock()
     {
         var first = _blockIndex * _plan.BlockPaths;
-        var count = Math.Min(_plan.BlockPaths, _cases!.Paths - first);
+        var count = Math.Min(_plan.BlockPaths, _stressCases!.Paths - first);
         _block!.Read(_values, first, count);
     }
 
@@ -218,7 +219,7 @@ public sealed class CellRunner
         _results.Add(result);
         Cell = -1;
         _block = null;
-        _cases = null;
+        _stressCases = null;
     }
 
     /// <summary>
@@ -229,9 +230,9 @@ public sealed class CellRunner
         try
         {
             var block = ScenarioFactory.StartBlock(
-                _plan, _cases!.Settings, _instances, Math.Max(_blockIndex, 0), null);
+                _plan, _stressCases!.Settings, _instances, Math.Max(_blockIndex, 0), null);
             block.FiniteCheckInterval = 1;
-            block.CellPathCount = _cases.Paths;
+            block.CellPathCount = _stressCases.Paths;
             block.Run(_plan.Campaign.Ticks);
             return fault;
         }

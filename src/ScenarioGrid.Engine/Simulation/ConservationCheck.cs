@@ -83,8 +83,8 @@ public sealed class ConservationCheck
             var allowed = gross * FlowTolerance + (Vec.Abs(now) + Vec.Abs(before)) * BalanceTolerance;
             if (!(residual <= allowed).All)
             {
-                ThrowFirst(
-                    tick, i, paths, (residual <= allowed).ToIndicator(), new Movement(before, now, inflows, outflows));
+                var isBalanced = (residual <= allowed).ToIndicator();
+                ThrowForFirstUnbalancedPath(tick, i, paths, isBalanced, new Movement(before, now, inflows, outflows));
             }
 
             now.Store(_before, i);
@@ -100,16 +100,17 @@ public sealed class ConservationCheck
         }
     }
 
-    private void ThrowFirst(in Tick tick, int i, int paths, Vec isBalanced, Movement movement)
+    private void ThrowForFirstUnbalancedPath(in Tick tick, int i, int paths, Vec isBalanced, Movement movement)
     {
-        for (var lane = 0; lane < Vec.Width; lane++)
+        for (var element = 0; element < Vec.Width; element++)
         {
-            var path = tick.FirstPath + i * Vec.Width + lane;
-            if (isBalanced[lane] == 0 && path < paths)
+            var path = tick.FirstPath + i * Vec.Width + element;
+            if (isBalanced[element] == 0 && path < paths)
             {
                 throw new ScenarioFaultException("conservation", Instance, Asset, path, tick.Index,
-                    $"the balance changed from {movement.Before[lane]:R} to {movement.After[lane]:R}, "
-                    + $"but the inflow was {movement.Inflow[lane]:R} and the outflow was {movement.Outflow[lane]:R}");
+                    $"the balance changed from {movement.Before[element]:R} to {movement.After[element]:R}, "
+                    + $"but the inflow was {movement.Inflow[element]:R} "
+                    + $"and the outflow was {movement.Outflow[element]:R}");
             }
         }
     }

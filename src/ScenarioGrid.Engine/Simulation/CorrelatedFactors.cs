@@ -41,24 +41,24 @@ internal sealed class CorrelatedFactors
 
     private void Draw(in Tick tick, int row, int i)
     {
-        for (var f = 0; f < _lanes.Length; f++)
+        for (var factor = 0; factor < _lanes.Length; factor++)
         {
-            _independent[f] = tick.WithKey(_keys[f]).Normal(row, i);
-            if (row >= _lanes[f].Rows)
+            _independent[factor] = tick.WithKey(_keys[factor]).Normal(row, i);
+            if (row >= _lanes[factor].Rows)
             {
                 continue;
             }
 
             var correlated = Vec.Zero;
-            for (var g = 0; g <= f; g++)
+            for (var source = 0; source <= factor; source++)
             {
-                if (_cholesky[f][g] != 0)
+                if (_cholesky[factor][source] != 0)
                 {
-                    correlated += _independent[g] * _cholesky[f][g];
+                    correlated += _independent[source] * _cholesky[factor][source];
                 }
             }
 
-            _lanes[f][row, i] = correlated;
+            _lanes[factor][row, i] = correlated;
         }
     }
 }

@@ -12,7 +12,7 @@ public interface IPathValueCache
     IReadOnlyList<StressCasePaths> Read(long cell);
 
     /// <summary>Stores the values of a cell. Losing them costs time but does not change any result.</summary>
-    void Write(long cell, IReadOnlyList<StressCasePaths> worlds);
+    void Write(long cell, IReadOnlyList<StressCasePaths> cases);
 }
 
 /// <summary>The per-path values of a cell in the base case or in one stress case.</summary>

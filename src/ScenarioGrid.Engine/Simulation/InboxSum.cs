@@ -12,7 +12,7 @@ internal sealed class InboxSum
     private readonly Lane _inbox;
     private readonly Lane[] _pushed;
     private readonly double[]? _shares;
-    private readonly bool _isShared;
+    private readonly bool _aliasesSender;
 
     /// <param name="inbox">The lane that receives the sum.</param>
     /// <param name="pushed">The senders' lanes.</param>
@@ -26,8 +26,8 @@ internal sealed class InboxSum
         _shares = shares;
 
         // With a single sender there is nothing to add, so the inbox shares the memory of the sender's lane.
-        _isShared = pushed.Length == 1 && shares is null && inbox.Kind != LaneKind.StressInput;
-        if (_isShared)
+        _aliasesSender = pushed.Length == 1 && shares is null && inbox.Kind != LaneKind.StressInput;
+        if (_aliasesSender)
         {
             inbox.Attach(pushed[0]);
         }
@@ -36,7 +36,7 @@ internal sealed class InboxSum
     /// <summary>Writes the sum of the senders' latest values to the inbox.</summary>
     public void Sum()
     {
-        if (_isShared)
+        if (_aliasesSender)
         {
             return;
         }
@@ -65,6 +65,7 @@ internal sealed class InboxSum
         {
             for (var i = 0; i < _inbox.Vectors; i++)
             {
+                // A stress input that starts at 0 is an increment. Any other stress input is a multiplier.
                 _inbox[i] = _inbox.Initial == 0 ? _inbox[i] + pushed[i] : _inbox[i] * pushed[i];
             }
         }

@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.MarketData;
@@ -16,7 +15,7 @@ public sealed class Instance
 {
     private LaneMemory _memory = new(0);
     private int _length;
-    private Lane[] _owned = [];
+    private Lane[] _allLanes = [];
 
     public Instance(string name, ComponentKind kind)
     {
@@ -31,7 +30,9 @@ public sealed class Instance
     /// <summary>The component, after <see cref="Bind"/>.</summary>
     public Component Component { get; private set; } = null!;
 
-    /// <summary>The lanes of each port. A port has one lane, or one per instance named in its list slot.</summary>
+    /// <summary>
+    /// The lanes of each port. A port has one lane or, if its slot takes a list of instances, one lane per instance.
+    /// </summary>
     public Lane[][] Lanes { get; private set; } = [];
 
     /// <summary>Paths of the block.</summary>
@@ -40,7 +41,7 @@ public sealed class Instance
     /// <summary>Bytes of lane memory.</summary>
     public long Bytes => _length * sizeof(double);
 
-    private Span<double> Used => _memory.Span[.._length];
+    private Span<double> UsedMemory => _memory.Span[.._length];
 
     /// <summary>
     /// Creates the component and allocates its lanes. Use this for an instance that is not wired to others.
@@ -71,7 +72,7 @@ public sealed class Instance
         }
 
         Lanes = ReadLanes(listCounts);
-        _owned = Lanes.SelectMany(l => l).ToArray();
+        _allLanes = Lanes.SelectMany(l => l).ToArray();
     }
 
     /// <summary>Allocates lane memory for a block with the given number of paths.</summary>
@@ -80,26 +81,26 @@ public sealed class Instance
         ArgumentOutOfRangeException.ThrowIfNotEqual(paths % Vec.MaxWidth, 0);
         Paths = paths;
         var doubles = 0;
-        foreach (var lane in _owned)
+        foreach (var lane in _allLanes)
         {
-            doubles += Padded(lane.Rows * paths);
+            doubles += RoundUpToVectors(lane.Rows * paths);
         }
 
         _memory = _memory.Length < doubles ? new LaneMemory(doubles) : _memory;
         _length = doubles;
-        Used.Clear();
+        UsedMemory.Clear();
         var offset = 0;
-        foreach (var lane in _owned)
+        foreach (var lane in _allLanes)
         {
             lane.Attach(_memory, offset, paths);
-            offset += Padded(lane.Rows * paths);
+            offset += RoundUpToVectors(lane.Rows * paths);
         }
     }
 
     /// <summary>Sets every lane to its initial value.</summary>
     public void Reset()
     {
-        foreach (var lane in _owned)
+        foreach (var lane in _allLanes)
         {
             if (!lane.IsBorrowed)
             {
@@ -119,13 +120,13 @@ public sealed class Instance
         : throw new ArgumentException($"{Kind.Name} has no port '{name}'");
 
     /// <summary>Returns a checkpoint, which is a copy of all lane memory.</summary>
-    public byte[] Save() => MemoryMarshal.AsBytes(Used).ToArray();
+    public byte[] Save() => MemoryMarshal.AsBytes(UsedMemory).ToArray();
 
     /// <summary>Restores a checkpoint created by <see cref="Save"/>.</summary>
     /// <exception cref="ArgumentException">The checkpoint has a different size.</exception>
     public void Restore(ReadOnlySpan<byte> saved)
     {
-        var memory = MemoryMarshal.AsBytes(Used);
+        var memory = MemoryMarshal.AsBytes(UsedMemory);
         if (saved.Length != memory.Length)
         {
             throw new ArgumentException($"{Name}: checkpoint has {saved.Length} bytes, the instance {memory.Length}");
@@ -143,7 +144,7 @@ public sealed class Instance
     public void ClonePaths(in Tick tick, ReadOnlySpan<(int From, int To)> paths)
     {
         // The rows of all lanes are stored consecutively, and each has one value per path.
-        for (var row = Used; row.Length > 0; row = row[Paths..])
+        for (var row = UsedMemory; row.Length > 0; row = row[Paths..])
         {
             foreach (var (from, to) in paths)
             {
@@ -168,7 +169,7 @@ public sealed class Instance
     {
         // x - x is 0 for a finite number and NaN otherwise, so a single sum shows whether a search is needed.
         var sum = Vec.Zero;
-        foreach (var vector in MemoryMarshal.Cast<double, Vec>(Used))
+        foreach (var vector in MemoryMarshal.Cast<double, Vec>(UsedMemory))
         {
             sum += vector - vector;
         }
@@ -201,7 +202,7 @@ public sealed class Instance
         return null;
     }
 
-    private static int Padded(int doubles) => (doubles + Vec.MaxWidth - 1) / Vec.MaxWidth * Vec.MaxWidth;
+    private static int RoundUpToVectors(int doubles) => (doubles + Vec.MaxWidth - 1) / Vec.MaxWidth * Vec.MaxWidth;
 
     private Lane[][] ReadLanes(ReadOnlySpan<int> listCounts)
     {

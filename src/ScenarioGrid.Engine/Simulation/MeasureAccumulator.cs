@@ -67,8 +67,9 @@ internal sealed class MeasureAccumulator
             {
                 // NaN is propagated so that it is detected later.
                 var next = now[i];
-                var best = accumulated[i];
-                accumulated[i] = Vec.Select((isMax ? next > best : next < best) | !Vec.Equal(next, next), next, best);
+                var extreme = accumulated[i];
+                var isMoreExtreme = isMax ? next > extreme : next < extreme;
+                accumulated[i] = Vec.Select(isMoreExtreme | !Vec.Equal(next, next), next, extreme);
             }
         }
         else if (_weights is { } weights)
@@ -127,8 +128,9 @@ internal sealed class MeasureAccumulator
     }
 
     /// <summary>
-    /// Adds the score used by importance splitting. For a flow this is the running total. For other ports it is the
-    /// current value, or the accumulated value if <paramref name="includeHistory"/> is true.
+    /// Adds the score by which importance splitting ranks paths. If the port is summed over time, the score is its
+    /// running total. For other ports it is the current value, or the accumulated value if
+    /// <paramref name="includeHistory"/> is true.
     /// </summary>
     public void AddScore(Span<double> paths, bool includeHistory)
     {

@@ -26,15 +26,16 @@ public static class PathTrace
     {
         ArgumentOutOfRangeException.ThrowIfNegative(path);
         ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(path, plan.Campaign.Paths);
-        var small = new ScenarioPlan(plan.WithoutSplitting.Campaign, BlockPaths);
-        var instances = ScenarioFactory.CreateInstances(small);
-        var block = ScenarioFactory.StartBlock(small, small.Cells.Settings(cell), instances, path / BlockPaths, null);
-        var lane = path % BlockPaths;
-        block.AfterTick = tick => after(instances, lane, tick);
+        var replayPlan = new ScenarioPlan(plan.WithoutSplitting.Campaign, BlockPaths);
+        var instances = ScenarioFactory.CreateInstances(replayPlan);
+        var settings = replayPlan.Cells.Settings(cell);
+        var block = ScenarioFactory.StartBlock(replayPlan, settings, instances, path / BlockPaths, last: null);
+        var position = path % BlockPaths;
+        block.AfterTick = tick => after(instances, position, tick);
         block.Run(plan.Campaign.Ticks);
         var measures = plan.Campaign.Measures.Select(_ => new double[BlockPaths]).ToArray();
         block.Read(measures, 0, BlockPaths);
-        return [.. measures.Select(m => m[lane])];
+        return [.. measures.Select(m => m[position])];
     }
 
     /// <summary>

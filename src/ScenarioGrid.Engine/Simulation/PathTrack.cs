@@ -5,9 +5,9 @@ namespace ScenarioGrid.Engine.Simulation;
 /// moved.
 /// </summary>
 /// <remarks>
-/// A long series is downsampled to several ticks per point. A flow stores the sum of those ticks, and any other value
-/// stores the last one. Times are tick indices and intervals are half-open, so the interval from 3 until 5 covers ticks
-/// 3 and 4.
+/// A flow is an amount per tick, such as a traded volume. A long series is downsampled to several ticks per point. A
+/// flow stores the sum of those ticks, and any other value stores the last one. Times are tick indices and intervals
+/// are half-open, so the interval from 3 until 5 covers ticks 3 and 4.
 /// </remarks>
 /// <param name="ticks">The number of ticks in the path.</param>
 /// <param name="isFlow">True for an amount per tick, false for a level at the end of each tick.</param>
@@ -17,9 +17,9 @@ public sealed class PathTrack(int ticks, bool isFlow)
     public const int MaxPoints = 100_000;
 
     /// <summary>Share of a change that is trimmed from each end when determining its start and end.</summary>
-    private const double Tail = 0.05;
+    private const double TrimmedShare = 0.05;
 
-    private readonly int _step = (ticks + MaxPoints - 1) / MaxPoints;
+    private readonly int _ticksPerPoint = (ticks + MaxPoints - 1) / MaxPoints;
     private readonly double[] _points = new double[Math.Min(ticks, MaxPoints)];
     private int _ticks;
 
@@ -29,16 +29,16 @@ public sealed class PathTrack(int ticks, bool isFlow)
     /// <summary>Number of ticks recorded so far.</summary>
     public int RecordedTicks => _ticks;
 
-    private ReadOnlySpan<double> Points => _points.AsSpan(0, (_ticks + _step - 1) / _step);
+    private ReadOnlySpan<double> Points => _points.AsSpan(0, (_ticks + _ticksPerPoint - 1) / _ticksPerPoint);
 
     /// <summary>
     /// Appends the value of the next tick. A non-finite value means no data and leaves the series unchanged.
     /// </summary>
     public void Add(double value)
     {
-        var before = isFlow ? _points[_ticks / _step] : _points[Math.Max(_ticks - 1, 0) / _step];
+        var before = isFlow ? _points[_ticks / _ticksPerPoint] : _points[Math.Max(_ticks - 1, 0) / _ticksPerPoint];
         var added = isFlow ? before + value : value;
-        _points[_ticks++ / _step] = double.IsFinite(added) ? added : before;
+        _points[_ticks++ / _ticksPerPoint] = double.IsFinite(added) ? added : before;
     }
 
     /// <summary>
@@ -53,7 +53,7 @@ public sealed class PathTrack(int ticks, bool isFlow)
         var next = 0;
         for (var i = 0; i < values.Length; i++)
         {
-            var point = Math.Clamp((ticks[i] - 1) / _step, 0, Points.Length - 1);
+            var point = Math.Clamp((ticks[i] - 1) / _ticksPerPoint, 0, Points.Length - 1);
             for (; next <= point; next++)
             {
                 sum += _points[next];
@@ -74,12 +74,14 @@ public sealed class PathTrack(int ticks, bool isFlow)
         var sums = new double[Points.Length];
         for (var i = 0; i < sums.Length; i++)
         {
-            sums[i] = sum = isFlow ? sum + _points[i] : _points[i];
+            sum = isFlow ? sum + _points[i] : _points[i];
+            sums[i] = sum;
         }
 
-        var from = Array.FindIndex(sums, s => s / sum >= Tail);
-        var until = Array.FindLastIndex(sums, s => s / sum < 1 - Tail) + 1;
-        return new GrowthInterval(sum, Math.Max(from, 0) * _step, Math.Min((until + 1) * _step, _ticks));
+        var from = Array.FindIndex(sums, s => s / sum >= TrimmedShare);
+        var until = Array.FindLastIndex(sums, s => s / sum < 1 - TrimmedShare) + 1;
+        var untilTick = Math.Min((until + 1) * _ticksPerPoint, _ticks);
+        return new GrowthInterval(sum, Math.Max(from, 0) * _ticksPerPoint, untilTick);
     }
 
     /// <summary>
@@ -91,7 +93,7 @@ public sealed class PathTrack(int ticks, bool isFlow)
         var found = new PathTrack(ticks, isFlow: true);
         for (var tick = 0; tick < _ticks; tick++)
         {
-            found.Add(predicate(_points[tick / _step]) ? 1 : 0);
+            found.Add(predicate(_points[tick / _ticksPerPoint]) ? 1 : 0);
         }
 
         return found;
@@ -112,7 +114,7 @@ public sealed class PathTrack(int ticks, bool isFlow)
             }
             else if (!matches && from >= 0)
             {
-                spans.Add((from * _step, Math.Min(i * _step, _ticks)));
+                spans.Add((from * _ticksPerPoint, Math.Min(i * _ticksPerPoint, _ticks)));
                 from = -1;
             }
         }
@@ -121,8 +123,8 @@ public sealed class PathTrack(int ticks, bool isFlow)
     }
 
     /// <summary>
-    /// Returns the largest relative fall or rise of a price. The move starts at the last point at which the price was
-    /// within 5 % of the move from its starting extreme.
+    /// Returns the largest relative fall or rise of a price. The move is taken to start at the last point at which the
+    /// price had covered at most 5 % of the move.
     /// </summary>
     public PriceMove FindLargestMove()
     {
@@ -147,12 +149,12 @@ public sealed class PathTrack(int ticks, bool isFlow)
 
         // A price may stand near its peak for days before it falls.
         var start = _points[from];
-        var tolerance = Math.Abs(Math.Log(_points[until] / start)) * Tail;
+        var tolerance = Math.Abs(Math.Log(_points[until] / start)) * TrimmedShare;
         from = Array.FindLastIndex(_points, until, until - from + 1, p => Math.Abs(Math.Log(p / start)) <= tolerance);
         return new PriceMove(_points[from], _points[until], GetEndTick(from), GetEndTick(until));
     }
 
-    private int GetEndTick(int point) => Math.Min((point + 1) * _step, _ticks);
+    private int GetEndTick(int point) => Math.Min((point + 1) * _ticksPerPoint, _ticks);
 
     /// <summary>A total amount and the interval of ticks in which most of it accrued.</summary>
     public readonly record struct GrowthInterval(double Amount, int From, int Until);

@@ -47,8 +47,11 @@ public static class ReproducibilityCheck
         ScenarioPlan plan, IReadOnlyList<CellResult> stored, Action onCellChecked, CancellationToken stop)
     {
         var different = new SortedSet<long>();
-        var options = new ParallelOptions { CancellationToken = stop,
-            MaxDegreeOfParallelism = Environment.ProcessorCount };
+        var options = new ParallelOptions
+        {
+            CancellationToken = stop,
+            MaxDegreeOfParallelism = Environment.ProcessorCount,
+        };
         Parallel.ForEach(stored, options, result =>
         {
             var recomputed = CellRunner.Run(plan, [result.Cell], cancellationToken: stop)[0];

@@ -13,29 +13,29 @@ internal static class RowSums
     /// <param name="sum">The running sum, with one value per path.</param>
     public static void Add(ReadOnlySpan<double> rows, Span<double> sum)
     {
-        var to = MemoryMarshal.Cast<double, Vec>(sum);
-        var left = MemoryMarshal.Cast<double, Vec>(rows);
-        var n = to.Length;
+        var totals = MemoryMarshal.Cast<double, Vec>(sum);
+        var remaining = MemoryMarshal.Cast<double, Vec>(rows);
+        var rowLength = totals.Length;
 
         // Adding four rows per pass keeps the order of additions and reduces memory traffic on the sum by 75 %.
-        for (; left.Length >= 4 * n; left = left[(4 * n)..])
+        for (; remaining.Length >= 4 * rowLength; remaining = remaining[(4 * rowLength)..])
         {
-            var a = left[..n];
-            var b = left.Slice(n, n);
-            var c = left.Slice(2 * n, n);
-            var d = left.Slice(3 * n, n);
-            for (var i = 0; i < n; i++)
+            var a = remaining[..rowLength];
+            var b = remaining.Slice(rowLength, rowLength);
+            var c = remaining.Slice(2 * rowLength, rowLength);
+            var d = remaining.Slice(3 * rowLength, rowLength);
+            for (var i = 0; i < rowLength; i++)
             {
-                to[i] = to[i] + a[i] + b[i] + c[i] + d[i];
+                totals[i] = totals[i] + a[i] + b[i] + c[i] + d[i];
             }
         }
 
-        for (; !left.IsEmpty; left = left[n..])
+        for (; !remaining.IsEmpty; remaining = remaining[rowLength..])
         {
-            var row = left[..n];
-            for (var i = 0; i < n; i++)
+            var row = remaining[..rowLength];
+            for (var i = 0; i < rowLength; i++)
             {
-                to[i] += row[i];
+                totals[i] += row[i];
             }
         }
     }

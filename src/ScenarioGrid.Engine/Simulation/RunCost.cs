@@ -23,15 +23,15 @@ public sealed record RunCost(double SecondsPerPathTick, double StatisticSeconds,
     public static RunCost Measure(ScenarioPlan plan)
     {
         var instances = ScenarioFactory.CreateInstances(plan);
-        var warm = ScenarioFactory.StartBlock(plan, plan.Cells.Settings(0), instances, 0, null);
+        var warmUpBlock = ScenarioFactory.StartBlock(plan, plan.Cells.Settings(0), instances, 0, null);
         for (var warming = Stopwatch.StartNew(); warming.Elapsed < WarmUp;)
         {
-            if (warm.TicksDone == plan.Campaign.Ticks)
+            if (warmUpBlock.TicksDone == plan.Campaign.Ticks)
             {
-                warm.Start(0);
+                warmUpBlock.Start(0);
             }
 
-            warm.Run(Math.Min(64, plan.Campaign.Ticks - warm.TicksDone));
+            warmUpBlock.Run(Math.Min(64, plan.Campaign.Ticks - warmUpBlock.TicksDone));
         }
 
         var first = MeasureRate(plan, instances, 0);
@@ -59,6 +59,7 @@ public sealed record RunCost(double SecondsPerPathTick, double StatisticSeconds,
         var values = new double[plan.Campaign.Paths];
         for (var path = 0; path < values.Length; path++)
         {
+            // Multiplying by 2^32 / golden ratio scrambles the order (Fibonacci hashing).
             values[path] = unchecked((uint)path * 2_654_435_769u);
         }
 

@@ -18,7 +18,7 @@ public sealed class ScenarioBlock
     private readonly ShockSchedule _shocks;
     private readonly CorrelatedFactors _factors;
     private readonly InboxSum[][] _inboxes;
-    private readonly Delay[] _delays;
+    private readonly DelayedOutput[] _delays;
     private readonly ConservationCheck[][] _conservationChecks;
     private readonly int _startPasses;
     private readonly double[] _settings;
@@ -33,7 +33,7 @@ public sealed class ScenarioBlock
         _instances = instances;
         CellPathCount = plan.Campaign.Paths;
         _factors = new CorrelatedFactors(plan, instances, settings);
-        var delays = new List<Delay>();
+        var delays = new List<DelayedOutput>();
         var wiring = plan.WiringVariants.GetWiring(settings);
         _shocks = new ShockSchedule(plan.GetShocks(settings), instances,
             wiring.Inboxes.Select(box => LaneAt(box.To)).Where(lane => lane.Kind == LaneKind.StressInput));
@@ -150,12 +150,12 @@ public sealed class ScenarioBlock
     /// <summary>Writes one measure, which must not be a sum of other measures.</summary>
     internal void Read(int measure, Span<double> paths)
     {
-        var lanes = _measures[measure]!;
-        lanes.Read(TicksDone, paths);
-        var real = Math.Min(paths.Length, CellPathCount - FirstPath);
-        for (var path = 0; path < real; path++)
+        var accumulator = _measures[measure]!;
+        accumulator.Read(TicksDone, paths);
+        var unpaddedCount = Math.Min(paths.Length, CellPathCount - FirstPath);
+        for (var path = 0; path < unpaddedCount; path++)
         {
-            if (!double.IsFinite(paths[path]) && lanes.HasData(path) && !lanes.IsCensored(path))
+            if (!double.IsFinite(paths[path]) && accumulator.HasData(path) && !accumulator.IsCensored(path))
             {
                 var spec = _plan.Campaign.Measures[measure];
                 throw new ScenarioFaultException("numeric-fault", _instances[spec.Instance].Name, spec.Port.Name,
@@ -169,9 +169,9 @@ public sealed class ScenarioBlock
     {
         paths.Clear();
         var spec = _plan.Campaign.Measures[measure];
-        foreach (var (i, part) in spec.GetMeasuredTerms(measure).Index())
+        foreach (var (i, term) in spec.GetMeasuredTerms(measure).Index())
         {
-            _measures[part]!.AddCurrent(paths, spec.IsSum ? spec.Factors[i] : 1);
+            _measures[term]!.AddCurrent(paths, spec.IsSum ? spec.Factors[i] : 1);
         }
     }
 
@@ -182,9 +182,9 @@ public sealed class ScenarioBlock
     {
         var copies = _resampler!.Resample(CreateTick(0, TicksDone), (measure, includeHistory, paths) =>
         {
-            foreach (var part in _plan.Campaign.Measures[measure].GetMeasuredTerms(measure))
+            foreach (var term in _plan.Campaign.Measures[measure].GetMeasuredTerms(measure))
             {
-                _measures[part]!.AddScore(paths, includeHistory);
+                _measures[term]!.AddScore(paths, includeHistory);
             }
         });
         foreach (var instance in _instances)
@@ -202,7 +202,9 @@ public sealed class ScenarioBlock
     private static MeasureAccumulator CreateAccumulator(
         string port, Instance[] instances, (int Instance, int Item) at) =>
         new(instances[at.Instance].Kind.FindPort(port)!,
-            name => instances[at.Instance].Port(name) is [var one] ? one : instances[at.Instance].Port(name)[at.Item]);
+    name => instances[at.Instance].Port(name) is [var onlyLane]
+        ? onlyLane
+        : instances[at.Instance].Port(name)[at.Item]);
 
     /// <summary>Returns the lane at an address.</summary>
     public Lane LaneAt(LaneAddress address) => _instances[address.Instance].Lanes[address.Port][address.Item];
@@ -300,7 +302,7 @@ public sealed class ScenarioBlock
     /// Returns the lane that a reader attaches to. For a delayed wire, this is a copy of the output from before the
     /// tick.
     /// </summary>
-    private Lane GetSourceLane(Wire wire, List<Delay> delays)
+    private Lane GetSourceLane(Wire wire, List<DelayedOutput> delays)
     {
         var lane = LaneAt(wire.From);
         if (!wire.Delayed)
@@ -311,7 +313,7 @@ public sealed class ScenarioBlock
         var known = delays.Find(d => d.Original == lane);
         if (known is null)
         {
-            known = new Delay(lane);
+            known = new DelayedOutput(lane);
             delays.Add(known);
         }
 
@@ -319,9 +321,9 @@ public sealed class ScenarioBlock
     }
 
     /// <summary>The value of an output as it was before the tick.</summary>
-    private sealed class Delay
+    private sealed class DelayedOutput
     {
-        public Delay(Lane original)
+        public DelayedOutput(Lane original)
         {
             Original = original;
             Copied = Lane.State<Number>(rows: original.Rows);

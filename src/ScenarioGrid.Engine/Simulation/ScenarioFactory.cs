@@ -21,10 +21,10 @@ public static class ScenarioFactory
     public static ScenarioBlock StartBlock(
         ScenarioPlan plan, double[] settings, Instance[] instances, int blockIndex, ScenarioBlock? last)
     {
-        var lanes = plan.GetPaddedPathCount(blockIndex);
-        if (last is null || last.Paths != lanes)
+        var paddedPaths = plan.GetPaddedPathCount(blockIndex);
+        if (last is null || last.Paths != paddedPaths)
         {
-            Bind(plan, settings, instances, lanes);
+            Bind(plan, settings, instances, paddedPaths);
             last = new ScenarioBlock(plan, settings, instances);
         }
 
@@ -49,9 +49,10 @@ public static class ScenarioFactory
     }
 
     /// <summary>
-    /// Binds instances to a cell without wiring them. Each table lane gets as many rows as the port it is connected to.
+    /// Binds instances to a cell without wiring them. A lane without a fixed number of rows (a table lane) gets as many
+    /// rows as the port that it is connected to.
     /// </summary>
-    public static void Bind(ScenarioPlan plan, double[] settings, Instance[] instances, int lanes)
+    public static void Bind(ScenarioPlan plan, double[] settings, Instance[] instances, int paddedPaths)
     {
         var times = plan.GetSchedule(settings);
         for (var i = 0; i < instances.Length; i++)
@@ -69,6 +70,6 @@ public static class ScenarioFactory
             LaneAt(lane).UseRowCountOf(LaneAt(template));
         }
 
-        Array.ForEach(instances, instance => instance.Attach(lanes));
+        Array.ForEach(instances, instance => instance.Attach(paddedPaths));
     }
 }

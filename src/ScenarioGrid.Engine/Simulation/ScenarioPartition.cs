@@ -4,12 +4,13 @@ using ScenarioGrid.Kernel.Components;
 namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>
-/// One partition of a partitioned scenario. It steps the instances it owns and keeps read-only mirrors of the others.
+/// A subset of a scenario's instances that one worker simulates. It steps the instances that it owns and keeps
+/// read-only mirrors of the others.
 /// </summary>
 /// <remarks>
 /// Every partition binds and starts all instances. The initial state depends only on the cell, so no data is exchanged
-/// before the first tick. A mirror is never stepped. Its boundary lanes are overwritten with the values that its owner
-/// sends.
+/// before the first tick. A mirror is never stepped. The outputs that other partitions read (boundary lanes) are
+/// overwritten in each mirror with the values that the owning partition sends.
 /// </remarks>
 public sealed class ScenarioPartition
 {
@@ -17,7 +18,7 @@ public sealed class ScenarioPartition
     private readonly ScenarioBlock _block;
     private readonly int[] _owned;
     private readonly int[] _ownedMeasures;
-    private int _openTick = -1;
+    private int _currentTick = -1;
 
     /// <summary>Creates a partition at the start of a block.</summary>
     public ScenarioPartition(ScenarioPlan plan, double[] settings, int paths, int block, int part, int parts)
@@ -54,10 +55,10 @@ public sealed class ScenarioPartition
     /// <summary>Steps this partition's instances in one stage.</summary>
     public void Step(int tick, Stage stage)
     {
-        if (_openTick != tick)
+        if (_currentTick != tick)
         {
             _block.BeginTick(tick);
-            _openTick = tick;
+            _currentTick = tick;
         }
 
         foreach (var instance in _owned.Where(i => _plan.Campaign.Instances[i].Kind.Stage == stage))

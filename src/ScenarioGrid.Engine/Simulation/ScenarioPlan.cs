@@ -71,7 +71,8 @@ public sealed class ScenarioPlan
     /// </summary>
     public ScenarioPlan WithoutSplitting =>
         Campaign.RareEvent is null
-            ? this : new ScenarioPlan(Campaign with { RareEvent = null }, BlockPaths, _withoutFeedback);
+            ? this
+            : new ScenarioPlan(Campaign with { RareEvent = null }, BlockPaths, _withoutFeedback);
 
     /// <summary>Number of paths in a full block. Importance splitting resamples paths within a block.</summary>
     public int BlockPaths { get; }
@@ -79,10 +80,13 @@ public sealed class ScenarioPlan
     /// <summary>Number of blocks per cell.</summary>
     public int Blocks => (Campaign.Paths + BlockPaths - 1) / BlockPaths;
 
+    /// <summary>The key of each instance's own random numbers, in tick order.</summary>
     public PhiloxKey[] Keys { get; }
 
+    /// <summary>The key of the random numbers that all instances share.</summary>
     public PhiloxKey SharedKey { get; }
 
+    /// <summary>The ports that receive correlated normal variates, in the order of the correlation matrix.</summary>
     public LaneAddress[] FactorPorts { get; }
 
     /// <summary>Returns the Cholesky factor of a cell's correlation matrix.</summary>
@@ -97,7 +101,8 @@ public sealed class ScenarioPlan
         }
 
         return isChanged || WiringVariants.HasSubstitutes(settings)
-            ? ComputeCholeskyFactor(pairs, settings) : _cholesky;
+            ? ComputeCholeskyFactor(pairs, settings)
+            : _cholesky;
     }
 
     private double[][] ComputeCholeskyFactor(IReadOnlyList<CorrelationSpec> pairs, double[] settings) =>
@@ -149,12 +154,11 @@ public sealed class ScenarioPlan
     public (double[] Values, double Onset) GetAttackParameters(int instance, double[] settings, StressTimes times)
     {
         var spec = Campaign.Instances[instance];
-        var moment = times.Of(spec.Name);
+        var timing = times.Of(spec.Name);
         var values = GetParameterValues(instance, settings);
-        return (
-            [.. values.Zip(
-                spec.Kind.Parameters, (v, p) => p.IsAttackResource ? Math.Min(v * moment.Severity, p.High) : v)],
-            moment.Severity > 0 ? moment.Onset : double.PositiveInfinity);
+        var scaledValues = values.Zip(
+            spec.Kind.Parameters, (v, p) => p.IsAttackResource ? Math.Min(v * timing.Severity, p.High) : v);
+        return ([.. scaledValues], timing.Severity > 0 ? timing.Onset : double.PositiveInfinity);
     }
 
     /// <summary>Returns the shocks of a cell.</summary>
@@ -179,11 +183,11 @@ public sealed class ScenarioPlan
     /// Returns the onset of a stress schedule entry on one path, in seconds from the start. It includes the random
     /// jitter and waiting time.
     /// </summary>
-    public double GetOnset(EffectiveStress moment, int path)
+    public double GetOnset(EffectiveStress timing, int path)
     {
-        ArgumentNullException.ThrowIfNull(moment);
+        ArgumentNullException.ThrowIfNull(timing);
         var tick = new Tick(0, 1, 1, path / Vec.Width * Vec.Width, Vec.Width, SharedKey, SharedKey);
-        return moment.Onset + ShockSchedule.DrawDelay(GetRandomDelays(moment), tick, 0)[path % Vec.Width];
+        return timing.Onset + ShockSchedule.DrawDelay(GetRandomDelays(timing), tick, 0)[path % Vec.Width];
     }
 
     /// <summary>Returns the parameter values of a shock in a cell.</summary>
@@ -204,13 +208,15 @@ public sealed class ScenarioPlan
         return values;
     }
 
-    private ShockSchedule.Entry CreateShockEntry(ShockSpec spec, EffectiveStress moment, double[] settings) => new(
-        spec.Kind.CreateShock(GetParameterValues(spec, settings)), WiringVariants.ResolveInstance(
-            spec.Target, settings),
-        spec.Kind.Shock!.StressInput, moment, GetRandomDelays(moment));
+    private ShockSchedule.Entry CreateShockEntry(ShockSpec spec, EffectiveStress timing, double[] settings) => new(
+        spec.Kind.CreateShock(GetParameterValues(spec, settings)),
+        WiringVariants.ResolveInstance(spec.Target, settings),
+        spec.Kind.Shock!.StressInput,
+        timing,
+        GetRandomDelays(timing));
 
-    private ShockSchedule.RandomDelay[] GetRandomDelays(EffectiveStress moment) =>
-        [.. moment.Jitters.Select(j =>
+    private ShockSchedule.RandomDelay[] GetRandomDelays(EffectiveStress timing) =>
+        [.. timing.Jitters.Select(j =>
             new ShockSchedule.RandomDelay(j.Seconds, PhiloxKey.Create(Campaign.Seed, "shock:" + j.Name), j.IsWait))];
 
     /// <summary>Computes the measures that are weighted sums of other measures.</summary>

@@ -24,15 +24,15 @@ public static class SeriesRecorder
     {
         plan = plan.WithoutSplitting;
         var ticks = SelectTicks(plan.Campaign.Ticks);
-        var pointOf = new Dictionary<int, int>();
+        var pointByTick = new Dictionary<int, int>();
         for (var point = 0; point < ticks.Length; point++)
         {
-            pointOf[ticks[point]] = point;
+            pointByTick[ticks[point]] = point;
         }
 
         var paths = Math.Min(plan.Campaign.Paths, MaxPaths);
         var values = measures.Select(_ => ticks.Select(_ => new double[paths]).ToArray()).ToArray();
-        var ends = plan.Campaign.Measures.Select(_ => new double[paths]).ToArray();
+        var finalValues = plan.Campaign.Measures.Select(_ => new double[paths]).ToArray();
         var settings = plan.Cells.Settings(cell);
         var instances = ScenarioFactory.CreateInstances(plan);
         ScenarioBlock? block = null;
@@ -44,7 +44,7 @@ public static class SeriesRecorder
             var count = Math.Min(plan.BlockPaths, paths - first);
             block.AfterTick = tick =>
             {
-                if (pointOf.TryGetValue(tick, out var point))
+                if (pointByTick.TryGetValue(tick, out var point))
                 {
                     for (var m = 0; m < measures.Count; m++)
                     {
@@ -53,10 +53,10 @@ public static class SeriesRecorder
                 }
             };
             block.Run(plan.Campaign.Ticks);
-            block.Read(ends, first, count);
+            block.Read(finalValues, first, count);
         }
 
-        return new CellPaths(ticks, values, ends);
+        return new CellPaths(ticks, values, finalValues);
     }
 
     private static int[] SelectTicks(int count) => count <= MaxPoints

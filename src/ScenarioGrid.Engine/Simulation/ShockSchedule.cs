@@ -34,10 +34,10 @@ public sealed class ShockSchedule
     /// <param name="pushed">The stress inputs that instances also modify, after the shocks have been applied.</param>
     public ShockSchedule(IReadOnlyList<Entry> entries, IReadOnlyList<Instance> instances, IEnumerable<Lane> pushed)
     {
-        foreach (var group in entries.GroupBy(e => (e.Target, Dial: e.StressInput)))
+        foreach (var group in entries.GroupBy(e => (e.Target, e.StressInput)))
         {
             var instance = instances.First(i => i.Name == group.Key.Target);
-            _inputs.Add(new ShockedInput(instance.Port(group.Key.Dial)[0], [.. group]));
+            _inputs.Add(new ShockedInput(instance.Port(group.Key.StressInput)[0], [.. group]));
         }
 
         var withoutShocks = pushed.Where(p => _inputs.All(d => d.Input != p));
@@ -102,12 +102,12 @@ public sealed class ShockSchedule
             for (var i = 0; i < tick.Vectors; i++)
             {
                 var delay = DrawDelay(entry.Jitters, tick, i);
-                for (var lane = 0; lane < Vec.Width; lane++)
+                for (var element = 0; element < Vec.Width; element++)
                 {
-                    var elapsed = tick.Start - entry.Moment.Onset - delay[lane];
+                    var elapsed = tick.Start - entry.Moment.Onset - delay[element];
                     if (elapsed >= 0)
                     {
-                        ref var path = ref input.Span[i * Vec.Width + lane];
+                        ref var path = ref input.Span[i * Vec.Width + element];
                         var value = entry.At(elapsed);
                         path = _multiplies ? path * value : path + value;
                     }

@@ -10,7 +10,9 @@ namespace ScenarioGrid.Engine.Simulation;
 /// </remarks>
 public sealed class StressCaseSequence
 {
-    /// <summary>Factor by which confidence intervals are widened in an interim analysis.</summary>
+    /// <summary>
+    /// Factor by which confidence intervals are widened when limits are tested before all paths have run.
+    /// </summary>
     private const double InterimWideningFactor = 1.5;
 
     /// <summary>Relative standard error at which an objective needs no more paths.</summary>
@@ -27,7 +29,7 @@ public sealed class StressCaseSequence
     private readonly double[][] _values;
     private readonly IPathValueCache? _pathCache;
     private readonly IReadOnlyList<StressCasePaths> _cachedCases;
-    private readonly List<StressCasePaths> _paths = [];
+    private readonly List<StressCasePaths> _pathsToCache = [];
     private float[][] _baseResiduals = [];
     private CellResult? _baseResult;
     private int _pathsDone;
@@ -52,8 +54,8 @@ public sealed class StressCaseSequence
         _cachedCases = pathCache?.Read(cell) ?? [];
         _statistics = CellStatistics.FromNames(plan.Campaign.Statistics);
         _criteria = plan.Campaign.CriterionStatistics();
-        _residualSums = [.. Enumerable.Range(0, Worlds.IsUserDefined ? plan.Campaign.Objectives.Count : 0)
-            .Select(_ => new float[BatchResiduals.BatchCount])];
+        var averagedObjectives = StressCases.IsUserDefined ? plan.Campaign.Objectives.Count : 0;
+        _residualSums = [.. Enumerable.Range(0, averagedObjectives).Select(_ => new float[BatchResiduals.BatchCount])];
         BeginCase(_cellSettings, plan.Campaign.InitialPaths);
     }
 
@@ -74,9 +76,9 @@ public sealed class StressCaseSequence
     /// <summary>Total number of blocks in the current case.</summary>
     public int Blocks => (Paths + _plan.BlockPaths - 1) / _plan.BlockPaths;
 
-    private StressCaseSet Worlds => _plan.Campaign.StressCases;
+    private StressCaseSet StressCases => _plan.Campaign.StressCases;
 
-    private bool IsBaseline => _cell == _plan.Campaign.Current && Worlds.IsUserDefined;
+    private bool IsBaseline => _cell == _plan.Campaign.Current && StressCases.IsUserDefined;
 
     /// <summary>Evaluates the case that has just been run and moves to the next step.</summary>
     /// <returns>True if another case, or more paths of this case, must be run.</returns>
@@ -129,7 +131,7 @@ public sealed class StressCaseSequence
     public bool TrySkip(out bool hasMore)
     {
         hasMore = false;
-        if (_baseResult is null || Worlds.IsUserDefined)
+        if (_baseResult is null || StressCases.IsUserDefined)
         {
             return false;
         }
@@ -142,9 +144,9 @@ public sealed class StressCaseSequence
     /// <summary>Returns the cell's result. Call this after the last case.</summary>
     public CellResult Complete()
     {
-        if (_paths.Count > 0)
+        if (_pathsToCache.Count > 0)
         {
-            _pathCache!.Write(_cell, _paths);
+            _pathCache!.Write(_cell, _pathsToCache);
         }
 
         return _baseResult! with
@@ -163,7 +165,7 @@ public sealed class StressCaseSequence
     {
         if (_pathCache is { HasRoom: true })
         {
-            _paths.Add(new StressCasePaths(Settings, [.. _values.Select((v, m) =>
+            _pathsToCache.Add(new StressCasePaths(Settings, [.. _values.Select((v, m) =>
                 _baseResult is null || _criteria.Any(j => j.Measure == m) ? v[..Paths] : null)]));
         }
     }
@@ -172,18 +174,19 @@ public sealed class StressCaseSequence
     /// Computes the estimates and batch residuals of all objectives and limits. Measures are processed one at a time,
     /// so that only one sorted copy is in memory.
     /// </summary>
-    private (Estimate[] Estimates, float[][] Noise) EstimateCriteria()
+    private (Estimate[] Estimates, float[][] Residuals) EstimateCriteria()
     {
         var estimates = new Estimate[_criteria.Count];
         var residuals = new float[_criteria.Count][];
-        foreach (var ofMeasure in _criteria.Index().GroupBy(j => j.Item.Measure))
+        foreach (var criteriaOfMeasure in _criteria.Index().GroupBy(j => j.Item.Measure))
         {
-            var paths = _values[ofMeasure.Key].AsSpan(0, Paths);
-            var sample = _plan.CreateSample(ofMeasure.Key, _values, Paths);
-            foreach (var (j, (_, number)) in ofMeasure)
+            var paths = _values[criteriaOfMeasure.Key].AsSpan(0, Paths);
+            var sample = _plan.CreateSample(criteriaOfMeasure.Key, _values, Paths);
+            foreach (var (j, (_, statistic)) in criteriaOfMeasure)
             {
-                estimates[j] = _statistics[number].Evaluate(sample);
-                residuals[j] = BatchResiduals.Compute(_statistics[number], sample, paths, estimates[j].StandardError);
+                estimates[j] = _statistics[statistic].Evaluate(sample);
+                var error = estimates[j].StandardError;
+                residuals[j] = BatchResiduals.Compute(_statistics[statistic], sample, paths, error);
             }
         }
 
@@ -195,13 +198,13 @@ public sealed class StressCaseSequence
     /// more. Any other cell needs more until all its limits pass and its objectives are precise enough.
     /// </summary>
     /// <remarks>
-    /// Repeated testing raises the error rate. Every interim analysis therefore widens the intervals by 50 % and treats
-    /// an event that has not been observed yet as undetermined. Default stress cases only help to rank cells, so they
-    /// use the same number of paths for every cell.
+    /// Repeated testing raises the error rate. Every test before the maximum number of paths therefore widens the
+    /// intervals by 50 %, and treats an event that has not been observed yet as undetermined. Default stress cases only
+    /// help to rank cells, so they use the same number of paths for every cell.
     /// </remarks>
     private bool NeedsMorePaths(Estimate[] estimates)
     {
-        if (Paths == _plan.Campaign.Paths || (_baseResult is not null && !Worlds.IsUserDefined))
+        if (Paths == _plan.Campaign.Paths || (_baseResult is not null && !StressCases.IsUserDefined))
         {
             return false;
         }
@@ -232,23 +235,24 @@ public sealed class StressCaseSequence
     /// <summary>Moves to the next stress case. Returns false if there is none.</summary>
     private bool MoveNext()
     {
-        if (_stressResults.Count == Worlds.All.Count)
+        if (_stressResults.Count == StressCases.All.Count)
         {
             return false;
         }
 
-        var settings = Worlds.All[_stressResults.Count].Settings ?? BuildCombinedWorstCase();
-        var same = Worlds.All.ToList().FindIndex(w => w.Settings is { } other && other.SequenceEqual(settings));
-        if (Worlds.All[_stressResults.Count].Settings is null && same >= 0)
+        var settings = StressCases.All[_stressResults.Count].Settings ?? BuildCombinedWorstCase();
+        var equalCase = StressCases.All.ToList()
+            .FindIndex(c => c.Settings is { } other && other.SequenceEqual(settings));
+        if (StressCases.All[_stressResults.Count].Settings is null && equalCase >= 0)
         {
             // The combined worst case equals a case that has already been run. Its result is counted again, so that
             // every cell is evaluated in the same number of cases.
-            _stressResults.Add(_stressResults[same]);
-            AccumulateResiduals(_residualsByCase[same + 1]);
+            _stressResults.Add(_stressResults[equalCase]);
+            AccumulateResiduals(_residualsByCase[equalCase + 1]);
             return MoveNext();
         }
 
-        BeginCase([.. _cellSettings, .. settings], Worlds.GetPathCount(_plan.Campaign.InitialPaths));
+        BeginCase([.. _cellSettings, .. settings], StressCases.GetPathCount(_plan.Campaign.InitialPaths));
         return true;
     }
 
@@ -274,30 +278,32 @@ public sealed class StressCaseSequence
     /// </summary>
     private double[] BuildCombinedWorstCase()
     {
-        double[] worst = [.. Worlds.BaseValues];
+        double[] worst = [.. StressCases.BaseValues];
         var margins = new double[worst.Length];
         Array.Fill(margins, GetSmallestMargin([.. _criteria.Select(
             j => _baseResult!.At(j.Measure, j.Statistic, _statistics.Length))]));
-        for (var w = 0; w < _stressResults.Count; w++)
+        for (var caseIndex = 0; caseIndex < _stressResults.Count; caseIndex++)
         {
-            var uncertainty = Worlds.All[w].Uncertainty;
-            var margin = GetSmallestMargin(_stressResults[w]);
+            var uncertainty = StressCases.All[caseIndex].Uncertainty;
+            var margin = GetSmallestMargin(_stressResults[caseIndex]);
             if (uncertainty >= 0 && margin <= margins[uncertainty])
             {
                 margins[uncertainty] = margin;
-                worst[uncertainty] = Worlds.All[w].Settings![uncertainty];
+                worst[uncertainty] = StressCases.All[caseIndex].Settings![uncertainty];
             }
         }
 
         // The parameters of an instance have no effect once it is substituted, so only the worse of the two stresses is
         // applied.
-        foreach (var (s, substitute) in Worlds.Axes.Index().Where(a => a.Item.Target == AxisTarget.Substitute))
+        var substitutions = StressCases.Axes.Index().Where(a => a.Item.Target == AxisTarget.Substitute);
+        foreach (var (substituteAxis, substitute) in substitutions)
         {
-            foreach (var (own, _) in Worlds.Axes.Index()
-                .Where(a => a.Item.Target == AxisTarget.Instance && a.Item.Owner == substitute.Owner))
+            var parameterAxes = StressCases.Axes.Index()
+                .Where(a => a.Item.Target == AxisTarget.Instance && a.Item.Owner == substitute.Owner);
+            foreach (var (parameterAxis, _) in parameterAxes)
             {
-                var unused = margins[own] < margins[s] ? s : own;
-                worst[unused] = Worlds.BaseValues[unused];
+                var unused = margins[parameterAxis] < margins[substituteAxis] ? substituteAxis : parameterAxis;
+                worst[unused] = StressCases.BaseValues[unused];
             }
         }
 

@@ -9,11 +9,18 @@ namespace ScenarioGrid.Engine.Simulation;
 /// event are cloned in place of others, and the path weights are adjusted to compensate.
 /// </summary>
 /// <remarks>
+/// <para>
+/// A score is the value of a measure on a path. The scores are the measure named by <c>rareEvent</c> and the losses and
+/// events that objectives and limits use. For one score, tailShare is the share of the total weight on the paths that
+/// score at least as high as this path. A path's importance is the sum of 1 / max(tailShare, minProbability) over all
+/// scores. Then, with sums taken over the paths of the group:
+/// </para>
 /// <code>
-/// P(s)       = weight of the paths with a score of at least s / total weight; at least 10^(-12 sqrt(t / horizon))
-/// importance = sum of 1 / P over the rare-event score and the events used by objectives and limits
-/// copies     = paths (weight / total weight + 3 weight importance / sum(weight importance)) / 4    on average
-/// weight'    = weight / copies                                                                     for each copy
+/// minProbability  = 10^(-12 * sqrt(time / horizon))
+/// weightShare     = weight / sum(weight)
+/// importanceShare = weight * importance / sum(weight * importance)
+/// expectedCopies  = groupSize * (weightShare + 3 * importanceShare) / 4
+/// weightOfCopy    = weight / expectedCopies
 /// </code>
 /// <para>
 /// A quarter of the paths are allocated in proportion to their weight. This keeps every weight below about 4, so
@@ -91,11 +98,11 @@ internal sealed class WeightedEnsembleResampler
         Array.Clear(_importance);
         foreach (var measure in _events)
         {
-            AddImportance(measure, true, 1, minProbability, readScores);
+            AddImportance(measure, includeHistory: true, sign: 1, minProbability, readScores);
         }
 
-        AddImportance(_campaign.RareEvent!.Measure, false, _campaign.RareEvent.Falls ? -1 : 1, minProbability,
-            readScores);
+        var sign = _campaign.RareEvent!.Falls ? -1 : 1;
+        AddImportance(_campaign.RareEvent.Measure, includeHistory: false, sign, minProbability, readScores);
         AllocateCopies(tick.WithKey(_key).Uniform(0, 0)[0]);
         return [.. _copies];
     }
@@ -152,29 +159,30 @@ internal sealed class WeightedEnsembleResampler
             totalImportance += Weights[path] * _importance[path];
         }
 
-        var sum = uniform;
+        var cumulativeCopies = uniform;
         var assigned = 0;
         Span<int> copies = stackalloc int[Weights.Length];
         foreach (var (rank, path) in _order.Index())
         {
-            var mean = Weights.Length * Weights[path] * (1 / totalWeight + 3 * _importance[path] / totalImportance) / 4;
-            sum += mean;
-            var until = rank == _order.Length - 1 ? Weights.Length : Math.Min((int)sum, Weights.Length);
+            var expectedCopies =
+                Weights.Length * Weights[path] * (1 / totalWeight + 3 * _importance[path] / totalImportance) / 4;
+            cumulativeCopies += expectedCopies;
+            var until = rank == _order.Length - 1 ? Weights.Length : Math.Min((int)cumulativeCopies, Weights.Length);
             copies[path] = until - assigned;
             assigned = until;
-            Weights[path] /= mean;
+            Weights[path] /= expectedCopies;
         }
 
         _copies.Clear();
-        var free = 0;
+        var droppedPath = 0;
         for (var path = 0; path < copies.Length; path++)
         {
-            for (; copies[path] > 1; copies[path]--, free++)
+            for (; copies[path] > 1; copies[path]--, droppedPath++)
             {
-                free += copies[free..].IndexOf(0);
-                _copies.Add((path, free));
-                Weights[free] = Weights[path];
-                Ancestors[free] = Ancestors[path];
+                droppedPath += copies[droppedPath..].IndexOf(0);
+                _copies.Add((path, droppedPath));
+                Weights[droppedPath] = Weights[path];
+                Ancestors[droppedPath] = Ancestors[path];
             }
         }
     }

@@ -40,11 +40,15 @@ public sealed class WiringVariants
     /// <summary>Returns the wiring for the given settings.</summary>
     public Wiring GetWiring(double[] settings) => GetVariant(settings).Wiring;
 
-    /// <summary>Resolves an instance name or slot path to the instance that is used after substitutions.</summary>
+    /// <summary>
+    /// Resolves an instance name, or a reference to a slot such as <c>vaults.oracle</c>, to the instance that is used
+    /// after substitutions.
+    /// </summary>
     public string ResolveInstance(string name, double[] settings)
     {
         var instance = name.Contains('.', StringComparison.Ordinal)
-            ? SlotNames.Find(ResolveSlots(settings), name)?.Name ?? name : name;
+            ? SlotNames.Find(ResolveSlots(settings), name)?.Name ?? name
+            : name;
         return GetSubstitutions(settings).Where(s => s.Replaced == instance).Select(s => s.By).FirstOrDefault(instance);
     }
 

@@ -7,7 +7,7 @@ namespace ScenarioGrid.Engine.Simulation;
 /// <summary>An estimate of the memory that a worker needs for a campaign, available before any cell is run.</summary>
 /// <remarks>
 /// <code>
-/// bytes = 8 (rows of all lanes * paths of a block + (measures + 1) * paths of a cell)
+/// bytes = 8 * (rowsOfAllLanes * pathsPerBlock + (measures + 1) * pathsPerCell)
 /// </code>
 /// Quantiles are exact, so the per-path values of all measures are kept until a cell is complete. One extra array holds
 /// a sorted copy.
@@ -36,19 +36,20 @@ public static class WorkerMemory
     /// </summary>
     public static string? CheckBudget(ScenarioPlan plan, long budget)
     {
-        var need = Estimate(plan);
-        if (need <= budget)
+        var neededBytes = Estimate(plan);
+        if (neededBytes <= budget)
         {
             return null;
         }
 
-        var lanes = need - GetBytesPerPath(plan) * plan.Campaign.Paths;
-        var paths = Math.Max(0, (budget - lanes) / GetBytesPerPath(plan));
+        var laneBytes = neededBytes - GetBytesPerPath(plan) * plan.Campaign.Paths;
+        var paths = Math.Max(0, (budget - laneBytes) / GetBytesPerPath(plan));
         var remedy = paths > 0
             ? Text($"at most {paths:N0} paths")
             : Text($"blocks of fewer than {plan.BlockPaths} paths");
-        return Text($"MEMORY: a worker needs {need / 1048576.0:N0} MiB for {plan.Campaign.Paths:N0} paths of ")
-            + Text($"{plan.Campaign.Measures.Count} measures but is limited to {budget / 1048576.0:N0} MiB. ")
+        const double Mebibyte = 1048576.0;
+        return Text($"MEMORY: a worker needs {neededBytes / Mebibyte:N0} MiB for {plan.Campaign.Paths:N0} paths of ")
+            + Text($"{plan.Campaign.Measures.Count} measures but is limited to {budget / Mebibyte:N0} MiB. ")
             + $"Use {remedy}, or fewer workers.";
     }
 

@@ -6,14 +6,15 @@ namespace ScenarioGrid.Engine.Statistics;
 /// </summary>
 /// <remarks>
 /// <para>
-/// Path p uses the same random numbers in every cell, so much of the sampling error of two estimates cancels in their
-/// difference. There are 32 batches, and batch g contains paths g, g + 32, g + 64 and so on. Let h(x) be the influence
-/// function of the statistic (<see cref="Statistic.Influence"/>), H_g its mean in batch g, and H the mean of all H_g:
+/// A path uses the same random numbers in every cell, so much of the sampling error of two estimates cancels in their
+/// difference. There are 32 batches, and batch g contains paths g, g + 32, g + 64 and so on. Let batchMean be the mean
+/// of the statistic's influence function (<see cref="Statistic.Influence"/>) in a batch, and error the standard error
+/// of an estimate. For two estimates A and B, r is the correlation of their residuals over the batches.
 /// </para>
 /// <code>
-/// residual_g  = s.e. (H_g - H) / sqrt(sum over g of (H_g - H)^2)
-/// r           = correlation of residual(a) and residual(b) over the batches
-/// s.e.(a - b) = sqrt(s.e.(a)^2 + s.e.(b)^2 - 2 r s.e.(a) s.e.(b))
+/// deviation         = batchMean - mean(batchMean)
+/// residual          = error * deviation / sqrt(sum(deviation^2))
+/// errorOfDifference = sqrt(errorA^2 + errorB^2 - 2 * r * errorA * errorB)
 /// </code>
 /// <para>
 /// The batches estimate only the correlation, with a standard error of (1 - r^2) / sqrt(31). The scale comes from the
@@ -61,24 +62,24 @@ public static class BatchResiduals
         }
 
         var sum = 0.0;
-        var groups = 0;
+        var filledBatches = 0;
         var squares = 0.0;
-        for (var g = 0; g < BatchCount; g++)
+        for (var batch = 0; batch < BatchCount; batch++)
         {
-            means[g] /= Math.Max(1, counts[g]);
-            sum += means[g];
-            groups += counts[g] > 0 ? 1 : 0;
+            means[batch] /= Math.Max(1, counts[batch]);
+            sum += means[batch];
+            filledBatches += counts[batch] > 0 ? 1 : 0;
         }
 
-        for (var g = 0; g < BatchCount; g++)
+        for (var batch = 0; batch < BatchCount; batch++)
         {
-            means[g] = counts[g] > 0 ? means[g] - sum / groups : 0;
-            squares += means[g] * means[g];
+            means[batch] = counts[batch] > 0 ? means[batch] - sum / filledBatches : 0;
+            squares += means[batch] * means[batch];
         }
 
-        for (var g = 0; g < BatchCount && squares > 0 && double.IsFinite(squares); g++)
+        for (var batch = 0; batch < BatchCount && squares > 0 && double.IsFinite(squares); batch++)
         {
-            residuals[g] = (float)(error * means[g] / Math.Sqrt(squares));
+            residuals[batch] = (float)(error * means[batch] / Math.Sqrt(squares));
         }
 
         return residuals;
@@ -107,11 +108,11 @@ public static class BatchResiduals
         var crossProducts = 0.0;
         var squaresA = 0.0;
         var squaresB = 0.0;
-        for (var g = 0; g < BatchCount && residualsA is not null && residualsB is not null; g++)
+        for (var batch = 0; batch < BatchCount && residualsA is not null && residualsB is not null; batch++)
         {
-            crossProducts += (double)residualsA[g] * residualsB[g];
-            squaresA += (double)residualsA[g] * residualsA[g];
-            squaresB += (double)residualsB[g] * residualsB[g];
+            crossProducts += (double)residualsA[batch] * residualsB[batch];
+            squaresA += (double)residualsA[batch] * residualsA[batch];
+            squaresB += (double)residualsB[batch] * residualsB[batch];
         }
 
         var correlation = crossProducts == 0 ? 0 : Math.Clamp(crossProducts / Math.Sqrt(squaresA * squaresB), -1, 1);

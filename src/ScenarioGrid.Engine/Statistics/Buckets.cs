@@ -3,8 +3,8 @@ namespace ScenarioGrid.Engine.Statistics;
 /// <summary>Integer counts over a contiguous range of bucket numbers that grows as needed.</summary>
 internal sealed class Buckets
 {
-    // With buckets that are 1 % wide, all normal doubles fall between bucket -35,770 and bucket 35,840.
-    private const int Limit = 40_000;
+    // Each bucket is 1 % wide on a log scale, so all normal doubles fall between bucket -35,770 and bucket 35,840.
+    private const int MaxBucket = 40_000;
 
     private long[] _counts = [];
     private int _first;
@@ -64,7 +64,7 @@ internal sealed class Buckets
     public ReadOnlySpan<long> Read(ReadOnlySpan<long> data)
     {
         if (data.Length < 2 || data[1] < 0 || data[1] > data.Length - 2
-            || data[0] < -Limit || data[0] > Limit - data[1])
+            || data[0] < -MaxBucket || data[0] > MaxBucket - data[1])
         {
             throw new ArgumentException("the integers are not the buckets of a sketch", nameof(data));
         }
@@ -93,10 +93,10 @@ internal sealed class Buckets
         var (begin, end) = _counts.Length == 0
             ? (low, high + 1)
             : (Math.Min(low, _first), Math.Max(high + 1, _first + _counts.Length));
-        var room = Math.Min(64 + (end - begin) / 2, 4096);
-        var grown = new long[end - begin + 2 * room];
-        _counts.CopyTo(grown, _counts.Length == 0 ? 0 : _first - begin + room);
+        var spare = Math.Min(64 + (end - begin) / 2, 4096);
+        var grown = new long[end - begin + 2 * spare];
+        _counts.CopyTo(grown, _counts.Length == 0 ? 0 : _first - begin + spare);
         _counts = grown;
-        _first = begin - room;
+        _first = begin - spare;
     }
 }

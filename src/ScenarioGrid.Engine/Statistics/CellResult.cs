@@ -13,6 +13,14 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
 {
     private const byte FormatVersion = 2;
 
+    // The header is the format version (1 byte), the cell number (8 bytes) and the length of the error (4 bytes).
+    private const int CellOffset = 1;
+    private const int ErrorLengthOffset = CellOffset + sizeof(long);
+    private const int HeaderBytes = ErrorLengthOffset + sizeof(int);
+
+    // An estimate is its value, its two bounds, its standard error and its number of paths.
+    private const int EstimateBytes = 4 * sizeof(double) + sizeof(int);
+
     /// <summary>
     /// Batch residuals for paired comparisons with other cells (see <see cref="BatchResiduals"/>). There is one entry
     /// per objective and limit. With user-defined stress cases, one entry follows for each objective's mean over all
@@ -41,7 +49,7 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
     /// <param name="estimatesPerCase">The number of estimates per stress case.</param>
     /// <param name="residuals">The number of estimates that have batch residuals.</param>
     public static int GetByteCount(int estimates, int stressCases = 0, int estimatesPerCase = 0, int residuals = 0) =>
-        1 + 8 + 4 + 4 + residuals * BatchResiduals.BatchCount * 4 + GetListByteCount(estimates)
+        HeaderBytes + sizeof(int) + residuals * BatchResiduals.BatchCount * sizeof(float) + GetListByteCount(estimates)
         + stressCases * GetListByteCount(estimatesPerCase);
 
     /// <summary>
@@ -55,15 +63,15 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
             + StressCases.Sum(w => GetListByteCount(w.Length))];
         var rest = bytes.AsSpan();
         rest[0] = FormatVersion;
-        BinaryPrimitives.WriteInt64LittleEndian(rest[1..], Cell);
-        BinaryPrimitives.WriteInt32LittleEndian(rest[9..], Error is null ? -1 : error.Length);
-        error.CopyTo(rest[13..]);
-        rest = rest[(13 + error.Length)..];
+        BinaryPrimitives.WriteInt64LittleEndian(rest[CellOffset..], Cell);
+        BinaryPrimitives.WriteInt32LittleEndian(rest[ErrorLengthOffset..], Error is null ? -1 : error.Length);
+        error.CopyTo(rest[HeaderBytes..]);
+        rest = rest[(HeaderBytes + error.Length)..];
         BinaryPrimitives.WriteInt32LittleEndian(rest, Residuals.Count);
         rest = rest[4..];
-        foreach (var part in Residuals.SelectMany(n => n))
+        foreach (var residual in Residuals.SelectMany(n => n))
         {
-            BinaryPrimitives.WriteSingleLittleEndian(rest, part);
+            BinaryPrimitives.WriteSingleLittleEndian(rest, residual);
             rest = rest[4..];
         }
 
@@ -85,16 +93,18 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
     /// <exception cref="InvalidDataException">The data is truncated or has a different version.</exception>
     public static CellResult Read(ReadOnlySpan<byte> bytes)
     {
-        if (bytes.Length < 21 || bytes[0] != FormatVersion)
+        // Every result also has the number of residuals and the number of estimates.
+        const int CountBytes = 2 * sizeof(int);
+        if (bytes.Length < HeaderBytes + CountBytes || bytes[0] != FormatVersion)
         {
             throw new InvalidDataException("not a cell result of this version");
         }
 
-        var cell = BinaryPrimitives.ReadInt64LittleEndian(bytes[1..]);
-        var errorLength = BinaryPrimitives.ReadInt32LittleEndian(bytes[9..]);
-        var rest = bytes[13..];
+        var cell = BinaryPrimitives.ReadInt64LittleEndian(bytes[CellOffset..]);
+        var errorLength = BinaryPrimitives.ReadInt32LittleEndian(bytes[ErrorLengthOffset..]);
+        var rest = bytes[HeaderBytes..];
         string? error = null;
-        if (errorLength > rest.Length - 8)
+        if (errorLength > rest.Length - CountBytes)
         {
             throw new InvalidDataException($"the result of cell {cell} is truncated");
         }
@@ -128,7 +138,7 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
         return hash.ToString();
     }
 
-    private static int GetListByteCount(int estimates) => 4 + estimates * 36;
+    private static int GetListByteCount(int estimates) => sizeof(int) + estimates * EstimateBytes;
 
     private static void Write(Estimate[] estimates, ref Span<byte> to)
     {
@@ -141,7 +151,7 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
             BinaryPrimitives.WriteDoubleLittleEndian(to[16..], estimate.High);
             BinaryPrimitives.WriteDoubleLittleEndian(to[24..], estimate.StandardError);
             BinaryPrimitives.WriteInt32LittleEndian(to[32..], estimate.Paths);
-            to = to[36..];
+            to = to[EstimateBytes..];
         }
     }
 
@@ -170,14 +180,14 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
     private static Estimate[] ReadList(long cell, ref ReadOnlySpan<byte> from)
     {
         var count = from.Length < 4 ? -1 : BinaryPrimitives.ReadInt32LittleEndian(from);
-        if (count < 0 || from.Length < 4 + count * 36L)
+        if (count < 0 || from.Length < sizeof(int) + (long)count * EstimateBytes)
         {
             throw new InvalidDataException($"the result of cell {cell} is truncated");
         }
 
         from = from[4..];
         var estimates = new Estimate[count];
-        for (var i = 0; i < count; i++, from = from[36..])
+        for (var i = 0; i < count; i++, from = from[EstimateBytes..])
         {
             estimates[i] = new Estimate(
                 BinaryPrimitives.ReadDoubleLittleEndian(from), BinaryPrimitives.ReadDoubleLittleEndian(from[8..]),

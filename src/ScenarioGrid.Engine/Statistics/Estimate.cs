@@ -37,15 +37,15 @@ public readonly record struct Estimate(double Value, double Low, double High, do
     /// <summary>Clamps the confidence interval to the bounds of the measure.</summary>
     internal Estimate ClampTo(Sample sample) => this with
     {
-        Low = Math.Max(Low, Math.Min(sample.LowerBound, Value)), High = Math.Min(
-            High, Math.Max(sample.UpperBound, Value)),
+        Low = Math.Max(Low, Math.Min(sample.LowerBound, Value)),
+        High = Math.Min(High, Math.Max(sample.UpperBound, Value)),
     };
 
     /// <summary>Creates the interval value ± t * error, using Student's t with the given degrees of freedom.</summary>
     public static Estimate Symmetric(double value, double error, double degreesOfFreedom, int paths)
     {
         // With zero standard error the interval has zero width, however large t is.
-        var half = error > 0 ? StudentT.Quantile(OneSidedLevel, degreesOfFreedom) * error : 0;
-        return new Estimate(value, value - half, value + half, error, paths);
+        var halfWidth = error > 0 ? StudentT.Quantile(OneSidedLevel, degreesOfFreedom) * error : 0;
+        return new Estimate(value, value - halfWidth, value + halfWidth, error, paths);
     }
 }

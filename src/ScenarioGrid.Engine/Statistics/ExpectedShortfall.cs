@@ -5,15 +5,16 @@ namespace ScenarioGrid.Engine.Statistics;
 /// </summary>
 /// <remarks>
 /// <para>
-/// With k = n (1 - q), the estimate is (sum of the floor(k) highest values + frac(k) * the next value) / k. This
+/// For n paths and the level q (0.95 for es95), the tail has k = n * (1 - q) paths. The estimate is the mean of the k
+/// highest values. If k is not an integer, the value at the boundary counts with the fractional part of k. This
 /// estimator, from Acerbi and Tasche (2002), is continuous in q and never below the quantile. It uses the upper tail
 /// only, so a measure for which higher is better must first be expressed as a loss or a delay.
 /// </para>
 /// <para>
-/// The standard error follows from the influence function: n Var -> Var((X - VaR)+) / (1 - q)^2 (Hong, Hu and Liu, ACM
-/// TOMACS 24, 2014, section 3). Unlike a bootstrap, it needs only one pass and no random numbers. The interval uses
-/// Student's t with k - 1 degrees of freedom, because only the k tail paths carry information. It is unbounded if the
-/// tail has fewer than two paths or a value is infinite.
+/// The standard error is sd(max(0, value - quantile)) / (sqrt(n) * (1 - q)), where sd is the standard deviation over
+/// all paths (Hong, Hu and Liu, ACM TOMACS 24, 2014, section 3). Unlike a bootstrap, it needs only one pass and no
+/// random numbers. The interval uses Student's t with k - 1 degrees of freedom, because only the k tail paths carry
+/// information. It is unbounded if the tail has fewer than two paths or a value is infinite.
 /// </para>
 /// </remarks>
 [Statistic("es{percent}", "es90", "es95", "es99")]

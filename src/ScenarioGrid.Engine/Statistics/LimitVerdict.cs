@@ -52,18 +52,20 @@ public sealed record LimitVerdict(string Text, Verdict Verdict, double BoundViol
     /// </param>
     public static LimitVerdict Evaluate(string text, Estimate estimate, Comparison comparison, double limit)
     {
-        var below = comparison is Comparison.Less or Comparison.LessOrEqual;
-        var (good, bad) = below ? (estimate.Low, estimate.High) : (estimate.High, estimate.Low);
+        var isUpperLimit = comparison is Comparison.Less or Comparison.LessOrEqual;
+        var (favourable, unfavourable) =
+            isUpperLimit ? (estimate.Low, estimate.High) : (estimate.High, estimate.Low);
         var verdict = Verdict.Pass;
-        if (!Holds(bad, comparison, limit))
+        if (!Holds(unfavourable, comparison, limit))
         {
-            verdict = Holds(good, comparison, limit) ? Verdict.Undecided : Verdict.Fail;
+            verdict = Holds(favourable, comparison, limit) ? Verdict.Undecided : Verdict.Fail;
         }
 
-        return new LimitVerdict(text, verdict, Math.Max(0, -Margin(bad)),
+        return new LimitVerdict(text, verdict, Math.Max(0, -Margin(unfavourable)),
             estimate.HasData ? Margin(estimate.Value) : double.PositiveInfinity);
 
-        double Margin(double value) => (below ? limit - value : value - limit) / (limit == 0 ? 1 : Math.Abs(limit));
+        double Margin(double value) =>
+            (isUpperLimit ? limit - value : value - limit) / (limit == 0 ? 1 : Math.Abs(limit));
     }
 
     private static bool Holds(double value, Comparison comparison, double limit) => comparison switch

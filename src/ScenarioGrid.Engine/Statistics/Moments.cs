@@ -63,9 +63,9 @@ public readonly record struct Moments(long Count, double Mean, double SquaredDev
         }
 
         var count = Count + next.Count;
-        var step = next.Mean - Mean;
+        var meanShift = next.Mean - Mean;
         var share = (double)next.Count / count;
-        return new Moments(
-            count, Mean + step * share, SquaredDeviations + next.SquaredDeviations + step * step * share * Count);
+        var squaredDeviations = SquaredDeviations + next.SquaredDeviations + meanShift * meanShift * share * Count;
+        return new Moments(count, Mean + meanShift * share, squaredDeviations);
     }
 }

@@ -2,8 +2,9 @@ namespace ScenarioGrid.Engine.Statistics;
 
 /// <summary>The discounted present value of future cash flows.</summary>
 /// <remarks>
+/// The flow of year t = 1, 2, ... is paid at the end of that year.
 /// <code>
-/// value = sum over t of flow_t / (1 + rate)^t, the first flow at the end of the first year
+/// value = sum over t of flow(t) / (1 + rate)^t
 /// </code>
 /// </remarks>
 public static class PresentValue

@@ -2,14 +2,16 @@ using ScenarioGrid.Kernel.Numerics;
 
 namespace ScenarioGrid.Engine.Statistics;
 
-/// <summary>A quantile of the paths: p99 is the smallest value with at least 99 % of the paths at or below
-/// it.</summary>
+/// <summary>
+/// A quantile of the paths. For example, p99 is the smallest value with at least 99 % of the paths at or below it.
+/// </summary>
 /// <remarks>
 /// <para>
-/// The interval is distribution-free: order statistics X(l), X(u) with l the largest rank with P(B &lt; l) at most
-/// 2.5 % and u the smallest with P(B &lt; u) at least 97.5 %, B binomial(n, q), computed exactly (David and
-/// Nagaraja, "Order Statistics", 7.1). If there are too few paths for such a rank, that bound is infinite. For example,
-/// p99.9 of 1,000 paths has no upper bound, so a limit on it is undecided and cannot pass by chance.
+/// The interval is distribution-free (David and Nagaraja, "Order Statistics", 7.1). With n paths and the level q, the
+/// number B of paths below the true quantile is binomial(n, q). The lower bound is the value of the largest rank r for
+/// which P(B &lt; r) is at most 2.5 %. The upper bound is the value of the smallest rank r for which P(B &lt; r) is at
+/// least 97.5 %. If there are too few paths for such a rank, that bound is infinite. For example, p99.9 of 1,000 paths
+/// has no upper bound, so a limit on it is undecided and cannot pass by chance.
 /// </para>
 /// <para>
 /// The standard error, which is used to compare cells, is the interval's half-width divided by the normal quantile.
@@ -54,10 +56,10 @@ internal sealed class Quantile(string name, decimal percent) : Statistic(name), 
     protected override Estimate Compute(Sample sample)
     {
         var n = sample.Paths;
-        var low = FirstRank(n, 1 - Estimate.OneSidedLevel, strict: true) - 1;
-        var high = FirstRank(n, Estimate.OneSidedLevel, strict: false);
-        var lower = low >= 1 ? sample.Sorted[low - 1] : double.NegativeInfinity;
-        var upper = high <= n ? sample.Sorted[high - 1] : double.PositiveInfinity;
+        var lowerRank = FirstRank(n, 1 - Estimate.OneSidedLevel, strict: true) - 1;
+        var upperRank = FirstRank(n, Estimate.OneSidedLevel, strict: false);
+        var lower = lowerRank >= 1 ? sample.Sorted[lowerRank - 1] : double.NegativeInfinity;
+        var upper = upperRank <= n ? sample.Sorted[upperRank - 1] : double.PositiveInfinity;
         var error = upper == lower ? 0 : (upper - lower) / (2 * Estimate.Z);
         return new Estimate(sample.Quantile(_share), lower, upper, error, n).ClampTo(sample);
     }

@@ -48,8 +48,8 @@ internal static class RequiredSampleSize
         {
             var values = new double[paths];
             Array.Fill(values, passing);
-            return LimitVerdict.Evaluate("", statistic.Evaluate(new Sample(values)), comparison, limit)
-                .Verdict == Verdict.Pass;
+            var estimate = statistic.Evaluate(new Sample(values));
+            return LimitVerdict.Evaluate("", estimate, comparison, limit).Verdict == Verdict.Pass;
         }
     }
 }

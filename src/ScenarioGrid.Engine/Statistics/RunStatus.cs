@@ -23,8 +23,9 @@ public enum RunStatus
     [JsonStringEnumMemberName("fail")]
     Fail,
 
-    /// <summary>No limit is clearly exceeded, but a confidence interval contains its limit or there is no
-    /// data.</summary>
+    /// <summary>
+    /// No limit is clearly exceeded, but a confidence interval contains its limit or there is no data.
+    /// </summary>
     [JsonStringEnumMemberName("undecided")]
     Undecided,
 
@@ -50,7 +51,9 @@ public static class RunStatusExtensions
 
     /// <summary>Returns the status of a run, given the status that its results alone would have.</summary>
     /// <param name="status">The status that follows from the results.</param>
-    /// <param name="isFinished">True if the run has completed, including the audit on a cluster.</param>
+    /// <param name="isFinished">
+    /// True if the run has completed. On a cluster, this includes the cells that a second silo recomputes as a check.
+    /// </param>
     /// <param name="disputedCells">The number of cells on which silos disagree.</param>
     public static RunStatus GivenProgress(this RunStatus status, bool isFinished, long disputedCells)
     {

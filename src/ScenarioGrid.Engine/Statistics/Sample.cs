@@ -91,8 +91,8 @@ public sealed class Sample
     public double Quantile(double q) => _sorted[Rank(q, Paths) - 1];
 
     /// <summary>
-    /// Returns ceil(n q), clamped to the range 1 to n. A product within rounding error of an integer is treated as that
-    /// integer.
+    /// Returns ceil(n * q), clamped to the range 1 to n. A product within rounding error of an integer is treated as
+    /// that integer.
     /// </summary>
     internal static long Rank(double q, long n)
     {

@@ -2,8 +2,13 @@ namespace ScenarioGrid.Engine.Statistics;
 
 /// <summary>Sample standard deviation with its asymptotic interval.</summary>
 /// <remarks>
-/// Var(s^2) = (m4 - s^4 (n - 3) / (n - 1)) / n, and s.e.(s) = sqrt(Var(s^2)) / (2 s) by the delta method (Cramer,
-/// "Mathematical Methods of Statistics", 27.4 and 28.3). This requires a finite fourth moment but not normality.
+/// For n paths with the standard deviation s and the fourth central moment m4, the delta method gives (Cramer,
+/// "Mathematical Methods of Statistics", 27.4 and 28.3):
+/// <code>
+/// varianceOfVariance = (m4 - s^4 * (n - 3) / (n - 1)) / n
+/// standardError      = sqrt(varianceOfVariance) / (2 * s)
+/// </code>
+/// This requires a finite fourth moment but not normality.
 /// </remarks>
 [Statistic("sd")]
 internal sealed class StandardDeviation() : Statistic("sd")
@@ -31,8 +36,8 @@ internal sealed class StandardDeviation() : Statistic("sd")
         }
 
         var deviation = Math.Sqrt(variance);
-        var spread = (sample.FourthPowers / n - variance * variance * (n - 3) / (n - 1)) / n;
-        var error = Math.Sqrt(Math.Max(0, spread)) / (2 * deviation);
+        var varianceOfVariance = (sample.FourthPowers / n - variance * variance * (n - 3) / (n - 1)) / n;
+        var error = Math.Sqrt(Math.Max(0, varianceOfVariance)) / (2 * deviation);
         var estimate = Estimate.Symmetric(deviation, error, n - 1, sample.Paths);
         return estimate with { Low = Math.Max(0, estimate.Low) };
     }

@@ -33,7 +33,8 @@ public abstract class Statistic(string name)
         }
 
         return sample.Weighted is { } weighted
-            ? ((IWeightedStatistic)this).EvaluateWeighted(sample, weighted).ClampTo(sample) : Compute(sample);
+            ? ((IWeightedStatistic)this).EvaluateWeighted(sample, weighted).ClampTo(sample)
+            : Compute(sample);
     }
 
     /// <summary>
@@ -43,8 +44,8 @@ public abstract class Statistic(string name)
     public virtual bool BoundsUnobservedEvents => false;
 
     /// <summary>
-    /// Returns the influence function of the statistic, up to an offset and a scale factor. It is 0 for statistics
-    /// without sampling error.
+    /// Returns the influence function, which maps the value of one path to its first-order effect on the statistic, up
+    /// to an offset and a scale factor. It is 0 for statistics without sampling error.
     /// </summary>
     internal virtual Func<double, double> Influence(Sample sample) => _ => 0;
 

@@ -78,6 +78,7 @@ public static class StatisticCatalog
     /// <summary>
     /// Parses a percentage between 0 and 100 in canonical form. Accepts 5, 99.9 and 0.1, but not 05, 99.90 or 1e1.
     /// </summary>
+    /// <remarks>Dividing a decimal by 1.000... removes its trailing zeros.</remarks>
     private static decimal? ParsePercent(string text) =>
         text.Length <= 12
         && decimal.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var percent)

@@ -6,12 +6,17 @@ namespace ScenarioGrid.Engine.Statistics;
 /// The weighted per-path values of a measure from importance splitting, in independent groups of paths.
 /// </summary>
 /// <remarks>
+/// <para>
+/// Only the groups are independent, not their paths. Below, error is the standard error of the group means, and t is
+/// Student's t quantile for the number of groups. The bounds are those for non-negative values.
+/// </para>
 /// <code>
-/// mean  = sum of weight f(value) / sum of weights            over the paths that have a value
-/// error = standard error of the group means                  only the groups are independent, not their paths
-/// low   = mean / exp(t error / mean)                         for f >= 0; t is Student's t for the groups
-/// more  = (mean of the highest group - mean) / groups
-/// high  = mean' exp(t error' / mean')                        mean' = mean + more, error' = sqrt(error^2 + more^2)
+/// mean       = sum(weight * value) / sum(weight)
+/// low        = mean / exp(t * error / mean)
+/// allowance  = (highestGroupMean - mean) / groups
+/// upperMean  = mean + allowance
+/// upperError = sqrt(error^2 + allowance^2)
+/// high       = upperMean * exp(t * upperError / upperMean)
 /// </code>
 /// <para>
 /// Estimates of small probabilities are skewed. Most are slightly too low and a few are much too high, as are their
@@ -37,9 +42,9 @@ public sealed class WeightedSample(ReadOnlyMemory<double> values, ReadOnlyMemory
         ArgumentNullException.ThrowIfNull(function);
         var groups = values.Length / group;
         var sums = new double[groups];
-        var counts = new double[groups];
+        var groupWeights = new double[groups];
         var weightedSum = 0.0;
-        var total = 0.0;
+        var totalWeight = 0.0;
         var paths = 0;
         for (var path = 0; path < values.Length; path++)
         {
@@ -48,7 +53,7 @@ public sealed class WeightedSample(ReadOnlyMemory<double> values, ReadOnlyMemory
             if (!double.IsNaN(value))
             {
                 sums[path / group] += weight * function(value);
-                counts[path / group] += weight;
+                groupWeights[path / group] += weight;
                 paths++;
             }
         }
@@ -56,15 +61,15 @@ public sealed class WeightedSample(ReadOnlyMemory<double> values, ReadOnlyMemory
         for (var g = 0; g < groups; g++)
         {
             weightedSum += sums[g];
-            total += counts[g];
+            totalWeight += groupWeights[g];
         }
 
-        var mean = weightedSum / total;
+        var mean = weightedSum / totalWeight;
         var squares = 0.0;
         var maxDeviation = 0.0;
         for (var g = 0; g < groups; g++)
         {
-            var deviation = (sums[g] - mean * counts[g]) * groups / total;
+            var deviation = (sums[g] - mean * groupWeights[g]) * groups / totalWeight;
             squares += deviation * deviation;
             maxDeviation = Math.Max(maxDeviation, deviation);
         }

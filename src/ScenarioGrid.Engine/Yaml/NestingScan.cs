@@ -19,6 +19,8 @@ internal sealed class NestingScan(string file, string text, DiagnosticBag proble
     /// <summary>The message of code <c>YAML_DEPTH</c>.</summary>
     public const string DepthMessage = "lists and maps are nested more than 32 levels deep";
 
+    // In YAML's terms, block style nests by indentation, flow style nests by brackets, and a plain scalar has no
+    // quotes.
     // The open block lists and maps, innermost last. A list may start in the same column as its enclosing map.
     private readonly List<(int Column, bool IsList)> _blocks = [];
     private int _flowDepth;

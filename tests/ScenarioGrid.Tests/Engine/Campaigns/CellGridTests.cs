@@ -23,16 +23,18 @@ public class CellGridTests
     [Fact]
     public void Only_the_listed_cells_are_run_and_they_keep_their_settings()
     {
-        var whole = TestCampaigns.Parse(Text.Replace(", ONLY", "", StringComparison.Ordinal));
-        var few = TestCampaigns.Parse(Text.Replace("ONLY", "only: [0, 7, 11, 12]", StringComparison.Ordinal));
-        var all = new CellGrid(whole.Sweep, whole.Seed);
-        var some = new CellGrid(few.Sweep, few.Seed);
+        var full = TestCampaigns.Parse(Text.Replace(", ONLY", "", StringComparison.Ordinal));
+        var subset = TestCampaigns.Parse(Text.Replace("ONLY", "only: [0, 7, 11, 12]", StringComparison.Ordinal));
+        var fullGrid = new CellGrid(full.Sweep, full.Seed);
+        var subsetGrid = new CellGrid(subset.Sweep, subset.Seed);
 
-        Assert.Equal((13, 12, 4, 3), (all.Count, all.SweptCount, some.Count, some.SweptCount));
+        // The sweep has 4 * 3 cells, and the preset "large" adds cell 12.
+        Assert.Equal((13, 12, 4, 3), (fullGrid.Count, fullGrid.SweptCount, subsetGrid.Count, subsetGrid.SweptCount));
         Assert.Equal(
-            new long[] { 0, 7, 11, 12 }.Select(all.Settings), Enumerable.Range(0, 4).Select(c => some.Settings(c)));
-        Assert.Equal(["preset known", "current", "preset large"], new long[] { 1, 2, 3 }.Select(few.GetCellName));
-        Assert.False(some.IsFullGrid);
+            new long[] { 0, 7, 11, 12 }.Select(fullGrid.Settings),
+            Enumerable.Range(0, 4).Select(c => subsetGrid.Settings(c)));
+        Assert.Equal(["preset known", "current", "preset large"], new long[] { 1, 2, 3 }.Select(subset.GetCellName));
+        Assert.False(subsetGrid.IsFullGrid);
     }
 
     [Theory]

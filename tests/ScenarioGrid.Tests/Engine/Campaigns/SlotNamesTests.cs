@@ -4,15 +4,18 @@ using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Tests.Engine.Campaigns;
 
-/// <summary>Tests that a slot reference resolves to exactly one instance in every configuration.</summary>
+/// <summary>
+/// Tests that a reference to a slot, such as <c>vaults.oracle</c>, resolves to exactly one instance in every
+/// configuration.
+/// </summary>
 public class SlotNamesTests
 {
-    private const string Several = "router.venues refers to 2 instances; name them directly: pool, deep";
+    private const string Ambiguous = "router.venues refers to 2 instances; name them directly: pool, deep";
 
     [Theory]
-    [InlineData("stress: [{at: 0h, shock: liquidity-flight, venue: router.venues}]", "venue: " + Several)]
-    [InlineData("stress: [{at: 0h, shock: price-jump, market: router.venues.market}]", "market: " + Several)]
-    [InlineData("stress: [{at: 0h, crisis: black-thursday-2020, venues: [router.venues]}]", "venues: " + Several)]
+    [InlineData("stress: [{at: 0h, shock: liquidity-flight, venue: router.venues}]", "venue: " + Ambiguous)]
+    [InlineData("stress: [{at: 0h, shock: price-jump, market: router.venues.market}]", "market: " + Ambiguous)]
+    [InlineData("stress: [{at: 0h, crisis: black-thursday-2020, venues: [router.venues]}]", "venues: " + Ambiguous)]
     [InlineData("stress: [{at: 0h, crisis: mango-2022, oracle: [twap, deepTwap], lending: vaults, chain: l1}]",
         "oracle: the twap-manipulation of mango-2022 takes one target; add the crisis once for each target")]
     public void A_reference_to_several_instances_is_rejected(string rest, string expected) =>
@@ -21,8 +24,8 @@ public class SlotNamesTests
     [Fact]
     public void Slots_and_measures_reject_a_reference_to_several_instances()
     {
-        Assert.Equal("venue: " + Several, GetErrors("more: {kind: twap-oracle, venue: router.venues}", ""));
-        Assert.Equal(Several, GetErrors("", "limits: [router.venues.tvl.mean > 1 USD]"));
+        Assert.Equal("venue: " + Ambiguous, GetErrors("more: {kind: twap-oracle, venue: router.venues}", ""));
+        Assert.Equal(Ambiguous, GetErrors("", "limits: [router.venues.tvl.mean > 1 USD]"));
     }
 
     [Fact]

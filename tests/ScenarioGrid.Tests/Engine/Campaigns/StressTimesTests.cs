@@ -9,7 +9,7 @@ namespace ScenarioGrid.Tests.Engine.Campaigns;
 
 public class StressTimesTests
 {
-    private const string Falls = """
+    private const string ChainedShocks = """
         - {name: first, at: 1h, shock: price-jump, market: eth, severity: 2, scale: 3,
            with: [{name: inner, at: 10m, shock: volatility, market: eth, severity: 0.5, scale: 2}]}
         - {name: second, after: first, at: 30m, shock: price-jump, market: eth}
@@ -19,23 +19,23 @@ public class StressTimesTests
     [Fact]
     public void An_entry_can_follow_another_and_a_nested_entry_inherits_severity_and_scale()
     {
-        var times = StressTimes.Of(Read(Falls));
+        var times = StressTimes.Of(Read(ChainedShocks));
 
-        Assert.Equal((3600.0, 2.0, 3.0), Numbers(times, "first"));
-        Assert.Equal((3600 + 3 * 600.0, 1.0, 6.0), Numbers(times, "inner"));
-        Assert.Equal((5400.0, 1.0, 1.0), Numbers(times, "second"));
-        Assert.Equal((5400.0, 1.0, 1.0), Numbers(times, "third"));
+        Assert.Equal((3600.0, 2.0, 3.0), GetOnsetSeverityAndScale(times, "first"));
+        Assert.Equal((3600 + 3 * 600.0, 1.0, 6.0), GetOnsetSeverityAndScale(times, "inner"));
+        Assert.Equal((5400.0, 1.0, 1.0), GetOnsetSeverityAndScale(times, "second"));
+        Assert.Equal((5400.0, 1.0, 1.0), GetOnsetSeverityAndScale(times, "third"));
     }
 
     [Fact]
     public void A_later_onset_delays_all_following_entries()
     {
-        var plan = new ScenarioPlan(Read(Falls, "uncertainties: {first.at: [1h, 5h], first.severity: [0, 2]}"));
+        var plan = new ScenarioPlan(Read(ChainedShocks, "uncertainties: {first.at: [1h, 5h], first.severity: [0, 2]}"));
 
-        var late = plan.GetShocks([18_000, 2]);
-        Assert.Equal([18_000, 19_800, 19_800, 19_800], late.Select(s => s.Moment.Onset));
-        var calm = plan.GetShocks([3600, 0]);
-        Assert.Equal([0, 0, 1, 1], calm.Select(s => s.Moment.Severity));
+        var delayed = plan.GetShocks([18_000, 2]);
+        Assert.Equal([18_000, 19_800, 19_800, 19_800], delayed.Select(s => s.Moment.Onset));
+        var firstDisabled = plan.GetShocks([3600, 0]);
+        Assert.Equal([0, 0, 1, 1], firstDisabled.Select(s => s.Moment.Severity));
     }
 
     [Fact]
@@ -53,8 +53,8 @@ public class StressTimesTests
     }
 
     /// <summary>
-    /// With a mean wait of ten days and a horizon of five, the shock and its nested shock occur with probability 1 -
-    /// exp(-1/2).
+    /// With a mean wait of ten days and a horizon of five, the shock and its nested shock occur with a probability of
+    /// about 1 - exp(-1/2).
     /// </summary>
     [Fact]
     public void A_shock_with_an_exponential_wait_occurs_on_the_expected_share_of_paths()
@@ -76,6 +76,7 @@ public class StressTimesTests
             """);
         var prices = CampaignRuns.RecordSeries(campaign, ["eth.price", "btc.price"]);
         bool[] shocked = [.. prices[0][^1].Select(p => p < 1500)];
+        // The last tick starts after 119 hours, and the mean wait is 240 hours.
         var expected = 1 - Math.Exp(-119.0 / 240);
         Assert.Equal(expected, shocked.Average(s => s ? 1.0 : 0), 4 * Math.Sqrt(expected * (1 - expected) / 4096));
         Assert.Equal(shocked, prices[1][^1].Select(p => p < 1500));
@@ -85,7 +86,8 @@ public class StressTimesTests
     public void Severity_scales_the_resources_of_an_attack_and_0_disables_it()
     {
         var plan = new ScenarioPlan(Read(
-            "- {name: theft, at: 1h, attack: bridge-key-compromise, target: bridge, addedBreachRate: 20 /yr, budget: 3M USD}",
+            "- {name: theft, at: 1h, attack: bridge-key-compromise, target: bridge, addedBreachRate: 20 /yr, "
+                + "budget: 3M USD}",
             "uncertainties: {theft.severity: [0, 1, 2.5, 100], theft.addedBreachRate: [40 /yr, 60000 /yr]}"));
         var kind = plan.Campaign.Instances[^1].Kind;
         var attacks = new[] { 0, 1, 2.5, 100 }.SelectMany(s => new[] { [s, 40.0], new[] { s, 60_000 } })
@@ -95,8 +97,9 @@ public class StressTimesTests
             attacks.Where((_, c) => c % 2 == 0).Select(a => a.Onset));
         Assert.Equal([0, 3e6, 7.5e6, 3e8],
             attacks.Where((_, c) => c % 2 == 0).Select(a => a.Values[kind.IndexOf("budget")]));
-        var effort = attacks.Select(a => a.Values[kind.IndexOf("addedBreachRate")]);
-        Assert.Equal([0, 0, 40, 60_000, 100, 100_000, 4000, 100_000], effort);
+        var breachRates = attacks.Select(a => a.Values[kind.IndexOf("addedBreachRate")]);
+        // The rate is multiplied by the severity, up to its upper bound of 100,000 per year.
+        Assert.Equal([0, 0, 40, 60_000, 100, 100_000, 4000, 100_000], breachRates);
         Assert.Single(attacks.Select(a => a.Values[kind.IndexOf("for")]).Distinct());
     }
 
@@ -126,10 +129,10 @@ public class StressTimesTests
         + "market: eth}", "uncertainties: {a.at: [1h, 4h]}", "this stress starts after 24 h")]
     [InlineData("- {at: 1430m, shock: price-jump, market: eth}", "", "")]
     public void A_stress_that_starts_after_the_horizon_in_any_stress_case_is_an_error(
-        string stress, string across, string message)
+        string stress, string uncertainties, string message)
     {
         var problems = new DiagnosticBag();
-        CampaignFile.Read(Text(stress, across), BuiltInComponents.Catalog, problems);
+        CampaignFile.Read(Text(stress, uncertainties), BuiltInComponents.Catalog, problems);
         Assert.Equal(message.Length > 0, problems.HasErrors);
         Assert.Contains(message, problems.ToString(), StringComparison.Ordinal);
     }
@@ -158,7 +161,7 @@ public class StressTimesTests
         Assert.Contains(message, problems.ToString(), StringComparison.Ordinal);
     }
 
-    private static (double, double, double) Numbers(StressTimes times, string name) =>
+    private static (double, double, double) GetOnsetSeverityAndScale(StressTimes times, string name) =>
         (times.Of(name).Onset, times.Of(name).Severity, times.Of(name).Scale);
 
     private static Campaign Read(string stress, string sweep = "") =>

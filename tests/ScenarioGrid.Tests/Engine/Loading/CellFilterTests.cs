@@ -30,12 +30,13 @@ public class CellFilterTests
 
         // Workers read the campaign from its text, so the filter must survive a round trip.
         var reparsed = CampaignFile.Read(filtered!.Text, BuiltInComponents.Catalog, problems)!;
-        var from = new CellGrid(whole.Sweep, whole.Seed);
-        var to = new CellGrid(reparsed.Sweep, reparsed.Seed);
-        Assert.Equal(cells, to.Count);
-        Assert.Equal(from.Settings(whole.Current!.Value)[..2], to.Settings(reparsed.Current!.Value)[..2]);
-        Assert.Equal(name, reparsed.GetCellName(to.SweptCount));
-        Assert.All(Enumerable.Range(0, cells), c => Assert.Contains(
-            Enumerable.Range(0, (int)from.Count), w => from.Settings(w)[..2].SequenceEqual(to.Settings(c)[..2])));
+        var fullGrid = new CellGrid(whole.Sweep, whole.Seed);
+        var filteredGrid = new CellGrid(reparsed.Sweep, reparsed.Seed);
+        Assert.Equal(cells, filteredGrid.Count);
+        Assert.Equal(fullGrid.Settings(whole.Current!.Value)[..2], filteredGrid.Settings(reparsed.Current!.Value)[..2]);
+        Assert.Equal(name, reparsed.GetCellName(filteredGrid.SweptCount));
+        Assert.All(Enumerable.Range(0, cells), cell => Assert.Contains(
+            Enumerable.Range(0, (int)fullGrid.Count),
+            original => fullGrid.Settings(original)[..2].SequenceEqual(filteredGrid.Settings(cell)[..2])));
     }
 }

@@ -32,9 +32,9 @@ public partial class CrisisLibraryTests
     {
         var (hours, gas, drawdown, depth) = Published.GetValueOrDefault(name, (24, 0, 0, 0));
         var crisis = CrisisLibrary.Find(name)!;
-        var calm = CampaignRuns.RunMeans(CreateFullScenario(crisis, hours, 0));
-        var stressed = CampaignRuns.RunMeans(CreateFullScenario(crisis, hours, 1));
-        var gasMultiple = stressed("ethereum.gasPrice") / calm("ethereum.gasPrice");
+        var unstressed = CampaignRuns.RunMeans(CreateFullScenario(crisis, hours, severity: 0));
+        var stressed = CampaignRuns.RunMeans(CreateFullScenario(crisis, hours, severity: 1));
+        var gasMultiple = stressed("ethereum.gasPrice") / unstressed("ethereum.gasPrice");
         var fall = stressed("eth.drawdown");
         var depthLeft = stressed("book.depthMultiple");
         var message = $"gas {gasMultiple:0.##}, drawdown {fall:0.###}, depth {depthLeft:0.###}";
@@ -47,11 +47,14 @@ public partial class CrisisLibraryTests
     [Fact]
     public void The_ETH_price_after_Black_Thursday_matches_the_historical_price()
     {
-        var campaign = CreateFullScenario(CrisisLibrary.Find("black-thursday-2020")!, 48, 1);
-        var ends = CampaignRuns.RecordSeries(campaign, ["eth.price"])[0][^1].Select(p => Math.Log(p / 2000)).ToArray();
-        var mean = ends.Average();
-        Assert.Equal(0.7242, Math.Exp(mean), 0.03);
-        Assert.InRange(Math.Sqrt(ends.Average(x => (x - mean) * (x - mean))), 0.05, 0.10);
+        const double InitialPrice = 2000;
+        const double HistoricalPriceRatio = 0.7242;
+        var campaign = CreateFullScenario(CrisisLibrary.Find("black-thursday-2020")!, hours: 48, severity: 1);
+        var finalPrices = CampaignRuns.RecordSeries(campaign, ["eth.price"])[0][^1];
+        var logReturns = finalPrices.Select(price => Math.Log(price / InitialPrice)).ToArray();
+        var mean = logReturns.Average();
+        Assert.Equal(HistoricalPriceRatio, Math.Exp(mean), 0.03);
+        Assert.InRange(Math.Sqrt(logReturns.Average(r => (r - mean) * (r - mean))), 0.05, 0.10);
     }
 
     private static Campaign CreateFullScenario(Crisis crisis, double hours, double severity)
@@ -86,6 +89,7 @@ public partial class CrisisLibraryTests
             """);
     }
 
-    private static string Slot(Crisis crisis, string role) => crisis.Events.First(p => p.Roles.Contains(role)).Entry
-        .Entries.First(e => e.Value is SpecScalar s && s.Text == role).Key;
+    private static string Slot(Crisis crisis, string role) =>
+        crisis.Events.First(p => p.Roles.Contains(role)).Entry.Entries
+            .First(e => e.Value is SpecScalar s && s.Text == role).Key;
 }

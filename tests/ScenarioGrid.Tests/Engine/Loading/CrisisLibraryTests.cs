@@ -7,6 +7,7 @@ namespace ScenarioGrid.Tests.Engine.Loading;
 
 public partial class CrisisLibraryTests
 {
+    /// <summary>The values of the key <c>id</c> in the data files of the built-in crises.</summary>
     private static readonly string[] ExpectedIds =
     [
         "S1", "S2", "S3", "S4", "S5", "S6", "S7", "S8", "A1", "A2", "A3", "B1", "B2", "B3", "O1a", "O1b", "O1c", "O2a",
@@ -43,10 +44,10 @@ public partial class CrisisLibraryTests
         Assert.Equal(crisis.Events.Count, campaign.Shocks.Count + campaign.Instances.Count(i => i.Kind.IsAttack));
         Assert.All(campaign.Shocks, s => Assert.StartsWith("it-", s.Name, StringComparison.Ordinal));
 
-        var calm = Statistics(Read(""));
+        var unstressed = Statistics(Read(""));
         var stressed = Statistics(campaign);
         var disabled = Statistics(Read($"    - {{at: 2h, crisis: {name}, name: it, severity: 0, {roles}}}"));
-        Assert.All(calm, m => Assert.Equal(m.Value, disabled[m.Key]));
+        Assert.All(unstressed, m => Assert.Equal(m.Value, disabled[m.Key]));
         Assert.All(
             disabled.Where(m => m.Key.EndsWith(".cost", StringComparison.Ordinal)), m => Assert.Equal(0, m.Value));
         Assert.Contains(stressed, m => m.Value != disabled[m.Key]);
@@ -107,16 +108,16 @@ public partial class CrisisLibraryTests
         var target = GetInstanceFor(CrisisLibrary.Find(name)!, role);
         var campaign = Read($"    - {{crisis: {name}, {role}: {target}}}", "40d");
         var times = StressTimes.Of(campaign);
-        var log = 0.0;
+        var logMultiple = 0.0;
         foreach (var shock in campaign.Shocks.Where(s => hours * 3600 >= times.Of(s.Name).Onset
             && s.Kind.Shock!.StressInput is "logShift" or "liquidityMultiple" or "demandMultiple"))
         {
             var seconds = hours * 3600 - times.Of(shock.Name).Onset;
             var value = shock.Kind.CreateShock(shock.Values).ValueAt(seconds, 1);
-            log += shock.Kind.Shock!.StressInput == "logShift" ? value : Math.Log(value);
+            logMultiple += shock.Kind.Shock!.StressInput == "logShift" ? value : Math.Log(value);
         }
 
-        Assert.Equal(expected, Math.Exp(log), tolerance);
+        Assert.Equal(expected, Math.Exp(logMultiple), tolerance);
     }
 
     [Fact]
@@ -128,8 +129,8 @@ public partial class CrisisLibraryTests
     {
         var entry = crisis.Events.First(p => p.Roles.Contains(role)).Entry;
         var slot = entry.Entries.First(e => e.Value is SpecScalar s && s.Text == role).Key;
-        var isBridge = entry.TryGet("attack", out var attack) && ((SpecScalar)attack).Text.StartsWith("bridge",
-            StringComparison.Ordinal);
+        var isBridge = entry.TryGet("attack", out var attack)
+            && ((SpecScalar)attack).Text.StartsWith("bridge", StringComparison.Ordinal);
         return slot switch
         {
             "market" => "eth",

@@ -7,11 +7,13 @@ using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Tests.Engine.Loading;
 
-/// <summary>Limits that are written as <c>none</c>, in campaign files and sweeps.</summary>
+/// <summary>
+/// Parameters such as a borrow cap that are turned off with <c>none</c>, in campaign files and sweeps.
+/// </summary>
 public class NoLimitTests
 {
     /// <summary>Returns a small lending campaign with more top-level keys.</summary>
-    internal static string Text(string more) => $$"""
+    internal static string Text(string extraKeys) => $$"""
         version: 1
         campaign: caps
         seed: 1
@@ -25,7 +27,7 @@ public class NoLimitTests
             pool: {kind: constant-product-venue, market: eth}
             twap: {kind: twap-oracle, venue: pool}
             vaults: {kind: cdp-lending, chain: chain, oracle: twap, router: pool}
-        {{more}}
+        {{extraKeys}}
         """;
 
     [Fact]
@@ -77,9 +79,9 @@ public class NoLimitTests
             uncertainties: {twap.truncation: [100], eth.volatility: [200 %/yr]}
             limits: [vaults.badDebt.mean < 1M USD]
             """));
-        var hardship = Assert.Single(StressDirection.FromCampaign(campaign));
-        Assert.Equal("eth.volatility", campaign.StressCases.Axes[hardship.Axis].Name);
+        var direction = Assert.Single(StressDirection.FromCampaign(campaign));
+        Assert.Equal("eth.volatility", campaign.StressCases.Axes[direction.Axis].Name);
     }
 
-    private static CellGrid Grid(string more) => new(TestCampaigns.Parse(Text(more)).Sweep, 1);
+    private static CellGrid Grid(string extraKeys) => new(TestCampaigns.Parse(Text(extraKeys)).Sweep, 1);
 }

@@ -78,8 +78,8 @@ public sealed class SeriesFilesTests : IDisposable
 
         Assert.Contains("SERIES_SHIFT: the times of late.csv appear to be 86400 s later",
             Errors("yfinance.csv", "late.csv"), StringComparison.Ordinal);
-        var (fixedUp, _) = Bind(Markets("replay-market", "yfinance.csv", "{file: late.csv, stamp: end}"));
-        Assert.Equal(1, Correlation(fixedUp!), 1e-6);
+        var (corrected, _) = Bind(Markets("replay-market", "yfinance.csv", "{file: late.csv, stamp: end}"));
+        Assert.Equal(1, Correlation(corrected!), 1e-6);
         var (confirmed, _) = Bind(Markets("replay-market", "yfinance.csv", "{file: late.csv, stamp: start}"));
         Assert.Contains(confirmed!.Warnings, warning => warning.Code == "SERIES_SHIFT");
     }
@@ -166,9 +166,10 @@ public sealed class SeriesFilesTests : IDisposable
         Assert.Contains("TABLE_MISSING", Bind(first.Text).Errors, StringComparison.Ordinal);
 
         var tables = new TableSet([.. first.Tables.All, .. second!.Tables.All]);
-        var mixed = Encoding.UTF8.GetBytes(Markets("replay-market", [.. tables.All.Select(table => table.Reference)]));
+        var references = tables.All.Select(table => table.Reference);
+        var mismatched = Encoding.UTF8.GetBytes(Markets("replay-market", [.. references]));
         var problems = new DiagnosticBag();
-        Assert.Null(CampaignFile.Read("c", mixed, BuiltInComponents.Catalog, problems, tables));
+        Assert.Null(CampaignFile.Read("c", mismatched, BuiltInComponents.Catalog, problems, tables));
         Assert.Equal("SERIES_JOIN", Assert.Single(problems.Sorted()).Code);
     }
 

@@ -8,7 +8,10 @@ public class SpecCorpusTests
 {
     private static readonly string[] s_units = ["USD", "%", "%/yr", "bps", "s", "m", "h", "d", "blocks"];
 
-    /// <summary>Files that the parser rejects. The others are valid YAML and fail during binding.</summary>
+    /// <summary>
+    /// The name prefixes of the files in tests/corpus/bad that the parser rejects. The others are valid YAML and fail
+    /// during binding.
+    /// </summary>
     private static readonly string[] s_rejectedByParser = ["B01", "B02", "B03", "B04", "B10", "B21", "B22", "B24"];
 
     public static TheoryData<string> Names => [.. Corpus.BadNames];
@@ -66,6 +69,6 @@ public class SpecCorpusTests
 
     [Fact]
     public void A_file_of_300_KiB_is_rejected_as_too_large() => Assert.Equal(
-        "f:1:1: SPEC_SIZE: the file has 307200 bytes; the maximum is 262144", TestYaml.Read(new byte[300 * 1024])
-            .Problems);
+        "f:1:1: SPEC_SIZE: the file has 307200 bytes; the maximum is 262144",
+        TestYaml.Read(new byte[300 * 1024]).Problems);
 }

@@ -13,7 +13,7 @@ public class SpecFuzzTests
     private const string OneLine = @"\Afuzz\.yaml:[1-9]\d*:[1-9]\d*: [A-Z0-9_]+: [^\p{Cc}\u2028\u2029]+\z";
     private const int Seed = 20200312;
     private const int MutationsPerSecond = 4_000;
-    private static readonly TimeSpan s_slow = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_maxParseTime = TimeSpan.FromSeconds(2);
 
     private static readonly string[] s_snippets =
     [
@@ -32,14 +32,14 @@ public class SpecFuzzTests
         var random = new Random(Seed);
         var seconds = Seconds();
         var clock = Stopwatch.StartNew();
-        var read = 0;
-        while (read < seconds * MutationsPerSecond && clock.Elapsed.TotalSeconds < seconds)
+        var mutations = 0;
+        while (mutations < seconds * MutationsPerSecond && clock.Elapsed.TotalSeconds < seconds)
         {
             Check(Mutate(seeds, random));
-            read++;
+            mutations++;
         }
 
-        Assert.True(read > 0, "no variant was read");
+        Assert.True(mutations > 0, "no variant was read");
     }
 
     private static void Check(byte[] bytes)
@@ -51,7 +51,7 @@ public class SpecFuzzTests
             var elapsed = WorkClock.Measure(() => root = SpecReader.Read("fuzz.yaml", bytes, problems));
             var lines = problems.Sorted().Select(p => p.ToString()).ToList();
 
-            Assert.True(elapsed < s_slow, $"took {elapsed}");
+            Assert.True(elapsed < s_maxParseTime, $"took {elapsed}");
             Assert.True(root is not null || lines.Count > 0, "the parser returned neither a tree nor an error");
             Assert.All(lines, line => Assert.Matches(OneLine, line));
             Assert.Equal(lines, lines.Distinct());

@@ -20,7 +20,7 @@ public class UncertaintyBinderTests
         Assert.True(cases.IsUserDefined);
         Assert.Equal([20e6, 1], cases.BaseValues);
         Assert.Equal(["pool.liquidity 10M USD", "price-jump.severity 1.5", "all uncertainties at their worst"],
-            cases.All.Select(w => w.Name));
+            cases.All.Select(c => c.Name));
         Assert.Equal([10e6, 1], cases.All[0].Settings!);
         Assert.Equal([20e6, 1.5], cases.All[1].Settings!);
         Assert.Null(cases.All[2].Settings);
@@ -36,7 +36,7 @@ public class UncertaintyBinderTests
               cases: [{pool.liquidity: 15M USD, price-jump.severity: 1.2}]
             """).StressCases;
         Assert.Equal(["pool.liquidity 15M USD, price-jump.severity 1.2", "all uncertainties at their worst"],
-            cases.All.Skip(2).Select(w => w.Name));
+            cases.All.Skip(2).Select(c => c.Name));
         Assert.Equal([15e6, 1.2], cases.All[2].Settings!);
     }
 
@@ -64,16 +64,16 @@ public class UncertaintyBinderTests
             """;
         var cases = Read(Lines).StressCases.All;
         Assert.Equal(16, cases.Count);
-        Assert.All(cases, w => Assert.InRange(w.Settings![0], 10e6, 20e6));
-        Assert.All(cases, w => Assert.InRange(w.Settings![1], 1, 1.5));
-        Assert.Equal(cases.Select(w => w.Name), Read($"seed: 99\n{Lines}").StressCases.All.Select(w => w.Name));
+        Assert.All(cases, c => Assert.InRange(c.Settings![0], 10e6, 20e6));
+        Assert.All(cases, c => Assert.InRange(c.Settings![1], 1, 1.5));
+        Assert.Equal(cases.Select(c => c.Name), Read($"seed: 99\n{Lines}").StressCases.All.Select(c => c.Name));
     }
 
     [Fact]
     public void Sampling_discrete_levels_gives_no_duplicate_stress_cases() => Assert.Equal(
         ["pool.fee 5 bps", "pool.fee 60 bps"],
         Read("uncertainties: {sample: {design: sobol, points: 16}, pool.fee: [5 bps, 30 bps, 60 bps]}").StressCases.All
-            .Select(w => w.Name).Order(StringComparer.Ordinal));
+            .Select(c => c.Name).Order(StringComparer.Ordinal));
 
     [Fact]
     public void A_correlation_can_be_an_uncertainty()
@@ -109,13 +109,11 @@ public class UncertaintyBinderTests
     {
         var cases = Read("").StressCases;
         Assert.False(cases.IsUserDefined);
-        Assert.Equal(
-            ["harsher shocks", "thinner pools", "more debt", "slower keepers", "moderate combined stress",
-                "severe combined stress"], cases.All.Select(w => w.Name).Order(Comparer<string>.Create((a, b) =>
-                Array.IndexOf(Order, a) - Array.IndexOf(Order, b))));
+        var names = cases.All.Select(c => c.Name);
+        Assert.Equal(DefaultCaseNames, names.OrderBy(name => Array.IndexOf(DefaultCaseNames, name)));
         var liquidity = cases.Axes.ToList().FindIndex(a => a.Name == "pool.liquidity");
-        Assert.Equal(20e6 / 1.5, cases.All.Single(w => w.Name == "thinner pools").Settings![liquidity], 1e-6);
-        Assert.Equal(20e6, cases.All.Single(w => w.Name == "more debt").Settings![liquidity]);
+        Assert.Equal(20e6 / 1.5, cases.All.Single(c => c.Name == "thinner pools").Settings![liquidity], 1e-6);
+        Assert.Equal(20e6, cases.All.Single(c => c.Name == "more debt").Settings![liquidity]);
     }
 
     [Theory]
@@ -169,16 +167,18 @@ public class UncertaintyBinderTests
         Assert.Null(Read(Sweep).Current);
     }
 
-    private static readonly string[] Order =
-        ["harsher shocks", "thinner pools", "more debt", "slower keepers", "moderate combined stress",
-            "severe combined stress"];
+    private static readonly string[] DefaultCaseNames =
+    [
+        "harsher shocks", "thinner pools", "more debt", "slower keepers", "moderate combined stress",
+        "severe combined stress",
+    ];
 
     internal static Campaign Read(string lines, string instance = "", string scenario = "") =>
         TestCampaigns.Parse(Text(lines, instance, scenario));
 
     internal static string Text(string lines, string instance = "", string scenario = "") => $"""
         version: 1
-        campaign: worlds
+        campaign: stress-cases
         paths: 8
         scenario:
           horizon: 2h

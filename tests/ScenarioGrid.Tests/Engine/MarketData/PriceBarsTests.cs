@@ -27,6 +27,7 @@ public class PriceBarsTests
     {
         // Computed with mpmath from the log-returns, using the definitions of numpy (std) and scipy (kurtosis).
         var statistics = new Sample(Bars("a.csv", 3600, Wave(0)).Returns());
+        // A year has 8760 hourly bars.
         Assert.Equal(2.127527632623707652, Math.Sqrt(statistics.Variance * 8760), 1e-12);
         Assert.Equal(-0.05826890812397577552, statistics.Min, 1e-15);
         Assert.Equal(0.009950330853168082848, statistics.Max, 1e-15);
@@ -79,9 +80,9 @@ public class PriceBarsTests
     private static string GetError(PriceBars first, PriceBars second) =>
         Assert.Throws<PriceFileException>(() => first.CommonReturns(second, overGaps: false)).Message;
 
-    /// <summary>Returns forty closes 100 + (k mod 7) + phase (k mod 5). Only the phase can cause rounding.</summary>
-    private static double[] Wave(double phase) =>
-        [.. Enumerable.Range(0, 40).Select(k => 100 + k % 7 + phase * (k % 5))];
+    /// <summary>Returns forty closes, of which the kth is 100 + (k mod 7) + amplitude * (k mod 5).</summary>
+    private static double[] Wave(double amplitude) =>
+        [.. Enumerable.Range(0, 40).Select(k => 100 + k % 7 + amplitude * (k % 5))];
 
     private static PriceBars Bars(string file, double step, double[] closes, int skip = -1, double start = 0) => new(
         file, "line", [.. closes.Select((c, i) => new PriceBar(i + 2, start + i * step, c, c, c, c))

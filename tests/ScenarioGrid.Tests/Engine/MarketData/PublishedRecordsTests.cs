@@ -7,7 +7,8 @@ namespace ScenarioGrid.Tests.Engine.MarketData;
 
 /// <summary>
 /// Tests on two hourly price histories that cannot be redistributed. To run them, set <c>SCENARIOGRID_RECORDS</c> to a
-/// folder with eth.csv (Gemini) and btc.csv (Bitfinex).
+/// folder with eth.csv (Gemini) and btc.csv (Bitfinex). The ids E20 and E21 refer to rows of
+/// src/ScenarioGrid.Models/References/markets.txt.
 /// </summary>
 public class PublishedRecordsTests
 {

@@ -33,8 +33,8 @@ public class SeriesTableTests
     public void Rounding_errors_do_not_accumulate()
     {
         // Each return is 0.3 units, so rounding them one by one would lose all of them.
-        var crawl = new PriceSeries(3600, [.. Enumerable.Repeat(1.5e-7, 100_000)], null, null);
-        var read = SeriesTable.Decode(new SeriesTable(crawl, null).Encode()).Series;
+        var slowRise = new PriceSeries(3600, [.. Enumerable.Repeat(1.5e-7, 100_000)], null, null);
+        var read = SeriesTable.Decode(new SeriesTable(slowRise, null).Encode()).Series;
         Assert.Equal(0.015, Enumerable.Range(0, read.Count).Sum(bar => read[bar].Return), 0.5e-6);
     }
 
@@ -42,6 +42,7 @@ public class SeriesTableTests
     public void The_encoding_is_fixed()
     {
         var series = new PriceSeries(60, [1e-6, -1e-4], [2e-6, 0], [0, -1e-4]);
+        // Signature and flags, bar length, start time, number of bars, first bar, second bar.
         Assert.Equal("5347533101" + "0000000000004E40" + "0000000000000000" + "02000000" + "040200" + "8F030000",
             Convert.ToHexString(new SeriesTable(series, null).Encode().Bytes.Span));
     }

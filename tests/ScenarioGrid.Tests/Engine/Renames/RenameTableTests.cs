@@ -107,8 +107,8 @@ public class RenameTableTests
     public void An_override_replaces_a_value_that_the_file_sets_under_the_other_name(string inFile, string inOverride)
     {
         var text = Bridge.Replace("race", inFile, StringComparison.Ordinal);
-        var bridge = Bind(text, new DiagnosticBag(), $"bridge.{inOverride}=3")!.Instances.Single(
-            i => i.Name == "bridge");
+        var campaign = Bind(text, new DiagnosticBag(), $"bridge.{inOverride}=3")!;
+        var bridge = campaign.Instances.Single(i => i.Name == "bridge");
         Assert.Equal(3, bridge.Values[bridge.Kind.IndexOf("runMultiplier")]);
     }
 

@@ -4,8 +4,8 @@ namespace ScenarioGrid.Tests.Engine.Simulation;
 public class BridgeScenarioTests
 {
     private const string Sale = """
-        - {name: thief, at: 0s, attack: stolen-funds-sale, target: bridge, venue: router, market: wrapped, pace: 20k USD/s,
-               severity: SEVERITY}
+        - {name: thief, at: 0s, attack: stolen-funds-sale, target: bridge, venue: router, market: wrapped,
+               pace: 20k USD/s, severity: SEVERITY}
         """;
 
     private const string Never = "365d";
@@ -44,9 +44,11 @@ public class BridgeScenarioTests
             return run("thief.proceeds") / run("thief.sold");
         }
 
-        var soon = PricePerToken("10m");
-        var late = PricePerToken("1d");
-        Assert.True(soon < 0.99 * late, $"{soon} USD per token with early detection, {late} with late detection");
+        var earlyPrice = PricePerToken("10m");
+        var latePrice = PricePerToken("1d");
+        Assert.True(
+            earlyPrice < 0.99 * latePrice,
+            $"{earlyPrice} USD per token with early detection, {latePrice} with late detection");
     }
 
     private static Func<string, double> Run(string sale, string detectionTime = "6h")

@@ -6,17 +6,17 @@ public class BurstScenarioTests
     [Fact]
     public void A_burst_of_orders_raises_the_gas_price_and_the_delay()
     {
-        var calm = Run("volume: 100M USD/d");
+        var normal = Run("volume: 100M USD/d");
         var burst = Run("volume: 5B USD/d");
-        Assert.True(burst("ethereum.gasPrice") > 1.5 * calm("ethereum.gasPrice"));
-        Assert.True(burst("ethereum.delay") >= calm("ethereum.delay"));
+        Assert.True(burst("ethereum.gasPrice") > 1.5 * normal("ethereum.gasPrice"));
+        Assert.True(burst("ethereum.delay") >= normal("ethereum.delay"));
     }
 
     [Fact]
     public void A_gateway_with_too_few_servers_makes_trades_more_expensive()
     {
-        var many = Run("volume: 100M USD/d", 16);
-        var few = Run("volume: 100M USD/d", 5);
+        var many = Run("volume: 100M USD/d", servers: 16);
+        var few = Run("volume: 100M USD/d", servers: 5);
         Assert.True(few("gateway.delay") > 3 * many("gateway.delay"));
         Assert.True(few("book.quotedHalfSpread") > 1.1 * many("book.quotedHalfSpread"));
         Assert.True(few("book.effectiveHalfSpreadSmall") > 1.02 * many("book.effectiveHalfSpreadSmall"));

@@ -19,23 +19,23 @@ public class CellRunnerTests
     [InlineData(128)]
     public void A_fault_gives_the_same_result_for_every_block_size(int blockPaths)
     {
-        var first = Run("{path: 70, from: 5, to: 99}", 100, blockPaths);
-        Assert.StartsWith("numeric-fault: glitch.highest at path 70, tick 5", first.Error, StringComparison.Ordinal);
-        Assert.Equal(
-            CellResult.Hash([Run("{path: 70, from: 5, to: 99}", 100, 128)]), CellResult.Hash([first]));
+        var result = Run("{path: 70, from: 5, to: 99}", paths: 100, blockPaths);
+        var reference = Run("{path: 70, from: 5, to: 99}", paths: 100, blockPaths: 128);
+        Assert.StartsWith("numeric-fault: glitch.highest at path 70, tick 5", result.Error, StringComparison.Ordinal);
+        Assert.Equal(CellResult.Hash([reference]), CellResult.Hash([result]));
     }
 
     [Fact]
     public void A_fault_on_a_padding_path_does_not_fail_the_cell()
     {
-        Assert.Null(Run("{path: 6, from: 5, to: 99}", 5, 64).Error);
-        Assert.NotNull(Run("{path: 4, from: 5, to: 99}", 5, 64).Error);
+        Assert.Null(Run("{path: 6, from: 5, to: 99}", paths: 5, blockPaths: 64).Error);
+        Assert.NotNull(Run("{path: 4, from: 5, to: 99}", paths: 5, blockPaths: 64).Error);
     }
 
     [Fact]
     public void A_NaN_that_lasts_one_tick_is_detected_through_a_maximum() =>
         Assert.Contains("numeric-fault: glitch.highest at path 3",
-            Run("{path: 3, from: 5, to: 5}", 8, 8).Error, StringComparison.Ordinal);
+            Run("{path: 3, from: 5, to: 5}", paths: 8, blockPaths: 8).Error, StringComparison.Ordinal);
 
     [Fact]
     public void Integer_parameters_stay_integers_in_grids_and_sampled_designs()

@@ -44,16 +44,18 @@ public class CorrelationTests
         var series = CampaignRuns.RecordSeries(campaign, ["eth.price", "btc.price"]);
 
         // Fat tails make the standard error larger than (1 - r^2)/sqrt(n), so it is estimated across ticks.
-        double[] each =
+        double[] correlations =
             [.. Enumerable.Range(1, 99).Select(t => Pearson(Returns(series[0], t), Returns(series[1], t)))];
-        var mean = each.Average();
-        var error = Math.Sqrt(each.Sum(r => (r - mean) * (r - mean)) / each.Length / (each.Length - 1));
+        var mean = correlations.Average();
+        var squaredDeviations = correlations.Sum(r => (r - mean) * (r - mean));
+        var error = Math.Sqrt(squaredDeviations / correlations.Length / (correlations.Length - 1));
         Assert.True(Math.Abs(mean - expected) < 4 * error, $"{mean}, expected {expected}, standard error {error}");
     }
 
     /// <summary>
-    /// If the two markets put weights w and u on perfect correlation, their correlation is sqrt((1-w)(1-u)) rho +
-    /// sqrt(w u). In the same regime this reduces to (1-w) rho + w.
+    /// In a stressed regime, a market takes a share of its variance from a factor common to all markets. If these
+    /// shares are w and u, and the configured correlation is rho, the markets have the correlation sqrt((1 - w) * (1 -
+    /// u)) * rho + sqrt(w * u).
     /// </summary>
     [Theory]
     [InlineData("true", 3)]
@@ -99,10 +101,10 @@ public class CorrelationTests
 
     private static double Pearson(double[] a, double[] b)
     {
-        var x = a.Average();
-        var y = b.Average();
-        return a.Zip(b, (u, v) => (u - x) * (v - y)).Sum()
-            / Math.Sqrt(a.Sum(u => (u - x) * (u - x)) * b.Sum(v => (v - y) * (v - y)));
+        var meanA = a.Average();
+        var meanB = b.Average();
+        return a.Zip(b, (u, v) => (u - meanA) * (v - meanB)).Sum()
+            / Math.Sqrt(a.Sum(u => (u - meanA) * (u - meanA)) * b.Sum(v => (v - meanB) * (v - meanB)));
     }
 
     [Fact]

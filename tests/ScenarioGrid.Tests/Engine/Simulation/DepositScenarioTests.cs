@@ -6,25 +6,25 @@ public class DepositScenarioTests
     [Fact]
     public void Bad_debt_starts_a_bank_run_that_blocks_withdrawals_and_raises_rates()
     {
-        var run = Run("4380 /yr", "-50 %");
-        var stay = Run("0 /yr", "-50 %");
-        Assert.True(stay("vaults.haircut") > 0.005, $"haircut {stay("vaults.haircut")}");
-        Assert.True(run("vaults.depositFlight") > 0.1, $"flight {run("vaults.depositFlight")}");
-        Assert.True(run("vaults.withdrawalQueue") > 1e6, $"queue {run("vaults.withdrawalQueue")}");
-        Assert.True(run("vaults.withdrawalsBlocked") > stay("vaults.withdrawalsBlocked") + 0.1);
-        Assert.True(run("vaults.borrowRate") > 2 * stay("vaults.borrowRate"));
+        var bankRun = Run(runSpeed: "4380 /yr", fall: "-50 %");
+        var noRun = Run(runSpeed: "0 /yr", fall: "-50 %");
+        Assert.True(noRun("vaults.haircut") > 0.005, $"haircut {noRun("vaults.haircut")}");
+        Assert.True(bankRun("vaults.depositFlight") > 0.1, $"flight {bankRun("vaults.depositFlight")}");
+        Assert.True(bankRun("vaults.withdrawalQueue") > 1e6, $"queue {bankRun("vaults.withdrawalQueue")}");
+        Assert.True(bankRun("vaults.withdrawalsBlocked") > noRun("vaults.withdrawalsBlocked") + 0.1);
+        Assert.True(bankRun("vaults.borrowRate") > 2 * noRun("vaults.borrowRate"));
 
         // Early withdrawals are paid in full, which increases the haircut of the remaining depositors.
-        Assert.True(run("vaults.haircut") > 1.05 * stay("vaults.haircut"));
-        Assert.Equal(0, stay("vaults.depositFlight"));
+        Assert.True(bankRun("vaults.haircut") > 1.05 * noRun("vaults.haircut"));
+        Assert.Equal(0, noRun("vaults.depositFlight"));
     }
 
     [Fact]
     public void Depositors_do_not_run_from_a_lender_without_losses()
     {
-        var calm = Run("4380 /yr", "0 %");
-        Assert.Equal(0, calm("vaults.depositFlight"), 0.001);
-        Assert.Equal(0, calm("vaults.withdrawalQueue"));
+        var noCrash = Run("4380 /yr", "0 %");
+        Assert.Equal(0, noCrash("vaults.depositFlight"), 0.001);
+        Assert.Equal(0, noCrash("vaults.withdrawalQueue"));
     }
 
     private static Func<string, double> Run(string runSpeed, string fall) => CampaignRun.Means($$"""
@@ -40,8 +40,8 @@ public class DepositScenarioTests
             token: {kind: gbm-market, spot: 400 USD, volatility: 50 %/yr}
             pool: {kind: constant-product-venue, market: token, liquidity: 5M USD}
             twap: {kind: twap-oracle, venue: pool, window: 30m}
-            vaults: {kind: cdp-lending, oracle: twap, router: pool, debt: 50M USD, cohorts: 16, initialInsuranceFund: 0 USD,
-                     depositRunSpeed: {{runSpeed}}}
+            vaults: {kind: cdp-lending, oracle: twap, router: pool, debt: 50M USD, cohorts: 16,
+                     initialInsuranceFund: 0 USD, depositRunSpeed: {{runSpeed}}}
           stress:
             - {at: 12h, shock: price-jump, market: token, size: {{fall}}, fall: 1h, recovery: 0s}
         objectives:

@@ -3,17 +3,20 @@ namespace ScenarioGrid.Tests.Engine.Simulation;
 /// <summary>An attacker bribes block builders to censor disputes of a false price.</summary>
 public class DisputeScenarioTests
 {
-    /// <summary>CW-6: if the defender needs one move, censoring T blocks costs T times the defender's budget.</summary>
+    /// <summary>
+    /// If the defender needs only one transaction, the attacker must outbid the defender's whole budget in every block
+    /// of the window.
+    /// </summary>
     [Fact]
     public void Censorship_is_deterred_once_the_window_has_more_blocks_than_the_prize_can_pay_for()
     {
-        const double Defender = 100_000;
-        const double Slot = 12;
-        var prize = Run(7200)("oracle.tvl");
-        var longest = prize / Defender * Slot;
-        Assert.InRange(longest, 1200, 7200);
-        var shorter = Run(0.9 * longest);
-        var longer = Run(1.15 * longest);
+        const double DefenderBudget = 100_000;
+        const double BlockSeconds = 12;
+        var prize = Run(window: 7200)("oracle.tvl");
+        var breakEvenWindow = prize / DefenderBudget * BlockSeconds;
+        Assert.InRange(breakEvenWindow, 1200, 7200);
+        var shorter = Run(0.9 * breakEvenWindow);
+        var longer = Run(1.15 * breakEvenWindow);
         Assert.Equal((1, 1), (shorter("bribes.attempted"), shorter("oracle.falseAccepted")));
         Assert.Equal((0, 0), (longer("bribes.attempted"), longer("oracle.falseAccepted")));
 

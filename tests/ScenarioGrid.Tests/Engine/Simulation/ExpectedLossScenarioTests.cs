@@ -60,13 +60,16 @@ public class ExpectedLossScenarioTests
     [Fact]
     public void Every_kind_with_an_expected_loss_is_tested_with_an_incident()
     {
-        var kinds = BuiltInComponents.Catalog.Components.Values.Where(
-            kind => kind.FindPort("expectedLoss") is not null);
+        var kinds = BuiltInComponents.Catalog.Components.Values
+            .Where(kind => kind.FindPort("expectedLoss") is not null);
         var tested = Incidents.Select(incident => incident.Victim.Split(',')[0]);
         Assert.Empty(kinds.Select(kind => kind.Name).Except(tested));
     }
 
-    /// <summary>These thefts are already in the rate. Adding them as simulated would double the loss.</summary>
+    /// <summary>
+    /// The expected loss already includes these thefts through their annual rate. Adding the simulated thefts would
+    /// count them twice.
+    /// </summary>
     [Theory]
     [InlineData("multisig-bridge, chain: chain, commonCause: 100 /yr, launchRate: 100000 /yr, pauseTime: 0s, "
         + "limit: none", "")]

@@ -133,7 +133,7 @@ public class FaultyOracleScenarioTests
     {
         var mean = Run("liquity-lending", [FalsePrice]);
 
-        // Every trove starts with equity of at least 10 % of its debt.
+        // Every trove (Liquity's name for a loan) starts with equity of at least 10 % of its debt.
         Assert.InRange(mean("it.redistributed"), 10e6, double.MaxValue);
         Assert.InRange(mean("it.bonusPaid") / mean("it.redistributed"), 0.1, 10);
     }
@@ -159,6 +159,7 @@ public class FaultyOracleScenarioTests
         var mean = Run("maker-lending", [LateCrash], ", auction: flip, bidTime: 6h");
 
         Assert.Equal(0, mean("it.recovered"));
+        // The default liquidation penalty is 13 %.
         Assert.Equal(0.13, mean("it.bonusPaid") / mean("it.liquidated"), 1e-6);
     }
 

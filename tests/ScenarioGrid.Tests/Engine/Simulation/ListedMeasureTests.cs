@@ -39,7 +39,7 @@ public class ListedMeasureTests
     [Fact]
     public void A_substitute_reports_on_the_same_venue_regardless_of_list_order()
     {
-        var campaign = TestCampaigns.Parse(Text("router.cost.deep.mean", "thin, deep") + Across);
+        var campaign = TestCampaigns.Parse(Text("router.cost.deep.mean", "thin, deep") + SubstituteRouter);
         var plan = new ScenarioPlan(campaign);
         var cell = Assert.Single(CellRunner.Run(plan, [0]));
         var (measure, statistic) = campaign.CriterionStatistics()[0];
@@ -51,7 +51,8 @@ public class ListedMeasureTests
     public void A_substitute_must_list_the_instance_that_an_objective_refers_to()
     {
         var problems = new DiagnosticBag();
-        CampaignFile.Read(Text("router.cost.deep.mean", "thin") + Across, BuiltInComponents.Catalog, problems);
+        CampaignFile.Read(
+            Text("router.cost.deep.mean", "thin") + SubstituteRouter, BuiltInComponents.Catalog, problems);
         Assert.Equal(
             "other cannot replace router: an objective or limit uses router.cost.deep, and other has no such measure",
             Assert.Single(problems.Sorted()).Message);
@@ -75,7 +76,7 @@ public class ListedMeasureTests
         Assert.Matches(objective, "minimise router.cost.uni-v3.mean");
     }
 
-    private const string Across = "uncertainties: {router: [other]}\n";
+    private const string SubstituteRouter = "uncertainties: {router: [other]}\n";
 
     private static string Text(string measure, string others = "deep") => $$"""
         version: 1

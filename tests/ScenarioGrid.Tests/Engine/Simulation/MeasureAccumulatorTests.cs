@@ -23,6 +23,7 @@ public class MeasureAccumulatorTests
             overTime.Add();
         }
 
+        // In total 45 of 100 requests fail. The shares in the three ticks are 0, 0.5 and 1.
         Assert.Equal(0.45, Read(overRequests), 1e-15);
         Assert.Equal(0.5, Read(overTime), 1e-15);
     }
@@ -57,7 +58,7 @@ public class MeasureAccumulatorTests
     private static double Read(MeasureAccumulator measure)
     {
         var values = new double[Vec.MaxWidth];
-        measure.Read(3, values);
+        measure.Read(ticks: 3, values);
         return values[^1];
     }
 

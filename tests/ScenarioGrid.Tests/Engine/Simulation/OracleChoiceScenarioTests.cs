@@ -58,8 +58,8 @@ public class OracleChoiceScenarioTests
             objectives: {speed: minimise twap.lag.mean}
             """)("twap.lag");
 
-        var calm = Lag(1);
-        var full = Lag(20);
-        Assert.True(full > 2 * calm, $"{calm} and {full}");
+        var normalLag = Lag(1);
+        var congestedLag = Lag(20);
+        Assert.True(congestedLag > 2 * normalLag, $"{normalLag} and {congestedLag}");
     }
 }

@@ -27,7 +27,6 @@ public class OracleScenarioTests
 
         """;
 
-    // Systems row 7 (d): a genuine crash.
     [Fact]
     public void Lag_and_bad_debt_grow_with_the_window_in_a_crash()
     {

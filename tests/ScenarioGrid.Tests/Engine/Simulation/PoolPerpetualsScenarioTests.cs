@@ -1,9 +1,9 @@
 namespace ScenarioGrid.Tests.Engine.Simulation;
 
 /// <summary>
-/// An attacker opens a position S at the oracle price and then moves that price by a fraction e, in a pool with
-/// reserves R on each side. The gain is S (e - 2 fee). The cost is R e^2 / 4 lost to arbitrageurs, plus the pool's fee
-/// in both directions.
+/// An attacker opens a position of size S at the oracle price and then moves that price by a fraction e, in a spot pool
+/// with reserves R on each side. The gain is S * (e - 2 * positionFee). The cost is R * e^2 / 4 lost to arbitrageurs,
+/// plus the spot pool's fee in both directions.
 /// </summary>
 public class PoolPerpetualsScenarioTests
 {

@@ -6,23 +6,23 @@ public class ReorganisationScenarioTests
     [Fact]
     public void A_crash_makes_a_double_spend_profitable()
     {
-        var calm = Run("bitcoin", "0 %");
+        var noCrash = Run("bitcoin", "0 %");
         var crash = Run("bitcoin", "-60 %");
-        Assert.Equal(0, calm("thief.attempted"));
-        Assert.True(crash("thief.attempted") > 0.9, $"engaged {crash("thief.engaged")}");
-        Assert.True(crash("bitcoin.hashPower") < 0.8 * calm("bitcoin.hashPower"));
-        Assert.True(crash("desk.expectedLoss") > 10 * calm("desk.expectedLoss"));
+        Assert.Equal(0, noCrash("thief.attempted"));
+        Assert.True(crash("thief.attempted") > 0.9, $"attempted {crash("thief.attempted")}");
+        Assert.True(crash("bitcoin.hashPower") < 0.8 * noCrash("bitcoin.hashPower"));
+        Assert.True(crash("desk.expectedLoss") > 10 * noCrash("desk.expectedLoss"));
     }
 
     [Fact]
     public void A_double_spend_reverts_deposits_that_a_bridge_has_paid_out()
     {
-        var quiet = Run("bitcoin", "0 %", "1 block");
-        var attacked = Run("bitcoin", "0 %", "3 blocks", "3");
+        var baseline = Run("bitcoin", fall: "0 %", confirmations: "1 block");
+        var attacked = Run("bitcoin", fall: "0 %", confirmations: "3 blocks", rentableHash: "3");
         Assert.Equal(1, attacked("desk.isExploited"));
         Assert.True(attacked("bridge.reorgLoss") > 0);
         Assert.True(attacked("bridge.backing") < 1);
-        Assert.True(quiet("bridge.reorgLoss") <= attacked("bridge.reorgLoss"));
+        Assert.True(baseline("bridge.reorgLoss") <= attacked("bridge.reorgLoss"));
     }
 
     [Fact]

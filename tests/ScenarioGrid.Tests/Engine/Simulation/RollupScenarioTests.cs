@@ -22,7 +22,7 @@ public class RollupScenarioTests
     public void The_expected_loss_matches_the_mean_simulated_theft()
     {
         var run = Run("3h", "1d", "provers: 1500, breakRate: 10 /yr, repairTime: 1h",
-            "claimShare: 5 %, fraudulentBlockRate: 400 /yr", 2048);
+            "claimShare: 5 %, fraudulentBlockRate: 400 /yr", paths: 2048);
         var expected = run("rollup.expectedLoss");
         var simulated = run("rollup.stolen");
         Assert.True(Math.Abs(simulated / expected - 1) < 0.1, $"{simulated} stolen, {expected} expected");
@@ -46,6 +46,7 @@ public class RollupScenarioTests
     {
         var many = Run("3h", "1d");
         var few = Run("3h", "1d", "provers: 150");
+        // The base chain takes 960 s to finalise a block. Proving adds the rest.
         Assert.InRange(many("rollup.settlementMax"), 960 + 600, 960 + 1260);
         Assert.True(few("rollup.settlementMax") > 20 * 86_400, $"{few("rollup.settlementMax")} s");
         Assert.True(few("rollup.finalityDelay") > 10 * many("rollup.finalityDelay"));

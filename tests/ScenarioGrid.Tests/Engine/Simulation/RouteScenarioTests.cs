@@ -14,19 +14,23 @@ public class RouteScenarioTests
     [Fact]
     public void Selling_pressure_reaches_the_last_pool_of_a_route()
     {
-        var series = CampaignRuns.RecordSeries(Run("way, small"), [
+        string[] measures =
+        [
             "way.hubShare", "way.solverProfit", "way.soldBase", "way.spentQuote", "curve.soldBase", "ether.soldBase",
             "way.spot", "steth.price", "way.proceeds",
-        ]);
-        var sold = series[2].Sum(tick => tick.Sum());
-        Assert.True(sold > 0 && series[0].Max(tick => tick.Max()) > 0.05);
+        ];
+        var series = measures.Zip(CampaignRuns.RecordSeries(CreateCampaign("way, small"), measures)).ToDictionary();
+        double Total(string measure) => series[measure].Sum(tick => tick.Sum());
+        var sold = Total("way.soldBase");
+        Assert.True(sold > 0 && series["way.hubShare"].Max(tick => tick.Max()) > 0.05);
 
-        // Both pools receive the route's volume, except for trades in flight and those that the solver netted.
-        Assert.InRange(series[4].Sum(tick => tick.Sum()) / sold, 0.98, 1.02);
-        Assert.InRange(series[5].Sum(tick => tick.Sum()) / sold, 0.95, 1.05);
-        var volume = series[8].Sum(tick => tick.Sum()) + series[3].Sum(tick => tick.Sum());
-        Assert.InRange(series[1][^1].Sum() / volume, -1e-4, 1e-4);
-        Assert.Equal(series[7][^1].Average(), series[6][^1].Average(), 0.01 * series[7][^1].Average());
+        // Both pools receive the route's volume, except for trades in flight and opposite trades that cancel out.
+        Assert.InRange(Total("curve.soldBase") / sold, 0.98, 1.02);
+        Assert.InRange(Total("ether.soldBase") / sold, 0.95, 1.05);
+        var volume = Total("way.proceeds") + Total("way.spentQuote");
+        Assert.InRange(series["way.solverProfit"][^1].Sum() / volume, -1e-4, 1e-4);
+        var finalPrice = series["steth.price"][^1].Average();
+        Assert.Equal(finalPrice, series["way.spot"][^1].Average(), 0.01 * finalPrice);
     }
 
     [Fact]
@@ -34,7 +38,7 @@ public class RouteScenarioTests
     {
         double Filled(string venues)
         {
-            var mean = CampaignRuns.RunMeans(Run(venues));
+            var mean = CampaignRuns.RunMeans(CreateCampaign(venues));
             return mean("flow.traded") / mean("flow.requestedVolume");
         }
 
@@ -96,7 +100,7 @@ public class RouteScenarioTests
         Assert.True(with < 0.5 * without, $"{with} with the route, {without} without");
     }
 
-    private static Campaign Run(string venues) => Read(Text(venues));
+    private static Campaign CreateCampaign(string venues) => Read(Text(venues));
 
     private static Campaign Read(string text) =>
         TestCampaigns.Parse(text);

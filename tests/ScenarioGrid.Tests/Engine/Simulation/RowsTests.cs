@@ -16,6 +16,7 @@ public class RowsTests
     private static readonly ComponentCatalog Catalog = new(typeof(TestTower).Assembly);
 
     // Stages run in order, so each reader sees the rows of the current tick: 1, 10 and 100 times the tick index.
+    // The measures are the first row of one tower, and the sum of all rows of both towers.
     private static readonly double[] Expected = [Ticks - 1, 2 * 111 * (Ticks - 1)];
 
     [Fact]
@@ -37,8 +38,10 @@ public class RowsTests
         var settings = plan.Cells.Settings(0);
         var boundary = ScenarioPartition.GetBoundaryLanes(plan, settings, count);
         ScenarioPartition[] parts =
-            [.. Enumerable.Range(0, count).Select(
-                p => new ScenarioPartition(plan, settings, plan.Campaign.Paths, 0, p, count))];
+            [
+                .. Enumerable.Range(0, count)
+                    .Select(part => new ScenarioPartition(plan, settings, plan.Campaign.Paths, block: 0, part, count)),
+            ];
         var stages = plan.Campaign.Instances.Select(i => i.Kind.Stage).Distinct().Order().ToArray();
         for (var tick = 0; tick < Ticks; tick++)
         {
@@ -221,7 +224,8 @@ public sealed class TestLift : Component
     {
         for (var floor = 0; floor < Seen.Rows; floor++)
         {
-            Send[floor, i] = Seen[floor, i] = Numbers[floor, i];
+            Seen[floor, i] = Numbers[floor, i];
+            Send[floor, i] = Seen[floor, i];
         }
     }
 }

@@ -46,8 +46,8 @@ public class ServiceLevelScenarioTests
             """);
         var plan = new ScenarioPlan(campaign);
         var cells = Enumerable.Range(0, 4).Select(cell => PathTrace.ComputeValues(plan, cell)).ToArray();
-        foreach (var measure in new[] { "all.lost", "all.degradedTime", "all.recoveryTime" }.Select(
-            campaign.IndexOfMeasure))
+        string[] names = ["all.lost", "all.degradedTime", "all.recoveryTime"];
+        foreach (var measure in names.Select(campaign.IndexOfMeasure))
         {
             Assert.All(cells.Zip(cells.Skip(1)), pair =>
                 Assert.All(pair.First[measure].Zip(pair.Second[measure]), p => Assert.True(p.First <= p.Second)));
@@ -65,6 +65,7 @@ public class ServiceLevelScenarioTests
             """);
         Assert.Equal((0, 86_400, 1), (mean("all.level"), mean("all.lost"), mean("all.isDegraded")));
         Assert.Equal(double.PositiveInfinity, mean("all.recoveryTime"));
+        // The halt spreads to two of the three other monitored instances.
         Assert.Equal(2.0 / 3, mean("all.spread"), 1e-9);
     }
 

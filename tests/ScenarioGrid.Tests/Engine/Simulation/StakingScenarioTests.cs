@@ -6,11 +6,11 @@ public class StakingScenarioTests
     [Fact]
     public void A_price_crash_reduces_the_stake_that_secures_the_chain()
     {
-        var calm = Run("0 %");
+        var baseline = Run("0 %");
         var crash = Run("-60 %");
-        Assert.True(crash("validators.cost") < 0.4 * calm("validators.cost"));
-        Assert.True(crash("validators.staked") < 0.9 * calm("validators.staked"));
-        Assert.True(crash("validators.expectedLoss") > 10 * calm("validators.expectedLoss"));
+        Assert.True(crash("validators.cost") < 0.4 * baseline("validators.cost"));
+        Assert.True(crash("validators.staked") < 0.9 * baseline("validators.staked"));
+        Assert.True(crash("validators.expectedLoss") > 10 * baseline("validators.expectedLoss"));
 
         // Exiting validators sell their tokens, so the final price is lower than without exits.
         Assert.True(crash("token.price") < 0.95 * Run("-60 %", flight: "0 /yr")("token.price"));
@@ -19,27 +19,30 @@ public class StakingScenarioTests
     [Fact]
     public void Offline_validators_delay_everything_that_waits_for_finality()
     {
-        var calm = Run("0 %");
-        var stalled = Run("0 %", "60 %");
-        Assert.Equal(960, calm("chain.finalityDelay"), 1);
+        var baseline = Run("0 %");
+        var stalled = Run(fall: "0 %", offline: "60 %");
+        Assert.Equal(960, baseline("chain.finalityDelay"), 1);
         Assert.True(stalled("chain.finalityDelay") > 960 + 10 * 3600);
-        Assert.True(stalled("bridge.delayMax") > calm("bridge.delayMax") + 10 * 3600);
+        Assert.True(stalled("bridge.delayMax") > baseline("bridge.delayMax") + 10 * 3600);
         Assert.Equal(0.4, stalled("validators.participation"), 0.01);
     }
 
     [Fact]
     public void A_long_outage_burns_stake_and_lowers_the_cost_of_an_attack()
     {
-        var calm = CampaignRun.Means(TestCampaigns.ReadCase("inactivity-leak"), cell: 0);
+        var baseline = CampaignRun.Means(TestCampaigns.ReadCase("inactivity-leak"), cell: 0);
         var outage = CampaignRun.Means(TestCampaigns.ReadCase("inactivity-leak"), cell: 1);
-        Assert.Equal(0, calm("stake.leaked"));
-        Assert.Equal(0.4, outage("stake.leaked") / (80 * calm("stake.staked")), 0.01);
-        Assert.Equal(0.6, outage("stake.staked") / calm("stake.staked"), 0.02);
-        Assert.Equal(0.6, outage("stake.cost") / calm("stake.cost"), 0.02);
+        Assert.Equal(0, baseline("stake.leaked"));
+        Assert.Equal(0.4, outage("stake.leaked") / (80 * baseline("stake.staked")), 0.01);
+        Assert.Equal(0.6, outage("stake.staked") / baseline("stake.staked"), 0.02);
+        Assert.Equal(0.6, outage("stake.cost") / baseline("stake.cost"), 0.02);
     }
 
-    /// <summary>The chain's own participation is 99 %, so 33 % offline stops finality too. It returns when the offline
-    /// stake has shrunk to the share r = (1 - x) 0.485 / x, after sqrt(-2^25 ln r) epochs of 384 s.</summary>
+    /// <summary>
+    /// Finality needs two thirds of the stake. The chain's own participation is 99 %, so even 33 % offline stops it.
+    /// Finality returns when the inactivity leak has shrunk the offline stake by the factor r = 0.485 * (1 -
+    /// offlineShare) / offlineShare. This takes sqrt(-2^25 * ln(r)) epochs of 384 s.
+    /// </summary>
     [Theory]
     [InlineData(0.33, 3.2)]
     [InlineData(0.6, 27.4)]

@@ -24,7 +24,7 @@ public class StressCaseSequenceTests
     [Fact]
     public void Default_stress_cases_use_fewer_paths()
     {
-        var (campaign, cell) = Run("20M USD", "1", "");
+        var (campaign, cell) = Run("20M USD", severity: "1", lines: "");
         Assert.Equal(campaign.StressCases.All.Count, cell.StressCases.Count);
         Assert.All(cell.StressCases, w => Assert.Equal(64, w[0].Paths));
     }
@@ -39,8 +39,8 @@ public class StressCaseSequenceTests
     [Fact]
     public void Results_do_not_depend_on_the_block_size_and_survive_serialisation()
     {
-        var bytes = Run("20M USD", "1", "").Cell.ToBytes();
-        Assert.Equal(bytes, Run("20M USD", "1", "", block: 8).Cell.ToBytes());
+        var bytes = Run("20M USD", severity: "1", lines: "").Cell.ToBytes();
+        Assert.Equal(bytes, Run("20M USD", severity: "1", lines: "", block: 8).Cell.ToBytes());
         Assert.Equal(bytes, CellResult.Read(bytes).ToBytes());
     }
 
@@ -70,17 +70,17 @@ public class StressCaseSequenceTests
 
     [Theory]
     [InlineData("72"), InlineData("200"), InlineData("{from: 72, to: 200}")]
-    public void Cached_paths_are_reused_and_give_identical_results(string more)
+    public void Cached_paths_are_reused_and_give_identical_results(string pathCount)
     {
-        var fresh = Run("20M USD", "1", "", paths: more).Cell.ToBytes();
-        var paths = new InMemoryPathCache();
-        Run("20M USD", "1", "", cache: paths);
-        Assert.Equal(fresh, Run("20M USD", "1", "", paths: more, cache: paths).Cell.ToBytes());
+        var fresh = Run("20M USD", severity: "1", lines: "", paths: pathCount).Cell.ToBytes();
+        var cache = new InMemoryPathCache();
+        Run("20M USD", severity: "1", lines: "", cache: cache);
+        Assert.Equal(fresh, Run("20M USD", severity: "1", lines: "", paths: pathCount, cache: cache).Cell.ToBytes());
 
         // Changing a cached value changes the result, which proves that the cache is used.
-        Run("20M USD", "1", "", cache: paths);
-        Array.ForEach(paths.Worlds[0].Values, v => v![0] += 1);
-        Assert.NotEqual(fresh, Run("20M USD", "1", "", paths: more, cache: paths).Cell.ToBytes());
+        Run("20M USD", severity: "1", lines: "", cache: cache);
+        Array.ForEach(cache.Cases[0].Values, v => v![0] += 1);
+        Assert.NotEqual(fresh, Run("20M USD", severity: "1", lines: "", paths: pathCount, cache: cache).Cell.ToBytes());
     }
 
     private static Estimate[] GetCriteria((Campaign Campaign, CellResult Cell) run) =>
@@ -93,7 +93,7 @@ public class StressCaseSequenceTests
     {
         var campaign = TestCampaigns.Parse($$"""
             version: 1
-            campaign: worlds
+            campaign: stress-cases
             paths: {{paths}}
             scenario:
               horizon: 4h
@@ -116,12 +116,12 @@ public class StressCaseSequenceTests
 
     private sealed class InMemoryPathCache : IPathValueCache
     {
-        public IReadOnlyList<StressCasePaths> Worlds { get; private set; } = [];
+        public IReadOnlyList<StressCasePaths> Cases { get; private set; } = [];
 
         public bool HasRoom => true;
 
-        public IReadOnlyList<StressCasePaths> Read(long cell) => Worlds;
+        public IReadOnlyList<StressCasePaths> Read(long cell) => Cases;
 
-        public void Write(long cell, IReadOnlyList<StressCasePaths> worlds) => Worlds = worlds;
+        public void Write(long cell, IReadOnlyList<StressCasePaths> cases) => Cases = cases;
     }
 }

@@ -29,11 +29,12 @@ public class StressInputTests
     public void Pauses_from_a_shock_and_from_a_guard_add_up()
     {
         var both = Values(Guard, "- {at: 3h, shock: pause, target: pool, for: 30m}");
+        // Of the four hours, the guard pauses the pool for one hour and the shock for half an hour.
         Assert.All(both("pool.isUp"), share => Assert.Equal(1 - 0.25 - 0.125, share, 1e-12));
     }
 
     /// <summary>
-    /// The caps follow when 75 % of the pool's liquidity leaves. A lender without caps causes a warning.
+    /// The caps fall when 75 % of the pool's liquidity leaves. A lender without caps causes a warning.
     /// </summary>
     [Fact]
     public void A_steward_lowers_caps_with_the_depth_of_the_pool()
@@ -65,7 +66,7 @@ public class StressInputTests
 
     private static string Text(string guard, string stress) => $$"""
         version: 1
-        campaign: dials
+        campaign: stress-inputs
         paths: 16
         scenario:
           horizon: 4h

@@ -26,22 +26,23 @@ public class SubstituteInstanceTests
     [Theory]
     [InlineData("eth: [other], btc: [other]")]
     [InlineData("eth: [btc], btc: [other]")]
-    public void An_instance_cannot_take_part_in_two_substitutions(string across)
+    public void An_instance_cannot_take_part_in_two_substitutions(string uncertainties)
     {
         var problems = new DiagnosticBag();
-        CampaignFile.Read(Text(Calm, Turbulent, $"uncertainties: {{{across}}}"), BuiltInComponents.Catalog, problems);
+        var text = Text(Calm, Turbulent, $"uncertainties: {{{uncertainties}}}");
+        CampaignFile.Read(text, BuiltInComponents.Catalog, problems);
         Assert.Contains("is used in two substitutions", Assert.Single(problems.Sorted()).Message,
             StringComparison.Ordinal);
     }
 
-    private static (Campaign Campaign, CellResult Cell) Run(string eth, string other, string across)
+    private static (Campaign Campaign, CellResult Cell) Run(string eth, string other, string uncertainties)
     {
-        var campaign = TestCampaigns.Parse(Text(eth, other, across));
+        var campaign = TestCampaigns.Parse(Text(eth, other, uncertainties));
         var plan = new ScenarioPlan(campaign);
         return (campaign, Assert.Single(CellRunner.Run(plan, [0])));
     }
 
-    private static string Text(string eth, string other, string across) => $$"""
+    private static string Text(string eth, string other, string uncertainties) => $$"""
         version: 1
         campaign: stand-in
         paths: 72
@@ -62,6 +63,6 @@ public class SubstituteInstanceTests
           robustness: minimise vaults.badDebt.es95
           scalability: minimise eth.price.mean
         limits: [vaults.badDebt.mean < 1B USD]
-        {{across}}
+        {{uncertainties}}
         """;
 }

@@ -27,9 +27,9 @@ public class WeightedEnsembleResamplerTests
     [Fact]
     public void The_ruin_probability_matches_the_Lundberg_formula()
     {
-        // With at most one exponential claim per tick: exp(-R u) (1 - R), with u the capital in mean claims and R the
-        // root of
-        // exp(-R c) (1 - p + p / (1 - R)) = 1 (Asmussen and Albrecher, "Ruin Probabilities", 2010, chapter IV).
+        // With at most one exponential claim per tick, the ruin probability is exp(-R * capital) * (1 - R). Capital and
+        // premium are in mean claims, and p is the probability of a claim in one hourly tick. R is the root of exp(-R *
+        // premium) * (1 - p + p / (1 - R)) = 1 (Asmussen and Albrecher, "Ruin Probabilities", 2010, chapter IV).
         var p = -LaneMath.Expm1(-100 / 8760.0);
         var capital = 22.0;
         var premium = 2 * (1 - Math.Exp(-capital)) * 100 / 8760;
@@ -39,7 +39,8 @@ public class WeightedEnsembleResamplerTests
         {
             var middle = (low + high) / 2;
             (low, high) = Math.Exp(-middle * premium) * (1 - p + p / (1 - middle)) < 1
-                ? (middle, high) : (low, middle);
+                ? (middle, high)
+                : (low, middle);
         }
 
         var truth = Math.Exp(-low * capital) * (1 - low);
@@ -64,6 +65,7 @@ public class WeightedEnsembleResamplerTests
     [Fact]
     public void The_key_compromise_probability_matches_the_binomial_tail()
     {
+        // At least 10 of 19 keys are compromised within a year, at a rate of 0.1 per key and year.
         var truth = BinomialTail.AtLeast(19, 10, -LaneMath.Expm1(-0.1));
         Assert.InRange(truth, 1e-6, 1e-5);
         AssertCovers(truth, Run(Keys(1)), "bridge.isCompromised", 0.6);
@@ -149,10 +151,11 @@ public class WeightedEnsembleResamplerTests
         get
         {
             var volatility = 0.6;
-            var drift = -0.18;
+            var drift = -0.18; // The drift of the log price is -volatility^2 / 2.
             var barrier = Math.Log(120.0 / 2000) - 0.5826 * volatility * Math.Sqrt(1 / 73.0);
-            return Gaussian.Cdf((barrier - drift) / volatility) + Math.Exp(2 * drift * barrier
-                / (volatility * volatility)) * Gaussian.Cdf((barrier + drift) / volatility);
+            var reflection = Math.Exp(2 * drift * barrier / (volatility * volatility));
+            return Gaussian.Cdf((barrier - drift) / volatility)
+                + reflection * Gaussian.Cdf((barrier + drift) / volatility);
         }
     }
 

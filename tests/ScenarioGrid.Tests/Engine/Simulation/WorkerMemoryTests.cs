@@ -21,18 +21,21 @@ public class WorkerMemoryTests
     [Fact]
     public void The_estimate_is_one_block_of_lanes_plus_all_per_path_measure_values()
     {
-        var plan = Plan(1024, 64);
+        var plan = Plan(paths: 1024, block: 64);
         var instances = ScenarioFactory.CreateInstances(plan);
         ScenarioFactory.StartBlock(plan, plan.Cells.Settings(0), instances, 0, null);
-        var lanes = instances.Sum(i => i.Bytes);
-        Assert.Equal(lanes + (plan.Campaign.Measures.Count + 1) * 1024 * 8, WorkerMemory.Estimate(plan));
-        Assert.Equal(lanes * 16, WorkerMemory.Estimate(Plan(1024, 1024)) - (WorkerMemory.Estimate(plan) - lanes));
+        var laneBytes = instances.Sum(i => i.Bytes);
+        var valueBytes = (plan.Campaign.Measures.Count + 1) * 1024 * sizeof(double);
+        Assert.Equal(laneBytes + valueBytes, WorkerMemory.Estimate(plan));
+
+        // A block that is 16 times as large needs 16 times the lane memory.
+        Assert.Equal(16 * laneBytes + valueBytes, WorkerMemory.Estimate(Plan(paths: 1024, block: 1024)));
     }
 
     [Fact]
     public void The_error_for_too_little_memory_gives_the_number_of_paths_that_fit()
     {
-        var plan = Plan(10_000_000, 64);
+        var plan = Plan(paths: 10_000_000, block: 64);
         const long Budget = 64 << 20;
         var problem = WorkerMemory.CheckBudget(plan, Budget)!;
         var paths = problem.Split("at most ")[1].Split(" paths")[0].Replace(",", "", StringComparison.Ordinal);

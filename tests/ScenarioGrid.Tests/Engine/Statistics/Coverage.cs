@@ -20,6 +20,7 @@ internal static class Coverage
         return (double)covered / repetitions;
     }
 
+    /// <summary>Draws a reproducible sample by applying an inverse distribution function to uniform variates.</summary>
     public static double[] Values(uint repetition, int paths, Func<double, double> inverse) =>
     [
         .. Enumerable.Range(0, paths).Select(path =>

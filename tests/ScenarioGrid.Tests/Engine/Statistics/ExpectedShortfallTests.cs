@@ -10,8 +10,8 @@ public class ExpectedShortfallTests
         double[] hundred = [.. Enumerable.Range(1, 100).Select(i => (double)i)];
         Assert.Equal(98, StatisticCatalog.Find("es95")!.Evaluate(new Sample(hundred)).Value, 1e-12);
         // 2.5 paths of 50: (50 + 49 + 48 / 2) / 2.5.
-        Assert.Equal((50 + 49 + 24) / 2.5, StatisticCatalog.Find("es95")!.Evaluate(new Sample(hundred[..50])).Value,
-            1e-12);
+        var fifty = new Sample(hundred[..50]);
+        Assert.Equal((50 + 49 + 24) / 2.5, StatisticCatalog.Find("es95")!.Evaluate(fifty).Value, 1e-12);
         // A tail of half a path gives the maximum.
         Assert.Equal(10, StatisticCatalog.Find("es95")!.Evaluate(new Sample(hundred[..10])).Value, 1e-12);
     }

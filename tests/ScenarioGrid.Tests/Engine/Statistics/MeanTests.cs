@@ -32,7 +32,7 @@ public class MeanTests
             return (e.High - e.Value) / e.StandardError;
         }
 
-        // dt/dn is -2.4e-6 here.
+        // Around 1,000 degrees of freedom, each further one lowers the t quantile by 2.4e-6.
         Assert.Equal(2.4e-6, Quantile(1001) - Quantile(1002), 1e-7);
         Assert.Equal(1.959963984540054, Quantile(60_000), 1e-4);
     }

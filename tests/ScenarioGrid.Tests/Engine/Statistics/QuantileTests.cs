@@ -18,7 +18,8 @@ public class QuantileTests
                 term *= (paths - k) / (k + 1.0) * q / (1 - q);
             }
 
-            // below[r] is P(B < r): the largest rank at or under 2.5 %, and the smallest at or over 97.5 %.
+            // below[r] is the probability that fewer than r paths lie below the true quantile. The bounds are the
+            // largest rank at which it is at most 2.5 %, and the smallest at which it is at least 97.5 %.
             var low = Enumerable.Range(0, paths + 1).Last(r => below[r] <= 0.025);
             var high = Enumerable.Range(1, paths + 1).First(r => r > paths || below[r] >= 0.975);
             var sample = new Sample([.. Enumerable.Range(1, paths).Select(i => (double)i)]);

@@ -20,11 +20,11 @@ public class SampleTests
     public void An_interval_does_not_leave_the_bounds_of_the_measure(string statistic)
     {
         double[] shares = [.. Enumerable.Range(0, 60).Select(i => i % 30 == 0 ? 1.0 : 0)];
-        var free = StatisticCatalog.Find(statistic)!.Evaluate(new Sample(shares));
-        var bound = StatisticCatalog.Find(statistic)!.Evaluate(new Sample(shares, 0, 1));
-        Assert.True(free.Low < 0 || free.High > 1);
-        Assert.InRange(bound.Low, 0, bound.Value);
-        Assert.InRange(bound.High, bound.Value, 1);
+        var unbounded = StatisticCatalog.Find(statistic)!.Evaluate(new Sample(shares));
+        var bounded = StatisticCatalog.Find(statistic)!.Evaluate(new Sample(shares, 0, 1));
+        Assert.True(unbounded.Low < 0 || unbounded.High > 1);
+        Assert.InRange(bounded.Low, 0, bounded.Value);
+        Assert.InRange(bounded.High, bounded.Value, 1);
     }
 
     [Fact]

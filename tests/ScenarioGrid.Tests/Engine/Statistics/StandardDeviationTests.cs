@@ -7,7 +7,8 @@ public class StandardDeviationTests
     [Fact]
     public void The_standard_deviation_of_three_paths_matches_a_hand_calculation()
     {
-        // Deviations -1, 0, 1: s^2 = 1, m4 = 2/3, Var(s^2) = (2/3 - 0) / 3.
+        // The deviations are -1, 0 and 1, so the variance is 1 and the fourth central moment is 2/3. The variance of
+        // the sample variance is then (2/3) / 3.
         var estimate = new StandardDeviation().Evaluate(new Sample([4, 5, 6]));
         Assert.Equal(1, estimate.Value, 1e-15);
         Assert.Equal(Math.Sqrt(2.0 / 9) / 2, estimate.StandardError, 1e-15);
